@@ -167,10 +167,11 @@ fn reasons(v: &Verdict) -> Vec<String> {
         least(&world, Layout::Files) < least(&world, Layout::Needles)
     };
     let mut found = crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", photos),
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &|_, times| files_at(claim.reverses_when.1 * times),
+        reverses: (format!("{:?}", claim.reverses_when), &|_, times| files_at(claim.reverses_when.1 * times)),
     });
     let (from, to) = match claim.reverses_when.0 {
         Quantity::Pods => (0.1, 10_000.0),
@@ -183,6 +184,11 @@ fn reasons(v: &Verdict) -> Vec<String> {
         found.push(format!("{}: {value:.1} reverses it; told {:?}", v.test, v.instead));
     }
     found
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (answer().photos, answer().claim), || service(test).1)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

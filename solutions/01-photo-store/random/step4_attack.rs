@@ -27,6 +27,11 @@ fn run(memory: u32, image: f64) -> Totals {
     all
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let image = answer().image.0;
     let mut found = Vec::new();

@@ -97,13 +97,13 @@ fn reasons(v: &Verdict) -> Vec<String> {
         one_run(settings, &Cell { phases: vec![ms(500), ms(500) + lasts], ..cell.clone() }, 91_000 + pool)
     };
     let p99 = |t: &Totals| t.users.quantile(0.99).as_ms();
-    let days: Vec<Totals> = (1..=4).map(|pool| day(&usual, web_search, pool)).collect();
+    let today = |pool| day(&usual, web_search, pool);
     let storm = Storm { factor: 5.0, share: 1.0, from: ms(800), lasting: secs(3) };
     let stormy = Cell { storm: Some(storm), phases: vec![ms(800), ms(3_800)], ..usual.clone() };
-    let value = |expect, pool: u64| match (expect, &days[pool as usize - 1]) {
-        (Expect::UsersP99(..), t) => p99(t),
-        (Expect::ExtraRequests(..), t) => 100.0 * t.hedges as f64 / t.requests as f64,
-        (Expect::StormMedian(..), _) => one_run(web_search, &stormy, 92_000 + pool).users.quantile(0.5).as_ms(),
+    let value = |expect, pool: u64| match expect {
+        Expect::UsersP99(..) => p99(&today(pool)),
+        Expect::ExtraRequests(..) => 100.0 * today(pool).extra(),
+        Expect::StormMedian(..) => one_run(web_search, &stormy, 92_000 + pool).users.quantile(0.5).as_ms(),
     };
     let of = |expect| match expect {
         Expect::UsersP99(low, high) => ("users' p99", (low.as_ms(), high.as_ms())),
@@ -119,7 +119,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
             (Limit::Network, Cell { network: usual.network * 9 / 10, ..usual.clone() }),
             (Limit::Deadline, Cell { deadline: usual.deadline * 11 / 10, ..usual.clone() }),
         ];
-        let before = p99(&days[pool as usize - 1]);
+        let before = p99(&today(pool));
         let gain = |cell: &Cell| 1.0 - p99(&day(cell, web_search, pool)) / before;
         relieved.iter().map(|(limit, cell)| (format!("{limit:?}"), gain(cell))).collect()
     };
@@ -140,11 +140,19 @@ fn reasons(v: &Verdict) -> Vec<String> {
         keeps(web_search.hedge) && !keeps(Hedge::Never)
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", web_search),
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    let plan = answer();
+    let copied = test.starts_with("suggestions") && plan.suggestions == plan.web_search;
+    crate::seen(test, (plan.web_search, plan.claim), || (tried(test).0, copied))
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

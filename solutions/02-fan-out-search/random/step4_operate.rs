@@ -9,6 +9,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A policy as it was drawn.
+#[derive(Debug)]
 struct Hedger {
     after: Time,
     /// Second requests for a hundred first ones, in the last second; above 100 there is no limit.
@@ -41,11 +42,11 @@ impl Policy for Hedger {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Hedger {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
     let claimed = crate::number() % 6 == 5;
     let mut of = crate::picks(if claimed { 0.9 } else { 0.5 }, 8);
-    Box::new(Hedger {
+    Hedger {
         after: ms([20, 0, 3, 8, 12, 15, 18, 22, 30, 60, 150, 400, 2_000][of(13)]),
         limit: [5, 0, 2, 4, 6, 8, 12, 30, 101, 101][of(10)],
         budget: [9.0, 9.0, 9.0, 0.05, 0.1][of(5)],
@@ -53,7 +54,11 @@ pub fn answer() -> Answer {
         again: [Some(20), Some(20), None, Some(5), Some(100)][of(5)].map(ms),
         first: 0.0,
         second: 0.0,
-    })
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 pub fn claim() -> Claim {
@@ -126,11 +131,10 @@ fn reasons(v: &Verdict) -> Vec<String> {
     let stormy = Cell { storm: Some(storm), phases: vec![ms(800), ms(3_800)], ..Cell::default() };
     let run = |cell: &Cell, policy: Answer, seed| CellRun::new(cell, policy, seed).finish().totals().remove(1);
     let median = |cell: &Cell, seed| run(cell, answer(), seed).users.quantile(0.5).as_ms();
-    let days: Vec<Totals> = (91_001..=91_004).map(|seed| run(&day, answer(), seed)).collect();
-    let value = |expect, pool: u64| match (expect, &days[pool as usize - 1]) {
-        (Expect::UsersP99(..), t) => t.users.quantile(0.99).as_ms(),
-        (Expect::ExtraRequests(..), t) => 100.0 * t.hedges as f64 / t.requests as f64,
-        (Expect::StormMedian(..), _) => median(&stormy, 92_000 + pool),
+    let value = |expect, pool: u64| match expect {
+        Expect::UsersP99(..) => run(&day, answer(), 91_000 + pool).users.quantile(0.99).as_ms(),
+        Expect::ExtraRequests(..) => 100.0 * run(&day, answer(), 91_000 + pool).extra(),
+        Expect::StormMedian(..) => median(&stormy, 92_000 + pool),
     };
     let of = |expect| match expect {
         Expect::UsersP99(low, high) => ("users' p99", (low.as_ms(), high.as_ms())),
@@ -174,11 +178,17 @@ fn reasons(v: &Verdict) -> Vec<String> {
         }
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", drawn()),
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

@@ -36,6 +36,11 @@ fn run(limit: u32, factor: f64) -> Totals {
     all
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let mut found = Vec::new();

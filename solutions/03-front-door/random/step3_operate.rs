@@ -10,6 +10,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Weights as they were drawn.
+#[derive(Debug)]
 struct Drawn {
     /// Nobody is left out while more than this share of the servers fails.
     spared: f64,
@@ -45,11 +46,11 @@ impl Weights for Drawn {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
     let claimed = crate::number() % 8 == 7;
     let mut of = crate::picks(if claimed { 0.9 } else { 0.5 }, 8);
-    Box::new(Drawn {
+    Drawn {
         spared: [0.2, 0.1, 0.5, 0.9, 1.0][of(5)],
         ill: [1.0, 0.0, 0.1, 10.0, 1e9][of(5)],
         remnant: [0.02, 0.0, 0.3][of(3)],
@@ -57,7 +58,11 @@ pub fn answer() -> Answer {
         red: [false, false, true][of(3)],
         open: [false, false, true][of(3)],
         unheard: [1.0, 1.0, 0.0][of(3)],
-    })
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 pub fn claim() -> Claim {
@@ -188,11 +193,17 @@ fn reasons(v: &Verdict) -> Vec<String> {
         served(&|| Box::new(WithoutFailing)) > served(&|| Box::new(AllAlike))
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", drawn()),
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

@@ -29,6 +29,11 @@ fn runs(attack: &Attack, fails: f64, count_errors: bool) -> Totals {
     all
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let whole = f64::from(attack.servers) * attack.fails.fraction();

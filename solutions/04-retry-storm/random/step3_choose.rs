@@ -92,7 +92,14 @@ fn reasons(v: &Verdict) -> Vec<String> {
         served(checkout.queue) - served(NO_BOUND) >= 1.0
     };
     let p99 = |t: &Totals| t.users.quantile(0.99).as_ms();
-    reasons_of(v, claim, &usual, &policy, (&lost(&usual), &p99), &better)
+    reasons_of(v, (format!("{checkout:?}"), claim), &usual, &policy, (&lost(&usual), &p99), &better)
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    let plan = answer();
+    let own = || system(test).3;
+    crate::seen(test, (plan.checkout, plan.claim), || (own(), own() == plan.checkout))
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

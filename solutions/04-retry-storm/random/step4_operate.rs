@@ -11,7 +11,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// When nothing is sent.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 enum Closes {
     Never,
     /// At so many failures.
@@ -23,6 +23,7 @@ enum Closes {
 }
 
 /// A policy as it was drawn.
+#[derive(Debug)]
 struct Drawn {
     tries: u32,
     pause: Time,
@@ -57,12 +58,12 @@ impl Policy for Drawn {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
     let claimed = crate::number() % 7 == 6;
     let mut of = crate::picks(if claimed { 0.9 } else { 0.5 }, 8);
     let closes = [Closes::Never, Closes::Never, Closes::Count(20), Closes::Share(1), Closes::Share(12), Closes::Share(50), Closes::OfShard(50)];
-    Box::new(Drawn {
+    Drawn {
         tries: [3, 1, 2, 3, 4, 10][of(6)],
         pause: ms([100, 0, 0, 10, 400, 3_000][of(6)]),
         random: [true, false][of(2)],
@@ -70,7 +71,11 @@ pub fn answer() -> Answer {
         one_more: [true, false][of(2)],
         only: [None, None, None, Some(Failure::Failed), Some(Failure::TimedOut)][of(5)],
         closes: closes[of(7)],
-    })
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 pub fn claim() -> Claim {
@@ -150,7 +155,7 @@ type Better<'a> = &'a dyn Fn(&System, Time, u64) -> bool;
 /// Holds the reasons for a policy in a system against other runs: `bound` is where a limit is relieved, and what that should lower.
 pub fn reasons_of(
     v: &Verdict,
-    claim: Claim,
+    (about, claim): (String, Claim),
     usual: &System,
     policy: &dyn Fn() -> Answer,
     (bound, lower): (&System, &dyn Fn(&Totals) -> f64),
@@ -204,10 +209,11 @@ pub fn reasons_of(
         better(&system, over, pool)
     };
     crate::claimed(v, &crate::Reasons {
+        about,
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
 
@@ -241,7 +247,12 @@ fn reasons(v: &Verdict) -> Vec<String> {
         };
         !back(&four, 60) && back(&answer, 120)
     };
-    reasons_of(v, claim(), &usual, &answer, (&stalled(&usual, 90), &failing), &better)
+    reasons_of(v, (format!("{:?}", drawn()), claim()), &usual, &answer, (&stalled(&usual, 90), &failing), &better)
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

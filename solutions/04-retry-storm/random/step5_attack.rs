@@ -34,6 +34,11 @@ fn run(attack: &Attack, budget: f64) -> (Slice, f64) {
     (all, served)
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let lost = (1.0 - attack.capacity_left.fraction()) * attack.lasting.as_secs();

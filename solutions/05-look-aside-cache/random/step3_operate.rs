@@ -10,6 +10,7 @@ use designs::look_aside_cache::{
 use judge::Verdict;
 
 /// A policy as it was drawn.
+#[derive(Debug)]
 struct Drawn {
     /// Whoever asked for the same less than this ago is waited for.
     again: Time,
@@ -37,16 +38,20 @@ impl Policy for Drawn {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
     let mut of = crate::picks(if crate::number() % 5 == 4 { 1.0 } else { 0.5 }, 6);
-    Box::new(Drawn {
+    Drawn {
         again: [secs(1), Time::ZERO, ms(200), secs(3), secs(10), secs(86_400)][of(6)],
         most: [50, 0, 3, 20, 200, 1_000, u32::MAX][of(7)],
         old: [[true, false][of(2)], [true, false][of(2)]],
         content: [false, false, true][of(3)],
         after: [OnError::Old, OnError::GiveUp, OnError::FetchAgain, OnError::Delete][of(4)],
-    })
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 pub fn claim() -> Claim {
@@ -150,12 +155,18 @@ fn reasons(v: &Verdict) -> Vec<String> {
     crate::claimed(
         v,
         &crate::Reasons {
+            about: format!("{:?}", drawn()),
             expects: claim.expects.map(of),
             value: &|which, pool| value(claim.expects[which], pool),
             binding: (format!("{:?}", claim.binding), &relief),
-            reverses: &reverses,
+            reverses: (format!("{:?}", claim.reverses_when), &reverses),
         },
     )
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

@@ -32,6 +32,11 @@ fn served(attack: &Attack, most: u32) -> f64 {
     100.0 * all.served(secs(40), secs(60))
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let mut found = Vec::new();

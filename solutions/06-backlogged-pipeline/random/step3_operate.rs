@@ -10,6 +10,7 @@ use designs::backlogged_pipeline::{
 use judge::Verdict;
 
 /// A policy as it was drawn.
+#[derive(Debug)]
 struct Drawn {
     newest: bool,
     /// What has less than this left is thrown away.
@@ -37,10 +38,10 @@ impl Policy for Drawn {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
     let mut of = crate::picks(if crate::number() % 5 == 4 { 1.0 } else { 0.5 }, 4);
-    Box::new(Drawn {
+    Drawn {
         newest: [true, false][of(2)],
         spare: [
             Some(secs(5)),
@@ -52,7 +53,11 @@ pub fn answer() -> Answer {
         ][of(6)],
         oldest: [mins(1_000), mins(5), mins(10), mins(30), mins(60), mins(120)][of(6)],
         most: [u32::MAX, 0, 50, 500, 3_000][of(5)],
-    })
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 pub fn claim() -> Claim {
@@ -156,12 +161,18 @@ fn reasons(v: &Verdict) -> Vec<String> {
     crate::claimed(
         v,
         &crate::Reasons {
+            about: format!("{:?}", drawn()),
             expects: claim.expects.map(of),
             value: &|which, pool| value(claim.expects[which], pool),
             binding: (format!("{:?}", claim.binding), &relief),
-            reverses: &reverses,
+            reverses: (format!("{:?}", claim.reverses_when), &reverses),
         },
     )
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

@@ -34,6 +34,11 @@ fn in_time(attack: &Attack, newest: bool) -> f64 {
     100.0 * judged.in_time as f64 / judged.notices as f64
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let mut found = Vec::new();

@@ -134,11 +134,19 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         }
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", basket),
         expects: claim.expects.map(expected),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    let plan = answer();
+    let own = || about(test).0(&plan);
+    crate::seen(test, (plan.basket, &plan.claim), || (own(), plan.basket == plan.prices && plan.prices == plan.history))
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

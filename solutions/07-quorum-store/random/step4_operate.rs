@@ -74,14 +74,14 @@ impl Policy for Rule {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Rule {
     let mut luck = crate::luck();
     let mut pick = |of: u64| luck.below(0, of) as usize;
     if crate::number() % 5 == 4 {
         // The claim's test: rules that somebody might have reasons for.
         let merge = [Merge::History, Merge::History, Merge::History, Merge::Both, Merge::HistoryThenLater][pick(5)];
         let from = ms([100, 200, 200, 1_000][pick(4)]);
-        return Box::new(Rule { merge, from, until: Time::MAX, lacking: 1 });
+        return Rule { merge, from, until: Time::MAX, lacking: 1 };
     }
     let all = [
         Merge::First,
@@ -99,7 +99,11 @@ pub fn answer() -> Answer {
     let merge = all[pick(18).min(10)];
     let from = ms([0, 1, 20, 60, 100, 150, 200, 200, 300, 500, 1_000, 4_000, 12_000, 30_000][pick(14)]);
     let until = [secs(2), secs(10), Time::MAX, Time::MAX, Time::MAX, Time::MAX][pick(6)];
-    Box::new(Rule { merge, from, until, lacking: [2, 1, 1, 1, 1][pick(5)] })
+    Rule { merge, from, until, lacking: [2, 1, 1, 1, 1][pick(5)] }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 /// About what is so with a good rule, or not.
@@ -193,8 +197,7 @@ fn pool(setup: &Setup, policy: &dyn Fn() -> Answer, pool: u64) -> Merged {
 fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
     let claim = claim();
     let cut = setup("loses_hardly_anything_in_a_cut");
-    let in_cut: Vec<Merged> = (1..=4).map(|nth| pool(&cut, &answer, nth)).collect();
-    let in_cut = |nth: u64| in_cut[nth as usize - 1];
+    let in_cut = |nth| pool(&cut, &answer, nth);
     let share = |part: u64, whole: u64| 100.0 * part as f64 / whole as f64;
     let back = |m: Merged| share(m.came_back, m.removes);
     let repairs = |m: Merged| share(m.mended, m.reads);
@@ -224,7 +227,8 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         (MergeLimit::Patience, with(&|b| b.patience = ms(45))),
     ];
     let relief = |nth| {
-        let gain = |setup| 1.0 - back(pool(setup, &answer, nth)) / back(in_cut(nth));
+        let before = back(in_cut(nth));
+        let gain = |setup| 1.0 - back(pool(setup, &answer, nth)) / before;
         relieved.iter().map(|(limit, setup)| (format!("{limit:?}"), gain(setup))).collect()
     };
     let clock = || -> Answer {
@@ -244,11 +248,17 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         wrong(&answer) < wrong(&clock)
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", drawn()),
         expects: claim.expects.map(expected),
         value: &|which, nth| value(claim.expects[which], nth),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

@@ -45,6 +45,11 @@ fn out_of_order(told: &Told) -> bool {
     missed || news == [Some(true), Some(false)]
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let mut found = Vec::new();

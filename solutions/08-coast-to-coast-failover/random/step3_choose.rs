@@ -67,11 +67,18 @@ fn setup(test: &str) -> (Setup, bool) {
     }
 }
 
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    let plan = answer();
+    let own = || if setup(test).1 { plan.ledger } else { plan.chat };
+    crate::seen(test, (plan.chat, &plan.claim), || (own(), plan.ledger == plan.chat))
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let plan = answer();
     if v.test.starts_with("the_claim") {
         let (long_cut, _) = setup("the_chat_bounds_what_a_long_cut_strands");
-        return untrue_of(v, plan.claim, &|| Box::new(plan.chat), &long_cut, |shown| shown.stranded);
+        return untrue_of(v, (format!("{:?}", plan.chat), plan.claim), &|| Box::new(plan.chat), &long_cut, |shown| shown.stranded);
     }
     let (setup, ledgers) = setup(&v.test);
     let (own, other) = if ledgers { (plan.ledger, plan.chat) } else { (plan.chat, plan.ledger) };

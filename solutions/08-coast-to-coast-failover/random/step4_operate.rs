@@ -79,7 +79,7 @@ impl Policy for Rule {
     }
 }
 
-fn rule() -> Rule {
+fn drawn() -> Rule {
     let mut luck = crate::luck();
     let mut pick = |of: u64| luck.below(0, of) as usize;
     if crate::number() % 7 == 6 {
@@ -132,7 +132,7 @@ fn rule() -> Rule {
 }
 
 pub fn answer() -> Answer {
-    Box::new(rule())
+    Box::new(drawn())
 }
 
 pub fn claim() -> Claim {
@@ -301,7 +301,7 @@ fn pool(setup: &Setup, policy: &dyn Fn() -> Answer, nth: u64) -> Shown {
 /// Holds the verdict on a claim against other runs; `binds` is lowered by what binds, in the situation of a test.
 pub fn untrue_of(
     v: &Verdict,
-    claim: Claim,
+    (about, claim): (String, Claim),
     policy: &dyn Fn() -> Answer,
     binding: &Setup,
     binds: fn(&Shown) -> f64,
@@ -348,21 +348,27 @@ pub fn untrue_of(
                 Setup { east_share: (value / 100.0).min(1.0), ..setup("keeps_one_history_in_a_long_cut", 0) }
             }
         };
-        let waits = || -> Answer { Box::new(Rule { freeze: Freeze::Never, promote: None, ..rule() }) };
+        let waits = || -> Answer { Box::new(Rule { freeze: Freeze::Never, promote: None, ..drawn() }) };
         pool(&setup, policy, nth).hurt < pool(&setup, &waits, nth).hurt
     };
     crate::claimed(v, &crate::Reasons {
+        about,
         expects: claim.expects.map(expected),
         value: &|which, nth| value(claim.expects[which], nth),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {
     if v.test == "the_claim_holds" {
         let lost = setup("is_back_when_the_databases_are_lost", 0);
-        return untrue_of(v, claim(), &answer, &lost, |shown| shown.repair);
+        return untrue_of(v, (format!("{:?}", drawn()), claim()), &answer, &lost, |shown| shown.repair);
     }
     let raw = Raw::of(&answer, |seed| setup(&v.test, seed));
     let mut found = raw.unlike(v);
@@ -371,7 +377,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
         }
     };
-    let (rule, west) = (rule(), raw.promoted(Site::West));
+    let (rule, west) = (drawn(), raw.promoted(Site::West));
     let (others, all) = ([1, 2], [0, 1, 2]);
     match v.belief.as_deref() {
         None => {}

@@ -46,6 +46,11 @@ fn did(attack: &Attack, freeze_s: u64) -> Did {
     all
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let mut found = Vec::new();

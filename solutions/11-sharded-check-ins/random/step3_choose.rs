@@ -134,12 +134,18 @@ fn reasons(v: &Verdict) -> Vec<String> {
     crate::claimed(
         v,
         &crate::Reasons {
+            about: format!("{:?}", choice),
             expects: claim.expects.map(of),
             value: &|which, pool| value(claim.expects[which], pool),
             binding: (format!("{:?}", claim.binding), &relief),
-            reverses: &reverses,
+            reverses: (format!("{:?}", claim.reverses_when), &reverses),
         },
     )
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (answer().orders, claim()), || site(test).choice)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

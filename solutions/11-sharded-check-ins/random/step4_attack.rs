@@ -25,6 +25,11 @@ fn answered(attack: &Attack, watch: Watch) -> f64 {
     100.0 * runs.iter().sum::<f64>() / 3.0
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let mut found = Vec::new();

@@ -12,7 +12,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// Whose errors count.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 enum Whose {
     Nobody,
     All,
@@ -21,6 +21,7 @@ enum Whose {
 }
 
 /// A policy as it was drawn.
+#[derive(Debug)]
 struct Drawn {
     first: Time,
     later: Time,
@@ -67,11 +68,11 @@ impl Policy for GoesOn {
     }
 }
 
-pub fn answer() -> Answer {
+fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
     let mut of = crate::picks(if crate::number() % 7 == 6 { 1.0 } else { 0.5 }, 12);
     let first = [hours(5), hours(4), minutes(5), minutes(10), hours(1), hours(3), hours(4), hours(9), hours(500)][of(9)];
-    Box::new(Drawn {
+    Drawn {
         first,
         later: [minutes(5), hours(1), hours(4), first, first][of(5)],
         reads: [20, 0, 1, 10, 20, 100, 300][of(7)],
@@ -83,7 +84,11 @@ pub fn answer() -> Answer {
         when_bad: [Next::Rollback, Next::UseLastGood, Next::Rollback, Next::Rollback][of(4)],
         patience: [1, 1, 2, 4][of(4)],
         bad: 0,
-    })
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(drawn())
 }
 
 /// About what is so with a good policy, or not.
@@ -192,11 +197,17 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         pool(&later, &answer, nth).0 <= 0.2 * pool(&later, &goes_on, nth).0
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", drawn()),
         expects: claim.expects.map(expected),
         value: &|which, nth| value(claim.expects[which], nth),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    crate::seen(test, (drawn(), claim()), drawn)
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

@@ -45,6 +45,11 @@ fn runs(attack: &Attack, stages: [u64; 3]) -> Vec<Outcome> {
     crate::seeds(8).map(run).collect()
 }
 
+/// What a test sees of the answer.
+pub fn judged(_: &str) -> String {
+    format!("{:?}", answer())
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let attack = answer();
     let outside = attack.read_from > hours(48)

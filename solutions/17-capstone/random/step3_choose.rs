@@ -127,10 +127,11 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         ages.quantile(0.99) > world.seen_within || 12.0 * world.month(&a).0 + stopped < 12.0 * world.month(&b).0
     };
     crate::claimed(v, &crate::Reasons {
+        about: format!("{:?}", depots),
         expects: claim.expects.map(expected),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
-        reverses: &reverses,
+        reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
 
@@ -159,6 +160,14 @@ fn rule(v: &Verdict) -> Vec<String> {
         found.push(format!("on ordinary days the machines are {:.2} busy; told {:?}", usual(&c), v.assumes));
     }
     found
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    match test {
+        "machines_keep_the_owners_rule_after_a_loss" => format!("{:?}", answer()),
+        _ => crate::seen(test, (answer().depots, claim()), || tried(test).0),
+    }
 }
 
 pub fn untrue(v: &Verdict) -> Vec<String> {

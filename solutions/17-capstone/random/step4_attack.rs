@@ -37,9 +37,18 @@ fn keep(card: &Card, share: f64) -> [bool; 2] {
     })
 }
 
+fn card(test: &str) -> Card {
+    if test.contains("breaks_a") { answer().against_a } else { answer().against_b }
+}
+
+/// What a test sees of the answer.
+pub fn judged(test: &str) -> String {
+    format!("{:?}", card(test))
+}
+
 pub fn untrue(v: &Verdict) -> Vec<String> {
     let of_a = v.test.contains("breaks_a");
-    let card = if of_a { answer().against_a } else { answer().against_b };
+    let card = card(&v.test);
     let mut found = Vec::new();
     let mut check = |what: &str, so: bool| {
         if !so {

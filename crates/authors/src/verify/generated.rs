@@ -1,9 +1,10 @@
-//! A workspace of its own below `target/dsr-verify`: the pristine starter, and all wrong answers and styles as modules of one crate.
+//! A workspace of its own below `target/dsr-verify`: the pristine starter, all wrong answers and styles as modules of one crate, and the
+//! answers at random as modules of another.
 //!
-//! The learner's folders are never touched, and hundreds of answers cost two builds.
+//! The learner's folders are never touched, and hundreds of answers cost three builds.
 
 use super::matrix::{self, Wrong};
-use super::random::{self, Drawn, SAID};
+use super::random::{self, DRAWS, Drawn};
 use super::starters;
 use super::styles::{self, Style};
 use crate::answers;
@@ -26,6 +27,8 @@ pub(super) struct Workspace {
     pub(super) starter: String,
     /// Package with the wrong answers and the styles.
     pub(super) wrong: String,
+    /// Package with what draws answers at random.
+    pub(super) random: String,
     /// The wrong answers.
     pub(super) answers: Vec<Wrong>,
     /// Right answers besides the solution's.
@@ -45,6 +48,7 @@ impl Workspace {
             target,
             starter: format!("starter-{}", entry.folder),
             wrong: format!("wrong-{}", entry.folder),
+            random: format!("random-{}", entry.folder),
             answers: matrix::read(place, entry)?,
             styles: styles::read(place, entry)?,
             drawn: random::read(place, entry)?,
@@ -66,7 +70,12 @@ impl Workspace {
             }
         }
         made.write_starter(place, entry)?;
-        made.write_wrong(place, entry)?;
+        let wrong = made.answers.iter().map(|a| (a.module(), &a.step, &a.path));
+        let styles = made.styles.iter().map(|a| (a.module(), &a.step, &a.path));
+        made.write_answers(place, entry, "wrong", wrong.chain(styles), ["", ""])?;
+        let drawn = made.drawn.iter().map(|a| (a.module(), &a.step, &a.path));
+        let asked: String = made.drawn.iter().map(|a| a.asked(&made.random.replace('-', "_"))).collect();
+        made.write_answers(place, entry, "random", drawn, [DRAWS, &asked])?;
         Ok(made)
     }
 
@@ -93,11 +102,19 @@ impl Workspace {
         Ok(())
     }
 
-    fn write_wrong(&self, place: &Place, entry: &Entry) -> Result<()> {
+    /// Writes a package of answers, each a module with its step and its file. `begin` is what its library and its tests begin with.
+    fn write_answers<'a>(
+        &self,
+        place: &Place,
+        entry: &Entry,
+        name: &str,
+        answers: impl Iterator<Item = (String, &'a String, &'a PathBuf)>,
+        begin: [&str; 2],
+    ) -> Result<()> {
         let exercise = place.exercise(&entry.folder);
-        let folder = self.root.join("wrong");
-        let mut manifest = package_manifest(&files::read_text(&exercise.join("Cargo.toml"))?, &self.wrong)?;
-        let lib = self.wrong.replace('-', "_");
+        let (folder, package) = (self.root.join(name), format!("{name}-{}", entry.folder));
+        let mut manifest = package_manifest(&files::read_text(&exercise.join("Cargo.toml"))?, &package)?;
+        let lib = package.replace('-', "_");
         manifest.insert(
             "lib".into(),
             table([("name", lib.clone().into()), ("doctest", false.into())]),
@@ -108,7 +125,7 @@ impl Workspace {
         );
         // What draws answers, and runs them again.
         if let Some(dependencies) = manifest.get_mut("dependencies").and_then(toml::Value::as_table_mut) {
-            for ours in ["sim", "serde_json"] {
+            for ours in ["sim", "serde", "serde_json"] {
                 dependencies.insert(ours.into(), table([("workspace", true.into())]));
             }
         }
@@ -116,12 +133,8 @@ impl Workspace {
         manifest.insert("lints".into(), table([("rust", table([("warnings", "allow".into())]))]));
         write_if_new(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
 
-        let head = "//! Written by `cargo learn verify`.\n";
-        let (mut modules, mut tests) = (format!("{head}{DRAWS}"), head.to_owned());
-        let wrong = self.answers.iter().map(|a| (a.module(), &a.step, &a.path));
-        let styles = self.styles.iter().map(|a| (a.module(), &a.step, &a.path));
-        let drawn = self.drawn.iter().map(|a| (a.module(), &a.step, &a.path));
-        for (module, step, path) in wrong.chain(styles).chain(drawn) {
+        let [mut modules, mut tests] = begin.map(|begin| format!("//! Written by `cargo learn verify`.\n{begin}"));
+        for (module, step, path) in answers {
             let source = files::read_text(&exercise.join(format!("tests/{step}.rs")))?;
             let named = modules_named(&source, &library(entry));
             modules += &format!(
@@ -151,18 +164,13 @@ impl Workspace {
                 text_of(&copy)
             );
         }
-        for (module, step) in self.drawn.iter().map(|a| (a.module(), &a.step)) {
-            tests += &format!(
-                "mod {module}_said {{\n    #[test]\n    fn {SAID}() {{\n        {lib}::said({lib}::{module}::{step}::untrue)\n    }}\n}}\n"
-            );
-        }
         write_if_new(&folder.join("src/lib.rs"), &modules)?;
         write_if_new(&folder.join("tests/all.rs"), &tests)
     }
 }
 
-/// What modules with answers at random find in the generated crate.
-const DRAWS: &str = include_str!("draws.rs");
+/// The profile for thousands of answers: all is compiled for speed, and an overflow is still a panic, as it is for a learner.
+pub(super) const MANY: &str = "many";
 
 /// Name of the exercise's library.
 fn library(entry: &Entry) -> String {
@@ -222,7 +230,7 @@ fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
     workspace.retain(|k, _| ["package", "dependencies", "lints", "resolver"].contains(&k));
     workspace.insert(
         "members".into(),
-        vec![toml::Value::from("starter"), "wrong".into()].into(),
+        vec![toml::Value::from("starter"), "wrong".into(), "random".into()].into(),
     );
     if let Some(dependencies) = workspace.get_mut("dependencies").and_then(toml::Value::as_table_mut) {
         for (_, dependency) in dependencies.iter_mut() {
@@ -234,9 +242,9 @@ fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
     }
     let mut out = toml::Table::new();
     out.insert("workspace".into(), workspace.into());
-    if let Some(dev) = root.get("profile").and_then(|p| p.get("dev")) {
-        out.insert("profile".into(), table([("dev", dev.clone())]));
-    }
+    let dev = root.get("profile").and_then(|p| p.get("dev")).cloned();
+    let many = table([("inherits", "release".into()), ("codegen-units", 1.into()), ("overflow-checks", true.into())]);
+    out.insert("profile".into(), table([("dev", dev.unwrap_or(table([]))), (MANY, many)]));
     Ok(toml::to_string(&out)?)
 }
 

@@ -25,8 +25,8 @@ use crate::place::Place;
 use crate::steps::Entry;
 use crate::term::{Tone, say};
 use anyhow::Result;
+pub(crate) use random::Answers;
 use shard::Shard;
-use std::ops::Range;
 use std::time::Instant;
 
 /// What is asked for.
@@ -38,9 +38,7 @@ pub(crate) struct Wanted {
     /// `i/n`: only every n-th part of the work.
     pub(crate) shard: Option<String>,
     /// Answers drawn at random for each step.
-    pub(crate) answers: Range<u64>,
-    /// Nothing but these.
-    pub(crate) only_random: bool,
+    pub(crate) answers: Answers,
     /// Nothing but what each limit can tell.
     pub(crate) only_limits: bool,
     /// Copy exercises/ over the pristine starters first.
@@ -124,8 +122,8 @@ fn compiled(session: &Session, entry: &Entry, wanted: &Wanted, shard: &Shard) ->
             limits::check(place, entry, &made)
         });
     }
-    if wanted.only_random {
-        return drawn(session, &made, &wanted.answers, shard);
+    if wanted.answers.many {
+        return drawn(session, entry, &made, &wanted.answers, shard);
     }
     // Right answers are all that this asks for.
     let all = !wanted.accept_reached;
@@ -168,19 +166,19 @@ fn compiled(session: &Session, entry: &Entry, wanted: &Wanted, shard: &Shard) ->
         })?;
     }
     if all {
-        wrong += drawn(session, &made, &wanted.answers, shard)?;
+        wrong += drawn(session, entry, &made, &wanted.answers, shard)?;
     }
     Ok(wrong)
 }
 
 /// Answers at random, a step a piece of work.
-fn drawn(session: &Session, made: &generated::Workspace, answers: &Range<u64>, shard: &Shard) -> Result<usize> {
+fn drawn(session: &Session, entry: &Entry, made: &generated::Workspace, answers: &Answers, shard: &Shard) -> Result<usize> {
     let steps = shard.ours(&made.drawn);
-    if steps.is_empty() || answers.is_empty() {
+    if steps.is_empty() || answers.numbers.is_empty() {
         return Ok(0);
     }
     part(session, "answers at random are told what is so", || {
-        random::check(made, &steps, answers)
+        random::check(&session.place, entry, made, &steps, answers)
     })
 }
 

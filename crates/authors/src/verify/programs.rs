@@ -24,6 +24,11 @@ pub(super) struct Programs {
 impl Programs {
     /// Compiles the tests of `package` in the workspace at `root`; `target` is the target folder, if not the usual one.
     pub(super) fn compile(root: &Path, package: &str, target: Option<&Path>) -> Result<Programs> {
+        Programs::compile_as("test", root, package, target)
+    }
+
+    /// The same with one of cargo's profiles.
+    pub(super) fn compile_as(profile: &str, root: &Path, package: &str, target: Option<&Path>) -> Result<Programs> {
         let mut command = Command::new(runner::cargo());
         command
             .args([
@@ -34,6 +39,8 @@ impl Programs {
                 "--message-format=json",
                 "--package",
                 package,
+                "--profile",
+                profile,
             ])
             .current_dir(root)
             .stdin(Stdio::null())

@@ -1,7 +1,29 @@
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+
+/// How far `list` has come beyond the number in DSR_ANSWER.
+static FURTHER: AtomicU64 = AtomicU64::new(0);
+
+fn asked(name: &str) -> u64 {
+    std::env::var(name).ok().and_then(|n| n.parse().ok()).unwrap_or(0)
+}
+
 /// The answer's number. It is judged in the step's test of that number; after the last test comes the first again.
 pub fn number() -> u64 {
-    let number = std::env::var("DSR_ANSWER").ok().and_then(|n| n.parse().ok());
-    number.unwrap_or(0)
+    asked("DSR_ANSWER") + FURTHER.load(Relaxed)
+}
+
+/// Prints a line an answer, up to DSR_UNTIL: its test, and what that sees of it.
+pub fn list(tests: &[&str], judged: fn(&str) -> String) {
+    while number() < asked("DSR_UNTIL") {
+        let test = tests[number() as usize % tests.len()];
+        println!("\n> {test} {}", judged(test));
+        FURTHER.fetch_add(1, Relaxed);
+    }
+}
+
+/// What a test sees: that of a claim the reasons with what they are for, any other its own part of the answer.
+pub fn seen<T: std::fmt::Debug>(test: &str, claimed: impl std::fmt::Debug, part: impl FnOnce() -> T) -> String {
+    if test.starts_with("the_claim") { format!("{claimed:?}") } else { format!("{:?}", part()) }
 }
 
 /// Random numbers that are the answer's own: the same each time that it is asked for.
@@ -38,21 +60,18 @@ pub fn seeds(runs: u64) -> std::ops::Range<u64> {
     first..first + runs * (1 + LOOK.get())
 }
 
-/// Names each sentence of the verdicts in DSR_SAID that is not so.
+/// Prints each sentence of the verdict in DSR_SAID that is not so.
 pub fn said(untrue: fn(&judge::Verdict) -> Vec<String>) {
     let Ok(text) = std::env::var("DSR_SAID") else { return };
-    let verdicts: Vec<judge::Verdict> = serde_json::from_str(&text).expect("verdicts");
-    let refuted = |v| {
-        let looks = (0..LOOKS).map(|look| {
-            LOOK.set(look);
-            untrue(v)
-        });
-        looks.take_while(|found| !found.is_empty()).collect::<Vec<_>>()
-    };
-    let all = verdicts.iter().map(refuted);
-    let found: Vec<String> = all.filter(|looks| looks.len() as u64 == LOOKS).flat_map(|mut looks| looks.swap_remove(0)).collect();
-    found.iter().for_each(|what| println!("\nuntrue: {what}"));
-    assert!(found.is_empty());
+    let verdict = serde_json::from_str(&text).expect("a verdict");
+    let looks = (0..LOOKS).map(|look| {
+        LOOK.set(look);
+        untrue(&verdict)
+    });
+    let refuted: Vec<_> = looks.take_while(|found| !found.is_empty()).collect();
+    if refuted.len() as u64 == LOOKS {
+        refuted[0].iter().for_each(|what| println!("\n> {what}"));
+    }
 }
 
 /// Names the values of a verdict that are not those of other runs, and limits that they miss though the answer passes. `least` is the fewest runs
@@ -92,14 +111,24 @@ pub fn unlike<T>(v: &judge::Verdict, least: u64, runs: &[T], value: impl Fn(&str
 
 /// What other runs show of the reasons that a claim gives. They are asked for in pools, by the number of the pool.
 pub struct Reasons<'a> {
+    /// What they are reasons for. Many claims are about the same policy or settings, and its runs are made once.
+    pub about: String,
     /// Both expectations: what a verdict calls the objective, and the interval.
     pub expects: [(&'a str, (f64, f64)); 2],
     /// The value of the first or of the second objective.
     pub value: &'a dyn Fn(usize, u64) -> f64,
     /// The limit that is said to bind, and by which share the relief of each limit lowers what it should.
     pub binding: (String, &'a dyn Fn(u64) -> Vec<(String, f64)>),
-    /// Is the first of the two choices the better one, at so many times the value that is said to reverse it?
-    pub reverses: &'a dyn Fn(u64, f64) -> bool,
+    /// What is said to reverse the choice; and is the first of the two the better one, at so many times that value?
+    pub reverses: (String, &'a dyn Fn(u64, f64) -> bool),
+}
+
+impl Reasons<'_> {
+    fn once<T: serde::Serialize + serde::de::DeserializeOwned>(&self, question: &str, pool: u64, work: impl FnOnce() -> T) -> T {
+        let folder = std::path::PathBuf::from(std::env::var_os("DSR_KEPT").expect("a folder"));
+        let Ok(found) = kept::or(&folder, (&self.about, question, pool), || Ok::<_, std::convert::Infallible>(work()));
+        found
+    }
 }
 
 /// Names what is not so in the verdict on a claim: that a reason is missed as it says, and that those before it hold.
@@ -131,14 +160,11 @@ pub fn claimed(v: &judge::Verdict, reasons: &Reasons) -> Vec<String> {
     let mut found = Vec::new();
     let mut check = |part: usize, so: bool, shown: String| {
         if !so {
-            found.push(format!(
-                "{}: {}: other runs show {shown}; told {:?}",
-                v.test, parts[part], v.instead
-            ));
+            found.push(format!("{}: other runs show {shown}; told {:?}", parts[part], v.instead));
         }
     };
-    for (part, (_, (low, high))) in reasons.expects.iter().enumerate().take(missed + 1) {
-        let (is, spread) = pools(&|pool| (reasons.value)(part, pool));
+    for (part, (what, (low, high))) in reasons.expects.iter().enumerate().take(missed + 1) {
+        let (is, spread) = pools(&|pool| reasons.once(what, pool, || (reasons.value)(part, pool)));
         // Whom one of three pools lets pass, passes.
         let room = 4.0 * spread + 0.02 * is.abs();
         let so = match part == missed {
@@ -150,7 +176,7 @@ pub fn claimed(v: &judge::Verdict, reasons: &Reasons) -> Vec<String> {
     }
     if missed >= 2 {
         let (claimed, relief) = &reasons.binding;
-        let all: Vec<Vec<(String, f64)>> = numbers().map(relief).collect();
+        let all: Vec<Vec<(String, f64)>> = numbers().map(|pool| reasons.once("binding", pool, || relief(pool))).collect();
         let gain = |limit: usize| pools(&|pool| all[(pool - 1) as usize % 4][limit].1);
         let own = all[0]
             .iter()
@@ -172,9 +198,9 @@ pub fn claimed(v: &judge::Verdict, reasons: &Reasons) -> Vec<String> {
         check(2, so, format!("{own:.3} of at most {most:.3}"));
     }
     if missed >= 3 {
-        let differ = numbers()
-            .filter(|pool| (reasons.reverses)(*pool, 0.8) != (reasons.reverses)(*pool, 1.25))
-            .count();
+        let (claimed, first) = &reasons.reverses;
+        let differs = |pool: &u64| reasons.once(claimed, *pool, || first(*pool, 0.8) != first(*pool, 1.25));
+        let differ = numbers().filter(differs).count();
         // Here too one of three is enough to pass.
         check(
             3,
