@@ -43,7 +43,10 @@ fn run() -> Result<Outcome> {
     let design = text("design").map(|d| session.catalogue.design(d)).transpose()?;
     let wanted = Wanted {
         pools: m.get_one::<u64>("pools").copied().unwrap_or(1),
-        answers: Answers { numbers: m.get_one::<Range<u64>>("random").cloned().unwrap_or(0..6), many: m.contains_id("random") },
+        answers: Answers {
+            numbers: m.get_one::<Range<u64>>("random").cloned().unwrap_or(0..6),
+            many: m.contains_id("random"),
+        },
         only_limits: m.get_flag("limits"),
         texts: m.get_flag("texts"),
         accept_starters: m.get_flag("accept"),

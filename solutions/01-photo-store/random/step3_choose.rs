@@ -6,7 +6,6 @@ use designs::photo_store::sizing::{World, album, archive};
 use designs::photo_store::system::{Pod, PodRun, Totals, steady};
 use designs::photo_store::{Choice, Claim, Expect, Layout, Plan, Quantity, Resource, dollars, gb, ms, percent};
 use judge::Verdict;
-use sim::parts::Merge;
 
 pub fn answer() -> Plan {
     let mut luck = crate::luck();
@@ -22,8 +21,7 @@ pub fn answer() -> Plan {
     let album = choice(&[1, 2, 2, 3, 4, 6]);
     // One plan in three is about right, and most of those whose claim is judged.
     let near = |layout, machines, copies, memory| Choice { layout, machines, copies, memory: gb(memory) };
-    let claimed = crate::number() % 6 == 5;
-    let right = one_of(&[0, 1, 2]) == 0 || claimed && one_of(&[0, 1, 2]) > 0;
+    let right = one_of(&[0, 1, 2]) == 0 || crate::is_claimed() && one_of(&[0, 1, 2]) > 0;
     let photos = if right { near(Layout::Needles, one_of(&[6, 6, 6, 6, 7]), 3, one_of(&[2, 4, 8, 8, 16])) } else { photos };
     let archive = if right { near(Layout::Needles, one_of(&[16, 17, 18]), 2, one_of(&[1, 4, 8])) } else { archive };
     let album = if right { near(Layout::Files, one_of(&[2, 3]), 2, one_of(&[4, 8, 16])) } else { album };
@@ -77,10 +75,12 @@ fn one_run(world: World, choice: Choice, (fall, lost): (f64, u32), reads: f64, s
     PodRun::new(&pod, seed).finish().totals().remove(1)
 }
 
+fn runs(world: World, choice: Choice, fall: f64, lost: u32) -> Vec<Totals> {
+    crate::seeds(3).map(|seed| one_run(world, choice, (fall, lost), 20_000.0, seed)).collect()
+}
+
 fn run(world: World, choice: Choice, fall: f64, lost: u32) -> Totals {
-    let mut all = Totals::default();
-    crate::seeds(3).for_each(|seed| all.merge(&one_run(world, choice, (fall, lost), 20_000.0, seed)));
-    all
+    crate::merged(&runs(world, choice, fall, lost))
 }
 
 fn p99(t: &Totals) -> f64 {
@@ -171,6 +171,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "files",
         reverses: (format!("{:?}", claim.reverses_when), &|_, times| files_at(claim.reverses_when.1 * times)),
     });
     let (from, to) = match claim.reverses_when.0 {
@@ -186,6 +187,44 @@ fn reasons(v: &Verdict) -> Vec<String> {
     found
 }
 
+/// The numbers of a verdict's sentences: from the runs, or by the brief's table.
+fn numbers((w, c, _, lost): (World, Choice, f64, u32), t: &Totals) -> Vec<(&'static str, f64)> {
+    let (machines, copies) = (f64::from(c.machines), f64::from(c.copies));
+    let (per_read, busy) = (t.operations as f64 / (t.reads - t.unreadable) as f64, 100.0 * t.work.as_secs() / t.room.as_secs());
+    let reads = |fall: f64| w.requests * (1.0 - (w.hits.0 - fall) / 100.0);
+    // A machine has twelve disks of 3 TB, and each does a hundred operations a second.
+    let asked = |fall, lost: u32| reads(fall) * per_read / (12.0 * (machines - f64::from(lost)));
+    let bytes = w.images * 80e3 * copies;
+    vec![
+        ("| {} machine", machines),
+        ("at {} in all", price(&c, w.pods)),
+        ("room for {} of the copies", 100.0 * (machines * 36e12 / bytes).min(machines / copies)),
+        ("{} of the photos had all", 100.0 - left(&w, &c, lost)),
+        ("{} disk operations", per_read),
+        ("disks {} busy", busy),
+        ("reads within {}", t.times.quantile(0.5).as_secs()),
+        ("99 % within {}", p99(t) / 1e3),
+        ("could be, and {} busy", busy),
+        ("asked for {} of the", asked(10.0, lost)),
+        ("{} reads reached the store", reads(10.0) / reads(0.0)),
+        ("the disks, {} busy then", asked(0.0, lost)),
+        ("{} busy with every machine", asked(10.0, 0)),
+        ("{} at the usual hit rate", asked(0.0, lost)),
+        ("lower rate they were {}", busy),
+        ("with {} of ", f64::from(lost).min(machines)),
+        ("of {} gone", machines),
+        ("index of a machine took {} GB", w.images * copies * 10.0 / machines / 1e9),
+        ("of {} GB; a read", c.memory.0 / 1e9),
+        ("of the {} went into software", price(&c, w.pods)),
+        ("{} machines share", machines),
+        ("bytes of {} copies", copies),
+        ("asked for {} disks", bytes / 3e12),
+        ("the reads for {}", reads(10.0) * per_read / 70.0),
+        ("the disks were {} busy", busy),
+        ("fitted on {} machines", (bytes / 36e12).ceil()),
+    ]
+}
+
 /// What a test sees of the answer.
 pub fn judged(test: &str) -> String {
     crate::seen(test, (answer().photos, answer().claim), || service(test).1)
@@ -199,7 +238,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut found = Vec::new();
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; {choice:?}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; {choice:?}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     if choice.machines == 0 {
@@ -207,7 +246,8 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         return found;
     }
     // Nobody simulates more than can be paid for.
-    let t = run(world, Choice { machines: choice.machines.min(120), ..choice }, fall, lost);
+    let runs = runs(world, Choice { machines: choice.machines.min(120), ..choice }, fall, lost);
+    let t: Totals = crate::merged(&runs);
     let readable = 100.0 * (1.0 - (t.unreadable + t.given_up) as f64 / t.reads as f64);
     for m in &v.measured {
         let value = match m.objective.as_str() {
@@ -260,6 +300,6 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 3, &runs, |runs| numbers(service(&v.test), &crate::merged(runs.iter().copied()))));
     found
 }
-

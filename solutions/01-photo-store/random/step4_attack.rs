@@ -4,7 +4,6 @@ use designs::photo_store::sizing::World;
 use designs::photo_store::system::{Pod, PodRun, Totals, steady};
 use designs::photo_store::{Attack, Choice, Layout, gb, kb, ms, percent, secs};
 use judge::Verdict;
-use sim::parts::Merge;
 
 pub fn answer() -> Attack {
     let mut luck = crate::luck();
@@ -17,14 +16,12 @@ pub fn answer() -> Attack {
 }
 
 /// Needles with so much memory, on six machines of which one is gone, filled with images of a size.
-fn run(memory: u32, image: f64) -> Totals {
+fn runs(memory: u32, image: f64) -> Vec<Totals> {
     let Attack { requests_per_second, edge_hits, .. } = answer();
     let world = World { images: 36e12 / image, image: kb(1) * (image / 1e3), requests: requests_per_second, hits: edge_hits, ..World::default() };
     let choice = Choice { layout: Layout::Needles, machines: 6, copies: 3, memory: gb(memory) };
     let pod = Pod { world, choice, lost: 1, phases: steady(edge_hits, ms(500), secs(5)) };
-    let mut all = Totals::default();
-    crate::seeds(6).for_each(|seed| all.merge(&PodRun::new(&pod, seed).finish().totals()[1]));
-    all
+    crate::seeds(6).map(|seed| PodRun::new(&pod, seed).finish().totals().remove(1)).collect()
 }
 
 /// What a test sees of the answer.
@@ -44,23 +41,41 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         check("it is within the bounds", image < 2e3);
         return found;
     }
-    let p99 = |memory, image| run(memory, image).times.quantile(0.99).as_ms();
-    let [calm, lean, roomy] = [p99(4, 80e3), p99(4, image), p99(32, image)];
+    let p99 = |t: &Totals| t.times.quantile(0.99).as_ms();
+    let calm = p99(&crate::merged(&runs(4, 80e3)));
+    // A load that is too much by itself is told with the usual images.
+    let is_too_much = v.observed.starts_with("with images of 80 KB");
+    let both = [4, 32].map(|memory| runs(memory, if is_too_much { 80e3 } else { image }));
+    let [with_4, with_32]: [Totals; 2] = both.each_ref().map(crate::merged);
+    let (lean, roomy) = (p99(&with_4), p99(&with_32));
     let (broken, kept) = (|p99: f64| p99 > 117.0, |p99: f64| p99 < 143.0);
     if v.passed {
         check("it does not tell them apart", kept(calm) && broken(lean) && kept(roomy));
         return found;
     }
-    if v.observed.starts_with("with images of 80 KB") {
-        check("both bear the load", broken(calm));
-        return found;
-    }
-    check("both were broken before", kept(calm));
+    check("the load alone does something else", if is_too_much { broken(calm) } else { kept(calm) });
     match v.belief.as_deref() {
-        Some("harder_is_better") => check("32 GB were enough", broken(roomy) && run(32, image).per_read() > 1.01),
-        Some("bytes_are_the_load") => check("there were more images", image > 80e3 && kept(lean) && run(4, image).per_read() < 1.01),
-        None => check("the damage was large enough", kept(lean)),
+        Some("harder_is_better") => check("32 GB were enough", broken(roomy) && with_32.per_read() > 1.01),
+        Some("bytes_are_the_load") => check("there were more images", image > 80e3 && kept(lean) && with_4.per_read() < 1.01),
+        None => check("the damage was large enough", is_too_much || kept(lean)),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    let Attack { requests_per_second, edge_hits, .. } = answer();
+    found.extend(crate::misprinted(v, 3, &both[0], |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        vec![
+            ("{} with 4 GB", p99(&t) / 1e3),
+            ("came as {} million", 36e6 / image),
+            ("stayed at {} disk", t.per_read()),
+            ("edge answered {}", edge_hits.0),
+            ("{} reads a second", requests_per_second * (1.0 - edge_hits.0 / 100.0)),
+            ("a read took {} disk", t.per_read()),
+            ("disks were {} busy", 100.0 * t.busy()),
+        ]
+    }));
+    found.extend(crate::misprinted(v, 3, &both[1], |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        vec![("{} with 32 GB", p99(&t) / 1e3), ("as well, at {} disk", t.per_read())]
+    }));
     found
 }

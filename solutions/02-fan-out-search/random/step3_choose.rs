@@ -2,11 +2,12 @@
 //!
 //! What they are told is held against cells of our own, on other seeds.
 
+use crate::merged;
+use crate::random__step4_operate::step4_operate::numbers;
 use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
 use designs::fan_out_search::system::{Cell, CellRun, Storm, Totals};
 use designs::fan_out_search::{Claim, Expect, Hedge, Limit, Plan, Policy, Quantity, Settings, ms, percent, secs};
 use judge::Verdict;
-use sim::parts::Merge;
 
 pub fn answer() -> Plan {
     let mut luck = crate::luck();
@@ -24,8 +25,7 @@ pub fn answer() -> Plan {
     let archive = settings(&[50, 150, 290, 290, 370, 1_000, 5_000]);
     let suggestions = if one_of(&[0, 1, 2, 3]) == 0 { web_search } else { suggestions };
     // One plan in three is about right, and most of those whose claim is judged.
-    let claimed = crate::number() % 5 == 4;
-    let right = one_of(&[0, 1, 2]) == 0 || claimed && one_of(&[0, 1, 2]) > 0;
+    let right = one_of(&[0, 1, 2]) == 0 || crate::is_claimed() && one_of(&[0, 1, 2]) > 0;
     let near = |delay, budget, deadline| Settings {
         hedge: Hedge::After { delay: ms(delay), budget: percent(budget) },
         deadline: ms(deadline),
@@ -76,12 +76,6 @@ fn one_run(settings: Settings, cell: &Cell, seed: u64) -> Totals {
 fn runs(settings: Settings, cell: &Cell, listens: u64) -> Vec<Totals> {
     let cell = Cell { deadline: settings.deadline.clamp(ms(1), ms(listens)), ..cell.clone() };
     crate::seeds(4).map(|seed| one_run(settings, &cell, seed)).collect()
-}
-
-fn merged<'a>(runs: impl IntoIterator<Item = &'a Totals>) -> Totals {
-    let mut all = Totals::default();
-    runs.into_iter().for_each(|t| all.merge(t));
-    all
 }
 
 fn run(settings: Settings, cell: &Cell, listens: u64) -> Totals {
@@ -144,6 +138,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "second requests",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -161,10 +156,10 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     }
     let (settings, cell, listens) = tried(&v.test);
     let runs = runs(settings, &cell, listens);
-    let t = merged(&runs);
+    let t: Totals = merged(&runs);
     let complete = |t: &Totals| 100.0 * t.complete as f64 / t.queries as f64;
     let mut found = crate::unlike(v, 5, &runs, |objective, runs| {
-        let t = merged(runs.iter().copied());
+        let t: Totals = merged(runs.iter().copied());
         match objective {
             "cost (extra requests)" => 100.0 * t.hedges as f64 / t.requests as f64,
             "performance (users' p99)" => t.users.quantile(0.99).as_ms(),
@@ -173,7 +168,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; {settings:?}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; {settings:?}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     check("it was asked too often", !v.instead.contains("Wait is final"));
@@ -202,5 +197,13 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    let limit = if let Hedge::After { budget, .. } = settings.hedge { budget.0 } else { 0.0 };
+    let deadline = settings.deadline.clamp(ms(1), ms(listens)).as_secs();
+    found.extend(crate::misprinted(v, 5, &runs, |runs| {
+        let t: Totals = merged(runs.iter().copied());
+        let left = deadline - t.hedge_waits.quantile(0.5).as_secs();
+        let own = vec![("deadline of {}", deadline), ("{} before the root", left), ("in {} of cases", 100.0 * cell.shared)];
+        [numbers(&t, limit), own].concat()
+    }));
     found
 }

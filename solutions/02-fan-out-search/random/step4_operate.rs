@@ -44,8 +44,7 @@ impl Policy for Hedger {
 
 fn drawn() -> Hedger {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
-    let claimed = crate::number() % 6 == 5;
-    let mut of = crate::picks(if claimed { 0.9 } else { 0.5 }, 8);
+    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 8);
     Hedger {
         after: ms([20, 0, 3, 8, 12, 15, 18, 22, 30, 60, 150, 400, 2_000][of(13)]),
         limit: [5, 0, 2, 4, 6, 8, 12, 30, 101, 101][of(10)],
@@ -182,8 +181,39 @@ fn reasons(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "your policy",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
+}
+
+/// The numbers of a verdict's sentences, in this step and in the one before; `limit` is what the answer allows itself.
+pub fn numbers(t: &Totals, limit: f64) -> Vec<(&'static str, f64)> {
+    let share = |part: u64, whole: u64| 100.0 * part as f64 / whole as f64;
+    let (extra, complete) = (share(t.hedges, t.requests), share(t.complete, t.queries));
+    let [p50, p99] = [0.5, 0.99].map(|q| t.users.quantile(q).as_secs());
+    let waited = t.hedge_waits.quantile(0.5).as_secs();
+    vec![
+        ("| {} second requests per", extra),
+        ("half of them after {}", waited),
+        ("users' p50 {}", p50),
+        (", p99 {}", p99),
+        ("{} of answers complete", complete),
+        ("you allow {} of them", limit),
+        ("your limit of {} second", limit),
+        ("half of them left within {}", waited),
+        ("median user waited {}", p50),
+        ("one in a hundred {}", p99),
+        ("{} of the second requests left before", share(t.hedges_at_once, t.hedges)),
+        ("second requests left after {}", waited),
+        ("{} more in it", extra),
+        ("| {} more requests", extra),
+        ("{} of them while less", share(t.hedges - t.hedges_in_crowd, t.hedges)),
+        ("{} of the second requests left while", share(t.hedges_in_crowd, t.hedges)),
+        ("p99 stayed at {}", p99),
+        ("{} of the answers left", 100.0 - complete),
+        ("{} of the suggestions", complete),
+        ("for {} more requests", extra),
+    ]
 }
 
 /// What a test sees of the answer.
@@ -213,13 +243,13 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         match objective {
             "cost (extra requests)" => share_of(&t),
             "performance (users' p99)" => t.users.quantile(0.99).as_ms(),
-            "failure (complete answers)" => 100.0 * t.complete as f64 / t.queries as f64,
+            "behaviour under failure (complete answers)" => 100.0 * t.complete as f64 / t.queries as f64,
             other => panic!("no such objective: {other}"),
         }
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let sent = sent.borrow();
@@ -243,5 +273,9 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("latched_brake") => check("second requests left after the storm", t.hedges == 0 && before.hedges > 0),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 5, &runs, |runs| {
+        let before = ("{} more before the storm", share_of(&phase(1, runs)));
+        [numbers(&phase(counts, runs), drawn().limit.into()), vec![before]].concat()
+    }));
     found
 }

@@ -4,7 +4,6 @@ use designs::fan_out_search::rules::HedgeAfter;
 use designs::fan_out_search::system::{Cell, CellRun, Storm, Totals};
 use designs::fan_out_search::{Attack, ms, percent};
 use judge::Verdict;
-use sim::parts::Merge;
 
 pub fn answer() -> Attack {
     let mut luck = crate::luck();
@@ -23,17 +22,13 @@ pub fn answer() -> Attack {
 }
 
 /// A second request after 18 ms, with a limit in percent, while machines are so many times slower.
-fn run(limit: u32, factor: f64) -> Totals {
+fn runs(limit: u32, factor: f64) -> Vec<Totals> {
     let Attack { queries_per_second, machines, lasting, .. } = answer();
     let storm = Storm { factor, share: machines.0 / 100.0, from: ms(1_000), lasting };
     let phases = vec![ms(1_000), ms(1_000) + lasting.max(ms(500))];
     let cell = Cell { rate: queries_per_second, storm: Some(storm), phases, ..Cell::default() };
-    let mut all = Totals::default();
-    for seed in crate::seeds(6) {
-        let policy = HedgeAfter { after: ms(18), budget: percent(limit) };
-        all.merge(&CellRun::new(&cell, Box::new(policy), seed).finish().totals()[1]);
-    }
-    all
+    let policy = HedgeAfter { after: ms(18), budget: percent(limit) };
+    crate::seeds(3).map(|seed| CellRun::new(&cell, Box::new(policy), seed).finish().totals().remove(1)).collect()
 }
 
 /// What a test sees of the answer.
@@ -54,7 +49,9 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         return found;
     }
     let complete = |t: &Totals| 100.0 * t.complete as f64 / t.queries as f64;
-    let (without, with) = (run(100, attack.factor), run(8, attack.factor));
+    let is_too_much = v.observed.contains("no slow-down");
+    let both = [100, 8].map(|limit| runs(limit, if is_too_much { 1.0 } else { attack.factor }));
+    let [without, with]: [Totals; 2] = both.each_ref().map(crate::merged);
     let (broken, kept) = (|t: &Totals| complete(t) < 66.0, |t: &Totals| complete(t) > 54.0);
     if v.passed {
         check("it does not tell them apart", broken(&without) && kept(&with));
@@ -69,12 +66,26 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             check("users were not well", kept(&without));
         }
         None => {
-            check("the damage was large enough", kept(&without) || v.observed.contains("no slow-down"));
+            check("the damage was large enough", is_too_much || kept(&without));
+            check("both bear the load", !is_too_much || broken(&without) || broken(&with));
+            check("the one with a limit bore it", !says("with a limit broke") || broken(&with));
+            check("some leaves had two slow machines", !says("one was well") || attack.machines <= percent(50));
             check("there was no room", !says("there was room") || without.busy() < 0.93);
             check("the slots were not full", !says("not for long enough") || without.busy() > 0.87);
             check("it lasted as long as it may", !says("not for long enough") || attack.lasting < ms(4_000));
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 3, &both[0], |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        vec![
+            ("{} without a limit", complete(&t)),
+            ("for {} more requests", 100.0 * t.hedges as f64 / t.requests as f64),
+            ("{} of the answers were", complete(&t)),
+            ("{} of all slot time", 100.0 * t.busy()),
+            ("{} of the slot time", 100.0 * t.busy()),
+        ]
+    }));
+    found.extend(crate::misprinted(v, 3, &both[1], |runs| vec![("{} with one", complete(&crate::merged(runs.iter().copied())))]));
     found
 }

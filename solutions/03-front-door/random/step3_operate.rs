@@ -48,8 +48,7 @@ impl Weights for Drawn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
-    let claimed = crate::number() % 8 == 7;
-    let mut of = crate::picks(if claimed { 0.9 } else { 0.5 }, 8);
+    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 8);
     Drawn {
         spared: [0.2, 0.1, 0.5, 0.9, 1.0][of(5)],
         ill: [1.0, 0.0, 0.1, 10.0, 1e9][of(5)],
@@ -197,6 +196,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "nothing for the failing ones",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -233,7 +233,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let sent = |servers: usize| {
@@ -273,5 +273,23 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("answering_is_alike") => check("the slow ones had less", (0.3..0.5).contains(&sent(8)) && late),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    let red = system.faults.first().map_or(0, |fault| fault.servers);
+    found.extend(crate::misprinted(v, 12, &runs, |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        let share = |part: u64| 100.0 * part as f64 / t.requests as f64;
+        vec![
+            ("{} of the users were served", share(t.answered)),
+            ("{} of the users failed", share(t.requests - t.answered)),
+            ("share of one server was {}", share(t.sent.iter().copied().max().unwrap_or(0))),
+            ("{} waited for too long", share(t.timed_out)),
+            ("{} of the users waited", share(t.timed_out)),
+            ("for {} every weight", share(t.turned_away)),
+            ("was sent {} of the requests", share(t.sent[0])),
+            ("was left got {} of the requests", 100.0 - share(t.sent.iter().take(10).sum())),
+            ("{} of 20 checks", red.into()),
+            // What is open divides a weight.
+            ("got {} times as much", if drawn().open { 6.0 } else { 1.0 }),
+        ]
+    }));
     found
 }

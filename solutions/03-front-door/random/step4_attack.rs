@@ -17,16 +17,12 @@ pub fn answer() -> Attack {
     Attack { load, servers, fails, takes: ms([1, 1, 20, 100, 400, 900][of(6)]) }
 }
 
-fn runs(attack: &Attack, fails: f64, count_errors: bool) -> Totals {
+fn runs(attack: &Attack, fails: f64, count_errors: bool) -> Vec<Totals> {
     let fault = Fault { servers: attack.servers, fails, takes: attack.takes, ..Fault::FAST };
     let (load, judged) = (attack.load.fraction(), (secs(5), secs(20)));
     let system = System { load, faults: vec![fault], judged, end: secs(20), ..System::default() };
     let policy = FewestOpen { ties: Ties::Random, count_errors };
-    let mut all = Totals::default();
-    for seed in crate::seeds(6) {
-        sim::parts::Merge::merge(&mut all, &SystemRun::new(&system, &mut || Box::new(policy), seed).finish().totals());
-    }
-    all
+    crate::seeds(4).map(|seed| SystemRun::new(&system, &mut || Box::new(policy), seed).finish().totals()).collect()
 }
 
 /// What a test sees of the answer.
@@ -40,8 +36,10 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     if whole > 1.001 || v.observed.contains("out of bounds") {
         return if v.passed || whole <= 1.0 { vec!["bounds are not kept".into()] } else { Vec::new() };
     }
-    let quiet = [false, true].map(|counts| runs(&attack, 0.0, counts).users.quantile(0.99).as_ms());
-    let [plain, counting] = [false, true].map(|counts| runs(&attack, attack.fails.fraction(), counts));
+    let is_too_much = v.observed.contains("even without a fault");
+    let fails = if is_too_much { 0.0 } else { attack.fails.fraction() };
+    let both = [false, true].map(|counts| runs(&attack, fails, counts));
+    let [plain, counting]: [Totals; 2] = both.each_ref().map(crate::merged);
     let [p99, other] = [&counting, &plain].map(|t| t.users.quantile(0.99).as_ms());
     let mut found = Vec::new();
     let mut check = |what: &str, so: bool| {
@@ -50,8 +48,8 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             found.push(format!("{what} ({other:.0} and {p99:.0} ms, {attack:?}); {told}"));
         }
     };
-    if v.observed.contains("even without a fault") {
-        check("users are well at this load", quiet.iter().any(|p99| *p99 > 540.0));
+    if is_too_much {
+        check("users are well at this load", p99.max(other) > 540.0);
         return found;
     }
     if v.passed {
@@ -75,5 +73,20 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         let others = f64::from(20 - attack.servers) / 20.0;
         check("they had none", (1.0 - to_struck) * attack.load.fraction() < others);
     }
+    let slowest = |runs: &[&Totals]| crate::merged(runs.iter().copied()).users.quantile(0.99).as_secs();
+    found.extend(crate::misprinted(v, 3, &both[0], |runs| {
+        vec![("within {} by fewest", slowest(runs)), ("{} of the users served", 100.0 * crate::merged(runs.iter().copied()).served())]
+    }));
+    found.extend(crate::misprinted(v, 3, &both[1], |runs| {
+        vec![
+            ("within {} where errors", slowest(runs)),
+            ("the p99 was {}", slowest(runs)),
+            ("a p99 of {}", slowest(runs)),
+            ("was open for {}", attack.takes.as_secs()),
+            ("with {} servers struck", attack.servers.into()),
+            ("a load of {}", attack.load.0),
+            ("{} other servers", f64::from(20 - attack.servers)),
+        ]
+    }));
     found
 }

@@ -2,7 +2,7 @@
 //!
 //! What is said of them is held against runs with other seeds, and against the same service with the setting that is blamed changed.
 
-use crate::random__step4_operate::step4_operate::{lost, reasons_of, run};
+use crate::random__step4_operate::step4_operate::{lost, misprinted, reasons_of, run};
 use designs::retry_storm::rules::RetryUpTo;
 use designs::retry_storm::system::{System, SystemRun, Totals, Trouble};
 use designs::retry_storm::{Answer, Claim, Expect, Limit, NO_BOUND, Plan, Quantity, Settings, Time, ms, percent, secs};
@@ -112,7 +112,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut check = |what: &str, so: bool| {
         if !so {
             let told = format!("told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead);
-            found.push(format!("{}: {what} ({settings:?}); {told}", v.test));
+            found.push(format!("{what} ({settings:?}); {told}"));
         }
     };
     for m in &v.measured {
@@ -150,5 +150,6 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("every_layer_retries") => check("one layer alone retries", settings.calls > 1 && settings.tries > 1),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(misprinted(v, &System { time_out: settings.time_out, ..system }, &all));
     found
 }

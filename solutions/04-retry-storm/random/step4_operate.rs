@@ -49,7 +49,8 @@ impl Policy for Drawn {
     }
 
     fn on_failure(&mut self, seen: &Seen) -> Next {
-        let (retries, may) = (100 * seen.process.retries, self.limit * seen.process.first_tries);
+        let retries = 100 * u64::from(seen.process.retries);
+        let may = u64::from(self.limit) * u64::from(seen.process.first_tries);
         let allowed = self.limit > 1_000 || retries < may || self.one_more && retries <= may;
         if seen.tries >= self.tries || !allowed || self.only.is_some_and(|only| only != seen.failure) {
             return Next::GiveUp;
@@ -60,8 +61,7 @@ impl Policy for Drawn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
-    let claimed = crate::number() % 7 == 6;
-    let mut of = crate::picks(if claimed { 0.9 } else { 0.5 }, 8);
+    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 8);
     let closes = [Closes::Never, Closes::Never, Closes::Count(20), Closes::Share(1), Closes::Share(12), Closes::Share(50), Closes::OfShard(50)];
     Drawn {
         tries: [3, 1, 2, 3, 4, 10][of(6)],
@@ -213,6 +213,7 @@ pub fn reasons_of(
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "your ",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -250,6 +251,38 @@ fn reasons(v: &Verdict) -> Vec<String> {
     reasons_of(v, (format!("{:?}", drawn()), claim()), &usual, &answer, (&stalled(&usual, 90), &failing), &better)
 }
 
+/// Names the numbers of a verdict's sentences that other runs do not give, in this step and in the one before.
+pub fn misprinted(v: &Verdict, system: &System, runs: &[Totals]) -> Vec<String> {
+    let ((from, to), waits) = (system.judged, system.time_out.min(system.patience));
+    crate::misprinted(v, 3, runs, |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        let (c, share) = (t.span(from, to), |part: u64, whole: u64| 100.0 * part as f64 / whole as f64);
+        let (tries, served) = (c.first_tries + c.retries, share(c.succeeded, c.requests));
+        let last = t.span(to - secs(10), to).tries() as f64 / 10.0 / runs.len() as f64;
+        let useful = if system.patience < system.time_out { c.succeeded } else { c.useful };
+        vec![
+            ("{} of the users were served", served),
+            ("{} of the users were not served", 100.0 - served),
+            ("of the users {} were not", 100.0 - served),
+            ("; {} tries sent per", share(tries, c.requests) / 100.0),
+            (", {} at the peak", t.peak_tries(from, to)),
+            ("{} tries for each arriving", t.peak_tries(from, to)),
+            ("{} of the requests were held", share(c.held_back, c.requests)),
+            ("refused retries of {}", share(c.refused_retries, c.requests)),
+            ("queue refused {}", share(c.queue_full, tries)),
+            ("tried {} times", t.most_tries.into()),
+            (", {} more tries", share(tries, c.requests) - 100.0),
+            ("with {} more tries", share(tries, c.requests) - 100.0),
+            (": {} more tries", share(tries, c.requests) - 100.0),
+            ("{} tries/s arrived", last),
+            ("waited for {} or longer", t.users.quantile(0.99).as_secs()),
+            ("{} of the answers came", 100.0 - share(useful.min(c.served), c.served)),
+            ("is given up after {}", waits.as_secs()),
+            ("was given up after {}", system.time_out.as_secs()),
+        ]
+    })
+}
+
 /// What a test sees of the answer.
 pub fn judged(test: &str) -> String {
     crate::seen(test, (drawn(), claim()), drawn)
@@ -266,7 +299,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut found = Vec::new();
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     for m in &v.measured {
@@ -344,5 +377,9 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("latched_brake") => check("it sent again", said.refused.iter().any(|s| s.now > to - secs(10))),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    let arrived = crate::numbers::find(&v.instead, "{} tries/s arrived").map_or(0.0, |n| n.value);
+    check("that is no more than can be finished", !v.instead.contains("nothing is left") || arrived >= 500.0);
+    check("that is more than can be finished", !v.instead.contains("little is left") || arrived <= 500.0);
+    found.extend(misprinted(v, &system, &runs));
     found
 }

@@ -40,7 +40,7 @@ impl Policy for Drawn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
-    let mut of = crate::picks(if crate::number() % 5 == 4 { 1.0 } else { 0.5 }, 6);
+    let mut of = crate::picks(if crate::is_claimed() { 1.0 } else { 0.5 }, 6);
     Drawn {
         again: [secs(1), Time::ZERO, ms(200), secs(3), secs(10), secs(86_400)][of(6)],
         most: [50, 0, 3, 20, 200, 1_000, u32::MAX][of(7)],
@@ -88,7 +88,7 @@ fn system(test: &str) -> System {
     let to = |end| System { judged: (secs(10), secs(end)), end: secs(end), ..System::default() };
     match test {
         "serves_an_ordinary_day" => to(40),
-        "asks_once_for_what_many_want" => System { changes: 4.0, ..to(40) },
+        "asks_once_for_what_many_want" => System { changes: 2.0, ..to(40) },
         "fills_empty_nodes" => System { emptied: 4, ..to(60) },
         "does_without_the_database" => System { away: secs(20), ..to(60) },
         other => panic!("no situation for {other}"),
@@ -159,6 +159,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
             expects: claim.expects.map(of),
             value: &|which, pool| value(claim.expects[which], pool),
             binding: (format!("{:?}", claim.binding), &relief),
+            first: "your policy",
             reverses: (format!("{:?}", claim.reverses_when), &reverses),
         },
     )
@@ -192,9 +193,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!(
-                "{}: {what}; told {:?}, {:?}, {:?}",
-                v.test, v.observed, v.assumes, v.instead
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead
             ));
         }
     };
@@ -224,5 +223,21 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("a_miss_is_an_error") => check("it asked", queries == 0),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 12, &runs, |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        let (c, each) = (t.span(from, to), |count: u64| count as f64 / runs.len() as f64);
+        let share = |part: u64| 100.0 * part as f64 / c.requests as f64;
+        vec![
+            ("{} of the users were served", share(c.served)),
+            ("; {} were served", share(c.served)),
+            ("of {} requests that", each(c.missed)),
+            ("{} became queries", each(c.queries)),
+            ("; {} of the answers had", share(c.old)),
+            ("lets {} queries", drawn().most.into()),
+            ("up to {} queries for one", t.most_alike.into()),
+            ("still got {} times", each(c.queries) / (to - from).as_secs() / 100.0),
+            ("{} queries left for every", share(c.queries)),
+        ]
+    }));
     found
 }

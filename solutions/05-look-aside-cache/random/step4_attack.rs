@@ -1,7 +1,7 @@
 //! Attacks at random: a load, a lifetime and up to four empty nodes.
 
 use designs::look_aside_cache::rules::OneForAll;
-use designs::look_aside_cache::system::{System, SystemRun, Totals};
+use designs::look_aside_cache::system::{System, SystemRun};
 use designs::look_aside_cache::{Attack, secs};
 use judge::Verdict;
 
@@ -15,8 +15,8 @@ pub fn answer() -> Attack {
     }
 }
 
-/// Users served from half a minute after the nodes were emptied on, in percent.
-fn served(attack: &Attack, most: u32) -> f64 {
+/// From half a minute after the nodes were emptied on, a run: users served, and queries beside those that can be answered, in percent.
+fn runs(attack: &Attack, most: u32) -> Vec<[f64; 2]> {
     let system = System {
         rate: attack.requests_per_second,
         lifetime: attack.lifetime,
@@ -24,12 +24,16 @@ fn served(attack: &Attack, most: u32) -> f64 {
         end: secs(60),
         ..System::default()
     };
-    let mut all = Totals::default();
-    for seed in crate::seeds(3).take(3) {
-        let rule = OneForAll { most, ..OneForAll::LEASE };
-        all.merge(&SystemRun::new(&system, Box::new(rule), seed).finish().totals());
-    }
-    100.0 * all.served(secs(40), secs(60))
+    let run = |seed| {
+        let totals = SystemRun::new(&system, Box::new(OneForAll { most, ..OneForAll::LEASE }), seed).finish().totals();
+        let later = totals.span(secs(40), secs(60));
+        [100.0 * later.served as f64 / later.requests as f64, later.queries as f64 / 20.0]
+    };
+    crate::seeds(3).map(run).collect()
+}
+
+fn mean(runs: &[&[f64; 2]], of: usize) -> f64 {
+    runs.iter().map(|run| run[of]).sum::<f64>() / runs.len() as f64
 }
 
 /// What a test sees of the answer.
@@ -52,32 +56,25 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         check("it is within the bounds", attack.emptied > 3);
         return found;
     }
-    let [free, limited] = [u32::MAX, 50].map(|most| served(&attack, most));
-    let calm = Attack { emptied: 0, ..attack };
-    let quiet = [u32::MAX, 50].map(|most| served(&calm, most));
-    if v.observed.contains("even without") {
-        check(
-            "they are well without an emptied node",
-            quiet.iter().any(|served| *served < 99.5),
-        );
-        return found;
+    let (calm, is_too_much) = (Attack { emptied: 0, ..attack }, v.observed.contains("even without"));
+    let both = [u32::MAX, 50].map(|most| runs(if is_too_much { &calm } else { &attack }, most));
+    let [free, limited] = both.each_ref().map(|runs| mean(&runs.iter().collect::<Vec<_>>(), 0));
+    let says = |words: &str| v.instead.contains(words);
+    check("they are well without an emptied node", !is_too_much || free.min(limited) < 99.5);
+    check("it does not tell them apart", !v.passed || free < 96.0 && limited > 98.5);
+    check("it does tell them apart", v.passed || is_too_much || free > 94.0 || limited < 99.5);
+    check("the limit did not help", !says("did not stand up") || limited < 99.5);
+    check("a node was emptied", !says("no node") || attack.emptied == 0);
+    check("there was no room", !says("the rest was enough") || free > 98.0);
+    check("users were well", !says("too few users failed") || free < 99.5);
+    check("copies are short-lived", v.belief.is_none() || attack.lifetime >= secs(900) && free > 94.0);
+    found.extend(crate::misprinted(v, 3, &both[0], |runs| {
+        let lifetime = ("fresh for {}", attack.lifetime.as_secs());
+        vec![("{} of the users are served", mean(runs, 0)), ("still asked for {}", mean(runs, 1)), lifetime]
+    }));
+    found.extend(crate::misprinted(v, 3, &both[1], |runs| vec![("{} with one", mean(runs, 0))]));
+    if says("is asked for") {
+        found.extend(crate::misprinted(v, 3, &runs(&calm, u32::MAX), |runs| vec![("is asked for {}", mean(runs, 1))]));
     }
-    check(
-        "it does not tell them apart",
-        !v.passed || free < 96.0 && limited > 98.5,
-    );
-    check("it does tell them apart", v.passed || free > 94.0 || limited < 99.5);
-    check(
-        "the limit did not help",
-        !v.instead.contains("did not stand up") || limited < 99.5,
-    );
-    check(
-        "there was no room",
-        !v.instead.contains("had room enough") || free > 94.0,
-    );
-    check(
-        "copies are short-lived",
-        v.belief.is_none() || attack.lifetime >= secs(900) && free > 94.0,
-    );
     found
 }

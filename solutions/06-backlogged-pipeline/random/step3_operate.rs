@@ -40,7 +40,7 @@ impl Policy for Drawn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
-    let mut of = crate::picks(if crate::number() % 5 == 4 { 1.0 } else { 0.5 }, 4);
+    let mut of = crate::picks(if crate::is_claimed() { 1.0 } else { 0.5 }, 4);
     Drawn {
         newest: [true, false][of(2)],
         spare: [
@@ -165,6 +165,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
             expects: claim.expects.map(of),
             value: &|which, pool| value(claim.expects[which], pool),
             binding: (format!("{:?}", claim.binding), &relief),
+            first: "your policy",
             reverses: (format!("{:?}", claim.reverses_when), &reverses),
         },
     )
@@ -193,15 +194,14 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         match objective {
             "behaviour under failure (notices in time)" => 100.0 * judged.in_time as f64 / judged.notices as f64,
             "performance (invoices within two hours)" => 100.0 * judged.soon as f64 / judged.invoices as f64,
+            "behaviour under failure (notices thrown away in their time)" => 100.0 * judged.thrown as f64 / judged.notices as f64,
             "cost (work for nothing)" => vain(&all),
             other => panic!("no such objective: {other}"),
         }
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!(
-                "{}: {what}; told {:?}, {:?}, {:?}",
-                v.test, v.observed, v.assumes, v.instead
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead
             ));
         }
     };
@@ -219,6 +219,10 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("the_old_ones_do_no_harm") => {
             check("it throws old ones away", wasted && next(old, old, 700) == Next::Newest);
         }
+        Some("one_look_is_enough") => {
+            let invoice = message(mins(21), mins(1_440));
+            check("it looks at the new end too", wasted && !goes(next(invoice, old, 700)));
+        }
         Some("old_is_worthless") => {
             let invoice = message(mins(100), mins(1_440));
             check("it sends old invoices", goes(next(invoice, invoice, 1)));
@@ -233,5 +237,17 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 2, &runs, |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        let c = t.span(from, to);
+        let soon = 100.0 * c.soon as f64 / c.invoices as f64;
+        vec![
+            ("{} of the notices came", 100.0 * c.in_time as f64 / c.notices as f64),
+            (", {} of the invoices", soon),
+            ("{} were sent within", soon),
+            ("{} of the work w", vain(&t)),
+            ("threw away {} of the notices", 100.0 * c.thrown as f64 / c.notices as f64),
+        ]
+    }));
     found
 }

@@ -15,8 +15,7 @@ pub fn answer() -> Attack {
     }
 }
 
-/// Notices in time, in percent.
-fn in_time(attack: &Attack, newest: bool) -> f64 {
+fn runs(attack: &Attack, newest: bool) -> Vec<Totals> {
     let system = System {
         rate: attack.messages_per_second,
         outage: attack.outage,
@@ -25,11 +24,13 @@ fn in_time(attack: &Attack, newest: bool) -> f64 {
         end: mins(220),
         ..System::default()
     };
-    let mut all = Totals::default();
-    for seed in crate::seeds(3).take(3) {
-        let rule = InOrder { newest, spare: Some(secs(5)) };
-        all.merge(&SystemRun::new(&system, Box::new(rule), seed).finish().totals());
-    }
+    let rule = InOrder { newest, spare: Some(secs(5)) };
+    crate::seeds(3).map(|seed| SystemRun::new(&system, Box::new(rule), seed).finish().totals()).collect()
+}
+
+/// Notices in time, in percent.
+fn in_time<'a>(runs: impl IntoIterator<Item = &'a Totals>) -> f64 {
+    let all = crate::merged(runs);
     let judged = all.span(mins(10), mins(100));
     100.0 * judged.in_time as f64 / judged.notices as f64
 }
@@ -58,11 +59,12 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         let calm = Attack { outage: Time::ZERO, ..attack };
         check(
             "they are in time without an outage",
-            [true, false].iter().any(|newest| in_time(&calm, *newest) < 99.5),
+            [true, false].iter().any(|newest| in_time(&runs(&calm, *newest)) < 99.5),
         );
         return found;
     }
-    let [newest, oldest] = [true, false].map(|newest| in_time(&attack, newest));
+    let both = [true, false].map(|newest| runs(&attack, newest));
+    let [newest, oldest] = both.each_ref().map(in_time);
     check(
         "it does not tell them apart",
         !v.passed || newest < 91.0 && oldest > 98.5,
@@ -77,5 +79,11 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         "the outage was short",
         v.belief.is_none() || attack.outage > attack.useful && oldest < 99.5,
     );
+    check("the workers stood still", !v.instead.contains("never stood") || attack.outage == Time::ZERO);
+    check("none was given up", !v.instead.contains("gave up some") || newest < 99.5);
+    for (runs, words) in both.iter().zip(["newest first, {}", "oldest first, {}"]) {
+        let outage = ("came back after {}", attack.outage.as_secs());
+        found.extend(crate::misprinted(v, 2, runs, |runs| vec![(words, in_time(runs.iter().copied())), outage]));
+    }
     found
 }

@@ -23,7 +23,7 @@ pub fn answer() -> Plan {
     let [prices, history] = [(); 2].map(|()| if same { basket } else { settings(&mut luck) });
     // The claim is about the baskets: in its test most of them are right.
     let right = Settings { copies: 3, read: 2, write: 1, repair: Repair::Never };
-    let basket = if crate::number() % 8 == 7 && luck.below(0, 8) > 0 { right } else { basket };
+    let basket = if crate::is_claimed() && luck.below(0, 8) > 0 { right } else { basket };
     Plan { basket, prices, history, claim: claim(&mut luck) }
 }
 
@@ -138,6 +138,7 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(expected),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "R = 1",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -185,7 +186,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let stale = share(all.stale, all.read);
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what} ({s:?}); told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what} ({s:?}); told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let ordinary = zones == 0;
@@ -205,5 +206,25 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("a_third_copy_is_a_habit") => check("there are not three", s.copies == 3 && gigabytes == 500.0),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 4, &runs, |runs| {
+        let p = together(runs);
+        let (stale, writes) = (share(p.stale, p.read), p.write_times.quantile(0.999).as_secs());
+        vec![
+            ("writes took {}", writes),
+            ("which took {}", writes),
+            ("reads took {}", p.read_times.quantile(0.999).as_secs()),
+            ("{} of them were stale", stale),
+            ("{} of the reads were stale", stale),
+            ("{} of the reads came before", stale),
+            (": {} were stale", stale),
+            ("{} of the writes and", share(p.written, p.writes)),
+            ("{} of the reads were answered", share(p.read + p.read_failed, p.asked)),
+            ("; {} GB stored", gigabytes * f64::from(s.copies)),
+            ("{} GB were stored", gigabytes),
+            ("a read awaited {}", s.read.into()),
+            ("of {} copies", s.copies.into()),
+            ("waited for {} copies", s.write.into()),
+        ]
+    }));
     found
 }

@@ -77,7 +77,7 @@ impl Policy for Rule {
 fn drawn() -> Rule {
     let mut luck = crate::luck();
     let mut pick = |of: u64| luck.below(0, of) as usize;
-    if crate::number() % 5 == 4 {
+    if crate::is_claimed() {
         // The claim's test: rules that somebody might have reasons for.
         let merge = [Merge::History, Merge::History, Merge::History, Merge::Both, Merge::HistoryThenLater][pick(5)];
         let from = ms([100, 200, 200, 1_000][pick(4)]);
@@ -252,6 +252,7 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(expected),
         value: &|which, nth| value(claim.expects[which], nth),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "your rule",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -281,7 +282,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let said = said.borrow();
@@ -299,5 +300,15 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 8, &runs, |runs| {
+        let (m, share): (Merged, _) = (crate::merged(runs.iter().copied()), |part: u64, whole: u64| 100.0 * part as f64 / whole as f64);
+        vec![
+            ("{} of the items put in", share(m.lost, m.adds)),
+            ("{} of the items were lost", share(m.lost, m.adds)),
+            ("{} of those taken out", share(m.came_back, m.removes)),
+            ("{} of the copies were", share(m.behind, m.copies)),
+            ("{} versions were sent", share(m.mended, m.reads)),
+        ]
+    }));
     found
 }

@@ -89,5 +89,25 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    let got = |told: &Told| told.reads.map(|read| read.answer.map_or("nothing".into(), |(_, value)| format!("the {value} value")));
+    for (told, store) in [(&plain, "afterwards"), (&mending, "first")] {
+        let [first, second] = got(told);
+        let words = format!("mends {store} the first read got {first} and the second {second}");
+        check("the reads got something else", v.passed || v.observed.contains(&words));
+    }
+    check("both reads were answered", !v.instead.contains("is not answered") || !answered);
+    check("it has no order", !v.instead.contains("has an order") || !out_of_order(&plain));
+    // A question takes a millisecond to the copies.
+    let (there, mends) = (asked + ms(1), plain.reads[0].mended);
+    let is_there = |at: Option<Time>| at.is_some_and(|at| at <= there);
+    let mended = mends.iter().zip(attack.write).filter(|(mend, write)| is_there(**mend) && !is_there(*write));
+    let numbers = vec![
+        ("you lost {}", lost as f64),
+        ("were there after {}", mends.iter().flatten().max().map_or(f64::NAN, |at| at.as_secs())),
+        ("read asked after {}", there.as_secs()),
+        ("had reached {} of the three", has(there) as f64),
+        ("first read {} more", mended.count() as f64),
+    ];
+    found.extend(crate::misprinted(v, 1, &[()], |_| numbers.clone()));
     found
 }

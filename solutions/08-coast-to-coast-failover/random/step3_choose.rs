@@ -30,7 +30,7 @@ pub fn answer() -> Plan {
         _ => settings(&mut luck, &[0, 2, 5, 7, 9, 10, 11, 11, 12, 13, 14, 25, 115]),
     };
     // The claim is about the chat: in its test most of them are about right.
-    let chat = match crate::number() % 9 == 8 && luck.below(0, 5) > 0 {
+    let chat = match crate::is_claimed() && luck.below(0, 5) > 0 {
         true => Settings {
             promote_after: secs(luck.below(10, 13)),
             freeze_after: secs(luck.below(7, 10)),
@@ -86,7 +86,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut found = raw.unlike(v);
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what} ({own:?}); told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what} ({own:?}); told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let west = raw.promoted(Site::West);

@@ -82,7 +82,7 @@ impl Policy for Rule {
 fn drawn() -> Rule {
     let mut luck = crate::luck();
     let mut pick = |of: u64| luck.below(0, of) as usize;
-    if crate::number() % 7 == 6 {
+    if crate::is_claimed() {
         // The claim's test: rules that somebody might have reasons for.
         return Rule {
             freeze: [Freeze::CutOff, Freeze::CutOff, Freeze::CutOff, Freeze::Never][pick(4)],
@@ -225,7 +225,9 @@ impl Raw {
     /// Seconds of a run in which both coasts took writes, counted in steps of 20 ms.
     fn both(run: &FailoverRun) -> f64 {
         let takes = |site, t: Time| run.store(site).took.iter().any(|s| s.from <= t && t <= s.until);
-        let steps = (0..run.now().as_ms() as u64 / 20).map(|i| ms(20 * i));
+        // The West takes none before it is promoted.
+        let first = run.store(Site::West).took.first().map_or(run.now(), |span| span.from);
+        let steps = (first.as_ms() as u64 / 20..run.now().as_ms() as u64 / 20).map(|i| ms(20 * i));
         0.02 * steps.filter(|t| takes(Site::East, *t) && takes(Site::West, *t)).count() as f64
     }
 
@@ -245,9 +247,23 @@ impl Raw {
 
     /// Names the values of a verdict that are not those of other seeds, and limits that are passed by an answer that passes.
     pub fn unlike(&self, v: &Verdict) -> Vec<String> {
-        // Who passes is told no number.
-        let told = Verdict { measured: if v.passed { Vec::new() } else { v.measured.clone() }, ..v.clone() };
-        crate::unlike(&told, 5, &self.runs, value)
+        let misprinted = crate::misprinted(v, 5, &self.runs, |runs| {
+            let of = |objective| value(objective, runs);
+            vec![
+                ("had {} promotions", of("promotions")),
+                ("were {} promotions", of("promotions")),
+                ("changed {} times", of("promotions")),
+                ("; {} without writes", of("seconds without")),
+                (": {} without writes", of("seconds without")),
+                ("had {} without writes", of("seconds without")),
+                ("{} writes stranded", of("stranded")),
+                ("took writes for {}", of("one history")),
+                ("for up to {}", of("one history")),
+                ("; {} of repair", 3_600.0 * of("repair")),
+                ("a page took {}", of("a page") / 1e3),
+            ]
+        });
+        [crate::unlike(v, 5, &self.runs, value), misprinted].concat()
     }
 }
 
@@ -336,8 +352,8 @@ pub fn untrue_of(
         }
         all
     };
-    // Does it hurt fewer writes than waiting?
-    let reverses = |nth, times: f64| {
+    // The writes that it hurts, and those that waiting does.
+    let hurt = |nth, times: f64| {
         let (quantity, value) = claim.reverses_when;
         let value = times * value;
         let lasting = Time::from_ms_f64(1_000.0 * value);
@@ -349,15 +365,26 @@ pub fn untrue_of(
             }
         };
         let waits = || -> Answer { Box::new(Rule { freeze: Freeze::Never, promote: None, ..drawn() }) };
-        pool(&setup, policy, nth).hurt < pool(&setup, &waits, nth).hurt
+        [pool(&setup, policy, nth).hurt, pool(&setup, &waits, nth).hurt]
     };
-    crate::claimed(v, &crate::Reasons {
+    let reverses = |nth, times| matches!(hurt(nth, times), [yours, waiting] if yours < waiting);
+    let mut found = Vec::new();
+    for (said, times) in v.instead.split("; at 1.25 ×").zip([0.8, 1.25]).filter(|(said, _)| said.contains(" hurt")) {
+        let runs: Vec<[f64; 2]> = crate::seeds(2).map(|nth| hurt(nth, times)).collect();
+        found.extend(crate::misprinted(&Verdict { instead: said.into(), ..v.clone() }, 2, &runs, |runs| {
+            let [yours, waiting] = [0, 1].map(|i| runs.iter().map(|run| run[i]).sum::<f64>() / runs.len() as f64);
+            vec![("it hurts {}", yours), ("your answer {}", yours), ("waiting {}", waiting), ("that hurts {}", waiting), ("both hurt {}", yours)]
+        }));
+    }
+    found.extend(crate::claimed(v, &crate::Reasons {
         about,
         expects: claim.expects.map(expected),
         value: &|which, nth| value(claim.expects[which], nth),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "your answer",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
-    })
+    }));
+    found
 }
 
 /// What a test sees of the answer.
@@ -374,7 +401,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut found = raw.unlike(v);
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let (rule, west) = (drawn(), raw.promoted(Site::West));

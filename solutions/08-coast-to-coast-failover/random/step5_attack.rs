@@ -64,7 +64,13 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         check("it is out of bounds and counts", !v.passed && v.belief.is_none());
         return found;
     }
-    let [short, wide] = [28, 20].map(|freeze| did(&attack, freeze));
+    let is_too_much = v.observed.contains("both directions lost at once");
+    let tried = if is_too_much { Attack { first: Way::Both, drift_ppm: 0.0, ..attack } } else { attack };
+    let [short, wide] = [28, 20].map(|freeze| did(&tried, freeze));
+    if is_too_much {
+        check("both rules bear this cut", short.both.max(wide.both) > Time::ZERO);
+        return found;
+    }
     // A ticking clock may fall on either side where it is near.
     let (near, none) = (ms(1_000), Time::ZERO);
     if v.passed {
@@ -94,5 +100,12 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     if says("heard of the new primary") {
         check("the East froze", short.froze + wide.froze == 0 && short.led > 0);
     }
+    // The longest of ten runs hangs on when the orchestrators look, which is once a second.
+    for (did, words) in [(&short, "{} with a freeze after 28"), (&wide, "{} with one after 20")] {
+        let told = crate::numbers::find(&v.observed, words).map_or(did.both.as_secs(), |n| n.value);
+        check(&format!("{words} is {}", did.both), (told - did.both.as_secs()).abs() <= 0.5);
+    }
+    let told = crate::numbers::find(&v.instead, "promoted in {} of 10").map_or(short.led as f64, |n| n.value);
+    check(&format!("it was promoted in {}", short.led), (told - short.led as f64).abs() <= 3.0);
     found
 }

@@ -8,7 +8,7 @@ use designs::sharded_check_ins::{Choice, Claim, Expect, Key, Limit, Plan, Quanti
 use judge::Verdict;
 
 pub fn answer() -> Plan {
-    let mut of = crate::picks(if crate::number() % 5 == 4 { 1.0 } else { 0.5 }, 9);
+    let mut of = crate::picks(if crate::is_claimed() { 1.0 } else { 0.5 }, 9);
     let mut choice = |keys: [Key; 2], at: [u32; 12]| Choice {
         key: keys[of(2)],
         watch: [Watch::Fullest, Watch::Mean][of(2)],
@@ -69,7 +69,7 @@ fn site(test: &str) -> Site {
 }
 
 /// The days on which the alarm rings and on which a shard is full, if nothing moves: both old shards begin with 33 GB.
-fn days(Site { service: s, choice: c }: &Site) -> [f64; 2] {
+pub fn days(Site { service: s, choice: c }: &Site) -> [f64; 2] {
     let a_day = s.requests * 28_800.0 * 300.0 / 1e9;
     let one = s.largest.0 / 100.0;
     let half = if c.key == Key::Range {
@@ -138,6 +138,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
             expects: claim.expects.map(of),
             value: &|which, pool| value(claim.expects[which], pool),
             binding: (format!("{:?}", claim.binding), &relief),
+            first: "the alarm on the fullest shard",
             reverses: (format!("{:?}", claim.reverses_when), &reverses),
         },
     )
@@ -186,5 +187,27 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     if !so {
         found.push(format!("{}: {choice:?}: told {:?}, {:?}", v.test, v.assumes, v.instead));
     }
+    // What both shards hold when the alarm rings, the fuller first. A third of what the many have there moves, at 6 GB a day.
+    let grown = service.requests * 28_800.0 * 300.0 / 1e9 * rings;
+    let fuller = 33.0 + (service.memory - 33.0) * rings / full;
+    let (other, one) = (66.0 + grown - fuller, service.largest.0 / 100.0 * grown);
+    let lasts = 0.33 * (fuller - one).max(other) / 6.0;
+    found.extend(crate::misprinted(v, 3, &runs, |runs| {
+        let all = crate::merged(runs.iter().copied()).all();
+        vec![
+            ("began on day {}", rings),
+            ("your limit on day {}", rings),
+            ("full on day {}", if full < rings + lasts { full } else { f64::NAN }),
+            ("took {} days", lasts),
+            ("for {} days", lasts),
+            ("{} of the requests were answered", 100.0 * all.served as f64 / all.requests as f64),
+            ("{} of the requests were for one", service.largest.0),
+            ("that shard had {} GB", fuller),
+            ("the other {} GB", other),
+            ("fullest of the two had {} GB", service.memory - fuller),
+            ("one of the two had {} GB", service.memory - other),
+            ("had to ask {} of them", all.asked as f64 / all.requests as f64),
+        ]
+    }));
     found
 }

@@ -1,5 +1,6 @@
 //! Attacks at random: a customer, and a load.
 
+use crate::random__step3_choose::step3_choose::days;
 use designs::sharded_check_ins::growth::Service;
 use designs::sharded_check_ins::system::{Site, SiteRun};
 use designs::sharded_check_ins::{Attack, Choice, Key, Watch, percent};
@@ -14,15 +15,20 @@ pub fn answer() -> Attack {
     }
 }
 
-/// Requests answered in 80 days, in percent.
-fn answered(attack: &Attack, watch: Watch) -> f64 {
+fn site(attack: &Attack, watch: Watch) -> Site {
     let service = Service { largest: attack.largest, requests: attack.requests_per_second, ..Service::default() };
-    let site = Site { service, choice: Choice { key: Key::Hash, watch, at: percent(90) } };
-    let runs: Vec<f64> = crate::seeds(3)
-        .take(3)
-        .map(|seed| SiteRun::new(&site, seed).finish().totals().all().share())
-        .collect();
-    100.0 * runs.iter().sum::<f64>() / 3.0
+    Site { service, choice: Choice { key: Key::Hash, watch, at: percent(90) } }
+}
+
+/// Requests answered in 80 days, in percent, a run.
+fn runs(attack: &Attack, watch: Watch) -> Vec<f64> {
+    let run = |seed| 100.0 * SiteRun::new(&site(attack, watch), seed).finish().totals().all().share();
+    crate::seeds(3).map(run).collect()
+}
+
+fn answered<'a>(runs: impl IntoIterator<Item = &'a f64>) -> f64 {
+    let all: Vec<f64> = runs.into_iter().copied().collect();
+    all.iter().sum::<f64>() / all.len() as f64
 }
 
 /// What a test sees of the answer.
@@ -49,11 +55,12 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     if v.observed.contains("even without") {
         check(
             "they are well without that customer",
-            answered(&calm, Watch::Mean) < 99.7,
+            answered(&runs(&calm, Watch::Mean)) < 99.7,
         );
         return found;
     }
-    let [mean, fullest] = [Watch::Mean, Watch::Fullest].map(|watch| answered(&attack, watch));
+    let both = [Watch::Mean, Watch::Fullest].map(|watch| runs(&attack, watch));
+    let [mean, fullest] = both.each_ref().map(answered);
     check(
         "it does not tell them apart",
         !v.passed || mean < 94.0 && fullest > 99.3,
@@ -65,5 +72,20 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some(other) => check(&format!("no check for {other}"), false),
         None => {}
     }
+    let [[by_mean, full], [by_fullest, _]] = [Watch::Mean, Watch::Fullest].map(|watch| days(&site(&attack, watch)));
+    let told = crate::numbers::find(&v.instead, "full on day {}");
+    check("no shard is full so soon", told.is_none_or(|day| day.value >= full - 1.0));
+    for (runs, words) in both.iter().zip(["{} of the requests are answered", "{} with the one on"]) {
+        found.extend(crate::misprinted(v, 3, runs, |runs| vec![(words, answered(runs.iter().copied()))]));
+    }
+    let days = vec![
+        ("alarm rang on day {}", by_mean),
+        ("its limit on day {}", by_mean),
+        ("the other on day {}", by_fullest),
+        ("began on day {}", by_fullest),
+        // After a move a shard is full on a later day than growth alone says.
+        ("full on day {}", if full < by_mean && v.belief.is_none() { full } else { f64::NAN }),
+    ];
+    found.extend(crate::misprinted(v, 1, &[()], |_| days.clone()));
     found
 }

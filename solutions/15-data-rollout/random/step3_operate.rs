@@ -70,7 +70,7 @@ impl Policy for GoesOn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
-    let mut of = crate::picks(if crate::number() % 7 == 6 { 1.0 } else { 0.5 }, 12);
+    let mut of = crate::picks(if crate::is_claimed() { 1.0 } else { 0.5 }, 12);
     let first = [hours(5), hours(4), minutes(5), minutes(10), hours(1), hours(3), hours(4), hours(9), hours(500)][of(9)];
     Drawn {
         first,
@@ -201,6 +201,7 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(expected),
         value: &|which, nth| value(claim.expects[which], nth),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "your policy",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -235,7 +236,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let all = |of: &dyn Fn(&Outcome) -> bool| runs.iter().all(|(run, _)| of(run));
@@ -280,5 +281,20 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         ),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    found.extend(crate::misprinted(v, 48, &runs, |runs| {
+        let mean = |of: &dyn Fn(&Outcome) -> f64| runs.iter().map(|(run, _)| of(run)).sum::<f64>() / runs.len() as f64;
+        let (harm, by_hand) = (mean(&|run| run.harm), mean(&|run| run.by_hand.into()));
+        vec![
+            ("{} of the fleet had the", 100.0 * mean(&|run| run.reach)),
+            ("stopped in {} of the runs", 100.0 * mean(&|run| f64::from(run.stopped.is_some()))),
+            ("it stopped {} of the good", 100.0 * mean(&|run| f64::from(run.stopped.is_some() && run.by_policy))),
+            ("{} fleet-minutes of harm", harm),
+            ("; {} machines were brought", by_hand),
+            ("brought back {} of them", by_hand),
+            ("no new data for {}", mean(&|run| run.frozen.map_or(0.0, |_| 28_800.0))),
+            ("was everywhere after {}", mean(&|run| run.done.map_or(f64::NAN, Time::as_secs))),
+            ("up to {} machines", runs.iter().map(|(run, _)| run.most_down).max().unwrap_or(0).into()),
+        ]
+    }));
     found
 }

@@ -99,5 +99,28 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     if v.assumes.contains("neither plan sees") {
         check("a plan sees it", by_policy.iter().all(|share| *share < 0.6));
     }
+    let of = |runs: &[&Outcome], of: &dyn Fn(&Outcome) -> f64| runs.iter().map(|run| of(run)).sum::<f64>() / runs.len() as f64;
+    let stopped = |runs: &[&Outcome]| 100.0 * of(runs, &|run| f64::from(run.stopped.is_some() && run.by_policy));
+    found.extend(crate::misprinted(v, 24, &both[0], |runs| {
+        let (harm, reach) = (of(runs, &|run| run.harm), 100.0 * of(runs, &|run| run.reach));
+        let by_a_person: Vec<&Outcome> = runs.iter().copied().filter(|run| run.stopped.is_some() && !run.by_policy).collect();
+        vec![
+            ("{} fleet-minutes of harm with equal", harm),
+            ("came to {} fleet-minutes", harm),
+            ("it when {} of the fleet", reach),
+            ("stopped it after {}", of(&by_a_person, &|run| run.stopped.map_or(0.0, Time::as_secs))),
+            ("first read after {}", attack.read_from.as_secs()),
+            ("with them for {}", attack.shows_after.as_secs()),
+            ("before hour {}", attack.read_from.as_secs() / 3_600.0),
+            ("| {} of the requests of", attack.fails.0),
+        ]
+    }));
+    found.extend(crate::misprinted(v, 24, &both[1], |runs| {
+        vec![
+            ("{} fleet-minutes with a long", of(runs, &|run| run.harm)),
+            ("first stage {} of the fleet", 100.0 * of(runs, &|run| run.reach)),
+            ("stopped it in {} of the runs", stopped(runs)),
+        ]
+    }));
     found
 }

@@ -7,7 +7,6 @@ use designs::capstone::system::{DURING, PartitionRun, Scenario, Totals};
 use designs::capstone::{Choice, Claim, Currency, Expect, Fault, Percent, Plan, Proposal, Quantity, dollars};
 use judge::Verdict;
 use sim::Time;
-use sim::parts::Merge;
 
 pub fn answer() -> Plan {
     let mut luck = crate::luck();
@@ -18,7 +17,7 @@ pub fn answer() -> Plan {
     };
     let plan = Plan { depots: choice(), customs: choice() };
     // One plan in three is about right, and in the claim's test most of them.
-    if (luck.below(0, 3) > 0) != (crate::number() % 7 == 6) {
+    if (luck.below(0, 3) > 0) != crate::is_claimed() {
         return plan;
     }
     let mut near = |proposal| Choice { proposal, partitions: 68 + luck.below(0, 30) as u32, cache_copies: 2 };
@@ -65,10 +64,12 @@ fn tried(test: &str) -> (Choice, Fault, u64) {
     }
 }
 
+fn runs(choice: Choice, fault: Fault, seconds: u64) -> Vec<Totals> {
+    crate::seeds(2).map(|seed| once(World::default(), choice, fault, seconds, seed)).collect()
+}
+
 fn run(choice: Choice, fault: Fault, seconds: u64) -> Totals {
-    let mut all = Totals::default();
-    crate::seeds(2).for_each(|seed| all.merge(&once(World::default(), choice, fault, seconds, seed)));
-    all
+    crate::merged(&runs(choice, fault, seconds))
 }
 
 fn once(world: World, choice: Choice, fault: Fault, seconds: u64, seed: u64) -> Totals {
@@ -131,6 +132,7 @@ fn untrue_of_the_claim(v: &Verdict) -> Vec<String> {
         expects: claim.expects.map(expected),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
+        first: "A ",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
     })
 }
@@ -143,6 +145,17 @@ fn usual(c: &Choice) -> f64 {
     };
     let operations = 30_000.0 / regions + 6_000.0 * copies;
     operations / (f64::from(c.partitions) * copies * 500.0)
+}
+
+/// The same under a fault, with this share of the cached answers gone as well.
+pub fn asked(c: &Choice, fault: Fault, cold: f64) -> f64 {
+    // Machines of a partition that are left where most is asked of them, and their share of the reads.
+    let (machines, share) = match (c.proposal, fault) {
+        (Proposal::Regions, Fault::Zone) => (1.0, 0.5),
+        (_, Fault::Zone | Fault::Region) => (2.0, 1.0),
+        _ => return usual(c),
+    };
+    ((30_000.0 + 270_000.0 * cold) * share + 6_000.0 * machines) / (f64::from(c.partitions) * machines * 500.0)
 }
 
 fn rule(v: &Verdict) -> Vec<String> {
@@ -158,6 +171,11 @@ fn rule(v: &Verdict) -> Vec<String> {
         && !(0.57..=0.600_001).contains(&usual(&c))
     {
         found.push(format!("on ordinary days the machines are {:.2} busy; told {:?}", usual(&c), v.assumes));
+    }
+    if let Some(c) = broken.filter(|c| c.partitions > 0) {
+        let (after, usual) = (100.0 * after(&c), 100.0 * usual(&c));
+        let numbers = vec![("its machines are {}", after), ("there they are {}", usual), ("your machines are {}", usual)];
+        found.extend(crate::misprinted(v, 1, &[()], |_| numbers.clone()));
     }
     found
 }
@@ -180,14 +198,15 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut found = Vec::new();
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; {choice:?}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; {choice:?}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     if choice.partitions == 0 || choice.cache_copies == 0 {
         check("nothing was bought, and it was judged", v.measured.is_empty() && !v.passed);
         return found;
     }
-    let t = run(choice, fault, seconds);
+    let runs = runs(choice, fault, seconds);
+    let t: Totals = crate::merged(&runs);
     let (world, [_, b]) = (World::default(), on_the_table());
     for m in &v.measured {
         let value = match m.objective.as_str() {
@@ -232,5 +251,28 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    let (is_a, partitions) = (choice.proposal == Proposal::Zones, f64::from(choice.partitions));
+    // Of the answers that lie in one cache alone, a zone of A has a third and a region of B half.
+    let lost = if choice.cache_copies == 2 { 0.0 } else if is_a { 1.0 / 3.0 } else { 0.5 };
+    found.extend(crate::misprinted(v, 2, &runs, |runs| {
+        let t: Totals = crate::merged(runs.iter().copied());
+        vec![
+            ("with {} partitions", partitions),
+            ("at {} a month", world.month(&choice).0),
+            ("{} of reads answered", 100.0 * t.answered()),
+            ("of those within {}", t.reads_within(0.99).as_secs()),
+            ("{} of scans acknowledged", 100.0 * t.accepted as f64 / t.scans as f64),
+            ("machines {} busy", 100.0 * t.work.as_secs() / t.room.as_secs()),
+            ("half of the scans after {}", t.ages.quantile(0.5).as_secs()),
+            ("99 % after {}", t.ages.quantile(0.99).as_secs()),
+            ("left would have been {}", 100.0 * asked(&choice, fault, 0.0)),
+            ("asked for up to {}", 100.0 * asked(&choice, fault, lost)),
+            ("the machines would have been {}", 100.0 * usual(&choice)),
+            ("left were asked for {}", 100.0 * asked(&choice, fault, 0.0)),
+            ("partitions are {} machines", partitions * if is_a { 3.0 } else { 4.0 }),
+            ("| {} partitions are", partitions),
+            ("its machines would be {}", 100.0 * asked(&choice, choice.proposal.bought_for(), lost)),
+        ]
+    }));
     found
 }

@@ -1,10 +1,10 @@
 //! Fault cards at random: any fault, length and load, the same card against A as against B or another.
 
+use crate::random__step3_choose::step3_choose::asked;
 use designs::capstone::sizing::on_the_table;
 use designs::capstone::system::{PartitionRun, Scenario, Slice};
 use designs::capstone::{Card, Cards, Fault, percent, secs};
 use judge::Verdict;
-use sim::parts::Merge;
 
 pub fn answer() -> Cards {
     let mut luck = crate::luck();
@@ -17,24 +17,25 @@ pub fn answer() -> Cards {
     Cards { against_a: card(), against_b: card() }
 }
 
-/// Do A and B keep their promise under a card at this share of its load? Counted anew from the slices of the runs.
-/// As many as the judge has: more would even out what breaks it.
-fn keep(card: &Card, share: f64) -> [bool; 2] {
+/// The slices of A's runs and of B's under a card at this share of its load. As many as the judge has: more would even out what breaks it.
+fn runs(card: &Card, share: f64) -> [Vec<Slice>; 2] {
     on_the_table().map(|choice| {
         let s = Scenario::new(choice, card.fault, card.seconds);
         let s = Scenario { load: card.load.0 / 100.0 * share, end: s.until + secs(80), ..s };
-        let mut all: Vec<Slice> = Vec::new();
-        for seed in crate::seeds(3).take(3) {
-            all.merge(&PartitionRun::new(&s, seed).finish().slices().to_vec());
-        }
-        let (from, until) = (15 + 40, 15 + card.seconds as usize);
-        let served = all[from..until].chunks_exact(10).all(|ten| {
-            let sum = |of: fn(&Slice) -> f64| ten.iter().map(of).sum::<f64>();
-            let scans = sum(|s| s.scans as f64);
-            sum(|s| s.failed) <= 0.05 * sum(|s| s.reads) && sum(|s| s.accepted as f64) >= 0.95 * scans
-        });
-        served && all[until + 60..].iter().all(|s| s.age <= secs(5))
+        let run = |seed| PartitionRun::new(&s, seed).finish().slices().to_vec();
+        crate::merged(&crate::seeds(2).take(2).map(run).collect::<Vec<_>>())
     })
+}
+
+/// Counted anew from the slices: percent of the reads and of the scans in the worst ten seconds, and seconds until views are current.
+fn worst(card: &Card, all: &[Slice]) -> [f64; 3] {
+    let (from, until) = (15 + 40, 15 + card.seconds as usize);
+    let least = |part: fn(&Slice) -> f64, whole: fn(&Slice) -> f64| {
+        let share = |ten: &[Slice]| 100.0 * ten.iter().map(part).sum::<f64>() / ten.iter().map(whole).sum::<f64>();
+        all[from..until].chunks_exact(10).map(share).fold(100.0, f64::min)
+    };
+    let old = all[until..].iter().rposition(|s| s.age > secs(5)).map_or(0, |last| last + 1);
+    [least(|s| s.reads - s.failed, |s| s.reads), least(|s| s.accepted as f64, |s| s.scans as f64), old as f64]
 }
 
 fn card(test: &str) -> Card {
@@ -52,14 +53,16 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let mut found = Vec::new();
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{}: {what}; {card:?}; told {:?}, {:?}, {:?}", v.test, v.observed, v.assumes, v.instead));
+            found.push(format!("{what}; {card:?}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     if v.observed.contains("out of bounds") {
         check("it is within the bounds", card.seconds > 180);
         return found;
     }
-    let [[a_low, b_low], [a_high, b_high]] = [keep(&card, 0.85), keep(&card, 1.25)];
+    let shown = [0.85, 1.25].map(|share| runs(&card, share).map(|all| worst(&card, &all)));
+    let keeps = |[reads, scans, old]: [f64; 3]| reads >= 95.0 && scans >= 95.0 && old <= 60.0;
+    let [[a_low, b_low], [a_high, b_high]] = shown.map(|both| both.map(keeps));
     let right = if of_a { !a_low && b_low && !b_high } else { b_low && !b_high && a_high };
     check("other seeds judge otherwise", v.passed == right);
     let says = |what: &str| v.instead.contains(what);
@@ -80,5 +83,21 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    // The worst ten seconds of two runs hang on their luck by some points.
+    let told = shown[usize::from(v.observed.contains("1.25 ×"))];
+    for (said, is) in v.observed.split(" | B: ").zip(told) {
+        for (words, is) in ["{} of reads", "{} of scans", "views current {}"].into_iter().zip(is) {
+            let told = crate::numbers::find(said, words).map_or(is, |n| n.value);
+            check(&format!("{words} is {is:.1}"), (told - is).abs() <= 3.0);
+        }
+        check("views were current", !said.contains("still old") || is[2] >= 75.0);
+    }
+    let (low, [_, b]) = (0.85 * card.load.0, on_the_table());
+    let numbers = vec![
+        ("took {} of what a view", low * 6_000.0 / 8_000.0),
+        ("would have been {} busy", low * asked(&b, card.fault, 0.0)),
+        ("too, at {} of the", 1.25 * card.load.0),
+    ];
+    found.extend(crate::misprinted(v, 1, &[()], |_| numbers.clone()));
     found
 }

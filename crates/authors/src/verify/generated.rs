@@ -74,7 +74,11 @@ impl Workspace {
         let styles = made.styles.iter().map(|a| (a.module(), &a.step, &a.path));
         made.write_answers(place, entry, "wrong", wrong.chain(styles), ["", ""])?;
         let drawn = made.drawn.iter().map(|a| (a.module(), &a.step, &a.path));
-        let asked: String = made.drawn.iter().map(|a| a.asked(&made.random.replace('-', "_"))).collect();
+        let asked: String = made
+            .drawn
+            .iter()
+            .map(|a| a.asked(&made.random.replace('-', "_")))
+            .collect();
         made.write_answers(place, entry, "random", drawn, [DRAWS, &asked])?;
         Ok(made)
     }
@@ -243,8 +247,15 @@ fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
     let mut out = toml::Table::new();
     out.insert("workspace".into(), workspace.into());
     let dev = root.get("profile").and_then(|p| p.get("dev")).cloned();
-    let many = table([("inherits", "release".into()), ("codegen-units", 1.into()), ("overflow-checks", true.into())]);
-    out.insert("profile".into(), table([("dev", dev.unwrap_or(table([]))), (MANY, many)]));
+    let many = table([
+        ("inherits", "release".into()),
+        ("codegen-units", 1.into()),
+        ("overflow-checks", true.into()),
+    ]);
+    out.insert(
+        "profile".into(),
+        table([("dev", dev.unwrap_or(table([]))), (MANY, many)]),
+    );
     Ok(toml::to_string(&out)?)
 }
 

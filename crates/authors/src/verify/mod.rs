@@ -172,7 +172,13 @@ fn compiled(session: &Session, entry: &Entry, wanted: &Wanted, shard: &Shard) ->
 }
 
 /// Answers at random, a step a piece of work.
-fn drawn(session: &Session, entry: &Entry, made: &generated::Workspace, answers: &Answers, shard: &Shard) -> Result<usize> {
+fn drawn(
+    session: &Session,
+    entry: &Entry,
+    made: &generated::Workspace,
+    answers: &Answers,
+    shard: &Shard,
+) -> Result<usize> {
     let steps = shard.ours(&made.drawn);
     if steps.is_empty() || answers.numbers.is_empty() {
         return Ok(0);

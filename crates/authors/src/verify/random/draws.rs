@@ -7,23 +7,40 @@ fn asked(name: &str) -> u64 {
     std::env::var(name).ok().and_then(|n| n.parse().ok()).unwrap_or(0)
 }
 
-/// The answer's number. It is judged in the step's test of that number; after the last test comes the first again.
+/// The answer's number.
 pub fn number() -> u64 {
     asked("DSR_ANSWER") + FURTHER.load(Relaxed)
 }
 
+/// The test that judges the answer: those in DSR_TESTS take turns. A claim takes many runs and has few parts, so its test has every third of
+/// its turns.
+fn test() -> String {
+    let tests = std::env::var("DSR_TESTS").expect("the step's tests");
+    let (all, but_claims) = (tests.split(' '), tests.split(' ').filter(|test| !is_of_a_claim(test)));
+    let turns: Vec<&str> = all.chain(but_claims.clone()).chain(but_claims).collect();
+    turns[number() as usize % turns.len()].into()
+}
+
+fn is_of_a_claim(test: &str) -> bool {
+    test.starts_with("the_claim")
+}
+
+/// Is it the answer's claim that is judged? Then most answers should be good ones, or no reason behind the first is ever reached.
+pub fn is_claimed() -> bool {
+    is_of_a_claim(&test())
+}
+
 /// Prints a line an answer, up to DSR_UNTIL: its test, and what that sees of it.
-pub fn list(tests: &[&str], judged: fn(&str) -> String) {
+pub fn list(judged: fn(&str) -> String) {
     while number() < asked("DSR_UNTIL") {
-        let test = tests[number() as usize % tests.len()];
-        println!("\n> {test} {}", judged(test));
+        println!("\n> {} {}", test(), judged(&test()));
         FURTHER.fetch_add(1, Relaxed);
     }
 }
 
 /// What a test sees: that of a claim the reasons with what they are for, any other its own part of the answer.
 pub fn seen<T: std::fmt::Debug>(test: &str, claimed: impl std::fmt::Debug, part: impl FnOnce() -> T) -> String {
-    if test.starts_with("the_claim") { format!("{claimed:?}") } else { format!("{:?}", part()) }
+    if is_of_a_claim(test) { format!("{claimed:?}") } else { format!("{:?}", part()) }
 }
 
 /// Random numbers that are the answer's own: the same each time that it is asked for.
@@ -58,6 +75,13 @@ thread_local! {
 pub fn seeds(runs: u64) -> std::ops::Range<u64> {
     let first = 90_001 + 100_000 * LOOK.get();
     first..first + runs * (1 + LOOK.get())
+}
+
+/// What several runs measured, together.
+pub fn merged<'a, T: sim::parts::Merge + Default + 'a>(runs: impl IntoIterator<Item = &'a T>) -> T {
+    let mut all = T::default();
+    runs.into_iter().for_each(|run| all.merge(run));
+    all
 }
 
 /// Prints each sentence of the verdict in DSR_SAID that is not so.
@@ -96,17 +120,35 @@ pub fn unlike<T>(v: &judge::Verdict, least: u64, runs: &[T], value: impl Fn(&str
                     m.limit.max(is)
                 };
         if (m.value - is).abs() > room {
-            found.push(format!(
-                "{}: {} is {is:.2} with other seeds, not {:.2}",
-                v.test, m.objective, m.value
-            ));
+            found.push(format!("{} is {is:.2} with other seeds, not {:.2}", m.objective, m.value));
         }
         let beyond = if m.at_most { is - m.limit } else { m.limit - is };
         if v.passed && beyond > room {
-            found.push(format!("{}: {} breaks its limit: {is:.2}", v.test, m.objective));
+            found.push(format!("{} breaks its limit: {is:.2}", m.objective));
         }
     }
     found
+}
+
+/// Names the numbers in a verdict's sentences that are not those of other runs. `shown` has each by the words around it, as `numbers::find`
+/// takes them, with what some runs give for it; no number where they cannot be compared. `least` is the fewest runs that a verdict rests on.
+pub fn misprinted<T>(v: &judge::Verdict, least: u64, runs: &[T], shown: impl Fn(&[&T]) -> Vec<(&'static str, f64)>) -> Vec<String> {
+    let (all, text): (Vec<&T>, _) = (runs.iter().collect(), format!("{} | {}", v.observed, v.instead));
+    if v.passed {
+        return Vec::new();
+    }
+    let without = (0..all.len()).filter(|_| all.len() > 1).map(|i| shown(&[&all[..i], &all[i + 1..]].concat()));
+    let without: Vec<_> = without.collect();
+    let wrong = shown(&all).into_iter().enumerate().filter_map(|(row, (words, is))| {
+        let told = numbers::find(&text, words)?;
+        let others: Vec<f64> = without.iter().map(|shown| shown[row].1).collect();
+        let luck = if others.is_empty() { 0.0 } else { judge::scatter::error(&others) };
+        // Of a share near all, what is missing counts.
+        let size = if text.contains('%') && (50.0..=100.0).contains(&is) { (100.0 - is).max(10.0) } else { is.abs() };
+        let room = 5.0 * luck * (1.0 + all.len() as f64 / least as f64).sqrt() + 0.05 * size + told.digit;
+        ((told.value - is).abs() > room).then(|| format!("{words:?} is {is:.3} with other seeds; told {text:?}"))
+    });
+    wrong.collect()
 }
 
 /// What other runs show of the reasons that a claim gives. They are asked for in pools, by the number of the pool.
@@ -119,6 +161,8 @@ pub struct Reasons<'a> {
     pub value: &'a dyn Fn(usize, u64) -> f64,
     /// The limit that is said to bind, and by which share the relief of each limit lowers what it should.
     pub binding: (String, &'a dyn Fn(u64) -> Vec<(String, f64)>),
+    /// What a verdict calls the first of the two choices.
+    pub first: &'a str,
     /// What is said to reverse the choice; and is the first of the two the better one, at so many times that value?
     pub reverses: (String, &'a dyn Fn(u64, f64) -> bool),
 }
@@ -146,7 +190,7 @@ pub fn claimed(v: &judge::Verdict, reasons: &Reasons) -> Vec<String> {
         judge::Kind::Pass => parts.len(),
         judge::Kind::Claim => match parts.iter().position(|part| **part == v.assumes) {
             Some(part)
-                if ["lies below", "lies above", "relieving", "quicker", "better choice"]
+                if ["lies below", "lies above", "relieving", "quicker", "a tenth fewer", "better choice"]
                     .iter()
                     .any(|s| v.instead.contains(s)) =>
             {
@@ -199,8 +243,11 @@ pub fn claimed(v: &judge::Verdict, reasons: &Reasons) -> Vec<String> {
     }
     if missed >= 3 {
         let (claimed, first) = &reasons.reverses;
-        let differs = |pool: &u64| reasons.once(claimed, *pool, || first(*pool, 0.8) != first(*pool, 1.25));
-        let differ = numbers().filter(differs).count();
+        let sides = |pool| reasons.once(claimed, pool, || [0.8, 1.25].map(|times| first(pool, times)));
+        let sides: Vec<[bool; 2]> = numbers().map(sides).collect();
+        let differ = sides.iter().filter(|[below, above]| below != above).count();
+        let told = v.instead.contains(&format!("the better choice is {}", reasons.first));
+        check(3, missed > 3 || sides.contains(&[told; 2]), "the other choice as the better one".into());
         // Here too one of three is enough to pass.
         check(
             3,

@@ -3,7 +3,9 @@
 //! `solutions/NN-slug/random/step4_operate.rs` draws the answer of a number, says what a test sees of it, and knows which sentences of a
 //! verdict are not so. One seed gives one result, so answers that look the same to their test are judged once.
 
+mod common;
 mod kept;
+mod numbers;
 mod pools;
 mod sources;
 
@@ -25,7 +27,14 @@ use std::sync::Mutex;
 use std::thread;
 
 /// What modules with answers at random find in their generated crate.
-pub(super) const DRAWS: &str = concat!(include_str!("draws.rs"), "mod kept {\n", include_str!("kept.rs"), "}\n");
+pub(super) const DRAWS: &str = concat!(
+    include_str!("draws.rs"),
+    "mod kept {\n",
+    include_str!("kept.rs"),
+    "}\npub mod numbers {\n",
+    include_str!("numbers.rs"),
+    "}\n"
+);
 
 /// Draws answers of one step.
 #[derive(Clone, Debug)]
@@ -46,12 +55,12 @@ impl Drawn {
 
     /// The two tests through which its module is asked, in a crate that is called `lib`.
     pub(super) fn asked(&self, lib: &str) -> String {
-        let (module, step, tests) = (self.module(), &self.step, &self.tests);
+        let (module, step) = (self.module(), &self.step);
         format!(
             "mod {module}_asked {{
     use {lib}::{module}::{step}::{{judged, untrue}};
     #[test]
-    fn list() {{ {lib}::list(&{tests:?}, judged) }}
+    fn list() {{ {lib}::list(judged) }}
     #[test]
     fn said() {{ {lib}::said(untrue) }}
 }}
@@ -83,17 +92,25 @@ pub(crate) struct Answers {
     pub(crate) many: bool,
 }
 
-/// Of so many answers one is judged on a second pool as well.
-const TWICE: u64 = 5;
+/// Of a hundred answers the first so many are judged on a second pool as well.
+const TWICE: u64 = 10;
 
 /// Judges so many answers of each step, each in one of its tests, and holds what they are told against raw runs.
-pub(super) fn check(place: &Place, entry: &Entry, made: &Workspace, steps: &[&Drawn], answers: &Answers) -> Result<Part> {
+pub(super) fn check(
+    place: &Place,
+    entry: &Entry,
+    made: &Workspace,
+    steps: &[&Drawn],
+    answers: &Answers,
+) -> Result<Part> {
     let profile = if answers.many { super::generated::MANY } else { "test" };
     let programs = Programs::compile_as(profile, &made.root, &made.random, Some(&made.target))?;
     if !programs.errors.is_empty() {
         return Ok(programs.errors.into());
     }
-    let judge = sources::of_judge(place, entry)?;
+    let reached: toml::Table = files::read_text(&place.root.join("crates/designs/reached.toml"))?.parse()?;
+    let reached = reached.get(&entry.folder);
+    let judge = sources::of_judge(place, entry, reached)?;
     let mut part = Part::default();
     for drawn in steps {
         let verdicts = made.root.join("kept").join(&judge).join(&drawn.step);
@@ -105,7 +122,8 @@ pub(super) fn check(place: &Place, entry: &Entry, made: &Workspace, steps: &[&Dr
         for (answer, told) in different.iter().zip(told) {
             let problems = told.map_or_else(
                 |error| vec![format!("{error:#}")],
-                |(verdict, problems)| {
+                |(verdict, mut problems)| {
+                    problems.extend(common::untrue(&verdict, reached));
                     refused += usize::from(!verdict.passed);
                     beliefs += usize::from(verdict.belief.is_some());
                     problems
@@ -159,15 +177,26 @@ struct Step<'a> {
 impl Step<'_> {
     fn run(&self, test: &str, number: u64, more: &[(&str, String)]) -> Result<Ran> {
         // A refusal is a failing test, and its backtrace would take longer than most verdicts.
-        let settings = [("DSR_ANSWER", number.to_string()), ("RUST_BACKTRACE", "0".into())];
+        let tests = ("DSR_TESTS", self.drawn.tests.join(" "));
+        let settings = [
+            tests,
+            ("DSR_ANSWER", number.to_string()),
+            ("RUST_BACKTRACE", "0".into()),
+        ];
         let arguments = ["--exact", test, "--nocapture"];
-        self.programs.run("all", &self.folder, &arguments, &[&settings, more].concat())
+        self.programs
+            .run("all", &self.folder, &arguments, &[&settings, more].concat())
     }
 
     /// The lines that one of the tests of [`Drawn::asked`] gives. One that does not come to its end has proven nothing.
     fn ask(&self, test: &str, number: u64, more: &[(&str, String)]) -> Result<Vec<String>> {
         let ran = self.run(&format!("{}_asked::{test}", self.drawn.module()), number, more)?;
-        ensure!(ran.passed, "{} did not come to its end:{}", self.drawn.path.display(), ran.output);
+        ensure!(
+            ran.passed,
+            "{} did not come to its end:{}",
+            self.drawn.path.display(),
+            ran.output
+        );
         let lines = ran.output.lines().filter_map(|line| line.strip_prefix("> "));
         Ok(lines.map(str::to_owned).collect())
     }
@@ -179,7 +208,10 @@ impl Step<'_> {
         for first in numbers.clone().step_by(500) {
             let these = first..numbers.end.min(first + 500);
             let lines = self.ask("list", first, &[("DSR_UNTIL", these.end.to_string())])?;
-            ensure!(lines.len() == these.clone().count(), "`judged` must give one short line");
+            ensure!(
+                lines.len() == these.clone().count(),
+                "`judged` must give one short line"
+            );
             for (number, line) in these.zip(lines).filter(|(_, line)| known.insert(line.clone())) {
                 let (test, seen) = line.split_once(' ').unwrap_or((&line, ""));
                 different.push(Answer { number, test: test.into(), seen: seen.into() });
@@ -205,10 +237,14 @@ impl Step<'_> {
         let verdict = self.verdict(answer, 0)?;
         let mut problems = kept::or(&self.checks, (&answer.test, &answer.seen), || {
             let kept = ("DSR_KEPT", self.checks.to_string_lossy().into_owned());
-            self.ask("said", answer.number, &[("DSR_SAID", serde_json::to_string(&verdict)?), kept])
+            self.ask(
+                "said",
+                answer.number,
+                &[("DSR_SAID", serde_json::to_string(&verdict)?), kept],
+            )
         })?;
         let can_differ = verdict.belief.is_some() || !verdict.measured.is_empty();
-        if can_differ && (answer.number / self.drawn.tests.len() as u64).is_multiple_of(TWICE) {
+        if can_differ && answer.number % 100 < TWICE {
             problems.extend(pools::unsettled(&verdict, &self.verdict(answer, 1)?));
         }
         Ok((verdict, problems))
@@ -228,7 +264,8 @@ mod tests {
     #[test]
     fn what_was_found_is_kept_but_no_failure_and_nothing_that_was_cut_off() {
         let folder = tempfile::tempdir().unwrap();
-        let ask = |question: &str, gives: Result<&str, ()>| kept::or(folder.path(), question, || gives.map(str::to_owned));
+        let ask =
+            |question: &str, gives: Result<&str, ()>| kept::or(folder.path(), question, || gives.map(str::to_owned));
         assert_eq!(ask("a", Err(())), Err(()));
         assert_eq!([ask("a", Ok("1")), ask("a", Ok("2"))], [Ok("1".into()), Ok("1".into())]);
         assert_eq!(ask("b", Ok("3")), Ok("3".into()));

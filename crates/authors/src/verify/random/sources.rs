@@ -10,7 +10,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Of all that a design's verdicts come from: the code that designs share, its own, what right answers reach, and its tests.
-pub(super) fn of_judge(place: &Place, entry: &Entry) -> Result<String> {
+pub(super) fn of_judge(place: &Place, entry: &Entry, reached: Option<&toml::Value>) -> Result<String> {
     let crates = place.root.join("crates");
     let own = entry.manifest.slug.replace('-', "_");
     let mut all = BTreeMap::new();
@@ -18,8 +18,7 @@ pub(super) fn of_judge(place: &Place, entry: &Entry) -> Result<String> {
         read(&crates.join(name).join("src"), &own, &mut all)?;
     }
     read(&place.exercise(&entry.folder).join("tests"), &own, &mut all)?;
-    let reached: toml::Table = files::read_text(&crates.join("designs/reached.toml"))?.parse()?;
-    let reached = reached.get(&entry.folder).map(toml::Value::to_string);
+    let reached = reached.map(toml::Value::to_string);
     Ok(kept::name((all.into_values().collect::<Vec<_>>(), reached)))
 }
 
@@ -52,7 +51,13 @@ mod tests {
     #[test]
     fn a_design_comes_from_what_is_shared_and_from_its_own_folder() {
         let root = tempfile::tempdir().unwrap();
-        for file in ["lib.rs", "judged/trial.rs", "ours/design.toml", "ours/system/a.rs", "theirs/design.toml"] {
+        for file in [
+            "lib.rs",
+            "judged/trial.rs",
+            "ours/design.toml",
+            "ours/system/a.rs",
+            "theirs/design.toml",
+        ] {
             let path = root.path().join(file);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, file).unwrap();
@@ -60,6 +65,9 @@ mod tests {
         let mut all = BTreeMap::new();
         read(root.path(), "ours", &mut all).unwrap();
         let all: Vec<_> = all.into_values().map(|text| String::from_utf8(text).unwrap()).collect();
-        assert_eq!(all, ["judged/trial.rs", "lib.rs", "ours/design.toml", "ours/system/a.rs"]);
+        assert_eq!(
+            all,
+            ["judged/trial.rs", "lib.rs", "ours/design.toml", "ours/system/a.rs"]
+        );
     }
 }
