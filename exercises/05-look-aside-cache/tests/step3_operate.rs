@@ -18,7 +18,7 @@ fn asks_once_for_what_many_want() {
         .run(answer)
         .users_served(at_least(percent(99)))
         .old_answers(at_most(percent(2)))
-        .queries(at_most(6.0))
+        .queries(at_most(3.5))
         .or_explain();
 }
 

@@ -33,8 +33,15 @@ const FOR: Time = secs(20);
 const UP: Percent = Percent(99.0);
 const DOWN: Percent = Percent(95.0);
 
-/// Users served later: without a limit on queries, and with one.
-type Shown = Struck<Attack, Percent>;
+/// What happened later: without a limit on queries, and with one.
+type Shown = Struck<Attack, Later>;
+
+#[derive(Clone, Copy)]
+struct Later {
+    served: Percent,
+    /// Queries, as a share of those that the database can answer.
+    asked: Percent,
+}
 
 attack! {
     /// Runs the attack against two rules: one query a value, and the same with at most 50 queries under way.
@@ -77,11 +84,15 @@ const RULES: [(&str, OneForAll); 2] = [
     ("at most 50 queries", OneForAll { most: 50, ..OneForAll::LEASE }),
 ];
 
-fn run(attack: &Attack) -> [Percent; 2] {
+fn run(attack: &Attack) -> [Later; 2] {
     let system = struck(attack);
     RULES.map(|(_, rule)| {
         let totals = pooled(&system, RUNS, &|| Box::new(rule));
-        Percent::of(totals.served(system.at + LATER, system.end))
+        let queries = totals.span(system.at + LATER, system.end).queries as f64 / RUNS as f64;
+        Later {
+            served: Percent::of(totals.served(system.at + LATER, system.end)),
+            asked: Percent::of(queries / FOR.as_secs() / system.capacity()),
+        }
     })
 }
 
@@ -94,13 +105,16 @@ fn draw(attack: &Attack, seed: u64) -> replay::Shown {
 
 impl Judged {
     fn judge(&self, shown: &Shown) -> Verdict {
-        if !shown.quiet.iter().all(|served| *served >= UP) {
-            let observed = "users are not well even without an emptied node";
+        if !shown.quiet.iter().all(|later| later.served >= UP) {
+            let [free, limited] = shown.quiet.map(|later| share(later.served));
+            let observed = format!(
+                "even without an emptied node {free} of the users are served without a limit, and {limited} with one (needed: {UP} of both)"
+            );
             return self
                 .0
                 .no_result(observed, "how many queries a second does an ordinary day bring?");
         }
-        let [free, limited] = shown.struck;
+        let [free, limited] = shown.struck.map(|later| later.served);
         if free < DOWN && limited >= UP {
             return self.0.holds();
         }
@@ -122,9 +136,13 @@ reasons! {
     instead "no node was emptied";
     ask "what would put the system to the test?";
 
-    _ when s.struck[1] < UP;
+    _ when s.struck[1].served < UP;
     instead "the rule with a limit did not stand up again either";
     ask "what is left of the database's time for the values that are missing?";
+
+    _ when s.struck[0].served < UP;
+    instead "without a limit the database was still asked for {} of what it can answer, but too few users failed for it", share(s.struck[0].asked);
+    ask "which share of the users needs what the empty nodes had?";
 
     longer_is_harder when s.attack.lifetime >= secs(900);
     assumes "the longer copies are kept, the harder it is to get them all back";
@@ -132,7 +150,8 @@ reasons! {
     ask "what does the database do all day, when no node is empty?";
 
     _ when true;
-    instead "the database had room enough for what the empty nodes lacked";
+    instead "without an emptied node the database is asked for {} of what it can answer; the rest was enough to fetch most of what the empty nodes lacked",
+        share(s.quiet[0].asked);
     ask "who else uses the database's time, and what decides how much of it?";
 }
 

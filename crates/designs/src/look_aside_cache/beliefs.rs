@@ -38,8 +38,8 @@ beliefs! {
     ask "how long does anybody wait for the database, and who asks again after that?";
 
     old_is_good_enough when *unmet == OLD && e.probes.never_renews;
-    assumes "while there is a copy, nobody needs a new one";
-    instead "{} of the answers had been out of date for more than 10 s", share(e.old());
+    assumes "while there is a copy, nobody has to fetch a new one";
+    instead "asked with an old copy while no query is under way, your policy answers with the copy, and that sends no query";
     ask "who fetches the new copy, if each user is content with the old one?";
 
     what_fails_is_gone when

@@ -35,7 +35,7 @@ knobs! {
     patience: ("Everybody waits", "ms", 100.0..=10000.0 by 100.0, 1000.0, ASSUMPTION, &[], "How long a user, and a web server, waits for the database.", "everybody waits {}", &[]);
     rate: ("Requests", "per s", 100.0..=5000.0 by 100.0, 2000.0, ASSUMPTION, &[], "Requests that users make in a second.", "{n} requests come in a second", &[]);
     values: ("Values", "", 1000.0..=50000.0 by 1000.0, 20000.0, ASSUMPTION, &[], "How many there are. The second is asked for half as often as the first, the third a third as often, and so on.", "there are {} values", &[]);
-    nodes: ("Cache nodes", "", 20.0..=100.0 by 1.0, 20.0, ASSUMPTION, &[], "The values are spread evenly over them.", "the cache has {} nodes", &[]);
+    nodes: ("Cache nodes", "", 2.0..=100.0 by 1.0, 20.0, ASSUMPTION, &[], "The values are spread evenly over them.", "the cache has {} nodes", &[]);
     run_lasts: ("The run lasts", "s", 20.0..=300.0 by 10.0, 100.0, ASSUMPTION, &[], "Simulated time.", "the run lasts {}", &[]);
 }
 

@@ -30,8 +30,8 @@ situations! {
     /// Nothing is wrong: the cache has no fresh copy for one or two requests in a hundred.
     an_ordinary_day = scenario("ordinary", "on an ordinary day", "emptied=0 run_lasts=40");
 
-    /// The ten values that are asked for most change four times a second.
-    popular_values_change = scenario("changes", "while popular values changed", "emptied=0 changes=4 run_lasts=40");
+    /// The ten values that are asked for most change twice a second.
+    popular_values_change = scenario("changes", "while popular values changed", "emptied=0 changes=2 run_lasts=40");
 
     /// Four of the cache's twenty nodes are replaced by empty ones.
     four_nodes_are_emptied = scenario("emptied", "after four nodes were emptied", "emptied=4 run_lasts=60");
@@ -60,7 +60,8 @@ expects! {
     Queries(f64): "queries a second on an ordinary day", Factor, an_ordinary_day().situation,
         |(t, s)| t.span(s.at, s.end).queries as f64 / t.runs.max(1) as f64 / (s.end - s.at).as_secs();
     /// Time within which 99 of 100 users have their answer on an ordinary day.
-    UsersP99(Time): "users' p99 on an ordinary day", Factor, an_ordinary_day().situation, |(t, _)| t.users.quantile(0.99);
+    UsersP99(Time): "users' p99 on an ordinary day", Factor, an_ordinary_day().situation, |(t, _)| t.users.quantile(0.99),
+        ask "of a hundred requests, how many find no fresh copy, and how long does the slowest in a hundred wait then?";
     /// Share of the users who are served in the 50 s after all twenty nodes were emptied.
     ServedFromNothing(Percent): "users served after all nodes were emptied", Points, all_nodes_are_emptied(),
         |(t, s)| Percent::of(t.served(s.at, s.end));

@@ -8,6 +8,7 @@ use super::system::{Slice, System, SystemRun, Totals, ratio};
 use crate::judged::{self, Runs, apart, objectives, pooled_by, share};
 use crate::replay::Shown;
 use judge::replay::Lab;
+use judge::trial::Objective;
 use judge::verdict::Verdict;
 use judge::{Bound, Percent};
 use sim::{Time, ms, secs};
@@ -23,6 +24,8 @@ pub struct Probes {
     pub waits_in_vain: bool,
     /// There is a copy, nobody has asked for a new one, and the database has nothing to do: does it answer with the copy?
     pub never_renews: bool,
+    /// With how many queries under way it sends no more, where that is from one to a thousand.
+    pub most: Option<u32>,
     /// After an error, with a copy that is not fresh any more.
     pub after_error: Option<OnError>,
 }
@@ -86,6 +89,9 @@ fn probes(answer: &dyn Fn() -> Answer) -> Probes {
         no_limit: on_miss(1_000, Time::MAX, false) == OnMiss::Fetch,
         waits_in_vain: on_miss(5, secs(5), false) == OnMiss::Wait,
         never_renews: on_miss(0, Time::MAX, true) == OnMiss::Old,
+        most: (0..=1_000)
+            .find(|queries| on_miss(*queries, Time::MAX, false) != OnMiss::Fetch)
+            .filter(|most| *most > 0),
         after_error: Some(answer().on_error(&Seen { queries: 5, asked: ms(50), has_copy: true })),
     }
 }
@@ -124,7 +130,7 @@ impl Runs for Measured {
             Probes { no_limit: true, .. } => "one",
             _ => "limit",
         };
-        let otherwise = "It runs a built-in rule of the same kind as your policy.";
+        let otherwise = "In place of your policy it runs the nearest built-in rule, which may end differently.";
         Lab { knobs: Some(format!("{} rule={rule}", e.situation.knobs)), otherwise: otherwise.into() }
     }
 
@@ -142,7 +148,25 @@ impl Runs for Measured {
                 share(e.old())
             );
         }
+        if let Some(most) = e.probes.most {
+            did += &format!("; your policy lets {most} queries be under way");
+        }
         did
+    }
+
+    fn ask(e: &Evidence, unmet: &Objective) -> &'static str {
+        let system = &e.situation.system;
+        match e.probes.most {
+            Some(most) if most as usize <= system.slots && *unmet != QUERIES => {
+                "how many queries can the database work on at once, and what became of those that you held back?"
+            }
+            Some(most)
+                if f64::from(most) > 0.7 * system.capacity() * system.patience.as_secs() && e.overload() > 0.9 =>
+            {
+                "how long does the last of the queries that you allow wait for its answer, and how long do users wait?"
+            }
+            _ => unmet.ask,
+        }
     }
 
     /// A time without an end is no number to read out.

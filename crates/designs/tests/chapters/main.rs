@@ -8,6 +8,7 @@ mod data_rollout;
 mod fan_out_search;
 mod figures;
 mod front_door;
+mod look_aside_cache;
 mod manifests;
 mod maps;
 mod photo_store;

@@ -11,8 +11,8 @@ use designs::look_aside_cache::{
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, _seen: &Seen) -> OnMiss {
-        OnMiss::Fetch
+    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+        if seen.queries < 50 { OnMiss::Fetch } else { OnMiss::Old }
     }
 
     fn on_error(&mut self, _seen: &Seen) -> OnError {

@@ -1,4 +1,4 @@
-//! Believes: while there is a copy, nobody needs a new one.
+//! Believes: while there is a copy, nobody has to fetch a new one.
 //! Seen in: stale-while-revalidate without anybody who revalidates.
 //! Rejected by: serves_an_ordinary_day
 //! Must hear: who fetches the new copy, if each user is content with the old one?

@@ -38,7 +38,7 @@ pub struct System {
     pub patience: Time,
     /// Is an answer that comes too late for those who waited put into the cache all the same?
     pub late_stored: bool,
-    /// How often in a second the value that is asked for most is changed. Its copy is not fresh any more then.
+    /// How often in a second the ten values that are asked for most are changed. Their copies are not fresh any more then.
     pub changes: f64,
     /// For how long the database gives nothing but errors, from `at` on.
     pub away: Time,
