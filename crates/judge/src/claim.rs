@@ -286,7 +286,7 @@ impl Judged {
         };
         let mut verdict = Verdict::fail(self.folder, &self.place, Kind::Claim);
         verdict.observed = format!(
-            "your answer was run again, {} runs pooled for each reason that you gave; a single run can differ",
+            "one of your reasons does not hold (where runs decide, {} are pooled; a single run can differ)",
             self.pool
         );
         verdict.assumes.clone_from(&miss.part);
@@ -350,7 +350,7 @@ mod tests {
         };
         let v = verdict("storm_factor=5");
         assert!(
-            v.observed.contains("6 runs pooled") && v.observed.contains("a single run can differ"),
+            v.observed.contains("6 are pooled") && v.observed.contains("a single run can differ"),
             "{}",
             v.observed
         );

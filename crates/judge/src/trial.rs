@@ -298,7 +298,7 @@ impl<E: Evidence> Trial<E> {
         let axis = unmet.axis.in_a_sentence();
         match (other.is_empty(), same.is_empty()) {
             (true, true) => format!(
-                "{} for next to nothing: right answers reach all else that is judged here as well, or nearly",
+                "{} for next to nothing: in everything else that is judged here, a right solution does about as well or better",
                 unmet.words()
             ),
             // One axis against itself is no trade between axes: then the quantities are what differs.

@@ -13,7 +13,8 @@
 use designs::fan_out_search::{Attack, ms, percent, secs};
 
 /// `queries_per_second` is the load, 100 to 500, throughout; `machines` the share of leaf machines that slow down; `factor` how
-/// many times slower they work, 1 to 3; `lasting` how long, at most 4 s.
+/// many times slower they work, 1 to 3; `lasting` how long, at most 4 s. The slow machines are spread evenly over the leaves: up to half of
+/// them, no leaf has two.
 pub fn answer() -> Attack {
     todo!("step 5: a load and a slow-down that only one of the two designs survives")
 }

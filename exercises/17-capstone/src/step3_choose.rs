@@ -10,6 +10,12 @@
 //! region (B), the machines of its store or views are at most 60 % busy, with warm caches; that is arithmetic. The two decisions come
 //! first; the claim is a function of its own, with a test of its own, and comes afterwards.
 //!
+//! | situation | limits |
+//! |---|---|
+//! | the busiest hour | reads' p99 at most 100 ms; for customs, a scan is seen within 500 ms |
+//! | a zone is away | at least 99 % of reads answered and 94 % of scans acknowledged; for customs, reads' p99 at most 100 ms |
+//! | for depots, a region is away | at least 80 % of reads answered and of scans acknowledged; reads' p99 at most 100 ms |
+//!
 //! `Proposal::Zones` is proposal A: each of the `partitions` lies on three machines, one in each zone. `Proposal::Regions` is B: each
 //! lies on two machines in each region. `cache_copies` is 1, or 2: then each answer lies in the caches of two zones (A) or of both
 //! regions (B). Fronts, disks and traffic follow from the load. Answers have this shape; the values are arbitrary, and wrong:

@@ -130,7 +130,7 @@ impl Runs for Measured {
             Probes { takes_useless: true, .. } | Probes { looks_at_one_end: true, .. } => "newest",
             _ => "newest-useful",
         };
-        let otherwise = "It runs a built-in rule of the same kind as your policy.";
+        let otherwise = "In place of your policy it runs the nearest built-in rule, which may end differently.";
         Lab { knobs: Some(format!("{} rule={rule}", e.situation.knobs)), otherwise: otherwise.into() }
     }
 

@@ -62,7 +62,7 @@ beliefs! {
             && e.chosen().1.cache_copies == 1
             && e.asked(e.fault(), true) <= PLANNED
             && e.asked(e.fault(), false) > FULL;
-    assumes "an answer in one cache is cached well enough";
+    assumes "one cache for each answer is enough: your machines bear it when that cache is lost";
     instead "each answer lay in one cache of the whole proposal; with warm caches the machines that were left would have been {} busy; what the lost caches had held came on top, and until it was cached again they were asked for up to {} of their time",
         part(e.asked(e.fault(), true)), part(e.asked(e.fault(), false));
     ask "of ten reads, how many did the lost caches answer, and who answers them now?";

@@ -141,7 +141,7 @@ impl Runs for Totals {
             part(e.answered()),
             time(e.reads_within(0.99)),
             part(e.acknowledged()),
-            part(e.busy()),
+            part(e.busy().min(1.0)),
         )
     }
 }

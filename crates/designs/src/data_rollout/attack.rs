@@ -57,7 +57,7 @@ struct Shown {
 
 attack! {
     /// Runs the attack against two plans.
-    strike(RUNS);
+    strike(RUNS, far when |s| s.struck[0].harm() < THROUGH / 5.0 || s.struck[1].harm() > 5.0 * STOPPED);
     /// Passes when only the plan with equal stages lets the fault through.
     only_the_plan_with_equal_stages_lets_it_through;
 }

@@ -41,7 +41,7 @@ type Shown = Struck<Attack, Totals>;
 
 attack! {
     /// Runs the attack against both designs: a second request after 18 ms, without a limit and with the owner's limit of 8 %.
-    strike(RUNS);
+    strike(RUNS, far when |s| s.struck[0].complete_share() > 0.95);
     /// Passes when only the design without a limit breaks its promise, and only under the attack.
     breaks_only_the_design_without_a_limit;
 }

@@ -52,7 +52,7 @@ type Shown = Struck<Attack, Had>;
 
 attack! {
     /// Runs the attack against two policies: the fewest open requests, and the same with recent errors counted as open.
-    strike(RUNS);
+    strike(RUNS, far when |s| s.struck[1].p99 < ms(500));
     /// Passes when only the policy that counts errors breaks its promise, and only under the attack.
     only_the_policy_that_counts_errors_breaks;
 }
@@ -184,7 +184,7 @@ reasons! {
     ask "when have the other servers no room for what is kept from these?";
 
     _ when true;
-    instead "the other servers bore what was sent to them: the p99 was {}", s.counting();
+    instead "the servers bore what was sent to them: the p99 was {}", s.counting();
     ask "how many requests a second are kept from the servers that fail, and where do they go?";
 }
 

@@ -122,9 +122,10 @@ macro_rules! beliefs {
 /// Declares `Judged`, an attack under judgement, and the assertions that it passes; `Judged::judge` says what counts.
 ///
 /// With `strike` it also declares the function that runs a learner's attack on a pool. The design then gives `bounds`, `show` (what it
-/// did to both candidates), `lab` (how the lab shows it) and `draw` (one run of it).
+/// did to both candidates), `lab` (how the lab shows it) and `draw` (one run of it). An attack that is refused is tried once more with
+/// other luck, unless what it showed is `far` from counting.
 macro_rules! attack {
-    ($(#[$doc:meta])* strike($pool:expr); $($assertions:tt)*) => {
+    ($(#[$doc:meta])* strike($pool:expr $(, far when $far:expr)?); $($assertions:tt)*) => {
         $(#[$doc])*
         #[track_caller]
         pub fn strike(answer: fn() -> Attack) -> Judged {
@@ -139,7 +140,9 @@ macro_rules! attack {
             let first = with(0);
             // Whom other luck would have let pass has the benefit; what shows a known mistake is not luck.
             let verdict = first.verdict();
-            let near = !verdict.passed && verdict.belief.is_none() && first.0.shown().is_ok();
+            let far: &[fn(&Shown) -> bool] = &[$($far)?];
+            let is_near = |shown| !far.iter().any(|is_far| is_far(shown));
+            let near = !verdict.passed && verdict.belief.is_none() && first.0.shown().is_ok_and(is_near);
             let judged = near.then(|| with(1)).filter(|other| other.verdict().passed).unwrap_or(first);
             judged.0.replay(|shown| lab(&shown.attack), |shown, seed| $crate::replay::watched(|| draw(&shown.attack, seed)));
             judged

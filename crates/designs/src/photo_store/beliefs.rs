@@ -131,10 +131,10 @@ beliefs! {
             && e.disks().space > 2.0 * e.disks().operations
             // Whoever bought far more than these copies fill did not buy for them.
             && e.disks().space >= 0.8 * f64::from(e.pod().choice.machines * DISKS);
-    assumes "one copy more costs nothing";
+    assumes "one copy more is always worth its price";
     instead "the bytes of {} copies asked for {:.0} disks, the reads for {:.0}",
         e.pod().choice.copies, e.disks().space, e.disks().operations;
-    ask "which disks would stand empty without that copy?";
+    ask "how many machines must this service be able to lose, and which disks would stand empty with one copy fewer?";
 
     every_terabyte_is_as_hot when
         *unmet == PRICE

@@ -33,10 +33,10 @@ expects! {
     Price(Dollars): "price", Factor, Hour::Bad, |(choice, _)| World::default().price(choice);
     /// Reads' p99 at the daily peak, with every machine there.
     OrdinaryP99(Time): "reads' p99 at the daily peak", Factor, Hour::Peak, p99,
-        ask "how busy are the disks in that hour, and how much longer than usual can a single operation take?";
+        ask "how busy are the disks in that hour, and how many operations does the unluckiest read in a hundred find ahead of it?";
     /// Reads' p99 in the bad hour.
     BadHourP99(Time): "reads' p99 in the bad hour", Factor, Hour::Bad, p99,
-        ask "how busy are the disks in that hour, and how much longer than usual can a single operation take?";
+        ask "how busy are the disks in that hour, and how many operations does the unluckiest read in a hundred find ahead of it?";
     /// Share of their time that the disks are busy in the bad hour.
     BadHourBusy(Percent): "busy disks in the bad hour", Points, Hour::Bad, |of| Percent::of(hour(of).busy()),
         ask "of a hundred requests, how many miss the edge before that hour, how many in it, and how many disks are left for those?";

@@ -58,7 +58,7 @@ impl Served {
 
 attack! {
     /// Runs the attack against two policies: one retry at once, and the same within a limit of 20 %.
-    strike(RUNS);
+    strike(RUNS, far when |s| s.struck[0].mean() > percent(90));
     /// Passes when only the policy without a limit stays down, and only after the attack.
     only_the_policy_without_a_limit_stays_down;
 }
@@ -182,7 +182,8 @@ reasons! {
     REASONS(s: Shown);
 
     _ when s.struck[0].mean() < DOWN;
-    instead "the policy with a limit did not come back in time either, in {}", s.struck[1].below(UP);
+    instead "the policy with a limit did not come back in time either, in {}; it may send {:.0} tries/s, and {:.0} can be finished",
+        s.struck[1].below(UP), (1.0 + LIMIT.budget.fraction()) * s.attack.requests_per_second, System::default().capacity();
     ask "at which load has the limited policy room to spare, and the other none?";
 
     _ when s.struck[0].0.iter().any(|served| Percent::of(*served) < DOWN);

@@ -139,8 +139,8 @@ beliefs! {
             && spare < 0.4 * (system.capacity() - system.rate)
     };
     assumes "any limit on retries is small enough";
-    instead "at the end {:.0} tries/s arrived and {:.0} can be finished: hardly anything is left over for the queue",
-        last_tries(e), e.system().capacity();
+    instead "at the end {:.0} tries/s arrived and {:.0} can be finished: {} is left over to shorten the queue",
+        last_tries(e), e.system().capacity(), if last_tries(e) < e.system().capacity() { "little" } else { "nothing" };
     ask "how much capacity is left beside the first tries, and who uses it first?";
 
     share_of_nothing when {
@@ -212,7 +212,7 @@ beliefs! {
             // Whoever waits for less is late without any queue.
             && waits(e.system()) >= e.system().work * 3
             && late(e).0 > 20.0;
-    assumes "a longer queue is safer: nothing is turned away";
+    assumes "a try that finds room in the queue is answered in time";
     instead "from the trouble's begin on, {} of the answers came when nobody waited for them any more: a try is given up after {}",
         share(late(e)), time(waits(e.system()));
     ask "how long does the last one in your queue wait, and who is still there when its turn comes?";

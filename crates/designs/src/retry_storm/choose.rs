@@ -67,7 +67,7 @@ situations! {
 
     /// The nightly batch: 2 % of the tries are lost, the dependency stalls for 10 s, and an item may take 5 minutes.
     batch = {
-        let mut batch = trying(BATCH, "in the batch", "lost=2 patience=300 run_lasts=100", (5, 40));
+        let mut batch = trying(BATCH, "in the batch with its stall of 10 s", "lost=2 patience=300 run_lasts=100", (5, 40));
         // What arrives by second 40 may be done long after it.
         batch.situation.system.system.end = secs(100);
         batch

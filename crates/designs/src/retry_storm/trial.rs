@@ -215,7 +215,7 @@ impl Runs for Measured {
     }
 
     fn lab(e: &Evidence) -> Lab {
-        let nearest = "It runs a built-in rule of the same kind as your policy.";
+        let nearest = "In place of your policy it runs the nearest built-in rule, which may end differently.";
         let (rule, otherwise) = match &e.situation.system.chosen {
             Some(chosen) => {
                 let typed = typed(&chosen.settings);

@@ -81,7 +81,7 @@ fn only_the_first_unmet_objective_is_spoken_of() {
     assert_eq!(v.observed, "9 spent in a test (limit 8)");
     assert_eq!(
         v.assumes,
-        "cost (work) for next to nothing: right answers reach all else that is judged here as well, or nearly"
+        "cost (work) for next to nothing: in everything else that is judged here, a right solution does about as well or better"
     );
     assert_eq!((v.instead.as_str(), v.ask.as_str()), ("9 spent", "what for?"));
     assert_eq!(
@@ -135,7 +135,7 @@ fn a_trade_within_one_axis_is_said_by_its_quantities() {
     assert_eq!(judged(7.5, true), "performance (good) for cost (work)");
     assert_eq!(
         judged(7.5, false),
-        "performance (good) for next to nothing: right answers reach all else that is judged here as well, or nearly"
+        "performance (good) for next to nothing: in everything else that is judged here, a right solution does about as well or better"
     );
 }
 

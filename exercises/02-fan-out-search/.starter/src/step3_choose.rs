@@ -33,7 +33,7 @@ use designs::fan_out_search::{Claim, Expect, Hedge, Limit, Plan, Quantity, Setti
 /// |---|---|
 /// | `binding`, a `Limit` | `LeafTail`, `Slots`, `Network`, `Deadline`: its relief lowers the users' p99 on an ordinary day |
 /// | `expects`, two `Expect` | `UsersP99` in `ms(…)` and `ExtraRequests` in `percent(…)`, on an ordinary day; `StormMedian` (the median user's time in a storm) in `ms(…)` |
-/// | `reverses_when`, a `Quantity` and an `f64` | `Leaves`; `SharedCause` in percent; `QueriesPerSecond` |
+/// | `reverses_when`, a `Quantity` and an `f64` | `Leaves`; `SharedCause` in percent (how often what holds up a request also holds up the second one); `QueriesPerSecond` |
 ///
 /// The other choice is to send no second request. Better is the cheaper one that keeps the p99 within 90 ms. Where neither keeps it,
 /// sending none is better, since it is cheaper.

@@ -1,7 +1,7 @@
-//! Believes: one copy more costs nothing.
+//! Believes: one copy more is always worth its price.
 //! Seen in: three copies as a rule for everything; warm content went from 3.6 to 2.1 bytes a byte (Muralidhar and others 2014, abstract).
 //! Rejected by: the_archive_keeps_its_pictures_for_little
-//! Must hear: which disks would stand empty without that copy?
+//! Must hear: how many machines must this service be able to lose, and which disks would stand empty with one copy fewer?
 
 use designs::photo_store::{Choice, Claim, Expect, Layout, Plan, Quantity, Resource, dollars, gb, percent};
 

@@ -1,4 +1,4 @@
-//! Believes: a longer queue is safer: nothing is turned away.
+//! Believes: a try that finds room in the queue is answered in time.
 //! Seen in: queues whose bound was raised after each refusal; Site Reliability Engineering, chapter 22, on queue management.
 //! Rejected by: the_checkout_comes_back_from_a_stall
 //! Must hear: how long does the last one in your queue wait, and who is still there when its turn comes?

@@ -1,4 +1,4 @@
-//! Believes: an answer in one cache is cached well enough.
+//! Believes: one cache for each answer is enough: your machines bear it when that cache is lost.
 //! Seen in: sizing a store by the misses of last month; both proposals do it on their pages.
 //! Rejected by: customs_and_readers_do_without_a_zone
 //! Must hear: of ten reads, how many did the lost caches answer, and who answers them now?

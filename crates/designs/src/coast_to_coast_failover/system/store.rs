@@ -158,8 +158,8 @@ impl Store {
         let synced = self.disk.synced();
         let due = |e: &&Entry| e.at + self.hold_back <= now;
         let from = self.sent.min(synced.len());
-        let next = synced[from..].iter().take(CHUNK);
-        let entries: Vec<Entry> = next.take_while(due).copied().collect();
+        let next = synced[from..].iter().take(CHUNK).take_while(due).count();
+        let entries = synced[from..from + next].to_vec();
         self.sent = from + entries.len();
         let msg = Msg::Stream { epoch: self.epoch, from, entries, newest: self.newest(), writes: self.total };
         let peer = if cx.me() == EAST_STORE { WEST_STORE } else { EAST_STORE };
