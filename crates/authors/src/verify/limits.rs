@@ -12,7 +12,7 @@ use crate::files;
 use crate::place::Place;
 use crate::runner::Ran;
 use crate::steps::Entry;
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// By test and objective: the limit, and the difference.
@@ -29,13 +29,27 @@ pub(super) fn check(place: &Place, entry: &Entry, made: &Workspace) -> Result<Pa
         return Ok(vec![error.clone()].into());
     }
     // A task asks for no more than a verdict can see: a right answer keeps each limit by more than luck can take.
-    let untold = read(&ours.run(TESTS, &folder, &[], &asked)?, &mut told);
+    let untold = read(&whole(ours.run(TESTS, &folder, &[], &asked)?)?, &mut told);
     let wrong_at = made.root.join("wrong");
     for test in nearest(&made.answers, |filter| wrong.run("all", &wrong_at, &[filter], &[]))? {
-        read(&wrong.run("all", &wrong_at, &["--exact", &test], &asked)?, &mut told);
+        read(
+            &whole(wrong.run("all", &wrong_at, &["--exact", &test], &asked)?)?,
+            &mut told,
+        );
     }
     files::write_atomically(&folder.join("limits.md"), &page(entry, &told))?;
     Ok(untold.into())
+}
+
+/// A run that was given up has told less than there is, and the list would look better for it.
+fn whole(ran: Ran) -> Result<Ran> {
+    let given_up = ran.timed_out || ran.output.contains("the answer gives no result");
+    ensure!(
+        !given_up,
+        "a test was given up, so no list is written; try again on a quieter machine:{}",
+        ran.output
+    );
+    Ok(ran)
 }
 
 /// For each limit, the test of the wrong answer that comes nearest to it.
@@ -121,6 +135,14 @@ mod tests {
             assert_eq!(untold.len(), usize::from(least == "2"));
         }
         assert_eq!(told.into_values().collect::<Vec<_>>(), [(8.0, 2.0)]);
+    }
+
+    #[test]
+    fn a_run_that_was_given_up_gives_no_list() {
+        let said = |output: &str| Ran { output: output.into(), ..Ran::default() };
+        assert!(whole(said("told: t | cost (x) | 8 | 6.5 | 1")).is_ok());
+        assert!(whole(said("the answer gives no result: Timeout(16)")).is_err());
+        assert!(whole(Ran { timed_out: true, ..Ran::default() }).is_err());
     }
 
     #[test]
