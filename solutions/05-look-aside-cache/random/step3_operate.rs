@@ -193,8 +193,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead
-            ));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let on_miss = |queries, asked, has_copy| answer().on_miss(&Seen { queries, asked, has_copy });

@@ -201,8 +201,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     });
     let mut check = |what: &str, so: bool| {
         if !so {
-            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead
-            ));
+            found.push(format!("{what}; told {:?}, {:?}, {:?}", v.observed, v.assumes, v.instead));
         }
     };
     let message = |age, useful_until| Waiting { age, useful_until };
