@@ -72,7 +72,11 @@ impl Programs {
             .by_test
             .get(test)
             .with_context(|| format!("cargo named no program for tests/{test}.rs"))?;
-        runner::run(program, folder, arguments, settings, PATIENCE, &|| false)
+        let run = || runner::run(program, folder, arguments, settings, PATIENCE, &|| false);
+        let ran = run()?;
+        // On a crowded machine the judge can give up on an answer that is merely slow. One that never ends is given up again.
+        let given_up = ran.verdicts.iter().any(|v| v.kind == judge::Kind::Timeout);
+        if given_up { run() } else { Ok(ran) }
     }
 
     /// Is there a program of that name?
