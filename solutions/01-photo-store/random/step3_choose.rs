@@ -213,7 +213,7 @@ fn numbers((w, c, _, lost): (World, Choice, f64, u32), t: &Totals) -> Vec<(&'sta
         ("lower rate they were {}", busy),
         ("with {} of ", f64::from(lost).min(machines)),
         ("of {} gone", machines),
-        ("index of a machine took {} GB", w.images * copies * 10.0 / machines / 1e9),
+        ("index of a machine took {} GB", w.images * copies.min(machines) * 10.0 / machines / 1e9),
         ("of {} GB; a read", c.memory.0 / 1e9),
         ("of the {} went into software", price(&c, w.pods)),
         ("{} machines share", machines),

@@ -159,9 +159,12 @@ reasons! {
     ask "what does the store keep for each image, whatever its size?";
 
     _ when true;
-    instead "the edge answered {}, and {} reads a second reached the store; with 4 GB a read took {:.2} disk operations, and the disks were {} busy",
+    instead "the edge answered {} throughout, as your attack says, and {} reads a second reached the store; with 4 GB a read took {:.2} disk operations, and the disks were {} busy",
         s.attack.edge_hits, figures::number(world(&s.attack).reads(s.attack.edge_hits), 0, ""), s.struck[0].per_read(), Percent::of(s.struck[0].busy());
-    ask "what makes a read two operations, and how many of those can 60 disks do in a second?";
+    ask match s.struck[0].per_read() > 1.5 {
+        true => "how many such reads a second fill 60 disks, and which two numbers of your attack decide how many come?",
+        false => "what makes a read two operations, and how many of those can 60 disks do in a second?",
+    };
 }
 
 #[cfg(test)]

@@ -57,6 +57,8 @@ impl Evidence {
     }
 }
 
+/// Up to this share of their time, disks keep the limit on reads.
+const BORNE: f64 = PLANNED_BUSY + 0.03;
 /// Above this share of their time, disks fall behind.
 const FULL: f64 = 0.97;
 
@@ -74,15 +76,16 @@ beliefs! {
         part(e.busy()), part(e.asked_of_the_rest()[1]);
     ask "how many times a second must one of your disks move its arm, and how many times can it?";
 
+    // Who forgot the fall, and who counted bytes and bought one to spare, have as many: the words fit both.
     ten_points_are_ten_per_cent when {
         let [ordinary, bad] = e.asked_of_the_rest();
         e.slow_in_the_bad_hour(unmet)
-            && ordinary <= 0.8
+            && ordinary <= BORNE
             && e.asked_of_all() > 0.8
             // More memory alone would not have helped.
             && bad / e.per_read() >= FULL
     };
-    assumes "ten points of hit rate make little difference to the store";
+    assumes "what is enough for the bytes and for an ordinary hour is enough when the hit rate falls by ten points";
     instead "{} reads reached the store for each one of an ordinary hour; the disks, {} busy then with a machine gone, were asked for {} of their time",
         e.growth(), part(e.asked_of_the_rest()[0]), part(e.asked_of_the_rest()[1]);
     ask "of a hundred requests, how many missed before, and how many miss now?";
@@ -91,7 +94,7 @@ beliefs! {
     one_thing_at_a_time when {
         let [without_the_fall, bad] = e.asked_of_the_rest();
         e.slow_in_the_bad_hour(unmet)
-            && without_the_fall.max(e.asked_of_all()) <= PLANNED_BUSY + 0.03
+            && without_the_fall.max(e.asked_of_all()) <= BORNE
             && bad / e.per_read() > PLANNED_BUSY + 0.05
     };
     assumes "only one thing goes wrong at a time";

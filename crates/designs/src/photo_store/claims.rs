@@ -157,7 +157,12 @@ pub fn relieve(world: World, choice: Choice, resource: Resource) -> (World, Choi
 /// Judges where the other layout becomes the better one: the cheaper of the two that keeps the promise in the bad hour.
 pub(super) fn reversal(claim: &Claim) -> Result<(), Miss> {
     let digits = |value: f64| usize::from(value < 10.0 && value.fract() != 0.0);
-    let ask = "which quantity weighs on the one layout, and not, or not as much, on the other?";
+    let ask = match claim.reverses_when.0 {
+        Quantity::MemoryPrice => {
+            "if memory cost nothing, what would a machine of each layout still cost, with its share of the software?"
+        }
+        _ => "which quantity weighs on the one layout, and not, or not as much, on the other?",
+    };
     claimed::sought(claim.reverses_when, digits, ask, prefer).map_err(|mut miss| {
         let (quantity, value) = claim.reverses_when;
         if quantity.tried().has(value) {

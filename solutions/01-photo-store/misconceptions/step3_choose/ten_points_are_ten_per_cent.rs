@@ -1,4 +1,4 @@
-//! Believes: ten points of hit rate make little difference to the store.
+//! Believes: what is enough for the bytes and for an ordinary hour is enough when the hit rate falls by ten points.
 //! Seen in: capacity plans that add a margin to the peak; a miss rate is what a back end sees.
 //! Rejected by: the_photos_bear_their_bad_hour
 //! Must hear: of a hundred requests, how many missed before, and how many miss now?
