@@ -198,7 +198,7 @@ pub fn numbers(t: &Totals, limit: f64) -> Vec<(&'static str, f64)> {
         ("users' p50 {}", p50),
         (", p99 {}", p99),
         ("{} of answers complete", complete),
-        ("you allow {} of them", limit),
+        ("you allow {} second", limit),
         ("your limit of {} second", limit),
         ("half of them left within {}", waited),
         ("median user waited {}", p50),
@@ -255,7 +255,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let sent = sent.borrow();
     let share = |of: &dyn Fn(&(Time, f64)) -> bool| sent.iter().filter(|s| of(s)).count() as f64 / sent.len().max(1) as f64;
     match v.belief.as_deref() {
-        None => {}
+        None => check("it asks again", !v.instead.contains("no later chance") || drawn().again.is_none()),
         Some("never_hedge") => check("second requests were sent", sent.is_empty()),
         Some("hedge_at_once") => check("few left before a leaf could answer", share(&|s| s.0 < ms(5)) > 0.4),
         Some("hedge_at_the_median") => {

@@ -55,10 +55,14 @@ pub struct Asked {
     pub stops_at_number: Option<u32>,
     /// Does it send no more after some of them, though none is in the last second? Then it counts by itself.
     pub counts: bool,
+    /// At its limit, does it want to be asked no more?
+    pub waits_at_limit: bool,
 }
 
 impl Asked {
-    fn of(leaves: u32, answer: &dyn Fn() -> Given) -> Asked {
+    /// Asks at the cell's own load: a limit may differ from load to load.
+    fn of(cell: &Cell, answer: &dyn Fn() -> Given) -> Asked {
+        let leaves = cell.leaves;
         let seen_at = |requests, waited, still_waiting, hedges| Seen {
             waited,
             leaves,
@@ -73,9 +77,9 @@ impl Asked {
                 at_once => at_once,
             }
         };
-        const REQUESTS: u32 = 20_000;
-        let seen = |waited, still_waiting, hedges| seen_at(REQUESTS, waited, still_waiting, hedges);
-        let late = |still_waiting, hedges| late_at(REQUESTS, still_waiting, hedges);
+        let usual = (cell.rate * f64::from(leaves)) as u32;
+        let seen = |waited, still_waiting, hedges| seen_at(usual, waited, still_waiting, hedges);
+        let late = |still_waiting, hedges| late_at(usual, still_waiting, hedges);
         let hedges = |still_waiting, hedges| late(still_waiting, hedges) == Action::Hedge;
         // By tenths of a percent up to all requests, then by whole requests for each, and at last one by one.
         let stops = |requests: u32| {
@@ -86,13 +90,14 @@ impl Asked {
             let before = first.checked_sub(1).map_or(0, |i| all[i]);
             (before..=all[first]).find(|n| !sends(n))
         };
-        let stop = stops(REQUESTS);
+        let stop = stops(usual);
         Asked {
             hedges: answer().0.decide(&seen(ms(500), 1, 0)) == Action::Hedge,
             asks_on: matches!(late(1, 0), Action::AskAgain(_)),
             with_out: [1, 5.min(leaves), leaves].map(|out| hedges(out, 0)),
-            stops_at: stop.map(|n| 100.0 * f64::from(n) / f64::from(REQUESTS)),
-            stops_at_number: stop.filter(|n| *n > 0 && stops(REQUESTS / 2) == Some(*n)),
+            stops_at: stop.map(|n| 100.0 * f64::from(n) / f64::from(usual)),
+            stops_at_number: stop.filter(|n| *n > 0 && stops(usual / 2) == Some(*n)),
+            waits_at_limit: stop.is_some_and(|n| late(1, n) == Action::Wait),
             counts: {
                 let mut policy = answer().0;
                 (0..1_000).for_each(|_| _ = policy.decide(&seen(Time::ZERO, leaves, 0)));
@@ -126,7 +131,11 @@ impl Evidence {
     /// Second requests for a hundred first ones that the answer allows itself, where it has such a limit.
     pub fn own_limit(&self) -> Option<f64> {
         let limit = match &self.situation.system.chosen {
-            None => self.asked.stops_at,
+            // What was asked apart is the policy's limit only where the runs kept to it.
+            None => self
+                .asked
+                .stops_at
+                .filter(|limit| 100.0 * self.judged().extra() <= 1.1 * limit + 0.1),
             Some(Chosen { settings: Settings { hedge: Hedge::After { budget, .. }, .. }, .. }) => Some(budget.0),
             Some(_) => None,
         };
@@ -174,7 +183,7 @@ impl Runs for Measured {
     }
 
     fn ask_apart(&mut self, tried: &Tried, answer: &dyn Fn() -> Given) {
-        self.asked = Asked::of(tried.cell.leaves, answer);
+        self.asked = Asked::of(&tried.cell, answer);
     }
 
     fn unfit(e: &Evidence) -> Option<Unfit> {
@@ -206,6 +215,9 @@ impl Runs for Measured {
             }
             () if e.asked.stops_at_number.is_some() && e.used_up() => {
                 "how many requests does the root send in a second, and how many of them are allowed twice?"
+            }
+            () if *unmet == EXTRA_REQUESTS && e.own_limit() == Some(100.0) => {
+                "which two numbers does your limit compare, and what becomes of a fraction among whole numbers?"
             }
             () if *unmet == EXTRA_REQUESTS && beyond => {
                 "how many second requests do you allow, and how many does the owner?"
@@ -272,8 +284,11 @@ impl Runs for Measured {
         if let Some(limit) = e.own_limit().filter(|limit| *limit > ALLOWED || e.used_up()) {
             did += &match e.asked.stops_at_number {
                 Some(number) => format!("; you allow {number} a second, at any load"),
-                None => format!("; you allow {} of them", figure(limit)),
+                None => format!("; you allow {} second requests per 100", figure(limit)),
             };
+            if e.asked.waits_at_limit && e.used_up() && e.situation.system.chosen.is_none() {
+                did += ", and a request that meets this limit gets no later chance: Wait is final";
+            }
         }
         // Of settings the deadline decides whether they get to it.
         if t.hedges == 0 && e.situation.system.chosen.is_none() {
@@ -352,6 +367,24 @@ mod tests {
             let summary = shown.summary;
             assert!(summary.starts_with(&sentence(situation.words)), "{summary}");
         }
+    }
+
+    #[test]
+    fn a_limit_is_asked_for_at_the_load_that_is_judged() {
+        struct ByLoad;
+        impl Policy for ByLoad {
+            fn decide(&mut self, seen: &Seen) -> Action {
+                let allowed = if seen.requests_last_second < 15_000 { 9 } else { 5 };
+                match seen.waited {
+                    Time::ZERO => Action::AskAgain(ms(20)),
+                    _ if 100 * seen.hedges_last_second < allowed * seen.requests_last_second => Action::Hedge,
+                    _ => Action::Wait,
+                }
+            }
+        }
+        let asked = |rate| Asked::of(&Cell { rate, ..Cell::default() }, &|| (Box::new(ByLoad), None));
+        assert_eq!([100.0, 200.0].map(|rate| asked(rate).stops_at), [Some(9.0), Some(5.0)]);
+        assert!(asked(200.0).waits_at_limit);
     }
 
     #[test]
