@@ -191,14 +191,23 @@ fn reasons(v: &Verdict) -> Vec<String> {
         let served = |weights: &dyn Fn() -> Answer| run_by(&system, 92_000 + pool, weights).served();
         served(&|| Box::new(WithoutFailing)) > served(&|| Box::new(AllAlike))
     };
-    crate::claimed(v, &crate::Reasons {
+    let mut found = crate::claimed(v, &crate::Reasons {
         about: format!("{:?}", drawn()),
         expects: claim.expects.map(of),
         value: &|which, pool| value(claim.expects[which], pool),
         binding: (format!("{:?}", claim.binding), &relief),
         first: "nothing for the failing ones",
         reverses: (format!("{:?}", claim.reverses_when), &reverses),
-    })
+    });
+    let told = |words| crate::numbers::find(&v.instead, words).map(|n| n.value);
+    if let (Some(before), Some(after)) = (told("p99 {} before"), told("and {} after")) {
+        let is = p99(&slow, crate::seeds(1).start) / 1e3;
+        let gain = told("helps by {}").unwrap_or(0.0);
+        if (before / is - 1.0).abs() > 0.1 || (100.0 * (1.0 - after / before) - gain).abs() > 2.0 {
+            found.push(format!("the p99 is {is:.3} s with another seed; told {:?}", v.instead));
+        }
+    }
+    found
 }
 
 /// What a test sees of the answer.
@@ -246,13 +255,16 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         let all: Vec<f64> = given.all.iter().filter(|(s, _)| of(s)).map(|(_, w)| *w).collect();
         all.iter().sum::<f64>() / all.len() as f64
     };
-    let well = weight(&|s| s.answers > 100.0 && s.errors == 0.0);
+    // Weights that spare everybody in a bad moment have a high mean. So: did one such server, if there was any, get next to nothing?
+    let starved = |of: &dyn Fn(&Server) -> bool| {
+        let least = given.all.iter().filter(|(s, _)| of(s)).map(|(_, w)| *w).reduce(f64::min);
+        least.is_none_or(|least| least < 0.05)
+    };
     let late = runs.iter().any(|t| t.timed_out * 100 > t.requests);
     match v.belief.as_deref() {
         None => {}
         Some("no_news_is_bad_news") => {
-            let unheard = weight(&|s| s.answers + s.errors == 0.0 && s.mean_time != ms(100));
-            check("who is not heard of is sent as much", unheard.is_nan() || unheard < 0.3 * well);
+            check("who is not heard of is sent as much", starved(&|s| s.answers + s.errors == 0.0));
         }
         Some("equal_is_fair") => check("the first server had another share", (0.035..0.065).contains(&sent(1))),
         Some("green_is_well") => check("a check was red", given.all.iter().all(|(s, _)| s.check_ok) && sent(1) > 0.03),
@@ -260,15 +272,16 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             check("no check was red", given.all.iter().any(|(s, _)| !s.check_ok));
             check("red servers kept their share", weight(&|s| !s.check_ok) < 0.2);
         }
-        Some("one_error_is_enough") => {
-            let one = weight(&|s| s.errors == 1.0 && s.answers > 100.0);
-            check("one error costs little", one.is_nan() || well.is_nan() || one < 0.5 * well);
-        }
+        Some("one_error_is_enough") => check("one error costs little", starved(&|s| s.errors == 1.0 && s.answers > 100.0)),
         Some("quick_is_well") => check("it had no more than others", sent(1) > 0.07),
         Some("few_open_is_room") => {
             check("few open requests bring no more", given.open.iter().any(|[few, many]| few > many));
         }
-        Some("half_can_carry_all" | "errors_are_ones_own") => check("half were not left out", sent(10) < 0.12 && late),
+        Some(belief @ ("half_can_carry_all" | "errors_are_ones_own")) => {
+            // The others make errors too once they are overloaded, and then those that fail get some requests again.
+            check("half were not left out", sent(10) < 0.26 && late);
+            check("the others could do it", belief == "half_can_carry_all" || (sent(20) - sent(10)) * system.load > 0.49);
+        }
         Some("slow_is_sick") => check("the slow ones were not left out", sent(8) < 0.1 && late),
         Some("answering_is_alike") => check("the slow ones had less", (0.3..0.5).contains(&sent(8)) && late),
         Some(other) => check(&format!("no check for {other}"), false),
@@ -280,12 +293,12 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         vec![
             ("{} of the users were served", share(t.answered)),
             ("{} of the users failed", share(t.requests - t.answered)),
-            ("share of one server was {}", share(t.sent.iter().copied().max().unwrap_or(0))),
+            ("busiest server got {}", share(runs.iter().filter_map(|t| t.sent.iter().max()).sum())),
             ("{} waited for too long", share(t.timed_out)),
             ("{} of the users waited", share(t.timed_out)),
             ("for {} every weight", share(t.turned_away)),
             ("was sent {} of the requests", share(t.sent[0])),
-            ("was left got {} of the requests", 100.0 - share(t.sent.iter().take(10).sum())),
+            ("was left got {} of the requests", share(t.sent.iter().skip(10).sum())),
             ("{} of 20 checks", red.into()),
             // What is open divides a weight.
             ("got {} times as much", if drawn().open { 6.0 } else { 1.0 }),

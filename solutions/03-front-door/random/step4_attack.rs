@@ -63,9 +63,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     if v.instead.contains("hardly any") {
         check(&format!("they kept {kept:.2} of their share"), kept < 0.25);
     }
-    if v.instead.contains("nearly alike") {
-        check(&format!("they kept {kept:.2} of their share"), kept > 0.75);
-    }
+    check("there were many others", !v.instead.contains("few others") || attack.servers >= 16);
     if v.instead.contains("broke its promise too") {
         check("it kept it", other > 540.0 || plain.served() < 0.92);
     }

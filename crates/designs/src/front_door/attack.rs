@@ -171,7 +171,7 @@ reasons! {
 
     more_servers_more_harm when s.whole() && s.attack.servers >= 16;
     assumes "a fault at more servers does more harm";
-    instead "with {} servers struck alike the counts of errors were nearly alike as well, and the p99 was {}",
+    instead "with {} servers struck alike the rule had few others to prefer, or none, and the p99 was {}",
         s.attack.servers, s.counting();
     ask "whom does a rule avoid when all have equally many errors?";
 

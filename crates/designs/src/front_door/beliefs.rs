@@ -6,7 +6,6 @@
 use super::system::System;
 use super::trial::{Evidence, FAILED, SERVED, share};
 use crate::judged::beliefs;
-use judge::Percent;
 use judge::trial::Objective;
 use sim::Time;
 
@@ -43,6 +42,12 @@ fn fails_throughout(e: &Evidence) -> bool {
 fn left_out(e: &Evidence) -> bool {
     let struck = e.struck();
     struck > 0 && e.to_struck().0 < 50.0 * f64::from(struck) / f64::from(e.situation.system.servers)
+}
+
+/// Were the other servers sent more than they can do?
+fn too_much_for_the_rest(e: &Evidence) -> bool {
+    let System { load, servers, .. } = e.situation.system;
+    e.to_the_rest().fraction() * load * f64::from(servers) > f64::from(servers - e.struck())
 }
 
 beliefs! {
@@ -113,13 +118,14 @@ beliefs! {
     half_can_carry_all when
         e.situation.name == "half" && left_out(e) && e.probes.half_fail < NOTHING && e.probes.most_fail > 0.5;
     assumes "the fleet can do without half of its servers";
-    instead "the half that was left got {} of the requests, and {}", share(Percent(100.0 - e.to_struck().0)), too_late(e);
+    instead "the half that was left got {} of the requests, and {}", share(e.to_the_rest()), too_late(e);
     ask "how many servers does the load need, and how many are left?";
 
     errors_are_ones_own when
         about_users(unmet)
             && e.situation.name == "half"
             && left_out(e)
+            && too_much_for_the_rest(e)
             && e.probes.one_error > 0.5
             && e.probes.half_fail < NOTHING
             && e.probes.most_fail < NOTHING;

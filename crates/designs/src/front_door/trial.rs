@@ -38,6 +38,10 @@ pub struct Probes {
 pub struct Measured {
     /// In the runs.
     pub totals: Totals,
+    /// What the busiest server of each run was sent, together: it is another one from run to run …
+    pub most_sent: u64,
+    /// … and the same of the idlest.
+    pub least_sent: u64,
     /// What the weights are when they are asked for apart from the runs.
     pub probes: Probes,
     /// The first weight that was none, if there was any.
@@ -57,29 +61,31 @@ impl Measured {
 
     /// Share of the requests that the first server was sent: the one that a fault strikes first.
     pub fn first(&self) -> Percent {
-        Percent::of(self.totals.share(0))
+        self.of_the_requests(self.totals.sent.first().copied().unwrap_or(0))
     }
 
-    /// The largest share that a single server was sent.
+    /// The same of the busiest server of a run.
     pub fn largest(&self) -> Percent {
-        let most = self.totals.sent.iter().copied().max().unwrap_or(0);
-        Percent::of(ratio(most, self.totals.sent.iter().sum()))
+        self.of_the_requests(self.most_sent)
     }
 
-    /// The smallest share that a single server was sent.
+    /// The same of the idlest.
     pub fn least(&self) -> Percent {
-        let least = self.totals.sent.iter().copied().min().unwrap_or(0);
-        Percent::of(ratio(least, self.totals.sent.iter().sum()))
+        self.of_the_requests(self.least_sent)
+    }
+
+    fn of_the_requests(&self, some: u64) -> Percent {
+        Percent::of(ratio(some, self.totals.requests))
     }
 
     /// Share of the users who failed since they waited for too long.
     pub fn too_late(&self) -> Percent {
-        Percent::of(ratio(self.totals.timed_out, self.totals.requests))
+        self.of_the_requests(self.totals.timed_out)
     }
 
     /// Share of the requests that no server was sent.
     pub fn turned_away(&self) -> Percent {
-        Percent::of(ratio(self.totals.turned_away, self.totals.requests))
+        self.of_the_requests(self.totals.turned_away)
     }
 }
 
@@ -91,8 +97,12 @@ impl Evidence {
 
     /// Share of the requests that these were sent. They are the first ones.
     pub fn to_struck(&self) -> Percent {
-        let sent: u64 = self.totals.sent.iter().take(self.struck() as usize).sum();
-        Percent::of(ratio(sent, self.totals.requests))
+        self.of_the_requests(self.totals.sent.iter().take(self.struck() as usize).sum())
+    }
+
+    /// Share of the requests that the other servers were sent.
+    pub fn to_the_rest(&self) -> Percent {
+        self.of_the_requests(self.totals.sent.iter().skip(self.struck() as usize).sum())
     }
 }
 
@@ -154,6 +164,8 @@ fn probes(answer: &dyn Fn() -> Answer) -> Probes {
 impl sim::parts::Merge for Measured {
     fn merge(&mut self, other: &Self) {
         self.totals.merge(&other.totals);
+        self.most_sent += other.most_sent;
+        self.least_sent += other.least_sent;
         self.no_weight = self.no_weight.or(other.no_weight);
     }
 }
@@ -169,7 +181,9 @@ impl Runs for Measured {
         let first = FirstNoWeight::default();
         let mut watched = || -> Box<dyn Policy> { Box::new(ByWeight::watched(answer(), first.clone())) };
         let totals = SystemRun::new(system, &mut watched, seed).finish().totals();
-        Measured { totals, no_weight: first.get(), ..Measured::default() }
+        let sent = || totals.sent.iter().copied();
+        let (most_sent, least_sent) = (sent().max().unwrap_or(0), sent().min().unwrap_or(0));
+        Measured { totals, most_sent, least_sent, no_weight: first.get(), ..Measured::default() }
     }
 
     fn ask_apart(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
@@ -199,7 +213,7 @@ impl Runs for Measured {
 
     fn did(e: &Evidence) -> String {
         let (served, largest) = (share(e.served()), share(e.largest()));
-        let mut did = format!("{served} of the users were served; the largest share of one server was {largest}");
+        let mut did = format!("{served} of the users were served; the busiest server got {largest} of the requests");
         if e.too_late().0 >= 0.1 {
             did += &format!("; {} waited for too long", share(e.too_late()));
         }
