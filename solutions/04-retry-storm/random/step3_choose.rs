@@ -150,6 +150,6 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("every_layer_retries") => check("one layer alone retries", settings.calls > 1 && settings.tries > 1),
         Some(other) => check(&format!("no check for {other}"), false),
     }
-    found.extend(misprinted(v, &System { time_out: settings.time_out, ..system }, &all));
+    found.extend(misprinted(v, &System { time_out: settings.time_out, calls: settings.calls, ..system }, &all));
     found
 }

@@ -34,6 +34,8 @@ struct Drawn {
     one_more: bool,
     only: Option<Failure>,
     closes: Closes,
+    /// Are retries limited to half of the failures, in place of `limit`?
+    of_failures: bool,
 }
 
 impl Policy for Drawn {
@@ -52,6 +54,7 @@ impl Policy for Drawn {
         let retries = 100 * u64::from(seen.process.retries);
         let may = u64::from(self.limit) * u64::from(seen.process.first_tries);
         let allowed = self.limit > 1_000 || retries < may || self.one_more && retries <= may;
+        let allowed = if self.of_failures { 2 * seen.process.retries < seen.process.failures } else { allowed };
         if seen.tries >= self.tries || !allowed || self.only.is_some_and(|only| only != seen.failure) {
             return Next::GiveUp;
         }
@@ -61,7 +64,7 @@ impl Policy for Drawn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
-    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 8);
+    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 9);
     let closes = [Closes::Never, Closes::Never, Closes::Count(20), Closes::Share(1), Closes::Share(12), Closes::Share(50), Closes::OfShard(50)];
     Drawn {
         tries: [3, 1, 2, 3, 4, 10][of(6)],
@@ -71,6 +74,7 @@ fn drawn() -> Drawn {
         one_more: [true, false][of(2)],
         only: [None, None, None, Some(Failure::Failed), Some(Failure::TimedOut)][of(5)],
         closes: closes[of(7)],
+        of_failures: of(5) == 4,
     }
 }
 
@@ -238,7 +242,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
     let failing = |t: &Totals| 1.0 - t.success(secs(10), secs(90));
     let four = || -> Answer {
         let closes = Closes::Never;
-        Box::new(Drawn { tries: 4, pause: ms(0), random: false, limit: 5_000, one_more: true, only: None, closes })
+        Box::new(Drawn { tries: 4, pause: ms(0), random: false, limit: 5_000, one_more: true, only: None, closes, of_failures: false })
     };
     // Is it back within two minutes of the stall, and four tries at once without a limit are not within one?
     let better = |system: &System, over, pool| {
@@ -270,6 +274,7 @@ pub fn misprinted(v: &Verdict, system: &System, runs: &[Totals]) -> Vec<String> 
             ("{} of the requests were held", share(c.held_back, c.requests)),
             ("refused retries of {}", share(c.refused_retries, c.requests)),
             ("queue refused {}", share(c.queue_full, tries)),
+            ("calls up to {} times", system.calls.into()),
             ("tried {} times", t.most_tries.into()),
             (", {} more tries", share(tries, c.requests) - 100.0),
             ("with {} more tries", share(tries, c.requests) - 100.0),
@@ -365,6 +370,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             let gave_up = said.after.iter().filter(|(s, next)| alive(s) && *next == Next::GiveUp).count();
             check("it hardly ever gave up", 3 * gave_up > said.after.len());
         }
+        Some("share_of_the_failures") => check("its limit is of the first tries", drawn().of_failures),
         Some("pause_mends") => check("it has no pause", retried(&|_, after| after >= ms(500)) > 0.3),
         Some("count_is_a_rate") => check(
             "most had failed",

@@ -114,6 +114,14 @@ beliefs! {
         e.totals.most_tries, share(e.extra());
     ask "after how many failures, and how many seconds, is one more try of no use to anybody?";
 
+    share_of_the_failures when {
+        let too_many = spoiled_by_tries(unmet) && e.system().trouble.is_some() && e.counts().held_back == 0;
+        e.probes.grows_with_failures && (too_many || missed_singly(e, unmet))
+    };
+    assumes "a budget for retries is a share of the failures";
+    instead "asked beside 400 first tries, your policy gives up after 4 retries where 4 tries failed, and goes on after 80 where all did";
+    ask "on which day is your budget at its largest, and on which day are retries of most use?";
+
     spread_out when floods(e, unmet) && !e.mostly_at_once() && e.totals.most_tries >= 3;
     assumes "retries that are spread out are fewer";
     instead "{}, pauses and all: they came later and not less", flood(e);
@@ -213,7 +221,7 @@ beliefs! {
             && waits(e.system()) >= e.system().work * 3
             && late(e).0 > 20.0;
     assumes "a try that finds room in the queue is answered in time";
-    instead "from the trouble's begin on, {} of the answers came when nobody waited for them any more: a try is given up after {}",
+    instead "from the trouble's begin on, {} of the answers came when nobody waited for them any more: a try is given up after {}, and keeps its place in the queue",
         share(late(e)), time(waits(e.system()));
     ask "how long does the last one in your queue wait, and who is still there when its turn comes?";
 

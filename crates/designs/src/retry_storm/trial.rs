@@ -50,6 +50,8 @@ pub struct Probes {
     pub stops_when_quiet: bool,
     /// A busy process in which one of 1,000 tries succeeds, with three retries for two first tries already: does it retry?
     pub retries_when_all_fails: bool,
+    /// Beside 400 first tries: does it give up after 4 failures and 4 retries, and retry after 480 failures and 80 retries?
+    pub grows_with_failures: bool,
 }
 
 /// What was measured.
@@ -140,7 +142,12 @@ fn probes(policy: &dyn Fn() -> Answer) -> Probes {
     let (many, many_of_shard) = (counts(1_000_000, 999_960, 40), counts(100_000, 99_996, 4));
     let hopeless = Counts { retries: 600, ..counts(400, 1, 999) };
     let hopeless_shard = Counts { retries: 60, ..counts(40, 1, 99) };
+    let after = |retried, successes, failures| {
+        let all = Counts { retries: retried, ..counts(400, successes, failures) };
+        retries(Failure::TimedOut, all, all)
+    };
     Probes {
+        grows_with_failures: !after(4, 396, 4) && after(80, 0, 480),
         retries_time_outs: retries(Failure::TimedOut, busy, busy_shard),
         retries_errors: retries(Failure::Failed, busy, busy_shard),
         stops_at_few: stops(counts(2_000, 1_960, 40), counts(200, 200, 0)),
@@ -240,6 +247,12 @@ impl Runs for Measured {
             {
                 "how long does an ordinary answer take, and how many take longer than your time-out?"
             }
+            () if [&PEAK_TRIES, &EXTRA_TRIES].contains(&unmet) && e.system().calls > 1 => {
+                "which of these tries does your limit on retries count, and which does it take for first ones?"
+            }
+            () if *unmet == SERVED && turned_away(&c) && e.situation.name == "batch" => {
+                "how soon are all tries of an item spent when a full queue refuses each at once, and how long is the stall?"
+            }
             () if *unmet == SERVED && turned_away(&c) || *unmet == WELL_AGAIN && turned_away(&last) => {
                 "which of the tries that were refused would somebody have waited for?"
             }
@@ -264,6 +277,12 @@ impl Runs for Measured {
             ratio(c.tries(), c.requests),
             e.peak(),
         );
+        if e.system().calls > 1 {
+            did += &format!(
+                "; the layer above calls up to {} times, whatever your limit on retries",
+                e.system().calls
+            );
+        }
         if c.held_back > 0 {
             let held = share(Percent::of(ratio(c.held_back, c.requests)));
             did += &format!("; {held} of the requests were held back");

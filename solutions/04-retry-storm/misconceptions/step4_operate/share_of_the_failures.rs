@@ -1,0 +1,39 @@
+//! Believes: a budget for retries is a share of the failures.
+//! Seen in: "retry every second failure", offered as a way to halve a storm.
+//! Rejected by: hides_lost_tries_from_users
+//! Must hear: on which day is your budget at its largest, and on which day are retries of most use?
+
+use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+
+#[derive(Default)]
+pub struct Retrier {}
+
+impl Policy for Retrier {
+    fn may_send(&mut self, _: &Seen) -> Gate {
+        Gate::Send
+    }
+
+    fn on_success(&mut self, _: &Seen) {}
+
+    fn on_failure(&mut self, seen: &Seen) -> Next {
+        if seen.tries < 3 && 2 * seen.process.retries < seen.process.failures {
+            return Next::Retry(ms(0));
+        }
+        Next::GiveUp
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(Retrier::default())
+}
+
+pub fn claim() -> Claim {
+    Claim {
+        binding: Limit::Capacity,
+        expects: [
+            Expect::WellAgain(secs(52), secs(100)),
+            Expect::ServedWithErrors(percent(83), percent(92)),
+        ],
+        reverses_when: (Quantity::RequestsPerSecond, 125.0),
+    }
+}
