@@ -20,6 +20,15 @@ struct Drawn {
     /// Is the old copy enough, whoever asked?
     content: bool,
     after: OnError,
+    limit: Counts,
+}
+
+/// For whom the limit counts.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Counts {
+    WhoWouldAsk,
+    WhoHasACopy,
+    Everybody,
 }
 
 impl Policy for Drawn {
@@ -27,7 +36,9 @@ impl Policy for Drawn {
         let or = |old: bool, otherwise| if old && seen.has_copy { OnMiss::Old } else { otherwise };
         match seen.queries {
             _ if self.content && seen.has_copy => OnMiss::Old,
+            queries if self.limit == Counts::Everybody && queries >= self.most => OnMiss::Refuse,
             _ if seen.asked < self.again => or(self.old[0], OnMiss::Wait),
+            _ if self.limit == Counts::WhoHasACopy && !seen.has_copy => OnMiss::Fetch,
             queries if queries < self.most => OnMiss::Fetch,
             _ => or(self.old[1], OnMiss::Refuse),
         }
@@ -40,13 +51,14 @@ impl Policy for Drawn {
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything. In the claim's test all are good.
-    let mut of = crate::picks(if crate::is_claimed() { 1.0 } else { 0.5 }, 6);
+    let mut of = crate::picks(if crate::is_claimed() { 1.0 } else { 0.5 }, 7);
     Drawn {
         again: [secs(1), Time::ZERO, ms(200), secs(3), secs(10), secs(86_400)][of(6)],
         most: [50, 0, 3, 20, 200, 1_000, u32::MAX][of(7)],
         old: [[true, false][of(2)], [true, false][of(2)]],
         content: [false, false, true][of(3)],
         after: [OnError::Old, OnError::GiveUp, OnError::FetchAgain, OnError::Delete][of(4)],
+        limit: [Counts::WhoWouldAsk, Counts::WhoWouldAsk, Counts::WhoHasACopy, Counts::Everybody][of(4)],
     }
 }
 
@@ -199,8 +211,13 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     let on_miss = |queries, asked, has_copy| answer().on_miss(&Seen { queries, asked, has_copy });
     let after = answer().on_error(&Seen { queries: 9, asked: Time::MAX, has_copy: true });
     let queries: u64 = runs.iter().map(|run| run.span(from, to).queries).sum();
+    let has_a_limit_for_some = drawn().limit == Counts::WhoHasACopy && drawn().most <= 1_000 && !drawn().content && drawn().most > 0;
     match v.belief.as_deref() {
-        None => {}
+        None => check(
+            "it spares them",
+            !v.instead.contains("also refuses") || on_miss(drawn().most, ms(1), true) == OnMiss::Refuse,
+        ),
+        Some("who_has_nothing_may_ask") => check("its limit is for all, or for none", has_a_limit_for_some),
         Some("misses_come_one_by_one") => {
             check(
                 "it asks once",
@@ -208,7 +225,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             );
         }
         Some("merging_saves_a_cold_cache") => {
-            check("it has a limit", on_miss(900, Time::MAX, false) == OnMiss::Fetch);
+            check("it has a limit", on_miss(900, Time::MAX, false) == OnMiss::Fetch && !has_a_limit_for_some);
             check(
                 "the database had room",
                 queries > 100 * runs.len() as u64 * (to - from).as_secs() as u64,

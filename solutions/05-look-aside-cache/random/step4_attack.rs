@@ -67,6 +67,8 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     check("a node was emptied", !says("no node") || attack.emptied == 0);
     check("there was no room", !says("the rest was enough") || free > 98.0);
     check("users were well", !says("too few users failed") || free < 99.5);
+    check("no run stands up again", !says("luck decides") || both[0].iter().any(|run| run[0] >= 99.0));
+    check("every run stands up again", !says("luck decides") || both[0].iter().any(|run| run[0] < 99.0));
     check("copies are short-lived", v.belief.is_none() || attack.lifetime >= secs(900) && free > 94.0);
     found.extend(crate::misprinted(v, 3, &both[0], |runs| {
         let lifetime = ("fresh for {}", attack.lifetime.as_secs());

@@ -4,9 +4,8 @@ use super::FOLDER;
 use super::lab::shown;
 use super::pair::Pair;
 use super::rules::OneForAll;
-use super::system::{System, SystemRun};
-use super::trial::pooled;
-use crate::judged::{Struck, attack, explain, reasons, share, within};
+use super::system::{System, SystemRun, Totals};
+use crate::judged::{Struck, attack, explain, pooled, reasons, share, within};
 use crate::replay;
 use judge::Percent;
 use judge::replay::Lab;
@@ -41,6 +40,8 @@ struct Later {
     served: Percent,
     /// Queries, as a share of those that the database can answer.
     asked: Percent,
+    /// In so many of the runs it was not up.
+    down: u64,
 }
 
 attack! {
@@ -87,10 +88,17 @@ const RULES: [(&str, OneForAll); 2] = [
 fn run(attack: &Attack) -> [Later; 2] {
     let system = struck(attack);
     RULES.map(|(_, rule)| {
-        let totals = pooled(&system, RUNS, &|| Box::new(rule));
+        let served = |totals: &Totals| Percent::of(totals.served(system.at + LATER, system.end));
+        let mut down = 0;
+        let totals = pooled(RUNS, |seed| {
+            let run = SystemRun::new(&system, Box::new(rule), seed).finish().totals();
+            down += u64::from(served(&run) < UP);
+            run
+        });
         let queries = totals.span(system.at + LATER, system.end).queries as f64 / RUNS as f64;
         Later {
-            served: Percent::of(totals.served(system.at + LATER, system.end)),
+            served: served(&totals),
+            down,
             asked: Percent::of(queries / FOR.as_secs() / system.capacity()),
         }
     })
@@ -139,6 +147,10 @@ reasons! {
     _ when s.struck[1].served < UP;
     instead "the rule with a limit did not stand up again either";
     ask "what is left of the database's time for the values that are missing?";
+
+    _ when (1..RUNS).contains(&s.struck[0].down);
+    instead "without a limit the cache was up again in {} of {RUNS} runs: under this attack luck decides", RUNS - s.struck[0].down;
+    ask "what would leave the database still less time for the values that are missing?";
 
     _ when s.struck[0].served < UP;
     instead "without a limit the database was still asked for {} of what it can answer, but too few users failed for it", share(s.struck[0].asked);

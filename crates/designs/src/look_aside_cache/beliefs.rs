@@ -14,6 +14,11 @@ fn overloaded(e: &Evidence) -> bool {
     e.overload() > 1.1
 }
 
+/// Did empty nodes bring the database down, though each value was asked for once at a time?
+fn cold_without_a_limit(e: &Evidence, unmet: &Objective) -> bool {
+    about_users(unmet) && e.situation.name == "emptied" && !e.probes.asks_again && e.probes.no_limit && overloaded(e)
+}
+
 beliefs! {
     /// The beliefs about a policy (step `operate`).
     OPERATE(e: Evidence, unmet);
@@ -24,8 +29,13 @@ beliefs! {
         e.totals.most_alike, share(e.served());
     ask "how many users ask for the most popular value while one query for it is under way?";
 
-    merging_saves_a_cold_cache when
-        about_users(unmet) && e.situation.name == "emptied" && !e.probes.asks_again && e.probes.no_limit && overloaded(e);
+    who_has_nothing_may_ask when cold_without_a_limit(e, unmet) && !e.probes.no_limit_with_a_copy && !e.probes.never_renews;
+    assumes "a limit is for those who can do with an old copy, and whoever has none may always ask";
+    instead "your limit holds back only users who have a copy, and the database still got {:.1} times as many queries as it can answer",
+        e.overload();
+    ask "how many of the users of an empty node have an old copy?";
+
+    merging_saves_a_cold_cache when cold_without_a_limit(e, unmet);
     assumes "the database is safe when each value is asked for once";
     instead "each value was asked for once at a time, and the database still got {:.1} times as many queries as it can answer",
         e.overload();

@@ -20,6 +20,10 @@ pub struct Probes {
     pub asks_again: bool,
     /// A thousand queries are under way, none for this value: does it ask all the same?
     pub no_limit: bool,
+    /// The same for a user who has an old copy.
+    pub no_limit_with_a_copy: bool,
+    /// A thousand queries are under way, one of them for this value, since 50 ms: does it refuse the user who has an old copy?
+    pub refuses_for_nothing: bool,
     /// The last query for this value left five seconds ago, without an answer: does it wait?
     pub waits_in_vain: bool,
     /// There is a copy, nobody has asked for a new one, and the database has nothing to do: does it answer with the copy?
@@ -87,6 +91,8 @@ fn probes(answer: &dyn Fn() -> Answer) -> Probes {
     Probes {
         asks_again: on_miss(5, ms(50), false) == OnMiss::Fetch,
         no_limit: on_miss(1_000, Time::MAX, false) == OnMiss::Fetch,
+        no_limit_with_a_copy: on_miss(1_000, Time::MAX, true) == OnMiss::Fetch,
+        refuses_for_nothing: on_miss(1_000, ms(50), true) == OnMiss::Refuse,
         waits_in_vain: on_miss(5, secs(5), false) == OnMiss::Wait,
         never_renews: on_miss(0, Time::MAX, true) == OnMiss::Old,
         most: (0..=1_000)
@@ -150,6 +156,9 @@ impl Runs for Measured {
         }
         if let Some(most) = e.probes.most {
             did += &format!("; your policy lets {most} queries be under way");
+            if e.probes.refuses_for_nothing {
+                did += ", and then it also refuses users whose value is on its way and who have an old copy";
+            }
         }
         did
     }
@@ -157,8 +166,11 @@ impl Runs for Measured {
     fn ask(e: &Evidence, unmet: &Objective) -> &'static str {
         let system = &e.situation.system;
         match e.probes.most {
+            Some(_) if e.probes.refuses_for_nothing && *unmet == SERVED => {
+                "which of the users whom you refuse would have cost the database nothing?"
+            }
             Some(most) if most as usize <= system.slots && *unmet != QUERIES => {
-                "how many queries can the database work on at once, and what became of those that you held back?"
+                "how soon would the database have had room for a query that you held back, and how long do users wait?"
             }
             Some(most)
                 if f64::from(most) > 0.7 * system.capacity() * system.patience.as_secs() && e.overload() > 0.9 =>

@@ -5,7 +5,7 @@
 //! | you return | what happens |
 //! |---|---|
 //! | `OnMiss::Fetch` | a query goes to the database, and the user waits for it |
-//! | `OnMiss::Wait` | the user waits for a query for the same value that somebody else has sent |
+//! | `OnMiss::Wait` | the user waits until somebody else's query brings the value, also one that leaves later; no query is sent |
 //! | `OnMiss::Old` | the user gets the copy that is not fresh any more, or without one an error; no query is sent |
 //! | `OnMiss::Refuse` | the user gets an error at once |
 //!
