@@ -246,6 +246,14 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         .collect();
     let most = |of: &dyn Fn(&Seen, Next) -> bool| 2 * stops.iter().filter(|(s, n)| of(s, *n)).count() >= stops.len().max(1);
     let said = |of: &dyn Fn(&Seen, Next) -> bool| runs.iter().any(|(_, said)| said.iter().any(|(s, n)| of(s, *n)));
+    // A policy that does not compare may stop at the errors of an ordinary day.
+    let elsewhere = if drawn().compares { 1.5 } else { (0.9 * drawn().margin).min(1.5) };
+    if let Some(told) = crate::numbers::find(&v.instead, "everywhere within {}") {
+        // The slowest of some runs is no number that others give again, but few are slower and some come near it.
+        let slower = |than: f64| runs.iter().filter(|(run, _)| run.done.is_none_or(|t| t.as_secs() > than)).count();
+        check("many runs are slower", 5 * slower(told.value + told.digit) <= runs.len());
+        check("all runs are much quicker", slower(0.7 * told.value - told.digit) > 0);
+    }
     match v.belief.as_deref() {
         None => {}
         Some("data_is_not_code") => check("it stopped", stops.is_empty() && all(&|run| run.done.is_some())),
@@ -272,7 +280,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         ),
         Some("any_alarm_is_true") => check(
             "nothing was wrong elsewhere",
-            most(&|s, _| s.unchanged.errors > percent(1.5) || s.changed.down > 0),
+            most(&|s, _| s.unchanged.errors > percent(elsewhere) || s.changed.down > 0),
         ),
         Some("holding_is_safe") => check("it went on", !said(&|_, n| n == Next::Advance)),
         Some("freezing_is_free") => check(
@@ -292,7 +300,6 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             ("; {} machines were brought", by_hand),
             ("brought back {} of them", by_hand),
             ("no new data for {}", mean(&|run| run.frozen.map_or(0.0, |_| 28_800.0))),
-            ("was everywhere after {}", mean(&|run| run.done.map_or(f64::NAN, Time::as_secs))),
             ("up to {} machines", runs.iter().map(|(run, _)| run.most_down).max().unwrap_or(0).into()),
         ]
     }));

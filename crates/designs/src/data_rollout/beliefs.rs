@@ -64,7 +64,7 @@ beliefs! {
             && e.all_done().is_some_and(|done| done < hours(3))
             && e.probes.stops_at_errors;
     assumes "a fault shows as soon as the change is there";
-    instead "the change was everywhere after {}; the first requests failed after 3 h",
+    instead "in each run the change was everywhere within {}; the first requests failed after 3 h",
         time(e.all_done().unwrap_or(Time::ZERO));
     ask "which of the faults in the brief needs longer than you waited?";
 
@@ -74,7 +74,7 @@ beliefs! {
             // Nobody reads a row before hour 72.
             && e.all_done().is_some_and(|done| (hours(4)..hours(72)).contains(&done));
     assumes "what has run for hours has been tried";
-    instead "the change was everywhere after {}, and no machine had read one of its rows",
+    instead "in each run the change was everywhere within {}, and no machine had read one of its rows",
         time(e.all_done().unwrap_or(Time::ZERO));
     ask "when did the failing line first run?";
 
