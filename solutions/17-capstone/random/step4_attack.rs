@@ -85,7 +85,8 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
     }
     // The worst ten seconds of two runs hang on their luck by some points.
     let told = shown[usize::from(v.observed.contains("1.25 ×"))];
-    for (said, is) in v.observed.split(" | B: ").zip(told) {
+    for (said, is) in v.observed.split("; B ").zip(told) {
+        check("the promise fared otherwise", v.passed || said.contains("kept its promise") == keeps(is));
         for (words, is) in ["{} of reads", "{} of scans", "views current {}"].into_iter().zip(is) {
             let told = crate::numbers::find(said, words).map_or(is, |n| n.value);
             check(&format!("{words} is {is:.1}"), (told - is).abs() <= 3.0);

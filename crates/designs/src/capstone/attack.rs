@@ -64,6 +64,31 @@ impl Kept {
     fn promise(&self) -> bool {
         self.answered >= PROMISED && self.acknowledged >= PROMISED && self.old <= CURRENT_AFTER.as_secs()
     }
+
+    /// The parts of the promise that are broken, each beside what was promised.
+    fn broken(&self) -> Vec<String> {
+        let shares = [
+            (self.answered, "reads answered"),
+            (self.acknowledged, "scans acknowledged"),
+        ];
+        let too_few = shares
+            .into_iter()
+            .filter(|(share, _)| *share < PROMISED)
+            .map(|(share, what)| {
+                // Rounded down, or it could read as what was promised.
+                let share = part(libm::floor(1e3 * share) / 1e3);
+                format!(
+                    "{share} of {what} in the worst ten seconds (at least {:.0} %)",
+                    100.0 * PROMISED
+                )
+            });
+        let (after, limit) = (AFTER.as_secs(), CURRENT_AFTER.as_secs());
+        let too_late = (self.old > limit).then(|| match self.old + 1.0 >= after {
+            true => format!("views still old {after} s after the fault (limit {limit} s)"),
+            false => format!("views current {:.0} s after the fault (limit {limit} s)", self.old),
+        });
+        too_few.chain(too_late).collect()
+    }
 }
 
 #[derive(Clone)]
@@ -194,18 +219,11 @@ impl Shown {
 
     /// What both did at that load.
     fn observed(&self) -> String {
-        let [a, b] = self.at[self.which()].map(|kept| {
-            let after = AFTER.as_secs();
-            let behind = match kept.old + 1.0 >= after {
-                true => format!("views still old {after} s after it"),
-                false => format!("views current {:.0} s after it", kept.old),
-            };
-            let (answered, acknowledged) = (part(kept.answered), part(kept.acknowledged));
-            format!(
-                "in the worst ten seconds {answered} of reads answered, {acknowledged} of scans acknowledged; {behind}"
-            )
+        let [a, b] = self.at[self.which()].map(|kept| match kept.promise() {
+            true => "kept its promise".into(),
+            false => format!("broke its promise: {}", kept.broken().join(", and ")),
         });
-        format!("your card at {} × its load: A: {a} | B: {b}", PLAYED[self.which()])
+        format!("at {} × the load of your card A {a}; B {b}", PLAYED[self.which()])
     }
 
     /// Share of what a view applies that the scans take which go on arriving at the lower load.

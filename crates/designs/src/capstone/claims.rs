@@ -25,11 +25,11 @@ expects! {
     /// Share of reads that are answered in the two minutes in which a region is away.
     ReadsWithoutARegion(Percent): "reads while a region is away", Points, Fault::Region,
         |of| Percent::of(during(of).answered()),
-        ask "whom do the readers and the depots of the lost region ask, and from which second on?";
+        ask "which share of the readers has lost its region, whom do they ask then, and from which second on?";
     /// Share of scans that are acknowledged in the same two minutes.
     ScansWithoutARegion(Percent): "scans while a region is away", Points, Fault::Region,
         |of| Percent::of(during(of).acknowledged()),
-        ask "whom do the readers and the depots of the lost region ask, and from which second on?";
+        ask "which share of the depots has lost its region, whom do they ask then, and from which second on?";
 }
 
 limits! {
