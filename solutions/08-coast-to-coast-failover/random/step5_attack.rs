@@ -34,7 +34,8 @@ fn did(attack: &Attack, freeze_s: u64) -> Did {
     let setup = Setup { troubles, drift_ppm, end: BEGIN + lasting + secs(15), ..Setup::default() };
     let rule = Timed { promote_after: secs(30), freeze_after: secs(freeze_s), max_lag: secs(5) };
     let mut all = Did { both: Time::ZERO, led: 0, froze: 0 };
-    for seed in crate::seeds(10) {
+    // As many as the judge has: a verdict counts them, and says what happened in none.
+    for seed in crate::seeds(10).take(10) {
         let run = FailoverRun::new(&setup, || Box::new(rule), seed).finish();
         let (east, west) = (run.store(Site::East), run.store(Site::West));
         let pairs = east.took.iter().flat_map(|a| west.took.iter().map(move |b| (a, b)));

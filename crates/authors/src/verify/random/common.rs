@@ -21,9 +21,9 @@ pub(super) fn untrue(v: &Verdict, reached: Option<&toml::Value>) -> Vec<Problem>
     let mut checks = vec![("no limit is missed".to_owned(), !missed.is_empty())];
     if v.observed.starts_with(|c: char| c.is_ascii_digit() || c == '$') {
         let told = numbers::find(&v.observed, "{}").expect("it begins with a number");
-        // A time is measured in seconds or in milliseconds.
+        // A time is measured in seconds, in milliseconds or in hours.
         let is_told = |m: &&Measured| {
-            [1.0, 1e-3]
+            [1.0, 1e-3, 3_600.0]
                 .iter()
                 .any(|unit| (unit * m.value - told.value).abs() <= told.digit)
         };
@@ -94,6 +94,7 @@ mod tests {
         assert!(found(7.5, |_| ()).starts_with("price is 7.50, and a right answer reaches 8"));
         assert!(found(5.0, |v| v.assumes = "performance (p99) for next to nothing".into()).starts_with("price is 5"));
         assert!(found(5.0, |v| v.observed = "13.0 ms p99".into()).starts_with("what is observed"));
+        assert_eq!(found(5.0, |v| v.observed = "12.0\u{202f}h of repair".into()), "");
         assert!(found(5.0, |v| v.measured[0].limit = 20.0).starts_with("no limit is missed"));
         assert!(found(5.0, |v| v.replay = v.replay.replace("test t", "test u")).starts_with("the replay"));
     }
