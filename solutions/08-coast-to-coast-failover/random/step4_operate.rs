@@ -405,6 +405,9 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
     };
     let (rule, west) = (drawn(), raw.promoted(Site::West));
+    // A verdict speaks of its own runs, which may be five. Where a cut lasts just as long as a policy waits, some others have a promotion.
+    let promotions = raw.runs.iter().filter(|run| !run.store(Site::West).promoted.is_empty());
+    let is_rare = 4 * promotions.count() <= raw.runs.len();
     let (others, all) = ([1, 2], [0, 1, 2]);
     match v.belief.as_deref() {
         None => {}
@@ -413,7 +416,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         }
         Some("every_hiccup_is_a_cut") => {
             check("nothing was stopped", raw.freezes(&[EAST], BEGIN, BEGIN + secs(7)));
-            check("somebody was promoted", !west);
+            check("somebody was promoted", is_rare);
         }
         Some("freeze_from_afar") => {
             check("no freeze came from elsewhere", raw.freezes(&others, BEGIN, Time::MAX));
@@ -449,7 +452,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         check("it does not", rule.fresh == Fresh::Behind(ms(200)));
     }
     if v.assumes.contains("halts") || says("nobody was promoted") {
-        check("somebody was promoted", !west);
+        check("somebody was promoted", is_rare);
     }
     found
 }
