@@ -4,7 +4,7 @@
 (() => {
   const own = document.currentScript?.src;
   // Which scripts this book was built with: part of their address, so that no browser runs an old one. Written by crates/labs/build.sh.
-  const VERSION = '786d85974a92';
+  const VERSION = '74aa487208df';
 
   class Engine {
     constructor(name) {
