@@ -1,5 +1,5 @@
 //! Believes: a budget for retries is a share of the failures.
-//! Seen in: "retry every second failure", offered as a way to halve a storm.
+//! Seen in: no public source that we know of.
 //! Rejected by: hides_lost_tries_from_users
 //! Must hear: on which day is your budget at its largest, and on which day are retries of most use?
 

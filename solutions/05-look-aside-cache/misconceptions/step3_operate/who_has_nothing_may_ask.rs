@@ -1,5 +1,5 @@
 //! Believes: a limit is for those who can do with an old copy, and whoever has none may always ask.
-//! Seen in: caches that bound the refreshes which run in the background, and let every plain miss through.
+//! Seen in: no public source that we know of.
 //! Rejected by: fills_empty_nodes
 //! Must hear: how many of the users of an empty node have an old copy?
 
