@@ -36,6 +36,10 @@ struct Drawn {
     closes: Closes,
     /// Are retries limited to half of the failures, in place of `limit`?
     of_failures: bool,
+    /// In place of both: a bucket of so many retries, of which each success gives one back …
+    bucket: Option<u32>,
+    /// … and how many are taken.
+    taken: u32,
 }
 
 impl Policy for Drawn {
@@ -50,21 +54,27 @@ impl Policy for Drawn {
         if closed { Gate::Refuse } else { Gate::Send }
     }
 
+    fn on_success(&mut self, _: &Seen) {
+        self.taken = self.taken.saturating_sub(1);
+    }
+
     fn on_failure(&mut self, seen: &Seen) -> Next {
         let retries = 100 * u64::from(seen.process.retries);
         let may = u64::from(self.limit) * u64::from(seen.process.first_tries);
         let allowed = self.limit > 1_000 || retries < may || self.one_more && retries <= may;
         let allowed = if self.of_failures { 2 * seen.process.retries < seen.process.failures } else { allowed };
+        let allowed = self.bucket.map_or(allowed, |depth| self.taken < depth);
         if seen.tries >= self.tries || !allowed || self.only.is_some_and(|only| only != seen.failure) {
             return Next::GiveUp;
         }
+        self.taken += 1;
         Next::Retry(if self.random { self.pause.scale(seen.random) } else { self.pause })
     }
 }
 
 fn drawn() -> Drawn {
     // Half of them are good, the first of each list, but for one thing; the others are anything.
-    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 9);
+    let mut of = crate::picks(if crate::is_claimed() { 0.9 } else { 0.5 }, 10);
     let closes = [Closes::Never, Closes::Never, Closes::Count(20), Closes::Share(1), Closes::Share(12), Closes::Share(50), Closes::OfShard(50)];
     Drawn {
         tries: [3, 1, 2, 3, 4, 10][of(6)],
@@ -75,6 +85,8 @@ fn drawn() -> Drawn {
         only: [None, None, None, Some(Failure::Failed), Some(Failure::TimedOut)][of(5)],
         closes: closes[of(7)],
         of_failures: of(5) == 4,
+        bucket: [None, None, None, None, None, None, Some(20), Some(1_000)][of(8)],
+        taken: 0,
     }
 }
 
@@ -242,7 +254,7 @@ fn reasons(v: &Verdict) -> Vec<String> {
     let failing = |t: &Totals| 1.0 - t.success(secs(10), secs(90));
     let four = || -> Answer {
         let closes = Closes::Never;
-        Box::new(Drawn { tries: 4, pause: ms(0), random: false, limit: 5_000, one_more: true, only: None, closes, of_failures: false })
+        Box::new(Drawn { tries: 4, pause: ms(0), random: false, limit: 5_000, one_more: true, only: None, closes, of_failures: false, bucket: None, taken: 0 })
     };
     // Is it back within two minutes of the stall, and four tries at once without a limit are not within one?
     let better = |system: &System, over, pool| {
@@ -370,7 +382,8 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
             let gave_up = said.after.iter().filter(|(s, next)| alive(s) && *next == Next::GiveUp).count();
             check("it hardly ever gave up", 3 * gave_up > said.after.len());
         }
-        Some("share_of_the_failures") => check("its limit is of the first tries", drawn().of_failures),
+        Some("share_of_the_failures") => check("its limit is of something else", drawn().of_failures && drawn().bucket.is_none()),
+        Some("saved_up") => check("it saves none, or has some left", drawn().bucket.is_some() && gave_up(0.0)),
         Some("pause_mends") => check("it has no pause", retried(&|_, after| after >= ms(500)) > 0.3),
         Some("count_is_a_rate") => check(
             "most had failed",
@@ -383,6 +396,7 @@ pub fn untrue(v: &Verdict) -> Vec<String> {
         Some("latched_brake") => check("it sent again", said.refused.iter().any(|s| s.now > to - secs(10))),
         Some(other) => check(&format!("no check for {other}"), false),
     }
+    check("it treats both alike", !v.instead.contains("about an error it gives up") || drawn().only == Some(Failure::TimedOut));
     let arrived = crate::numbers::find(&v.instead, "{} tries/s arrived").map_or(0.0, |n| n.value);
     check("that is no more than can be finished", !v.instead.contains("nothing is left") || arrived >= 500.0);
     check("that is more than can be finished", !v.instead.contains("little is left") || arrived <= 500.0);

@@ -62,7 +62,7 @@ struct Kept {
 
 impl Kept {
     fn promise(&self) -> bool {
-        self.answered >= PROMISED && self.acknowledged >= PROMISED && self.old <= CURRENT_AFTER.as_secs()
+        self.broken().is_empty()
     }
 
     /// The parts of the promise that are broken, each beside what was promised.
@@ -84,7 +84,7 @@ impl Kept {
             });
         let (after, limit) = (AFTER.as_secs(), CURRENT_AFTER.as_secs());
         let too_late = (self.old > limit).then(|| match self.old + 1.0 >= after {
-            true => format!("views still old {after} s after the fault (limit {limit} s)"),
+            true => format!("views still old when the run ended, {after} s after the fault (limit {limit} s)"),
             false => format!("views current {:.0} s after the fault (limit {limit} s)", self.old),
         });
         too_few.chain(too_late).collect()
@@ -223,7 +223,7 @@ impl Shown {
             true => "kept its promise".into(),
             false => format!("broke its promise: {}", kept.broken().join(", and ")),
         });
-        format!("at {} × the load of your card A {a}; B {b}", PLAYED[self.which()])
+        format!("at {} × the load of your card, A {a}; B {b}", PLAYED[self.which()])
     }
 
     /// Share of what a view applies that the scans take which go on arriving at the lower load.
@@ -302,7 +302,10 @@ reasons! {
 
     _ when s.against == Against::B && s.a_keeps(LOW) && !s.a_keeps(HIGH) && !s.b_keeps(HIGH);
     instead "at {} × your load both proposals kept their promise, and at {} × neither did", PLAYED[LOW], PLAYED[HIGH];
-    ask "which of the two gives way first under this fault, and at which load does only that one?";
+    ask match s.card.fault {
+        Fault::ColdCaches => "which share of its caches does each of the two lose here, and which fault takes more from B than from A?",
+        _ => "which of the two gives way first under this fault, and at which load does only that one?",
+    };
 
     _ when s.against == Against::B && !s.a_keeps(HIGH);
     instead "proposal A broke its promise at {} × the load of your card", PLAYED[HIGH];
@@ -313,6 +316,7 @@ reasons! {
         s.telling().load;
     ask match s.card.fault {
         Fault::Cut => "which part of B is asked for more when this fault is over, and at which load is that all it can do in time?",
+        Fault::Region => "in the region that is left, whose reads find a warm cache and whose do not, and how busy are B's machines then at your load?",
         _ => "how busy are B's machines under this fault at your load, and how busy can they be before reads stay unanswered?",
     };
 }

@@ -39,7 +39,7 @@ expects! {
         ask "how busy are the disks in that hour, and how many operations does the unluckiest read in a hundred find ahead of it?";
     /// Share of their time that the disks are busy in the bad hour.
     BadHourBusy(Percent): "busy disks in the bad hour", Points, Hour::Bad, |of| Percent::of(hour(of).busy()),
-        ask "of a hundred requests, how many miss the edge before that hour, how many in it, and how many disks are left for those?";
+        ask "of a hundred requests, how many miss the edge before that hour, how many in it, and how many disks are left for those while a machine is gone?";
 }
 
 quantities! {

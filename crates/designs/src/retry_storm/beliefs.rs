@@ -31,6 +31,17 @@ fn floods(e: &Evidence, unmet: &Objective) -> bool {
     spoiled_by_tries(unmet) && e.system().trouble.is_some() && e.counts().held_back == 0 && unlimited(e) && goes_on
 }
 
+/// After the last flood of retries, were there ten seconds with hardly any, in which most users were still not served?
+fn dried_up(e: &Evidence) -> bool {
+    let (from, to) = e.system().judged;
+    let starts = (from.as_secs() as u64..to.as_secs() as u64).step_by(5);
+    let spans: Vec<Slice> = starts.map(|at| e.totals.span(secs(at), secs(at + 5))).collect();
+    let tries = |s: &Slice| ratio(s.tries(), s.requests);
+    let dry = |s: &&Slice| tries(s) < 1.1 && 2 * s.succeeded < s.requests;
+    let flood = spans.iter().rposition(|s| tries(s) >= MANY);
+    flood.is_some_and(|last| spans[last..].iter().filter(dry).count() >= 2)
+}
+
 /// Were requests held back though no trouble was there, and does that spoil the unmet objective?
 fn held_for_little(e: &Evidence, unmet: &Objective) -> bool {
     (*unmet == HELD_BACK || *unmet == SERVED) && e.system().trouble.is_none() && e.counts().held_back > 0
@@ -121,6 +132,13 @@ beliefs! {
     assumes "a budget for retries is a share of the failures";
     instead "asked beside 400 first tries, your policy gives up after 4 retries where 4 tries failed, and goes on after 80 where all did";
     ask "on which day is your budget at its largest, and on which day are retries of most use?";
+
+    saved_up when
+        // A fresh policy goes on whatever the counts say: so what stopped it is a store of its own.
+        spoiled_by_tries(unmet) && e.counts().held_back == 0 && e.probes.retries_when_all_fails && dried_up(e);
+    assumes "retries that were saved on good days may be spent at once";
+    instead "{}; then the retries all but ended, though most users were still not served", flood(e);
+    ask "how many retries has your policy saved when the trouble begins, and how long does the dependency need for those of all processes?";
 
     spread_out when floods(e, unmet) && !e.mostly_at_once() && e.totals.most_tries >= 3;
     assumes "retries that are spread out are fewer";

@@ -131,7 +131,7 @@ pub fn drain_seconds(f: DrainSeconds) -> Formula {
         system.rate,
     );
     cases! {
-        case, " s", "what if half of the capacity arrives: how much of the backlog is gone after one second?";
+        case, " s", "in this case, how much smaller is the backlog after one second, and is it ever gone at that rate?";
         "600 wait, 300/s can be finished, 180/s arrive": 600.0, 300.0, 180.0;
         "600 wait, 300/s can be finished, nothing arrives": 600.0, 300.0, 0.0;
         "600 wait, 300/s can be finished, 300/s arrive": 600.0, 300.0, 300.0;

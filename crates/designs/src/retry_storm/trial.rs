@@ -283,6 +283,9 @@ impl Runs for Measured {
                 e.system().calls
             );
         }
+        if e.situation.name == "errors" && e.probes.retries_time_outs && !e.probes.retries_errors {
+            did += "; asked about a time-out your policy tries again, and about an error it gives up";
+        }
         if c.held_back > 0 {
             let held = share(Percent::of(ratio(c.held_back, c.requests)));
             did += &format!("; {held} of the requests were held back");

@@ -172,6 +172,8 @@ fn a_card_is_told_of_the_proposal_that_it_breaks() {
     // A bears a cut at any load: nobody can say that no proposal does.
     let v = attack::against_b(|| cards(Fault::Cut, 100)).verdict();
     assert!(v.belief.is_none() && v.instead.contains("B broke"), "{v}");
+    // Where watching ends first, the time is no measurement.
+    assert!(v.observed.contains("still old when the run ended"), "{v}");
     // More load does not make this a card against B.
     let v = attack::against_b(|| cards(Fault::Region, 25)).verdict();
     assert!(v.instead.contains("proposal A broke its promise at 1.25"), "{v}");

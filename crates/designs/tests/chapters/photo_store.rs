@@ -247,3 +247,18 @@ fn a_price_that_no_right_choice_can_miss_is_no_expectation() {
     let v = choose::claim_of(|| with(40_000, 60_000)).verdict();
     assert!(v.passed, "{v}");
 }
+
+#[test]
+fn disks_that_are_too_busy_before_the_hit_rate_falls_show_no_belief_about_its_fall() {
+    let told = |plan: fn() -> Plan| {
+        let trial = choose::photos_in_the_bad_hour().run(plan);
+        trial.reads_p99(at_most(ms(130))).verdict()
+    };
+    let v = told(|| plan(4, 8));
+    assert_eq!(v.belief.as_deref(), Some("ten_points_are_ten_per_cent"), "{v}");
+    let v = told(|| Plan { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
+    assert!(
+        !v.passed && v.belief.as_deref() != Some("ten_points_are_ten_per_cent"),
+        "{v}"
+    );
+}

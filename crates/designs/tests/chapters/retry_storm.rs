@@ -357,3 +357,17 @@ fn more_tries_than_can_be_finished_leave_nothing_over() {
     assert!(little.contains("little is left over"), "{little}");
     assert!(nothing.contains("nothing is left over"), "{nothing}");
 }
+
+#[test]
+fn a_policy_that_retries_no_error_is_told_so() {
+    let answer = || -> Answer {
+        let next = |seen: &Seen| match seen.failure == Failure::TimedOut && seen.tries < 3 {
+            true => Next::Retry(ms(50)),
+            false => Next::GiveUp,
+        };
+        Box::new(By(|_| Gate::Send, next))
+    };
+    let trial = operate::errors_persist().run(answer);
+    let v = trial.users_served(at_least(percent(83.5))).verdict();
+    assert!(v.instead.contains("about an error it gives up"), "{v}");
+}
