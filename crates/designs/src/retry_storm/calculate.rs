@@ -63,13 +63,14 @@ pub fn tries_at_the_bottom(f: TriesAtTheBottom) -> Formula {
         let power = |base: u32| f64::from(base).powi(layers as i32);
         let wrong = [
             (f64::from(layers * tries), &LAYERS_ADD),
+            (f64::from(1 + layers * (tries - 1)), &LAYERS_ADD),
             (power(tries - 1), &RETRIES_ARE_TRIES),
             (power(tries + 1), &RETRIES_ARE_TRIES),
         ];
         Case { gives: move || f(layers, tries), should: power(tries), within: 1e-6, wrong }
     };
     cases! {
-        case, " tries", "one layer of three tries; two layers of one try: what should come out?";
+        case, " tries", "with two layers of two tries each, how many tries does the lower one make in all?";
         "2 layers of 3 tries": 2, 3;
         "3 layers of 4 tries": 3, 4;
         "5 layers of 3 tries": 5, 3;
@@ -100,7 +101,7 @@ pub fn mean_tries(f: MeanTries) -> Formula {
     let measured = pooled(&failing, Measured::POOL, &|| Box::new(RetryUpTo::at_once(3)));
     let measured = measured.tries_per_request(secs(5), secs(30));
     cases! {
-        case, " tries", "two tries at most, and each second one fails: how many are sent for each request?";
+        case, " tries", "two tries at most, and each second one fails: how many are sent for each request, with those that are given up?";
         // With these two, only a sum without an end gives what it gives.
         "every try fails, 4 tries at most": 100.0, 4;
         "30 % of the tries fail, 4 tries at most": 30.0, 4;

@@ -371,3 +371,9 @@ fn a_policy_that_retries_no_error_is_told_so() {
     let v = trial.users_served(at_least(percent(83.5))).verdict();
     assert!(v.instead.contains("about an error it gives up"), "{v}");
 }
+
+#[test]
+fn retries_that_are_added_layer_by_layer_are_told_that_they_multiply() {
+    let v = calculate::tries_at_the_bottom(|layers, tries| f64::from(1 + layers * (tries - 1))).verdict();
+    assert_eq!(v.belief.as_deref(), Some("layers_add"), "{v}");
+}
