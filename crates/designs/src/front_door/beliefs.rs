@@ -30,6 +30,11 @@ fn too_late(e: &Evidence) -> String {
 /// Weights so small that a server gets next to nothing.
 const NOTHING: f64 = 0.1;
 
+/// Does a server without any reply get next to nothing?
+fn forgets(e: &Evidence) -> bool {
+    e.probes.unheard < 0.05
+}
+
 /// Does each server that is struck fail requests, in all of the judged time?
 fn fails_throughout(e: &Evidence) -> bool {
     let System { faults, judged, .. } = &e.situation.system;
@@ -55,7 +60,8 @@ beliefs! {
     OPERATE(e: Evidence, unmet);
 
     no_news_is_bad_news when
-        about_users(unmet) && e.probes.unheard < 0.05 && e.probes.one_error > 0.5 && e.least().0 < 2.5;
+        // One server of twenty that is forgotten for a fifth of the time is one weight in a hundred.
+        about_users(unmet) && forgets(e) && e.probes.one_error > 0.5 && 100 * e.unheard >= e.asked;
     assumes "a server that has answered nothing lately cannot answer";
     instead "asked about a server without any reply, your weights give it next to nothing, and who is sent nothing has nothing to answer; {} of the users were served",
         share(e.served());
@@ -108,6 +114,8 @@ beliefs! {
 
     few_open_is_room when
         e.probes.idle > 2.5
+            // With both mistakes, luck would decide which of them is named.
+            && !forgets(e)
             // Where checks are red, whoever leaves red servers out is told something else, or nothing.
             && !(e.situation.system.check_sees && e.probes.red < NOTHING);
     assumes "few open requests mean room to spare, for as long as the weights stand";

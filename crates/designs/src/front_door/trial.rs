@@ -2,7 +2,7 @@
 
 use super::FOLDER;
 use super::pair::Pair;
-use super::policy::{Answer, Fleet, Policy, Server};
+use super::policy::{Answer, Fleet, Policy, Server, Weights};
 use super::rules::{AllAlike, ByWeight, FirstNoWeight, NoWeight};
 use super::system::{System, SystemRun, Totals, ratio};
 use crate::judged::{self, Runs, apart, objectives};
@@ -11,6 +11,8 @@ use judge::replay::Lab;
 use judge::trial::{Objective, Unfit};
 use judge::{Bound, Percent};
 use sim::{Time, ms};
+use std::cell::Cell;
+use std::rc::Rc;
 
 /// The weight that the answer gives to one server beside that of a well one, when it is asked apart from the runs.
 #[derive(Clone, Copy, Debug, Default)]
@@ -38,10 +40,12 @@ pub struct Probes {
 pub struct Measured {
     /// In the runs.
     pub totals: Totals,
-    /// What the busiest server of each run was sent, together: it is another one from run to run …
+    /// What the busiest server of each run was sent, together: it is another one from run to run.
     pub most_sent: u64,
-    /// … and the same of the idlest.
-    pub least_sent: u64,
+    /// How often a weight was asked for …
+    pub asked: u64,
+    /// … and how often for a server without any reply, while others answered.
+    pub unheard: u64,
     /// What the weights are when they are asked for apart from the runs.
     pub probes: Probes,
     /// The first weight that was none, if there was any.
@@ -67,11 +71,6 @@ impl Measured {
     /// The same of the busiest server of a run.
     pub fn largest(&self) -> Percent {
         self.of_the_requests(self.most_sent)
-    }
-
-    /// The same of the idlest.
-    pub fn least(&self) -> Percent {
-        self.of_the_requests(self.least_sent)
     }
 
     fn of_the_requests(&self, some: u64) -> Percent {
@@ -161,11 +160,24 @@ fn probes(answer: &dyn Fn() -> Answer) -> Probes {
     }
 }
 
+/// Weights that count for [`Measured::asked`] and [`Measured::unheard`].
+struct Counted(Answer, Rc<Cell<[u64; 2]>>);
+
+impl Weights for Counted {
+    fn weight(&mut self, server: &Server, fleet: &Fleet) -> f64 {
+        let is_unheard = server.answers + server.errors == 0.0 && fleet.answers > 0.0;
+        self.1
+            .update(|[asked, unheard]| [asked + 1, unheard + u64::from(is_unheard)]);
+        self.0.weight(server, fleet)
+    }
+}
+
 impl sim::parts::Merge for Measured {
     fn merge(&mut self, other: &Self) {
         self.totals.merge(&other.totals);
         self.most_sent += other.most_sent;
-        self.least_sent += other.least_sent;
+        self.asked += other.asked;
+        self.unheard += other.unheard;
         self.no_weight = self.no_weight.or(other.no_weight);
     }
 }
@@ -179,11 +191,12 @@ impl Runs for Measured {
 
     fn of(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let first = FirstNoWeight::default();
-        let mut watched = || -> Box<dyn Policy> { Box::new(ByWeight::watched(answer(), first.clone())) };
+        let counts = Rc::<Cell<[u64; 2]>>::default();
+        let counted = || Counted(answer(), Rc::clone(&counts));
+        let mut watched = || -> Box<dyn Policy> { Box::new(ByWeight::watched(counted(), first.clone())) };
         let totals = SystemRun::new(system, &mut watched, seed).finish().totals();
-        let sent = || totals.sent.iter().copied();
-        let (most_sent, least_sent) = (sent().max().unwrap_or(0), sent().min().unwrap_or(0));
-        Measured { totals, most_sent, least_sent, no_weight: first.get(), ..Measured::default() }
+        let (most_sent, [asked, unheard]) = (totals.sent.iter().copied().max().unwrap_or(0), counts.get());
+        Measured { totals, most_sent, asked, unheard, no_weight: first.get(), ..Measured::default() }
     }
 
     fn ask_apart(&mut self, _: &System, answer: &dyn Fn() -> Answer) {

@@ -185,3 +185,16 @@ fn an_interval_that_no_weights_can_miss_is_refused() {
     let v = operate::claim_of(alike, || claim(500, 900)).verdict();
     assert!(!v.instead.contains("no weights"), "{v:?}");
 }
+
+#[test]
+fn a_server_that_was_never_forgotten_shows_no_belief_about_silence() {
+    // Who fails keeps enough to be heard of: what goes wrong is that half of the servers are left out.
+    let v = half(|| {
+        Box::new(By(|server, fleet| match () {
+            () if server.answers + server.errors == 0.0 && fleet.answers > 0.0 => 0.0,
+            () if server.errors > server.answers => 0.02,
+            () => 1.0,
+        }))
+    });
+    assert_eq!(v.belief.as_deref(), Some("errors_are_ones_own"), "{v}");
+}
