@@ -1,8 +1,8 @@
 #!/bin/sh
 # Builds the page's WebAssembly modules, one for each design's lab and one for the calculators, and writes a script for each.
 #
-#   crates/labs/build.sh                  writes src/assets/labs/NAME.js, and their version into theme/js/engine.js
-#   crates/labs/build.sh FOLDER [NAME…]   writes FOLDER/NAME.js instead, all or those named (CI compares them with the committed ones)
+#   crates/labs/build.sh            writes src/assets/labs/NAME.js, and their version into theme/js/engine.js
+#   crates/labs/build.sh FOLDER     writes FOLDER/NAME.js instead (CI compares them with the committed ones)
 #
 # Needs either `rustup target add wasm32-unknown-unknown`, or Debian's packages rustc-web, rust-web-src and lld-19 (the
 # standard library is then compiled along; about a minute). What the modules share is compiled once.
@@ -10,7 +10,6 @@ set -eu
 cd "$(dirname "$0")/../.."
 committed=src/assets/labs
 out=${1:-$committed}
-[ $# -eq 0 ] || shift
 target=${CARGO_TARGET_DIR:-target}
 budget=307200
 
@@ -49,8 +48,7 @@ sources=${LABS_HASH:-$(cargo run --quiet -p book -- labs-hash)}
 mkdir -p "$out"
 echo "build.sh: with $how"
 heavy=
-names=${*:-$(cargo run --quiet --locked -p labs --example modules)}
-for name in $names; do
+for name in $(cargo run --quiet --locked -p labs --example modules); do
   began=$(date +%s)
   LABS_MODULE=$name compile
   script "$name" "$target/wasm32-unknown-unknown/wasm/labs.wasm" >"$out/$name.js"
