@@ -142,7 +142,13 @@ beliefs! {
     ask "how many are left after a fault that several share, and what do they have to carry?";
 
     slow_is_sick when
-        about_users(unmet) && e.situation.name == "slow" && e.probes.slow < 0.25 && e.probes.one_error > 0.5;
+        about_users(unmet)
+            && e.situation.name == "slow"
+            && left_out(e)
+            && e.probes.slow < 0.25
+            // A slow server has more open requests too, and those may be what it is weighed by.
+            && e.probes.idle <= 2.5
+            && e.probes.one_error > 0.5;
     assumes "a slow server is a bad server";
     instead "asked about a server that takes twice as long, your weights give it less than a quarter of what others get; {}",
         too_late(e);

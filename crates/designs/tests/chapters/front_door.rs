@@ -198,3 +198,17 @@ fn a_server_that_was_never_forgotten_shows_no_belief_about_silence() {
     });
     assert_eq!(v.belief.as_deref(), Some("errors_are_ones_own"), "{v}");
 }
+
+#[test]
+fn weights_that_run_after_open_requests_hold_no_slow_server_for_sick() {
+    let v = slow(|| {
+        Box::new(By(|server, fleet| {
+            if server.answers + server.errors == 0.0 && fleet.answers > 0.0 {
+                return 0.0;
+            }
+            let speed = fleet.mean_time.as_ms().max(1.0) / server.mean_time.as_ms().max(1.0);
+            speed * speed / (1.0 + server.open)
+        }))
+    });
+    assert!(!v.passed && v.belief.as_deref() != Some("slow_is_sick"), "{v}");
+}
