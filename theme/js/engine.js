@@ -4,7 +4,7 @@
 (() => {
   const own = document.currentScript?.src;
   // Which scripts this book was built with: part of their address, so that no browser runs an old one. Written by crates/labs/build.sh.
-  const VERSION = '0cdd839f0546';
+  const VERSION = '61f9fd880702';
 
   class Engine {
     constructor(name) {

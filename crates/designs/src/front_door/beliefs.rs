@@ -144,7 +144,6 @@ beliefs! {
     slow_is_sick when
         about_users(unmet)
             && e.situation.name == "slow"
-            && left_out(e)
             && e.probes.slow < 0.25
             // A slow server has more open requests too, and those may be what it is weighed by.
             && e.probes.idle <= 2.5
