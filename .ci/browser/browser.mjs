@@ -11,10 +11,13 @@ const FLAGS = ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-qui
   // Nothing but this machine has an address.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
 
+/** How long the browser may take, in ms. Only what hangs comes near: beside a compiler, the whole book on one page loads for half a minute. */
+export const PATIENCE = { timeout: 180_000, protocolTimeout: 600_000 };
+
 /** Starts Chromium ($CHROMIUM or /usr/bin/chromium), runs `work`, stops it, and removes its profile. */
 export async function withBrowser(work) {
   const profile = mkdtempSync(join(tmpdir(), 'book-browser-'));
-  const browser = await puppeteer.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: FLAGS, userDataDir: profile, headless: true });
+  const browser = await puppeteer.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: FLAGS, userDataDir: profile, headless: true, ...PATIENCE });
   try {
     return await work(browser);
   } finally {
@@ -45,6 +48,7 @@ export const onDisk = dir => pathToFileURL(resolve(dir)).href + '/';
  */
 export async function open(browser, base, { width = 1400, height = 900, store = {}, script } = {}) {
   const page = await browser.newPage();
+  page.setDefaultTimeout(PATIENCE.timeout);
   await page.setViewport({ width, height });
   page.complaints = [];
   // Watched, not held up: a request that waits for our answer would double the time of a page, and empty the browser's cache.

@@ -2,7 +2,7 @@
 // worksheet that is kept, a calculator, the glossary's notes and the wall. Skipped, and said so, where there is no Firefox.
 import puppeteer from 'puppeteer-core';
 import { execFileSync } from 'node:child_process';
-import { chosen, onDisk, verdict, withBook } from './browser.mjs';
+import { PATIENCE, chosen, onDisk, verdict, withBook } from './browser.mjs';
 import { commit, fill } from './widgets.mjs';
 
 const name = process.env.FIREFOX || 'firefox-esr';
@@ -18,10 +18,11 @@ const { check, eventually, done } = verdict('firefox');
 const AS_SHIPPED = { 'security.fileuri.strict_origin_policy': true };
 
 await withBook(process.argv[2], async base => {
-  const browser = await puppeteer.launch({ browser: 'firefox', executablePath, headless: true, extraPrefsFirefox: AS_SHIPPED });
+  const browser = await puppeteer.launch({ browser: 'firefox', executablePath, headless: true, extraPrefsFirefox: AS_SHIPPED, ...PATIENCE });
   try {
     console.log(await browser.version());
     const page = await browser.newPage();
+    page.setDefaultTimeout(PATIENCE.timeout);
     const complaints = [];
     page.on('pageerror', error => /^Invalid markup: Incorrect number of children/.test(error.message) || complaints.push(`error: ${error.message}`));
     page.on('console', message => ['error', 'warn'].includes(message.type()) && complaints.push(`console: ${message.text()}`));

@@ -119,7 +119,7 @@ await withBook(given, base => withBrowser(async browser => {
     }));
     // A run that is whole with its first picture leaves nothing to stop.
     if (!early) return console.log(`${name(lab)}: its run is whole with the first picture`);
-    await page.waitForFunction(() => ['stopped', 'complete'].includes(document.querySelector('design-lab').dataset.state), { timeout: 30000 });
+    await page.waitForFunction(() => ['stopped', 'complete'].includes(document.querySelector('design-lab').dataset.state));
     // A short run can end on its own before the button is heard.
     if (await page.$eval('design-lab', el => el.dataset.state) === 'complete') return console.log(`${name(lab)}: its run ended before it could be stopped`);
     const at = await page.$eval('.lab-run progress', p => p.value);

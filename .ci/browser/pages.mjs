@@ -28,9 +28,13 @@ function weigh(page, base) {
     const { pathname } = new URL(url);
     if (!response.ok() || !url.startsWith(base) || pathname.includes('/assets/labs/')) return;
     asked.add(url);
-    if (!weights.has(url)) weights.set(url, response.buffer().then(body => (PACKED.test(pathname) ? body.length : gzipSync(body, { level: 6 }).length)));
+    if (weights.has(url)) return;
+    const weight = response.buffer().then(body => (PACKED.test(pathname) ? body.length : gzipSync(body, { level: 6 }).length));
+    // What still arrives when its page is closed has no body; the next page that asks for it weighs it.
+    weight.catch(() => weights.delete(url));
+    weights.set(url, weight);
   });
-  return async () => (await Promise.all([...asked].map(url => weights.get(url)))).reduce((a, b) => a + b, 0);
+  return async () => (await Promise.all([...asked].map(url => weights.get(url) ?? NaN))).reduce((a, b) => a + b, 0);
 }
 
 async function look(browser, base, name, looks) {
@@ -38,7 +42,7 @@ async function look(browser, base, name, looks) {
   const weight = weigh(page, base);
   // The 404 page names the site's root as its base, which is not where a test or a sub-path serves it.
   const astray = name === '404.html' && new URL(base).pathname !== '/';
-  await page.goto(base + name, { waitUntil: 'load', timeout: 30_000 });
+  await page.goto(base + name, { waitUntil: 'load' });
   await page.evaluate(() => document.querySelectorAll('details').forEach(details => { details.open = true; }));
   for (const [theme, width] of looks) {
     await page.setViewport({ width, height: 900 });

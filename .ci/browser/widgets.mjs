@@ -20,7 +20,7 @@ export async function widgetsOf(check, browser, base) {
 export const name = path => path.split('/').at(-2) ?? path;
 
 /** Waits until the lab is in a state. */
-export const state = (page, name) => page.waitForFunction(s => document.querySelector('design-lab').dataset.state === s, { timeout: 30000 }, name);
+export const state = (page, name) => page.waitForFunction(s => document.querySelector('design-lab').dataset.state === s, {}, name);
 
 /** Opens a lab without a commit. */
 export const anyway = async page => {
