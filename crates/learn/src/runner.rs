@@ -204,14 +204,11 @@ pub fn run(
     ran.verdicts = read_verdicts(verdicts.path());
     // An answer that ends the process ends it before the summary, whatever the exit code says.
     let summary = ran.output.lines().find(|l| l.starts_with("test result: "));
-    let all_hold = summary.is_some_and(|l| l.starts_with("test result: ok"));
-    ran.passed = status.is_some_and(|s| s.success()) && all_hold && some_test_ran(&ran.output);
+    // Only the summary counts the tests: on one processor, what a test prints stands between its name and its "ok".
+    let all_hold = summary.is_some_and(|l| l.starts_with("test result: ok") && !l.contains(" 0 passed"));
+    ran.passed = status.is_some_and(|s| s.success()) && all_hold;
     ran.abnormal = status.filter(|_| summary.is_none()).map(in_words);
     Ok(ran)
-}
-
-fn some_test_ran(output: &str) -> bool {
-    output.lines().any(|l| l.starts_with("test ") && l.ends_with("... ok"))
 }
 
 fn in_words(status: ExitStatus) -> String {
@@ -293,10 +290,12 @@ mod tests {
         let ran = run("while :; do :; done", Duration::from_millis(200));
         assert!(ran.timed_out && !ran.passed && begun.elapsed() < Duration::from_secs(5));
         let ran = run(
-            "echo 'test a ... ok'; echo 'test result: ok.'; echo '{' > $DSR_VERDICTS/broken.json",
+            "echo 'test a ... ok'; echo 'test result: ok. 1 passed'; echo '{' > $DSR_VERDICTS/broken.json",
             PATIENCE,
         );
         assert!(ran.passed && ran.verdicts.is_empty());
+        let ran = run("printf 'test a ... said\\nok\\ntest result: ok. 10 passed'", PATIENCE);
+        assert!(ran.passed, "as on one processor");
         let ran = run("echo 'test result: ok. 0 passed'", PATIENCE);
         assert!(!ran.passed, "a program without tests proves nothing");
         let ran = run("echo 'test a ... ok'; exit 0", PATIENCE);
@@ -313,7 +312,7 @@ mod tests {
             &env::temp_dir(),
             &[
                 "-c",
-                "head -c 3000000 /dev/zero | tr '\\0' x; echo; echo 'test a ... ok' >&2; echo 'test result: ok' >&2",
+                "head -c 3000000 /dev/zero | tr '\\0' x; echo; echo 'test result: ok. 1 passed' >&2",
             ],
             &[],
             PATIENCE,
