@@ -146,7 +146,10 @@ pub fn misprinted<T>(v: &judge::Verdict, least: u64, runs: &[T], shown: impl Fn(
         // Of a share near all, what is missing counts.
         let size = if text.contains('%') && (50.0..=100.0).contains(&is) { (100.0 - is).max(10.0) } else { is.abs() };
         let room = 5.0 * luck * (1.0 + all.len() as f64 / least as f64).sqrt() + 0.05 * size + told.digit;
-        ((told.value - is).abs() > room).then(|| format!("{words:?} is {is:.3} with other seeds; told {text:?}"))
+        // A percentile that moves in steps, or stands at a deadline, is the same without any one run. Its luck shows in single runs.
+        let alone = || all.iter().map(|run| shown(&[run])[row].1);
+        let is_a_step = || luck <= 1e-6 * is.abs() && alone().any(|one| one <= told.value + told.digit) && alone().any(|one| one >= told.value - told.digit);
+        ((told.value - is).abs() > room && !is_a_step()).then(|| format!("{words:?} is {is:.3} with other seeds; told {text:?}"))
     });
     wrong.collect()
 }
