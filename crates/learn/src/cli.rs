@@ -28,6 +28,9 @@ pub(crate) fn run() -> Result<Outcome> {
     if matches!(matches.subcommand_name(), Some("verify" | "new-design")) {
         return neighbour::authors();
     }
+    if matches.subcommand_name() == Some("system") {
+        return neighbour::system();
+    }
     let session = Session::open()?;
     let Some((verb, m)) = matches.subcommand() else {
         return watch::resume(&session, matches.get_flag("once"));

@@ -37,6 +37,11 @@ pub(crate) fn authors() -> Result<Outcome> {
     hand_over(&place, "authors", "the authors' program")
 }
 
+/// A reader's own system.
+pub(crate) fn system() -> Result<Outcome> {
+    hand_over(&Place::find()?, "system", "the judge of your own system")
+}
+
 /// The commands that this program was compiled without.
 #[cfg(not(feature = "more"))]
 pub(crate) fn more() -> Result<Outcome> {

@@ -247,13 +247,18 @@ pub(super) fn command() -> Command {
                     .help("Also begin a git branch of that name for your answers, or go to it"),
             ),
         )
-        .subcommand(authors(
+        .subcommand(handed_over(
+            "system",
+            "Your own system, described in a file and judged by the method's seven questions",
+            "cargo learn system --new\n  cargo learn system --help",
+        ))
+        .subcommand(handed_over(
             "verify",
             "For authors: prove starters, solutions, misconceptions, styles, hints and texts",
             "cargo learn verify 02\n  cargo learn verify --help",
         ))
         .subcommand(
-            authors(
+            handed_over(
                 "new-design",
                 "For authors: the places of a new design",
                 "cargo learn new-design 09-quorum-store",
@@ -262,8 +267,8 @@ pub(super) fn command() -> Command {
         )
 }
 
-/// A command whose words, `--help` too, the crate `authors` reads.
-fn authors(name: &'static str, about: &'static str, examples: &'static str) -> Command {
+/// A command whose words, `--help` too, another program reads.
+fn handed_over(name: &'static str, about: &'static str, examples: &'static str) -> Command {
     let words = Arg::new("words")
         .num_args(0..)
         .trailing_var_arg(true)

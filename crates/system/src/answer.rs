@@ -1,0 +1,309 @@
+//! The answer: the method's seven questions, in words. Names from the description stand in it as they are, as plain text.
+
+mod against;
+mod reverses;
+mod struggle;
+
+use crate::availability::{self, Availability};
+use crate::day::{Day, Kept};
+use crate::description::{Call, Copies, Kind, Promise, System};
+use crate::faults::{self, Class, Struggle};
+use crate::run::Scale;
+use crate::words::{about, given, list, money, rate, share, span, whole};
+use crate::{Effort, flow};
+pub use against::{Row, against};
+
+/// One question, and what was found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Section {
+    /// One word.
+    pub title: &'static str,
+    /// Never none.
+    pub findings: Vec<Finding>,
+}
+
+/// A few sentences, and perhaps the verdict that they come to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// Plain text.
+    pub text: String,
+    /// Shown after it.
+    pub mark: Option<Mark>,
+}
+
+/// A verdict in a few words.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// For the system.
+    Good(&'static str),
+    /// Against it.
+    Bad(&'static str),
+    /// Luck could turn it.
+    Open(&'static str),
+}
+
+impl From<String> for Finding {
+    fn from(text: String) -> Finding {
+        Finding { text, mark: None }
+    }
+}
+
+fn kept(is_kept: Option<bool>) -> Option<Mark> {
+    Some(match is_kept {
+        Some(true) => Mark::Good("KEPT"),
+        Some(false) => Mark::Bad("NOT KEPT"),
+        None => Mark::Open("TOO CLOSE TO TELL"),
+    })
+}
+
+/// What the runs of a system showed.
+pub struct Answer<'a> {
+    system: &'a System,
+    effort: Effort,
+    day: Day,
+    /// The worst of each kind, then those that the description names.
+    struggles: Vec<(Option<Class>, Struggle)>,
+    availability: Availability,
+}
+
+impl<'a> Answer<'a> {
+    /// Runs an ordinary day, and every fault.
+    pub fn of(system: &'a System, effort: Effort) -> Answer<'a> {
+        let day = Day::of(system, effort);
+        let mut faults: Vec<_> = faults::candidates(system)
+            .into_iter()
+            .map(|(class, fault)| (Some(class), fault))
+            .collect();
+        faults.extend(system.faults.iter().map(|fault| (None, fault.clone())));
+        // A system that is down on an ordinary day has nothing to come back to.
+        faults.retain(|_| day.kept.share >= 0.5);
+        let mut struggles: Vec<(Option<Class>, Struggle)> = Vec::new();
+        for (class, struggle) in sim::sweep(&faults, |(class, fault)| (*class, Struggle::of(system, fault, effort))) {
+            match (class, struggles.iter_mut().find(|(of, _)| *of == class)) {
+                (Some(class), Some((_, worst))) if struggle.is_worse(worst, class) => *worst = struggle,
+                (Some(_), Some(_)) => {}
+                _ => struggles.push((class, struggle)),
+            }
+        }
+        struggles.sort_by_key(|(class, _)| class.map_or(u8::MAX, |class| class as u8));
+        let closer = sim::sweep(&struggles, |(_, struggle)| struggle.closer(system, effort));
+        for ((_, struggle), closer) in struggles.iter_mut().zip(closer) {
+            closer.into_iter().for_each(|closer| *struggle = closer);
+        }
+        let availability = availability::of(system, &day.in_use(system));
+        Answer { system, effort, day, struggles, availability }
+    }
+
+    /// The first six questions. The seventh takes longer: [`Answer::reverses`].
+    pub fn sections(&self) -> [Section; 6] {
+        let plain = |texts: Vec<String>| texts.into_iter().map(Finding::from).collect();
+        [
+            Section { title: "promise", findings: self.promises() },
+            Section { title: "path", findings: plain(self.path()) },
+            Section { title: "bill", findings: plain(vec![self.bill(), self.binds()]) },
+            Section { title: "tail", findings: plain(vec![self.tail()]) },
+            Section { title: "faults", findings: self.faults() },
+            Section { title: "whole", findings: vec![self.whole()] },
+        ]
+    }
+
+    /// What a reader must know of how it was simulated.
+    pub fn caveats(&self) -> Vec<String> {
+        let of = |scale: &Scale, what: &str| {
+            let cramped: Vec<String> = scale.cramped(self.system).map(str::to_owned).collect();
+            let bias = match &cramped[..] {
+                [] => String::new(),
+                _ => format!(
+                    " That leaves few slots to {}, so waits there look longer than they are.",
+                    list(&cramped, "and")
+                ),
+            };
+            (scale.by > 1.0).then(|| {
+                format!(
+                    "{what} with 1 in {} requests, on that fraction of each part.{bias}",
+                    whole(scale.by)
+                )
+            })
+        };
+        let faults = self
+            .struggles
+            .iter()
+            .map(|(_, struggle)| &struggle.scale)
+            .max_by(|a, b| a.by.total_cmp(&b.by))
+            .and_then(|scale| of(scale, "Faults were run"));
+        of(&self.day.scale, "The ordinary day was run")
+            .into_iter()
+            .chain(faults)
+            .collect()
+    }
+
+    fn name(&self, part: usize) -> &str {
+        &self.system.parts[part].name
+    }
+
+    fn promises(&self) -> Vec<Finding> {
+        let promised = |promise: Promise| format!("{} within {}", share(promise.share), given(promise.within));
+        let (users, load) = (self.day.users(), rate(self.system.load.per_s));
+        let failed = match users.failed {
+            0.0 => String::new(),
+            failed => format!(", and {} fail", share(failed / users.asked)),
+        };
+        let seen = match self.day.is_flooded() {
+            true => "retries multiply the load until the run has to be ended".into(),
+            false => format!("{} are answered in time{failed}", share(self.day.kept.share)),
+        };
+        let text = format!(
+            "Promised: {}. At the peak, {load}, {seen}.",
+            promised(self.system.promise)
+        );
+        let mut all = vec![Finding { text, mark: kept(self.day.kept.verdict()) }];
+        for (p, part) in self.system.parts.iter().enumerate() {
+            let Kind::Queue(promise) = part.kind else { continue };
+            let head = format!("Of what waits in {}: {}.", part.name, promised(promise));
+            all.push(match self.day.of_queue(self.system, p) {
+                Some(of @ Kept { share: done, .. }) => {
+                    Finding { text: format!("{head} {} are done in time.", share(done)), mark: kept(of.verdict()) }
+                }
+                None => Finding {
+                    text: format!("{head} In the run, less was done than came."),
+                    mark: Some(Mark::Open("NOT SHOWN")),
+                },
+            });
+        }
+        all
+    }
+
+    fn path(&self) -> Vec<String> {
+        let system = self.system;
+        let mut all = vec![format!("Users ask {}.", self.call(&system.calls[0]))];
+        for part in system.parts.iter().filter(|part| !part.steps.is_empty()) {
+            let steps = part.steps.iter().map(|step| {
+                let calls: Vec<String> = step.calls.iter().map(|c| self.call(&system.calls[*c])).collect();
+                match (calls.len(), step.any) {
+                    (1, _) => calls.concat(),
+                    (_, true) => format!("{}, whichever is first", list(&calls, "or")),
+                    (_, false) => format!("{} at once", list(&calls, "and")),
+                }
+            });
+            let (name, steps) = (&part.name, steps.collect::<Vec<_>>().join(", then "));
+            all.push(match part.kind {
+                Kind::Cache { hits, .. } => format!("For {} of its reads, {name} asks {steps}.", share(1.0 - hits)),
+                Kind::Queue(_) => format!("Later, {name} feeds {steps}."),
+                _ => format!("{name} asks {steps}."),
+            });
+        }
+        let calls: f64 = flow::visits(system).iter().sum();
+        all.push(format!(
+            "One request of a user turns into {} to the parts, before any retry.",
+            about(calls)
+        ));
+        vec![all.join(" ")]
+    }
+
+    fn call(&self, call: &Call) -> String {
+        let to = &self.system.parts[call.to];
+        let (sent, needed) = call.width(to);
+        let notes = [
+            (call.share < 1.0).then(|| format!("for {}", share(call.share))),
+            (call.times > 1.0).then(|| format!("{} times in a row", whole(call.times))),
+            (sent > 1.0).then(|| format!("{} at once", whole(sent))),
+            (needed < sent).then(|| format!("needs {}", whole(needed))),
+            (call.copies != Copies::Any).then(|| format!("{} of {} copies", call.copies.needed(to.copies), to.copies)),
+            call.optional.then(|| "optional".into()),
+        ];
+        match notes.into_iter().flatten().collect::<Vec<_>>().join(", ") {
+            notes if notes.is_empty() => to.name.clone(),
+            notes => format!("{} ({notes})", to.name),
+        }
+    }
+
+    fn bill(&self) -> String {
+        let system = self.system;
+        let (total, money) = (flow::monthly(system), |value| money(value, &system.currency));
+        let Some(&(dearest, most)) = flow::bill(system).first() else {
+            return "Nothing has a `price`, so there is no bill.".into();
+        };
+        let free: Vec<String> = system
+            .parts
+            .iter()
+            .filter(|part| part.price.is_none())
+            .map(|part| part.name.clone())
+            .collect();
+        let free = if free.is_empty() {
+            String::new()
+        } else {
+            format!(" Without a price: {}.", list(&free, "and"))
+        };
+        let each = money(1e6 * total / flow::requests_a_month(system));
+        format!(
+            "{} a month, or {each} for a million requests; {} of it is for {dearest}.{free}",
+            money(total),
+            share(most / total)
+        )
+    }
+
+    fn binds(&self) -> String {
+        let p = flow::greatest(&self.day.busy);
+        let (name, busy) = (self.name(p), self.day.busy[p]);
+
+        let full: Vec<String> = (0..self.day.busy.len())
+            .filter(|p| self.day.busy[*p] > 0.97)
+            .map(|p| self.name(p).into())
+            .collect();
+        match busy {
+            0.0 => "No part has a limit on its slots, so nothing binds.".into(),
+            _ if !full.is_empty() => format!("The slots of {} are full today.", list(&full, "and")),
+            _ => format!(
+                "The slots of {name} are the busiest, {} in use at the peak: enough for about {} times the load at most.",
+                share(busy),
+                about(busy.recip())
+            ),
+        }
+    }
+
+    fn tail(&self) -> String {
+        let (Some(p50), Some(p99), Some((stop, of_them))) = (
+            self.day.percentile(0.5),
+            self.day.percentile(0.99),
+            self.day.slowest(0.99),
+        ) else {
+            return "No request was answered.".into();
+        };
+        let name = self.name(stop.part.into());
+        let stop = if stop.is_a_wait {
+            format!("the wait for a slot of {name}")
+        } else {
+            name.into()
+        };
+        let most = if of_them > 0.95 {
+            "nearly all".into()
+        } else {
+            share(crate::words::rounded(of_them, 2))
+        };
+        format!(
+            "p50 {}, p99 {}. For {most} of the answers beyond p99, the longest stop is {stop}.",
+            span(p50),
+            span(p99)
+        )
+    }
+
+    fn whole(&self) -> Finding {
+        let Availability { up, causes } = &self.availability;
+        let minutes = |down: f64| span(down * crate::read::quantity::MONTH);
+        let large = causes.iter().take(4).filter(|(_, cost)| *cost > 0.05 * (1.0 - up));
+        let large: Vec<String> = large
+            .map(|(name, cost)| format!("{} from {name}", minutes(*cost)))
+            .collect();
+        let text = match &large[..] {
+            _ if 1.0 - up < 1e-7 => "By the chances given, it is down for less than a second a month: what stops it is not in the description.".into(),
+            [] => format!("It works for {} of the time, and is down for {} a month.", share(*up), minutes(1.0 - up)),
+            _ => format!("It works for {} of the time. It is down for {} a month: {}.", share(*up), minutes(1.0 - up), list(&large, "and")),
+        };
+        match self.system.up {
+            Some(promised) => {
+                Finding { text: format!("Promised: {}. {text}", share(promised)), mark: kept(Some(*up >= promised)) }
+            }
+            None => text.into(),
+        }
+    }
+}

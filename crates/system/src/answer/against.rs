@@ -1,0 +1,143 @@
+//! Two proposals side by side, on the same load and the same luck.
+
+use super::reverses::sentence;
+use super::{Answer, Finding, Section};
+use crate::day::Day;
+use crate::description::{Load, System};
+use crate::faults::{Class, Recovery};
+use crate::numbers::Bears;
+use crate::reversal::nearest;
+use crate::words::{money, rounded, share, span};
+use crate::{Effort, Mistake, flow};
+
+/// A row of the comparison: what is compared, and its value for each.
+pub type Row = [String; 3];
+
+/// Holds the second against the load and the promise of the first. Gives the rows, and which is ahead until when.
+///
+/// # Errors
+/// What is wrong with the second at that load, or that its prices are in another currency.
+pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<Row>, Section), Mistake> {
+    let load = Load { per_s: first.load.per_s, peak_to_mean: first.load.peak_to_mean, ..second.load };
+    let second = &System { load, promise: first.promise, ..second.clone() };
+    flow::check(second)?;
+    if [first, second].iter().all(|one| !one.currency.is_empty()) && first.currency != second.currency {
+        let what = format!(
+            "its prices are in {}, and those of the other in {}; write all in one currency",
+            second.currency, first.currency
+        );
+        return Err(Mistake::new(
+            second
+                .parts
+                .iter()
+                .find(|part| part.price.is_some())
+                .map_or(1, |part| part.line),
+            &what,
+        ));
+    }
+    let both = [first, second].map(|system| Answer::of(system, effort));
+    let row = |what: &str, of: &dyn Fn(&Answer<'_>) -> Option<String>| {
+        let [a, b] = both.each_ref().map(|answer| of(answer).unwrap_or("–".into()));
+        [what.to_owned(), a, b]
+    };
+    let mut rows = vec![
+        row("", &|a| Some(a.system.name.clone())),
+        row("answered in time", &|a| Some(share(a.day.kept.share))),
+        row("bill a month", &|a| {
+            Some(flow::monthly(a.system))
+                .filter(|bill| *bill > 0.0)
+                .map(|bill| money(bill, &a.system.currency))
+        }),
+        row("busiest part", &|a| {
+            Some(flow::greatest(&a.day.busy)).map(|p| format!("{}, {}", a.name(p), share(a.day.busy[p])))
+        }),
+        row("p50", &|a| a.day.percentile(0.5).map(span)),
+        row("p99", &|a| a.day.percentile(0.99).map(span)),
+        row("works, of the time", &|a| Some(share(a.availability.up))),
+    ];
+    for (class, what) in [
+        (Class::Partial, "worst partial fault"),
+        (Class::Correlated, "worst correlated fault"),
+        (Class::Recovery, "worst recovery"),
+    ] {
+        rows.push(row(what, &|a| {
+            let (_, struggle) = a
+                .struggles
+                .iter()
+                .find(|(of, struggle)| *of == Some(class) && a.is_telling(struggle))?;
+            let after = match struggle.recovery {
+                Recovery::After(0.0) => "well at once".into(),
+                Recovery::After(seconds) => format!("well after {}", span(seconds)),
+                Recovery::Mending(_) => "comes back slowly".into(),
+                Recovery::Never => "does not come back".into(),
+                Recovery::Flooded => "flooded by retries".into(),
+            };
+            Some(format!(
+                "{}: {} in time, {after}",
+                a.fault(struggle),
+                share(rounded(struggle.during.share(), 2))
+            ))
+        }));
+    }
+    let findings = places(&both, effort).into_iter().map(Finding::from).collect();
+    Ok((rows, Section { title: "ahead", findings }))
+}
+
+/// Which of two is ahead, and why: the one that alone keeps the promise; of two that do, the cheaper. None where that does not tell.
+fn ahead(systems: [&System; 2], keeps: [Option<bool>; 2]) -> Option<(usize, &'static str)> {
+    let bills = systems.map(flow::monthly);
+    let are_priced = bills.iter().all(|bill| *bill > 0.0);
+    match keeps {
+        [Some(a), Some(b)] if a != b => Some((usize::from(b), "it alone keeps the promise")),
+        [Some(true), Some(true)] if are_priced && bills[0] != bills[1] => Some((
+            usize::from(bills[1] < bills[0]),
+            "both keep the promise, and it costs less",
+        )),
+        _ => None,
+    }
+}
+
+fn places(both: &[Answer<'_>; 2], effort: Effort) -> Vec<String> {
+    let systems = both.each_ref().map(|answer| answer.system);
+    let keeps = both.each_ref().map(|answer| answer.day.keeps_all(answer.system));
+    let name = |i: usize| format!("{} (the {})", systems[i].name, ["first", "second"][i]);
+    let Some((leader, why)) = ahead(systems, keeps) else {
+        return vec![
+            match keeps {
+                [Some(true), Some(true)] => "Neither: both keep the promise, and their bills do not part them.",
+                [Some(false), Some(false)] => "Neither keeps the promise. Judge each alone to see what it would take.",
+                _ => "Neither: it is too close to tell whether each keeps the promise.",
+            }
+            .into(),
+        ];
+    };
+    // What the two have in common is a fact of the world, and changes for both.
+    let [mut numbers, theirs] = systems.map(System::numbers);
+    numbers.retain(|number| {
+        number.bears != Bears::Availability
+            && theirs
+                .iter()
+                .any(|their| (&their.key, their.value) == (&number.key, number.value))
+    });
+    let found = nearest(numbers.clone(), None, |key, value| {
+        let turned = systems.map(|system| system.with(key, value));
+        let is_a_price = numbers
+            .iter()
+            .any(|number| number.key == key && number.bears == Bears::Bill);
+        let keep = |system: &System| {
+            flow::check_ways(system)
+                .ok()
+                .and_then(|()| Day::of(system, effort).keeps_all(system))
+        };
+        let keeps = if is_a_price { keeps } else { turned.each_ref().map(keep) };
+        ahead(turned.each_ref(), keeps).is_some_and(|(now, _)| now != leader)
+    });
+    let turn = sentence("With a number that both have, they change places", &found, systems[0]);
+    vec![
+        format!(
+            "{}: {why}. Faults and availability are not weighed in this.",
+            name(leader)
+        ),
+        turn,
+    ]
+}

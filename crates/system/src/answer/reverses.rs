@@ -1,0 +1,169 @@
+//! The seventh question: what would reverse the verdict.
+
+use super::{Answer, Finding, Section};
+use crate::day::Day;
+use crate::description::{Fault, Kind, Struck, System};
+use crate::faults::{Class, REMEDIES, Struggle};
+use crate::numbers::{Bears, Number};
+use crate::reversal::{FURTHEST, Reversal, nearest};
+use crate::words::list;
+use crate::{availability, flow};
+
+impl Answer<'_> {
+    /// Turns every number, one at a time, and names those that turn a verdict soonest. It takes several times as long as the answer.
+    pub fn reverses(&self) -> Section {
+        let findings = [self.of_promise(), self.of_recovery(), self.of_availability()].concat();
+        Section { title: "reverses", findings: findings.into_iter().map(Finding::from).collect() }
+    }
+
+    fn numbers(&self, on: Bears) -> Vec<Number> {
+        let mut all = self.system.numbers();
+        all.retain(|number| number.bears == on || number.bears == Bears::Both);
+        all
+    }
+
+    /// The same system with another number, if that can be run.
+    fn turned(&self, key: &str, value: f64) -> Option<System> {
+        Some(self.system.with(key, value)).filter(|turned| flow::check_ways(turned).is_ok())
+    }
+
+    fn of_promise(&self) -> Vec<String> {
+        let has_queues = self.system.parts.iter().any(|part| matches!(part.kind, Kind::Queue(_)));
+        let outcomes = if has_queues {
+            ["All promises are kept", "A promise is broken"]
+        } else {
+            ["The promise is kept", "The promise is broken"]
+        };
+        let verdict = self.day.keeps_all(self.system);
+        // Where it is too close to tell, both are news.
+        let from = [false, true].into_iter().filter(|is_kept| verdict != Some(!is_kept));
+        let turn = |is_kept: bool| {
+            let found = nearest(self.numbers(Bears::Runs), Some(is_kept), |key, value| {
+                self.turned(key, value)
+                    .is_some_and(|turned| Day::of(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
+            });
+            sentence(outcomes[usize::from(is_kept)], &found, self.system)
+        };
+        from.map(turn).collect()
+    }
+
+    /// Of a fault that it does not come back from, or else of the fault of recovery.
+    fn of_recovery(&self) -> Vec<String> {
+        let telling = || self.struggles.iter().filter(|(_, struggle)| self.is_telling(struggle));
+        let worst = telling().rfind(|(_, struggle)| !struggle.recovery.comes_back());
+        let Some((_, struggle)) = worst.or(telling().find(|(class, _)| *class == Some(Class::Recovery))) else {
+            return Vec::new();
+        };
+        let comes_back = struggle.recovery.comes_back();
+        // A system that is not well before the fault has nothing to come back to.
+        let does = |system: &System| {
+            let turned = Struggle::of(system, &same_fault(&struggle.fault, self.system, system), self.effort);
+            (turned.usual.share() > struggle.usual.share() - 0.1).then(|| turned.recovery.comes_back())
+        };
+        if does(self.system) != Some(comes_back) {
+            let why = "the smaller runs in which numbers are turned end otherwise, so it may be a near thing";
+            return vec![format!(
+                "After {}, no reversal was looked for: {why}.",
+                self.fault(struggle)
+            )];
+        }
+        let does_with = |key: &str, value: f64| does(&self.turned(key, value)?);
+        // On the way to a value with which it is never well there may be one with which it stays down: the search goes there, too.
+        let mut found = nearest(self.numbers(Bears::Runs), Some(comes_back), |key, value| {
+            does_with(key, value).unwrap_or(false) != comes_back
+        });
+        if comes_back {
+            found = sim::sweep(&found, |one| does_with(&one.number.key, one.value).map(|_| one.clone()))
+                .into_iter()
+                .flatten()
+                .collect();
+        }
+        let outcome = if comes_back {
+            "it does not come back"
+        } else {
+            "it comes back"
+        };
+        let mut all = vec![sentence(
+            &format!("After {}, {outcome}", self.fault(struggle)),
+            &found,
+            self.system,
+        )];
+        if !comes_back {
+            let helps = sim::sweep(&REMEDIES, |remedy| {
+                let mut mended = self.system.clone();
+                (remedy.give)(&mut mended);
+                (mended != *self.system && does(&mended) == Some(true))
+                    .then(|| format!("{} (design {})", remedy.words, remedy.design))
+            });
+            let helps: Vec<String> = helps.into_iter().flatten().collect();
+            all.extend((!helps.is_empty()).then(|| format!("It comes back with {}.", helps.join("; or with "))));
+        }
+        all
+    }
+
+    fn of_availability(&self) -> Vec<String> {
+        let Some(promised) = self.system.up else {
+            return Vec::new();
+        };
+        let (is_kept, in_use) = (self.availability.up >= promised, self.day.in_use(self.system));
+        let found = nearest(self.numbers(Bears::Availability), Some(is_kept), |key, value| {
+            (availability::of(&self.system.with(key, value), &in_use).up >= promised) != is_kept
+        });
+        vec![sentence(
+            if is_kept {
+                "The promised availability is missed"
+            } else {
+                "The promised availability is reached"
+            },
+            &found,
+            self.system,
+        )]
+    }
+}
+
+/// A fault that strikes all machines of a part does so however many there are.
+fn same_fault(fault: &Fault, before: &System, now: &System) -> Fault {
+    match fault.struck {
+        Struck::Machines { part, count } if count >= before.parts[part].machines() => {
+            Fault { struck: Struck::Machines { part, count: now.parts[part].machines() }, ..fault.clone() }
+        }
+        _ => fault.clone(),
+    }
+}
+
+/// "… if a is 3 (now 2), or if …".
+pub(super) fn sentence(outcome: &str, found: &[Reversal], system: &System) -> String {
+    let one = |Reversal { number, value, .. }: &Reversal| {
+        let is_assumed = system.assumed.iter().any(|(key, _)| *key == number.key);
+        let now = if is_assumed { "assumed:" } else { "now" };
+        format!(
+            "{} is {} ({now} {})",
+            number.key,
+            number.print(*value, system),
+            number.print(number.value, system)
+        )
+    };
+    let each: Vec<String> = found.iter().map(one).collect();
+    let guessed = found
+        .iter()
+        .map(|one| &one.number.key)
+        .filter(|key| system.assumed.iter().any(|(assumed, _)| assumed == *key));
+    let guessed: Vec<String> = guessed.cloned().collect();
+    let ask = if guessed.is_empty() {
+        String::new()
+    } else {
+        format!("\nFind out first: {}.", list(&guessed, "and"))
+    };
+    match &each[..] {
+        [] => format!(
+            "{outcome} for no value that was tried: each number alone, up to {FURTHEST} times as large or as small."
+        ),
+        _ => format!(
+            "{outcome} if\n{}.{ask}",
+            each.iter()
+                .map(|one| format!("· {one}"))
+                .collect::<Vec<_>>()
+                .join(", or\n")
+        ),
+    }
+}

@@ -1,0 +1,146 @@
+//! The fifth question: faults, in words.
+
+use super::{Answer, Finding, Mark};
+use crate::description::{Ill, Kind, Struck};
+use crate::faults::{Class, Recovery, Struggle};
+use crate::words::{about, given, rounded, share, span, whole};
+
+/// A smaller run whose users fare worse than the real ones by this share, before any fault, tells nothing of faults.
+const ASTRAY: f64 = 0.1;
+
+impl Answer<'_> {
+    pub(super) fn faults(&self) -> Vec<Finding> {
+        if self.struggles.is_empty() {
+            return vec![
+                "No fault was run: most users have no answer in time on an ordinary day."
+                    .to_owned()
+                    .into(),
+            ];
+        }
+        let one = |(class, struggle): &(Option<Class>, Struggle)| {
+            let class = match class {
+                Some(Class::Partial) => "Partial",
+                Some(Class::Correlated) => "Correlated",
+                Some(Class::Recovery) => "Recovery",
+                None => "Yours",
+            };
+            let head = format!("{class}: {}.", self.fault(struggle));
+            if !self.is_telling(struggle) {
+                let why = "The system is too large to be run whole, and the part of it that was run is not like it. Describe one cell or region of it.";
+                return Finding { text: format!("{head} {why}"), mark: Some(Mark::Open("NOT SHOWN")) };
+            }
+            let (after, mark) = recovery(struggle);
+            Finding { text: format!("{head} {}{after}", self.harm(struggle)), mark }
+        };
+        self.struggles.iter().map(one).collect()
+    }
+
+    pub(super) fn is_telling(&self, struggle: &Struggle) -> bool {
+        struggle.scale.by <= self.day.scale.by || struggle.usual.share() > self.day.kept.share - ASTRAY
+    }
+
+    /// What went wrong, as it was simulated.
+    pub(super) fn fault(&self, Struggle { fault, scale, .. }: &Struggle) -> String {
+        let (who, are) = match fault.struck {
+            Struck::Shared(s) => match &self.system.shared[s] {
+                shared if shared.count == 1 => return format!("{} is gone for {}", shared.name, given(fault.lasts)),
+                shared => {
+                    return format!(
+                        "one {} of {} is gone for {}",
+                        shared.name,
+                        shared.count,
+                        given(fault.lasts)
+                    );
+                }
+            },
+            Struck::Machines { part: p, count } => {
+                let (part, size) = (&self.system.parts[p], &scale.sizes[p]);
+                let count = (scale.struck(part, p, count) as f64 * part.machines()
+                    / (size.shards * size.copies) as f64)
+                    .round();
+                let who = format!(
+                    "{} of the {} machines of {}",
+                    whole(count),
+                    whole(part.machines()),
+                    part.name
+                );
+                if count >= part.machines() {
+                    (part.name.clone(), "is")
+                } else {
+                    (who, if count == 1.0 { "is" } else { "are" })
+                }
+            }
+        };
+        let lasts = given(fault.lasts);
+        match fault.is {
+            Ill::Slow(by) => format!("{who} {are} {} times as slow for {lasts}", about(by)),
+            Ill::Failing(_) => format!("{who} {are} answering with errors for {lasts}"),
+            Ill::Silent => format!("{who} {are} gone for {lasts}"),
+            Ill::Frozen => format!("{who} {are} frozen for {lasts}"),
+            Ill::Empty => format!("{who} {are} restarted empty"),
+        }
+    }
+
+    fn harm(&self, struggle: &Struggle) -> String {
+        let Struggle { usual, during, most_asked: (asked, times), oldest: (queue, age), .. } = *struggle;
+        let when = if struggle.fault.lasts == 0.0 {
+            "Just after that"
+        } else {
+            "Meanwhile"
+        };
+        let p99 = struggle
+            .waits
+            .filter(|_| during.failed < during.asked / 2.0)
+            .map_or(String::new(), |(p50, p99)| {
+                format!("; p50 {}, p99 {}", span(p50), span(p99))
+            });
+        let failed = if during.failed > 0.01 * during.asked {
+            format!(" and {} fail", share(rounded(during.failed / during.asked, 2)))
+        } else {
+            String::new()
+        };
+        let mut text = if during.share() > usual.share() - 0.01 {
+            "Users hardly notice.".to_owned()
+        } else {
+            format!(
+                "{when}, {} are answered in time{failed}{p99}.",
+                share(rounded(during.share(), 2))
+            )
+        };
+        if times >= 1.5 {
+            text += &format!(
+                " Requests to {} rise to {} times the usual.",
+                self.name(asked),
+                about(times)
+            );
+        }
+        if matches!(self.system.parts[queue].kind, Kind::Queue(promise) if age > promise.within / 10.0) {
+            text += &format!(" Work in {} waits for up to {}.", self.name(queue), span(age));
+        }
+        text
+    }
+}
+
+fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
+    let (back, down) = (Some(Mark::Good("COMES BACK")), Some(Mark::Bad("DOES NOT COME BACK")));
+    let watched = span(struggle.watched);
+    match struggle.recovery {
+        Recovery::After(0.0) => (" After the fault all is well at once.".into(), back),
+        Recovery::After(seconds) => (format!(" It is well again {} after the fault.", span(seconds)), back),
+        Recovery::Mending(seconds) => {
+            let text = format!(
+                " {watched} after the fault it is still catching up; at that pace it takes about {} in all.",
+                span(rounded(seconds, 1).max(struggle.watched))
+            );
+            (text, Some(Mark::Open("COMES BACK SLOWLY")))
+        }
+        Recovery::Never => (
+            format!(" {watched} after the fault it is not well, and not catching up."),
+            down,
+        ),
+        Recovery::Flooded => (
+            " Retries multiply the load until the run has to be ended.".into(),
+            Some(Mark::Bad("FLOODED")),
+        ),
+    }
+}

@@ -1,0 +1,321 @@
+//! From the text of a description to a [`System`].
+
+mod part;
+pub(crate) mod quantity;
+mod table;
+
+use crate::description::{Call, Copies, Fault, Ill, Kind, LONGEST, Load, Part, Promise, Shared, Struck, System, USERS};
+use crate::{flow, words};
+use quantity::For;
+use table::{Entry, File, Sort};
+use toml::de::{DeTable, DeValue};
+
+/// What is wrong with a description, and what to do about it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mistake {
+    /// Counted from 1.
+    pub line: usize,
+    /// One or two sentences.
+    pub what: String,
+}
+
+impl Mistake {
+    pub(crate) fn new(line: usize, what: &str) -> Mistake {
+        Mistake { line, what: what.replace(char::is_control, " ") }
+    }
+}
+
+impl std::fmt::Display for Mistake {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "line {}: {}", self.line, self.what)
+    }
+}
+
+impl std::error::Error for Mistake {}
+
+const MOST_PARTS: usize = 50;
+/// Of things that are shared, and of faults.
+const MOST_OTHERS: usize = 10;
+const NEVER: f64 = f64::INFINITY;
+
+const TIME: Sort = Sort { read: quantity::seconds, range: 1e-6..=LONGEST, between: "between 1 µs and a day" };
+const PAUSE: Sort = Sort { read: quantity::seconds, range: 0.0..=LONGEST, between: "between 0 s and a day" };
+const SHARE: Sort = Sort { read: quantity::share, range: 0.0..=1.0, between: "between 0 % and 100 %" };
+const PROMISED: Sort = Sort {
+    read: quantity::share,
+    range: 0.01..=0.999_999_9,
+    between: "a share from 1 % to less than 100 %",
+};
+const MANY: Sort = Sort { read: quantity::count, range: 1.0..=100_000.0, between: "between 1 and 100,000" };
+const ROOM: Sort = Sort { read: quantity::count, range: 0.0..=1e12, between: "between 0 and a million million" };
+const WIDE: Sort = Sort { read: quantity::count, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
+const FEW: Sort = Sort { read: quantity::count, range: 1.0..=20.0, between: "between 1 and 20" };
+const TIMES: Sort = Sort { read: quantity::plain, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
+const RATE: Sort = Sort {
+    read: quantity::per_second,
+    range: 1.0 / 3_600.0..=1e8,
+    between: "between 1 an hour and 100 million a second",
+};
+const SIZE: Sort = Sort { read: quantity::bytes, range: 0.0..=1e12, between: "between 0 B and 1 TB" };
+const MONEY: Sort = Sort { read: quantity::plain, range: 0.0..=1e12, between: "between 0 and a million million" };
+
+/// Reads a description.
+///
+/// # Errors
+/// The first thing that is wrong: a word or a unit that is not known, a number that is missing, a circle without a way out, a part that
+/// nobody asks, a load that a part cannot carry.
+pub fn read(text: &str) -> Result<System, Mistake> {
+    let text = judge::text::plain_blanks(text);
+    let file = File::new(&text);
+    let parsed = DeTable::parse(&text).map_err(|error| {
+        let line = file.line(error.span().map_or(0, |span| span.start));
+        let hint = match text.lines().nth(line - 1) {
+            Some(words) if words.contains(['“', '”', '„', '‘']) => "; write straight quotation marks: \"",
+            Some(words) if words.contains('=') && !words.contains('"') => {
+                "; a text, or a number with a unit, stands in quotation marks"
+            }
+            _ => "",
+        };
+        Mistake::new(line, &format!("{}{hint}", error.message()))
+    })?;
+    let value = DeValue::Table(parsed.into_inner());
+    let system = whole(&Entry::top(&file, &value))?;
+    flow::check(&system)?;
+    Ok(system)
+}
+
+fn whole(top: &Entry<'_>) -> Result<System, Mistake> {
+    let tables = at_most(&top.table("part"), MOST_PARTS)?;
+    top.knows(&["name", "promise", "up", "load", "part", "call", "shared", "fault"])?;
+    let promise = promise(&top.needed("promise", "What is promised?", "\"99 % within 800 ms\"")?)?;
+    let load = load(&top.table("load"))?;
+    if tables.is_empty() {
+        return Err(top.wrong("Which parts does it have? Begin each with a line like [part.web]; users ask the first"));
+    }
+    let names: Vec<&str> = tables.iter().map(|table| table.name).collect();
+    let mut wires = vec![(None, 0)];
+    let each = tables
+        .iter()
+        .enumerate()
+        .map(|(i, table)| part::read(table, i, &names, &mut wires, &load));
+    let parts = each.collect::<Result<Vec<Part>, Mistake>>()?;
+    let calls = calls(&top.table("call"), &wires, &parts, &promise)?;
+    let shared = at_most(&top.table("shared"), MOST_OTHERS)?;
+    let shared = shared
+        .iter()
+        .map(|table| self::shared(table, &names, &parts))
+        .collect::<Result<_, _>>()?;
+    let faults = at_most(&top.table("fault"), MOST_OTHERS)?;
+    let faults = faults
+        .iter()
+        .map(|table| fault(table, &names, &parts))
+        .collect::<Result<_, _>>()?;
+    Ok(System {
+        name: top.get("name").map_or(Ok("Your system".into()), |name| name.text())?,
+        up: top.get("up").map(|up| up.number(&PROMISED)).transpose()?,
+        currency: top.file.currency.take(),
+        assumed: top.file.assumed.take(),
+        promise,
+        load,
+        parts,
+        calls,
+        shared,
+        faults,
+    })
+}
+
+fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, Mistake> {
+    let all = table.entries()?;
+    match all.get(most) {
+        Some(more) => Err(more.wrong(format!(
+            "there are {}, and at most {most} are read; keep those that matter most",
+            all.len()
+        ))),
+        None => Ok(all),
+    }
+}
+
+fn promise(entry: &Entry<'_>) -> Result<Promise, Mistake> {
+    let Promise { share, within } = quantity::promise(&entry.text()?).map_err(|why| entry.wrong(why))?;
+    Ok(Promise { share: entry.within(share, &PROMISED)?, within: entry.within(within, &TIME)? })
+}
+
+fn price(table: &Entry<'_>, of: For) -> Result<Option<f64>, Mistake> {
+    let Some(entry) = table.get("price") else {
+        return Ok(None);
+    };
+    let (price, currency) = quantity::price(&entry.text()?, of).map_err(|why| entry.wrong(why))?;
+    let before = table.file.currency.replace(currency.clone());
+    if !before.is_empty() && before != currency {
+        return Err(entry.wrong(format!(
+            "this price is in {currency}, and another in {before}; write all in one currency"
+        )));
+    }
+    entry.within(price, &MONEY).map(Some)
+}
+
+fn load(table: &Entry<'_>) -> Result<Load, Mistake> {
+    table.knows(&["requests", "peak_to_mean", "size", "price"])?;
+    let price = price(table, For::Byte)?;
+    if price.is_some() {
+        table.needed("size", "How much does one request move?", "\"40 kB\"")?;
+    }
+    Ok(Load {
+        per_s: table
+            .needed("requests", "How many requests come at the peak?", "\"120 per second\"")?
+            .number(&RATE)?,
+        peak_to_mean: table.or_assume("peak_to_mean", &TIMES, "2")?,
+        bytes: table.or("size", &SIZE, 0.0)?,
+        price: price.unwrap_or(0.0),
+    })
+}
+
+/// Who asks whom.
+type Wire = (Option<usize>, usize);
+
+fn calls<'a>(table: &Entry<'a>, wires: &[Wire], parts: &'a [Part], promise: &Promise) -> Result<Vec<Call>, Mistake> {
+    let name = |from: Option<usize>| from.map_or(USERS, |from| parts[from].name.as_str());
+    let mut callers: Vec<&str> = wires.iter().map(|wire| name(wire.0)).collect();
+    callers.dedup();
+    for caller in table.entries()? {
+        caller.find(caller.name, &callers)?;
+        let asks = |to: &Entry<'_>| {
+            wires
+                .iter()
+                .any(|wire| name(wire.0) == caller.name && parts[wire.1].name == to.name)
+        };
+        if let Some(stray) = caller.entries()?.iter().find(|to| !asks(to)) {
+            return Err(stray.wrong(format!(
+                "“{}” does not ask “{}”; a call is named [call.WHO.WHOM]",
+                caller.name, stray.name
+            )));
+        }
+    }
+    let one = |wire: &Wire| {
+        call(
+            &table.table(name(wire.0)).table(&parts[wire.1].name),
+            *wire,
+            parts,
+            promise,
+        )
+    };
+    wires.iter().map(one).collect()
+}
+
+fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) -> Result<Call, Mistake> {
+    let mut known = vec![
+        "time_out",
+        "tries",
+        "pause",
+        "budget",
+        "hedge_after",
+        "times",
+        "at_once",
+        "needs",
+    ];
+    if from.is_some_and(|from| matches!(parts[from].kind, Kind::Service | Kind::Store)) {
+        known.extend(["share", "optional"]);
+    }
+    if parts[to].kind == Kind::Store {
+        known.push("copies");
+    }
+    table.knows(&known)?;
+    let at_once = match table.get("at_once") {
+        Some(entry) if entry.text()? == "every shard" => match parts[to].kind {
+            Kind::Store | Kind::Cache { .. } => None,
+            _ => return Err(entry.wrong("only a store or a cache has shards; write a number")),
+        },
+        _ => Some(table.or("at_once", &WIDE, 1.0)?),
+    };
+    let sent = at_once.unwrap_or(parts[to].shards);
+    let needs = match table.get("needs") {
+        None => 1.0,
+        Some(entry) => match entry.text()?.as_str() {
+            "all" => 1.0,
+            "any" => 0.0,
+            text if text.ends_with('%') => entry.number(&SHARE)?,
+            _ => entry.number(&Sort { range: 1.0..=sent, between: "no more than are asked `at_once`", ..WIDE })? / sent,
+        },
+    };
+    let patience = match from {
+        None => words::span((10.0 * promise.within).min(LONGEST)),
+        Some(_) => "none: it waits for ever".into(),
+    };
+    let (tries, hedge_after) = (table.or("tries", &FEW, 1.0)?, table.or("hedge_after", &PAUSE, NEVER)?);
+    let repeats = tries > 1.0 || hedge_after.is_finite();
+    Ok(Call {
+        from,
+        to,
+        share: table.or("share", &SHARE, 1.0)?,
+        times: table.or("times", &WIDE, 1.0)?,
+        at_once,
+        needs,
+        copies: table.choice(
+            "copies",
+            &[("any", Copies::Any), ("most", Copies::Most), ("all", Copies::All)],
+        )?,
+        optional: table.flag("optional")?,
+        time_out: table.or_assume("time_out", &TIME, &patience)?,
+        tries,
+        pause: if tries > 1.0 {
+            table.or_assume("pause", &PAUSE, "100 ms")?
+        } else {
+            table.or("pause", &PAUSE, 0.1)?
+        },
+        budget: if repeats {
+            table.or_assume("budget", &SHARE, "no limit")?
+        } else {
+            table.or("budget", &SHARE, NEVER)?
+        },
+        hedge_after,
+    })
+}
+
+fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, Mistake> {
+    table.knows(&["parts", "count", "up"])?;
+    let own = (0..parts.len()).filter(|p| parts[*p].kind != Kind::ThirdParty);
+    Ok(Shared {
+        name: table.name.into(),
+        parts: match table.get("parts") {
+            Some(list) => list
+                .items()
+                .iter()
+                .map(|item| item.among(names))
+                .collect::<Result<_, _>>()?,
+            None => own.collect(),
+        },
+        count: table.or("count", &WIDE, 1.0)? as usize,
+        up: table.or_assume("up", &SHARE, "99.9 %")?,
+    })
+}
+
+fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Mistake> {
+    table.knows(&["part", "machines", "is", "by", "takes", "lasts"])?;
+    let part = table
+        .needed("part", "Which part does it strike?", &format!("\"{}\"", names[0]))?
+        .among(names)?;
+    let said = table.needed("is", "What is wrong with the part?", "\"slow\"")?;
+    let ills = [
+        ("slow", Ill::Slow(table.or("by", &TIMES, 10.0)?)),
+        ("failing", Ill::Failing(table.or("takes", &TIME, 0.001)?)),
+        ("silent", Ill::Silent),
+        ("frozen", Ill::Frozen),
+        ("empty", Ill::Empty),
+    ];
+    let is = table.choice("is", &ills)?;
+    if is == Ill::Empty && !matches!(parts[part].kind, Kind::Cache { .. }) {
+        return Err(said.wrong("only a cache can be empty"));
+    }
+    let all = parts[part].machines();
+    let count = table.or(
+        "machines",
+        &Sort { range: 1.0..=all, between: "no more than the part has", ..MANY },
+        all,
+    )?;
+    let lasts = if is == Ill::Empty {
+        0.0
+    } else {
+        table.or("lasts", &TIME, 20.0)?
+    };
+    Ok(Fault { struck: Struck::Machines { part, count }, is, lasts })
+}

@@ -1,0 +1,203 @@
+//! One part of a description.
+
+use super::quantity::For;
+use super::table::{Entry, Sort};
+use super::{FEW, MANY, Mistake, NEVER, PAUSE, ROOM, SHARE, TIME, Wire, price, promise};
+use crate::description::{Balance, Kind, Load, PERCENTILES, Part, Promise, Step, Takes, USERS};
+use crate::words;
+
+/// Machines of a part, and the parts that one of them asks.
+const MOST_MACHINES: f64 = 100_000.0;
+const MOST_ASKED: usize = 100;
+
+/// Each kind, with the words that it has beside those of all.
+const KINDS: [(&str, &[&str]); 5] = [
+    ("service", &["machines", "balance", "asks"]),
+    ("cache", &["machines", "in_front_of", "hits", "hot", "fetches"]),
+    ("queue", &["machines", "feeds", "promise"]),
+    ("store", &["shards", "copies", "balance", "asks"]),
+    ("third party", &[]),
+];
+const OF_ALL: [&str; 9] = [
+    "kind",
+    "takes",
+    "slots",
+    "waiting",
+    "skips_late",
+    "errors",
+    "up",
+    "noticed_after",
+    "price",
+];
+
+/// Reads the part with the number `me`, and adds whom it asks to `wires`.
+pub(super) fn read(
+    table: &Entry<'_>,
+    me: usize,
+    names: &[&str],
+    wires: &mut Vec<Wire>,
+    load: &Load,
+) -> Result<Part, Mistake> {
+    if table.name == USERS {
+        return Err(table.wrong("“users” are those who ask the first part; give this one another name"));
+    }
+    let (called, own) = table.choice("kind", &KINDS.map(|kind| (kind.0, kind)))?;
+    table.knows(&[own, &OF_ALL].concat())?;
+    let mut call = |entry: &Entry<'_>| {
+        let wire = (Some(me), entry.among(names)?);
+        if !wires.contains(&wire) {
+            wires.push(wire);
+        }
+        Ok(wires.iter().position(|known| *known == wire).expect("it is there now"))
+    };
+    let mut only = |word, ask| {
+        Ok(vec![Step {
+            calls: vec![call(&table.needed(word, ask, "\"orders\"")?)?],
+            any: false,
+        }])
+    };
+    let machines = || {
+        table
+            .needed("machines", "How many machines does it have?", "6")?
+            .number(&MANY)
+    };
+    let (kind, shards, copies, steps) = match called {
+        "service" => (Kind::Service, 1.0, machines()?, steps(table, &mut call)?),
+        "cache" => {
+            let steps = only("in_front_of", "Which part is asked when the cache lacks an answer?")?;
+            (
+                cache(table, load)?,
+                table.or_assume("machines", &MANY, "3")?,
+                1.0,
+                steps,
+            )
+        }
+        "queue" => {
+            let steps = only("feeds", "Which part does the work that waits in it?")?;
+            table.assume("promise", "99 % within 60 s");
+            let usual = Promise { share: 0.99, within: 60.0 };
+            let promise = table.get("promise").map_or(Ok(usual), |entry| promise(&entry))?;
+            (
+                Kind::Queue(promise),
+                1.0,
+                table.or_assume("machines", &MANY, "3")?,
+                steps,
+            )
+        }
+        "store" => (
+            Kind::Store,
+            table.or("shards", &MANY, 1.0)?,
+            table.or_assume("copies", &FEW, "3")?,
+            steps(table, &mut call)?,
+        ),
+        _ => (Kind::ThirdParty, 1.0, 1.0, Vec::new()),
+    };
+    if shards * copies > MOST_MACHINES {
+        return Err(table.wrong("a part has at most 100,000 machines; describe one region of the system, or one cell"));
+    }
+    let is_ours = kind != Kind::ThirdParty;
+    if copies > 1.0 && own.contains(&"balance") {
+        table.assume("balance", "at random");
+    }
+    let balances = [
+        ("at random", Balance::AtRandom),
+        ("in turn", Balance::InTurn),
+        ("least busy", Balance::LeastBusy),
+    ];
+    Ok(Part {
+        name: table.name.into(),
+        line: table.line,
+        kind,
+        shards,
+        copies,
+        takes: takes(table, matches!(kind, Kind::Cache { .. } | Kind::Queue(_)))?,
+        slots: table.or_assume("slots", &MANY, if is_ours { "32" } else { "no limit" })?,
+        waiting: if is_ours {
+            table.or_assume("waiting", &ROOM, "no limit")?
+        } else {
+            table.or("waiting", &ROOM, NEVER)?
+        },
+        skips_late: table.flag("skips_late")?,
+        balance: table.choice("balance", &balances)?,
+        errors: table.or("errors", &SHARE, 0.0)?,
+        up: table.or_assume("up", &SHARE, "99.9 %")?,
+        noticed: if is_ours {
+            table.or_assume("noticed_after", &PAUSE, "10 s")?
+        } else {
+            table.or("noticed_after", &PAUSE, NEVER)?
+        },
+        price: price(table, if is_ours { For::Month } else { For::Request })?,
+        steps,
+    })
+}
+
+fn cache(table: &Entry<'_>, load: &Load) -> Result<Kind, Mistake> {
+    // As many as users ask for in ten seconds.
+    let hot = words::rounded((10.0 * load.per_s).max(10.0), 2).to_string();
+    let some = Sort { range: 1.0..=1e12, between: "between 1 and a million million", ..ROOM };
+    Ok(Kind::Cache {
+        hits: table
+            .needed("hits", "Which share of the reads does the cache answer?", "\"90 %\"")?
+            .number(&SHARE)?,
+        hot: table.or_assume("hot", &some, &hot)?,
+        fetches: table.or_assume("fetches", &some, "no limit")?,
+    })
+}
+
+/// `["a", ["b", "c"], { any = ["d", "e"] }]`: first a; then b and c at once; then the quicker of d and e.
+fn steps(table: &Entry<'_>, call: &mut dyn FnMut(&Entry<'_>) -> Result<usize, Mistake>) -> Result<Vec<Step>, Mistake> {
+    let (mut steps, mut asked) = (Vec::new(), 0);
+    for item in table.get("asks").iter().flat_map(Entry::items) {
+        let any = item.is_table();
+        let group = if any {
+            item.knows(&["any"])?;
+            item.needed("any", "Of which parts is one answer enough?", "[\"east\", \"west\"]")?
+                .items()
+        } else {
+            item.items()
+        };
+        asked += group.len();
+        if group.is_empty() || asked > MOST_ASKED {
+            return Err(item.wrong(format!("a list names 1 to {MOST_ASKED} parts")));
+        }
+        steps.push(Step { calls: group.iter().map(&mut *call).collect::<Result<_, _>>()?, any });
+    }
+    Ok(steps)
+}
+
+fn takes(table: &Entry<'_>, is_quick: bool) -> Result<Takes, Mistake> {
+    let example = "{ p50 = \"5 ms\", p99 = \"40 ms\" }";
+    if is_quick && table.get("takes").is_none() {
+        table.assume("takes.p50", "0.5 ms");
+        table.assume("takes.p99", "2 ms");
+        return Ok(Takes::Percentiles(vec![(0, 0.000_5), (4, 0.002)]));
+    }
+    let entry = table.needed(
+        "takes",
+        "How long does its own work take, without what it asks others?",
+        example,
+    )?;
+    let two = || {
+        entry.wrong(format!(
+            "name p50 and a higher percentile, or a mean alone: takes = {example}"
+        ))
+    };
+    if !entry.is_table() {
+        return Err(two());
+    }
+    entry.knows(&[&PERCENTILES.map(|(name, _)| name)[..], &["mean"]].concat())?;
+    let mut named: Vec<(usize, f64)> = Vec::new();
+    for (i, (name, _)) in PERCENTILES.iter().enumerate() {
+        let Some(one) = entry.get(name) else { continue };
+        let time = one.number(&TIME)?;
+        if let Some((lower, _)) = named.last().filter(|(_, lower)| *lower > time) {
+            return Err(one.wrong(format!("this cannot be less than {}", PERCENTILES[*lower].0)));
+        }
+        named.push((i, time));
+    }
+    match (entry.get("mean"), &named[..]) {
+        (Some(mean), []) => Ok(Takes::Mean(mean.number(&TIME)?)),
+        (None, [(0, _), _, ..]) => Ok(Takes::Percentiles(named)),
+        _ => Err(two()),
+    }
+}

@@ -1,0 +1,175 @@
+//! Designs of the book, written in this language, against their own simulations: on an ordinary day, and in the fault of their chapter.
+
+use super::{near, system};
+use crate::day::Day;
+use crate::faults::{Recovery, Struggle};
+use crate::{Effort, System, flow};
+use sim::{Latencies, Time, secs};
+
+/// The share that is served, p50 and p99.
+type Seen = [f64; 3];
+
+fn theirs(served: f64, waits: &Latencies) -> Seen {
+    [served, waits.quantile(0.5).as_secs(), waits.quantile(0.99).as_secs()]
+}
+
+/// As the command has it.
+fn effort(system: &System) -> Effort {
+    Effort::of(system, 1)
+}
+
+fn on_a_day(system: &System) -> Seen {
+    let day = Day::of(system, effort(system));
+    [
+        day.kept.share,
+        day.percentile(0.5).unwrap(),
+        day.percentile(0.99).unwrap(),
+    ]
+}
+
+fn in_its_fault(system: &System) -> (Seen, Recovery) {
+    let struggle = Struggle::of(system, &system.faults[0], effort(system));
+    let struggle = struggle.closer(system, effort(system)).unwrap_or(struggle);
+    let (p50, p99) = struggle.waits.unwrap_or_default();
+    ([struggle.during.share(), p50, p99], struggle.recovery)
+}
+
+#[track_caller]
+fn agree(ours: Seen, theirs: Seen) {
+    let is_near = |(ours, theirs): (&f64, f64)| (ours - theirs).abs() <= 0.1 * theirs;
+    assert!(ours.iter().zip(theirs).all(is_near), "{ours:?} beside {theirs:?}");
+}
+
+fn said(time: Time) -> String {
+    format!("\"{:.4} s\"", time.as_secs())
+}
+
+#[test]
+fn the_photo_store_before_and_after_its_edge_lets_more_through() {
+    use designs::photo_store::sizing::{DISKS, World, on_the_table};
+    use designs::photo_store::system::{Pod, PodRun, steady};
+    let (world, choice) = (World::default(), on_the_table()[1]);
+    let disks = choice.machines * DISKS;
+    for hits in [world.hits, world.bad_hits()] {
+        let pod = Pod { world: World::default(), choice, lost: 0, phases: steady(hits, secs(5), secs(60)) };
+        let totals = PodRun::new(&pod, 1).finish().totals().swap_remove(1);
+        // Each disk has a queue of its own, so each is a shard. An operation takes 3 to 17 ms.
+        let takes = "{ p50 = \"10 ms\", p75 = \"13.5 ms\", p90 = \"15.6 ms\", p99 = \"16.9 ms\", p999 = \"17 ms\" }";
+        let price = world.price(&choice).0 / f64::from(disks);
+        let parts = format!(
+            "[part.disks]\nkind = \"store\"\nshards = {disks}\ncopies = 1\nslots = 1\ntakes = {takes}\nprice = \"{price:.4} $ a month\""
+        );
+        let ours = system("99 % within 1 s", world.reads(hits).round(), &parts);
+        agree(on_a_day(&ours), theirs(totals.readable(), &totals.times));
+        near(flow::monthly(&ours), world.price(&choice).0, 1e-3);
+    }
+}
+
+#[test]
+fn the_search_with_and_without_a_storm() {
+    use designs::fan_out_search::rules::HedgeAfter;
+    use designs::fan_out_search::system::{Cell, CellRun, Storm};
+    let ours = system(
+        "99 % within 999 ms",
+        200.0,
+        r#"
+        [part.root]
+        machines = 1
+        slots = 100000
+        takes = { p50 = "0.5 ms", p99 = "0.5 ms" }
+        asks = "leaves"
+        [part.leaves]
+        kind = "store"
+        shards = 100
+        copies = 2
+        slots = 8
+        waiting = 64
+        skips_late = true
+        takes = { p50 = "10 ms", p75 = "13 ms", p90 = "16 ms", p95 = "18 ms", p99 = "40 ms", p995 = "100 ms", p999 = "700 ms", p9999 = "2 s" }
+        [call.root.leaves]
+        at_once = "every shard"
+        hedge_after = "18 ms"
+        time_out = "1 s"
+        optional = true
+        [fault.storm]
+        part = "leaves"
+        is = "slow"
+        by = 5
+        lasts = "5 s"
+        "#,
+    );
+    let run = |storm: Option<Storm>| {
+        let end = secs(if storm.is_some() { 6 } else { 41 });
+        let cell = Cell { storm, phases: vec![secs(1), end, end + secs(1)], ..Cell::default() };
+        let rule = HedgeAfter { after: sim::ms(18), budget: judge::percent(100.0) };
+        let totals = CellRun::new(&cell, Box::new(rule), 1).finish().totals().swap_remove(1);
+        theirs(totals.complete_share(), &totals.users)
+    };
+    // The language has no incomplete answer: one that fails without a leaf tells the share, one that goes on tells the times.
+    let mut strict = ours.clone();
+    strict.calls[1].optional = false;
+    let ([served, ..], [_, p50, p99]) = (on_a_day(&strict), on_a_day(&ours));
+    agree([served, p50, p99], run(None));
+    // In the storm only the times agree: the lab's leaves forget a request whose twin was answered, and its root asks the twin of one that is refused.
+    let ([_, p50, p99], _) = in_its_fault(&ours);
+    let theirs = run(Some(Storm { factor: 5.0, share: 1.0, from: secs(1), lasting: secs(5) }));
+    near(p50, theirs[1], 0.1);
+    near(p99, theirs[2], 0.1);
+}
+
+#[test]
+fn the_front_door_with_and_without_a_server_that_fails_fast() {
+    use designs::front_door::rules::{FewestOpen, Ties};
+    use designs::front_door::system::{Fault, System as Door, SystemRun};
+    let door = Door { judged: (secs(5), secs(25)), end: secs(25), ..Door::default() };
+    let run = |faults| {
+        let totals = SystemRun::new(
+            &Door { faults, ..door.clone() },
+            &mut || Box::new(FewestOpen::new(Ties::Random)),
+            1,
+        )
+        .finish()
+        .totals();
+        theirs(totals.served(), &totals.users)
+    };
+    // An error takes 1 ms, and as long again on the network.
+    let (servers, slots, work) = (door.servers, door.slots, said(door.work));
+    let parts = format!(
+        "[part.servers]\nmachines = {servers}\nslots = {slots}\ntakes = {{ mean = {work} }}\nbalance = \"least busy\"\n[fault.fast]\npart = \"servers\"\nmachines = 1\nis = \"failing\"\ntakes = \"2 ms\""
+    );
+    let ours = system("99 % within 1 s", door.rate().round(), &parts);
+    agree(on_a_day(&ours), run(Vec::new()));
+    agree(in_its_fault(&ours).0, run(vec![Fault::FAST]));
+}
+
+#[test]
+fn the_retry_storm_before_and_after_its_stall() {
+    use designs::retry_storm::rules::RetryUpTo;
+    use designs::retry_storm::system::{System as Storm, SystemRun, Trouble};
+    let usual = Storm { end: secs(80), ..Storm::default() };
+    let (slots, work, time_out) = (usual.slots, said(usual.work), said(usual.time_out));
+    for tries in [1, 3] {
+        let run = |trouble, judged: (Time, Time)| {
+            let totals = SystemRun::new(
+                &Storm { trouble, judged, ..usual.clone() },
+                &mut || Box::new(RetryUpTo::at_once(tries)),
+                1,
+            )
+            .finish()
+            .totals();
+            (
+                theirs(totals.success(judged.0, judged.1), &totals.users),
+                totals.success(secs(70), secs(80)) > 0.9,
+            )
+        };
+        let parts = format!(
+            "[part.dependency]\nmachines = 1\nslots = {slots}\ntakes = {{ mean = {work} }}\n[call.users.dependency]\ntime_out = {time_out}\ntries = {tries}\npause = \"0 s\"\n[fault.stall]\npart = \"dependency\"\nis = \"frozen\"\nlasts = \"10 s\""
+        );
+        let ours = system("99 % within 3 s", usual.rate, &parts);
+        agree(on_a_day(&ours), run(None, (secs(10), secs(70))).0);
+        let ((seen, recovery), (theirs, comes_back)) =
+            (in_its_fault(&ours), run(Some(Trouble::STALL), (secs(10), secs(20))));
+        agree(seen, theirs);
+        assert_eq!([recovery.comes_back(), comes_back], [tries == 1; 2]);
+    }
+}

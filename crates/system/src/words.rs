@@ -1,0 +1,96 @@
+//! Numbers as an answer prints them: rounded to what they prove, and as a description would take them.
+
+use figures::number;
+
+/// To so many significant digits.
+pub(crate) fn rounded(value: f64, digits: usize) -> f64 {
+    format!("{value:.0$e}", digits - 1).parse().unwrap_or(value)
+}
+
+/// Without zeros at the end of its fraction.
+fn short(value: f64, digits: usize, unit: &str) -> String {
+    let value = rounded(value, digits);
+    number(
+        value,
+        value.to_string().split_once('.').map_or(0, |(_, after)| after.len()),
+        unit,
+    )
+}
+
+/// Two digits.
+pub(crate) fn about(value: f64) -> String {
+    short(value, 2, "")
+}
+
+pub(crate) fn whole(value: f64) -> String {
+    number(value, 0, "")
+}
+
+pub(crate) fn money(value: f64, currency: &str) -> String {
+    short(value, 3, currency)
+}
+
+pub(crate) fn span(seconds: f64) -> String {
+    match rounded(seconds, 3) {
+        s if s < 0.995 => short(seconds * 1e3, 2, "ms"),
+        s if s < 120.0 => short(seconds, 2, "s"),
+        s if s < 7_200.0 => short(seconds / 60.0, 2, "min"),
+        _ => short(seconds / 3_600.0, 2, "h"),
+    }
+}
+
+/// A time that the description names: no digit of it is dropped.
+pub(crate) fn given(seconds: f64) -> String {
+    match seconds {
+        s if s < 1.0 => short(s * 1e3, 6, "ms"),
+        s if s < 120.0 || s % 60.0 != 0.0 => short(s, 6, "s"),
+        s => short(s / 60.0, 6, "min"),
+    }
+}
+
+/// Near to all, two digits of what is missing: 99.87 %.
+pub(crate) fn share(share: f64) -> String {
+    let share = if share > 0.9 {
+        1.0 - rounded(1.0 - share, 2)
+    } else {
+        rounded(share, 2)
+    };
+    short(100.0 * share, 9, "%")
+}
+
+pub(crate) fn rate(per_s: f64) -> String {
+    match per_s {
+        r if r >= 1.0 => format!("{} a second", short(r, 4, "")),
+        r if r >= 1.0 / 60.0 => format!("{} a minute", short(r * 60.0, 4, "")),
+        r => format!("{} an hour", short(r * 3_600.0, 4, "")),
+    }
+}
+
+/// "a, b and c".
+pub(crate) fn list(items: &[String], last: &str) -> String {
+    match items {
+        [] => String::new(),
+        [one] => one.clone(),
+        [most @ .., end] => format!("{} {last} {end}", most.join(", ")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_number_has_the_digits_that_it_proves() {
+        let plain = |text: String| text.replace('\u{202f}', " ");
+        assert_eq!(
+            [0.0123, 0.9996, 1.26, 754.0].map(span).map(plain),
+            ["12 ms", "1 s", "1.3 s", "13 min"]
+        );
+        assert_eq!([0.125, 90.0, 300.0].map(given).map(plain), ["125 ms", "90 s", "5 min"]);
+        assert_eq!(
+            [0.0, 0.0456, 0.5, 0.998_712, 1.0].map(share).map(plain),
+            ["0 %", "4.6 %", "50 %", "99.87 %", "100 %"]
+        );
+        assert_eq!(plain(money(13_449.0, "$")), "13,400 $");
+    }
+}
