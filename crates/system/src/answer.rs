@@ -292,12 +292,16 @@ impl<'a> Answer<'a> {
         let minutes = |down: f64| span(down * crate::read::quantity::MONTH);
         let large = causes.iter().take(4).filter(|(_, cost)| *cost > 0.05 * (1.0 - up));
         let large: Vec<String> = large
-            .map(|(name, cost)| format!("{} from {name}", minutes(*cost)))
+            .map(|(name, cost)| format!("{} if {name} never failed", minutes(*cost)))
             .collect();
-        let text = match &large[..] {
-            _ if 1.0 - up < 1e-7 => "By the chances given, it is down for less than a second a month: what stops it is not in the description.".into(),
-            [] => format!("It works for {} of the time, and is down for {} a month.", share(*up), minutes(1.0 - up)),
-            _ => format!("It works for {} of the time. It is down for {} a month: {}.", share(*up), minutes(1.0 - up), list(&large, "and")),
+        let less = if large.is_empty() {
+            String::new()
+        } else {
+            format!(" That would be less by {}.", large.join(", or by "))
+        };
+        let text = match 1.0 - up {
+            ..1e-7 => "By the chances given, it is down for less than a second a month: what stops it is not in the description.".into(),
+            down => format!("It works for {} of the time, and is down for {} a month.{less}", share(*up), minutes(down)),
         };
         match self.system.up {
             Some(promised) => {

@@ -1,151 +1,166 @@
 //! The share of requests that find the system working, composed from its parts and from what they share.
 //!
-//! Machines fail independently, but for what they share. Of three parts that are down at once, and of two things that are shared, the
-//! overlap is left out.
+//! It is first worked out as if every call failed independently. That is wrong for a part that several calls lead to, and for what parts share;
+//! so the whole is worked out again for each state of each of these, one at a time. Only the overlap of two of them is left out.
 
-use crate::description::{Kind, Part, System};
+use crate::description::{Call, Kind, Step, System};
 use crate::flow;
 use models::quorum::answered;
 
 pub(crate) struct Availability {
     pub(crate) up: f64,
-    /// Each cause, with the share of requests that it costs; the worst first.
+    /// Each part and shared thing, with how much higher `up` would be if it never failed; the worst first.
     pub(crate) causes: Vec<(String, f64)>,
 }
 
 /// `in_use`: the slots of each part that the peak takes.
 pub(crate) fn of(system: &System, in_use: &[f64]) -> Availability {
-    let parts = &system.parts;
-    let harm = Harm::of(system);
-    // With so many of something shared gone.
-    let down = |gone: Option<(usize, usize)>| -> Vec<f64> {
-        let one = |p: usize| {
-            let shared = gone
-                .map(|(s, lost)| (&system.shared[s], lost))
-                .filter(|(shared, _)| shared.parts.contains(&p));
-            let (lost, count) = shared.map_or((0, 1), |(shared, lost)| (lost, shared.count));
-            down(system, p, in_use[p], |machines| {
-                machines - machines / count * lost - (machines % count).min(lost)
-            })
-        };
-        (0..parts.len()).map(one).collect()
+    let up = whole(system, in_use);
+    let gain = |name: &String, mend: &dyn Fn(&mut System)| {
+        let mut mended = system.clone();
+        mend(&mut mended);
+        (name.clone(), whole(&mended, in_use) - up)
     };
-    let mut causes = harm.causes(system, &down(None));
-    let usual = up(&causes);
-    for (s, shared) in system.shared.iter().enumerate() {
-        let at_least = |lost: usize| answered(shared.count as u32, lost as u32, 1.0 - shared.up);
-        let mut cost = 0.0;
-        for lost in (1..=shared.count).take_while(|lost| at_least(*lost) > 1e-12) {
-            let chance = at_least(lost) - if lost < shared.count { at_least(lost + 1) } else { 0.0 };
-            if chance > 1e-12 {
-                cost += chance * (1.0 - up(&harm.causes(system, &down(Some((s, lost))))) / usual).max(0.0);
-            }
-        }
-        causes.push((shared.name.clone(), cost));
-    }
+    let parts = system
+        .parts
+        .iter()
+        .enumerate()
+        .map(|(p, part)| gain(&part.name, &|system| system.parts[p].up = 1.0));
+    let shared = system
+        .shared
+        .iter()
+        .enumerate()
+        .map(|(s, shared)| gain(&shared.name, &|system| system.shared[s].up = 1.0));
+    let mut causes: Vec<_> = parts.chain(shared).collect();
     causes.sort_by(|a, b| b.1.total_cmp(&a.1));
-    Availability { up: up(&causes), causes }
+    Availability { up, causes }
 }
 
-fn up(causes: &[(String, f64)]) -> f64 {
-    causes.iter().map(|(_, cost)| 1.0 - cost).product()
+pub(crate) fn whole(system: &System, in_use: &[f64]) -> f64 {
+    // For each call, with so many of something shared gone.
+    let down = |gone: Option<(usize, usize)>| -> Vec<f64> {
+        let one = |call: &Call| {
+            let shared = gone.map(|(s, lost)| (&system.shared[s], lost));
+            let shared = shared.filter(|(shared, _)| shared.parts.contains(&call.to));
+            down(
+                system,
+                call,
+                in_use[call.to],
+                shared.map_or((0, 1), |(shared, lost)| (lost, shared.count)),
+            )
+        };
+        system.calls.iter().map(one).collect()
+    };
+    let of_parts = up(system, &down(None));
+    let of_shared = system.shared.iter().enumerate().map(|(s, shared)| {
+        let at_least = |lost: usize| answered(shared.count as u32, lost as u32, 1.0 - shared.up);
+        let chances = (1..=shared.count).map(|lost| (lost, at_least(lost) - at_least(lost + 1)));
+        let cost =
+            |(lost, chance): (usize, f64)| chance * (1.0 - up(system, &down(Some((s, lost)))) / of_parts).max(0.0);
+        1.0 - chances.filter(|(_, chance)| *chance > 1e-12).map(cost).sum::<f64>()
+    });
+    of_parts * of_shared.product::<f64>()
 }
 
-/// The chance that a part fails a call. `left` says how many of so many machines are not lost for another reason.
-fn down(system: &System, p: usize, in_use: f64, left: impl Fn(usize) -> usize) -> f64 {
-    let part = &system.parts[p];
-    let enough = |of: f64, needed: f64, each: f64| {
-        let there = left(of as usize) as u32;
-        if needed as u32 > there {
-            0.0
-        } else {
-            answered(there, needed as u32, each)
+/// The chances of all calls, with others for those to one part.
+fn given(system: &System, down: &[f64], part: usize, instead: impl Fn(f64) -> f64) -> Vec<f64> {
+    let each = system.calls.iter().zip(down);
+    each.map(|(call, down)| if call.to == part { instead(*down) } else { *down })
+        .collect()
+}
+
+/// From the chance that each call finds its part down.
+fn up(system: &System, down: &[f64]) -> f64 {
+    let apart = if_independent(system, down);
+    if apart == 0.0 {
+        return 0.0;
+    }
+    let correction = |p: usize| {
+        // A part that is down for a call is so for all that ask more of it.
+        let mut levels: Vec<f64> = system
+            .calls
+            .iter()
+            .zip(down)
+            .filter(|(call, _)| call.to == p)
+            .map(|(_, down)| *down)
+            .collect();
+        levels.extend([0.0, 1.0]);
+        levels.sort_by(f64::total_cmp);
+        levels.dedup();
+        let state = |pair: &[f64]| {
+            (pair[1] - pair[0]) * if_independent(system, &given(system, down, p, |own| f64::from(own > pair[0])))
+        };
+        levels.windows(2).map(state).sum::<f64>() / apart
+    };
+    (apart * (0..system.parts.len()).map(correction).product::<f64>()).min(1.0)
+}
+
+fn if_independent(system: &System, down: &[f64]) -> f64 {
+    // `further`: for each part, the chance that what it asks of others fails.
+    let fails = |c: usize, further: &[f64]| {
+        let to = system.calls[c].to;
+        match system.parts[to].kind {
+            // Without the cache every read goes to the store.
+            Kind::Cache { hits, .. } => (1.0 - hits * (1.0 - down[c])) * further[to],
+            Kind::Queue(_) => down[c],
+            _ => 1.0 - (1.0 - down[c]) * (1.0 - further[to]),
         }
     };
+    let step_works = |step: &Step, further: &[f64]| {
+        let each = step.calls.iter().map(|c| {
+            let call = &system.calls[*c];
+            (call.share, if call.optional { 0.0 } else { fails(*c, further) })
+        });
+        if !step.any {
+            return each.map(|(share, fails)| 1.0 - share * fails).product();
+        }
+        // It fails when no call that is made is answered, and one is made.
+        let (unanswered, unmade) = each.fold((1.0, 1.0), |(a, b), (share, fails)| {
+            (a * (1.0 - share + share * fails), b * (1.0 - share))
+        });
+        1.0 - (unanswered - unmade)
+    };
+    let further = flow::settled(system.parts.len(), |p, further| {
+        1.0 - system.parts[p]
+            .steps
+            .iter()
+            .map(|step| step_works(step, further))
+            .product::<f64>()
+    });
+    1.0 - fails(0, &further)
+}
+
+/// The chance that a call finds its part down, while `lost` are gone of the `count` things over which its machines are spread.
+fn down(system: &System, call: &Call, in_use: f64, (lost, count): (usize, usize)) -> f64 {
+    let part = &system.parts[call.to];
     if matches!(part.kind, Kind::Cache { .. }) {
-        return 1.0 - part.up * left(part.shards as usize) as f64 / part.shards;
+        return 1.0 - part.up * (1.0 - lost as f64 / count as f64);
     }
     // Those that are left must carry the peak.
     let for_the_load = (in_use / part.slots / part.shards).ceil().clamp(1.0, part.copies);
-    let fails = system.calls.iter().filter(|call| call.to == p).map(|call| {
-        let shard = enough(part.copies, call.copies.needed(part.copies).max(for_the_load), part.up);
-        let (sent, needed) = call.width(part);
-        let shards = sent.min(part.shards);
-        1.0 - answered(shards as u32, (needed * shards / sent).ceil() as u32, shard)
-    });
-    fails.fold(0.0, f64::max)
-}
-
-/// The share of users' requests that fail while one part is down, and the further share while two are.
-struct Harm {
-    alone: Vec<f64>,
-    together: Vec<(usize, usize, f64)>,
-}
-
-impl Harm {
-    fn of(system: &System) -> Harm {
-        let count = system.parts.len();
-        let alone: Vec<f64> = (0..count).map(|p| failing(system, [p, p])).collect();
-        let pairs = (0..count)
-            .flat_map(|p| (0..p).map(move |q| (q, p)))
-            .filter(|(p, q)| alone[*p] < 1.0 && alone[*q] < 1.0);
-        let further = |(p, q): (usize, usize)| {
-            (
-                p,
-                q,
-                1.0 - (1.0 - failing(system, [p, q])) / ((1.0 - alone[p]) * (1.0 - alone[q])),
-            )
-        };
-        let together = pairs.map(further).filter(|(.., harm)| *harm > 1e-9).collect();
-        Harm { alone, together }
-    }
-
-    fn causes(&self, system: &System, down: &[f64]) -> Vec<(String, f64)> {
-        let name = |p: usize| &system.parts[p].name;
-        let alone = self
-            .alone
-            .iter()
-            .enumerate()
-            .map(|(p, harm)| (name(p).clone(), harm * down[p]));
-        let both = |&(p, q, harm): &(usize, usize, f64)| {
-            (
-                format!("{} together with {}", name(p), name(q)),
-                harm * down[p] * down[q],
-            )
-        };
-        alone.chain(self.together.iter().map(both)).collect()
-    }
-}
-
-/// The share of users' requests that fail while these parts are down.
-fn failing(system: &System, down: [usize; 2]) -> f64 {
-    let further = |part: &Part, fails: &[f64]| {
-        let step_fails = |step: &crate::description::Step| {
-            let calls = step.calls.iter().map(|c| &system.calls[*c]);
-            let each = calls.map(|call| {
-                if call.optional {
-                    0.0
-                } else {
-                    call.share * fails[call.to]
-                }
-            });
-            if step.any {
-                each.product()
-            } else {
-                1.0 - each.map(|fails| 1.0 - fails).product::<f64>()
-            }
-        };
-        1.0 - part.steps.iter().map(|step| 1.0 - step_fails(step)).product::<f64>()
-    };
-    let fails = flow::settled(system.parts.len(), |p, fails| {
-        let part = &system.parts[p];
-        match (part.kind, down.contains(&p)) {
-            // Without the cache every read goes to the store.
-            (Kind::Cache { .. }, true) => further(part, fails),
-            (_, true) => 1.0,
-            (Kind::Queue(_), false) => 0.0,
-            (_, false) => flow::passed_on(part) * further(part, fails),
+    let needed = call.copies.needed(part.copies).max(for_the_load) as u32;
+    // Each of these things has so many copies, and some have one more.
+    let (each, fuller) = (part.copies as usize / count, part.copies as usize % count);
+    let mut chances = vec![1.0];
+    for drawn in 0..lost {
+        let mut next = vec![0.0; chances.len() + 1];
+        for (more, chance) in chances.iter().enumerate() {
+            let is_fuller = (fuller.saturating_sub(more) as f64 / (count - drawn) as f64).min(1.0);
+            next[more] += chance * (1.0 - is_fuller);
+            next[more + 1] += chance * is_fuller;
         }
-    });
-    fails[0]
+        chances = next;
+    }
+    let enough = |(more, chance): (usize, &f64)| {
+        let left = (part.copies as usize).saturating_sub(each * lost + more) as u32;
+        if needed > left {
+            0.0
+        } else {
+            chance * answered(left, needed, part.up)
+        }
+    };
+    let shard = chances.iter().enumerate().map(enough).sum::<f64>().min(1.0);
+    let (sent, needed) = call.width(part);
+    let shards = sent.min(part.shards);
+    1.0 - answered(shards as u32, (needed * shards / sent).ceil() as u32, shard)
 }

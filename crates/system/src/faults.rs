@@ -1,7 +1,7 @@
 //! Faults: which ones are tried, what users see of each, and whether the system comes back by itself.
 
-use crate::description::{Fault, Ill, Kind, Part, Struck, System};
-use crate::run::{Count, Level, Plan, Run, Scale};
+use crate::description::{Fault, Ill, Kind, Struck, System};
+use crate::run::{Count, Plan, Run, Scale};
 use crate::{Effort, flow};
 use std::ops::Range;
 
@@ -94,6 +94,8 @@ pub(crate) struct Struggle {
     /// Users before the fault, and while it lasts; of one that takes no time, just after it.
     pub(crate) usual: Count,
     pub(crate) during: Count,
+    /// The seconds in which those users came: whole slices.
+    pub(crate) counted: f64,
     /// Their p50 and p99.
     pub(crate) waits: Option<(f64, f64)>,
     /// Seconds for which the run went on after the fault.
@@ -114,7 +116,7 @@ impl Struggle {
         let scale = Scale::of(system, effort.fault, seconds);
         let users = seconds * system.load.per_s / scale.by;
         let runs = (USERS / users)
-            .min(effort.fault / (scale.calls_per_s * seconds))
+            .min(effort.fault / (scale.calls_per_s * seconds + 10.0 * scale.machines()))
             .clamp(1.0, RUNS) as u64;
         let one = |n: u64| {
             let (measured, seed) = (
@@ -146,6 +148,7 @@ impl Struggle {
             fault: fault.clone(),
             recovery: recovery(system, &run, ends, slice),
             usual,
+            counted: slice * during.len() as f64,
             during: Count::sum(&run.users[during.clone()]),
             waits: run.percentile(0.5, during.clone()).zip(run.percentile(0.99, during)),
             watched: slice * AFTER as f64,
@@ -181,22 +184,25 @@ fn recovery(system: &System, run: &Run, ends: usize, slice: f64) -> Recovery {
         return Recovery::Flooded;
     }
     let usual = Count::sum(&run.users[USUAL]);
+    let is_behind = |p: usize, at: usize| matches!(system.parts[p].kind, Kind::Queue(promise) if run.levels[at - 1][p].oldest > promise.within);
+    let parts = || 0..system.parts.len();
     let is_ill = |slices: Range<usize>| {
         let these = Count::sum(&run.users[slices.clone()]);
         let share = Count::sum([&usual, &these]).share();
         let luck = 3.0 * (share * (1.0 - share) * (1.0 / usual.asked.max(1.0) + 1.0 / these.asked.max(1.0))).sqrt();
-        let is_behind =
-            |(part, level): (&Part, &Level)| matches!(part.kind, Kind::Queue(promise) if level.oldest > promise.within);
-        these.share() < usual.share() - NEAR.max(luck)
-            || system.parts.iter().zip(&run.levels[slices.end - 1]).any(is_behind)
+        these.share() < usual.share() - NEAR.max(luck) || parts().any(|p| is_behind(p, slices.end))
     };
     let last = ends + AFTER;
-    let owed = |at: usize, of: fn(&Level) -> f64| run.levels[at - 1].iter().map(of).sum::<f64>();
-    let to_go = |of| {
-        let (before, now) = (owed(last - LONG, of), owed(last, of));
-        (now < 0.97 * before).then(|| slice * (AFTER as f64 + LONG as f64 * now / (before - now)))
+    let level = |p: usize, at: usize| run.levels[at - 1][p];
+    // A few that wait are no backlog, and their number goes up and down by luck.
+    let has_backlog = |p: usize, slices: f64| {
+        let a_slice = run.sum(p, USUAL, |level| level.requests) / USUAL.len() as f64;
+        level(p, last).waiting > (slices * a_slice).max(10.0)
     };
-    let [waiting, lacks]: [fn(&Level) -> f64; 2] = [|level| level.waiting, |level| level.lacks];
+    // It breaks every promise in the end, also one that is longer than the run.
+    if parts().any(|p| has_backlog(p, WINDOW as f64) && level(p, last).waiting > 1.1 * level(p, last - LONG).waiting) {
+        return Recovery::Never;
+    }
     let Some(window) = (ends..=last - WINDOW).rfind(|from| is_ill(*from..from + WINDOW)) else {
         return Recovery::After(0.0);
     };
@@ -206,10 +212,19 @@ fn recovery(system: &System, run: &Run, ends: usize, slice: f64) -> Recovery {
             .unwrap_or(window);
         return Recovery::After(slice * (ill + 1 - ends) as f64);
     }
-    // A few that wait are no backlog, and their number goes up and down by luck.
-    let a_slice = usual.asked / USUAL.len() as f64;
-    let has_backlog = owed(last, waiting) > a_slice && owed(last, waiting) > 2.0 * owed(USUAL.end, waiting);
-    to_go(if has_backlog { waiting } else { lacks }).map_or(Recovery::Never, Recovery::Mending)
+    let behind: Vec<usize> = parts()
+        .filter(|p| has_backlog(*p, 1.0) || is_behind(*p, last))
+        .collect();
+    let owed = |at: usize| match &behind[..] {
+        [] => parts().map(|p| level(p, at).lacks).sum::<f64>(),
+        _ => behind.iter().map(|p| level(*p, at).waiting).sum(),
+    };
+    let (before, now) = (owed(last - LONG), owed(last));
+    if now < 0.97 * before {
+        Recovery::Mending(slice * (AFTER as f64 + LONG as f64 * now / (before - now)))
+    } else {
+        Recovery::Never
+    }
 }
 
 /// A word that the system lacks, given to all that can have it.

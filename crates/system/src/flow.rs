@@ -42,6 +42,11 @@ fn sent(system: &System, call: &Call) -> f64 {
 
 /// Requests to each part for one of a user's.
 pub(crate) fn visits(system: &System) -> Vec<f64> {
+    settled(system.parts.len(), visits_from(system, passed_on))
+}
+
+/// Those to one part, from those to all.
+fn visits_from(system: &System, passed_on: fn(&Part) -> f64) -> impl Fn(usize, &[f64]) -> f64 {
     let mut into = vec![Vec::new(); system.parts.len()];
     for (from, part) in system.parts.iter().enumerate() {
         for call in part
@@ -53,10 +58,10 @@ pub(crate) fn visits(system: &System) -> Vec<f64> {
             into[call.to].push((from, passed_on(part) * sent(system, call)));
         }
     }
-    settled(into.len(), |p, visits| {
+    move |p, visits| {
         let of_users = if p == 0 { sent(system, &system.calls[0]) } else { 0.0 };
-        (of_users + into[p].iter().map(|(from, each)| visits[*from] * each).sum::<f64>()).min(1e12)
-    })
+        (of_users + into[p].iter().map(|(from, each)| visits[*from] * each).sum::<f64>()).min(1e100)
+    }
 }
 
 /// How long a request holds a slot of each part on average, at least: waits and retries come on top. A call counts only where its caller
@@ -155,23 +160,25 @@ pub(crate) fn check_ways(system: &System) -> Result<(), Mistake> {
             ),
         );
     }
-    let visits = visits(system);
+    // A cache is no way out, since it can be empty.
+    let next = visits_from(system, |_| 1.0);
+    let most = settled(parts.len(), &next);
+    // In a circle of several parts, each round adds to only one of them.
+    let later = parts
+        .clone()
+        .fold(most.clone(), |now, _| parts.clone().map(|p| next(p, &now)).collect());
     let endless = |p: &usize| {
-        let circle = way(system, *p, *p)?;
-        let gain: f64 = circle
-            .iter()
-            .map(|c| &system.calls[*c])
-            .map(|call| sent(system, call) * passed_on(&system.parts[call.to]))
-            .product();
-        (gain >= 1.0 || visits[*p] > MOST_CALLS).then_some((*p, circle))
+        let grows = later[*p] > most[*p] * (1.0 + 1e-6) || most[*p] >= 1e100;
+        way(system, *p, *p).filter(|_| grows).map(|circle| (*p, circle))
     };
+    let visits = visits(system);
     if let Some((p, circle)) = parts.clone().find_map(|p| endless(&p)) {
         let names: Vec<String> = circle.iter().map(|c| name(system.calls[*c].to)).collect();
-        let mend = "take one of these calls out, or say which `share` of the requests make it";
+        let mend = "take one of these calls out, or let a smaller `share` of the requests make it";
         return wrong(
             p,
             format!(
-                "a request never gets out of the circle {} → {}; {mend}",
+                "a request may never get out of the circle {} → {}; {mend}",
                 name(p),
                 names.join(" → ")
             ),

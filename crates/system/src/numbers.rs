@@ -27,10 +27,10 @@ pub(crate) enum Better {
 /// What a number has a bearing on.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Bears {
+    /// On runs, and through the load on availability.
     Runs,
+    /// On that alone.
     Availability,
-    /// On runs and availability.
-    Both,
     Bill,
 }
 
@@ -126,14 +126,14 @@ impl System {
             let key = |word: &str| format!("part.{}.{word}", part.name);
             match &mut part.kind {
                 Kind::ThirdParty => {}
-                Kind::Service | Kind::Queue(_) => number(key("machines"), &mut part.copies, Count, More, Both, some()),
+                Kind::Service | Kind::Queue(_) => number(key("machines"), &mut part.copies, Count, More, Runs, some()),
                 Kind::Store => {
                     // More of them share the load, and are more to wait for.
-                    number(key("shards"), &mut part.shards, Count, Either, Both, some());
-                    number(key("copies"), &mut part.copies, Count, Either, Both, 1.0..=20.0);
+                    number(key("shards"), &mut part.shards, Count, Either, Runs, some());
+                    number(key("copies"), &mut part.copies, Count, Either, Runs, 1.0..=20.0);
                 }
                 Kind::Cache { hits, hot, fetches } => {
-                    number(key("machines"), &mut part.shards, Count, More, Both, some());
+                    number(key("machines"), &mut part.shards, Count, More, Runs, some());
                     number(key("hits"), hits, Most, More, Runs, share());
                     number(key("hot"), hot, Count, Less, Runs, some());
                     number(key("fetches"), fetches, Count, Either, Runs, some());
@@ -149,6 +149,7 @@ impl System {
                 some(),
             );
             number(key("waiting"), &mut part.waiting, Count, Either, Runs, some());
+            number(key("noticed_after"), &mut part.noticed, Seconds, Less, Runs, time());
             number(key("errors"), &mut part.errors, Share, Less, Runs, share());
             number(key("up"), &mut part.up, Most, More, Availability, share());
             if let Some(price) = &mut part.price {
@@ -176,13 +177,13 @@ impl System {
                 number(key("pause"), &mut call.pause, Seconds, Either, Runs, time());
             }
             if call.share < 1.0 {
-                number(key("share"), &mut call.share, Share, Less, Both, share());
+                number(key("share"), &mut call.share, Share, Less, Runs, share());
             }
             if call.times > 1.0 {
                 number(key("times"), &mut call.times, Count, Less, Runs, some());
             }
             if let Some(at_once) = call.at_once.as_mut().filter(|at_once| **at_once > 1.0) {
-                number(key("at_once"), at_once, Count, Either, Both, some());
+                number(key("at_once"), at_once, Count, Either, Runs, some());
             }
         }
         for shared in &mut self.shared {

@@ -284,7 +284,11 @@ fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, M
                 .collect::<Result<_, _>>()?,
             None => own.collect(),
         },
-        count: table.or("count", &WIDE, 1.0)? as usize,
+        count: table.or(
+            "count",
+            &Sort { range: 1.0..=100.0, between: "between 1 and 100", ..WIDE },
+            1.0,
+        )? as usize,
         up: table.or_assume("up", &SHARE, "99.9 %")?,
     })
 }

@@ -8,66 +8,91 @@ const KEPT: usize = 5;
 /// Halvings of the way: after five a value is known to about a twentieth.
 const ROUNDS: usize = 5;
 
+/// What became of a verdict with another value.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Turn {
+    Stands,
+    Reversed,
+    /// There is no such verdict any more. It may have been reversed on the way there.
+    Beyond,
+}
+
+impl From<bool> for Turn {
+    fn from(is_reversed: bool) -> Turn {
+        if is_reversed { Turn::Reversed } else { Turn::Stands }
+    }
+}
+
 /// A number, and the nearest value that was seen to reverse the verdict.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Reversal {
     pub(crate) number: Number,
     pub(crate) value: f64,
-    /// Factors: one that does not reverse it, and the one of `value`.
+}
+
+/// The search along one number, one way.
+#[derive(Clone)]
+struct Search {
+    number: Number,
+    /// Factors: one with which the verdict stands, and one with which it does not.
     between: [f64; 2],
+    found: Option<f64>,
 }
 
 /// The nearest first. `is_good`: is the verdict a good one for users? Then only what is worse for them can reverse it; none: anything can.
-pub(crate) fn nearest(
+pub(crate) fn nearest<T: Into<Turn>>(
     numbers: Vec<Number>,
     is_good: Option<bool>,
-    reverses: impl Fn(&str, f64) -> bool + Sync,
+    with: impl Fn(&str, f64) -> T + Sync,
 ) -> Vec<Reversal> {
     let mut open = Vec::new();
     for number in numbers {
         for (factor, way) in [(FURTHEST, Better::More), (FURTHEST.recip(), Better::Less)] {
             let may = number.better == Better::Either || is_good != Some(number.better == way);
-            let value = number.times(factor);
-            if may && value != number.value {
-                open.push(Reversal { number: number.clone(), value, between: [1.0, factor] });
+            if may && number.times(factor) != number.value {
+                open.push(Search { number: number.clone(), between: [1.0, factor], found: None });
             }
         }
     }
-    let mut found: Vec<Reversal> = sim::sweep(&open, |one| reverses(&one.number.key, one.value).then(|| one.clone()))
-        .into_iter()
-        .flatten()
-        .collect();
-    for round in 0..=ROUNDS {
-        found.sort_by(|a, b| a.distance().total_cmp(&b.distance()));
-        // What does not reverse it before the last of those that are kept is not followed further.
-        let last = found.get(KEPT - 1).map_or(f64::INFINITY, Reversal::distance);
-        let others = found.split_off(found.len().min(KEPT));
-        found.extend(
-            others
-                .into_iter()
-                .filter(|one| round < ROUNDS && one.between[0].max(one.between[0].recip()) < last),
-        );
-        if round < ROUNDS {
-            found = sim::sweep(&found, |one| one.halved(&reverses));
-        }
-    }
-    found
-}
-
-impl Reversal {
-    fn distance(&self) -> f64 {
-        self.number.distance(self.value)
-    }
-
-    fn halved(&self, reverses: &impl Fn(&str, f64) -> bool) -> Reversal {
-        let [near, far] = self.between;
-        let middle = (near * far).sqrt();
-        let value = self.number.times(middle);
-        let is_new = value != self.number.value && value != self.number.times(near);
-        if value == self.value || (is_new && reverses(&self.number.key, value)) {
-            Reversal { number: self.number.clone(), value, between: [near, middle] }
+    let tried = |search: &Search, factor: f64| {
+        let (Search { number, between: [near, far], found }, value) = (search.clone(), search.number.times(factor));
+        let is_known = value == number.value || value == number.times(near);
+        let turn = match () {
+            () if is_known => Turn::Stands,
+            () if Some(value) == found => Turn::Reversed,
+            () => with(&number.key, value).into(),
+        };
+        let between = if turn == Turn::Stands {
+            [factor, far]
         } else {
-            Reversal { between: [middle, far], ..self.clone() }
+            [near, factor]
+        };
+        Search { number, between, found: if turn == Turn::Reversed { Some(value) } else { found } }
+    };
+    open = sim::sweep(&open, |search| tried(search, search.between[1]));
+    open.retain(|search| search.between[0] != search.between[1]);
+    let distance = |search: &Search| {
+        search
+            .found
+            .map_or(f64::INFINITY, |value| search.number.distance(value))
+    };
+    for round in 0..=ROUNDS {
+        open.sort_by(|a, b| distance(a).total_cmp(&distance(b)));
+        // What stands as far as the last of those that are kept is not followed further.
+        let last = open.get(KEPT - 1).map_or(f64::INFINITY, distance);
+        let others = open.split_off(open.len().min(KEPT));
+        if round < ROUNDS {
+            open.extend(
+                others
+                    .into_iter()
+                    .filter(|search| search.between[0].max(search.between[0].recip()) < last),
+            );
+            open = sim::sweep(&open, |search| {
+                tried(search, (search.between[0] * search.between[1]).sqrt())
+            });
         }
     }
+    open.into_iter()
+        .filter_map(|Search { number, found, .. }| Some(Reversal { number, value: found? }))
+        .collect()
 }

@@ -5,7 +5,7 @@ use crate::day::Day;
 use crate::description::{Fault, Kind, Struck, System};
 use crate::faults::{Class, REMEDIES, Struggle};
 use crate::numbers::{Bears, Number};
-use crate::reversal::{FURTHEST, Reversal, nearest};
+use crate::reversal::{FURTHEST, Reversal, Turn, nearest};
 use crate::words::list;
 use crate::{availability, flow};
 
@@ -16,9 +16,9 @@ impl Answer<'_> {
         Section { title: "reverses", findings: findings.into_iter().map(Finding::from).collect() }
     }
 
-    fn numbers(&self, on: Bears) -> Vec<Number> {
+    fn numbers(&self, on: &[Bears]) -> Vec<Number> {
         let mut all = self.system.numbers();
-        all.retain(|number| number.bears == on || number.bears == Bears::Both);
+        all.retain(|number| on.contains(&number.bears));
         all
     }
 
@@ -38,7 +38,7 @@ impl Answer<'_> {
         // Where it is too close to tell, both are news.
         let from = [false, true].into_iter().filter(|is_kept| verdict != Some(!is_kept));
         let turn = |is_kept: bool| {
-            let found = nearest(self.numbers(Bears::Runs), Some(is_kept), |key, value| {
+            let found = nearest(self.numbers(&[Bears::Runs]), Some(is_kept), |key, value| {
                 self.turned(key, value)
                     .is_some_and(|turned| Day::of(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
             });
@@ -67,17 +67,13 @@ impl Answer<'_> {
                 self.fault(struggle)
             )];
         }
-        let does_with = |key: &str, value: f64| does(&self.turned(key, value)?);
-        // On the way to a value with which it is never well there may be one with which it stays down: the search goes there, too.
-        let mut found = nearest(self.numbers(Bears::Runs), Some(comes_back), |key, value| {
-            does_with(key, value).unwrap_or(false) != comes_back
+        let found = nearest(self.numbers(&[Bears::Runs]), Some(comes_back), |key, value| match self
+            .turned(key, value)
+            .and_then(|turned| does(&turned))
+        {
+            None if comes_back => Turn::Beyond,
+            does => Turn::from(does == Some(!comes_back)),
         });
-        if comes_back {
-            found = sim::sweep(&found, |one| does_with(&one.number.key, one.value).map(|_| one.clone()))
-                .into_iter()
-                .flatten()
-                .collect();
-        }
         let outcome = if comes_back {
             "it does not come back"
         } else {
@@ -106,9 +102,24 @@ impl Answer<'_> {
             return Vec::new();
         };
         let (is_kept, in_use) = (self.availability.up >= promised, self.day.in_use(self.system));
-        let found = nearest(self.numbers(Bears::Availability), Some(is_kept), |key, value| {
-            (availability::of(&self.system.with(key, value), &in_use).up >= promised) != is_kept
-        });
+        let demand = |system: &System| -> Vec<f64> {
+            let each = flow::visits(system).into_iter().zip(flow::held(system, true));
+            each.map(|(visits, held)| system.load.per_s * visits * held).collect()
+        };
+        let today = demand(self.system);
+        let found = nearest(
+            self.numbers(&[Bears::Runs, Bears::Availability]),
+            Some(is_kept),
+            |key, value| {
+                self.turned(key, value).is_some_and(|turned| {
+                    let each = demand(&turned).into_iter().zip(&today).zip(&in_use);
+                    let in_use: Vec<f64> = each
+                        .map(|((now, today), in_use)| in_use * now / today.max(1e-12))
+                        .collect();
+                    (availability::whole(&turned, &in_use) >= promised) != is_kept
+                })
+            },
+        );
         vec![sentence(
             if is_kept {
                 "The promised availability is missed"
@@ -133,7 +144,7 @@ fn same_fault(fault: &Fault, before: &System, now: &System) -> Fault {
 
 /// "… if a is 3 (now 2), or if …".
 pub(super) fn sentence(outcome: &str, found: &[Reversal], system: &System) -> String {
-    let one = |Reversal { number, value, .. }: &Reversal| {
+    let one = |Reversal { number, value }: &Reversal| {
         let is_assumed = system.assumed.iter().any(|(key, _)| *key == number.key);
         let now = if is_assumed { "assumed:" } else { "now" };
         format!(

@@ -83,10 +83,9 @@ impl Answer<'_> {
 
     fn harm(&self, struggle: &Struggle) -> String {
         let Struggle { usual, during, most_asked: (asked, times), oldest: (queue, age), .. } = *struggle;
-        let when = if struggle.fault.lasts == 0.0 {
-            "Just after that"
-        } else {
-            "Meanwhile"
+        let when = match struggle.counted {
+            counted if counted == struggle.fault.lasts => "Meanwhile".into(),
+            counted => format!("In the {} from its beginning", given(counted)),
         };
         let p99 = struggle
             .waits
@@ -100,7 +99,7 @@ impl Answer<'_> {
             String::new()
         };
         let mut text = if during.share() > usual.share() - 0.01 {
-            "Users hardly notice.".to_owned()
+            format!("{when}, users hardly notice.")
         } else {
             format!(
                 "{when}, {} are answered in time{failed}{p99}.",

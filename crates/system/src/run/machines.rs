@@ -210,7 +210,7 @@ impl World<'_> {
     }
 
     /// Takes the next step that has a call for this request.
-    pub(super) fn go_on(&mut self, key: Key, cx: &mut Cx<'_>) {
+    fn go_on(&mut self, key: Key, cx: &mut Cx<'_>) {
         let Job { part, luck, step: next, .. } = self.jobs[key];
         for (i, step) in self.system.parts[part].steps.iter().enumerate().skip(next) {
             self.jobs[key].step = i + 1;
@@ -229,9 +229,18 @@ impl World<'_> {
         } else if job.ask.is_some() {
             self.answer(key, false, cx);
         } else {
-            (job.step, job.luck) = (0, job.luck.of(0));
+            let queue = job.part;
             after(REDELIVERY, AGAIN, key, cx);
+            self.places[queue].under_way -= 1;
+            self.give_out(queue, cx);
         }
+    }
+
+    /// An item that failed is the next to be given out.
+    pub(super) fn again(&mut self, key: Key, cx: &mut Cx<'_>) {
+        let Job { part, came, luck, .. } = self.jobs.close(key).expect("an item returns once");
+        self.places[part].backlog.push_front((came, luck.of(0).of(3)));
+        self.give_out(part, cx);
     }
 
     pub(super) fn answer(&mut self, key: Key, is_served: bool, cx: &mut Cx<'_>) {

@@ -5,6 +5,8 @@ use crate::flow;
 
 /// Machines that a part keeps if it has them, so that one can fail, or a half, or a third.
 const FEWEST: f64 = 6.0;
+/// Machines of all parts: each takes time, also when it is idle.
+const MOST: f64 = 5_000.0;
 /// Slots of a part that has no limit.
 const ENDLESS: f64 = 1e9;
 
@@ -32,7 +34,8 @@ impl Scale {
     /// The largest fraction at which parts get no more than so many requests in so many seconds.
     pub(crate) fn of(system: &System, calls: f64, seconds: f64) -> Scale {
         let per_s = system.load.per_s * flow::visits(system).iter().sum::<f64>();
-        let by = (per_s * seconds / calls).ceil().max(1.0);
+        let machines: f64 = system.parts.iter().map(Part::machines).sum();
+        let by = (per_s * seconds / calls).max(machines / MOST).ceil().max(1.0);
         let held = flow::held(system, true);
         let fewer = |real: f64| real.min(FEWEST * (real / by / FEWEST).ceil());
         let size = |(p, part): (usize, &Part)| {
@@ -67,6 +70,10 @@ impl Scale {
             }
         };
         Scale { by, sizes: system.parts.iter().enumerate().map(size).collect(), calls_per_s: per_s / by }
+    }
+
+    pub(crate) fn machines(&self) -> f64 {
+        self.sizes.iter().map(|size| (size.shards * size.copies) as f64).sum()
     }
 
     /// The simulated machines that stand for so many real ones; one at least.

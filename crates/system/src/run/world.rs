@@ -192,7 +192,7 @@ impl Node for World<'_> {
             (WORKED, job) => self.worked(job, cx),
             (RESTED, job) => self.rested(job, cx),
             (REFUSED, job) => self.answer(job, false, cx),
-            (AGAIN, job) => self.go_on(job, cx),
+            (AGAIN, job) => self.again(job, cx),
             (TIME_OUT, ask) => self.try_failed(ask, cx),
             (RETRY, ask) => self.begin_try(ask, cx),
             (_, ask) => self.hedge(ask, cx),

@@ -6,7 +6,7 @@ use crate::day::Day;
 use crate::faults::{Recovery, Struggle};
 use crate::numbers::Bears;
 use crate::reversal::nearest;
-use crate::{System, flow};
+use crate::{Effort, System, flow};
 use models::{queueing, quorum, tails};
 
 /// A part that takes no time, and asks others.
@@ -192,4 +192,94 @@ fn a_promise_that_luck_could_turn_is_not_called_kept() {
         ["99 % within 44 ms", "99 % within 46.05 ms", "99 % within 48 ms"].map(verdict),
         [Some(false), None, Some(true)]
     );
+}
+
+#[test]
+fn availability_counts_each_failure_once_and_for_those_whom_it_strikes() {
+    let with = |asks: &str, parts: &[String]| up(&system("99 % within 1 s", 1.0, &(front(asks) + &parts.concat())));
+    let [a, b, c] = ["a", "b", "c"].map(|name| other(name, "up = \"90 %\""));
+    let own = |name: &str, more: &str| format!("[part.{name}]\ntakes = {{ mean = \"1 ms\" }}\n{more}\n");
+    // Three that stand in for each other, and what all of them share.
+    let dns = "[shared.dns]\nparts = [\"a\", \"b\", \"c\"]\nup = \"90 %\"".into();
+    near(
+        with(
+            "{ any = [\"a\", \"b\", \"c\"] }",
+            &[a.clone(), b.clone(), c.clone(), dns],
+        ),
+        0.999 * 0.9,
+        1e-9,
+    );
+    // Two ways to one part.
+    let [x, y] = ["x", "y"].map(|name| own(name, "machines = 1\nup = \"100 %\"\nasks = \"c\""));
+    for asks in ["[\"x\", \"y\"]", "{ any = [\"x\", \"y\"] }"] {
+        near(with(asks, &[x.clone(), y.clone(), c.clone()]), 0.9, 1e-9);
+    }
+    // One that stands in for a tenth of the requests.
+    near(
+        with(
+            "{ any = [\"a\", \"b\"] }",
+            &[a, b, "[call.front.b]\nshare = \"10 %\"".into()],
+        ),
+        1.0 - 0.1 * (0.9 + 0.1 * 0.1),
+        1e-9,
+    );
+    // One machine stands in one zone of the three.
+    let zone = "[shared.zone]\nparts = \"one\"\ncount = 3\nup = \"99 %\"".into();
+    near(
+        with("\"one\"", &[own("one", "machines = 1\nup = \"100 %\""), zone]),
+        0.99,
+        1e-9,
+    );
+    // All read from any copy, and one in a hundred writes to all of them.
+    let writes = "[call.front.x]\nshare = \"1 %\"\n[call.x.c]\ncopies = \"all\"".into();
+    let (none, not_all) = (0.001, 1.0 - 0.9 * 0.9 * 0.9);
+    near(
+        with(
+            "[\"c\", \"x\"]",
+            &[x, own("c", "kind = \"store\"\nup = \"90 %\""), writes],
+        ),
+        1.0 - none - 0.01 * (not_all - none),
+        1e-9,
+    );
+}
+
+/// A queue that a fiftieth of the users put work into, with a worker that has so much to do; and a fault that stops the worker.
+fn queue(promise: &str, worker: &str) -> System {
+    let queue = format!(
+        "[call.front.jobs]\nshare = \"2 %\"\n[part.jobs]\nkind = \"queue\"\nfeeds = \"worker\"\npromise = \"99 % within {promise}\"\n"
+    );
+    let fault = "[fault.stall]\npart = \"worker\"\nis = \"frozen\"\n";
+    system(
+        "99 % within 1 s",
+        1_000.0,
+        &format!(
+            "{}{queue}{fault}[part.worker]\nmachines = 1\n{worker}",
+            front("\"jobs\"")
+        ),
+    )
+}
+
+#[test]
+fn a_queue_comes_back_if_it_drains_whatever_it_has_promised() {
+    let recovery = |system: System| Struggle::of(&system, &system.faults[0], Effort::of(&system, 1)).recovery;
+    let draining = recovery(queue(
+        "2 s",
+        "slots = 4\ntakes = { p50 = \"170 ms\", p99 = \"170 ms\" }",
+    ));
+    assert!(matches!(draining, Recovery::Mending(_)), "{draining:?}");
+    // With all its slots at work, the worker asks more than the store can answer in time.
+    let store = "[part.db]\nmachines = 1\nslots = 1\ntakes = { mean = \"25 ms\" }\n[call.worker.db]\ntime_out = \"500 ms\"\ntries = 3";
+    assert_eq!(
+        recovery(queue(
+            "10 min",
+            &format!("takes = {{ mean = \"1 ms\" }}\nasks = \"db\"\n{store}")
+        )),
+        Recovery::Never
+    );
+}
+
+#[test]
+fn an_item_that_failed_keeps_no_other_waiting() {
+    let system = queue("500 ms", "slots = 1\nerrors = \"20 %\"\ntakes = { mean = \"5 ms\" }");
+    near(day(&system).of_queue(&system, 1).unwrap().share, 0.8, 0.06);
 }

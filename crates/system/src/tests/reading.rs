@@ -121,3 +121,19 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_circle_that_is_nearly_closed_has_no_way_out() {
+    let cache = "[part.web]\nkind = \"cache\"\nhits = \"90 %\"\nin_front_of = \"web\"";
+    let db = WEB.replace("web", "db");
+    for parts in [
+        cache.into(),
+        format!("{WEB}asks = \"web\"\n[call.web.web]\nshare = \"99.999 %\""),
+        format!(
+            "{WEB}asks = [\"web\", \"db\"]\n{db}asks = \"web\"\n[call.web.web]\nshare = \"50 %\"\n[call.web.db]\nshare = \"50 %\""
+        ),
+    ] {
+        let mistake = read(&text("99 % within 1 s", 0.01, &parts)).unwrap_err();
+        assert!(mistake.what.contains("never get out of the circle"), "{mistake}");
+    }
+}
