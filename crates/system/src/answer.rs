@@ -52,7 +52,7 @@ fn kept(is_kept: Option<bool>) -> Option<Mark> {
     Some(match is_kept {
         Some(true) => Mark::Good("KEPT"),
         Some(false) => Mark::Bad("NOT KEPT"),
-        None => Mark::Open("TOO CLOSE TO TELL"),
+        None => Mark::Open("TOO CLOSE TO TELL FROM THIS RUN"),
     })
 }
 
@@ -205,7 +205,7 @@ impl<'a> Answer<'a> {
         let (sent, needed) = call.width(to);
         let notes = [
             (call.share < 1.0).then(|| format!("for {}", share(call.share))),
-            (call.times > 1.0).then(|| format!("{} times in a row", whole(call.times))),
+            (call.times > 1.0).then(|| format!("{} times in a row", about(call.times))),
             (sent > 1.0).then(|| format!("{} at once", whole(sent))),
             (needed < sent).then(|| format!("needs {}", whole(needed))),
             (call.copies != Copies::Any).then(|| format!("{} of {} copies", call.copies.needed(to.copies), to.copies)),

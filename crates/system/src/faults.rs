@@ -248,7 +248,7 @@ pub(crate) const REMEDIES: [Remedy; 4] = [
         },
     },
     Remedy {
-        words: "no more `waiting` at a machine than it has slots",
+        words: "`waiting` of each part to no more than its `slots`",
         design: "04",
         give: |system| {
             let own = system
@@ -270,7 +270,7 @@ pub(crate) const REMEDIES: [Remedy; 4] = [
         },
     },
     Remedy {
-        words: "no more `fetches` of a cache than its store has slots",
+        words: "`fetches` of each cache to the number of slots in its store",
         design: "05",
         give: |system| {
             for call in &system.calls {

@@ -13,6 +13,8 @@ pub(crate) enum Unit {
     /// A share near to all: what is missing of it is turned.
     Most,
     Money,
+    /// A factor on all times of a part together.
+    Times,
 }
 
 /// Which way a number is better for users.
@@ -66,13 +68,32 @@ impl Number {
         ratio.max(ratio.recip())
     }
 
-    pub(crate) fn print(&self, value: f64, system: &System) -> String {
+    /// "part.web.slots is 5 (now 16)".
+    pub(crate) fn with(&self, value: f64, system: &System) -> String {
+        let now = match (self.unit, self.is_assumed(system)) {
+            (Unit::Times, _) => String::new(),
+            (_, true) => format!(" (assumed: {})", self.print(self.value, system)),
+            (_, false) => format!(" (now {})", self.print(self.value, system)),
+        };
+        format!("{} is {}{now}", self.key, self.print(value, system))
+    }
+
+    pub(crate) fn is_assumed(&self, system: &System) -> bool {
+        let is_below = |rest: &str| rest.is_empty() || rest.starts_with('.');
+        system
+            .assumed
+            .iter()
+            .any(|(key, _)| self.key.strip_prefix(key).is_some_and(is_below))
+    }
+
+    fn print(&self, value: f64, system: &System) -> String {
         match self.unit {
             Unit::Count => words::whole(value),
             Unit::Seconds => words::given(value),
             Unit::PerSecond => words::rate(value),
             Unit::Share | Unit::Most => words::share(value),
             Unit::Money => words::money(value, &system.currency),
+            Unit::Times => format!("{} times as long", words::about(value)),
         }
     }
 }
@@ -158,8 +179,11 @@ impl System {
             match &mut part.takes {
                 Takes::Mean(mean) => number(key("takes.mean"), mean, Seconds, Less, Runs, time()),
                 Takes::Percentiles(named) => {
-                    for i in 0..named.len() {
-                        let lower = i.checked_sub(1).map_or(1e-6, |i| named[i].1);
+                    let mut factor = 1.0;
+                    number(key("takes"), &mut factor, Times, Less, Runs, 0.0..=1e3);
+                    named.iter_mut().for_each(|(_, time)| *time *= factor);
+                    for i in 1..named.len() {
+                        let lower = named[i - 1].1;
                         let range = lower..=named.get(i + 1).map_or(LONGEST, |higher| higher.1);
                         let word = format!("takes.{}", PERCENTILES[named[i].0].0);
                         number(key(&word), &mut named[i].1, Seconds, Less, Runs, range);

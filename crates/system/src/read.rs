@@ -247,7 +247,7 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) 
         from,
         to,
         share: table.or("share", &SHARE, 1.0)?,
-        times: table.or("times", &WIDE, 1.0)?,
+        times: table.or("times", &TIMES, 1.0)?,
         at_once,
         needs,
         copies: table.choice(

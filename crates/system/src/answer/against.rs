@@ -7,8 +7,8 @@ use crate::description::{Load, System};
 use crate::faults::{Class, Recovery};
 use crate::numbers::Bears;
 use crate::reversal::nearest;
-use crate::words::{money, rounded, share, span};
-use crate::{Effort, Mistake, flow};
+use crate::words::{money, share, span};
+use crate::{Effort, Mistake, availability, flow};
 
 /// A row of the comparison: what is compared, and its value for each.
 pub type Row = [String; 3];
@@ -19,7 +19,7 @@ pub type Row = [String; 3];
 /// What is wrong with the second at that load, or that its prices are in another currency.
 pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<Row>, Section), Mistake> {
     let load = Load { per_s: first.load.per_s, peak_to_mean: first.load.peak_to_mean, ..second.load };
-    let second = &System { load, promise: first.promise, ..second.clone() };
+    let second = &System { load, promise: first.promise, up: first.up, ..second.clone() };
     flow::check(second)?;
     if [first, second].iter().all(|one| !one.currency.is_empty()) && first.currency != second.currency {
         let what = format!(
@@ -75,7 +75,7 @@ pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<R
             Some(format!(
                 "{}: {} in time, {after}",
                 a.fault(struggle),
-                share(rounded(struggle.during.share(), 2))
+                share(struggle.during.share())
             ))
         }));
     }
@@ -83,15 +83,23 @@ pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<R
     Ok((rows, Section { title: "ahead", findings }))
 }
 
-/// Which of two is ahead, and why: the one that alone keeps the promise; of two that do, the cheaper. None where that does not tell.
+/// Does it keep all that is promised: times, and availability?
+fn keeps(system: &System, day: &Day) -> Option<bool> {
+    let is_up = system
+        .up
+        .is_none_or(|promised| availability::whole(system, &day.in_use(system)) >= promised);
+    if is_up { day.keeps_all(system) } else { Some(false) }
+}
+
+/// Which of two is ahead, and why: the one that alone keeps what is promised; of two that do, the cheaper. None where that does not tell.
 fn ahead(systems: [&System; 2], keeps: [Option<bool>; 2]) -> Option<(usize, &'static str)> {
     let bills = systems.map(flow::monthly);
     let are_priced = bills.iter().all(|bill| *bill > 0.0);
     match keeps {
-        [Some(a), Some(b)] if a != b => Some((usize::from(b), "it alone keeps the promise")),
+        [Some(a), Some(b)] if a != b => Some((usize::from(b), "it alone keeps what is promised")),
         [Some(true), Some(true)] if are_priced && bills[0] != bills[1] => Some((
             usize::from(bills[1] < bills[0]),
-            "both keep the promise, and it costs less",
+            "both keep what is promised, and it costs less",
         )),
         _ => None,
     }
@@ -99,14 +107,16 @@ fn ahead(systems: [&System; 2], keeps: [Option<bool>; 2]) -> Option<(usize, &'st
 
 fn places(both: &[Answer<'_>; 2], effort: Effort) -> Vec<String> {
     let systems = both.each_ref().map(|answer| answer.system);
-    let keeps = both.each_ref().map(|answer| answer.day.keeps_all(answer.system));
+    let today = both.each_ref().map(|answer| keeps(answer.system, &answer.day));
     let name = |i: usize| format!("{} (the {})", systems[i].name, ["first", "second"][i]);
-    let Some((leader, why)) = ahead(systems, keeps) else {
+    let Some((leader, why)) = ahead(systems, today) else {
         return vec![
-            match keeps {
-                [Some(true), Some(true)] => "Neither: both keep the promise, and their bills do not part them.",
-                [Some(false), Some(false)] => "Neither keeps the promise. Judge each alone to see what it would take.",
-                _ => "Neither: it is too close to tell whether each keeps the promise.",
+            match today {
+                [Some(true), Some(true)] => "Neither: both keep what is promised, and their bills do not part them.",
+                [Some(false), Some(false)] => {
+                    "Neither keeps what is promised. Judge each alone to see what it would take."
+                }
+                _ => "Neither: it is too close to tell whether each keeps what is promised.",
             }
             .into(),
         ];
@@ -114,10 +124,9 @@ fn places(both: &[Answer<'_>; 2], effort: Effort) -> Vec<String> {
     // What the two have in common is a fact of the world, and changes for both.
     let [mut numbers, theirs] = systems.map(System::numbers);
     numbers.retain(|number| {
-        number.bears != Bears::Availability
-            && theirs
-                .iter()
-                .any(|their| (&their.key, their.value) == (&number.key, number.value))
+        theirs
+            .iter()
+            .any(|their| (&their.key, their.value) == (&number.key, number.value))
     });
     let found = nearest(numbers.clone(), None, |key, value| {
         let turned = systems.map(|system| system.with(key, value));
@@ -127,17 +136,14 @@ fn places(both: &[Answer<'_>; 2], effort: Effort) -> Vec<String> {
         let keep = |system: &System| {
             flow::check_ways(system)
                 .ok()
-                .and_then(|()| Day::of(system, effort).keeps_all(system))
+                .and_then(|()| keeps(system, &Day::of(system, effort)))
         };
-        let keeps = if is_a_price { keeps } else { turned.each_ref().map(keep) };
-        ahead(turned.each_ref(), keeps).is_some_and(|(now, _)| now != leader)
+        let now = if is_a_price { today } else { turned.each_ref().map(keep) };
+        ahead(turned.each_ref(), now).is_some_and(|(now, _)| now != leader)
     });
-    let turn = sentence("With a number that both have, they change places", &found, systems[0]);
+    let turn = sentence(["They keep their places", "They change places"], &found, systems[0]);
     vec![
-        format!(
-            "{}: {why}. Faults and availability are not weighed in this.",
-            name(leader)
-        ),
+        format!("{}: {why}. Faults are not weighed in this.", name(leader)),
         turn,
     ]
 }

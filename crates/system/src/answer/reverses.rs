@@ -30,21 +30,29 @@ impl Answer<'_> {
     fn of_promise(&self) -> Vec<String> {
         let has_queues = self.system.parts.iter().any(|part| matches!(part.kind, Kind::Queue(_)));
         let outcomes = if has_queues {
-            ["All promises are kept", "A promise is broken"]
+            [
+                "Users and queues are served in time",
+                "Users or a queue are served too late",
+            ]
         } else {
             ["The promise is kept", "The promise is broken"]
         };
-        let verdict = self.day.keeps_all(self.system);
-        // Where it is too close to tell, both are news.
-        let from = [false, true].into_iter().filter(|is_kept| verdict != Some(!is_kept));
-        let turn = |is_kept: bool| {
-            let found = nearest(self.numbers(&[Bears::Runs]), Some(is_kept), |key, value| {
+        let away_from = |is_kept: bool| {
+            nearest(self.numbers(&[Bears::Runs]), Some(is_kept), |key, value| {
                 self.turned(key, value)
                     .is_some_and(|turned| Day::of(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
-            });
-            sentence(outcomes[usize::from(is_kept)], &found, self.system)
+            })
         };
-        from.map(turn).collect()
+        if let Some(is_kept) = self.day.keeps_all(self.system) {
+            return vec![sentence(from(is_kept, outcomes), &away_from(is_kept), self.system)];
+        }
+        // Where it is too close to tell, both are news.
+        let both = [false, true].map(|is_kept| (outcomes[usize::from(is_kept)], away_from(is_kept)));
+        let told = |(outcome, found): &(&str, Vec<Reversal>)| {
+            sentence(["It is too close to tell", outcome], found, self.system)
+        };
+        let all: Vec<String> = both.iter().filter(|(_, found)| !found.is_empty()).map(told).collect();
+        if all.is_empty() { vec![told(&both[0])] } else { all }
     }
 
     /// Of a fault that it does not come back from, or else of the fault of recovery.
@@ -74,16 +82,9 @@ impl Answer<'_> {
             None if comes_back => Turn::Beyond,
             does => Turn::from(does == Some(!comes_back)),
         });
-        let outcome = if comes_back {
-            "it does not come back"
-        } else {
-            "it comes back"
-        };
-        let mut all = vec![sentence(
-            &format!("After {}, {outcome}", self.fault(struggle)),
-            &found,
-            self.system,
-        )];
+        let [back, down] =
+            ["comes back", "stays down"].map(|does| format!("After {}, it {does}", self.fault(struggle)));
+        let mut all = vec![sentence(from(comes_back, [&back, &down]), &found, self.system)];
         if !comes_back {
             let helps = sim::sweep(&REMEDIES, |remedy| {
                 let mut mended = self.system.clone();
@@ -92,7 +93,7 @@ impl Answer<'_> {
                     .then(|| format!("{} (design {})", remedy.words, remedy.design))
             });
             let helps: Vec<String> = helps.into_iter().flatten().collect();
-            all.extend((!helps.is_empty()).then(|| format!("It comes back with {}.", helps.join("; or with "))));
+            all.extend((!helps.is_empty()).then(|| format!("It comes back if you set {}.", helps.join(", or "))));
         }
         all
     }
@@ -120,15 +121,11 @@ impl Answer<'_> {
                 })
             },
         );
-        vec![sentence(
-            if is_kept {
-                "The promised availability is missed"
-            } else {
-                "The promised availability is reached"
-            },
-            &found,
-            self.system,
-        )]
+        let outcomes = [
+            "The promised availability is reached",
+            "The promised availability is missed",
+        ];
+        vec![sentence(from(is_kept, outcomes), &found, self.system)]
     }
 }
 
@@ -142,24 +139,14 @@ fn same_fault(fault: &Fault, before: &System, now: &System) -> Fault {
     }
 }
 
-/// "… if a is 3 (now 2), or if …".
-pub(super) fn sentence(outcome: &str, found: &[Reversal], system: &System) -> String {
-    let one = |Reversal { number, value }: &Reversal| {
-        let is_assumed = system.assumed.iter().any(|(key, _)| *key == number.key);
-        let now = if is_assumed { "assumed:" } else { "now" };
-        format!(
-            "{} is {} ({now} {})",
-            number.key,
-            number.print(*value, system),
-            number.print(number.value, system)
-        )
-    };
-    let each: Vec<String> = found.iter().map(one).collect();
-    let guessed = found
+/// What is reversed, and with which values; or that the verdict `stands`.
+pub(super) fn sentence([stands, reversed]: [&str; 2], found: &[Reversal], system: &System) -> String {
+    let each: Vec<String> = found
         .iter()
-        .map(|one| &one.number.key)
-        .filter(|key| system.assumed.iter().any(|(assumed, _)| assumed == *key));
-    let guessed: Vec<String> = guessed.cloned().collect();
+        .map(|one| format!("· {}", one.number.with(one.value, system)))
+        .collect();
+    let guessed = found.iter().filter(|one| one.number.is_assumed(system));
+    let guessed: Vec<String> = guessed.map(|one| one.number.key.clone()).collect();
     let ask = if guessed.is_empty() {
         String::new()
     } else {
@@ -167,14 +154,13 @@ pub(super) fn sentence(outcome: &str, found: &[Reversal], system: &System) -> St
     };
     match &each[..] {
         [] => format!(
-            "{outcome} for no value that was tried: each number alone, up to {FURTHEST} times as large or as small."
+            "{stands} with every value that was tried: each number alone, up to {FURTHEST} times as large or as small."
         ),
-        _ => format!(
-            "{outcome} if\n{}.{ask}",
-            each.iter()
-                .map(|one| format!("· {one}"))
-                .collect::<Vec<_>>()
-                .join(", or\n")
-        ),
+        _ => format!("{reversed} if\n{}.{ask}", each.join(", or\n")),
     }
+}
+
+/// The outcome that stands, and the other one.
+fn from<'a>(is_good: bool, [good, bad]: [&'a str; 2]) -> [&'a str; 2] {
+    if is_good { [good, bad] } else { [bad, good] }
 }

@@ -24,7 +24,13 @@ impl Answer<'_> {
                 Some(Class::Recovery) => "Recovery",
                 None => "Yours",
             };
-            let head = format!("{class}: {}.", self.fault(struggle));
+            let is_enlarged = matches!(struggle.fault.struck, Struck::Machines { part, count } if self.struck(struggle, part, count) > count);
+            let why = if is_enlarged {
+                " (so many, because each simulated machine stands for several)"
+            } else {
+                ""
+            };
+            let head = format!("{class}: {}{why}.", self.fault(struggle));
             if !self.is_telling(struggle) {
                 let why = "The system is too large to be run whole, and the part of it that was run is not like it. Describe one cell or region of it.";
                 return Finding { text: format!("{head} {why}"), mark: Some(Mark::Open("NOT SHOWN")) };
@@ -39,8 +45,15 @@ impl Answer<'_> {
         struggle.scale.by <= self.day.scale.by || struggle.usual.share() > self.day.kept.share - ASTRAY
     }
 
+    /// The real machines that a fault of so many has struck in the run.
+    fn struck(&self, Struggle { scale, .. }: &Struggle, p: usize, count: f64) -> f64 {
+        let (part, size) = (&self.system.parts[p], &scale.sizes[p]);
+        (scale.struck(part, p, count) as f64 * part.machines() / (size.shards * size.copies) as f64).round()
+    }
+
     /// What went wrong, as it was simulated.
-    pub(super) fn fault(&self, Struggle { fault, scale, .. }: &Struggle) -> String {
+    pub(super) fn fault(&self, struggle: &Struggle) -> String {
+        let fault = &struggle.fault;
         let (who, are) = match fault.struck {
             Struck::Shared(s) => match &self.system.shared[s] {
                 shared if shared.count == 1 => return format!("{} is gone for {}", shared.name, given(fault.lasts)),
@@ -54,10 +67,7 @@ impl Answer<'_> {
                 }
             },
             Struck::Machines { part: p, count } => {
-                let (part, size) = (&self.system.parts[p], &scale.sizes[p]);
-                let count = (scale.struck(part, p, count) as f64 * part.machines()
-                    / (size.shards * size.copies) as f64)
-                    .round();
+                let (part, count) = (&self.system.parts[p], self.struck(struggle, p, count));
                 let who = format!(
                     "{} of the {} machines of {}",
                     whole(count),
@@ -94,21 +104,18 @@ impl Answer<'_> {
                 format!("; p50 {}, p99 {}", span(p50), span(p99))
             });
         let failed = if during.failed > 0.01 * during.asked {
-            format!(" and {} fail", share(rounded(during.failed / during.asked, 2)))
+            format!(" and {} fail", share(during.failed / during.asked))
         } else {
             String::new()
         };
         let mut text = if during.share() > usual.share() - 0.01 {
             format!("{when}, users hardly notice.")
         } else {
-            format!(
-                "{when}, {} are answered in time{failed}{p99}.",
-                share(rounded(during.share(), 2))
-            )
+            format!("{when}, {} are answered in time{failed}{p99}.", share(during.share()))
         };
         if times >= 1.5 {
             text += &format!(
-                " Requests to {} rise to {} times the usual.",
+                " At the worst moment, then or later, {} gets {} times its usual requests.",
                 self.name(asked),
                 about(times)
             );

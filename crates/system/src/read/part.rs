@@ -168,8 +168,7 @@ fn steps(table: &Entry<'_>, call: &mut dyn FnMut(&Entry<'_>) -> Result<usize, Mi
 fn takes(table: &Entry<'_>, is_quick: bool) -> Result<Takes, Mistake> {
     let example = "{ p50 = \"5 ms\", p99 = \"40 ms\" }";
     if is_quick && table.get("takes").is_none() {
-        table.assume("takes.p50", "0.5 ms");
-        table.assume("takes.p99", "2 ms");
+        table.assume("takes", "p50 0.5 ms, p99 2 ms");
         return Ok(Takes::Percentiles(vec![(0, 0.000_5), (4, 0.002)]));
     }
     let entry = table.needed(

@@ -141,11 +141,9 @@ impl<'a> Entry<'a> {
             Some(DeValue::String(text)) => text.to_string(),
             Some(DeValue::Integer(whole)) if whole.radix() == 10 => whole.as_str().into(),
             // To TOML 1.200 is a fraction, so nobody is asked what it means.
-            Some(DeValue::Float(number)) => number
-                .as_str()
-                .parse()
-                .map(|x: f64| format!("{x:.12}"))
-                .unwrap_or_default(),
+            Some(DeValue::Float(number)) => {
+                judge::number::doubt(number.as_str()).map_or(number.as_str().into(), |[fraction, _]| fraction)
+            }
             _ => return Err(self.wrong("this is to be one number, or one text in quotation marks")),
         };
         self.plain(&text)?;

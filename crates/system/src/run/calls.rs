@@ -73,7 +73,9 @@ impl World<'_> {
     }
 
     pub(super) fn call(&mut self, c: usize, owner: Owner, luck: Luck, cx: &mut Cx<'_>) {
-        self.round(c, self.system.calls[c].times as u32 - 1, owner, luck.of(0), cx);
+        // 2.4 times are three for four requests in ten, and two for the others.
+        let times = (self.system.calls[c].times + luck.of(1).unit()) as u32;
+        self.round(c, times - 1, owner, luck.of(0), cx);
     }
 
     /// No outcome comes before a timer has fired, so all requests are out before the first is heard of.

@@ -107,7 +107,7 @@ fn the_cheaper_of_two_is_ahead_until_the_load_is_too_much_for_it() {
     assert!(
         ahead.findings[0]
             .text
-            .contains("(the first): both keep the promise, and it costs less")
+            .contains("(the first): both keep what is promised, and it costs less")
     );
     let turn = ahead.findings[1].text.split("load.requests is ").nth(1).unwrap();
     // One machine can do 400 a second.
