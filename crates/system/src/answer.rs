@@ -299,9 +299,18 @@ impl<'a> Answer<'a> {
         } else {
             format!(" That would be less by {}.", large.join(", or by "))
         };
+        let seems_enough = self
+            .system
+            .up
+            .is_some_and(|promised| *up < promised && share(*up) == share(promised));
+        let works = format!(
+            "{}{}",
+            if seems_enough { "a little less than " } else { "" },
+            share(*up)
+        );
         let text = match 1.0 - up {
             ..1e-7 => "By the chances given, it is down for less than a second a month: what stops it is not in the description.".into(),
-            down => format!("It works for {} of the time, and is down for {} a month.{less}", share(*up), minutes(down)),
+            down => format!("It works for {works} of the time, and is down for {} a month.{less}", minutes(down)),
         };
         match self.system.up {
             Some(promised) => {
