@@ -70,6 +70,7 @@ pub fn read(text: &str) -> Result<System, Mistake> {
     let parsed = DeTable::parse(&text).map_err(|error| {
         let line = file.line(error.span().map_or(0, |span| span.start));
         let hint = match text.lines().nth(line - 1) {
+            Some(words) if words.trim_start().starts_with("```") => "; this line belongs to Markdown: take it out",
             Some(words) if words.contains(['“', '”', '„', '‘']) => "; write straight quotation marks: \"",
             Some(words) if words.contains('=') && !words.contains('"') => {
                 "; a text, or a number with a unit, stands in quotation marks"

@@ -161,6 +161,6 @@ pub(super) fn sentence([stands, reversed]: [&str; 2], found: &[Reversal], system
 }
 
 /// The outcome that stands, and the other one.
-fn from<'a>(is_good: bool, [good, bad]: [&'a str; 2]) -> [&'a str; 2] {
+fn from(is_good: bool, [good, bad]: [&str; 2]) -> [&str; 2] {
     if is_good { [good, bad] } else { [bad, good] }
 }

@@ -51,6 +51,7 @@ fn a_mistake_is_named_with_its_line() {
             "one currency",
         ),
         (WEB.replace("web", "\"a\\u001b[2J\""), 4, "one line of"),
+        (format!("{WEB}```"), 7, "belongs to Markdown"),
         (String::new(), 1, "Which parts does it have?"),
     ] {
         let mistake = read(&text("99 % within 1 s", 100.0, &parts)).unwrap_err();
