@@ -1,0 +1,166 @@
+//! The seventh question: what would reverse the verdict.
+
+use super::{Answer, Finding, Section};
+use crate::day::Day;
+use crate::description::{Fault, Kind, Struck, System};
+use crate::faults::{Class, REMEDIES, Struggle};
+use crate::numbers::{Bears, Number};
+use crate::reversal::{FURTHEST, Reversal, Turn, nearest};
+use crate::words::list;
+use crate::{availability, flow};
+
+impl Answer<'_> {
+    /// Turns every number, one at a time, and names those that turn a verdict soonest. It takes several times as long as the answer.
+    pub fn reverses(&self) -> Section {
+        let findings = [self.of_promise(), self.of_recovery(), self.of_availability()].concat();
+        Section { title: "reverses", findings: findings.into_iter().map(Finding::from).collect() }
+    }
+
+    fn numbers(&self, on: &[Bears]) -> Vec<Number> {
+        let mut all = self.system.numbers();
+        all.retain(|number| on.contains(&number.bears));
+        all
+    }
+
+    /// The same system with another number, if that can be run.
+    fn turned(&self, key: &str, value: f64) -> Option<System> {
+        Some(self.system.with(key, value)).filter(|turned| flow::check_ways(turned).is_ok())
+    }
+
+    fn of_promise(&self) -> Vec<String> {
+        let has_queues = self.system.parts.iter().any(|part| matches!(part.kind, Kind::Queue(_)));
+        let outcomes = if has_queues {
+            [
+                "Users and queues are served in time",
+                "Users or a queue are served too late",
+            ]
+        } else {
+            ["The promise is kept", "The promise is broken"]
+        };
+        let away_from = |is_kept: bool| {
+            nearest(self.numbers(&[Bears::Runs]), Some(is_kept), |key, value| {
+                self.turned(key, value)
+                    .is_some_and(|turned| Day::of(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
+            })
+        };
+        if let Some(is_kept) = self.day.keeps_all(self.system) {
+            return vec![sentence(from(is_kept, outcomes), &away_from(is_kept), self.system)];
+        }
+        // Where it is too close to tell, both are news.
+        let both = [false, true].map(|is_kept| (outcomes[usize::from(is_kept)], away_from(is_kept)));
+        let told = |(outcome, found): &(&str, Vec<Reversal>)| {
+            sentence(["It is too close to tell", outcome], found, self.system)
+        };
+        let all: Vec<String> = both.iter().filter(|(_, found)| !found.is_empty()).map(told).collect();
+        if all.is_empty() { vec![told(&both[0])] } else { all }
+    }
+
+    /// Of a fault that it does not come back from, or else of the fault of recovery.
+    fn of_recovery(&self) -> Vec<String> {
+        let telling = || self.struggles.iter().filter(|(_, struggle)| self.is_telling(struggle));
+        let worst = telling().rfind(|(_, struggle)| !struggle.recovery.comes_back());
+        let Some((_, struggle)) = worst.or(telling().find(|(class, _)| *class == Some(Class::Recovery))) else {
+            return Vec::new();
+        };
+        let comes_back = struggle.recovery.comes_back();
+        // A system that is not well before the fault has nothing to come back to.
+        let does = |system: &System| {
+            let turned = Struggle::of(system, &same_fault(&struggle.fault, self.system, system), self.effort);
+            (turned.usual.share() > struggle.usual.share() - 0.1).then(|| turned.recovery.comes_back())
+        };
+        if does(self.system) != Some(comes_back) {
+            let why = "the smaller runs in which numbers are turned end otherwise, so it may be a near thing";
+            return vec![format!(
+                "After {}, no reversal was looked for: {why}.",
+                self.fault(struggle)
+            )];
+        }
+        let found = nearest(self.numbers(&[Bears::Runs]), Some(comes_back), |key, value| match self
+            .turned(key, value)
+            .and_then(|turned| does(&turned))
+        {
+            None if comes_back => Turn::Beyond,
+            does => Turn::from(does == Some(!comes_back)),
+        });
+        let [back, down] =
+            ["comes back", "stays down"].map(|does| format!("After {}, it {does}", self.fault(struggle)));
+        let mut all = vec![sentence(from(comes_back, [&back, &down]), &found, self.system)];
+        if !comes_back {
+            let helps = sim::sweep(&REMEDIES, |remedy| {
+                let mut mended = self.system.clone();
+                (remedy.give)(&mut mended);
+                (mended != *self.system && does(&mended) == Some(true))
+                    .then(|| format!("{} (design {})", remedy.words, remedy.design))
+            });
+            let helps: Vec<String> = helps.into_iter().flatten().collect();
+            all.extend((!helps.is_empty()).then(|| format!("It comes back if you set {}.", helps.join(", or "))));
+        }
+        all
+    }
+
+    fn of_availability(&self) -> Vec<String> {
+        let Some(promised) = self.system.up else {
+            return Vec::new();
+        };
+        let (is_kept, in_use) = (self.availability.up >= promised, self.day.in_use(self.system));
+        let demand = |system: &System| -> Vec<f64> {
+            let each = flow::visits(system).into_iter().zip(flow::held(system, true));
+            each.map(|(visits, held)| system.load.per_s * visits * held).collect()
+        };
+        let today = demand(self.system);
+        let found = nearest(
+            self.numbers(&[Bears::Runs, Bears::Availability]),
+            Some(is_kept),
+            |key, value| {
+                self.turned(key, value).is_some_and(|turned| {
+                    let each = demand(&turned).into_iter().zip(&today).zip(&in_use);
+                    let in_use: Vec<f64> = each
+                        .map(|((now, today), in_use)| in_use * now / today.max(1e-12))
+                        .collect();
+                    (availability::whole(&turned, &in_use) >= promised) != is_kept
+                })
+            },
+        );
+        let outcomes = [
+            "The promised availability is reached",
+            "The promised availability is missed",
+        ];
+        vec![sentence(from(is_kept, outcomes), &found, self.system)]
+    }
+}
+
+/// A fault that strikes all machines of a part does so however many there are.
+fn same_fault(fault: &Fault, before: &System, now: &System) -> Fault {
+    match fault.struck {
+        Struck::Machines { part, count } if count >= before.parts[part].machines() => {
+            Fault { struck: Struck::Machines { part, count: now.parts[part].machines() }, ..fault.clone() }
+        }
+        _ => fault.clone(),
+    }
+}
+
+/// What is reversed, and with which values; or that the verdict `stands`.
+pub(super) fn sentence([stands, reversed]: [&str; 2], found: &[Reversal], system: &System) -> String {
+    let each: Vec<String> = found
+        .iter()
+        .map(|one| format!("· {}", one.number.with(one.value, system)))
+        .collect();
+    let guessed = found.iter().filter(|one| one.number.is_assumed(system));
+    let guessed: Vec<String> = guessed.map(|one| one.number.key.clone()).collect();
+    let ask = if guessed.is_empty() {
+        String::new()
+    } else {
+        format!("\nFind out first: {}.", list(&guessed, "and"))
+    };
+    match &each[..] {
+        [] => format!(
+            "{stands} with every value that was tried: each number alone, up to {FURTHEST} times as large or as small."
+        ),
+        _ => format!("{reversed} if\n{}.{ask}", each.join(", or\n")),
+    }
+}
+
+/// The outcome that stands, and the other one.
+fn from(is_good: bool, [good, bad]: [&str; 2]) -> [&str; 2] {
+    if is_good { [good, bad] } else { [bad, good] }
+}
