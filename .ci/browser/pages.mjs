@@ -85,7 +85,8 @@ await withBook(base, base => withBrowser(async browser => {
   for (const name of names) {
     const turn = turns.get(kind(name)) ?? turns.size;
     turns.set(kind(name), turn + 1);
-    await look(browser, base, name, all ? LOOKS : [LOOKS[turn % 4]]);
+    // The printed book is all other pages once more, and takes axe-core a minute.
+    await look(browser, base, name, all ? LOOKS : name === 'print.html' ? [] : [LOOKS[turn % 4]]);
   }
   console.log(`${names.length} pages looked at`);
 }));
