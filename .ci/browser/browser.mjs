@@ -11,7 +11,7 @@ const FLAGS = ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-qui
   // Nothing but this machine has an address.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
 
-/** How long the browser may take, in ms. Only what hangs comes near: beside a compiler, the whole book on one page loads for half a minute. */
+/** How long the browser may take, in ms. Only what hangs comes near: on a busy machine, the whole book on one page can load for many seconds. */
 export const PATIENCE = { timeout: 180_000, protocolTimeout: 600_000 };
 
 /** Starts Chromium ($CHROMIUM or /usr/bin/chromium), runs `work`, stops it, and removes its profile. */

@@ -99,7 +99,7 @@ impl<'a> Answer<'a> {
         let plain = |texts: Vec<String>| texts.into_iter().map(Finding::from).collect();
         [
             Section { title: "promise", findings: self.promises() },
-            Section { title: "path", findings: plain(self.path()) },
+            Section { title: "path", findings: plain(vec![self.path()]) },
             Section { title: "bill", findings: plain(vec![self.bill(), self.binds()]) },
             Section { title: "tail", findings: plain(vec![self.tail()]) },
             Section { title: "faults", findings: self.faults() },
@@ -173,7 +173,7 @@ impl<'a> Answer<'a> {
         all
     }
 
-    fn path(&self) -> Vec<String> {
+    fn path(&self) -> String {
         let system = self.system;
         let mut all = vec![format!("Users ask {}.", self.call(&system.calls[0]))];
         for part in system.parts.iter().filter(|part| !part.steps.is_empty()) {
@@ -197,7 +197,7 @@ impl<'a> Answer<'a> {
             "One request of a user turns into {} to the parts, before any retry.",
             about(calls)
         ));
-        vec![all.join(" ")]
+        all.join(" ")
     }
 
     fn call(&self, call: &Call) -> String {

@@ -13,7 +13,7 @@ const ENOUGH: f64 = 200_000.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Kept {
     pub(crate) share: f64,
-    pub(crate) promised: f64,
+    promised: f64,
     /// How far other luck could move the share: two standard errors.
     doubt: f64,
 }
@@ -41,7 +41,7 @@ impl Kept {
         ((self.share - self.promised).abs() > self.doubt).then_some(self.seems_kept())
     }
 
-    pub(crate) fn seems_kept(self) -> bool {
+    fn seems_kept(self) -> bool {
         self.share >= self.promised
     }
 }

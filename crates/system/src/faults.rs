@@ -68,8 +68,8 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
     all
 }
 
-/// What happens once a fault is over; the best first.
-#[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
+/// What happens once a fault is over.
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Recovery {
     /// All is well after so many seconds.
     After(f64),
