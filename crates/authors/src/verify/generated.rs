@@ -173,9 +173,6 @@ impl Workspace {
     }
 }
 
-/// The profile for thousands of answers: all is compiled for speed, and an overflow is still a panic, as it is for a learner.
-pub(super) const MANY: &str = "many";
-
 /// Name of the exercise's library.
 fn library(entry: &Entry) -> String {
     entry.manifest.slug.replace('-', "_")
@@ -246,16 +243,7 @@ fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
     }
     let mut out = toml::Table::new();
     out.insert("workspace".into(), workspace.into());
-    let dev = root.get("profile").and_then(|p| p.get("dev")).cloned();
-    let many = table([
-        ("inherits", "release".into()),
-        ("codegen-units", 1.into()),
-        ("overflow-checks", true.into()),
-    ]);
-    out.insert(
-        "profile".into(),
-        table([("dev", dev.unwrap_or(table([]))), (MANY, many)]),
-    );
+    out.extend(root.remove_entry("profile"));
     Ok(toml::to_string(&out)?)
 }
 
@@ -328,6 +316,6 @@ mod tests {
             out["profile"]["dev"]["package"]["sim"]["opt-level"].as_integer(),
             Some(3)
         );
-        assert!(out["profile"].get("bench").is_none());
+        assert_eq!(out["profile"]["bench"]["lto"].as_bool(), Some(true));
     }
 }

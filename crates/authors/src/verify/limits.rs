@@ -6,7 +6,7 @@ use super::Part;
 use super::generated::Workspace;
 use super::margins::distance;
 use super::matrix::Wrong;
-use super::programs::Programs;
+use super::programs::{MANY, Programs};
 use super::starters::{TESTS, solution};
 use crate::files;
 use crate::place::Place;
@@ -23,8 +23,8 @@ pub(super) fn check(place: &Place, entry: &Entry, made: &Workspace) -> Result<Pa
     let asked = [("DSR_LIMITS", "1".to_owned())];
     let folder = place.root.join("solutions").join(&entry.folder);
     let mut told = Told::new();
-    let (_, ours) = solution(place, entry)?;
-    let wrong = Programs::compile(&made.root, &made.wrong, Some(&made.target))?;
+    let (_, ours) = solution(place, entry, MANY)?;
+    let wrong = Programs::compile_as(MANY, &made.root, &made.wrong, Some(&made.target))?;
     if let Some(error) = ours.errors.first().or(wrong.errors.first()) {
         return Ok(vec![error.clone()].into());
     }

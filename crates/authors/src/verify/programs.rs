@@ -10,11 +10,15 @@ use std::time::Duration;
 
 /// How long the tests of one step may run here; 50 pools take their time.
 const PATIENCE: Duration = Duration::from_secs(600);
+/// The profile for thousands of answers or runs, and how long its tests may take.
+pub(super) const MANY: &str = "many";
+const PATIENCE_WITH_MANY: Duration = Duration::from_secs(3 * 3600);
 
 /// The test programs of a package.
 #[derive(Debug, Default)]
 pub(super) struct Programs {
     by_test: BTreeMap<String, PathBuf>,
+    patience: Duration,
     /// Warnings in the package, as the compiler renders them.
     pub(super) warnings: Vec<String>,
     /// Why it did not compile.
@@ -52,6 +56,7 @@ impl Programs {
             .output()
             .with_context(|| format!("cannot start {}", runner::cargo().to_string_lossy()))?;
         let mut programs = read(&String::from_utf8_lossy(&done.stdout), package);
+        programs.patience = if profile == MANY { PATIENCE_WITH_MANY } else { PATIENCE };
         if !done.status.success() && programs.errors.is_empty() {
             programs
                 .errors
@@ -72,7 +77,7 @@ impl Programs {
             .by_test
             .get(test)
             .with_context(|| format!("cargo named no program for tests/{test}.rs"))?;
-        let run = || runner::run(program, folder, arguments, settings, PATIENCE, &|| false);
+        let run = || runner::run(program, folder, arguments, settings, self.patience, &|| false);
         let ran = run()?;
         // On a crowded machine the judge can give up on an answer that is merely slow. One that never ends is given up again.
         let given_up = ran.verdicts.iter().any(|v| v.kind == judge::Kind::Timeout);

@@ -144,7 +144,7 @@ fn starter_problem(
 pub(super) const TESTS: &str = "steps";
 
 /// The package of a design's solution, and its tests.
-pub(super) fn solution(place: &Place, entry: &Entry) -> Result<(String, Programs)> {
+pub(super) fn solution(place: &Place, entry: &Entry, profile: &str) -> Result<(String, Programs)> {
     let path = place.root.join("solutions").join(&entry.folder).join("Cargo.toml");
     let manifest: toml::Table =
         toml::from_str(&files::read_text(&path)?).with_context(|| format!("{}", path.display()))?;
@@ -153,7 +153,10 @@ pub(super) fn solution(place: &Place, entry: &Entry) -> Result<(String, Programs
         .and_then(|p| p.get("name"))
         .and_then(toml::Value::as_str)
         .unwrap_or_default();
-    Ok((package.into(), Programs::compile(&place.root, package, None)?))
+    Ok((
+        package.into(),
+        Programs::compile_as(profile, &place.root, package, None)?,
+    ))
 }
 
 /// The solutions of these steps pass the same test files.
@@ -165,7 +168,7 @@ pub(super) fn solutions(
     reached: &mut Reached,
 ) -> Result<Part> {
     let folder = place.root.join("solutions").join(&entry.folder);
-    let (package, programs) = solution(place, entry)?;
+    let (package, programs) = solution(place, entry, "test")?;
     if !programs.errors.is_empty() {
         let errors = programs
             .errors

@@ -9,8 +9,10 @@ use judge::scatter;
 use judge::verdict::Place;
 use sim::Stream;
 
-/// Pools that are judged, each drawn from [`WORTH`] times the runs that one of them can have.
+/// Pools that are judged.
 const POOLS: usize = 200;
+/// The runs that give the true value, and that the pools are drawn from: so many, and at least [`WORTH`] times those of one pool.
+const RUNS: u64 = 2_000;
 const WORTH: u64 = 10;
 
 pub(super) fn are_asked_for() -> bool {
@@ -39,7 +41,7 @@ pub(super) fn tell<M: Runs>(place: &Place, tried: &Result<Tried<M>, Fault>, answ
     let few = tried
         .clone()
         .unwrap_or_else(|fault| panic!("the answer gives no result: {fault:?}"));
-    let all = few.run(WORTH * M::RUNS[1], &**answer);
+    let all = few.run(RUNS.max(WORTH * M::RUNS[1]), &**answer);
     let mut luck = Stream::new(1, 1);
     let mut seen: Vec<Vec<Seen>> = limits.iter().map(|_| Vec::new()).collect();
     for _ in 0..POOLS {

@@ -103,7 +103,7 @@ pub(super) fn check(
     steps: &[&Drawn],
     answers: &Answers,
 ) -> Result<Part> {
-    let profile = if answers.many { super::generated::MANY } else { "test" };
+    let profile = if answers.many { super::programs::MANY } else { "test" };
     let programs = Programs::compile_as(profile, &made.root, &made.random, Some(&made.target))?;
     if !programs.errors.is_empty() {
         return Ok(programs.errors.into());
