@@ -60,7 +60,19 @@ export async function lines(ask, seeds = Number(process.env.DSR_SEEDS ?? 0)) {
   return out;
 }
 
-/** The scripts in a folder, in the registry's order: designs by number, then the calculators. */
+/** The same of the module that judges a reader's system: each example's form and picture, and its whole answer from short runs. */
+function judged(ask) {
+  return JSON.parse(ask({ examples: {} })).examples.map(([name, text]) => {
+    const look = ask({ look: { text, width: 360 } });
+    let said = ask({ judge: { text, seed: 7, width: 480, effort: 0.01 } });
+    for (let length; (length = JSON.parse(said).due);) {
+      said = ask({ take: { results: Array.from({ length }, (_, i) => JSON.parse(ask({ run: { case: i } })).result) } });
+    }
+    return `system ${name} ${hash(look)} ${hash(said)}`;
+  });
+}
+
+/** The scripts in a folder, in the registry's order: designs by number, then the calculators and a reader's system. */
 export const scriptsIn = folder => readdirSync(folder).filter(name => name.endsWith('.js')).sort().map(name => join(folder, name));
 
 /** The module inside a script, as a function from request to text. */
@@ -84,5 +96,9 @@ export function moduleOf(file) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const folder = process.argv[2] ?? fileURLToPath(new URL('../src/assets/labs', import.meta.url));
-  for (const script of scriptsIn(folder)) for (const line of await lines(moduleOf(script))) console.log(line);
+  for (const script of scriptsIn(folder)) {
+    const isSystem = basename(script) === 'system.js';
+    if (isSystem && process.env.DSR_SEEDS) continue;
+    for (const line of await (isSystem ? judged : lines)(moduleOf(script))) console.log(line);
+  }
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the page's WebAssembly modules, one for each design's lab and one for the calculators, and writes a script for each.
+# Builds the page's WebAssembly modules, one for each design's lab, the calculators and a reader's own system, and writes a script for each.
 #
 #   crates/labs/build.sh            writes src/assets/labs/NAME.js, and their version into theme/js/engine.js
 #   crates/labs/build.sh FOLDER     writes FOLDER/NAME.js instead (CI compares them with the committed ones)
@@ -11,7 +11,6 @@ cd "$(dirname "$0")/../.."
 committed=src/assets/labs
 out=${1:-$committed}
 target=${CARGO_TARGET_DIR:-target}
-budget=307200
 
 if rustup target list --installed 2>/dev/null | grep -qx wasm32-unknown-unknown; then
   how="rustup's wasm32-unknown-unknown"
@@ -55,7 +54,9 @@ for name in $(cargo run --quiet --locked -p labs --example modules); do
   raw=$(wc -c <"$target/wasm32-unknown-unknown/wasm/labs.wasm")
   packed=$(gzip -9 -c "$out/$name.js" | wc -c)
   echo "build.sh: $out/$name.js: module $raw bytes, script $packed bytes compressed, $(($(date +%s) - began)) s"
-  [ "$packed" -le "$budget" ] || heavy="$heavy $name.js"
+  # That of a reader's system also reads and writes TOML; see decision 0020.
+  if [ "$name" = system ]; then budget=358400; else budget=307200; fi
+  [ "$packed" -le "$budget" ] || heavy="$heavy $name.js ($budget)"
 done
 
 if [ "$out" = "$committed" ]; then
@@ -65,6 +66,6 @@ if [ "$out" = "$committed" ]; then
 fi
 
 if [ -n "$heavy" ]; then
-  echo "build.sh: above the budget of $budget bytes compressed:$heavy" >&2
+  echo "build.sh: above their budgets, in bytes compressed:$heavy" >&2
   exit 1
 fi

@@ -1,5 +1,5 @@
 // The engines behind labs and calculators: one worker for each module that the page's widgets need, running its simulations as
-// WebAssembly. Worker and module come from one classic script (assets/labs/NAME.js: a design's number, or "calculators"), loaded
+// WebAssembly. Worker and module come from one classic script (assets/labs/NAME.js: a design's number, "calculators" or "system"), loaded
 // when the first widget needs it, so that a page without one costs nothing and a book opened from disk works.
 (() => {
   const own = document.currentScript?.src;

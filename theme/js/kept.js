@@ -19,7 +19,8 @@
   };
   const isObject = x => x !== null && typeof x === 'object' && !Array.isArray(x);
   const sheetNumber = key => /^dsr\.worksheet\.(\d\d)$/.exec(key)?.[1];
-  const nameOf = key => (sheetNumber(key) ? `worksheet ${sheetNumber(key)}` : { 'dsr.read': 'pages read', 'dsr.solved': 'solved steps' }[key] ?? key);
+  const isSystem = key => key.startsWith('dsr.system.');
+  const nameOf = key => (isSystem(key) ? 'a system of your own' : sheetNumber(key) ? `worksheet ${sheetNumber(key)}` : { 'dsr.read': 'pages read', 'dsr.solved': 'solved steps' }[key] ?? key);
 
   // A fault told with a link in it.
   class Wrong extends Error {
@@ -108,6 +109,10 @@
       } else if (own === null) {
         store.set(key, text);
         added.push(key);
+      } else if (isSystem(key) && !store.keys().some(other => isSystem(other) && store.get(other) === text)) {
+        // Both have been changed since they parted, so both are kept.
+        store.set(`${key}-${Date.now().toString(36)}`, text);
+        added.push(key);
       } else if (own !== text && sheetNumber(key)) {
         // What is empty here is filled in: a sheet begun anew after the browser had lost the old one gets its first commit back.
         const both = joined(own, text);
@@ -154,6 +159,7 @@
     const list = [
       [progress.listed('dsr.read').size, n => `${count(n, 'page')} read`],
       [sheets.length, n => `${count(n, 'worksheet')} (${sheets.filter(isCommitted).length} committed)`],
+      [keys.filter(isSystem).length, n => count(n, 'system of your own', 'systems of your own')],
       [progress.listed('dsr.solved').size, n => count(n, 'solved step')],
       [keys.filter(key => key.endsWith('.unread')).length, n => `${count(n, 'record')} that could not be read and ${n === 1 ? 'was' : 'were'} set aside; a saved copy has ${n === 1 ? 'it' : 'them'}`],
     ].filter(([n]) => n).map(([n, words]) => words(n));

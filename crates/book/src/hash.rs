@@ -3,7 +3,9 @@
 use std::path::{Path, PathBuf};
 
 /// The crates that the lab script is built from.
-pub const LABS: &[&str] = &["sim", "models", "judge", "outline", "figures", "designs", "labs"];
+pub const LABS: &[&str] = &[
+    "sim", "models", "judge", "outline", "figures", "designs", "system", "labs",
+];
 
 /// The crates that computed numbers and drawings come from.
 pub const SIMULATED: &[&str] = &["sim", "models", "judge", "outline", "figures", "designs", "simulate"];

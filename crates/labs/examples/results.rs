@@ -46,7 +46,27 @@ fn main() -> Result<(), String> {
             );
         }
     }
+    for (name, text) in system::READY {
+        println!("system {name} {}", judged(text)?);
+    }
     Ok(())
+}
+
+/// The hashes of a description's form and picture, and of its whole answer from short runs.
+fn judged(text: &str) -> Result<String, String> {
+    let mut page = system::Page::default();
+    let mut ask = |request: Value| page.handle(&request.to_string());
+    let look = ask(json!({"look": {"text": text, "width": 360}}));
+    let mut said = ask(json!({"judge": {"text": text, "seed": 7, "width": 480, "effort": 0.01}}));
+    while let Some(due @ 1..) = read(&said)?["due"].as_u64() {
+        let results = (0..due).map(|case| Ok(read(&ask(json!({"run": {"case": case}})))?["result"].take()));
+        let results: Vec<Value> = results.collect::<Result<_, String>>()?;
+        said = ask(json!({"take": {"results": results}}));
+    }
+    if read(&said)?["answer"].is_null() {
+        return Err(format!("there is no answer: {said}"));
+    }
+    Ok(format!("{} {}", hash(&look), hash(&said)))
 }
 
 /// The hashes of a picture early in the run and of one after at most `slices` slices.

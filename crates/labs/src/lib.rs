@@ -18,6 +18,8 @@
 //!
 //! Whatever is wrong with a request gives `{"error":"…"}`, in words for the person who turned the knob.
 //! [`handle`] is the whole of it; [`abi`] carries the same function over the border of linear memory.
+//!
+//! One more module, `system`, judges a reader's own system. It has the requests of [`system::Page`] in place of these.
 
 pub mod abi;
 pub mod map;
@@ -30,10 +32,14 @@ use std::cell::RefCell;
 
 thread_local! {
     static SESSION: RefCell<Option<Session>> = const { RefCell::new(None) };
+    static PAGE: RefCell<system::Page> = RefCell::default();
 }
 
 /// Answers one request in this thread's session over everything that this build holds.
 pub fn handle(request: &str) -> String {
+    if module::IS_SYSTEM {
+        return PAGE.with_borrow_mut(|page| page.handle(request));
+    }
     SESSION.with_borrow_mut(|session| {
         session
             .get_or_insert_with(|| Session::new(module::LABS.to_vec(), module::MODELS))

@@ -1,7 +1,7 @@
 //! What one build of this crate holds: everything, or one module of the page.
 //!
 //! Natively it holds every lab and every calculator. For the page the crate is built once for each name of [`names`], which
-//! the variable `LABS_MODULE` gives to the compiler: one design's lab, or the calculators. The choice is a constant that
+//! the variable `LABS_MODULE` gives to the compiler: one design's lab, the calculators, or a reader's own system. The choice is a constant that
 //! names nothing of the other designs, so the linker leaves them out.
 
 use designs::DESIGNS;
@@ -11,6 +11,10 @@ use std::ops::Range;
 
 /// The module of the closed forms.
 const CALCULATORS: &str = "calculators";
+
+/// The module that judges a reader's own system; and whether it is the one under construction.
+const SYSTEM: &str = "system";
+pub(crate) const IS_SYSTEM: bool = matches!(CHOSEN, Some(name) if same(name, SYSTEM));
 
 /// The module under construction, or `None` for all of them in one.
 const CHOSEN: Option<&str> = option_env!("LABS_MODULE");
@@ -40,7 +44,7 @@ impl LabEntry {
 /// Where the chosen designs stand in the registry.
 const PLACES: Range<usize> = match CHOSEN {
     None => 0..DESIGNS.len(),
-    Some(name) if same(name, CALCULATORS) => 0..0,
+    Some(name) if IS_SYSTEM || same(name, CALCULATORS) => 0..0,
     Some(name) => {
         let place = place_of(digits(name.as_bytes(), 0));
         place..place + 1
@@ -64,10 +68,10 @@ pub(crate) static MODELS: &[&Model] = match CHOSEN {
     _ => models::MODELS,
 };
 
-/// The modules of the page: one for each design in the registry, and the calculators.
+/// The modules of the page: one for each design in the registry, the calculators, and a reader's own system.
 pub fn names() -> Vec<String> {
     let designs = (0..DESIGNS.len()).map(|place| LabEntry::of(place).name());
-    designs.chain([CALCULATORS.to_string()]).collect()
+    designs.chain([CALCULATORS, SYSTEM].map(String::from)).collect()
 }
 
 /// The place of a design's number in the registry.
@@ -79,7 +83,7 @@ const fn place_of(wanted: u32) -> usize {
         }
         place += 1;
     }
-    panic!("LABS_MODULE is neither a design's number nor `calculators`")
+    panic!("LABS_MODULE is neither a design's number, nor `calculators`, nor `system`")
 }
 
 /// The `number` of a manifest. It is read while the compiler runs, so that neither a parser nor the manifest's text, with its
@@ -136,7 +140,10 @@ mod tests {
     #[test]
     fn without_a_choice_everything_is_here() {
         assert_eq!((LABS.len(), MODELS.len()), (DESIGNS.len(), models::MODELS.len()));
-        let labs = LABS.iter().map(LabEntry::name).chain([CALCULATORS.to_string()]);
+        let labs = LABS
+            .iter()
+            .map(LabEntry::name)
+            .chain([CALCULATORS, SYSTEM].map(String::from));
         assert_eq!(names(), labs.collect::<Vec<_>>());
     }
 

@@ -5,16 +5,19 @@ mod reverses;
 mod struggle;
 
 use crate::availability::{self, Availability};
+use crate::crew::Crew;
 use crate::day::{Day, Kept};
-use crate::description::{Call, Copies, Kind, Promise, System};
+use crate::description::{Call, Copies, Kind, MONTH, Promise, System};
 use crate::faults::{self, Class, Struggle};
 use crate::run::Scale;
 use crate::words::{about, given, list, money, rate, share, span, whole};
 use crate::{Effort, flow};
+pub(crate) use against::compare;
 pub use against::{Row, against};
+use serde::Serialize;
 
 /// One question, and what was found.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Section {
     /// One word.
     pub title: &'static str,
@@ -23,7 +26,7 @@ pub struct Section {
 }
 
 /// A few sentences, and perhaps the verdict that they come to.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Finding {
     /// Plain text.
     pub text: String,
@@ -32,7 +35,7 @@ pub struct Finding {
 }
 
 /// A verdict in a few words.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Mark {
     /// For the system.
     Good(&'static str),
@@ -69,16 +72,31 @@ pub struct Answer<'a> {
 impl<'a> Answer<'a> {
     /// Runs an ordinary day, and every fault.
     pub fn of(system: &'a System, effort: Effort) -> Answer<'a> {
+        Crew::here(async |crew| Answer::of_a_day(system, effort).struck(crew).await)
+    }
+
+    /// Without any fault.
+    pub(crate) fn of_a_day(system: &'a System, effort: Effort) -> Answer<'a> {
         let day = Day::of(system, effort);
+        let availability = availability::of(system, &day.in_use(system));
+        Answer { system, effort, day, struggles: Vec::new(), availability }
+    }
+
+    /// With every fault.
+    pub(crate) async fn struck(self, crew: &Crew) -> Answer<'a> {
+        let Answer { system, effort, .. } = self;
         let mut faults: Vec<_> = faults::candidates(system)
             .into_iter()
             .map(|(class, fault)| (Some(class), fault))
             .collect();
         faults.extend(system.faults.iter().map(|fault| (None, fault.clone())));
         // A system that is down on an ordinary day has nothing to come back to.
-        faults.retain(|_| day.kept.share >= 0.5);
+        faults.retain(|_| self.day.kept.share >= 0.5);
         let mut struggles: Vec<(Option<Class>, Struggle)> = Vec::new();
-        for (class, struggle) in sim::sweep(&faults, |(class, fault)| (*class, Struggle::of(system, fault, effort))) {
+        let all = crew
+            .sweep(&faults, |(_, fault)| Struggle::of(system, fault, effort))
+            .await;
+        for ((class, _), struggle) in faults.into_iter().zip(all) {
             match (class, struggles.iter_mut().find(|(of, _)| *of == class)) {
                 (Some(class), Some((_, worst))) if struggle.is_worse(worst, class) => *worst = struggle,
                 (Some(_), Some(_)) => {}
@@ -86,12 +104,13 @@ impl<'a> Answer<'a> {
             }
         }
         struggles.sort_by_key(|(class, _)| class.map_or(u8::MAX, |class| class as u8));
-        let closer = sim::sweep(&struggles, |(_, struggle)| struggle.closer(system, effort));
+        let closer = crew
+            .sweep(&struggles, |(_, struggle)| struggle.closer(system, effort))
+            .await;
         for ((_, struggle), closer) in struggles.iter_mut().zip(closer) {
             closer.into_iter().for_each(|closer| *struggle = closer);
         }
-        let availability = availability::of(system, &day.in_use(system));
-        Answer { system, effort, day, struggles, availability }
+        Answer { struggles, ..self }
     }
 
     /// The first six questions. The seventh takes longer: [`Answer::reverses`].
@@ -105,6 +124,12 @@ impl<'a> Answer<'a> {
             Section { title: "faults", findings: self.faults() },
             Section { title: "whole", findings: vec![self.whole()] },
         ]
+    }
+
+    /// The faults that the fifth question tells, in its order; none where the run shows nothing of one.
+    pub(crate) fn told(&self) -> impl Iterator<Item = Option<(String, &Struggle)>> {
+        let one = |(_, struggle): &'_ (_, Struggle)| self.is_telling(struggle).then(|| self.fault(struggle));
+        self.struggles.iter().map(move |both| Some((one(both)?, &both.1)))
     }
 
     /// What a reader must know of how it was simulated.
@@ -289,7 +314,7 @@ impl<'a> Answer<'a> {
 
     fn whole(&self) -> Finding {
         let Availability { up, causes } = &self.availability;
-        let minutes = |down: f64| span(down * crate::read::quantity::MONTH);
+        let minutes = |down: f64| span(down * MONTH);
         let large = causes.iter().take(4).filter(|(_, cost)| *cost > 0.05 * (1.0 - up));
         let large: Vec<String> = large
             .map(|(name, cost)| format!("{} if {name} never failed", minutes(*cost)))

@@ -85,7 +85,7 @@ fn up(system: &System, down: &[f64]) -> f64 {
             .map(|(_, down)| *down)
             .collect();
         levels.extend([0.0, 1.0]);
-        levels.sort_by(f64::total_cmp);
+        levels.sort_unstable_by(f64::total_cmp);
         levels.dedup();
         let state = |pair: &[f64]| {
             (pair[1] - pair[0]) * if_independent(system, &given(system, down, p, |own| f64::from(own > pair[0])))

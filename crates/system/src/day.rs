@@ -2,7 +2,7 @@
 
 use crate::description::{Kind, Part, System};
 use crate::run::{Count, Plan, Run, Scale, Stop};
-use crate::{Effort, flow};
+use crate::{Effort, check, flow};
 use std::ops::Range;
 
 const MEASURED: Range<usize> = 10..50;
@@ -68,7 +68,12 @@ impl Day {
             run.sum(p, MEASURED, |level| level.held) * scale.by / seconds / (part.machines() * part.slots)
         };
         // Work that takes longer than the run is not measured whole.
-        let busy = system.parts.iter().enumerate().map(measured).zip(flow::busy(system));
+        let busy = system
+            .parts
+            .iter()
+            .enumerate()
+            .map(measured)
+            .zip(flow::busy(system, false));
         let busy = busy
             .map(|(measured, at_least)| measured.max(at_least).min(1.0))
             .collect();
@@ -110,7 +115,7 @@ impl Day {
     pub(crate) fn keeps_all(&self, system: &System) -> Option<bool> {
         let is_queue = |p: &usize| matches!(system.parts[*p].kind, Kind::Queue(_));
         // What falls behind for good breaks any promise, also after the run has ended.
-        let falls_behind = || flow::check_load(system).is_err().then_some(false);
+        let falls_behind = || check::load(system).is_err().then_some(false);
         let of_queue = |p| self.of_queue(system, p).map_or_else(falls_behind, Kept::verdict);
         let all: Vec<_> = (0..system.parts.len())
             .filter(is_queue)

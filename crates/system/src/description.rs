@@ -1,5 +1,6 @@
 //! A system as its owner described it. Times are seconds, shares lie between 0 and 1, and a limit that is not set is infinite.
 
+use serde::{Deserialize, Serialize};
 use sim::{Quantiles, Time};
 
 /// A system, read from its description by [`read`](crate::read()).
@@ -185,7 +186,7 @@ pub(crate) struct Shared {
 }
 
 /// What is wrong with a machine.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Ill {
     /// Its work takes so many times as long.
     Slow(f64),
@@ -200,7 +201,7 @@ pub(crate) enum Ill {
 }
 
 /// Whom a fault strikes.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Struck {
     /// So many machines of a part.
     Machines { part: usize, count: f64 },
@@ -208,7 +209,7 @@ pub(crate) enum Struck {
     Shared(usize),
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fault {
     pub(crate) struck: Struck,
     pub(crate) is: Ill,
@@ -265,6 +266,9 @@ impl Takes {
         }
     }
 }
+
+/// Seconds in a month of 30.4 days, as prices are reckoned.
+pub(crate) const MONTH: f64 = 730.0 * 3_600.0;
 
 /// No time in a description is longer than a day.
 pub(crate) const LONGEST: f64 = 86_400.0;

@@ -1,8 +1,10 @@
 //! Faults: which ones are tried, what users see of each, and whether the system comes back by itself.
 
+use crate::course::Course;
 use crate::description::{Fault, Ill, Kind, Struck, System};
 use crate::run::{Count, Plan, Run, Scale};
 use crate::{Effort, flow};
+use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 /// Slices: those that show what is usual; the one with which a fault begins; those of a long fault; those after a fault.
@@ -69,7 +71,7 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
 }
 
 /// What happens once a fault is over.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Recovery {
     /// All is well after so many seconds.
     After(f64),
@@ -87,6 +89,7 @@ impl Recovery {
 }
 
 /// What a fault did.
+#[derive(Serialize, Deserialize)]
 pub(crate) struct Struggle {
     pub(crate) fault: Fault,
     pub(crate) scale: Scale,
@@ -104,6 +107,7 @@ pub(crate) struct Struggle {
     pub(crate) most_asked: (usize, f64),
     /// The queue whose oldest item got oldest, and its age in seconds.
     pub(crate) oldest: (usize, f64),
+    pub(crate) course: Course,
     /// Seconds' worth of users whom the fault cost an answer in time.
     harm: f64,
 }
@@ -154,6 +158,7 @@ impl Struggle {
             watched: slice * AFTER as f64,
             most_asked: greatest(&grown),
             oldest: greatest(&oldest),
+            course: Course::of(&run, system, &scale, runs as f64, slice, USUAL.start, BEGINS),
             harm: (usual.share() - all.share()) * slice * (ends + AFTER - BEGINS) as f64,
             scale,
         }

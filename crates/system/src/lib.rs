@@ -19,27 +19,33 @@
 
 mod answer;
 mod availability;
+mod check;
+mod course;
+mod crew;
 mod day;
 mod description;
 mod faults;
 mod flow;
 mod numbers;
+mod page;
 mod read;
 mod reversal;
 mod run;
 mod words;
 
 pub use answer::{Answer, Finding, Mark, Row, Section, against};
+pub use check::Mistake;
 pub use description::System;
-pub use read::{Mistake, read};
+pub use page::Page;
+pub use read::read;
 
 /// Descriptions to begin with, by name.
 pub const READY: [(&str, &str); 5] = [
-    ("checkout", include_str!("../ready/checkout.toml")),
-    ("feed", include_str!("../ready/feed.toml")),
-    ("upload", include_str!("../ready/upload.toml")),
-    ("login", include_str!("../ready/login.toml")),
-    ("telemetry", include_str!("../ready/telemetry.toml")),
+    ("checkout", include_str!("ready/checkout.toml")),
+    ("feed", include_str!("ready/feed.toml")),
+    ("upload", include_str!("ready/upload.toml")),
+    ("login", include_str!("ready/login.toml")),
+    ("telemetry", include_str!("ready/telemetry.toml")),
 ];
 
 /// How much is simulated, and with which luck. It is counted in requests and not in seconds, so the answer is the same on every machine.

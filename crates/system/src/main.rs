@@ -89,7 +89,7 @@ fn read(file: &Path) -> Result<System> {
     system::read(&text).map_err(|mistake| at(file, &mistake))
 }
 
-fn at(file: &Path, Mistake { line, what }: &Mistake) -> anyhow::Error {
+fn at(file: &Path, Mistake { line, what, .. }: &Mistake) -> anyhow::Error {
     anyhow!("{}:{line}: {what}", file.display())
 }
 

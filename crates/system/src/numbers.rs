@@ -1,7 +1,7 @@
 //! The numbers of a description, as something to turn.
 
 use crate::description::{Kind, LONGEST, PERCENTILES, System, Takes};
-use crate::words;
+use crate::{check, words};
 use std::ops::RangeInclusive;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -118,6 +118,11 @@ impl System {
             }
         });
         turned
+    }
+
+    /// The same, if that can be run.
+    pub(crate) fn turned(&self, key: &str, value: f64) -> Option<System> {
+        Some(self.with(key, value)).filter(|turned| check::ways(turned).is_ok())
     }
 
     fn visit(&mut self, visit: &mut dyn FnMut(Number, &mut f64)) {

@@ -1,42 +1,43 @@
 //! From the text of a description to a [`System`].
 
-mod part;
-pub(crate) mod quantity;
+pub(crate) mod part;
+mod quantity;
 mod table;
 
 use crate::description::{Call, Copies, Fault, Ill, Kind, LONGEST, Load, Part, Promise, Shared, Struck, System, USERS};
-use crate::{flow, words};
+use crate::{Mistake, check, words};
 use quantity::For;
 use table::{Entry, File, Sort};
 use toml::de::{DeTable, DeValue};
 
-/// What is wrong with a description, and what to do about it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
-    /// Counted from 1.
-    pub line: usize,
-    /// One or two sentences.
-    pub what: String,
-}
-
-impl Mistake {
-    pub(crate) fn new(line: usize, what: &str) -> Mistake {
-        Mistake { line, what: what.replace(char::is_control, " ") }
-    }
-}
-
-impl std::fmt::Display for Mistake {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "line {}: {}", self.line, self.what)
-    }
-}
-
-impl std::error::Error for Mistake {}
-
-const MOST_PARTS: usize = 50;
+pub(crate) const MOST_PARTS: usize = 50;
 /// Of things that are shared, and of faults.
-const MOST_OTHERS: usize = 10;
+pub(crate) const MOST_OTHERS: usize = 10;
 const NEVER: f64 = f64::INFINITY;
+
+/// The words of each table; those of a part depend on its kind.
+pub(crate) const OF_WHOLE: [&str; 3] = ["name", "promise", "up"];
+pub(crate) const TABLES: [&str; 5] = ["load", "part", "call", "shared", "fault"];
+pub(crate) const OF_LOAD: [&str; 4] = ["requests", "peak_to_mean", "size", "price"];
+pub(crate) const OF_SHARED: [&str; 3] = ["parts", "count", "up"];
+pub(crate) const OF_FAULT: [&str; 6] = ["part", "is", "machines", "lasts", "by", "takes"];
+
+/// Those of a call, by whether its caller has `asks` and whether it goes to a store.
+pub(crate) fn of_call(is_in_asks: bool, is_to_a_store: bool) -> Vec<&'static str> {
+    let mut words = vec![
+        "time_out",
+        "tries",
+        "pause",
+        "budget",
+        "hedge_after",
+        "times",
+        "at_once",
+        "needs",
+    ];
+    words.extend(["share", "optional"].iter().filter(|_| is_in_asks));
+    words.extend(is_to_a_store.then_some("copies"));
+    words
+}
 
 const TIME: Sort = Sort { read: quantity::seconds, range: 1e-6..=LONGEST, between: "between 1 µs and a day" };
 const PAUSE: Sort = Sort { read: quantity::seconds, range: 0.0..=LONGEST, between: "between 0 s and a day" };
@@ -77,17 +78,17 @@ pub fn read(text: &str) -> Result<System, Mistake> {
             }
             _ => "",
         };
-        Mistake::new(line, &format!("{}{hint}", error.message()))
+        Mistake::new(line, "", &format!("{}{hint}", error.message()))
     })?;
     let value = DeValue::Table(parsed.into_inner());
     let system = whole(&Entry::top(&file, &value))?;
-    flow::check(&system)?;
+    check::all(&system)?;
     Ok(system)
 }
 
 fn whole(top: &Entry<'_>) -> Result<System, Mistake> {
     let tables = at_most(&top.table("part"), MOST_PARTS)?;
-    top.knows(&["name", "promise", "up", "load", "part", "call", "shared", "fault"])?;
+    top.knows(&[&OF_WHOLE[..], &TABLES].concat())?;
     let promise = promise(&top.needed("promise", "What is promised?", "\"99 % within 800 ms\"")?)?;
     let load = load(&top.table("load"))?;
     if tables.is_empty() {
@@ -156,7 +157,7 @@ fn price(table: &Entry<'_>, of: For) -> Result<Option<f64>, Mistake> {
 }
 
 fn load(table: &Entry<'_>) -> Result<Load, Mistake> {
-    table.knows(&["requests", "peak_to_mean", "size", "price"])?;
+    table.knows(&OF_LOAD)?;
     let price = price(table, For::Byte)?;
     if price.is_some() {
         table.needed("size", "How much does one request move?", "\"40 kB\"")?;
@@ -204,23 +205,8 @@ fn calls<'a>(table: &Entry<'a>, wires: &[Wire], parts: &'a [Part], promise: &Pro
 }
 
 fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) -> Result<Call, Mistake> {
-    let mut known = vec![
-        "time_out",
-        "tries",
-        "pause",
-        "budget",
-        "hedge_after",
-        "times",
-        "at_once",
-        "needs",
-    ];
-    if from.is_some_and(|from| matches!(parts[from].kind, Kind::Service | Kind::Store)) {
-        known.extend(["share", "optional"]);
-    }
-    if parts[to].kind == Kind::Store {
-        known.push("copies");
-    }
-    table.knows(&known)?;
+    let is_in_asks = from.is_some_and(|from| matches!(parts[from].kind, Kind::Service | Kind::Store));
+    table.knows(&of_call(is_in_asks, parts[to].kind == Kind::Store))?;
     let at_once = match table.get("at_once") {
         Some(entry) if entry.text()? == "every shard" => match parts[to].kind {
             Kind::Store | Kind::Cache { .. } => None,
@@ -273,7 +259,7 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) 
 }
 
 fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, Mistake> {
-    table.knows(&["parts", "count", "up"])?;
+    table.knows(&OF_SHARED)?;
     let own = (0..parts.len()).filter(|p| parts[*p].kind != Kind::ThirdParty);
     Ok(Shared {
         name: table.name.into(),
@@ -295,7 +281,7 @@ fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, M
 }
 
 fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Mistake> {
-    table.knows(&["part", "machines", "is", "by", "takes", "lasts"])?;
+    table.knows(&OF_FAULT)?;
     let part = table
         .needed("part", "Which part does it strike?", &format!("\"{}\"", names[0]))?
         .among(names)?;

@@ -1,6 +1,8 @@
 //! What would reverse a verdict: each number is turned alone, on the same luck, and those that turn it soonest are kept.
 
+use crate::crew::Crew;
 use crate::numbers::{Better, Number};
+use serde::{Deserialize, Serialize};
 
 /// How far a number is turned, and how many are kept.
 pub(crate) const FURTHEST: f64 = 4.0;
@@ -9,7 +11,7 @@ const KEPT: usize = 5;
 const ROUNDS: usize = 5;
 
 /// What became of a verdict with another value.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
 pub(crate) enum Turn {
     Stands,
     Reversed,
@@ -31,7 +33,6 @@ pub(crate) struct Reversal {
 }
 
 /// The search along one number, one way.
-#[derive(Clone)]
 struct Search {
     number: Number,
     /// Factors: one with which the verdict stands, and one with which it does not.
@@ -40,7 +41,8 @@ struct Search {
 }
 
 /// The nearest first. `is_good`: is the verdict a good one for users? Then only what is worse for them can reverse it; none: anything can.
-pub(crate) fn nearest<T: Into<Turn>>(
+pub(crate) async fn nearest<T: Into<Turn>>(
+    crew: &Crew,
     numbers: Vec<Number>,
     is_good: Option<bool>,
     with: impl Fn(&str, f64) -> T + Sync,
@@ -54,22 +56,22 @@ pub(crate) fn nearest<T: Into<Turn>>(
             }
         }
     }
-    let tried = |search: &Search, factor: f64| {
-        let (Search { number, between: [near, far], found }, value) = (search.clone(), search.number.times(factor));
-        let is_known = value == number.value || value == number.times(near);
-        let turn = match () {
-            () if is_known => Turn::Stands,
-            () if Some(value) == found => Turn::Reversed,
-            () => with(&number.key, value).into(),
-        };
-        let between = if turn == Turn::Stands {
-            [factor, far]
-        } else {
-            [near, factor]
-        };
-        Search { number, between, found: if turn == Turn::Reversed { Some(value) } else { found } }
+    let turn = |search: &Search, factor: f64| match search.number.times(factor) {
+        value if value == search.number.value || value == search.number.times(search.between[0]) => Turn::Stands,
+        value if Some(value) == search.found => Turn::Reversed,
+        value => with(&search.number.key, value).into(),
     };
-    open = sim::sweep(&open, |search| tried(search, search.between[1]));
+    let narrow = async |open: &mut [Search], factor: fn([f64; 2]) -> f64| {
+        let turns = crew.sweep(open, |search| turn(search, factor(search.between))).await;
+        for (search, turn) in open.iter_mut().zip(turns) {
+            let factor = factor(search.between);
+            search.between[usize::from(turn != Turn::Stands)] = factor;
+            if turn == Turn::Reversed {
+                search.found = Some(search.number.times(factor));
+            }
+        }
+    };
+    narrow(&mut open, |[_, far]| far).await;
     open.retain(|search| search.between[0] != search.between[1]);
     let distance = |search: &Search| {
         search
@@ -87,9 +89,7 @@ pub(crate) fn nearest<T: Into<Turn>>(
                     .into_iter()
                     .filter(|search| search.between[0].max(search.between[0].recip()) < last),
             );
-            open = sim::sweep(&open, |search| {
-                tried(search, (search.between[0] * search.between[1]).sqrt())
-            });
+            narrow(&mut open, |[near, far]| (near * far).sqrt()).await;
         }
     }
     open.into_iter()

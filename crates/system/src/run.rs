@@ -7,6 +7,7 @@ mod world;
 
 use crate::description::{Fault, System, time};
 pub(crate) use scale::Scale;
+use serde::{Deserialize, Serialize};
 use sim::{Dist, Sim, Time};
 use std::ops::Range;
 
@@ -46,7 +47,7 @@ pub(crate) struct Served {
 }
 
 /// Requests, or a queue's items; and those that kept their promise.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Count {
     pub(crate) asked: f64,
     pub(crate) in_time: f64,
@@ -78,7 +79,8 @@ pub(crate) struct Level {
     pub(crate) requests: f64,
     /// Seconds for which slots were held, of the requests that ended.
     pub(crate) held: f64,
-    /// At the slice's end: requests and items that wait, answers that a cache lacks, and the age of a queue's oldest item in seconds.
+    /// At the slice's end: slots in use, requests and items that wait, answers that a cache lacks, and the age of a queue's oldest item in seconds.
+    pub(crate) in_use: f64,
     pub(crate) waiting: f64,
     pub(crate) lacks: f64,
     pub(crate) oldest: f64,
@@ -131,6 +133,7 @@ impl Run {
             *sum = Level {
                 requests: sum.requests + one.requests,
                 held: sum.held + one.held,
+                in_use: sum.in_use + one.in_use,
                 waiting: sum.waiting + one.waiting,
                 lacks: sum.lacks + one.lacks,
                 oldest: sum.oldest.max(one.oldest),

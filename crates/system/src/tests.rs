@@ -3,6 +3,7 @@
 mod designs;
 mod examples;
 mod formulas;
+mod page;
 mod reading;
 
 use crate::day::Day;

@@ -9,7 +9,7 @@ use crate::preprocess::widgets::cited_by;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-/// The folder of the labs' scripts, relative to the book's text: one for each design's lab, and one for the calculators.
+/// The folder of the labs' scripts, relative to the book's text: one for each design's lab, the calculators and a reader's own system.
 const LABS: &str = "assets/labs";
 
 /// Checks the files.
@@ -144,8 +144,8 @@ fn labs(root: &Path, src: &Path, book: &Built, all: &mut Findings) {
     for page in book.pages.values() {
         let labs = page.text.split("<design-lab name=\"").skip(1);
         scripts.extend(labs.filter_map(|rest| Some(format!("{}.js", rest.split('"').next()?))));
-        if page.text.contains("<block-calculator") {
-            scripts.insert("calculators.js".into());
+        for (tag, script) in [("<block-calculator", "calculators.js"), ("<own-system", "system.js")] {
+            scripts.extend(page.text.contains(tag).then(|| script.into()));
         }
     }
     for name in scripts.iter().filter(|name| !root.join(&folder).join(name).is_file()) {

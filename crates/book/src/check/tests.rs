@@ -215,6 +215,7 @@ fn a_missing_or_stale_script_of_the_labs_is_found() {
         p.one("<block-calculator name=\"tails.any_slow\"></block-calculator>"),
         missing("calculators")
     );
+    assert_eq!(p.one("<own-system></own-system>"), missing("system"));
     for name in hash::LABS {
         p.write(&format!("crates/{name}/Cargo.toml"), "[package]\n");
         p.write(&format!("crates/{name}/src/lib.rs"), "//! x\n");

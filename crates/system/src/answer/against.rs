@@ -2,13 +2,14 @@
 
 use super::reverses::sentence;
 use super::{Answer, Finding, Section};
+use crate::crew::Crew;
 use crate::day::Day;
 use crate::description::{Load, System};
 use crate::faults::{Class, Recovery};
 use crate::numbers::Bears;
 use crate::reversal::nearest;
 use crate::words::{money, share, span};
-use crate::{Effort, Mistake, availability, flow};
+use crate::{Effort, Mistake, availability, check, flow};
 
 /// A row of the comparison: what is compared, and its value for each.
 pub type Row = [String; 3];
@@ -18,24 +19,30 @@ pub type Row = [String; 3];
 /// # Errors
 /// What is wrong with the second at that load, or that its prices are in another currency.
 pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<Row>, Section), Mistake> {
+    Crew::here(async |crew| compare(first, second, effort, crew).await)
+}
+
+pub(crate) async fn compare(
+    first: &System,
+    second: &System,
+    effort: Effort,
+    crew: &Crew,
+) -> Result<(Vec<Row>, Section), Mistake> {
     let load = Load { per_s: first.load.per_s, peak_to_mean: first.load.peak_to_mean, ..second.load };
     let second = &System { load, promise: first.promise, up: first.up, ..second.clone() };
-    flow::check(second)?;
+    check::all(second)?;
     if [first, second].iter().all(|one| !one.currency.is_empty()) && first.currency != second.currency {
         let what = format!(
             "its prices are in {}, and those of the other in {}; write all in one currency",
             second.currency, first.currency
         );
-        return Err(Mistake::new(
-            second
-                .parts
-                .iter()
-                .find(|part| part.price.is_some())
-                .map_or(1, |part| part.line),
-            &what,
-        ));
+        let priced = second.parts.iter().find(|part| part.price.is_some());
+        return Err(Mistake::of(priced.unwrap_or(&second.parts[0]), &what));
     }
-    let both = [first, second].map(|system| Answer::of(system, effort));
+    let both = [
+        Answer::of_a_day(first, effort).struck(crew).await,
+        Answer::of_a_day(second, effort).struck(crew).await,
+    ];
     let row = |what: &str, of: &dyn Fn(&Answer<'_>) -> Option<String>| {
         let [a, b] = both.each_ref().map(|answer| of(answer).unwrap_or("–".into()));
         [what.to_owned(), a, b]
@@ -79,7 +86,11 @@ pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<R
             ))
         }));
     }
-    let findings = places(&both, effort).into_iter().map(Finding::from).collect();
+    let findings = places(&both, effort, crew)
+        .await
+        .into_iter()
+        .map(Finding::from)
+        .collect();
     Ok((rows, Section { title: "ahead", findings }))
 }
 
@@ -105,7 +116,7 @@ fn ahead(systems: [&System; 2], keeps: [Option<bool>; 2]) -> Option<(usize, &'st
     }
 }
 
-fn places(both: &[Answer<'_>; 2], effort: Effort) -> Vec<String> {
+async fn places(both: &[Answer<'_>; 2], effort: Effort, crew: &Crew) -> Vec<String> {
     let systems = both.each_ref().map(|answer| answer.system);
     let today = both.each_ref().map(|answer| keeps(answer.system, &answer.day));
     let name = |i: usize| format!("{} (the {})", systems[i].name, ["first", "second"][i]);
@@ -128,19 +139,28 @@ fn places(both: &[Answer<'_>; 2], effort: Effort) -> Vec<String> {
             .iter()
             .any(|their| (&their.key, their.value) == (&number.key, number.value))
     });
-    let found = nearest(numbers.clone(), None, |key, value| {
+    // All times of a part together are a factor, which is 1 in both also where the times differ.
+    let [ours, theirs] = systems.map(|system| &system.parts);
+    let differ = ours.iter().filter(|part| {
+        theirs
+            .iter()
+            .any(|their| their.name == part.name && their.takes != part.takes)
+    });
+    differ.for_each(|part| numbers.retain(|number| number.key != format!("part.{}.takes", part.name)));
+    let found = nearest(crew, numbers.clone(), None, |key, value| {
         let turned = systems.map(|system| system.with(key, value));
         let is_a_price = numbers
             .iter()
             .any(|number| number.key == key && number.bears == Bears::Bill);
         let keep = |system: &System| {
-            flow::check_ways(system)
+            check::ways(system)
                 .ok()
                 .and_then(|()| keeps(system, &Day::of(system, effort)))
         };
         let now = if is_a_price { today } else { turned.each_ref().map(keep) };
         ahead(turned.each_ref(), now).is_some_and(|(now, _)| now != leader)
-    });
+    })
+    .await;
     let turn = sentence(["They keep their places", "They change places"], &found, systems[0]);
     vec![
         format!("{}: {why}. Faults are not weighed in this.", name(leader)),

@@ -1,6 +1,7 @@
 //! The seventh question: what would reverse the verdict.
 
 use super::{Answer, Finding, Section};
+use crate::crew::Crew;
 use crate::day::Day;
 use crate::description::{Fault, Kind, Struck, System};
 use crate::faults::{Class, REMEDIES, Struggle};
@@ -12,7 +13,16 @@ use crate::{availability, flow};
 impl Answer<'_> {
     /// Turns every number, one at a time, and names those that turn a verdict soonest. It takes several times as long as the answer.
     pub fn reverses(&self) -> Section {
-        let findings = [self.of_promise(), self.of_recovery(), self.of_availability()].concat();
+        Crew::here(async |crew| self.turn_all(crew).await)
+    }
+
+    pub(crate) async fn turn_all(&self, crew: &Crew) -> Section {
+        let findings = [
+            self.of_promise(crew).await,
+            self.of_recovery(crew).await,
+            self.of_availability(crew).await,
+        ]
+        .concat();
         Section { title: "reverses", findings: findings.into_iter().map(Finding::from).collect() }
     }
 
@@ -22,12 +32,7 @@ impl Answer<'_> {
         all
     }
 
-    /// The same system with another number, if that can be run.
-    fn turned(&self, key: &str, value: f64) -> Option<System> {
-        Some(self.system.with(key, value)).filter(|turned| flow::check_ways(turned).is_ok())
-    }
-
-    fn of_promise(&self) -> Vec<String> {
+    async fn of_promise(&self, crew: &Crew) -> Vec<String> {
         let has_queues = self.system.parts.iter().any(|part| matches!(part.kind, Kind::Queue(_)));
         let outcomes = if has_queues {
             [
@@ -38,16 +43,24 @@ impl Answer<'_> {
             ["The promise is kept", "The promise is broken"]
         };
         let away_from = |is_kept: bool| {
-            nearest(self.numbers(&[Bears::Runs]), Some(is_kept), |key, value| {
-                self.turned(key, value)
+            nearest(crew, self.numbers(&[Bears::Runs]), Some(is_kept), move |key, value| {
+                self.system
+                    .turned(key, value)
                     .is_some_and(|turned| Day::of(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
             })
         };
         if let Some(is_kept) = self.day.keeps_all(self.system) {
-            return vec![sentence(from(is_kept, outcomes), &away_from(is_kept), self.system)];
+            return vec![sentence(
+                from(is_kept, outcomes),
+                &away_from(is_kept).await,
+                self.system,
+            )];
         }
         // Where it is too close to tell, both are news.
-        let both = [false, true].map(|is_kept| (outcomes[usize::from(is_kept)], away_from(is_kept)));
+        let both = [
+            (outcomes[0], away_from(false).await),
+            (outcomes[1], away_from(true).await),
+        ];
         let told = |(outcome, found): &(&str, Vec<Reversal>)| {
             sentence(["It is too close to tell", outcome], found, self.system)
         };
@@ -56,7 +69,7 @@ impl Answer<'_> {
     }
 
     /// Of a fault that it does not come back from, or else of the fault of recovery.
-    fn of_recovery(&self) -> Vec<String> {
+    async fn of_recovery(&self, crew: &Crew) -> Vec<String> {
         let telling = || self.struggles.iter().filter(|(_, struggle)| self.is_telling(struggle));
         let worst = telling().rfind(|(_, struggle)| !struggle.recovery.comes_back());
         let Some((_, struggle)) = worst.or(telling().find(|(class, _)| *class == Some(Class::Recovery))) else {
@@ -75,30 +88,35 @@ impl Answer<'_> {
                 self.fault(struggle)
             )];
         }
-        let found = nearest(self.numbers(&[Bears::Runs]), Some(comes_back), |key, value| match self
-            .turned(key, value)
-            .and_then(|turned| does(&turned))
-        {
-            None if comes_back => Turn::Beyond,
-            does => Turn::from(does == Some(!comes_back)),
-        });
+        let found = nearest(
+            crew,
+            self.numbers(&[Bears::Runs]),
+            Some(comes_back),
+            |key, value| match self.system.turned(key, value).and_then(|turned| does(&turned)) {
+                None if comes_back => Turn::Beyond,
+                does => Turn::from(does == Some(!comes_back)),
+            },
+        )
+        .await;
         let [back, down] =
             ["comes back", "stays down"].map(|does| format!("After {}, it {does}", self.fault(struggle)));
         let mut all = vec![sentence(from(comes_back, [&back, &down]), &found, self.system)];
         if !comes_back {
-            let helps = sim::sweep(&REMEDIES, |remedy| {
-                let mut mended = self.system.clone();
-                (remedy.give)(&mut mended);
-                (mended != *self.system && does(&mended) == Some(true))
-                    .then(|| format!("{} (design {})", remedy.words, remedy.design))
-            });
+            let helps = crew
+                .sweep(&REMEDIES, |remedy| {
+                    let mut mended = self.system.clone();
+                    (remedy.give)(&mut mended);
+                    (mended != *self.system && does(&mended) == Some(true))
+                        .then(|| format!("{} (design {})", remedy.words, remedy.design))
+                })
+                .await;
             let helps: Vec<String> = helps.into_iter().flatten().collect();
             all.extend((!helps.is_empty()).then(|| format!("It comes back if you set {}.", helps.join(", or "))));
         }
         all
     }
 
-    fn of_availability(&self) -> Vec<String> {
+    async fn of_availability(&self, crew: &Crew) -> Vec<String> {
         let Some(promised) = self.system.up else {
             return Vec::new();
         };
@@ -109,10 +127,11 @@ impl Answer<'_> {
         };
         let today = demand(self.system);
         let found = nearest(
+            crew,
             self.numbers(&[Bears::Runs, Bears::Availability]),
             Some(is_kept),
             |key, value| {
-                self.turned(key, value).is_some_and(|turned| {
+                self.system.turned(key, value).is_some_and(|turned| {
                     let each = demand(&turned).into_iter().zip(&today).zip(&in_use);
                     let in_use: Vec<f64> = each
                         .map(|((now, today), in_use)| in_use * now / today.max(1e-12))
@@ -120,7 +139,8 @@ impl Answer<'_> {
                     (availability::whole(&turned, &in_use) >= promised) != is_kept
                 })
             },
-        );
+        )
+        .await;
         let outcomes = [
             "The promised availability is reached",
             "The promised availability is missed",

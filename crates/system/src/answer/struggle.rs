@@ -24,7 +24,7 @@ impl Answer<'_> {
                 Some(Class::Recovery) => "Recovery",
                 None => "Yours",
             };
-            let is_enlarged = matches!(struggle.fault.struck, Struck::Machines { part, count } if self.struck(struggle, part, count) > count);
+            let is_enlarged = matches!(struggle.fault.struck, Struck::Machines { part, count } if self.really_struck(struggle, part, count) > count);
             let why = if is_enlarged {
                 " (so many, because each simulated machine stands for several)"
             } else {
@@ -46,7 +46,7 @@ impl Answer<'_> {
     }
 
     /// The real machines that a fault of so many has struck in the run.
-    fn struck(&self, Struggle { scale, .. }: &Struggle, p: usize, count: f64) -> f64 {
+    fn really_struck(&self, Struggle { scale, .. }: &Struggle, p: usize, count: f64) -> f64 {
         let (part, size) = (&self.system.parts[p], &scale.sizes[p]);
         (scale.struck(part, p, count) as f64 * part.machines() / (size.shards * size.copies) as f64).round()
     }
@@ -67,7 +67,7 @@ impl Answer<'_> {
                 }
             },
             Struck::Machines { part: p, count } => {
-                let (part, count) = (&self.system.parts[p], self.struck(struggle, p, count));
+                let (part, count) = (&self.system.parts[p], self.really_struck(struggle, p, count));
                 let who = format!(
                     "{} of the {} machines of {}",
                     whole(count),

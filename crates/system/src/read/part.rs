@@ -11,14 +11,14 @@ const MOST_MACHINES: f64 = 100_000.0;
 const MOST_ASKED: usize = 100;
 
 /// Each kind, with the words that it has beside those of all.
-const KINDS: [(&str, &[&str]); 5] = [
+pub(crate) const KINDS: [(&str, &[&str]); 5] = [
     ("service", &["machines", "balance", "asks"]),
     ("cache", &["machines", "in_front_of", "hits", "hot", "fetches"]),
     ("queue", &["machines", "feeds", "promise"]),
     ("store", &["shards", "copies", "balance", "asks"]),
     ("third party", &[]),
 ];
-const OF_ALL: [&str; 9] = [
+pub(crate) const OF_ALL: [&str; 9] = [
     "kind",
     "takes",
     "slots",

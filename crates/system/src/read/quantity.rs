@@ -1,10 +1,7 @@
 //! Numbers with their units, as people say them. Each function gives the value, or what is wrong and how to write it.
 
-use crate::description::Promise;
+use crate::description::{MONTH, Promise};
 use judge::number::{doubt, typed};
-
-/// Seconds in a month of 30.4 days, as prices are reckoned.
-pub(crate) const MONTH: f64 = 730.0 * 3_600.0;
 
 /// A text's number, and the words after it.
 fn split(text: &str) -> (&str, &str) {

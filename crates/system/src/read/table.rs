@@ -55,7 +55,7 @@ impl<'a> Entry<'a> {
 
     pub(super) fn wrong(&self, what: impl std::fmt::Display) -> Mistake {
         let colon = if self.key.is_empty() { "" } else { ": " };
-        Mistake::new(self.line, &format!("{}{colon}{what}", self.key))
+        Mistake::new(self.line, &self.key, &format!("{}{colon}{what}", self.key))
     }
 
     fn inner(&self, name: &'a str, value: Option<&'a Spanned<DeValue<'a>>>) -> Entry<'a> {
@@ -89,8 +89,10 @@ impl<'a> Entry<'a> {
 
     /// What must be there; `ask` is the question to which it is the answer.
     pub(super) fn needed(&self, word: &'a str, ask: &str, example: &str) -> Result<Entry<'a>, Mistake> {
-        self.get(word)
-            .ok_or_else(|| self.wrong(format!("{ask} Write, for example: {word} = {example}")))
+        self.get(word).ok_or_else(|| Mistake {
+            key: self.inner(word, None).key,
+            ..self.wrong(format!("{ask} Write, for example: {word} = {example}"))
+        })
     }
 
     /// What stands in this table, in the order of the file.
@@ -99,7 +101,7 @@ impl<'a> Entry<'a> {
             return Err(self.wrong(format!("this is to be a table; begin it with [{}]", self.key)));
         }
         let mut all: Vec<_> = self.as_table().into_iter().flatten().collect();
-        all.sort_by_key(|(name, _)| name.span().start);
+        all.sort_unstable_by_key(|(name, _)| name.span().start);
         let entry = |(name, value): (&'a Spanned<toml::de::DeString<'a>>, _)| {
             self.plain(name.get_ref())?;
             Ok(self.inner(name.get_ref(), Some(value)))

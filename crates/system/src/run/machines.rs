@@ -48,6 +48,7 @@ pub(super) struct Place {
     balance: Balance,
     turns: Vec<usize>,
     takes: Quantiles,
+    is_a_cache: bool,
     cache: Cache,
     /// Of a queue: when each item came, and its luck.
     backlog: VecDeque<(Time, Luck)>,
@@ -79,6 +80,7 @@ impl Place {
             balance: if pulls { Balance::LeastBusy } else { parts[p].balance },
             turns: vec![0; size.shards],
             takes: parts[p].takes.quantiles(),
+            is_a_cache: matches!(parts[p].kind, Kind::Cache { .. }),
             cache: match parts[p].kind {
                 Kind::Cache { hits, hot, .. } => Cache::warm(hits, hot / plan.scale.by),
                 _ => Cache::warm(0.0, 0.0),
@@ -91,6 +93,11 @@ impl Place {
     /// The machine for a request: where there is a choice, neither one that is known to be silent nor the one that was asked last.
     pub(super) fn choose(&mut self, shard: usize, copy: Option<usize>, last: Option<usize>, luck: Luck) -> usize {
         let (first, copies) = (shard * self.copies, self.copies);
+        // The keys of a cache's machine that is known to be gone go to the others.
+        if self.is_a_cache && self.machines[first].is_out {
+            let mut others = (0..COMPARED).map(|i| luck.of(i).below(self.machines.len()));
+            return others.find(|m| !self.machines[*m].is_out).unwrap_or(first);
+        }
         if copy.is_some() || copies == 1 {
             return first + copy.unwrap_or(0);
         }
@@ -110,6 +117,7 @@ impl Place {
 
     pub(super) fn measure(&self, level: &mut Level, now: Time) {
         let at_machines: usize = self.machines.iter().map(|m| m.station.waiting() + m.held.len()).sum();
+        level.in_use = self.machines.iter().map(|m| m.station.busy() as f64).sum();
         level.waiting = (at_machines + self.backlog.len()) as f64;
         level.lacks = self.cache.lacks;
         level.oldest = self.backlog.front().map_or(0.0, |(came, _)| (now - *came).as_secs());
@@ -249,7 +257,7 @@ impl World<'_> {
         let place = &mut self.places[job.part];
         if job.is_a_fetch {
             place.under_way -= 1;
-            if is_served && job.luck.of(0).of(2).unit() < place.cache.fills() {
+            if is_served && !place.machines[job.machine].is_out && job.luck.of(0).of(2).unit() < place.cache.fills() {
                 place.cache.fill();
             }
         }
@@ -333,10 +341,12 @@ impl World<'_> {
         let since = now - time(self.plan.slice * slice as f64);
         for (place, part) in self.places.iter_mut().zip(&self.system.parts) {
             let is_noticed = part.noticed.is_finite() && since >= time(part.noticed);
-            place
-                .machines
-                .iter_mut()
-                .for_each(|m| m.is_out = is_noticed && m.ill == Some(Ill::Silent));
+            let each = place.cache.hot / place.machines.len() as f64;
+            for machine in &mut place.machines {
+                if is_noticed && machine.ill == Some(Ill::Silent) && !std::mem::replace(&mut machine.is_out, true) {
+                    place.cache.lacks = (place.cache.lacks + each).min(place.cache.hot);
+                }
+            }
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::description::{Kind, Part, System};
 use crate::flow;
+use serde::{Deserialize, Serialize};
 
 /// Machines that a part keeps if it has them, so that one can fail, or a half, or a third.
 const FEWEST: f64 = 6.0;
@@ -10,6 +11,7 @@ const MOST: f64 = 5_000.0;
 /// Slots of a part that has no limit.
 const ENDLESS: f64 = 1e9;
 
+#[derive(Serialize, Deserialize)]
 pub(crate) struct Scale {
     /// The real load, over the simulated one: 1 or more.
     pub(crate) by: f64,
@@ -19,6 +21,7 @@ pub(crate) struct Scale {
 }
 
 /// What is simulated of a part.
+#[derive(Serialize, Deserialize)]
 pub(crate) struct Size {
     pub(crate) shards: usize,
     pub(crate) copies: usize,

@@ -2,6 +2,7 @@
 
 use super::{near, system};
 use crate::day::Day;
+use crate::description::{Fault, Ill, Struck};
 use crate::faults::{Recovery, Struggle};
 use crate::{Effort, System, flow};
 use sim::{Latencies, Time, secs};
@@ -120,7 +121,7 @@ fn the_search_with_and_without_a_storm() {
 #[test]
 fn the_front_door_with_and_without_a_server_that_fails_fast() {
     use designs::front_door::rules::{FewestOpen, Ties};
-    use designs::front_door::system::{Fault, System as Door, SystemRun};
+    use designs::front_door::system::{Fault as Broken, System as Door, SystemRun};
     let door = Door { judged: (secs(5), secs(25)), end: secs(25), ..Door::default() };
     let run = |faults| {
         let totals = SystemRun::new(
@@ -139,7 +140,7 @@ fn the_front_door_with_and_without_a_server_that_fails_fast() {
     );
     let ours = system("99 % within 1 s", door.rate().round(), &parts);
     agree(on_a_day(&ours), run(Vec::new()));
-    agree(in_its_fault(&ours).0, run(vec![Fault::FAST]));
+    agree(in_its_fault(&ours).0, run(vec![Broken::FAST]));
 }
 
 #[test]
@@ -171,5 +172,105 @@ fn the_retry_storm_before_and_after_its_stall() {
             (in_its_fault(&ours), run(Some(Trouble::STALL), (secs(10), secs(20))));
         agree(seen, theirs);
         assert_eq!([recovery.comes_back(), comes_back], [tries == 1; 2]);
+    }
+}
+
+#[test]
+fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for() {
+    use designs::capstone::prices;
+    use designs::capstone::sizing::{Proposal, SLOTS, World, on_the_table};
+    use designs::capstone::system::{BEFORE, DURING, PartitionRun, Scenario, Totals};
+    let world = World::default();
+    for choice in on_the_table() {
+        let proposal = choice.proposal;
+        // Fronts do without a zone at once; a region's readers take a while to ask the other.
+        let (places, noticed) = if proposal == Proposal::Zones {
+            (3, Time::ZERO)
+        } else {
+            (2, world.switch)
+        };
+        let run = PartitionRun::new(&Scenario::new(choice, proposal.bought_for(), 300), 1)
+            .finish()
+            .totals();
+        let seen = |of: &Totals| {
+            [
+                of.answered(),
+                of.reads_within(0.5).as_secs(),
+                of.reads_within(0.99).as_secs(),
+            ]
+        };
+        let (vm, memory) = (prices::VM.0, prices::MEMORY_VM.0);
+        // A read takes 5 ms on its way through front and cache, and an operation of the store 2.4 to 13.6 ms. Scans ride on the reads.
+        // One price for traffic stands for its tiers, and for what crosses zones.
+        let text = format!(
+            r#"
+            promise = "99 % within 3 s"
+            load = {{ requests = "{reads} a second", peak_to_mean = {peak}, size = "2 kB", price = "0.07 $ per GB" }}
+            [part.fronts]
+            machines = {fronts}
+            slots = 100000
+            takes = {{ p50 = "4.5 ms", p99 = "4.5 ms" }}
+            price = "{vm} $ an hour"
+            noticed_after = {noticed}
+            asks = [["caches", "scans"]]
+            [part.caches]
+            kind = "cache"
+            machines = {caches}
+            hits = "90 %"
+            hot = {hot}
+            takes = {{ p50 = "0.5 ms", p99 = "0.5 ms" }}
+            price = "{memory} $ an hour"
+            noticed_after = "0 s"
+            in_front_of = "store"
+            [part.scans]
+            kind = "queue"
+            noticed_after = "0 s"
+            feeds = "writer"
+            [part.writer]
+            machines = 6
+            slots = 10000
+            takes = {{ mean = "1 µs" }}
+            noticed_after = "0 s"
+            asks = "store"
+            [part.store]
+            kind = "store"
+            shards = {shards}
+            copies = {copies}
+            slots = {SLOTS}
+            waiting = 400
+            takes = {{ p50 = "8 ms", p75 = "10.8 ms", p90 = "12.5 ms", p99 = "13.5 ms", p999 = "13.6 ms" }}
+            price = "{vm} $ an hour"
+            noticed_after = "0 s"
+            [call.fronts.scans]
+            share = "2 %"
+            optional = true
+            [call.writer.store]
+            copies = "all"
+            optional = true
+            [shared.place]
+            count = {places}
+            "#,
+            reads = world.reads,
+            peak = world.peak,
+            hot = world.hot,
+            fronts = world.fronts(proposal),
+            caches = world.caches(&choice),
+            shards = choice.partitions,
+            copies = proposal.machines(),
+            noticed = said(noticed),
+        );
+        let whole = crate::read(&text).unwrap();
+        near(flow::monthly(&whole), world.month(&choice).0, 0.1);
+        // The lab runs one partition, and so do we: a run of the whole would leave the store too few slots.
+        let each = f64::from(choice.partitions);
+        let mut one = whole
+            .with("load.requests", world.reads / each)
+            .with("part.caches.hot", world.hot / each)
+            .with("part.caches.machines", 6.0)
+            .with("part.store.shards", 1.0);
+        agree(on_a_day(&one), seen(&run[BEFORE]));
+        one.faults
+            .push(Fault { struck: Struck::Shared(0), is: Ill::Silent, lasts: 300.0 });
+        agree(in_its_fault(&one).0, seen(&run[DURING]));
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{day, effort, near, system};
 use crate::availability;
+use crate::crew::Crew;
 use crate::day::Day;
 use crate::faults::{Recovery, Struggle};
 use crate::numbers::Bears;
@@ -173,11 +174,14 @@ fn a_reversal_is_found_where_the_formula_has_it() {
     let system = system("99 % within 100 ms", 100.0, &other("a", ""));
     let mut numbers = system.numbers();
     numbers.retain(|number| number.bears == Bears::Runs);
-    let found = nearest(numbers, Some(true), |key, value| {
-        Day::of(&system.with(key, value), effort(&system).times(0.2))
-            .kept
-            .verdict()
-            == Some(false)
+    let found = Crew::here(async |crew| {
+        nearest(crew, numbers, Some(true), |key, value| {
+            Day::of(&system.with(key, value), effort(&system).times(0.2))
+                .kept
+                .verdict()
+                == Some(false)
+        })
+        .await
     });
     assert_eq!(found.len(), 1, "{found:?}");
     assert_eq!(found[0].number.key, "part.a.takes.mean");

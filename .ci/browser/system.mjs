@@ -1,0 +1,173 @@
+// node system.mjs BASE: "Your own system" as a reader uses it. Form, text and file are one description, nothing written is lost, names stay
+// text, a mistake leads to its field, the answer comes and can be watched, and it prints on two sides.
+// TIMES=1 also prints how long a system of twenty parts takes.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { violations } from './axe.mjs';
+import { open, verdict, withBook, withBrowser } from './browser.mjs';
+
+const { check, eventually, done } = verdict('system');
+const folder = mkdtempSync(join(tmpdir(), 'own-system-'));
+const source = path => readFileSync(new URL(`../../crates/system/${path}`, import.meta.url), 'utf8');
+const CHECKOUT = source('src/ready/checkout.toml');
+const ODD = '<img src=x onerror=alert(1)> "倉庫" & \'x\'';
+
+async function visit(browser, base, options) {
+  const context = await browser.createBrowserContext();
+  const page = await open({ newPage: () => context.newPage() }, base, options);
+  await page.goto(`${base}own-system.html`);
+  await page.waitForSelector('.own-picture svg');
+  const settled = () => page.$eval('own-system', el => el.queue.then(() => el.queue));
+  const press = async words => {
+    await page.$$eval('own-system :is(button, summary)', (all, words) => all.find(el => el.checkVisibility() && el.textContent.startsWith(words)).click(), words);
+    await settled();
+  };
+  return Object.assign(page, {
+    press,
+    settled,
+    text: selector => page.$eval(selector, el => el.value ?? el.textContent),
+    written: () => page.$eval('own-system textarea', el => el.value),
+    async fill(selector, words) {
+      await page.waitForSelector(selector);
+      await page.$eval(selector, el => { el.focus(); el.select(); });
+      await page.keyboard.press('Backspace');
+      await page.keyboard.type(words);
+      await settled();
+    },
+    async bring(name, bytes) {
+      writeFileSync(join(folder, name), bytes);
+      const before = await page.$eval('own-system', el => el.key + el.said.textContent);
+      await (await page.$('own-system input[type=file]')).uploadFile(join(folder, name));
+      await page.waitForFunction(before => (el => el.key + el.said.textContent !== before)(document.querySelector('own-system')), {}, before);
+      await settled();
+    },
+    async sound(state) {
+      const wrong = [...await violations(page, 'own-system'), ...page.complaints.splice(0)];
+      check(wrong.length === 0, `${state}: ${wrong.join('; ')}`);
+      check(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${state}: wider than the screen`);
+    },
+    async sides() {
+      await page.evaluate(() => { window.print = () => {}; });
+      await press('Print for a review');
+      await page.waitForSelector('.own-printing');
+      return Buffer.from(await page.pdf({ preferCSSPageSize: true, path: process.env.PDF })).toString('latin1').match(/\/Type\s*\/Page\b/g).length;
+    },
+  });
+}
+
+const field = key => `.own-field[data-key="${key}"] :is(input, select)`;
+
+async function writing(browser, base) {
+  const page = await visit(browser, base, { width: 320, store: { 'dsr.theme': 'navy' } });
+  check(await page.written() === CHECKOUT && !(await page.$('.own-mark')), 'it does not begin with the checkout, unjudged');
+  await page.press('part web');
+  await page.fill(field('part.web.slots'), '24');
+  const changed = CHECKOUT.replace('slots = 16', 'slots = 24');
+  check(await page.written() === changed, `a field that is emptied and filled changes more than its value:\n${await page.written()}`);
+  await page.reload();
+  await page.waitForSelector('.own-picture svg');
+  check(await page.written() === changed, 'what was typed is gone after a reload');
+
+  await page.press('part stock');
+  await page.fill(field('part.stock.takes.p50'), '5');
+  check(/unit/.test(await page.text('.own-field[data-key="part.stock.takes.p50"] .knob-wrong')), 'a missing unit is not told at its field');
+  await page.sound('a mistake in the form');
+  await page.press('part stock');
+  await page.press('Judge it');
+  check(await page.$eval(field('part.stock.takes.p50'), el => el === document.activeElement), 'judging with a mistake does not lead to its field');
+  await page.press('Undo');
+  check(await page.written() === changed, 'Undo does not bring back the text');
+
+  await page.fill(field('part.stock.asks'), 'ledger');
+  await page.press('Describe “ledger”');
+  await eventually(page, () => /How many machines/.test(document.querySelector('.own-wrong').textContent), 'a new part is not asked for its first number');
+  await page.press('Remove “ledger”');
+  check(await page.written() === changed, 'a part that is removed is still named');
+
+  await page.press('Text');
+  await page.$eval('own-system textarea', el => { el.focus(); el.setSelectionRange(0, 0); });
+  await page.keyboard.type('oops\n');
+  await eventually(page, () => document.querySelector('.own-wrong').textContent.startsWith('Line 1:'), 'a mistake in the text has no line');
+  await page.sound('a mistake in the text');
+
+  await page.bring('windows.toml', Buffer.from(`\ufeff${source('src/ready/login.toml').replaceAll('\n', '\r\n')}`, 'utf16le'));
+  check(await page.written() === source('src/ready/login.toml'), 'a file from Windows is not opened as it was written');
+  await page.bring('large.toml', '#'.repeat(300_000));
+  check(/256 KB at most/.test(await page.text('.own-said')), 'a file above the limit is not refused in words');
+  const kept = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith('dsr.system.')).sort().map(([, text]) => text));
+  check((await kept()).join() === [`oops\n${changed}`, source('src/ready/login.toml')].join(), 'opening a file has replaced a description');
+  await page.press('Delete');
+  check((await kept()).length === 1, 'Delete keeps it');
+  await page.press('Bring it back');
+  await page.evaluate(() => { window.dsr.files.save = (name, text) => { window.saved = text; }; });
+  await page.press('Save as a file');
+  check(await page.evaluate(() => window.saved) === source('src/ready/login.toml'), 'the saved file is not the description that was brought back');
+  await page.browserContext().close();
+}
+
+async function judging(browser, base) {
+  const page = await visit(browser, base);
+  await page.bring('small.toml', 'name = "Small"\npromise = "99 % within 1 s"\n[load]\nrequests = "20 a second"\n[part.web]\nmachines = 2\nprice = "9 $ a month"\ntakes = { mean = "20 ms" }\n');
+  await page.press('part web');
+  await page.fill('.own-part[open] .own-field input', ODD);
+  await page.keyboard.press('Tab');
+  await eventually(page, () => document.activeElement.closest('[data-key$=".kind"]')?.dataset.key.includes('倉庫'), 'after a new name the hand is not in the next field');
+  await page.press('Judge it');
+  const ended = () => page.waitForFunction(() => document.querySelector('.own-side [role=status]').textContent.startsWith('Done'));
+  await ended();
+  check((await page.$$('.own-question .own-finding:first-of-type')).length === 7, 'not all seven questions are answered');
+  for (const place of ['.own-path', '.own-picture desc', '.own-part > summary', '.own-course title']) check((await page.text(place)).includes(ODD), `${place} does not have the name as it was typed`);
+  await page.$eval('.own-finding:last-child .own-course + button', el => el.click());
+  await eventually(page, () => / wait/.test(document.querySelector('.own-picture').textContent) && document.querySelector('.f-moments line'), 'nothing waits in the picture of a frozen part');
+  await page.press('Pause');
+  await page.sound('an answer that is watched');
+  check(await page.sides() === 2, 'a review is not two sides');
+  check(!(await page.$('own-system img')), 'a name has become markup');
+
+  await page.press('Form');
+  await page.fill(field('promise'), '99 % within 30 ms');
+  await page.waitForFunction(() => document.querySelector('own-system:not(.is-stale) .own-verdicts .own-mark')?.textContent === 'not kept');
+  await page.press('Undo');
+  await page.press('Make a copy');
+  await page.waitForFunction(() => document.querySelector('.own-said').textContent.includes('copy'));
+  await page.press('part ');
+  await page.fill('.own-field[data-key$=".machines"] input', '3');
+  await page.press('Judge it');
+  await ended();
+  check((await page.text('.own-ahead')).includes('Small (the first): both keep what is promised, and it costs less'), `the cheaper one is not ahead: ${await page.text('.own-answer')}`);
+  await page.sound('two proposals');
+  await page.browserContext().close();
+}
+
+async function times(browser, base) {
+  const page = await visit(browser, base);
+  await page.bring('twenty.toml', source('tests/twenty.toml'));
+  await page.press('part edge');
+  const pictures = await page.$eval(field('part.edge.machines'), async input => {
+    const all = [];
+    for (let i = 0; i < 20; i += 1) {
+      const [before, drawn] = [performance.now(), new Promise(yes => input.closest('own-system').addEventListener('dsr:picture', () => requestAnimationFrame(yes), { once: true }))];
+      Object.assign(input, { value: 31 - i }).dispatchEvent(new Event('input'));
+      await drawn;
+      all.push(performance.now() - before);
+    }
+    return all.sort((a, b) => a - b).map(Math.round);
+  });
+  const begun = performance.now();
+  await page.press('Judge it');
+  await page.waitForSelector('.own-course');
+  const six = performance.now() - begun;
+  await page.waitForSelector('.own-reverses .own-finding');
+  console.log(`twenty parts: a picture ${pictures[10]} ms (slowest ${pictures[19]} ms), six answers ${(six / 1000).toFixed(1)} s, all seven ${((performance.now() - begun) / 1000).toFixed(0)} s`);
+  check(await page.sides() === 2, 'the review of twenty parts is not two sides');
+}
+
+try {
+  await withBook(process.argv[2], base => withBrowser(async browser => {
+    for (const part of [writing, judging, ...(process.env.TIMES ? [times] : [])]) await part(browser, base);
+  }));
+} finally {
+  rmSync(folder, { recursive: true });
+}
+done();

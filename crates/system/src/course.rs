@@ -1,0 +1,71 @@
+//! A fault from moment to moment, for whoever watches it.
+
+use crate::description::System;
+use crate::flow;
+use crate::run::{Level, Run, Scale};
+use serde::{Deserialize, Serialize};
+
+/// How a part is doing, at the size of the real system.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct State {
+    pub(crate) per_s: f32,
+    /// The share of its slots that are in use.
+    pub(crate) busy: f32,
+    pub(crate) waiting: f32,
+}
+
+impl State {
+    /// Of each part at the peak of an ordinary day, by arithmetic.
+    pub(crate) fn usual(system: &System) -> Vec<State> {
+        let each = flow::visits(system).into_iter().zip(flow::busy(system, true));
+        each.map(|(visits, busy)| State { per_s: (visits * system.load.per_s) as f32, busy: busy as f32, waiting: 0.0 })
+            .collect()
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Moment {
+    /// Since the fault began: the end of a slice.
+    pub(crate) seconds: f64,
+    /// Of the users who came in the slice; none where nobody did.
+    pub(crate) in_time: Option<f32>,
+    pub(crate) parts: Vec<State>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Course(pub(crate) Vec<Moment>);
+
+impl Course {
+    /// The mean of so many `runs`, from the `first` slice on. The fault `begins` with another.
+    pub(crate) fn of(
+        run: &Run,
+        system: &System,
+        scale: &Scale,
+        runs: f64,
+        slice: f64,
+        first: usize,
+        begins: usize,
+    ) -> Course {
+        let state = |(p, level): (usize, &Level)| {
+            let size = &scale.sizes[p];
+            let slots = size.slots as f64 * (size.shards * size.copies) as f64;
+            State {
+                per_s: (level.requests * scale.by / runs / slice) as f32,
+                busy: if system.parts[p].slots.is_finite() {
+                    (level.in_use / runs / slots) as f32
+                } else {
+                    0.0
+                },
+                waiting: (level.waiting * scale.by / runs) as f32,
+            }
+        };
+        let moment = |at: usize| Moment {
+            seconds: (at as f64 + 1.0 - begins as f64) * slice,
+            in_time: (run.users[at].asked > 0.0).then(|| run.users[at].share() as f32),
+            parts: run.levels[at].iter().enumerate().map(state).collect(),
+        };
+        // A run that was flooded did not reach its last slices.
+        let is_reached = |at: &usize| !run.is_flooded || run.levels[*at].iter().any(|level| level.requests > 0.0);
+        Course((first..run.users.len()).take_while(is_reached).map(moment).collect())
+    }
+}

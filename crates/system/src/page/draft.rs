@@ -1,0 +1,268 @@
+//! A description while it is written: any TOML, with or without mistakes. A change leaves all else as it stands, comments too.
+
+use super::asks::{self, Step};
+use crate::description::USERS;
+use crate::read::MOST_PARTS;
+use serde::Deserialize;
+use toml_edit::{DocumentMut, InlineTable, Item, Key, Table, TableLike, Value};
+
+/// The words of a part that name others.
+const ASKING: [&str; 3] = ["asks", "in_front_of", "feeds"];
+
+pub(super) struct Draft(DocumentMut);
+
+/// What is done in the form. A path is the whole name of a word or table, piece by piece.
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase", deny_unknown_fields)]
+pub(super) enum Change {
+    /// Nothing in the field takes the word out.
+    Set {
+        path: Vec<String>,
+        to: String,
+    },
+    Rename {
+        path: [String; 2],
+        to: String,
+    },
+    Add {
+        path: [String; 2],
+    },
+    Remove {
+        path: Vec<String>,
+    },
+}
+
+/// A value as a field shows it.
+pub(super) fn said(value: &Value) -> String {
+    value
+        .as_str()
+        .map_or_else(|| value.clone().decorated("", "").to_string(), String::from)
+}
+
+impl Draft {
+    pub(super) fn of(text: &str) -> Option<Draft> {
+        judge::text::plain_blanks(text).parse().ok().map(Draft)
+    }
+
+    pub(super) fn text(&self) -> String {
+        self.0.to_string()
+    }
+
+    pub(super) fn get(&self, path: &[&str]) -> Option<&Item> {
+        path.iter()
+            .try_fold(self.0.as_item(), |item, name| item.as_table_like()?.get(name))
+    }
+
+    /// What stands in a table, in the order of the text. Of more than can be read, one more is enough.
+    pub(super) fn names(&self, path: &[&str]) -> Vec<&str> {
+        let table = self.get(path).and_then(Item::as_table_like);
+        table
+            .into_iter()
+            .flat_map(TableLike::iter)
+            .map(|(name, _)| name)
+            .take(MOST_PARTS + 1)
+            .collect()
+    }
+
+    /// What stands in the field of a word.
+    pub(super) fn field(&self, path: &[&str]) -> String {
+        match (path, self.get(path).and_then(Item::as_value)) {
+            (_, None) => String::new(),
+            (["part", _, "asks"], Some(value)) => asks::to_words(&asks::of_value(value)),
+            (["shared", _, "parts"], Some(value)) => names(asks::of_value(value)).join(", "),
+            (_, Some(value)) => said(value),
+        }
+    }
+
+    pub(super) fn kind(&self, part: &str) -> &str {
+        self.get(&["part", part, "kind"])
+            .and_then(Item::as_str)
+            .map_or("service", str::trim)
+    }
+
+    /// Whom a part asks, whatever its kind.
+    pub(super) fn steps(&self, part: &str) -> Vec<Step> {
+        ASKING
+            .iter()
+            .filter_map(|word| self.get(&["part", part, word])?.as_value())
+            .flat_map(asks::of_value)
+            .collect()
+    }
+
+    /// The same, each name once.
+    pub(super) fn asked(&self, part: &str) -> Vec<String> {
+        let mut all: Vec<String> = Vec::new();
+        for name in names(self.steps(part)) {
+            if all.len() <= MOST_PARTS && !all.contains(&name) {
+                all.push(name);
+            }
+        }
+        all
+    }
+
+    pub(super) fn change(&mut self, change: &Change) -> Result<(), String> {
+        match change {
+            Change::Set { path, to } => self.set(&pieces(path), self.value(&pieces(path), to.trim())),
+            Change::Add { path } => {
+                let path = self.free(&path[0], &path[1])?;
+                self.table(&path).ok_or("mend the text first")?;
+            }
+            Change::Rename { path: [table, old], to } if old != to.trim() => {
+                let [_, new] = self.free(table, to)?;
+                self.rename(&[table], old, new);
+                if table == "part" {
+                    self.retarget(old, Some(new));
+                }
+            }
+            Change::Rename { .. } => {}
+            Change::Remove { path } => {
+                self.set(&pieces(path), None);
+                if let ["part", name] = pieces(path)[..] {
+                    self.retarget(name, None);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn free<'a>(&self, table: &'a str, name: &'a str) -> Result<[&'a str; 2], String> {
+        match name.trim() {
+            "" => Err("a name cannot be empty".into()),
+            USERS if table == "part" => Err("“users” are those who ask the first part; take another name".into()),
+            name if self.get(&[table, name]).is_some() => Err(format!("“{name}” is there already; take another name")),
+            name => Ok([table, name]),
+        }
+    }
+
+    /// What the words in a field are in the text.
+    fn value(&self, path: &[&str], words: &str) -> Option<Value> {
+        let steps = || asks::of_words(words, &self.names(&["part"]));
+        let whole = words.parse::<i64>().ok().filter(|whole| whole.to_string() == words);
+        match path {
+            _ if words.is_empty() => None,
+            ["part", _, "asks"] => asks::to_value(&steps()),
+            ["shared", _, "parts"] => Some(names(steps()).into_iter().collect()),
+            [.., "skips_late" | "optional"] => Some((words == "true").into()),
+            _ => Some(whole.map_or(words.into(), Value::from)),
+        }
+    }
+
+    /// The table of that name, which is made if it is not there.
+    fn table(&mut self, path: &[&str]) -> Option<&mut dyn TableLike> {
+        let mut table: &mut dyn TableLike = self.0.as_table_mut();
+        for (depth, name) in path.iter().enumerate() {
+            if !table.get(name).is_some_and(Item::is_table_like) {
+                let mut headed = Table::new();
+                headed.set_implicit(depth + 1 < path.len());
+                let is_a_word = depth == 2 && path[0] == "part";
+                table.insert(
+                    name,
+                    if is_a_word {
+                        Item::Value(InlineTable::new().into())
+                    } else {
+                        Item::Table(headed)
+                    },
+                );
+            }
+            table = table.get_mut(name)?.as_table_like_mut()?;
+        }
+        Some(table)
+    }
+
+    fn set(&mut self, path: &[&str], value: Option<Value>) {
+        let Some((word, above)) = path.split_last() else { return };
+        if value.is_none() && self.get(path).is_none() {
+            return;
+        }
+        let is_inline = self.get(above).is_none_or(Item::is_inline_table);
+        let Some(table) = self.table(above) else { return };
+        match (table.get_mut(word).and_then(Item::as_value_mut), value) {
+            (Some(old), Some(mut new)) => {
+                *new.decor_mut() = old.decor().clone();
+                *old = new;
+            }
+            (None, Some(new)) => _ = table.insert(word, Item::Value(new)),
+            (_, None) => _ = table.remove(word),
+        }
+        if is_inline {
+            table.fmt();
+        }
+        // A call or a `takes` without a word says nothing.
+        if table.is_empty() && matches!(above, ["call", ..] | ["part", _, _]) {
+            self.set(above, None);
+        }
+    }
+
+    /// It keeps its place: users ask the first part.
+    fn rename(&mut self, above: &[&str], old: &str, new: &str) {
+        let is_there = self.get(&[above, &[old]].concat()).is_some();
+        let Some(table) = is_there.then(|| self.table(above)).flatten() else {
+            return;
+        };
+        let keys: Vec<Key> = table.iter().filter_map(|(name, _)| table.key(name).cloned()).collect();
+        for key in keys {
+            let item = table.remove(key.get()).unwrap_or_default();
+            let key = if key.get() == old {
+                Key::new(new).with_leaf_decor(key.leaf_decor().clone())
+            } else {
+                key
+            };
+            table.entry_format(&key).or_insert(item);
+        }
+    }
+
+    /// Wherever a part is named, it gets its new name, or is taken out.
+    fn retarget(&mut self, old: &str, new: Option<&str>) {
+        let owned = |draft: &Draft, table| draft.names(&[table]).into_iter().map(String::from).collect::<Vec<_>>();
+        let callers = owned(self, "call");
+        for above in callers.iter().map(|caller| vec!["call", caller]).chain([vec!["call"]]) {
+            match new {
+                Some(new) => self.rename(&above, old, new),
+                None => self.set(&[&above[..], &[old]].concat(), None),
+            }
+        }
+        for (table, word) in ASKING
+            .map(|word| ("part", word))
+            .into_iter()
+            .chain([("shared", "parts"), ("fault", "part")])
+        {
+            for name in owned(self, table) {
+                let path = [table, &name, word];
+                let Some(value) = self.get(&path).and_then(Item::as_value) else {
+                    continue;
+                };
+                let mut steps = asks::of_value(value);
+                if steps.iter().any(|step| step.names.iter().any(|name| name == old)) {
+                    let renamed = |name: &String| {
+                        if name == old {
+                            new.map(String::from)
+                        } else {
+                            Some(name.clone())
+                        }
+                    };
+                    steps
+                        .iter_mut()
+                        .for_each(|step| step.names = step.names.iter().filter_map(renamed).collect());
+                    // Without `parts`, what is shared would be so by all.
+                    let none = (word == "parts").then(|| Value::Array(Default::default()));
+                    self.set(
+                        &path,
+                        if value.is_array() {
+                            asks::to_value(&steps).or(none)
+                        } else {
+                            new.map(Value::from)
+                        },
+                    );
+                }
+            }
+        }
+    }
+}
+
+fn pieces(path: &[String]) -> Vec<&str> {
+    path.iter().map(String::as_str).collect()
+}
+
+fn names(steps: Vec<Step>) -> Vec<String> {
+    steps.into_iter().flat_map(|step| step.names).collect()
+}

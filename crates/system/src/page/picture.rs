@@ -1,0 +1,229 @@
+//! The picture of a system: a row for each part, below the first that asks it, as in a trace. Any further caller reaches it on the right.
+//!
+//! So no arrow crosses a box, whatever is described, and fifty parts fit a phone.
+
+use super::draft::Draft;
+use crate::course::State;
+use crate::description::{System, USERS};
+use crate::words::{about, list, rate, rounded, share, whole};
+use figures::{About, Anchor, Canvas, Svg};
+
+/// In pixels: from one row to the next, a box, the most that a row is set in, and from one arrow on the right to the next.
+const ROW: f64 = 47.0;
+const BOX: f64 = 40.0;
+const INDENT: f64 = 34.0;
+const LANE: f64 = 11.0;
+
+struct Row {
+    name: String,
+    depth: usize,
+    /// The row of the first that asks it.
+    caller: Option<usize>,
+    /// The rows of the others.
+    others: Vec<usize>,
+}
+
+/// With `states` it shows how each part is doing; `struck` are the parts that a fault has.
+pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &[usize], width: f64) -> Svg {
+    let (parts, rows) = (draft.names(&["part"]), rows(draft));
+    let shared: Vec<String> = draft
+        .names(&["shared"])
+        .iter()
+        .map(|name| shared(draft, name))
+        .collect();
+    let told = rows.iter().skip(1).map(|row| match &draft.asked(&row.name)[..] {
+        [] => format!("{} asks nobody.", row.name),
+        asked => format!("{} asks {}.", row.name, list(asked, "and")),
+    });
+    let told: Vec<String> = ["Users ask the first part.".into()].into_iter().chain(told).collect();
+    let height = rows.len() as f64 * ROW + 17.0 * shared.len() as f64;
+    let mut canvas = Canvas::new(
+        &About::new("own-system", "The parts, and who asks whom", told.join(" ")),
+        width,
+        height,
+    );
+
+    let lanes = lanes(&rows);
+    let count = lanes.iter().flatten().max().map_or(0.0, |last| *last as f64 + 1.0);
+    let lane = LANE.min(0.15 * canvas.width() / count);
+    let right = canvas.width() - 1.0 - if count > 0.0 { 8.0 + lane * count } else { 0.0 };
+    let deepest = rows.iter().map(|row| row.depth).max().unwrap_or(0) as f64;
+    let indent = INDENT.min(0.34 * canvas.width() / deepest);
+    let corner = |r: usize| (1.0 + indent * rows[r].depth as f64, 1.0 + ROW * r as f64);
+
+    for (r, row) in rows.iter().enumerate() {
+        let (x, y) = corner(r);
+        let middle = y + BOX / 2.0;
+        if let Some(caller) = row.caller {
+            let (stem, above) = (corner(caller).0 + (indent / 4.0).min(7.0), corner(caller).1 + BOX);
+            canvas.arrow(
+                line(draft, &rows[caller].name, &row.name),
+                &[(stem, above), (stem, middle), (x - 1.0, middle)],
+            );
+            let steps = draft.steps(&rows[caller].name);
+            let step = steps.iter().position(|step| step.names.contains(&row.name));
+            if let Some(step) = step.filter(|_| steps.len() > 1 && indent > 16.0) {
+                canvas.text(
+                    "f-minor",
+                    Anchor::Start,
+                    (stem + 3.0, middle - 6.0),
+                    &(step + 1).to_string(),
+                );
+            }
+        }
+        for other in &row.others {
+            let (out, from) = (
+                right + 8.0 + lane * (lanes[r].unwrap_or(0) as f64 + 1.0),
+                corner(*other).1 + BOX - 11.0,
+            );
+            let points = [(right, from), (out, from), (out, y + 12.0), (right + 1.0, y + 12.0)];
+            canvas.arrow(line(draft, &rows[*other].name, &row.name), &points);
+        }
+        let p = parts.iter().position(|name| *name == row.name).filter(|_| r > 0);
+        let state = states.and_then(|(system, states)| {
+            let p = system.parts.iter().position(|part| r > 0 && part.name == row.name)?;
+            Some((*states.get(p)?, system.parts[p].slots.is_finite(), struck.contains(&p)))
+        });
+        let is_astray = r > 0 && (p.is_none() || row.depth == 0);
+        let class = if is_astray || state.is_some_and(|(.., is_struck)| is_struck) {
+            "f-box f-fail"
+        } else {
+            "f-box"
+        };
+        canvas.rect(class, (x, y), (right - x, BOX), 5.0);
+
+        let (mut upper, mut lower) = (String::new(), String::new());
+        if let Some((State { per_s, busy, waiting }, has_slots, _)) = state {
+            upper = rate(rounded(per_s.into(), 2));
+            if has_slots {
+                let busy = f64::from(busy).min(1.0);
+                canvas.rect(
+                    if busy > 0.9 { "f-head f-fail" } else { "f-bar f-a" },
+                    (x + 4.0, y + BOX - 5.5),
+                    (busy * (right - x - 8.0), 3.0),
+                    1.5,
+                );
+                lower = match (100.0 * busy).round() {
+                    0.0 if busy > 0.0 => "under 1\u{202f}% busy".into(),
+                    percent => format!("{} busy", share(percent / 100.0)),
+                };
+            }
+            if waiting >= 1.0 {
+                lower = format!("{} wait", about(waiting.round().into()));
+            }
+        }
+        let what = match (r, p) {
+            (0, _) => draft.field(&["load", "requests"]),
+            (_, None) => "not described yet".into(),
+            _ if is_astray => "nobody asks it".into(),
+            _ => what(draft, &row.name),
+        };
+        for (class, left, beside, down) in [
+            ("f-in f-strong", &row.name, &upper, 16.0),
+            ("f-in f-minor", &what, &lower, 30.0),
+        ] {
+            canvas.text(
+                class,
+                Anchor::Start,
+                (x + 8.0, y + down),
+                &clipped(left, right - x - 20.0 - wide(beside)),
+            );
+            canvas.text("f-in f-minor", Anchor::End, (right - 8.0, y + down), beside);
+        }
+    }
+    for (i, words) in shared.iter().enumerate() {
+        let y = rows.len() as f64 * ROW + 17.0 * i as f64 + 11.0;
+        canvas.text("f-minor", Anchor::Start, (1.0, y), &clipped(words, canvas.width()));
+    }
+    canvas.finish()
+}
+
+/// The users, all whom a request can reach, and then the parts that nobody asks.
+fn rows(draft: &Draft) -> Vec<Row> {
+    fn add(draft: &Draft, name: &str, caller: Option<usize>, rows: &mut Vec<Row>) {
+        if let Some(known) = rows.iter_mut().skip(1).find(|row| row.name == name) {
+            return known.others.extend(caller);
+        }
+        let (me, depth) = (rows.len(), caller.map_or(0, |caller| rows[caller].depth + 1));
+        // Twice as many as can be read.
+        if me <= 2 * crate::read::MOST_PARTS {
+            rows.push(Row { name: name.into(), depth, caller, others: Vec::new() });
+            draft
+                .asked(name)
+                .iter()
+                .for_each(|asked| add(draft, asked, Some(me), rows));
+        }
+    }
+    let mut rows = vec![Row { name: USERS.into(), depth: 0, caller: None, others: Vec::new() }];
+    for (i, part) in draft.names(&["part"]).iter().enumerate() {
+        add(draft, part, (i == 0).then_some(0), &mut rows);
+    }
+    rows
+}
+
+/// For each row with further callers, the first lane that is free from the uppermost of them to the lowest.
+fn lanes(rows: &[Row]) -> Vec<Option<usize>> {
+    let mut taken: Vec<(usize, usize, usize)> = Vec::new();
+    let lane = |(r, row): (usize, &Row)| {
+        let (from, to) = (r.min(*row.others.iter().min()?), r.max(*row.others.iter().max()?));
+        let lane = (0..).find(|lane| !taken.iter().any(|(of, a, b)| of == lane && *a <= to && from <= *b))?;
+        taken.push((lane, from, to));
+        Some(lane)
+    };
+    rows.iter().enumerate().map(lane).collect()
+}
+
+/// Dashed: only for some of the requests, or later.
+fn line(draft: &Draft, from: &str, to: &str) -> &'static str {
+    let is_sometimes =
+        matches!(draft.kind(from), "cache" | "queue") || draft.get(&["call", from, to, "share"]).is_some();
+    if is_sometimes { "f-dashed" } else { "" }
+}
+
+/// "cache, 3 machines".
+fn what(draft: &Draft, part: &str) -> String {
+    let count = |(word, one): (&str, &str)| match draft.field(&["part", part, word]) {
+        count if count.is_empty() => None,
+        count if count == "1" => Some(format!("1 {one}")),
+        count => Some(format!("{} {word}", count.parse().map_or(count.clone(), whole))),
+    };
+    let counts = [("machines", "machine"), ("shards", "shard"), ("copies", "copy")]
+        .into_iter()
+        .filter_map(count);
+    let kind = Some(draft.kind(part).to_owned()).filter(|kind| kind != "service");
+    kind.into_iter().chain(counts).collect::<Vec<_>>().join(", ")
+}
+
+/// "Shared: zone (3), by all of your own parts".
+fn shared(draft: &Draft, name: &str) -> String {
+    let field = |word| Some(draft.field(&["shared", name, word])).filter(|field| !field.is_empty());
+    let count = field("count").map_or(String::new(), |count| format!(" ({count})"));
+    format!(
+        "Shared: {name}{count}, by {}",
+        field("parts").unwrap_or("all of your own parts".into())
+    )
+}
+
+/// About so many pixels; the letters of East Asia, and pictures, are square.
+fn wide(text: &str) -> f64 {
+    text.chars()
+        .map(|c| {
+            if c >= '\u{2e80}' {
+                12.5
+            } else if c.is_uppercase() {
+                8.5
+            } else {
+                6.1
+            }
+        })
+        .sum()
+}
+
+fn clipped(text: &str, room: f64) -> String {
+    let mut kept: String = text.chars().take(200).collect();
+    if wide(&kept) > room {
+        while wide(&kept) + 10.0 > room && kept.pop().is_some() {}
+        kept.push('…');
+    }
+    kept
+}

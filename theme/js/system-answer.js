@@ -1,0 +1,172 @@
+// @ts-check
+// The answer about a reader's own system: workers share its runs, and what they find is shown as it comes. Names in it are text; only figures,
+// which the module writes and escapes, are markup.
+(() => {
+  const { dsr } = window;
+  const { make } = dsr;
+
+  /** @typedef {{text: string, mark: Record<string, string> | null}} Finding */
+  /** @typedef {{seconds: number, in_time: number | null, parts: object[]}} Moment */
+  /** @typedef {{name: string, struck: number[], lasts: number, moments: Moment[], figure: string}} Fault */
+  /** @typedef {{sections: {title: string, findings: Finding[]}[], caveats?: string[], faults?: (Fault | null)[], rows?: string[][]}} Answer */
+
+  const TITLES = ['promise', 'path', 'bill', 'tail', 'faults', 'whole', 'reverses'];
+  /** A flooded run takes some hundred megabytes in each. */
+  const MOST_WORKERS = 6;
+
+  /** One request to a worker; what it refuses is thrown. @param {any} engine @param {{op: string, [field: string]: unknown}} request */
+  async function ask(engine, { op, ...fields }) {
+    await engine.load();
+    const answer = await engine.ask({ [op]: fields });
+    if (answer.error) throw new Error(answer.error);
+    return answer;
+  }
+
+  /**
+   * Judges a case; crates/system/src/crew.rs says how workers share it. Ends early, after the runs under way, when `signal` says so.
+   * @param {object} request @param {AbortSignal} signal @param {(answer: Answer) => void} show @param {(runs: number) => void} count
+   */
+  async function judge(request, signal, show, count) {
+    const crew = Array.from({ length: Math.min(navigator.hardwareConcurrency || 2, MOST_WORKERS) }, (_, i) => dsr.engine('system', `crew ${i}`));
+    const all = async (/** @type {any} */ order) => {
+      await Promise.all(crew.map(engine => engine.load()));
+      signal.throwIfAborted();
+      const [{ answer, due }] = await Promise.all(crew.map(engine => ask(engine, order)));
+      signal.throwIfAborted();
+      if (answer) show(answer);
+      return due;
+    };
+    let runs = 0;
+    for (let due = await all({ op: 'judge', ...request }); due;) {
+      /** @type {number[][]} */
+      const results = [];
+      let next = 0;
+      await Promise.all(crew.map(async engine => {
+        while (next < due) {
+          const one = next++;
+          results[one] = (await ask(engine, { op: 'run', case: one })).result;
+          signal.throwIfAborted();
+          count(++runs);
+        }
+      }));
+      due = await all({ op: 'take', results });
+    }
+  }
+
+  /** A sentence, with our words as code and a link for each design. @param {string} text */
+  const worded = text => text.split(/(`(?:price|budget|waiting|slots|skips_late|fetches)\b[^`]*`|(?<=\()design \d\d(?=\)))/).map((piece, i) => {
+    if (i % 2 === 0) return piece;
+    if (piece.startsWith('`')) return make('code', {}, piece.slice(1, -1));
+    const href = document.querySelector(`#contents a[data-page^="designs/${piece.slice(-2)}-"]`)?.getAttribute('href');
+    return href ? make('a', { href }, piece) : piece;
+  });
+
+  /** @param {Finding} finding */
+  const marks = ({ mark }) => Object.entries(mark ?? {}).map(([tone, words]) => make('b', { className: `own-mark is-${tone.toLowerCase()}` }, words.toLowerCase()));
+
+  /** @param {Finding} finding */
+  function found(finding) {
+    const lines = finding.text.split('\n');
+    const items = lines.filter(line => line.startsWith('· '));
+    const [head, ...rest] = lines.filter(line => !items.includes(line));
+    return make('div', { className: 'own-finding' }, make('p', {}, ...worded(head), ' ', ...marks(finding)),
+      ...(items.length ? [make('ul', {}, ...items.map(item => make('li', {}, item.slice(2))))] : []), ...rest.map(line => make('p', {}, line)));
+  }
+
+  /** @param {string[][]} rows */
+  const table = ([head, ...rows]) => make('table', {},
+    make('thead', {}, make('tr', {}, make('td'), ...head.slice(1).map((name, i) => make('th', { scope: 'col' }, `${name} (the ${i ? 'second' : 'first'})`)))),
+    make('tbody', {}, ...rows.map(([what, ...cells]) => make('tr', {}, make('th', { scope: 'row' }, what), ...cells.map(cell => make('td', {}, cell))))));
+
+  /** The answer as elements. @param {Answer} answer @param {(fault: Fault, figure: Element) => void} watch */
+  function told({ sections, caveats = [], faults = [], rows }, watch) {
+    const each = (rows ? ['ahead'] : TITLES).map((title, i) => {
+      const findings = sections[i]?.findings.map(found) ?? [];
+      if (title === 'faults') faults.forEach((fault, f) => {
+        if (!fault) return;
+        const figure = make('div', { className: 'own-course', innerHTML: fault.figure });
+        findings[f].append(figure, make('button', { type: 'button', className: 'btn quiet', ariaLabel: `Watch it happen: ${fault.name}`, onclick: () => watch(fault, figure) }, 'Watch it happen'));
+      });
+      return make('div', { className: `own-question own-${title}` }, make('h3', {}, rows ? 'Which is ahead' : `${i + 1}. ${title[0].toUpperCase()}${title.slice(1)}`),
+        ...(findings.length ? findings : [make('p', { className: 'unit' }, 'Not run yet.')]));
+    });
+    return [...(rows ? [table(rows)] : []), ...each, ...caveats.map(words => make('p', { className: 'knob-help' }, words))];
+  }
+
+  /** The verdicts alone, each with what it is about. @param {Answer} answer */
+  const verdicts = ({ sections }) => sections.flatMap(({ title, findings }) => findings.filter(finding => finding.mark).map((finding, i) => {
+    const about = { promise: i ? 'Work in a queue' : 'Promise', whole: 'Availability' }[title] ?? `Fault, ${finding.text.split(':')[0].toLowerCase()}`;
+    return make('li', {}, `${about}: `, ...marks(finding));
+  }));
+
+  /** Plays a fault in the picture, and marks the moment in its figure. */
+  class Player {
+    /** @param {(moment: {parts: object[], struck: number[]} | null) => Promise<unknown>} draw */
+    constructor(draw) {
+      this.draw = draw;
+      this.title = make('p', { className: 'own-watched' });
+      this.now = make('p', { className: 'own-now' });
+      this.slider = make('input', { type: 'range', min: 0, ariaLabel: 'Moment', oninput: () => this.#play(false) });
+      this.button = make('button', { type: 'button', className: 'btn quiet', onclick: () => this.#play(!this.timer, true) });
+      this.el = make('div', { className: 'own-player', hidden: true }, this.title,
+        make('div', { className: 'own-buttons' }, this.button, this.slider, make('button', { type: 'button', className: 'link', onclick: () => this.#leave() }, 'Close')), this.now);
+    }
+
+    /** @param {Fault} fault @param {Element} figure */
+    open(fault, figure) {
+      this.close();
+      this.watched = { fault, figure };
+      this.title.textContent = `The run in which ${fault.name}`;
+      Object.assign(this.slider, { max: fault.moments.length - 1, value: 0 });
+      this.el.hidden = false;
+      this.button.focus();
+      this.#play(!matchMedia('(prefers-reduced-motion: reduce)').matches);
+    }
+
+    close() {
+      clearInterval(this.timer);
+      this.watched?.figure.querySelector('.f-moments')?.replaceChildren();
+      this.timer = this.watched = undefined;
+      this.el.hidden = true;
+    }
+
+    #leave() {
+      /** @type {HTMLElement | undefined} */ (this.watched?.figure.nextElementSibling)?.focus();
+      this.close();
+      void this.draw(null);
+    }
+
+    /** @param {boolean} plays @param {boolean} [anew] from the beginning, if it has ended */
+    #play(plays, anew) {
+      clearInterval(this.timer);
+      const { slider } = this;
+      if (plays && anew && slider.value === slider.max) slider.value = 0;
+      const step = () => {
+        slider.stepUp();
+        if (slider.value === slider.max) this.#play(false); else this.#show();
+      };
+      this.timer = plays ? setInterval(step, 200) : undefined;
+      this.button.textContent = plays ? 'Pause' : 'Play';
+      this.#show();
+    }
+
+    #show() {
+      const moment = this.watched?.fault.moments[this.slider.value];
+      if (!this.watched || !moment) return;
+      const { fault, figure } = this.watched;
+      const { seconds, in_time: inTime, parts } = moment;
+      const isIn = seconds > 0 && seconds <= fault.lasts;
+      const span = (/** @type {number} */ s) => `${Math.round(s).toLocaleString('en-GB')} s`;
+      const when = seconds <= 0 ? `${span(Math.abs(seconds))} before the fault` : isIn ? `${span(seconds)} into the fault` : `${span(seconds - fault.lasts)} after the fault`;
+      this.slider.ariaValueText = this.now.textContent = inTime === null ? when : `${when}: ${Math.round(100 * inTime)} % are answered in time`;
+      void this.draw({ parts, struck: isIn ? fault.struck : [] });
+      const axis = /** @type {SVGGElement | null} */ (figure.querySelector('.f-moments'));
+      if (!axis) return;
+      const [[from, to], [left, right, y1, y2]] = [axis.dataset.seconds, axis.dataset.pixels].map(list => (list ?? '').split(' ').map(Number));
+      const x = left + (right - left) * (seconds - from) / (to - from);
+      axis.innerHTML = `<line x1="${x}" x2="${x}" y1="${y1}" y2="${y2}"/>`;
+    }
+  }
+
+  dsr.system = Object.assign(dsr.system ?? {}, { ask, judge, told, verdicts, Player });
+})();

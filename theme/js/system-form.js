@@ -1,0 +1,203 @@
+// @ts-check
+// A reader's own system as a form. The module says which groups and fields there are; here they are kept in step with it, so that the field
+// in which somebody types stays the same element.
+(() => {
+  const { dsr } = window;
+  const { make } = dsr;
+
+  /** @typedef {{path: string[], value: string, hint: string, is_first: boolean, choices: string[]}} Field */
+  /** @typedef {{path: string[], title: string, fields: Field[]}} Group */
+  /** @typedef {{line: number, what: string, key: string}} Mistake */
+  /** @typedef {{text: string, form: {groups: Group[], missing: string[]} | null, picture: string | null, mistake: Mistake | null, assumed: [string, string][] | null}} Look */
+
+  let ids = 0;
+
+  /** Makes these the children, and moves none that stands in its place. @param {Element} parent @param {Element[]} children */
+  function arrange(parent, children) {
+    Array.from(parent.children).filter(child => !children.includes(child)).forEach(child => child.remove());
+    children.forEach((child, i) => parent.children[i] === child || parent.insertBefore(child, parent.children[i] ?? null));
+  }
+
+  /** A control with its word, what it says, and room for what is wrong. @param {string} word @param {string} hint @param {HTMLElement} control */
+  function labelled(word, hint, control) {
+    control.id = `own-${++ids}`;
+    control.setAttribute('aria-describedby', `${control.id}-hint`);
+    return make('div', { className: 'own-field' }, make('label', { htmlFor: control.id }, word), control,
+      make('div', { id: `${control.id}-hint` }, make('p', { className: 'knob-help' }, hint), make('p', { className: 'knob-wrong', hidden: true })));
+  }
+
+  /** @param {Element} field @param {string} what */
+  function complain(field, what) {
+    Object.assign(/** @type {Element} */ (field.querySelector('.knob-wrong')), { textContent: what, hidden: !what });
+    field.querySelector('input, select')?.setAttribute('aria-invalid', String(Boolean(what)));
+  }
+
+  const typed = (/** @type {Record<string, any>} */ props) => make('input', { type: 'text', maxLength: 120, autocomplete: 'off', autocapitalize: 'off', spellcheck: false, ...props });
+
+  class Form {
+    /** @param {(change: object, by?: Element) => Promise<string | undefined>} change gives the reason where it is refused */
+    constructor(change) {
+      this.change = change;
+      /** By their whole names. @type {Map<string, any>} */
+      this.groups = new Map();
+      /** @type {Map<string, string>} */
+      this.assumed = new Map();
+      /** @type {Look | null} */
+      this.look = null;
+      this.list = make('div');
+      this.missing = make('div', { className: 'own-buttons' });
+      this.broken = make('p', { hidden: true }, 'The form can be shown once the text is mended.');
+      const add = (/** @type {string} */ table, /** @type {string} */ words) => make('button', { type: 'button', className: 'btn quiet', onclick: () => this.#add(table) }, words);
+      this.adding = make('div', { className: 'own-buttons' }, add('part', 'Add a part'), add('shared', 'Add something shared'), add('fault', 'Add a fault'));
+      this.el = make('div', { className: 'own-form' }, this.broken, this.list, this.missing, this.adding);
+    }
+
+    /** Another description comes: nothing of this one stays open. */
+    clear() {
+      this.groups.clear();
+      this.assumed.clear();
+    }
+
+    /** @param {Look} look */
+    show(look) {
+      this.look = look;
+      // While there is a mistake, nobody knows what is assumed; mostly it is what it was.
+      if (look.assumed) this.assumed = new Map(look.assumed);
+      this.broken.hidden = !(this.adding.hidden = !look.form);
+      const before = this.groups;
+      this.groups = new Map();
+      for (const group of look.form?.groups ?? []) {
+        const key = JSON.stringify(group.path);
+        const el = before.get(key) ?? this.#group(group, !before.size && (group.path[0] ?? 'load') === 'load');
+        this.groups.set(key, Object.assign(el, { group }));
+        this.#fill(el);
+      }
+      arrange(this.list, [...this.groups.values()]);
+      this.missing.replaceChildren(...(look.form?.missing ?? []).map(name => make('button', { type: 'button', className: 'btn', onclick: () => this.#add('part', name) }, `Describe “${name}”`)));
+    }
+
+    /** Goes to the word or table of that whole name, and says whether there is one. @param {string} key */
+    reveal(key) {
+      const el = this.#about(key);
+      if (!el) return false;
+      el.open = true;
+      this.#fill(el);
+      const field = this.#fieldOf(el, key);
+      field?.closest('details').setAttribute('open', '');
+      (field ?? el).querySelector('input, select, summary').focus();
+      return true;
+    }
+
+    /** The group with the longest name that a key begins with. @param {string} key */
+    #about(key) {
+      const name = (/** @type {any} */ el) => el.group.path.map((/** @type {string} */ piece) => `${piece}.`).join('');
+      return [...this.groups.values()].filter(el => key && `${key}.`.startsWith(name(el))).sort((a, b) => name(b).length - name(a).length)[0];
+    }
+
+    /** @param {any} el @param {string} key */
+    #fieldOf(el, key) {
+      return [...el.fields].find(([name]) => `${name}.`.startsWith(`${key}.`) && key !== el.group.path.join('.'))?.[1];
+    }
+
+    /** @param {string} table @param {string} [name] */
+    async #add(table, name) {
+      const isNamed = name !== undefined;
+      for (let n = 1; name === undefined || this.groups.has(JSON.stringify([table, name])); n += 1) name = `${table}-${n}`;
+      await this.change({ add: { path: [table, name] } });
+      if (this.reveal(`${table}.${name}`)) this.groups.get(JSON.stringify([table, name])).querySelectorAll('input, select')[Number(isNamed)]?.focus();
+    }
+
+    /** @param {Group} group @param {boolean} open */
+    #group({ path, title }, open) {
+      const kind = path.length === 2 ? [make('span', { className: 'unit' }, `${path[0]} `)] : [];
+      const el = make('details', { className: `own-group own-${path[0] ?? 'whole'}`, open, ontoggle: () => this.#fill(el) },
+        make('summary', {}, ...kind, make('bdi', {}, title), make('span', { className: 'own-brief' })));
+      return Object.assign(el, { fields: new Map() });
+    }
+
+    // What is closed has no fields: fifty parts have some thousands.
+    /** @param {any} el */
+    #fill(el) {
+      /** @type {Group} */
+      const { path, fields } = el.group;
+      const mistake = this.look?.mistake && this.#about(this.look.mistake.key) === el ? this.look.mistake : null;
+      const given = fields.filter(field => field.value);
+      el.querySelector('.own-brief').textContent = mistake ? 'has a mistake' : given.slice(0, 3).map(field => `${field.path.at(-1)} ${field.value}`).join(' · ');
+      el.classList.toggle('is-wrong', Boolean(mistake));
+      if (!el.open) return;
+      if (!el.first) this.#body(el, given.some(field => !field.is_first));
+      const before = el.fields;
+      el.fields = new Map(fields.map(field => {
+        const key = [...path, ...field.path].join('.');
+        return [key, this.#field(before.get(key), [...path, ...field.path], field)];
+      }));
+      const all = [...el.fields.values()];
+      arrange(el.first, [el.naming, ...all.filter((_, i) => fields[i].is_first)].filter(Boolean));
+      arrange(el.further, all.filter((_, i) => !fields[i].is_first));
+      el.further.parentElement.hidden = !el.further.children.length;
+      const wrong = mistake && this.#fieldOf(el, mistake.key);
+      // The field says which word is meant, and how one is written.
+      const what = mistake?.what.replace(/^.*?: /, start => (mistake.key.startsWith(start.slice(0, -2)) ? '' : start)).replace(/ Write, for example: .*/, '') ?? '';
+      all.forEach(field => complain(field, field === wrong ? what : ''));
+      Object.assign(el.wrong, { textContent: what, hidden: !mistake || Boolean(wrong) });
+    }
+
+    /** @param {any} el @param {boolean} open */
+    #body(el, open) {
+      const { path, title } = el.group;
+      const [first, further] = [0, 1].map(() => make('div', { className: 'own-fields' }));
+      Object.assign(el, { first, further, wrong: make('p', { className: 'knob-wrong' }) });
+      el.append(el.wrong, first, make('details', { open }, make('summary', {}, 'More words'), further));
+      if (path.length < 2) return;
+      const remove = async () => {
+        const next = el.previousElementSibling?.querySelector('summary');
+        await this.change({ remove: { path } });
+        if (!el.isConnected) next?.focus();
+      };
+      el.append(make('button', { type: 'button', className: 'link', onclick: remove }, path[0] === 'call' ? 'Empty all fields of this call' : `Remove “${title}”`));
+      if (path[0] === 'call') return;
+      const name = typed({ value: title });
+      name.onchange = async () => {
+        const to = name.value.trim();
+        const at = () => [...el.querySelectorAll('input, select')].indexOf(document.activeElement);
+        // The group under the new name is another element: the hand goes on where it has moved to.
+        await new Promise(yes => setTimeout(yes));
+        const hand = at();
+        const refused = await this.change({ rename: { path, to } });
+        complain(el.naming, refused ?? '');
+        const renamed = this.groups.get(JSON.stringify([path[0], to]));
+        if (refused || !renamed) return;
+        renamed.open = true;
+        this.#fill(renamed);
+        renamed.querySelectorAll('input, select')[hand]?.focus();
+      };
+      el.naming = labelled('name', path[0] === 'shared' ? 'a zone, a login, a release' : 'what you call it', name);
+    }
+
+    /** @param {any} el @param {string[]} path @param {Field} field */
+    #field(el, path, { value, hint, choices, path: below }) {
+      if (!el) {
+        const control = choices.length ? make('select') : typed(below[0] === 'asks' || below[0] === 'parts' ? { maxLength: 5000 } : {});
+        control.oninput = () => this.change({ set: { path, to: control.value } }, control);
+        // Left, it shows how it was understood.
+        control.onblur = () => this.change({}).then(() => document.activeElement === control || Object.assign(control, { value: el.value }));
+        el = labelled(below.join(' '), hint, control);
+        el.dataset.key = path.join('.');
+      }
+      const control = el.children[1];
+      const usual = this.assumed.get(path.join('.'));
+      const placeholder = usual ? `assumed: ${usual}` : '';
+      if (control instanceof HTMLSelectElement) {
+        const options = [...new Set(['', ...choices, value])].map(choice => new Option(choice || placeholder || '–', choice));
+        if (options.map(option => option.text).join() !== [...control.options].map(option => option.text).join()) control.replaceChildren(...options);
+        control.value = value;
+      } else {
+        control.placeholder = placeholder;
+        if (document.activeElement !== control) control.value = value;
+      }
+      return Object.assign(el, { value });
+    }
+  }
+
+  dsr.system = Object.assign(dsr.system ?? {}, { Form });
+})();

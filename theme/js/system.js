@@ -1,0 +1,360 @@
+// @ts-check
+// <own-system>: a reader's descriptions, each as a form and as a text, with its picture and its answer. The text is what is kept, under a key
+// of its own; an example becomes the reader's with the first change. docs/page-markup.md has the keys.
+(() => {
+  const { dsr } = window;
+  const { make, store, files, system } = dsr;
+  const KEY = 'dsr.system.';
+  /** Bytes of a description; fifty parts with every word take a fifth of it. */
+  const LARGEST = 256 * 1024;
+  /** Milliseconds for which a hand must rest before the answer follows it. */
+  const REST = 700;
+  const EMPTY = 'name = "My system"\n';
+
+  const button = (/** @type {string} */ words, /** @type {() => unknown} */ onclick, className = 'link') => make('button', { type: 'button', className, onclick }, words);
+  const nameOf = (/** @type {string} */ text) => /^\s*name\s*=\s*(["'])(.+)\1/m.exec(text)?.[2].replace(/\\(["\\])/g, '$1').slice(0, 60) ?? 'Without a name';
+  const own = () => store.keys().filter((/** @type {string} */ key) => key.startsWith(KEY));
+
+  class OwnSystem extends HTMLElement {
+    /** The description at hand: a key of the store, or the name of an example. */
+    key = '';
+    text = '';
+    /** @type {Map<string, string>} */
+    examples = new Map();
+    /** The texts before each change, and the control that made the last. @type {string[]} */
+    earlier = [];
+    /** @type {Element | undefined} */
+    hand;
+    /** Changes are made one after the other. @type {Promise<any>} */
+    queue = Promise.resolve();
+    /** @type {any} */
+    look = null;
+    /** Does the answer follow each change? */
+    follows = false;
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    resting;
+    judging = new AbortController();
+
+    engine = dsr.engine('system');
+    form = new system.Form((/** @type {object} */ change, /** @type {Element} */ by) => this.#change(change, by));
+    player = new system.Player((/** @type {object | null} */ moment) => this.#watch(moment));
+    chosen = make('select', { onchange: () => this.#open(this.chosen.value) });
+    other = make('select', { onchange: () => this.#judge() });
+    seed = make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9, onchange: () => this.#judge() });
+    area = make('textarea', { ariaLabel: 'The description as a text', spellcheck: false, wrap: 'off', autocapitalize: 'off', oninput: () => this.#write(this.area.value, this.area) });
+    file = make('input', { type: 'file', accept: '.toml,text/plain', hidden: true, onchange: () => this.#bring() });
+    undo = button('Undo', () => this.#undo());
+    discard = button('Delete', () => this.#delete());
+    start = button('Judge it', () => this.#press(), 'btn');
+    printing = button('Print for a review', () => this.#print(), 'btn quiet');
+    said = make('p', { className: 'own-said', role: 'status' });
+    wrong = make('p', { className: 'own-wrong', role: 'status' });
+    state = make('span', { role: 'status' });
+    runs = make('span', { className: 'unit' });
+    picture = make('div', { className: 'own-picture' });
+    verdicts = make('ul', { className: 'own-verdicts' });
+    answer = make('div', { className: 'own-answer' });
+    paper = make('div', { className: 'own-paper' });
+    panels = {
+      Form: this.form.el,
+      Text: make('div', {}, this.area),
+      Answer: make('div', {}, make('div', { className: 'own-buttons own-how' }, make('label', {}, 'Hold it against ', this.other), make('label', {}, 'Seed ', this.seed), this.printing), this.answer),
+    };
+    tabs = Object.keys(this.panels).map(name => button(name, () => this.#turn(name), 'scene'));
+
+    async connectedCallback() {
+      if (document.documentElement.classList.contains('print-page') || this.key) return;
+      try {
+        this.examples = new Map([...(await system.ask(this.engine, { op: 'examples' })).examples, ['empty', EMPTY]]);
+      } catch (error) {
+        this.said.textContent = `The form cannot be shown: ${/** @type {Error} */ (error).message}. In a clone of the book, the terminal gives the same answer.`;
+        this.prepend(this.said);
+        return dsr.late.online(() => this.connectedCallback());
+      }
+      this.replaceChildren(
+        make('div', { className: 'own-buttons own-top' }, make('label', {}, 'Description ', this.chosen), button('Open a file', () => this.file.click()),
+          button('Save as a file', () => this.#save()), button('Make a copy', () => this.#copy()), this.discard, this.undo, this.file),
+        this.said,
+        make('div', { className: 'own-both' },
+          make('div', { className: 'own-side', role: 'group', ariaLabel: 'The picture and the verdicts', tabIndex: 0 },
+            make('div', { className: 'own-buttons' }, this.start, this.state, this.runs), this.wrong, this.verdicts, this.player.el, this.picture),
+          make('div', { className: 'own-main' }, make('div', { className: 'lab-scenes' }, ...this.tabs), ...Object.values(this.panels))),
+        this.paper);
+      this.classList.add('is-open');
+      this.#turn('Form');
+      const last = store.get('dsr.last-system');
+      await this.#open(own().includes(last) ? last : own().at(-1) ?? 'checkout');
+      let width = this.#width();
+      new ResizeObserver(() => {
+        if (width !== (width = this.#width()) && !this.player.watched) void this.#then(() => this.#show(this.text));
+      }).observe(this.picture);
+      // Another tab has written.
+      addEventListener('storage', ({ key, newValue }) => {
+        if (key === this.key && newValue !== null && newValue !== this.text) void this.#then(() => this.#show(newValue).then(() => this.#changed()));
+        else this.#list();
+      });
+    }
+
+    #width() {
+      return this.picture.clientWidth || 360;
+    }
+
+    /** Does the work after all that came before. Gives the reason if it fails. @param {() => Promise<unknown>} work @returns {Promise<string | undefined>} */
+    #then(work) {
+      this.queue = this.queue.then(work).then(() => undefined, (/** @type {Error} */ error) => (this.said.textContent = `That was not done: ${error.message}.`, error.message));
+      return this.queue;
+    }
+
+    /** @param {string} name */
+    #turn(name) {
+      Object.entries(this.panels).forEach(([of, panel], i) => {
+        panel.hidden = of !== name;
+        this.tabs[i].ariaPressed = String(of === name);
+      });
+    }
+
+    // ------------------------------------------------------------------------------------------------------------ the descriptions
+
+    /** @param {string} key @returns {string} */
+    #textOf(key) {
+      return this.examples.get(key) ?? store.get(key) ?? '';
+    }
+
+    #list() {
+      const groups = (/** @type {string} */ but) => /** @type {[string, string[]][]} */ ([['Yours', own()], ['Examples', [...this.examples.keys()]]]).map(([label, keys]) => {
+        const option = (/** @type {string} */ key) => new Option(key === 'empty' ? 'An empty one' : label === 'Yours' ? nameOf(this.#textOf(key)) : `Example: ${key}`, key);
+        return make('optgroup', { label }, ...keys.filter(key => !but || (key !== but && key !== 'empty')).map(option));
+      }).filter(group => group.children.length);
+      const other = this.other.value;
+      this.chosen.replaceChildren(...groups(''));
+      this.chosen.value = this.key;
+      this.other.replaceChildren(new Option('nothing', ''), ...groups(this.key));
+      this.other.value = other;
+      if (this.other.selectedIndex < 0) this.other.value = '';
+      this.discard.hidden = !this.key.startsWith(KEY);
+      this.undo.hidden = !this.earlier.length;
+    }
+
+    /** @param {string} key */
+    #open(key) {
+      return this.#then(async () => {
+        Object.assign(this, { key, earlier: [], hand: undefined, follows: false });
+        this.said.textContent = this.other.value = '';
+        if (key.startsWith(KEY)) store.set('dsr.last-system', key);
+        this.form.clear();
+        this.#stop('');
+        this.#forget();
+        await this.#show(this.#textOf(key));
+      });
+    }
+
+    /** Keeps a text, under a new key where none is given. @param {string} text @param {string} [key] */
+    #keep(text, key = KEY + Date.now().toString(36)) {
+      const trouble = store.set(key, text);
+      store.set('dsr.last-system', key);
+      this.said.textContent = trouble ? `${trouble}: this description lasts only until you leave the page. Save it as a file.` : '';
+      return key;
+    }
+
+    async #bring() {
+      const [file] = this.file.files;
+      this.file.value = '';
+      try {
+        if (file) await this.#open(this.#keep(await files.textOf(file, LARGEST, 'a description')));
+      } catch (error) {
+        this.said.textContent = `${file.name} was not opened: ${/** @type {Error} */ (error).message}.`;
+      }
+    }
+
+    #save() {
+      return this.#then(async () => files.save('my-system.toml', this.text, 'application/toml'));
+    }
+
+    async #copy() {
+      await this.queue;
+      const first = this.key;
+      await this.#open(this.#keep(this.text));
+      await this.#change({ set: { path: ['name'], to: `${nameOf(this.text)}, changed` } });
+      this.other.value = first;
+      this.said.textContent ||= 'This is the copy. Change it, and “Judge it” holds it against the other.';
+    }
+
+    async #delete() {
+      const { key, text } = this;
+      store.remove(key);
+      await this.#open(own().at(-1) ?? 'checkout');
+      const back = button('Bring it back', () => this.#open(this.#keep(text, key)));
+      this.said.replaceChildren(`“${nameOf(text)}” is deleted. `, back);
+      back.focus();
+    }
+
+    // ------------------------------------------------------------------------------------------------------------------- writing
+
+    /**
+     * A change in the form. What is typed into one field is one change, and each letter of it starts from the text before the first: so a field
+     * that is emptied and filled again keeps its place and its comment. An empty change ends that.
+     * @param {object} change @param {Element} [by]
+     */
+    #change(change, by) {
+      return this.#then(async () => {
+        if (!Object.keys(change).length) return void (this.hand = undefined);
+        await this.#step(by && by === this.hand ? this.earlier.at(-1) ?? this.text : this.text, by, change);
+      });
+    }
+
+    /** @param {string} text @param {Element} by */
+    #write(text, by) {
+      return this.#then(async () => {
+        if (text.length > LARGEST) throw new Error(`a description may have ${LARGEST / 1024} KB at most`);
+        if (text === this.area.value) await this.#step(text, by);
+      });
+    }
+
+    /** @param {string} text @param {Element} [by] @param {object} [change] */
+    async #step(text, by, change) {
+      const before = this.text;
+      await this.#show(text, change, by);
+      if (!by || by !== this.hand) this.earlier.push(before);
+      this.hand = by;
+      this.#written();
+    }
+
+    #undo() {
+      return this.#then(async () => {
+        this.hand = undefined;
+        await this.#show(this.earlier.pop() ?? this.text);
+        if (!this.earlier.length) this.chosen.focus();
+        this.#written();
+      });
+    }
+
+    #written() {
+      this.key = this.#keep(this.text, this.key.startsWith(KEY) ? this.key : undefined);
+      this.#list();
+      this.#changed();
+    }
+
+    /** Makes it the text at hand, with the change, and shows it. @param {string} text @param {object} [change] @param {Element} [by] */
+    async #show(text, change, by) {
+      const look = await system.ask(this.engine, { op: 'look', text, change, width: this.#width() });
+      Object.assign(this, { look, text: look.text });
+      if (by !== this.area) this.area.value = look.text;
+      this.player.close();
+      this.form.show(look);
+      // While the text is no TOML, the last picture stays.
+      if (look.picture) this.picture.innerHTML = look.picture;
+      this.picture.classList.toggle('is-old', !look.picture);
+      this.wrong.replaceChildren(...(look.mistake ? [`Line ${look.mistake.line}: ${look.mistake.what} `, button('Go there', () => this.#goToMistake())] : []));
+      this.#list();
+      this.dispatchEvent(new CustomEvent('dsr:picture'));
+    }
+
+    #goToMistake() {
+      const { key, line } = this.look.mistake;
+      if (this.panels.Text.hidden) {
+        this.#turn('Form');
+        if (key === '' && this.look.form) return this.form.adding.firstChild.focus();
+        if (this.form.reveal(key)) return;
+      }
+      this.#turn('Text');
+      const lines = this.text.split('\n');
+      const from = lines.slice(0, line - 1).reduce((sum, one) => sum + one.length + 1, 0);
+      this.area.setSelectionRange(from, from + (lines[line - 1] ?? '').length);
+      this.area.focus();
+    }
+
+    // ------------------------------------------------------------------------------------------------------------------- judging
+
+    #forget() {
+      this.answer.replaceChildren(make('p', {}, 'What do you expect: does it keep its promise, and does it come back after a fault? Decide first, and then press “Judge it”.'));
+      this.verdicts.replaceChildren();
+      this.classList.remove('is-stale');
+      this.printing.hidden = true;
+    }
+
+    #changed() {
+      if (!this.follows && !this.answer.querySelector('h3')) return;
+      this.classList.add('is-stale');
+      this.#stop(this.answer.querySelector('h3') ? 'The answer is from before the change.' : '');
+      if (this.follows && !this.look.mistake) this.resting = setTimeout(() => this.#judge(), REST);
+    }
+
+    /** @param {string} why */
+    #stop(why) {
+      clearTimeout(this.resting);
+      this.judging.abort();
+      this.start.textContent = 'Judge it';
+      this.state.textContent = why;
+      this.runs.textContent = '';
+    }
+
+    async #press() {
+      await this.queue;
+      if (this.start.textContent === 'Stop') {
+        this.follows = false;
+        return this.#stop('Stopped.');
+      }
+      if (this.look.mistake) return this.#goToMistake();
+      this.#turn('Answer');
+      await this.#judge();
+    }
+
+    async #judge() {
+      this.#stop('');
+      if (this.look.mistake) return;
+      if (!/^\d+$/.test(this.seed.value.trim())) return this.#stop('The seed is to be a whole number.');
+      const { signal } = this.judging = new AbortController();
+      // The other one is the first, whose load and promises hold for both: the one at hand is the proposal.
+      const [text, against] = this.other.value ? [this.#textOf(this.other.value), this.text] : [this.text];
+      const request = { text, against, seed: Number(this.seed.value), width: Math.min(this.tabs[0].parentElement.clientWidth, 520) };
+      this.follows = true;
+      this.start.textContent = 'Stop';
+      this.state.textContent = against ? 'Running both …' : 'Running an ordinary day …';
+      const show = (/** @type {any} */ answer) => {
+        const isNew = !answer.faults || answer.sections.length < 7;
+        const parts = system.told(answer, (/** @type {object} */ fault, /** @type {Element} */ figure) => this.player.open(fault, figure));
+        // The last question comes when somebody may be reading or watching the others.
+        if (isNew) this.answer.replaceChildren(...parts); else this.answer.children[6].replaceWith(parts[6]);
+        this.verdicts.replaceChildren(...system.verdicts(answer));
+        this.classList.remove('is-stale');
+        this.printing.hidden = false;
+        this.state.textContent = answer.faults ? 'Turning every number …' : 'Trying faults …';
+      };
+      try {
+        await system.judge(request, signal, show, (/** @type {number} */ runs) => { this.runs.textContent = `${runs} runs`; });
+        this.#stop('Done. It follows your changes.');
+      } catch (error) {
+        if (signal.aborted) return;
+        this.#forget();
+        this.#stop(`There is no answer: ${/** @type {Error} */ (error).message}.`);
+      }
+    }
+
+    /** @param {object | null} moment */
+    async #watch(moment) {
+      const { picture } = await system.ask(this.engine, { op: moment ? 'watch' : 'look', text: this.text, width: this.#width(), ...moment });
+      if (Boolean(moment) === Boolean(this.player.watched)) this.picture.innerHTML = picture;
+    }
+
+    // Two sides of A4: the answer beside the picture, and then the description with what is assumed.
+    async #print() {
+      if (this.classList.contains('is-stale')) return void (this.said.textContent = 'The answer is from before the last change. Judge it again, and then print it.');
+      const { picture } = await system.ask(this.engine, { op: 'look', text: this.text, width: 270 });
+      const copy = (/** @type {string} */ markup) => make('div', { innerHTML: markup.replaceAll(/(id="|labelledby="|-title )own-/g, '$1paper-') });
+      const texts = [...(this.other.value ? [this.#textOf(this.other.value)] : []), this.text];
+      const tables = texts.flatMap(text => text.replace(/^\s*#.*\n/gm, '').split(/\n+(?=\s*\[)/)).map(table => make('pre', {}, table.trim().replace(/ {2,}#/g, ' #')));
+      const assumed = new Set(this.look.assumed.map((/** @type {string[]} */ [key, value]) => `${key.split('.').at(-1)} ${value}`));
+      this.paper.replaceChildren(make('h1', {}, nameOf(this.text)), copy(picture), copy(this.answer.innerHTML),
+        make('h2', {}, 'The description'), make('div', { className: 'own-tables' }, ...tables),
+        make('p', {}, `Assumed where it is silent: ${[...assumed].join('; ') || 'nothing'}. Seed ${this.seed.value}. The page “Your own system” of Distributed Systems Reasoning says what the model leaves out.`));
+      document.documentElement.classList.add('own-printing');
+      addEventListener('afterprint', () => {
+        document.documentElement.classList.remove('own-printing');
+        this.paper.replaceChildren();
+      }, { once: true });
+      print();
+    }
+  }
+
+  customElements.define('own-system', OwnSystem);
+})();
