@@ -72,6 +72,7 @@ async function writing(browser, base) {
   await page.press('part stock');
   await page.fill(field('part.stock.takes.p50'), '5');
   check(/unit/.test(await page.text('.own-field[data-key="part.stock.takes.p50"] .knob-wrong')), 'a missing unit is not told at its field');
+  check((await page.$$('.own-form .knob-wrong:not([hidden])')).length === 1, 'a mistake is told at more than its field');
   await page.sound('a mistake in the form');
   await page.press('part stock');
   await page.press('Judge it');
@@ -88,13 +89,13 @@ async function writing(browser, base) {
   await page.press('Text');
   await page.$eval('own-system textarea', el => { el.focus(); el.setSelectionRange(0, 0); });
   await page.keyboard.type('oops\n');
-  await eventually(page, () => document.querySelector('.own-wrong').textContent.startsWith('Line 1:'), 'a mistake in the text has no line');
+  await eventually(page, () => document.querySelector('.own-side .own-wrong').textContent.startsWith('Line 1:'), 'a mistake in the text has no line');
   await page.sound('a mistake in the text');
 
   await page.bring('windows.toml', Buffer.from(`\ufeff${source('src/ready/login.toml').replaceAll('\n', '\r\n')}`, 'utf16le'));
   check(await page.written() === source('src/ready/login.toml'), 'a file from Windows is not opened as it was written');
-  await page.bring('large.toml', '#'.repeat(300_000));
-  check(/256 KB at most/.test(await page.text('.own-said')), 'a file above the limit is not refused in words');
+  await page.bring('large.toml', '#'.repeat(1_100_000));
+  check(/1 MB at most/.test(await page.text('.own-said')), 'a file above the limit is not refused in words');
   const kept = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith('dsr.system.')).sort().map(([, text]) => text));
   check((await kept()).join() === [`oops\n${changed}`, source('src/ready/login.toml')].join(), 'opening a file has replaced a description');
   await page.press('Delete');

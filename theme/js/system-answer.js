@@ -7,7 +7,7 @@
 
   /** @typedef {{text: string, mark: Record<string, string> | null}} Finding */
   /** @typedef {{seconds: number, in_time: number | null, parts: object[]}} Moment */
-  /** @typedef {{name: string, struck: number[], lasts: number, moments: Moment[], figure: string}} Fault */
+  /** @typedef {{label: string, in_time: string, name: string, struck: number[], lasts: number, moments: Moment[], figure: string}} Fault */
   /** @typedef {{sections: {title: string, findings: Finding[]}[], caveats?: string[], faults?: (Fault | null)[], rows?: string[][]}} Answer */
 
   const TITLES = ['promise', 'path', 'bill', 'tail', 'faults', 'whole', 'reverses'];
@@ -90,13 +90,15 @@
       return make('div', { className: `own-question own-${title}` }, make('h3', {}, rows ? 'Which is ahead' : `${i + 1}. ${title[0].toUpperCase()}${title.slice(1)}`),
         ...(findings.length ? findings : [make('p', { className: 'unit' }, 'Not run yet.')]));
     });
-    return [...(rows ? [table(rows)] : []), ...each, ...caveats.map(words => make('p', { className: 'knob-help' }, words))];
+    return [...(rows ? [table(rows)] : []), ...each, ...(caveats.length ? [make('div', { className: 'own-question' }, make('h3', {}, 'How it was run'), make('p', {}, caveats.join(' ')))] : [])];
   }
 
   /** The verdicts alone, each with what it is about. @param {Answer} answer */
-  const verdicts = ({ sections }) => sections.flatMap(({ title, findings }) => findings.filter(finding => finding.mark).map((finding, i) => {
-    const about = { promise: i ? 'Work in a queue' : 'Promise', whole: 'Availability' }[title] ?? `Fault, ${finding.text.split(':')[0].toLowerCase()}`;
-    return make('li', {}, `${about}: `, ...marks(finding));
+  const verdicts = ({ sections, faults = [] }) => sections.flatMap(({ title, findings }) => findings.flatMap((finding, i) => {
+    // That a system comes back says little of what its users saw meanwhile.
+    const fault = faults[i] ? `${faults[i].label}: ${faults[i].in_time} in time` : finding.text.split(':')[0];
+    const about = { promise: i ? 'Work in a queue' : 'Promise', whole: 'Availability' }[title] ?? fault;
+    return finding.mark ? [make('li', {}, about, ...marks(finding))] : [];
   }));
 
   /** Plays a fault in the picture, and marks the moment in its figure. */
@@ -119,7 +121,9 @@
       this.title.textContent = `The run in which ${fault.name}`;
       Object.assign(this.slider, { max: fault.moments.length - 1, value: 0 });
       this.el.hidden = false;
-      this.button.focus();
+      this.button.focus({ preventScroll: true });
+      // On a narrow screen the picture is far above.
+      if (getComputedStyle(this.el.parentElement).position !== 'sticky') this.el.scrollIntoView();
       this.#play(!matchMedia('(prefers-reduced-motion: reduce)').matches);
     }
 

@@ -32,6 +32,10 @@
     field.querySelector('input, select')?.setAttribute('aria-invalid', String(Boolean(what)));
   }
 
+  /** What is wrong, without the words that only a text needs: a field shows which word is meant, and how one is written. @param {Mistake} mistake */
+  const plain = ({ what, key }) => what.replace(/^.*?: /, start => (key.startsWith(start.slice(0, -2)) ? '' : start))
+    .replace(/ Write, for example: .*| Begin each with a line .*/, '').replaceAll(/`(\w+)`/g, '“$1”');
+
   const typed = (/** @type {Record<string, any>} */ props) => make('input', { type: 'text', maxLength: 120, autocomplete: 'off', autocapitalize: 'off', spellcheck: false, ...props });
 
   class Form {
@@ -70,10 +74,15 @@
         const key = JSON.stringify(group.path);
         const el = before.get(key) ?? this.#group(group, !before.size && (group.path[0] ?? 'load') === 'load');
         this.groups.set(key, Object.assign(el, { group }));
-        this.#fill(el);
       }
+      this.groups.forEach(el => this.#fill(el));
       arrange(this.list, [...this.groups.values()]);
-      this.missing.replaceChildren(...(look.form?.missing ?? []).map(name => make('button', { type: 'button', className: 'btn', onclick: () => this.#add('part', name) }, `Describe “${name}”`)));
+      if (!this.el.contains(this.missing)) this.list.after(this.missing);
+      // A button that is being pressed must stay the same element.
+      const missing = look.form?.missing ?? [];
+      if (this.missing.dataset.names === JSON.stringify(missing)) return;
+      this.missing.dataset.names = JSON.stringify(missing);
+      this.missing.replaceChildren(...missing.map(name => make('button', { type: 'button', className: 'btn', onclick: () => this.#add('part', name) }, `Describe “${name}”`)));
     }
 
     /** Goes to the word or table of that whole name, and says whether there is one. @param {string} key */
@@ -136,10 +145,12 @@
       arrange(el.further, all.filter((_, i) => !fields[i].is_first));
       el.further.parentElement.hidden = !el.further.children.length;
       const wrong = mistake && this.#fieldOf(el, mistake.key);
-      // The field says which word is meant, and how one is written.
-      const what = mistake?.what.replace(/^.*?: /, start => (mistake.key.startsWith(start.slice(0, -2)) ? '' : start)).replace(/ Write, for example: .*/, '') ?? '';
+      // To ask a part before it is described is the usual way, and no mistake to be told of.
+      const isNext = mistake && this.look?.form?.missing.some(name => mistake.what.includes(`“${name}” is not known`));
+      const what = mistake && !isNext ? plain(mistake) : '';
+      if (isNext) wrong?.append(this.missing); else if (el.contains(this.missing)) this.list.after(this.missing);
       all.forEach(field => complain(field, field === wrong ? what : ''));
-      Object.assign(el.wrong, { textContent: what, hidden: !mistake || Boolean(wrong) });
+      Object.assign(el.wrong, { textContent: what, hidden: !what || Boolean(wrong) });
     }
 
     /** @param {any} el @param {boolean} open */
@@ -199,5 +210,5 @@
     }
   }
 
-  dsr.system = Object.assign(dsr.system ?? {}, { Form });
+  dsr.system = Object.assign(dsr.system ?? {}, { Form, plain });
 })();

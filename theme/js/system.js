@@ -5,8 +5,8 @@
   const { dsr } = window;
   const { make, store, files, system } = dsr;
   const KEY = 'dsr.system.';
-  /** Bytes of a description; fifty parts with every word take a fifth of it. */
-  const LARGEST = 256 * 1024;
+  /** Bytes of a description, as in the terminal. */
+  const LARGEST = 1024 * 1024;
   /** Milliseconds for which a hand must rest before the answer follows it. */
   const REST = 700;
   const EMPTY = 'name = "My system"\n';
@@ -14,6 +14,18 @@
   const button = (/** @type {string} */ words, /** @type {() => unknown} */ onclick, className = 'link') => make('button', { type: 'button', className, onclick }, words);
   const nameOf = (/** @type {string} */ text) => /^\s*name\s*=\s*(["'])(.+)\1/m.exec(text)?.[2].replace(/\\(["\\])/g, '$1').slice(0, 60) ?? 'Without a name';
   const own = () => store.keys().filter((/** @type {string} */ key) => key.startsWith(KEY));
+
+  /** Each assumption once, with all that it is made of: "slots 32: cart, stock". @param {string[][]} assumed */
+  function assumptions(assumed) {
+    /** @type {Map<string, string[]>} */
+    const all = new Map();
+    for (const [key, value] of assumed) {
+      const [table, ...names] = key.split('.');
+      const words = `${names.pop()} ${value}`;
+      all.set(words, [...all.get(words) ?? [], names.join(table === 'call' ? ' → ' : '.') || table]);
+    }
+    return [...all].map(([words, of]) => `${words} (${of.join(', ')})`);
+  }
 
   class OwnSystem extends HTMLElement {
     /** The description at hand: a key of the store, or the name of an example. */
@@ -41,7 +53,7 @@
     chosen = make('select', { onchange: () => this.#open(this.chosen.value) });
     other = make('select', { onchange: () => this.#judge() });
     seed = make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9, onchange: () => this.#judge() });
-    area = make('textarea', { ariaLabel: 'The description as a text', spellcheck: false, wrap: 'off', autocapitalize: 'off', oninput: () => this.#write(this.area.value, this.area) });
+    area = make('textarea', { ariaLabel: 'The description as a text', spellcheck: false, autocapitalize: 'off', oninput: () => this.#write(this.area.value, this.area) });
     file = make('input', { type: 'file', accept: '.toml,text/plain', hidden: true, onchange: () => this.#bring() });
     undo = button('Undo', () => this.#undo());
     discard = button('Delete', () => this.#delete());
@@ -49,6 +61,8 @@
     printing = button('Print for a review', () => this.#print(), 'btn quiet');
     said = make('p', { className: 'own-said', role: 'status' });
     wrong = make('p', { className: 'own-wrong', role: 'status' });
+    wrongText = make('p', { className: 'own-wrong own-below', ariaHidden: 'true' });
+    assumed = make('ul', { className: 'own-assumed' });
     state = make('span', { role: 'status' });
     runs = make('span', { className: 'unit' });
     picture = make('div', { className: 'own-picture' });
@@ -57,7 +71,7 @@
     paper = make('div', { className: 'own-paper' });
     panels = {
       Form: this.form.el,
-      Text: make('div', {}, this.area),
+      Text: make('div', {}, this.area, this.wrongText, make('details', {}, make('summary', {}, 'What is assumed'), this.assumed)),
       Answer: make('div', {}, make('div', { className: 'own-buttons own-how' }, make('label', {}, 'Hold it against ', this.other), make('label', {}, 'Seed ', this.seed), this.printing), this.answer),
     };
     tabs = Object.keys(this.panels).map(name => button(name, () => this.#turn(name), 'scene'));
@@ -111,6 +125,7 @@
         panel.hidden = of !== name;
         this.tabs[i].ariaPressed = String(of === name);
       });
+      this.#complain();
     }
 
     // ------------------------------------------------------------------------------------------------------------ the descriptions
@@ -174,7 +189,10 @@
       await this.queue;
       const first = this.key;
       await this.#open(this.#keep(this.text));
-      await this.#change({ set: { path: ['name'], to: `${nameOf(this.text)}, changed` } });
+      const names = own().map((/** @type {string} */ key) => nameOf(this.#textOf(key)));
+      let n = 1;
+      while (names.includes(`Proposal ${n}: ${nameOf(this.text)}`.slice(0, 60))) n += 1;
+      await this.#change({ set: { path: ['name'], to: `Proposal ${n}: ${nameOf(this.text)}` } });
       this.other.value = first;
       this.said.textContent ||= 'This is the copy. Change it, and “Judge it” holds it against the other.';
     }
@@ -205,7 +223,7 @@
     /** @param {string} text @param {Element} by */
     #write(text, by) {
       return this.#then(async () => {
-        if (text.length > LARGEST) throw new Error(`a description may have ${LARGEST / 1024} KB at most`);
+        if (text.length > LARGEST) throw new Error('a description may have 1 MB at most');
         if (text === this.area.value) await this.#step(text, by);
       });
     }
@@ -244,9 +262,18 @@
       // While the text is no TOML, the last picture stays.
       if (look.picture) this.picture.innerHTML = look.picture;
       this.picture.classList.toggle('is-old', !look.picture);
-      this.wrong.replaceChildren(...(look.mistake ? [`Line ${look.mistake.line}: ${look.mistake.what} `, button('Go there', () => this.#goToMistake())] : []));
+      this.#complain();
+      this.assumed.replaceChildren(...assumptions(look.assumed ?? []).map(words => make('li', {}, words)));
       this.#list();
       this.dispatchEvent(new CustomEvent('dsr:picture'));
+    }
+
+    // The text has lines, and the form has not.
+    #complain() {
+      const { mistake, form } = this.look ?? {};
+      this.wrongText.textContent = mistake ? `Line ${mistake.line}: ${mistake.what}` : '';
+      const words = mistake && form && this.panels.Text.hidden ? [mistake.key.split('.').slice(1).join(', '), system.plain(mistake)].filter(Boolean).join(': ') : this.wrongText.textContent;
+      this.wrong.replaceChildren(...(words ? [`${words} `, button('Go there', () => this.#goToMistake())] : []));
     }
 
     #goToMistake() {
@@ -318,7 +345,7 @@
         this.verdicts.replaceChildren(...system.verdicts(answer));
         this.classList.remove('is-stale');
         this.printing.hidden = false;
-        this.state.textContent = answer.faults ? 'Turning every number …' : 'Trying faults …';
+        this.state.textContent = answer.faults ? 'Trying other numbers …' : 'Trying faults …';
       };
       try {
         await system.judge(request, signal, show, (/** @type {number} */ runs) => { this.runs.textContent = `${runs} runs`; });
@@ -340,13 +367,16 @@
     async #print() {
       if (this.classList.contains('is-stale')) return void (this.said.textContent = 'The answer is from before the last change. Judge it again, and then print it.');
       const { picture } = await system.ask(this.engine, { op: 'look', text: this.text, width: 270 });
-      const copy = (/** @type {string} */ markup) => make('div', { innerHTML: markup.replaceAll(/(id="|labelledby="|-title )own-/g, '$1paper-') });
+      const copy = (/** @type {string} */ innerHTML) => make('div', { innerHTML });
       const texts = [...(this.other.value ? [this.#textOf(this.other.value)] : []), this.text];
-      const tables = texts.flatMap(text => text.replace(/^\s*#.*\n/gm, '').split(/\n+(?=\s*\[)/)).map(table => make('pre', {}, table.trim().replace(/ {2,}#/g, ' #')));
-      const assumed = new Set(this.look.assumed.map((/** @type {string[]} */ [key, value]) => `${key.split('.').at(-1)} ${value}`));
-      this.paper.replaceChildren(make('h1', {}, nameOf(this.text)), copy(picture), copy(this.answer.innerHTML),
-        make('h2', {}, 'The description'), make('div', { className: 'own-tables' }, ...tables),
-        make('p', {}, `Assumed where it is silent: ${[...assumed].join('; ') || 'nothing'}. Seed ${this.seed.value}. The page “Your own system” of Distributed Systems Reasoning says what the model leaves out.`));
+      const described = await Promise.all(texts.map(async text => {
+        const { assumed } = await system.ask(this.engine, { op: 'look', text, width: 270 });
+        const tables = text.split(/\n+(?=\s*\[)/).map(table => make('pre', {}, table.trim().replace(/ {2,}#/g, ' #')));
+        return [make('h2', {}, `${nameOf(text)}, as it was described`), make('div', { className: 'own-tables' }, ...tables),
+          make('p', {}, `Assumed: ${assumptions(assumed ?? []).join('; ') || 'nothing'}.`)];
+      }));
+      this.paper.replaceChildren(make('h1', {}, texts.map(nameOf).join(' against ')), ...(texts.length > 1 ? [] : [copy(picture)]), copy(this.answer.innerHTML), ...described.flat(),
+        make('p', {}, `Seed ${this.seed.value}. The page “Your own system” of Distributed Systems Reasoning says what the model leaves out.`));
       document.documentElement.classList.add('own-printing');
       addEventListener('afterprint', () => {
         document.documentElement.classList.remove('own-printing');

@@ -126,10 +126,12 @@ impl<'a> Answer<'a> {
         ]
     }
 
-    /// The faults that the fifth question tells, in its order; none where the run shows nothing of one.
-    pub(crate) fn told(&self) -> impl Iterator<Item = Option<(String, &Struggle)>> {
-        let one = |(_, struggle): &'_ (_, Struggle)| self.is_telling(struggle).then(|| self.fault(struggle));
-        self.struggles.iter().map(move |both| Some((one(both)?, &both.1)))
+    /// The faults that the fifth question tells, in its order, each with its label and what went wrong; none where the run shows nothing of one.
+    pub(crate) fn told(&self) -> impl Iterator<Item = Option<([String; 2], &Struggle)>> {
+        self.struggles.iter().map(|(class, one)| {
+            self.is_telling(one)
+                .then(|| ([struggle::label(*class, one), self.fault(one)], one))
+        })
     }
 
     /// What a reader must know of how it was simulated.
@@ -334,8 +336,16 @@ impl<'a> Answer<'a> {
             share(*up)
         );
         let text = match 1.0 - up {
-            ..1e-7 => "By the chances given, it is down for less than a second a month: what stops it is not in the description.".into(),
+            ..1e-7 => "By the chances given, it is down for less than a second a month. No real system is: name more of what its parts share.".into(),
             down => format!("It works for {works} of the time, and is down for {} a month.{less}", minutes(down)),
+        };
+        let text = match self
+            .told()
+            .flatten()
+            .any(|(_, struggle)| !struggle.recovery.comes_back())
+        {
+            true => format!("{text} The time in which it stays down after a fault comes on top."),
+            false => text,
         };
         match self.system.up {
             Some(promised) => {

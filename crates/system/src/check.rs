@@ -122,7 +122,7 @@ pub(crate) fn load(system: &System) -> Result<(), Mistake> {
             words::whole(has)
         );
         let what = format!(
-            "“{}” cannot carry its load: {why}. {needs}. Give it more machines, or more `slots`",
+            "“{}” cannot carry its load: {why}. {needs}. Give it more machines or more `slots`; or, if only some requests go to it, give its call a `share`",
             part.name
         );
         return Err(Mistake::of(part, &what));

@@ -211,6 +211,8 @@ pub(crate) enum Struck {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fault {
+    /// Empty, unless the description names it.
+    pub(crate) name: String,
     pub(crate) struck: Struck,
     pub(crate) is: Ill,
     pub(crate) lasts: f64,

@@ -39,7 +39,8 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
     let mut all = Vec::new();
     let has_partners = !system.shared.is_empty() || system.parts.iter().any(|part| part.kind == Kind::ThirdParty);
     for (p, part) in system.parts.iter().enumerate() {
-        let of = |count, is, lasts| Fault { struck: Struck::Machines { part: p, count }, is, lasts };
+        let of =
+            |count, is, lasts| Fault { name: String::new(), struck: Struck::Machines { part: p, count }, is, lasts };
         let every = part.machines();
         if part.kind == Kind::ThirdParty {
             all.push((Class::Correlated, of(every, Ill::Slow(10.0), long)));
@@ -63,7 +64,7 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
     let lost = |s| {
         (
             Class::Correlated,
-            Fault { struck: Struck::Shared(s), is: Ill::Silent, lasts: long },
+            Fault { name: String::new(), struck: Struck::Shared(s), is: Ill::Silent, lasts: long },
         )
     };
     all.extend((0..system.shared.len()).map(lost));

@@ -1,6 +1,6 @@
 //! What follows from a description by arithmetic: how often each part is asked, how busy it is at least, and the bill.
 
-use crate::description::{Call, Copies, Kind, MONTH, Part, System};
+use crate::description::{Call, Copies, Kind, MONTH, Part, Step, System};
 
 /// Rounds after which what goes in circles has settled, or is taken not to.
 const ROUNDS: usize = 1_000;
@@ -61,8 +61,8 @@ pub(crate) fn visits_from(system: &System, passed_on: fn(&Part) -> f64) -> impl 
 }
 
 /// How long a request holds a slot of each part on average, at least: waits and retries come on top. A call counts only where its caller
-/// is sure to wait for its end; with `despite_time_outs` also where it may give up.
-pub(crate) fn held(system: &System, despite_time_outs: bool) -> Vec<f64> {
+/// is sure to wait for its end. With `is_a_guess` every call counts, as if one request of it were waited for: that is no bound, but nearer.
+pub(crate) fn held(system: &System, is_a_guess: bool) -> Vec<f64> {
     let own: Vec<f64> = system
         .parts
         .iter()
@@ -72,7 +72,7 @@ pub(crate) fn held(system: &System, despite_time_outs: bool) -> Vec<f64> {
         let waits = |c: &usize| {
             let call = &system.calls[*c];
             let is_whole = call.needs == 1.0 && call.copies != Copies::Most && call.hedge_after.is_infinite();
-            let counts = is_whole && (despite_time_outs || call.time_out.is_infinite());
+            let counts = is_a_guess || (is_whole && call.time_out.is_infinite());
             if counts {
                 call.share * call.times * answers[call.to].min(call.time_out)
             } else {
@@ -80,15 +80,13 @@ pub(crate) fn held(system: &System, despite_time_outs: bool) -> Vec<f64> {
             }
         };
         let part = &system.parts[p];
-        let steps = part
-            .steps
-            .iter()
-            .filter(|step| !step.any && !matches!(part.kind, Kind::Queue(_)));
-        own[p]
-            + passed_on(part)
-                * steps
-                    .map(|step| step.calls.iter().map(waits).fold(0.0, f64::max))
-                    .sum::<f64>()
+        let of_step = |step: &Step| match (step.any, is_a_guess) {
+            (false, _) => step.calls.iter().map(waits).fold(0.0, f64::max),
+            (true, true) => step.calls.iter().map(waits).fold(f64::INFINITY, f64::min),
+            (true, false) => 0.0,
+        };
+        let steps = part.steps.iter().filter(|_| !matches!(part.kind, Kind::Queue(_)));
+        own[p] + passed_on(part) * steps.map(of_step).sum::<f64>()
     });
     // A cache's slot is free while the store is asked.
     let slot = |p: usize| {
@@ -102,12 +100,8 @@ pub(crate) fn held(system: &System, despite_time_outs: bool) -> Vec<f64> {
 }
 
 /// The share of each part's slots that are in use at the peak, with the times of [`held`].
-pub(crate) fn busy(system: &System, despite_time_outs: bool) -> Vec<f64> {
-    let each = system
-        .parts
-        .iter()
-        .zip(visits(system))
-        .zip(held(system, despite_time_outs));
+pub(crate) fn busy(system: &System, is_a_guess: bool) -> Vec<f64> {
+    let each = system.parts.iter().zip(visits(system)).zip(held(system, is_a_guess));
     each.map(|((part, visits), held)| {
         models::queueing::littles_law(system.load.per_s * visits, held) / (part.machines() * part.slots)
     })

@@ -86,7 +86,7 @@ impl Number {
             .any(|(key, _)| self.key.strip_prefix(key).is_some_and(is_below))
     }
 
-    fn print(&self, value: f64, system: &System) -> String {
+    pub(crate) fn print(&self, value: f64, system: &System) -> String {
         match self.unit {
             Unit::Count => words::whole(value),
             Unit::Seconds => words::given(value),

@@ -308,5 +308,5 @@ fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Mis
     } else {
         table.or("lasts", &TIME, 20.0)?
     };
-    Ok(Fault { struck: Struck::Machines { part, count }, is, lasts })
+    Ok(Fault { name: table.name.into(), struck: Struck::Machines { part, count }, is, lasts })
 }

@@ -77,10 +77,9 @@ impl Count {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Level {
     pub(crate) requests: f64,
-    /// Seconds for which slots were held, of the requests that ended.
+    /// Seconds for which slots were held.
     pub(crate) held: f64,
-    /// At the slice's end: slots in use, requests and items that wait, answers that a cache lacks, and the age of a queue's oldest item in seconds.
-    pub(crate) in_use: f64,
+    /// At the slice's end: requests and items that wait, answers that a cache lacks, and the age of a queue's oldest item in seconds.
     pub(crate) waiting: f64,
     pub(crate) lacks: f64,
     pub(crate) oldest: f64,
@@ -133,7 +132,6 @@ impl Run {
             *sum = Level {
                 requests: sum.requests + one.requests,
                 held: sum.held + one.held,
-                in_use: sum.in_use + one.in_use,
                 waiting: sum.waiting + one.waiting,
                 lacks: sum.lacks + one.lacks,
                 oldest: sum.oldest.max(one.oldest),

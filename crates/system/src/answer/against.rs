@@ -4,9 +4,9 @@ use super::reverses::sentence;
 use super::{Answer, Finding, Section};
 use crate::crew::Crew;
 use crate::day::Day;
-use crate::description::{Load, System};
-use crate::faults::{Class, Recovery};
-use crate::numbers::Bears;
+use crate::description::{Fault, Load, System};
+use crate::faults::{Class, Recovery, Struggle};
+use crate::numbers::{Bears, Number};
 use crate::reversal::nearest;
 use crate::words::{money, share, span};
 use crate::{Effort, Mistake, availability, check, flow};
@@ -62,36 +62,79 @@ pub(crate) async fn compare(
         row("p99", &|a| a.day.percentile(0.99).map(span)),
         row("works, of the time", &|a| Some(share(a.availability.up))),
     ];
+    let fared = |a: &Answer<'_>, is_it: &dyn Fn(Option<Class>, &Struggle) -> bool| {
+        let (_, struggle) = a
+            .struggles
+            .iter()
+            .find(|(class, struggle)| is_it(*class, struggle) && a.is_telling(struggle))?;
+        let after = match struggle.recovery {
+            Recovery::After(0.0) => "well at once".into(),
+            Recovery::After(seconds) => format!("well after {}", span(seconds)),
+            Recovery::Mending(_) => "comes back slowly".into(),
+            Recovery::Never => "does not come back".into(),
+            Recovery::Flooded => "flooded by retries".into(),
+        };
+        Some(format!(
+            "{}: {} in time, {after}",
+            a.fault(struggle),
+            share(struggle.during.share())
+        ))
+    };
     for (class, what) in [
         (Class::Partial, "worst partial fault"),
         (Class::Correlated, "worst correlated fault"),
         (Class::Recovery, "worst recovery"),
     ] {
-        rows.push(row(what, &|a| {
-            let (_, struggle) = a
-                .struggles
-                .iter()
-                .find(|(of, struggle)| *of == Some(class) && a.is_telling(struggle))?;
-            let after = match struggle.recovery {
-                Recovery::After(0.0) => "well at once".into(),
-                Recovery::After(seconds) => format!("well after {}", span(seconds)),
-                Recovery::Mending(_) => "comes back slowly".into(),
-                Recovery::Never => "does not come back".into(),
-                Recovery::Flooded => "flooded by retries".into(),
-            };
-            Some(format!(
-                "{}: {} in time, {after}",
-                a.fault(struggle),
-                share(struggle.during.share())
-            ))
+        rows.push(row(what, &|a| fared(a, &|of, _| of == Some(class))));
+    }
+    let only_second = second
+        .faults
+        .iter()
+        .filter(|fault| first.faults.iter().all(|ours| ours.name != fault.name));
+    for Fault { name, .. } in first.faults.iter().chain(only_second) {
+        rows.push(row(&format!("your fault “{name}”"), &|a| {
+            fared(a, &|_, struggle| struggle.fault.name == *name)
         }));
     }
-    let findings = places(&both, effort, crew)
+    rows.extend(differences([first, second]));
+    let mut findings: Vec<Finding> = places(&both, effort, crew)
         .await
         .into_iter()
         .map(Finding::from)
         .collect();
+    if both.iter().any(|answer| !answer.caveats().is_empty()) {
+        findings.push(Finding::from(
+            "One or both were too large to be run whole. Judge each alone to see what that does.".to_owned(),
+        ));
+    }
     Ok((rows, Section { title: "ahead", findings }))
+}
+
+/// The first few numbers in which they differ.
+fn differences(systems: [&System; 2]) -> Vec<Row> {
+    const FEW: usize = 8;
+    let [ours, theirs] = systems.map(System::numbers);
+    let mut rows: Vec<Row> = Vec::new();
+    for Number { key, .. } in ours
+        .iter()
+        .chain(&theirs)
+        .filter(|number| !number.key.ends_with(".takes"))
+    {
+        let said = |all: &[Number], system| {
+            all.iter()
+                .find(|number| number.key == *key)
+                .map(|number| number.print(number.value, system))
+        };
+        let [a, b] = [said(&ours, systems[0]), said(&theirs, systems[1])];
+        if a != b && rows.iter().all(|row| row[0] != *key) {
+            rows.push([key.clone(), a.unwrap_or("–".into()), b.unwrap_or("–".into())]);
+        }
+    }
+    if rows.len() > FEW {
+        let more = format!("{} more numbers differ", rows.len() - FEW + 1);
+        rows.splice(FEW - 1.., [[more, String::new(), String::new()]]);
+    }
+    rows
 }
 
 /// Does it keep all that is promised: times, and availability?
@@ -123,7 +166,7 @@ async fn places(both: &[Answer<'_>; 2], effort: Effort, crew: &Crew) -> Vec<Stri
     let Some((leader, why)) = ahead(systems, today) else {
         return vec![
             match today {
-                [Some(true), Some(true)] => "Neither: both keep what is promised, and their bills do not part them.",
+                [Some(true), Some(true)] => "Neither: both keep what is promised, and none is known to cost less. Faults are not weighed in this.",
                 [Some(false), Some(false)] => {
                     "Neither keeps what is promised. Judge each alone to see what it would take."
                 }
@@ -132,36 +175,64 @@ async fn places(both: &[Answer<'_>; 2], effort: Effort, crew: &Crew) -> Vec<Stri
             .into(),
         ];
     };
-    // What the two have in common is a fact of the world, and changes for both.
-    let [mut numbers, theirs] = systems.map(System::numbers);
-    numbers.retain(|number| {
-        theirs
-            .iter()
-            .any(|their| (&their.key, their.value) == (&number.key, number.value))
-    });
-    // All times of a part together are a factor, which is 1 in both also where the times differ.
-    let [ours, theirs] = systems.map(|system| &system.parts);
-    let differ = ours.iter().filter(|part| {
-        theirs
-            .iter()
-            .any(|their| their.name == part.name && their.takes != part.takes)
-    });
-    differ.for_each(|part| numbers.retain(|number| number.key != format!("part.{}.takes", part.name)));
-    let found = nearest(crew, numbers.clone(), None, |key, value| {
-        let turned = systems.map(|system| system.with(key, value));
-        let is_a_price = numbers
-            .iter()
-            .any(|number| number.key == key && number.bears == Bears::Bill);
-        let keep = |system: &System| {
-            check::ways(system)
-                .ok()
-                .and_then(|()| keeps(system, &Day::of(system, effort)))
+    // What the two have in common is a fact of the world, and changes for both. Any other number changes for the one that has it.
+    let all = systems.map(System::numbers);
+    let mut turns: Vec<(Number, String, [bool; 2])> = Vec::new();
+    for (i, number) in [0, 1]
+        .into_iter()
+        .flat_map(|i| all[i].iter().map(move |number| (i, number)))
+    {
+        // All times of a part together are a factor, which is 1 in both also where the times differ.
+        let takes = |system: &System| {
+            system
+                .parts
+                .iter()
+                .find(|part| number.key == format!("part.{}.takes", part.name))
+                .map(|part| part.takes.clone())
         };
-        let now = if is_a_price { today } else { turned.each_ref().map(keep) };
-        ahead(turned.each_ref(), now).is_some_and(|(now, _)| now != leader)
-    })
+        let is_common = takes(systems[0]) == takes(systems[1])
+            && all[1 - i]
+                .iter()
+                .any(|their| (&their.key, their.value) == (&number.key, number.value));
+        let mut named = number.clone();
+        if !is_common {
+            named.key += [" of the first", " of the second"][i];
+        }
+        if !is_common || i == 0 {
+            turns.push((named, number.key.clone(), [i == 0, is_common || i == 1]));
+        }
+    }
+    let found = nearest(
+        crew,
+        turns.iter().map(|(number, ..)| number.clone()).collect(),
+        None,
+        |named, value| {
+            let (number, key, whom) = turns
+                .iter()
+                .find(|(number, ..)| number.key == named)
+                .expect("it is one of them");
+            let turned = [0, 1].map(|i| {
+                if whom[i] {
+                    systems[i].with(key, value)
+                } else {
+                    systems[i].clone()
+                }
+            });
+            let keep = |i: usize| match whom[i] && number.bears != Bears::Bill {
+                true => check::ways(&turned[i])
+                    .ok()
+                    .and_then(|()| keeps(&turned[i], &Day::of(&turned[i], effort))),
+                false => today[i],
+            };
+            ahead(turned.each_ref(), [0, 1].map(keep)).is_some_and(|(now, _)| now != leader)
+        },
+    )
     .await;
-    let turn = sentence(["They keep their places", "They change places"], &found, systems[0]);
+    let turn = sentence(
+        ["They keep their places, or neither is ahead,", "They change places"],
+        &found,
+        systems[0],
+    );
     vec![
         format!("{}: {why}. Faults are not weighed in this.", name(leader)),
         turn,

@@ -50,11 +50,9 @@ impl Answer<'_> {
             })
         };
         if let Some(is_kept) = self.day.keeps_all(self.system) {
-            return vec![sentence(
-                from(is_kept, outcomes),
-                &away_from(is_kept).await,
-                self.system,
-            )];
+            let [stands, reversed] = from(is_kept, outcomes);
+            let stands = format!("{stands}, or it is too close to tell,");
+            return vec![sentence([&stands, reversed], &away_from(is_kept).await, self.system)];
         }
         // Where it is too close to tell, both are news.
         let both = [
@@ -111,7 +109,10 @@ impl Answer<'_> {
                 })
                 .await;
             let helps: Vec<String> = helps.into_iter().flatten().collect();
-            all.extend((!helps.is_empty()).then(|| format!("It comes back if you set {}.", helps.join(", or "))));
+            all.push(match &helps[..] {
+                [] => "No remedy brings it back alone: a `budget` of retries, a limit on `waiting` or on `fetches`, or `skips_late`.".into(),
+                _ => format!("It comes back if you set {}.", helps.join(", or ")),
+            });
         }
         all
     }

@@ -18,12 +18,7 @@ impl Answer<'_> {
             ];
         }
         let one = |(class, struggle): &(Option<Class>, Struggle)| {
-            let class = match class {
-                Some(Class::Partial) => "Partial",
-                Some(Class::Correlated) => "Correlated",
-                Some(Class::Recovery) => "Recovery",
-                None => "Yours",
-            };
+            let class = label(*class, struggle);
             let is_enlarged = matches!(struggle.fault.struck, Struck::Machines { part, count } if self.really_struck(struggle, part, count) > count);
             let why = if is_enlarged {
                 " (so many, because each simulated machine stands for several)"
@@ -127,12 +122,22 @@ impl Answer<'_> {
     }
 }
 
+/// "Partial", or "Your fault “storm”".
+pub(super) fn label(class: Option<Class>, struggle: &Struggle) -> String {
+    match class {
+        Some(Class::Partial) => "Partial".into(),
+        Some(Class::Correlated) => "Correlated".into(),
+        Some(Class::Recovery) => "Recovery".into(),
+        None => format!("Your fault “{}”", struggle.fault.name),
+    }
+}
+
 fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
     let (back, down) = (Some(Mark::Good("COMES BACK")), Some(Mark::Bad("DOES NOT COME BACK")));
     let watched = span(struggle.watched);
     match struggle.recovery {
         Recovery::After(0.0) => (" After the fault all is well at once.".into(), back),
-        Recovery::After(seconds) => (format!(" It is well again {} after the fault.", span(seconds)), back),
+        Recovery::After(seconds) => (format!(" All is well again {} after the fault.", span(seconds)), back),
         Recovery::Mending(seconds) => {
             let text = format!(
                 " {watched} after the fault it is still catching up; at that pace it takes about {} in all.",
@@ -140,6 +145,10 @@ fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
             );
             (text, Some(Mark::Open("COMES BACK SLOWLY")))
         }
+        Recovery::Never if struggle.course.piles_up() => (
+            format!(" {watched} after the fault it is not well, and more and more requests wait."),
+            down,
+        ),
         Recovery::Never => (
             format!(" {watched} after the fault it is not well, and not catching up."),
             down,

@@ -13,16 +13,20 @@ pub(super) struct Step {
 /// What stands between two names, the longer of two that begin alike first.
 const JOINTS: [&str; 7] = [", then ", ", and ", ", or ", " then ", " and ", " or ", ","];
 
+/// A value as a field shows it.
+pub(super) fn said(value: &Value) -> String {
+    value
+        .as_str()
+        .map_or_else(|| value.clone().decorated("", "").to_string(), String::from)
+}
+
 pub(super) fn of_value(value: &Value) -> Vec<Step> {
     fn items(value: &Value) -> Vec<&Value> {
         value.as_array().map_or(vec![value], |list| list.iter().collect())
     }
     let step = |item: &Value| {
         let any = item.as_inline_table().and_then(|table| table.get("any"));
-        Step {
-            names: items(any.unwrap_or(item)).into_iter().map(super::draft::said).collect(),
-            any: any.is_some(),
-        }
+        Step { names: items(any.unwrap_or(item)).into_iter().map(said).collect(), any: any.is_some() }
     };
     items(value).into_iter().map(step).collect()
 }

@@ -1,6 +1,6 @@
 //! A description while it is written: any TOML, with or without mistakes. A change leaves all else as it stands, comments too.
 
-use super::asks::{self, Step};
+use super::asks::{self, Step, said};
 use crate::description::USERS;
 use crate::read::MOST_PARTS;
 use serde::Deserialize;
@@ -30,13 +30,6 @@ pub(super) enum Change {
     Remove {
         path: Vec<String>,
     },
-}
-
-/// A value as a field shows it.
-pub(super) fn said(value: &Value) -> String {
-    value
-        .as_str()
-        .map_or_else(|| value.clone().decorated("", "").to_string(), String::from)
 }
 
 impl Draft {

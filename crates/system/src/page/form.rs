@@ -33,7 +33,7 @@ struct Field {
 }
 
 /// The words that are in sight from the beginning, in their order, with their table; and what each says.
-const FIRST: [(&str, &str, &str); 28] = [
+const FIRST: [(&str, &str, &str); 29] = [
     ("", "promise", "as in 99 % within 800 ms"),
     ("", "name", "what you call it"),
     (
@@ -47,7 +47,11 @@ const FIRST: [(&str, &str, &str); 28] = [
     ("part", "machines", "how many there are"),
     ("part", "shards", "pieces that its data is cut into"),
     ("part", "copies", "machines that hold each piece"),
-    ("part", "slots", "requests that a machine serves at once"),
+    (
+        "part",
+        "slots",
+        "requests that a machine serves at once: threads, or a database’s cores",
+    ),
     ("part", "takes.p50", "its own work alone, as in 8 ms"),
     ("part", "takes.p99", "the same, of the slow ones"),
     ("part", "hits", "reads that it answers itself, as in 90 %"),
@@ -71,9 +75,14 @@ const FIRST: [(&str, &str, &str); 28] = [
         "share",
         "of the caller’s requests that make this call, as in 10 %",
     ),
+    ("call", "times", "so many requests, one after the other"),
     ("call", "at_once", "so many at the same time, or: every shard"),
     ("shared", "parts", "with commas; without any, all of your own"),
-    ("shared", "count", "over how many of it their machines are spread"),
+    (
+        "shared",
+        "count",
+        "how many there are, as in 3 zones; machines are spread over them",
+    ),
     ("shared", "up", "the share of time in which each works"),
     ("fault", "part", "whom it strikes"),
     ("fault", "is", "what is wrong"),
@@ -81,7 +90,7 @@ const FIRST: [(&str, &str, &str); 28] = [
 ];
 
 /// The others.
-const FURTHER: [(&str, &str, &str); 22] = [
+const FURTHER: [(&str, &str, &str); 21] = [
     ("load", "size", "what a request moves, as in 40 kB"),
     ("load", "price", "of that, as in 0.09 $ per GB"),
     (
@@ -106,7 +115,11 @@ const FURTHER: [(&str, &str, &str); 22] = [
         "noticed_after",
         "how long a machine that is gone is still asked",
     ),
-    ("part", "hot", "answers that it must fetch to be warm again"),
+    (
+        "part",
+        "hot",
+        "how many answers are read again and again, in all its machines",
+    ),
     ("part", "fetches", "misses that may be under way"),
     ("part", "takes.mean", "in place of all percentiles"),
     ("part", "takes", "another percentile of its own work"),
@@ -121,11 +134,10 @@ const FURTHER: [(&str, &str, &str); 22] = [
         "budget",
         "retries and second requests, as a share of the requests",
     ),
-    ("call", "times", "so many requests, one after the other"),
     ("call", "needs", "of those at once: all, any, a number or a share"),
     ("call", "optional", "does the caller go on when it fails?"),
     ("call", "copies", "of a shard that must answer"),
-    ("fault", "machines", "how many; without a number, all"),
+    ("fault", "machines", "how many, shard by shard; without a number, all"),
     ("fault", "by", "so many times as slow"),
     ("fault", "takes", "how long an error takes"),
 ];

@@ -4,6 +4,7 @@ use crate::answer::{Answer, compare};
 use crate::crew::{Crew, Order, go_on};
 use crate::description::{Struck, System};
 use crate::faults::Struggle;
+use crate::words::share;
 use crate::{Effort, Mistake, read};
 use figures::{About, TimeSeries};
 use serde::Deserialize;
@@ -75,7 +76,7 @@ async fn judge(case: &Case, crew: &Crew, tell: impl Fn(Value)) -> Result<(), Str
     let answer = answer.struck(crew).await;
     let told = answer.told().enumerate();
     let faults: Vec<_> = told
-        .map(|(i, told)| told.map(|(name, one)| watched(system, i, &name, one, case.width)))
+        .map(|(i, told)| told.map(|(names, one)| watched(system, i, &names, one, case.width)))
         .collect();
     let mut sections = answer.sections().to_vec();
     tell(json!({ "sections": sections, "caveats": answer.caveats(), "faults": faults }));
@@ -86,7 +87,13 @@ async fn judge(case: &Case, crew: &Crew, tell: impl Fn(Value)) -> Result<(), Str
 }
 
 /// A fault as it is watched: whom it strikes for how long, its moments, and what users see of it over time.
-fn watched(system: &System, nth: usize, name: &str, Struggle { fault, course, .. }: &Struggle, width: f64) -> Value {
+fn watched(
+    system: &System,
+    nth: usize,
+    [label, name]: &[String; 2],
+    Struggle { fault, course, during, .. }: &Struggle,
+    width: f64,
+) -> Value {
     let struck = match fault.struck {
         Struck::Machines { part, .. } => vec![part],
         Struck::Shared(shared) => system.shared[shared].parts.clone(),
@@ -102,6 +109,12 @@ fn watched(system: &System, nth: usize, name: &str, Struggle { fault, course, ..
         .filter_map(|moment| Some((moment.seconds, 100.0 * f64::from(moment.in_time?))));
     let figure = TimeSeries::new(about, "answered in time", "%")
         .line("users", points)
-        .shade(0.0, fault.lasts, "fault");
-    json!({ "name": name, "struck": struck, "lasts": fault.lasts, "moments": course, "figure": figure.range(0.0, 100.0).draw(width) })
+        .shade(
+            0.0,
+            fault
+                .lasts
+                .max(course.0.last().map_or(0.0, |last| last.seconds / 200.0)),
+            "fault",
+        );
+    json!({ "label": label, "in_time": share(during.share()), "name": name, "struck": struck, "lasts": fault.lasts, "moments": course, "figure": figure.range(0.0, 100.0).draw(width) })
 }

@@ -60,14 +60,12 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
                 line(draft, &rows[caller].name, &row.name),
                 &[(stem, above), (stem, middle), (x - 1.0, middle)],
             );
-            let steps = draft.steps(&rows[caller].name);
-            let step = steps.iter().position(|step| step.names.contains(&row.name));
-            if let Some(step) = step.filter(|_| steps.len() > 1 && indent > 16.0) {
+            if indent > 16.0 {
                 canvas.text(
                     "f-minor",
                     Anchor::Start,
                     (stem + 3.0, middle - 6.0),
-                    &(step + 1).to_string(),
+                    &order(draft, &rows[caller].name, &row.name),
                 );
             }
         }
@@ -78,6 +76,14 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
             );
             let points = [(right, from), (out, from), (out, y + 12.0), (right + 1.0, y + 12.0)];
             canvas.arrow(line(draft, &rows[*other].name, &row.name), &points);
+            if lane == LANE {
+                canvas.text(
+                    "f-minor",
+                    Anchor::End,
+                    (out - 2.0, from - 3.0),
+                    &order(draft, &rows[*other].name, &row.name),
+                );
+            }
         }
         let p = parts.iter().position(|name| *name == row.name).filter(|_| r > 0);
         let state = states.and_then(|(system, states)| {
@@ -93,7 +99,7 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
         canvas.rect(class, (x, y), (right - x, BOX), 5.0);
 
         let (mut upper, mut lower) = (String::new(), String::new());
-        if let Some((State { per_s, busy, waiting }, has_slots, _)) = state {
+        if let Some((State { per_s, busy, waiting, cold }, has_slots, _)) = state {
             upper = rate(rounded(per_s.into(), 2));
             if has_slots {
                 let busy = f64::from(busy).min(1.0);
@@ -104,19 +110,27 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
                     1.5,
                 );
                 lower = match (100.0 * busy).round() {
-                    0.0 if busy > 0.0 => "under 1\u{202f}% busy".into(),
+                    0.0 if busy > 0.0 => "<\u{202f}1\u{202f}% busy".into(),
                     percent => format!("{} busy", share(percent / 100.0)),
                 };
+            }
+            if cold > 0.01 {
+                lower = format!(
+                    "{} warm",
+                    share((100.0 * f64::from(1.0 - cold)).round().max(0.0) / 100.0)
+                );
             }
             if waiting >= 1.0 {
                 lower = format!("{} wait", about(waiting.round().into()));
             }
         }
         let what = match (r, p) {
-            (0, _) => draft.field(&["load", "requests"]),
+            (0, _) => states.map_or(draft.field(&["load", "requests"]), |(system, _)| {
+                rate(system.load.per_s)
+            }),
             (_, None) => "not described yet".into(),
             _ if is_astray => "nobody asks it".into(),
-            _ => what(draft, &row.name),
+            _ => what(draft, &row.name, right - x - 20.0 - wide(&lower)),
         };
         for (class, left, beside, down) in [
             ("f-in f-strong", &row.name, &upper, 16.0),
@@ -173,6 +187,14 @@ fn lanes(rows: &[Row]) -> Vec<Option<usize>> {
     rows.iter().enumerate().map(lane).collect()
 }
 
+/// Which of its caller's steps a call is, where there are several.
+fn order(draft: &Draft, from: &str, to: &str) -> String {
+    let steps = draft.steps(from);
+    let step = steps.iter().position(|step| step.names.iter().any(|name| name == to));
+    step.filter(|_| steps.len() > 1)
+        .map_or(String::new(), |step| (step + 1).to_string())
+}
+
 /// Dashed: only for some of the requests, or later.
 fn line(draft: &Draft, from: &str, to: &str) -> &'static str {
     let is_sometimes =
@@ -180,18 +202,40 @@ fn line(draft: &Draft, from: &str, to: &str) -> &'static str {
     if is_sometimes { "f-dashed" } else { "" }
 }
 
-/// "cache, 3 machines".
-fn what(draft: &Draft, part: &str) -> String {
+/// "store, 8 shards, 3 copies"; where there is no room for that, "store, 8 × 3".
+fn what(draft: &Draft, part: &str, room: f64) -> String {
     let count = |(word, one): (&str, &str)| match draft.field(&["part", part, word]) {
         count if count.is_empty() => None,
-        count if count == "1" => Some(format!("1 {one}")),
-        count => Some(format!("{} {word}", count.parse().map_or(count.clone(), whole))),
+        count => Some((
+            count.parse().map_or(count.clone(), whole),
+            if count == "1" { one } else { word }.to_owned(),
+        )),
     };
-    let counts = [("machines", "machine"), ("shards", "shard"), ("copies", "copy")]
+    let counts: Vec<_> = [("machines", "machine"), ("shards", "shard"), ("copies", "copy")]
         .into_iter()
-        .filter_map(count);
+        .filter_map(count)
+        .collect();
     let kind = Some(draft.kind(part).to_owned()).filter(|kind| kind != "service");
-    kind.into_iter().chain(counts).collect::<Vec<_>>().join(", ")
+    let said = |counts: Vec<String>| {
+        kind.iter()
+            .cloned()
+            .chain(counts)
+            .filter(|piece| !piece.is_empty())
+            .collect::<Vec<_>>()
+            .join(", ")
+    };
+    let long = said(counts.iter().map(|(count, word)| format!("{count} {word}")).collect());
+    if wide(&long) <= room {
+        long
+    } else {
+        said(vec![
+            counts
+                .into_iter()
+                .map(|(count, _)| count)
+                .collect::<Vec<_>>()
+                .join(" × "),
+        ])
+    }
 }
 
 /// "Shared: zone (3), by all of your own parts".

@@ -54,6 +54,10 @@ pub(super) struct Place {
     backlog: VecDeque<(Time, Luck)>,
     /// A cache's fetches, or a queue's items that are given out.
     under_way: usize,
+    /// Slots in use, the seconds for which they were held in this slice, and up to when these are counted.
+    in_use: f64,
+    held: f64,
+    counted: Time,
 }
 
 impl Place {
@@ -87,6 +91,9 @@ impl Place {
             },
             backlog: VecDeque::new(),
             under_way: 0,
+            in_use: 0.0,
+            held: 0.0,
+            counted: Time::ZERO,
         }
     }
 
@@ -115,9 +122,16 @@ impl Place {
         chosen
     }
 
-    pub(super) fn measure(&self, level: &mut Level, now: Time) {
+    /// So many slots more are in use from now on.
+    fn hold(&mut self, more: f64, now: Time) {
+        self.held += self.in_use * (now - self.counted).as_secs();
+        (self.in_use, self.counted) = (self.in_use + more, now);
+    }
+
+    pub(super) fn measure(&mut self, level: &mut Level, now: Time) {
+        self.hold(0.0, now);
+        level.held = std::mem::take(&mut self.held);
         let at_machines: usize = self.machines.iter().map(|m| m.station.waiting() + m.held.len()).sum();
-        level.in_use = self.machines.iter().map(|m| m.station.busy() as f64).sum();
         level.waiting = (at_machines + self.backlog.len()) as f64;
         level.lacks = self.cache.lacks;
         level.oldest = self.backlog.front().map_or(0.0, |(came, _)| (now - *came).as_secs());
@@ -150,7 +164,8 @@ impl World<'_> {
 
     fn begin(&mut self, key: Key, cx: &mut Cx<'_>) {
         let job = &mut self.jobs[key];
-        let place = &self.places[job.part];
+        let place = &mut self.places[job.part];
+        place.hold(1.0, cx.now());
         let mut work = place.takes.at(job.luck.unit());
         if let Some(Ill::Slow(by)) = place.machines[job.machine].ill {
             work = work.scale(by);
@@ -285,7 +300,7 @@ impl World<'_> {
         };
         let (part, machine, luck) = (*part, *machine, *luck);
         let (held, size) = ((cx.now() - since).as_secs(), &self.plan.scale.sizes[part]);
-        self.levels[part].held += held;
+        self.places[part].hold(-1.0, cx.now());
         if size.rest > 0.0 {
             let rest = self.jobs.open(Job::new(part, machine, None, luck, cx.now()));
             after(size.rest * held.min(size.usual), RESTED, rest, cx);

@@ -79,12 +79,16 @@ impl Scale {
         self.sizes.iter().map(|size| (size.shards * size.copies) as f64).sum()
     }
 
-    /// The simulated machines that stand for so many real ones; one at least.
+    /// The simulated machines that stand for so many real ones: one at least, and of a store as many copies of a shard as really.
     pub(crate) fn struck(&self, part: &Part, p: usize, count: f64) -> usize {
         let size = &self.sizes[p];
         (count * (size.shards * size.copies) as f64 / part.machines())
             .round()
-            .max(1.0) as usize
+            .max(if part.kind == Kind::Store {
+                count.min(part.copies)
+            } else {
+                1.0
+            }) as usize
     }
 
     /// Parts whose simulated machines have so few of their slots that waits look longer than they are.

@@ -143,7 +143,7 @@ impl<'a> World<'a> {
         std::mem::swap(&mut levels, &mut self.levels);
         levels
             .iter_mut()
-            .zip(&self.places)
+            .zip(&mut self.places)
             .for_each(|(level, place)| place.measure(level, cx.now()));
         self.run.levels.push(levels);
         if self.run.levels.len() >= self.plan.measured.end && self.waiting == 0 {

@@ -270,7 +270,7 @@ fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for
             .with("part.store.shards", 1.0);
         agree(on_a_day(&one), seen(&run[BEFORE]));
         one.faults
-            .push(Fault { struck: Struck::Shared(0), is: Ill::Silent, lasts: 300.0 });
+            .push(Fault { name: String::new(), struck: Struck::Shared(0), is: Ill::Silent, lasts: 300.0 });
         agree(in_its_fault(&one).0, seen(&run[DURING]));
     }
 }

@@ -16,7 +16,11 @@ fn ready(name: &str) -> System {
 fn struggle(system: &System, part: &str, is: Ill, lasts: f64) -> Struggle {
     let part = system.parts.iter().position(|one| one.name == part).unwrap();
     let struck = Struck::Machines { part, count: system.parts[part].machines() };
-    Struggle::of(system, &Fault { struck, is, lasts }, Effort::of(system, 1))
+    Struggle::of(
+        system,
+        &Fault { name: String::new(), struck, is, lasts },
+        Effort::of(system, 1),
+    )
 }
 
 #[test]
@@ -112,4 +116,46 @@ fn the_cheaper_of_two_is_ahead_until_the_load_is_too_much_for_it() {
     let turn = ahead.findings[1].text.split("load.requests is ").nth(1).unwrap();
     // One machine can do 400 a second.
     assert!((350..=420).contains(&turn[..3].parse::<u32>().unwrap()), "{turn}");
+}
+
+#[test]
+fn a_price_that_only_one_of_two_has_is_turned_for_that_one() {
+    let with = |price: u32| {
+        let parts = format!(
+            "[part.web]\nmachines = 2\nprice = \"{price} $ a month\"\ntakes = {{ mean = \"1 ms\" }}\n[fault.f]\npart = \"web\"\nis = \"slow\""
+        );
+        super::system("99 % within 200 ms", 50.0, &parts)
+    };
+    let (rows, ahead) = against(&with(100), &with(150), effort(&with(100)).times(0.02)).unwrap();
+    let said = ahead.findings[1].text.replace('\u{202f}', " ");
+    assert!(
+        said.contains("part.web.price of the first is 160 $ (now 100 $)"),
+        "{said}"
+    );
+    let last: Vec<&str> = rows.iter().rev().take(2).map(|row| row[0].as_str()).collect();
+    assert_eq!(last, ["part.web.price", "your fault “f”"]);
+}
+
+#[test]
+fn a_fault_of_all_copies_of_a_shard_stays_one_in_a_smaller_run() {
+    let parts = "[part.db]\nkind = \"store\"\nshards = 600\ntakes = { mean = \"5 ms\" }\n[fault.f]\npart = \"db\"\nmachines = 3\nis = \"silent\"\nlasts = \"5 s\"\n[call.users.db]\ncopies = \"most\"";
+    let system = super::system("99 % within 200 ms", 100_000.0, parts);
+    let struggle = crate::faults::Struggle::of(&system, &system.faults[0], effort(&system));
+    near(
+        1.0 - struggle.during.share(),
+        1.0 / struggle.scale.sizes[0].shards as f64,
+        0.2,
+    );
+}
+
+#[test]
+fn the_picture_counts_the_wait_for_a_quorum() {
+    let parts = "[part.api]\nmachines = 1\nslots = 10\ntakes = { mean = \"10 ms\" }\nasks = \"db\"\n[part.db]\nkind = \"store\"\ntakes = { mean = \"40 ms\" }\n[call.api.db]\ncopies = \"most\"";
+    near(
+        crate::course::State::usual(&super::system("99 % within 1 s", 100.0, parts))[0]
+            .busy
+            .into(),
+        0.5,
+        0.02,
+    );
 }
