@@ -43,6 +43,8 @@ async function visit(browser, base, options) {
       await settled();
     },
     async sound(state) {
+      // The bar at the top of the window is to cover nothing.
+      await page.evaluate(() => scrollTo(0, 0));
       const wrong = [...await violations(page, 'own-system'), ...page.complaints.splice(0)];
       check(wrong.length === 0, `${state}: ${wrong.join('; ')}`);
       check(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${state}: wider than the screen`);
@@ -91,6 +93,8 @@ async function writing(browser, base) {
   await page.keyboard.type('oops\n');
   await eventually(page, () => document.querySelector('.own-side .own-wrong').textContent.startsWith('Line 1:'), 'a mistake in the text has no line');
   await page.sound('a mistake in the text');
+  await page.press('Undo');
+  await page.press('Redo');
 
   await page.bring('windows.toml', Buffer.from(`\ufeff${source('src/ready/login.toml').replaceAll('\n', '\r\n')}`, 'utf16le'));
   check(await page.written() === source('src/ready/login.toml'), 'a file from Windows is not opened as it was written');
@@ -98,8 +102,9 @@ async function writing(browser, base) {
   check(/1 MB at most/.test(await page.text('.own-said')), 'a file above the limit is not refused in words');
   const kept = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.startsWith('dsr.system.')).sort().map(([, text]) => text));
   check((await kept()).join() === [`oops\n${changed}`, source('src/ready/login.toml')].join(), 'opening a file has replaced a description');
-  await page.press('Delete');
-  check((await kept()).length === 1, 'Delete keeps it');
+  await page.locator('own-system button::-p-text(Delete)').click({ count: 2, delay: 100 });
+  await page.waitForSelector('.own-said button');
+  check((await kept()).length === 1, 'a double click on Delete does not delete just one');
   await page.press('Bring it back');
   await page.evaluate(() => { window.dsr.files.save = (name, text) => { window.saved = text; }; });
   await page.press('Save as a file');

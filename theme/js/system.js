@@ -11,7 +11,7 @@
   const REST = 700;
   const EMPTY = 'name = "My system"\n';
 
-  const button = (/** @type {string} */ words, /** @type {() => unknown} */ onclick, className = 'link') => make('button', { type: 'button', className, onclick }, words);
+  const button = (/** @type {string} */ words, /** @type {(event: MouseEvent) => unknown} */ onclick, className = 'link') => make('button', { type: 'button', className, onclick }, words);
   const nameOf = (/** @type {string} */ text) => /^\s*name\s*=\s*(["'])(.+)\1/m.exec(text)?.[2].replace(/\\(["\\])/g, '$1').slice(0, 60) ?? 'Without a name';
   const own = () => store.keys().filter((/** @type {string} */ key) => key.startsWith(KEY));
 
@@ -35,8 +35,13 @@
     examples = new Map();
     /** The texts before each change, and the control that made the last. @type {string[]} */
     earlier = [];
+    /** Those that Undo has taken back. @type {string[]} */
+    later = [];
+    /** Descriptions that were deleted since the page was opened. @type {Map<string, string>} */
+    deleted = new Map();
     /** @type {Element | undefined} */
     hand;
+    typedAt = 0;
     /** Changes are made one after the other. @type {Promise<any>} */
     queue = Promise.resolve();
     /** @type {any} */
@@ -55,8 +60,9 @@
     seed = make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9, onchange: () => this.#judge() });
     area = make('textarea', { ariaLabel: 'The description as a text', spellcheck: false, autocapitalize: 'off', oninput: () => this.#write(this.area.value, this.area) });
     file = make('input', { type: 'file', accept: '.toml,text/plain', hidden: true, onchange: () => this.#bring() });
-    undo = button('Undo', () => this.#undo());
-    discard = button('Delete', () => this.#delete());
+    undo = button('Undo', () => this.#travel(this.earlier, this.later));
+    redo = button('Redo', () => this.#travel(this.later, this.earlier));
+    discard = button('Delete', event => event.detail > 1 || this.#delete());
     start = button('Judge it', () => this.#press(), 'btn');
     printing = button('Print for a review', () => this.#print(), 'btn quiet');
     said = make('p', { className: 'own-said', role: 'status' });
@@ -87,7 +93,7 @@
       }
       this.replaceChildren(
         make('div', { className: 'own-buttons own-top' }, make('label', {}, 'Description ', this.chosen), button('Open a file', () => this.file.click()),
-          button('Save as a file', () => this.#save()), button('Make a copy', () => this.#copy()), this.discard, this.undo, this.file),
+          button('Save as a file', () => this.#save()), button('Make a copy', () => this.#copy()), this.discard, this.undo, this.redo, this.file),
         this.said,
         make('div', { className: 'own-both' },
           make('div', { className: 'own-side', role: 'group', ariaLabel: 'The picture and the verdicts', tabIndex: 0 },
@@ -100,13 +106,18 @@
       await this.#open(own().includes(last) ? last : own().at(-1) ?? 'checkout');
       let width = this.#width();
       new ResizeObserver(() => {
-        if (width !== (width = this.#width()) && !this.player.watched) void this.#then(() => this.#show(this.text));
+        if (width !== (width = this.#width()) && !this.player.watched) void this.#then(() => this.#show(this.text, undefined, this.area));
       }).observe(this.picture);
       // Another tab has written.
-      addEventListener('storage', ({ key, newValue }) => {
-        if (key === this.key && newValue !== null && newValue !== this.text) void this.#then(() => this.#show(newValue).then(() => this.#changed()));
-        else this.#list();
-      });
+      addEventListener('storage', ({ key, newValue }) => this.#then(async () => {
+        if (key === this.key && newValue !== null && newValue !== this.text) {
+          // What this tab remembers is older than that, and is not to be written over it.
+          Object.assign(this, { earlier: [], later: [], hand: undefined });
+          await this.#show(newValue);
+        }
+        if (key === this.key || key === this.other.value) this.#changed();
+        this.#list();
+      }));
     }
 
     #width() {
@@ -132,12 +143,12 @@
 
     /** @param {string} key @returns {string} */
     #textOf(key) {
-      return this.examples.get(key) ?? store.get(key) ?? '';
+      return this.examples.get(key) ?? store.get(key) ?? this.deleted.get(key) ?? '';
     }
 
     #list() {
-      const groups = (/** @type {string} */ but) => /** @type {[string, string[]][]} */ ([['Yours', own()], ['Examples', [...this.examples.keys()]]]).map(([label, keys]) => {
-        const option = (/** @type {string} */ key) => new Option(key === 'empty' ? 'An empty one' : label === 'Yours' ? nameOf(this.#textOf(key)) : `Example: ${key}`, key);
+      const groups = (/** @type {string} */ but) => /** @type {[string, string[]][]} */ ([['Yours', own()], ['Examples', [...this.examples.keys()]], ['Deleted', but ? [] : [...this.deleted.keys()]]]).map(([label, keys]) => {
+        const option = (/** @type {string} */ key) => new Option(key === 'empty' ? 'An empty one' : label === 'Examples' ? `Example: ${key}` : nameOf(this.#textOf(key)), key);
         return make('optgroup', { label }, ...keys.filter(key => !but || (key !== but && key !== 'empty')).map(option));
       }).filter(group => group.children.length);
       const other = this.other.value;
@@ -148,18 +159,20 @@
       if (this.other.selectedIndex < 0) this.other.value = '';
       this.discard.hidden = !this.key.startsWith(KEY);
       this.undo.hidden = !this.earlier.length;
+      this.redo.hidden = !this.later.length;
     }
 
     /** @param {string} key */
     #open(key) {
       return this.#then(async () => {
-        Object.assign(this, { key, earlier: [], hand: undefined, follows: false });
+        Object.assign(this, { key, text: this.area.value = this.#textOf(key), earlier: [], later: [], hand: undefined, follows: false });
         this.said.textContent = this.other.value = '';
+        if (this.deleted.delete(key)) this.#keep(this.text, key);
         if (key.startsWith(KEY)) store.set('dsr.last-system', key);
         this.form.clear();
         this.#stop('');
         this.#forget();
-        await this.#show(this.#textOf(key));
+        await this.#show(this.text);
       });
     }
 
@@ -198,10 +211,12 @@
     }
 
     async #delete() {
+      await this.queue;
       const { key, text } = this;
+      this.deleted.set(key, text);
       store.remove(key);
       await this.#open(own().at(-1) ?? 'checkout');
-      const back = button('Bring it back', () => this.#open(this.#keep(text, key)));
+      const back = button('Bring it back', () => this.#open(key));
       this.said.replaceChildren(`“${nameOf(text)}” is deleted. `, back);
       back.focus();
     }
@@ -224,6 +239,9 @@
     #write(text, by) {
       return this.#then(async () => {
         if (text.length > LARGEST) throw new Error('a description may have 1 MB at most');
+        // A pause ends what Undo takes back at once.
+        if (Date.now() - this.typedAt > REST) this.hand = undefined;
+        this.typedAt = Date.now();
         if (text === this.area.value) await this.#step(text, by);
       });
     }
@@ -233,16 +251,20 @@
       const before = this.text;
       await this.#show(text, change, by);
       if (!by || by !== this.hand) this.earlier.push(before);
-      this.hand = by;
+      Object.assign(this, { hand: by, later: [] });
       this.#written();
     }
 
-    #undo() {
+    /** Undo and Redo. @param {string[]} from @param {string[]} to */
+    #travel(from, to) {
       return this.#then(async () => {
+        const text = from.pop();
+        if (text === undefined) return;
         this.hand = undefined;
-        await this.#show(this.earlier.pop() ?? this.text);
-        if (!this.earlier.length) this.chosen.focus();
+        to.push(this.text);
+        await this.#show(text);
         this.#written();
+        if (!from.length) (from === this.earlier ? this.redo : this.undo).focus();
       });
     }
 
@@ -328,6 +350,8 @@
 
     async #judge() {
       this.#stop('');
+      this.player.close();
+      this.classList.add('is-stale');
       if (this.look.mistake) return;
       if (!/^\d+$/.test(this.seed.value.trim())) return this.#stop('The seed is to be a whole number.');
       const { signal } = this.judging = new AbortController();
@@ -339,7 +363,7 @@
       this.state.textContent = against ? 'Running both …' : 'Running an ordinary day …';
       const show = (/** @type {any} */ answer) => {
         const isNew = !answer.faults || answer.sections.length < 7;
-        const parts = system.told(answer, (/** @type {object} */ fault, /** @type {Element} */ figure) => this.player.open(fault, figure));
+        const parts = system.told(answer, (/** @type {object} */ fault, /** @type {Element} */ figure) => this.#isCurrent() && this.player.open(fault, figure));
         // The last question comes when somebody may be reading or watching the others.
         if (isNew) this.answer.replaceChildren(...parts); else this.answer.children[6].replaceWith(parts[6]);
         this.verdicts.replaceChildren(...system.verdicts(answer));
@@ -357,6 +381,12 @@
       }
     }
 
+    #isCurrent() {
+      if (!this.classList.contains('is-stale')) return true;
+      this.state.textContent = 'This answer is from before the last change. Wait for the new one, or press “Judge it”.';
+      return false;
+    }
+
     /** @param {object | null} moment */
     async #watch(moment) {
       const { picture } = await system.ask(this.engine, { op: moment ? 'watch' : 'look', text: this.text, width: this.#width(), ...moment });
@@ -365,7 +395,7 @@
 
     // Two sides of A4: the answer beside the picture, and then the description with what is assumed.
     async #print() {
-      if (this.classList.contains('is-stale')) return void (this.said.textContent = 'The answer is from before the last change. Judge it again, and then print it.');
+      if (!this.#isCurrent()) return;
       const { picture } = await system.ask(this.engine, { op: 'look', text: this.text, width: 270 });
       const copy = (/** @type {string} */ innerHTML) => make('div', { innerHTML });
       const texts = [...(this.other.value ? [this.#textOf(this.other.value)] : []), this.text];

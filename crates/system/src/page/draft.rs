@@ -4,7 +4,7 @@ use super::asks::{self, Step, said};
 use crate::description::USERS;
 use crate::read::MOST_PARTS;
 use serde::Deserialize;
-use toml_edit::{DocumentMut, InlineTable, Item, Key, Table, TableLike, Value};
+use toml_edit::{Decor, DocumentMut, InlineTable, Item, Key, RawString, Table, TableLike, Value};
 
 /// The words of a part that name others.
 const ASKING: [&str; 3] = ["asks", "in_front_of", "feeds"];
@@ -46,6 +46,11 @@ impl Draft {
             .try_fold(self.0.as_item(), |item, name| item.as_table_like()?.get(name))
     }
 
+    /// A word's value; also of one that is written as a table of its own.
+    fn value_at(&self, path: &[&str]) -> Option<Value> {
+        self.get(path)?.clone().into_value().ok()
+    }
+
     /// What stands in a table, in the order of the text. Of more than can be read, one more is enough.
     pub(super) fn names(&self, path: &[&str]) -> Vec<&str> {
         let table = self.get(path).and_then(Item::as_table_like);
@@ -59,7 +64,7 @@ impl Draft {
 
     /// What stands in the field of a word.
     pub(super) fn field(&self, path: &[&str]) -> String {
-        match (path, self.get(path).and_then(Item::as_value)) {
+        match (path, &self.value_at(path)) {
             (_, None) => String::new(),
             (["part", _, "asks"], Some(value)) => asks::to_words(&asks::of_value(value)),
             (["shared", _, "parts"], Some(value)) => names(asks::of_value(value)).join(", "),
@@ -77,8 +82,8 @@ impl Draft {
     pub(super) fn steps(&self, part: &str) -> Vec<Step> {
         ASKING
             .iter()
-            .filter_map(|word| self.get(&["part", part, word])?.as_value())
-            .flat_map(asks::of_value)
+            .filter_map(|word| self.value_at(&["part", part, word]))
+            .flat_map(|value| asks::of_value(&value))
             .collect()
     }
 
@@ -102,6 +107,16 @@ impl Draft {
             }
             Change::Rename { path: [table, old], to } if old != to.trim() => {
                 let [_, new] = self.free(table, to)?;
+                let callers = self.names(&["call"]);
+                if table == "part"
+                    && callers
+                        .iter()
+                        .any(|from| *from == new || self.get(&["call", from, new]).is_some())
+                {
+                    return Err(format!(
+                        "a call still names “{new}”; take that out first, or take another name"
+                    ));
+                }
                 self.rename(&[table], old, new);
                 if table == "part" {
                     self.retarget(old, Some(new));
@@ -167,6 +182,9 @@ impl Draft {
         if value.is_none() && self.get(path).is_none() {
             return;
         }
+        if value.is_none() {
+            self.keep_comments(above, word);
+        }
         let is_inline = self.get(above).is_none_or(Item::is_inline_table);
         let Some(table) = self.table(above) else { return };
         match (table.get_mut(word).and_then(Item::as_value_mut), value) {
@@ -184,6 +202,40 @@ impl Draft {
         if table.is_empty() && matches!(above, ["call", ..] | ["part", _, _]) {
             self.set(above, None);
         }
+    }
+
+    /// The lines of comment above what is taken out may be about more than it. They go to the next word of its table, or else to the end.
+    fn keep_comments(&mut self, above: &[&str], word: &str) {
+        let lines = |decor: &Decor| {
+            decor
+                .prefix()
+                .and_then(RawString::as_str)
+                .unwrap_or_default()
+                .to_owned()
+        };
+        let Some(table) = self.table(above) else { return };
+        let comments = match table.get_key_value(word) {
+            Some((_, Item::Table(headed))) => lines(headed.decor()),
+            Some((key, _)) => lines(key.leaf_decor()),
+            None => return,
+        };
+        if !comments.contains('#') {
+            return;
+        }
+        let next = table
+            .iter()
+            .skip_while(|(name, _)| *name != word)
+            .skip(1)
+            .find(|(_, item)| item.is_value());
+        if let Some(mut key) = next
+            .map(|(name, _)| name.to_owned())
+            .and_then(|next| table.key_mut(&next))
+        {
+            let both = comments + &lines(key.leaf_decor());
+            return key.leaf_decor_mut().set_prefix(both);
+        }
+        let both = comments + self.0.trailing().as_str().unwrap_or_default();
+        self.0.set_trailing(both);
     }
 
     /// It keeps its place: users ask the first part.
@@ -221,34 +273,38 @@ impl Draft {
         {
             for name in owned(self, table) {
                 let path = [table, &name, word];
-                let Some(value) = self.get(&path).and_then(Item::as_value) else {
+                let Some(mut value) = self.value_at(&path) else {
                     continue;
                 };
-                let mut steps = asks::of_value(value);
-                if steps.iter().any(|step| step.names.iter().any(|name| name == old)) {
-                    let renamed = |name: &String| {
-                        if name == old {
-                            new.map(String::from)
-                        } else {
-                            Some(name.clone())
-                        }
-                    };
-                    steps
-                        .iter_mut()
-                        .for_each(|step| step.names = step.names.iter().filter_map(renamed).collect());
+                let mut steps = asks::of_value(&value);
+                if !steps.iter().any(|step| step.names.iter().any(|name| name == old)) {
+                    continue;
+                }
+                if let Some(new) = new {
+                    replace(&mut value, old, new);
+                    self.set(&path, Some(value));
+                } else {
+                    steps.iter_mut().for_each(|step| step.names.retain(|name| name != old));
                     // Without `parts`, what is shared would be so by all.
                     let none = (word == "parts").then(|| Value::Array(Default::default()));
-                    self.set(
-                        &path,
-                        if value.is_array() {
-                            asks::to_value(&steps).or(none)
-                        } else {
-                            new.map(Value::from)
-                        },
-                    );
+                    self.set(&path, asks::to_value(&steps).or(none));
                 }
             }
         }
+    }
+}
+
+/// One name for another, in lists of any depth.
+fn replace(value: &mut Value, old: &str, new: &str) {
+    match value {
+        Value::Array(list) => list.iter_mut().for_each(|item| replace(item, old, new)),
+        Value::InlineTable(table) => table.iter_mut().for_each(|(_, item)| replace(item, old, new)),
+        _ if said(value) == old => {
+            let decor = value.decor().clone();
+            *value = new.into();
+            *value.decor_mut() = decor;
+        }
+        _ => {}
     }
 }
 

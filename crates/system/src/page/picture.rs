@@ -197,8 +197,11 @@ fn order(draft: &Draft, from: &str, to: &str) -> String {
 
 /// Dashed: only for some of the requests, or later.
 fn line(draft: &Draft, from: &str, to: &str) -> &'static str {
-    let is_sometimes =
-        matches!(draft.kind(from), "cache" | "queue") || draft.get(&["call", from, to, "share"]).is_some();
+    let is_sometimes = matches!(draft.kind(from), "cache" | "queue")
+        || !matches!(
+            draft.field(&["call", from, to, "share"]).trim_end_matches(['%', ' ']),
+            "" | "100"
+        );
     if is_sometimes { "f-dashed" } else { "" }
 }
 

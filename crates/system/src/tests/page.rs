@@ -132,6 +132,46 @@ fn a_part_is_renamed_and_removed_wherever_it_is_named() {
 }
 
 #[test]
+fn a_list_that_is_written_in_another_way_loses_nothing() {
+    let rename = json!({"rename": {"path": ["part", "east"], "to": "e1"}});
+    for asks in [
+        "asks = { any = [\"east\", \"west\"] }",
+        "asks.any = [\"east\", \"west\"]",
+        "asks = [{ any = [\n\"east\", # near\n\"west\"] }]",
+    ] {
+        let text = format!("[part.web]\n{asks}\n[part.east]\n[part.west]\n");
+        let shown = |text: &str| {
+            fields(text)
+                .into_iter()
+                .find(|(path, _)| *path == ["part", "web", "asks"])
+                .unwrap()
+                .1["value"]
+                .take()
+        };
+        let renamed = changed(&text, rename.clone());
+        assert_eq!(
+            (shown(&renamed), renamed.contains("# near")),
+            (json!("e1 or west"), asks.contains('#'))
+        );
+        assert_eq!(
+            shown(&changed(&text, json!({"remove": {"path": ["part", "east"]}}))),
+            "west"
+        );
+    }
+    assert!(look("[part.east]\n[call.web.e1]\ntries = 2", rename)["error"].is_string());
+}
+
+#[test]
+fn comments_above_what_is_taken_out_stay() {
+    assert_eq!(set(CHECKOUT, "name", ""), CHECKOUT.replace("name = \"Checkout\"\n", ""));
+    let text = "[part.a]\nmachines = 2\n# slots = 8\n[part.b]\n";
+    assert_eq!(
+        changed(text, json!({"remove": {"path": ["part", "b"]}})),
+        text.replace("[part.b]\n", "")
+    );
+}
+
+#[test]
 fn a_description_with_a_mistake_has_its_picture_and_the_field_to_mend() {
     let seen = look(&set(CHECKOUT, "part.stock.asks", "ledger"), Value::Null);
     assert_eq!(
