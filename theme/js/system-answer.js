@@ -73,10 +73,17 @@
       ...(items.length ? [make('ul', {}, ...items.map(item => make('li', {}, item.slice(2))))] : []), ...rest.map(line => make('p', {}, line)));
   }
 
-  /** @param {string[][]} rows */
+  /** @param {string[][]} rows the first has the heads */
   const table = ([head, ...rows]) => make('table', {},
-    make('thead', {}, make('tr', {}, make('td'), ...head.slice(1).map((name, i) => make('th', { scope: 'col' }, `${name} (the ${i ? 'second' : 'first'})`)))),
+    make('thead', {}, make('tr', {}, ...head.map(name => (name ? make('th', { scope: 'col' }, name) : make('td'))))),
     make('tbody', {}, ...rows.map(([what, ...cells]) => make('tr', {}, make('th', { scope: 'row' }, what), ...cells.map(cell => make('td', {}, cell))))));
+
+  /** Puts a figure into its place, and below it the same as a table. @param {Element} place @param {{svg: string, rows: string[][]}} figure */
+  function draw(place, { svg, rows }) {
+    if (!place.firstChild) place.append(make('div'), make('details', { className: 'figure-table' }, make('summary', {}, 'As a table'), make('table')));
+    place.children[0].innerHTML = svg;
+    place.querySelector('table')?.replaceWith(table(rows));
+  }
 
   /** The answer as elements. @param {Answer} answer @param {(fault: Fault, figure: Element) => void} watch */
   function told({ sections, caveats = [], faults = [], rows }, watch) {
@@ -84,13 +91,15 @@
       const findings = sections[i]?.findings.map(found) ?? [];
       if (title === 'faults') faults.forEach((fault, f) => {
         if (!fault) return;
-        const figure = make('div', { className: 'own-course', innerHTML: fault.figure });
+        const figure = make('div', { className: 'drawing own-course' });
+        const some = fault.moments.filter((moment, m) => m % 4 === 0 && moment.in_time !== null);
+        draw(figure, { svg: fault.figure, rows: [['Seconds since the fault began', 'Answered in time'], ...some.map(one => [String(Math.round(one.seconds)), `${Math.round(100 * Number(one.in_time))} %`])] });
         findings[f].append(figure, make('button', { type: 'button', className: 'btn quiet', ariaLabel: `Watch it happen: ${fault.name}`, onclick: () => watch(fault, figure) }, 'Watch it happen'));
       });
       return make('div', { className: `own-question own-${title}` }, make('h3', {}, rows ? 'Which is ahead' : `${i + 1}. ${title[0].toUpperCase()}${title.slice(1)}`),
         ...(findings.length ? findings : [make('p', { className: 'unit' }, 'Not run yet.')]));
     });
-    return [...(rows ? [table(rows)] : []), ...each, ...(caveats.length ? [make('div', { className: 'own-question' }, make('h3', {}, 'How it was run'), make('p', {}, caveats.join(' ')))] : [])];
+    return [...(rows ? [table([['', `${rows[0][1]} (the first)`, `${rows[0][2]} (the second)`], ...rows.slice(1)])] : []), ...each, ...(caveats.length ? [make('div', { className: 'own-question' }, make('h3', {}, 'How it was run'), make('p', {}, caveats.join(' ')))] : [])];
   }
 
   /** The verdicts alone, each with what it is about. @param {Answer} answer */
@@ -172,5 +181,5 @@
     }
   }
 
-  dsr.system = Object.assign(dsr.system ?? {}, { ask, judge, told, verdicts, Player });
+  dsr.system = Object.assign(dsr.system ?? {}, { ask, draw, judge, told, verdicts, Player });
 })();

@@ -71,7 +71,7 @@
     assumed = make('ul', { className: 'own-assumed' });
     state = make('span', { role: 'status' });
     runs = make('span', { className: 'unit' });
-    picture = make('div', { className: 'own-picture' });
+    picture = make('div', { className: 'drawing own-picture' });
     verdicts = make('ul', { className: 'own-verdicts' });
     answer = make('div', { className: 'own-answer' });
     paper = make('div', { className: 'own-paper' });
@@ -83,7 +83,7 @@
     tabs = Object.keys(this.panels).map(name => button(name, () => this.#turn(name), 'scene'));
 
     async connectedCallback() {
-      if (document.documentElement.classList.contains('print-page') || this.key) return;
+      if (this.key) return;
       try {
         this.examples = new Map([...(await system.ask(this.engine, { op: 'examples' })).examples, ['empty', EMPTY]]);
       } catch (error) {
@@ -282,7 +282,7 @@
       this.player.close();
       this.form.show(look);
       // While the text is no TOML, the last picture stays.
-      if (look.picture) this.picture.innerHTML = look.picture;
+      if (look.picture) system.draw(this.picture, look.picture);
       this.picture.classList.toggle('is-old', !look.picture);
       this.#complain();
       this.assumed.replaceChildren(...assumptions(look.assumed ?? []).map(words => make('li', {}, words)));
@@ -390,7 +390,7 @@
     /** @param {object | null} moment */
     async #watch(moment) {
       const { picture } = await system.ask(this.engine, { op: moment ? 'watch' : 'look', text: this.text, width: this.#width(), ...moment });
-      if (Boolean(moment) === Boolean(this.player.watched)) this.picture.innerHTML = picture;
+      if (Boolean(moment) === Boolean(this.player.watched)) system.draw(this.picture, picture);
     }
 
     // Two sides of A4: the answer beside the picture, and then the description with what is assumed.
@@ -405,7 +405,7 @@
         return [make('h2', {}, `${nameOf(text)}, as it was described`), make('div', { className: 'own-tables' }, ...tables),
           make('p', {}, `Assumed: ${assumptions(assumed ?? []).join('; ') || 'nothing'}.`)];
       }));
-      this.paper.replaceChildren(make('h1', {}, texts.map(nameOf).join(' against ')), ...(texts.length > 1 ? [] : [copy(picture)]), copy(this.answer.innerHTML), ...described.flat(),
+      this.paper.replaceChildren(make('h1', {}, texts.map(nameOf).join(' against ')), ...(texts.length > 1 ? [] : [copy(picture.svg)]), copy(this.answer.innerHTML), ...described.flat(),
         make('p', {}, `Seed ${this.seed.value}. The page “Your own system” of Distributed Systems Reasoning says what the model leaves out.`));
       document.documentElement.classList.add('own-printing');
       addEventListener('afterprint', () => {

@@ -7,6 +7,7 @@ use crate::course::State;
 use crate::description::{System, USERS};
 use crate::words::{about, list, rate, rounded, share, whole};
 use figures::{About, Anchor, Canvas, Svg};
+use serde::Serialize;
 
 /// In pixels: from one row to the next, a box, the most that a row is set in, and from one arrow on the right to the next.
 const ROW: f64 = 47.0;
@@ -23,8 +24,15 @@ struct Row {
     others: Vec<usize>,
 }
 
+#[derive(Serialize)]
+pub(super) struct Picture {
+    svg: Svg,
+    /// The same as a table, below its heads.
+    rows: Vec<[String; 4]>,
+}
+
 /// With `states` it shows how each part is doing; `struck` are the parts that a fault has.
-pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &[usize], width: f64) -> Svg {
+pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &[usize], width: f64) -> Picture {
     let (parts, rows) = (draft.names(&["part"]), rows(draft));
     let shared: Vec<String> = draft
         .names(&["shared"])
@@ -43,6 +51,7 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
         height,
     );
 
+    let mut table = vec![["Part", "What it is", "Requests", "Slots"].map(String::from)];
     let lanes = lanes(&rows);
     let count = lanes.iter().flatten().max().map_or(0.0, |last| *last as f64 + 1.0);
     let lane = LANE.min(0.15 * canvas.width() / count);
@@ -144,12 +153,13 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
             );
             canvas.text("f-in f-minor", Anchor::End, (right - 8.0, y + down), beside);
         }
+        table.push([row.name.clone(), what, upper, lower]);
     }
     for (i, words) in shared.iter().enumerate() {
         let y = rows.len() as f64 * ROW + 17.0 * i as f64 + 11.0;
         canvas.text("f-minor", Anchor::Start, (1.0, y), &clipped(words, canvas.width()));
     }
-    canvas.finish()
+    Picture { svg: canvas.finish(), rows: table }
 }
 
 /// The users, all whom a request can reach, and then the parts that nobody asks.

@@ -178,7 +178,7 @@ fn a_description_with_a_mistake_has_its_picture_and_the_field_to_mend() {
         (&seen["mistake"]["key"], &seen["form"]["missing"]),
         (&json!("part.stock.asks"), &json!(["ledger"]))
     );
-    assert!(seen["picture"].as_str().unwrap().contains(">not described yet<"));
+    assert!(seen["picture"]["svg"].as_str().unwrap().contains(">not described yet<"));
     let added = look(
         seen["text"].as_str().unwrap(),
         json!({"add": {"path": ["part", "ledger"]}}),
@@ -193,7 +193,7 @@ fn a_name_is_text_in_the_picture() {
         CHECKOUT,
         json!({"rename": {"path": ["part", "stock"], "to": "<b>\"倉\" & 'x'"}}),
     );
-    let picture = seen["picture"].as_str().unwrap();
+    let picture = seen["picture"]["svg"].as_str().unwrap();
     assert!(
         seen["mistake"].is_null() && picture.contains("&lt;b&gt;") && !picture.contains("<b>"),
         "{seen}"
@@ -269,6 +269,6 @@ proptest! {
     fn whatever_is_typed_into_a_field_the_text_stays_toml(field: prop::sample::Index, words in "(web|cart| and | or |,|\"|\\\\|\\PC){0,6}") {
         let all = fields(CHECKOUT);
         let seen = look(CHECKOUT, json!({"set": {"path": field.get(&all).0, "to": words}}));
-        prop_assert!(seen["form"].is_object() && seen["picture"].is_string(), "{seen}");
+        prop_assert!(seen["form"].is_object() && seen["picture"]["svg"].is_string(), "{seen}");
     }
 }
