@@ -4,7 +4,7 @@
 (() => {
   const own = document.currentScript?.src;
   // Which scripts this book was built with: part of their address, so that no browser runs an old one. Written by crates/labs/build.sh.
-  const VERSION = 'e8a6031d2593';
+  const VERSION = 'd95442112b8f';
 
   class Engine {
     constructor(name) {
