@@ -14,5 +14,8 @@
     return el;
   };
 
-  window.dsr = Object.assign(window.dsr ?? {}, { make });
+  /** @param {string} words @param {(event: MouseEvent) => unknown} onclick */
+  const button = (words, onclick, className = 'btn quiet') => make('button', { type: 'button', className, onclick }, words);
+
+  window.dsr = Object.assign(window.dsr ?? {}, { make, button });
 })();

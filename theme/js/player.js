@@ -2,7 +2,7 @@
 // Plays a run: both sides at one moment, slower or faster, step by step, from any moment on. stage.js draws a side.
 (() => {
   const { dsr } = window;
-  const { make } = dsr;
+  const { make, button } = dsr;
 
   /** @typedef {{from: number, until: number, over: boolean, places: any[], full: any[], changes: [number, number, any][], ways: any[], each: number}} Stretch */
   /** @typedef {{length(): Promise<{end: number, trouble?: number | null}>, stretch(from: number, until: number): Promise<Stretch[]>}} Source */
@@ -44,7 +44,6 @@
     constructor(source, names, moved) {
       this.source = source;
       this.moved = moved;
-      const button = (/** @type {string} */ text, /** @type {() => void} */ onclick) => make('button', { type: 'button', className: 'btn quiet', onclick }, text);
       const most = new Map();
       this.stages = names.map((name, i) => new dsr.Stage(name, i ? 'b' : 'a', most));
       this.play = button('Play', () => this.toggle());

@@ -3,7 +3,7 @@
 // which the module writes and escapes, are markup.
 (() => {
   const { dsr } = window;
-  const { make } = dsr;
+  const { make, button } = dsr;
 
   /** @typedef {{text: string, mark: Record<string, string> | null}} Finding */
   /** @typedef {{seconds: number, in_time: number | null, parts: object[]}} Moment */
@@ -118,9 +118,9 @@
       this.title = make('p', { className: 'own-watched' });
       this.now = make('p', { className: 'own-now' });
       this.slider = make('input', { type: 'range', min: 0, ariaLabel: 'Moment', oninput: () => this.#play(false) });
-      this.button = make('button', { type: 'button', className: 'btn quiet', onclick: () => this.#play(!this.timer, true) });
+      this.button = button('', () => this.#play(!this.timer, true));
       this.el = make('div', { className: 'own-player', hidden: true }, this.title,
-        make('div', { className: 'own-buttons' }, this.button, this.slider, make('button', { type: 'button', className: 'link', onclick: () => this.#leave() }, 'Close')), this.now);
+        make('div', { className: 'own-buttons' }, this.button, this.slider, button('Close', () => this.#leave(), 'link')), this.now);
     }
 
     /** @param {Fault} fault @param {Element} figure */

@@ -3,12 +3,12 @@
 // in which somebody types stays the same element.
 (() => {
   const { dsr } = window;
-  const { make } = dsr;
+  const { make, button } = dsr;
 
   /** @typedef {{path: string[], value: string, hint: string, is_first: boolean, choices: string[]}} Field */
   /** @typedef {{path: string[], title: string, fields: Field[]}} Group */
   /** @typedef {{line: number, what: string, key: string}} Mistake */
-  /** @typedef {{text: string, form: {groups: Group[], missing: string[]} | null, picture: string | null, mistake: Mistake | null, assumed: [string, string][] | null}} Look */
+  /** @typedef {{text: string, form: {groups: Group[], missing: string[]} | null, picture: {svg: string, rows: string[][]} | null, mistake: Mistake | null, assumed: [string, string][] | null}} Look */
 
   let ids = 0;
 
@@ -51,7 +51,7 @@
       this.list = make('div');
       this.missing = make('div', { className: 'own-buttons' });
       this.broken = make('p', { hidden: true }, 'The form can be shown once the text is mended.');
-      const add = (/** @type {string} */ table, /** @type {string} */ words) => make('button', { type: 'button', className: 'btn quiet', onclick: () => this.#add(table) }, words);
+      const add = (/** @type {string} */ table, /** @type {string} */ words) => button(words, () => this.#add(table));
       this.adding = make('div', { className: 'own-buttons' }, add('part', 'Add a part'), add('shared', 'Add something shared'), add('fault', 'Add a fault'));
       this.el = make('div', { className: 'own-form' }, this.broken, this.list, this.missing, this.adding);
     }
@@ -75,6 +75,7 @@
         const el = before.get(key) ?? this.#group(group, !before.size && (group.path[0] ?? 'load') === 'load');
         this.groups.set(key, Object.assign(el, { group }));
       }
+      this.mistaken = look.mistake && this.#about(look.mistake.key);
       this.groups.forEach(el => this.#fill(el));
       arrange(this.list, [...this.groups.values()]);
       if (!this.el.contains(this.missing)) this.list.after(this.missing);
@@ -82,7 +83,7 @@
       const missing = look.form?.missing ?? [];
       if (this.missing.dataset.names === JSON.stringify(missing)) return;
       this.missing.dataset.names = JSON.stringify(missing);
-      this.missing.replaceChildren(...missing.map(name => make('button', { type: 'button', className: 'btn', onclick: () => this.#add('part', name) }, `Describe “${name}”`)));
+      this.missing.replaceChildren(...missing.map(name => button(`Describe “${name}”`, () => this.#add('part', name), 'btn')));
     }
 
     /** Goes to the word or table of that whole name, and says whether there is one. @param {string} key */
@@ -129,7 +130,7 @@
     #fill(el) {
       /** @type {Group} */
       const { path, fields } = el.group;
-      const mistake = this.look?.mistake && this.#about(this.look.mistake.key) === el ? this.look.mistake : null;
+      const mistake = this.mistaken === el ? this.look?.mistake : null;
       const given = fields.filter(field => field.value);
       el.querySelector('.own-brief').textContent = mistake ? 'has a mistake' : given.slice(0, 3).map(field => `${field.path.at(-1)} ${field.value}`).join(' · ');
       el.classList.toggle('is-wrong', Boolean(mistake));
@@ -165,7 +166,7 @@
         await this.change({ remove: { path } });
         if (!el.isConnected) next?.focus();
       };
-      el.append(make('button', { type: 'button', className: 'link', onclick: remove }, path[0] === 'call' ? 'Empty all fields of this call' : `Remove “${title}”`));
+      el.append(button(path[0] === 'call' ? 'Empty all fields of this call' : `Remove “${title}”`, remove, 'link'));
       if (path[0] === 'call') return;
       const name = typed({ value: title });
       name.onchange = async () => {

@@ -3,7 +3,7 @@
 // of its own; an example becomes the reader's with the first change. docs/page-markup.md has the keys.
 (() => {
   const { dsr } = window;
-  const { make, store, files, system } = dsr;
+  const { make, button, store, files, system } = dsr;
   const KEY = 'dsr.system.';
   /** Bytes of a description, as in the terminal. */
   const LARGEST = 1024 * 1024;
@@ -11,11 +11,11 @@
   const REST = 700;
   const EMPTY = 'name = "My system"\n';
 
-  const button = (/** @type {string} */ words, /** @type {(event: MouseEvent) => unknown} */ onclick, className = 'link') => make('button', { type: 'button', className, onclick }, words);
+  const link = (/** @type {string} */ words, /** @type {(event: MouseEvent) => unknown} */ onclick) => button(words, onclick, 'link');
   const nameOf = (/** @type {string} */ text) => /^\s*name\s*=\s*(["'])(.+)\1/m.exec(text)?.[2].replace(/\\(["\\])/g, '$1').slice(0, 60) ?? 'Without a name';
   const own = () => store.keys().filter((/** @type {string} */ key) => key.startsWith(KEY));
 
-  /** Each assumption once, with all that it is made of: "slots 32: cart, stock". @param {string[][]} assumed */
+  /** Each assumption once, with all that it is made of: "slots 32 (cart, stock)". @param {string[][]} assumed */
   function assumptions(assumed) {
     /** @type {Map<string, string[]>} */
     const all = new Map();
@@ -60,11 +60,11 @@
     seed = make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9, onchange: () => this.#judge() });
     area = make('textarea', { ariaLabel: 'The description as a text', spellcheck: false, autocapitalize: 'off', oninput: () => this.#write(this.area.value, this.area) });
     file = make('input', { type: 'file', accept: '.toml,text/plain', hidden: true, onchange: () => this.#bring() });
-    undo = button('Undo', () => this.#travel(this.earlier, this.later));
-    redo = button('Redo', () => this.#travel(this.later, this.earlier));
-    discard = button('Delete', event => event.detail > 1 || this.#delete());
+    undo = link('Undo', () => this.#travel(this.earlier, this.later));
+    redo = link('Redo', () => this.#travel(this.later, this.earlier));
+    discard = link('Delete', event => event.detail > 1 || this.#delete());
     start = button('Judge it', () => this.#press(), 'btn');
-    printing = button('Print for a review', () => this.#print(), 'btn quiet');
+    printing = button('Print for a review', () => this.#print());
     said = make('p', { className: 'own-said', role: 'status' });
     wrong = make('p', { className: 'own-wrong', role: 'status' });
     wrongText = make('p', { className: 'own-wrong own-below', ariaHidden: 'true' });
@@ -92,8 +92,8 @@
         return dsr.late.online(() => this.connectedCallback());
       }
       this.replaceChildren(
-        make('div', { className: 'own-buttons own-top' }, make('label', {}, 'Description ', this.chosen), button('Open a file', () => this.file.click()),
-          button('Save as a file', () => this.#save()), button('Make a copy', () => this.#copy()), this.discard, this.undo, this.redo, this.file),
+        make('div', { className: 'own-buttons own-top' }, make('label', {}, 'Description ', this.chosen), link('Open a file', () => this.file.click()),
+          link('Save as a file', () => this.#save()), link('Make a copy', () => this.#copy()), this.discard, this.undo, this.redo, this.file),
         this.said,
         make('div', { className: 'own-both' },
           make('div', { className: 'own-side', role: 'group', ariaLabel: 'The picture and the verdicts', tabIndex: 0 },
@@ -173,6 +173,7 @@
         this.#stop('');
         this.#forget();
         await this.#show(this.text);
+        this.#list();
       });
     }
 
@@ -216,7 +217,7 @@
       this.deleted.set(key, text);
       store.remove(key);
       await this.#open(own().at(-1) ?? 'checkout');
-      const back = button('Bring it back', () => this.#open(key));
+      const back = link('Bring it back', () => this.#open(key));
       this.said.replaceChildren(`“${nameOf(text)}” is deleted. `, back);
       back.focus();
     }
@@ -286,7 +287,6 @@
       this.picture.classList.toggle('is-old', !look.picture);
       this.#complain();
       this.assumed.replaceChildren(...assumptions(look.assumed ?? []).map(words => make('li', {}, words)));
-      this.#list();
       this.dispatchEvent(new CustomEvent('dsr:picture'));
     }
 
@@ -295,7 +295,7 @@
       const { mistake, form } = this.look ?? {};
       this.wrongText.textContent = mistake ? `Line ${mistake.line}: ${mistake.what}` : '';
       const words = mistake && form && this.panels.Text.hidden ? [mistake.key.split('.').slice(1).join(', '), system.plain(mistake)].filter(Boolean).join(': ') : this.wrongText.textContent;
-      this.wrong.replaceChildren(...(words ? [`${words} `, button('Go there', () => this.#goToMistake())] : []));
+      this.wrong.replaceChildren(...(words ? [`${words} `, link('Go there', () => this.#goToMistake())] : []));
     }
 
     #goToMistake() {

@@ -3,7 +3,7 @@
 // the other.
 (() => {
   const { dsr } = window;
-  const { make } = dsr;
+  const { make, button } = dsr;
   /** Milliseconds for which a hand must rest before a run is played anew. */
   const REST = 500;
 
@@ -67,7 +67,6 @@
         if (!reveals) scenes[to].click();
         this.stage?.();
       };
-      const button = (/** @type {string} */ text, /** @type {() => void} */ onclick) => make('button', { type: 'button', className: 'btn quiet', onclick }, text);
       const next = button('Next', () => go(1));
       const stage = make('div', { className: 'wall-stage' }, make('div', { className: 'wall-head' }, title), place, how,
         make('p', { className: 'wall-tools' }, button('Previous', () => go(-1)), next, button('Close', () => dialog.close())), dsr.keyLine(KEYS));

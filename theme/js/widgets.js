@@ -6,8 +6,7 @@
   const dsr = window.dsr;
   const shown = key => dsr.store?.get(key) === '1';
 
-  const { make, print, range, Knob } = dsr;
-  const button = (text, onclick, className = 'btn quiet') => make('button', { type: 'button', className, onclick }, text);
+  const { make, button, print, range, Knob } = dsr;
   const { read } = dsr.typed;
   async function copy(text, from) {
     const before = from.textContent;
