@@ -69,6 +69,15 @@ jobs:
         run: |
           cargo test --locked -p learn
           cargo learn list
+      - name: dsr, and a first verdict in its folder
+        run: |
+          cargo test --locked -p dsr
+          cargo install --locked --path crates/dsr
+          dsr new "$RUNNER_TEMP/my Übungen 練習"
+          cp solutions/01-photo-store/worksheet.toml "$RUNNER_TEMP/my Übungen 練習/exercises/01-photo-store"
+          cd "$RUNNER_TEMP/my Übungen 練習"
+          cargo book --help
+          cargo learn check 01/predict
       - name: the first step, before and after
         run: |
           for exercise in exercises/*/; do

@@ -1,4 +1,5 @@
-# A tag makes a release: the hand-outs as PDF, and the bundle with which a class works without a network. Only upstream.
+# A tag makes a release: dsr as one file for each system and as a package, the bundle with which a class works without a network, and
+# the hand-outs as PDF. Only upstream. docs/releasing.md says what comes before the tag.
 name: Release
 
 on:
@@ -9,12 +10,46 @@ permissions:
   contents: read
 
 jobs:
-  release:
+  program:
     if: vars.UPSTREAM == 'true'
+    strategy:
+      matrix:
+        include:
+          - { os: ubuntu-latest, target: x86_64-unknown-linux-musl }
+          - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
+          - { os: macos-latest, target: aarch64-apple-darwin }
+          - { os: windows-latest, target: x86_64-pc-windows-msvc, end: .exe }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+      - name: Rust
+        run: |
+          rustup toolchain install stable --profile minimal --target ${{ matrix.target }}
+          rustup default stable
+      - name: one file, which lays out a folder
+        run: |
+          cargo build --locked --release --package dsr --target ${{ matrix.target }}
+          mkdir release
+          cp target/${{ matrix.target }}/release/dsr${{ matrix.end }} release/dsr-${{ matrix.target }}${{ matrix.end }}
+          release/dsr-* new tried
+      - uses: actions/upload-artifact@v7
+        with:
+          name: ${{ matrix.target }}
+          path: release
+
+  release:
+    needs: program
     runs-on: ubuntu-latest
     timeout-minutes: 40
     permissions:
       contents: write
+      actions: read
+    env:
+      GH_TOKEN: ${{ github.token }}
     steps:
       - uses: actions/checkout@v7
       - name: Rust
@@ -22,13 +57,18 @@ jobs:
           rustup toolchain install stable --profile minimal
           rustup default stable
       - uses: Swatinem/rust-cache@v2
-      - name: what a class takes along
+      - name: dsr carries this commit, under the tag's version
+        run: |
+          .ci/pack --check
+          [ "$(cargo run --quiet --locked --package dsr -- --version)" = "dsr ${GITHUB_REF_NAME#v}" ]
+      - name: what a learner and a class take along
         run: |
           mkdir release
+          gh run download "$GITHUB_RUN_ID" --dir target/programs
+          cargo package --locked --package dsr
+          cp target/programs/*/dsr-* target/package/dsr-*.crate release
           .ci/bundle "release/distributed-systems-reasoning-$GITHUB_REF_NAME.zip"
           # The bundle has printed them already.
           unzip -q release/*.zip '*/book/handouts/*' -d printed
           (cd printed/*/book && zip -qr "$GITHUB_WORKSPACE/release/handouts-$GITHUB_REF_NAME.zip" handouts)
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*
-        env:
-          GH_TOKEN: ${{ github.token }}

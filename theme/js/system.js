@@ -87,7 +87,7 @@
       try {
         this.examples = new Map([...(await system.ask(this.engine, { op: 'examples' })).examples, ['empty', EMPTY]]);
       } catch (error) {
-        this.said.textContent = `The form cannot be shown: ${/** @type {Error} */ (error).message}. In a clone of the book, the terminal gives the same answer.`;
+        this.said.textContent = `The form cannot be shown: ${/** @type {Error} */ (error).message}. In your workbook’s folder, the terminal gives the same answer.`;
         this.prepend(this.said);
         return dsr.late.online(() => this.connectedCallback());
       }

@@ -32,7 +32,7 @@ pub struct Cli {
 #[derive(Debug, Args)]
 struct ServeArgs {
     /// Port on 127.0.0.1; 0 picks a free one [default: 3000, or the next free one]
-    #[arg(long, value_name = "N", value_parser = port, allow_negative_numbers = true)]
+    #[arg(long, value_name = "N", value_parser = dsr::server::port, allow_negative_numbers = true)]
     port: Option<u16>,
     /// Open the book in the browser
     #[arg(long)]
@@ -97,14 +97,6 @@ enum Question {
         /// Name of the renderer
         renderer: String,
     },
-}
-
-/// A port, with a message that says what one is.
-fn port(text: &str) -> Result<u16, String> {
-    match text.parse::<i64>() {
-        Ok(n) => u16::try_from(n).map_err(|_| format!("port {n} is out of range: a port is a number from 0 to 65535")),
-        Err(_) => Err("a port is a number from 0 to 65535".into()),
-    }
 }
 
 /// Does what the command line asks for.

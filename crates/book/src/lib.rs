@@ -18,7 +18,6 @@ mod fixture;
 pub mod handouts;
 pub mod hash;
 pub mod html;
-pub mod http;
 pub mod log;
 pub mod markdown;
 pub mod math;

@@ -3,61 +3,14 @@
 use crate::build::{self, Built};
 use crate::config;
 use crate::finding::{Findings, count};
-use crate::http::{self, Target};
 use crate::watch;
-use anyhow::{Context, Result, bail};
-use std::io::ErrorKind;
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use anyhow::Result;
+use dsr::http::{Reply, Request, STATE};
+use dsr::server::{self, listen, open_browser};
+use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Condvar, Mutex, RwLock, mpsc};
 use std::time::{Duration, SystemTime};
-
-/// Where a book is served unless `--port` says otherwise.
-pub const PORT: u16 = 3000;
-
-/// How many ports after [`PORT`] are tried.
-const TRIES: u16 = 20;
-
-/// Connections at once; a reader's browser needs six and one more for each open page.
-const CONNECTIONS: usize = 200;
-
-/// Takes the port asked for, or the first free one from [`PORT`] on.
-///
-/// # Errors
-/// Which port is taken, and what to do.
-pub fn listen(port: Option<u16>) -> Result<TcpListener> {
-    let on = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
-    if let Some(port) = port {
-        return on(port).map_err(|e| match e.kind() {
-            ErrorKind::AddrInUse => anyhow::anyhow!(
-                "port {port} is taken by another program: choose another one with --port, or leave --port out for the next free one"
-            ),
-            ErrorKind::PermissionDenied => anyhow::anyhow!("port {port} is reserved by the system: choose one from 1024 on"),
-            _ => anyhow::anyhow!("cannot listen on port {port}: {e}"),
-        });
-    }
-    for port in PORT..=PORT + TRIES {
-        match on(port) {
-            Ok(listener) => {
-                if port != PORT {
-                    println!(
-                        "Port {PORT} is taken; using {port}.\n\
-                         What you have written in the pages is kept by your browser for each address. What belongs to http://127.0.0.1:{PORT} is not lost, and not shown here: \
-                         to go on with it, end the program on port {PORT} (another `cargo book`, perhaps) and start this one again."
-                    );
-                }
-                return Ok(listener);
-            }
-            Err(e) if e.kind() == ErrorKind::AddrInUse => {}
-            Err(e) => return Err(e).with_context(|| format!("cannot listen on port {port}")),
-        }
-    }
-    bail!(
-        "ports {PORT} to {} are all taken: choose another one with --port",
-        PORT + TRIES
-    )
-}
 
 /// What open pages are told.
 struct State {
@@ -77,7 +30,6 @@ pub struct Shared {
     swap: RwLock<()>,
     state: Mutex<State>,
     changed: Condvar,
-    connections: AtomicUsize,
 }
 
 impl Shared {
@@ -92,7 +44,6 @@ impl Shared {
             swap: RwLock::default(),
             state: Mutex::new(State { book: 0, seen: 0, error: None }),
             changed: Condvar::new(),
-            connections: AtomicUsize::new(0),
         }
     }
 
@@ -158,20 +109,8 @@ pub fn serve(root: &Path, port: Option<u16>, open: bool) -> Result<()> {
 /// # Errors
 /// When no thread can be started.
 pub fn accept(listener: TcpListener, shared: Arc<Shared>) -> Result<()> {
-    std::thread::Builder::new().name("accept".into()).spawn(move || {
-        for conn in listener.incoming().flatten() {
-            let shared = shared.clone();
-            if shared.connections.fetch_add(1, Ordering::Relaxed) >= CONNECTIONS {
-                shared.connections.fetch_sub(1, Ordering::Relaxed);
-                continue;
-            }
-            std::thread::spawn(move || {
-                // A browser that goes away in mid-answer is nobody's mistake.
-                let _ = answer(&conn, &shared);
-                shared.connections.fetch_sub(1, Ordering::Relaxed);
-            });
-        }
-    })?;
+    let accept = move || server::accept(&listener, move |request| reply(request, &shared));
+    std::thread::Builder::new().name("accept".into()).spawn(accept)?;
     Ok(())
 }
 
@@ -217,72 +156,22 @@ pub fn error_text(e: &anyhow::Error) -> String {
     }
 }
 
-fn answer(conn: &TcpStream, shared: &Shared) -> std::io::Result<()> {
-    let request = http::read(conn)?;
-    let head = request.method == "HEAD";
-    let send = |status: &str, kind: &str, extra: &str, body: &[u8]| http::send(conn, head, status, kind, extra, body);
-    let plain = "text/plain; charset=utf-8";
-    if !request.local {
-        return send(
-            "403 Forbidden",
-            plain,
-            "",
-            b"This book is served to this machine only.\n",
-        );
-    }
-    if !matches!(request.method.as_str(), "GET" | "HEAD") {
-        return send(
-            "405 Method Not Allowed",
-            plain,
-            "Allow: GET, HEAD\r\n",
-            b"Pages can only be read.\n",
-        );
-    }
-    let path = request.url.split(['?', '#']).next().unwrap_or("/");
-    match path {
-        "/__book/reload.js" => {
-            return send(
-                "200 OK",
-                "text/javascript; charset=utf-8",
-                "",
-                include_bytes!("reload.js"),
-            );
-        }
-        "/__book/state" => {
+fn reply(request: &Request, shared: &Shared) -> Reply {
+    match request.path() {
+        "/__book/reload.js" => Reply::new("200 OK", "text/javascript; charset=utf-8", include_str!("reload.js")),
+        STATE => {
             let seen = request.url.split_once("?seen=").map_or("", |(_, s)| s);
-            return send(
-                "200 OK",
-                "application/json",
-                "",
-                shared.wait(seen, Duration::from_secs(25)).as_bytes(),
-            );
+            Reply::new("200 OK", "application/json", shared.wait(seen, Duration::from_secs(25)))
         }
-        _ => {}
-    }
-    let _no_swap = shared.swap.read();
-    let (status, file) = match http::resolve(&shared.folder, &request.url) {
-        Some(Target::File(file)) => ("200 OK", file),
-        Some(Target::Folder) => {
-            return send(
-                "301 Moved Permanently",
-                plain,
-                &format!("Location: {}/\r\n", path.replace(['\r', '\n'], "")),
-                b"",
-            );
+        _ => {
+            let _no_swap = shared.swap.read();
+            let no_book = || Reply::new("503 Service Unavailable", "text/html; charset=utf-8", NO_BOOK);
+            let mut reply = server::file(&shared.folder, request).unwrap_or_else(no_book);
+            if reply.kind.starts_with("text/html") {
+                reply.body = with_reload(&reply.body);
+            }
+            reply
         }
-        None => ("404 Not Found", shared.folder.join("404.html")),
-    };
-    match std::fs::read(&file) {
-        Ok(body) if http::media_type(&file).starts_with("text/html") => {
-            send(status, http::media_type(&file), "", &with_reload(&body))
-        }
-        Ok(body) => send(status, http::media_type(&file), "", &body),
-        Err(_) => send(
-            "503 Service Unavailable",
-            "text/html; charset=utf-8",
-            "",
-            &with_reload(NO_BOOK.as_bytes()),
-        ),
     }
 }
 
@@ -297,23 +186,6 @@ fn with_reload(page: &[u8]) -> Vec<u8> {
     let at = page.rfind("</body>").unwrap_or(page.len());
     let (before, after) = page.split_at(at);
     format!("{before}<script src=\"/__book/reload.js\" defer></script>{after}").into_bytes()
-}
-
-fn open_browser(url: &str) {
-    let (program, args): (&str, &[&str]) = match std::env::consts::OS {
-        "macos" => ("open", &[]),
-        "windows" => ("cmd", &["/C", "start", ""]),
-        _ => ("xdg-open", &[]),
-    };
-    let mut command = std::process::Command::new(program);
-    command
-        .args(args)
-        .arg(url)
-        .stdout(std::process::Stdio::null())
-        .stderr(std::process::Stdio::null());
-    if command.spawn().is_err() {
-        println!("No browser could be opened: go to {url} yourself.");
-    }
 }
 
 #[cfg(test)]

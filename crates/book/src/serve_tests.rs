@@ -2,6 +2,7 @@
 
 use super::*;
 use std::io::{Read, Write};
+use std::net::TcpStream;
 
 fn get(address: std::net::SocketAddr, url: &str, host: &str) -> String {
     request(address, &format!("GET {url} HTTP/1.1\r\nHost: {host}\r\n\r\n"))
@@ -95,16 +96,6 @@ fn without_any_book_a_page_says_so() {
         page.starts_with("HTTP/1.1 503") && page.contains("No book yet") && page.contains("reload.js"),
         "{page}"
     );
-}
-
-#[test]
-fn a_taken_port_is_named_when_asked_for_and_passed_over_when_not() {
-    let first = listen(None).unwrap();
-    let second = listen(None).unwrap();
-    let (a, b) = (first.local_addr().unwrap().port(), second.local_addr().unwrap().port());
-    assert!(a >= PORT && b > a && b <= PORT + TRIES, "{a} {b}");
-    let e = listen(Some(a)).unwrap_err().to_string();
-    assert!(e.contains(&format!("port {a} is taken")), "{e}");
 }
 
 #[test]

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 /// Effort of compressing, 0 to 10: texts of some kilobytes take no time at any.
 const EFFORT: u8 = 6;
 
-const README: &str = "\
+const README: &str = concat!("\
 Your answers to the workbook Distributed Systems Reasoning, packed by `cargo learn export`.
 
 exercises/NN-slug/worksheet.toml   your predictions, reasons and verdict; `first` is your first commit
@@ -28,8 +28,9 @@ exercises/NN-slug/DECISIONS.md     your log of decisions, when you keep one
 .learn/progress.toml               what is solved and when, tries, hints, first commits
 .learn/disputes/                   what `cargo learn dispute` wrote
 
-To go on in another clone, unpack it there, over what the clone has.
-";
+To go on elsewhere, give this zip to `dsr import` there. You can also unpack it over a clone that has these designs.
+
+Release: ", env!("CARGO_PKG_VERSION"), "\n");
 
 /// `cargo learn export`.
 pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
@@ -42,7 +43,7 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
     }
     let mut pack = Pack::default();
     pack.pieces.insert("README.txt".into(), README.into());
-    for entry in &session.catalogue.entries {
+    for (nth, entry) in session.catalogue.entries.iter().enumerate() {
         let exercise = session.place.exercise(&entry.folder);
         let pristine = session.place.pristine(&entry.folder);
         let below = format!("exercises/{}", entry.folder);
@@ -50,7 +51,8 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         below_src(&exercise, Path::new("src"), &mut answers);
         for name in answers {
             let starter = fs::read_to_string(pristine.join(&name)).ok();
-            let sheet = name == Path::new("worksheet.toml");
+            // One sheet in any case, so that it can be graded. More blank ones would break an older clone that lacks their designs.
+            let sheet = nth == 0 && name == Path::new("worksheet.toml");
             let changed = |bytes: &[u8]| sheet || starter.as_deref().is_none_or(|s| !reset::same(bytes, s));
             let inside = format!("{below}/{}", name.to_string_lossy().replace('\\', "/"));
             pack.file(inside, &exercise.join(&name), &changed);

@@ -32,7 +32,7 @@ pub(crate) fn compiled(place: &Place, name: &str, called: &str) -> Result<PathBu
 pub(crate) fn authors() -> Result<Outcome> {
     let place = Place::find()?;
     if !place.root.join("crates/authors").is_dir() {
-        bail!("this copy of the project has no tools for authors: take a whole one");
+        bail!("this copy of the project has no tools for authors: they come with a clone of the repository");
     }
     hand_over(&place, "authors", "the authors' program")
 }

@@ -21,7 +21,7 @@ impl Place {
         let compiled = Path::new(env!("CARGO_MANIFEST_DIR"));
         let Some(root) = root_above(&here).or_else(|| root_above(compiled)) else {
             bail!(
-                "{} is not inside a clone of this project; go to the clone and try again",
+                "{} is not inside your workbook's folder or a clone; go there and try again",
                 here.display()
             );
         };
@@ -30,6 +30,11 @@ impl Place {
             None => root.join(".learn"),
         };
         Ok(Place { root, records })
+    }
+
+    /// Did `dsr new` lay it out? Then it is no clone, though it works as one.
+    pub fn is_laid_out(&self) -> bool {
+        self.root.join(".dsr").is_dir()
     }
 
     /// The folder of an exercise.

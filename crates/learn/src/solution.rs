@@ -1,5 +1,7 @@
 //! `cargo learn solution`: what differs from the learner's answer, and why.
 
+mod packed;
+
 use crate::Outcome;
 use crate::answers;
 use crate::check::Session;
@@ -31,7 +33,8 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     let folder = session.place.root.join("solutions").join(&entry.folder);
     let path = folder.join(&file);
     // Before the question: what cannot be shown was not seen either.
-    let Some(solution) = files::read_if_there(&path)? else {
+    let packed = packed::of_step(&session.place, entry, at.step)?;
+    let Some(solution) = packed.get(&path).cloned().or(files::read_if_there(&path)?) else {
         bail!(
             "this copy of the project has no {}: take the folder solutions/ from a whole one",
             session.place.shown(&path)
@@ -41,6 +44,7 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     if !may_show(session, at, anyway)? {
         return Ok(Outcome::NotYet);
     }
+    packed::lay_out(&session.place.exercise(&entry.folder), &packed)?;
     let own = session.place.exercise(&entry.folder).join(&file);
     // An answer need not be valid text to be compared with.
     let yours = files::read_if_there(&own)?.unwrap_or_default();

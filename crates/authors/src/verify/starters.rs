@@ -121,7 +121,7 @@ fn starter_problem(
         let said = v.kind == Kind::Uncommitted && (v.observed.contains(&want) || ran.output.contains(&want));
         return (!said).then(|| {
             format!(
-                "{test}: the pristine sheet must be told {want:?}; it is told {:?} ({:?}): let the test judge `judge::worksheet!()`, and empty the sheet",
+                "{test}: the pristine sheet must be told {want:?}; it is told {:?} ({:?}): let the test judge `\"worksheet.toml\"`, and empty the sheet",
                 v.observed, v.kind
             )
         });

@@ -3,9 +3,9 @@
 use super::{Built, Html};
 use crate::finding::Findings;
 use crate::html::{Tag, Token, tokens};
-use crate::http::percent_decode;
 use crate::markdown;
 use crate::preprocess::site::Site;
+use dsr::http::percent_decode;
 
 /// Checks every address on a page and returns how many there are.
 pub(super) fn check(book: &Built, page: &Html, site: &Site, all: &mut Findings) -> usize {

@@ -29,6 +29,9 @@ pub(super) fn check_name(name: &str) -> Result<()> {
 /// Is this a clone, and where are the answers kept?
 pub(super) fn state(session: &Session) -> Line {
     let root = &session.place.root;
+    if session.place.is_laid_out() {
+        return Line::good(ABOUT, format!("not needed: `dsr update` brings news, and {WITHOUT}"));
+    }
     if !is_clone(root) {
         return Line::good(ABOUT, format!("an archive without git, which is fine; {WITHOUT}"));
     }

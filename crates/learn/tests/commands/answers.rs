@@ -29,6 +29,36 @@ fn a_solution_is_not_shown_before_a_pass_unless_asked_for_twice() {
 }
 
 #[test]
+fn a_packed_solution_is_laid_out_when_it_is_shown_and_no_other() {
+    let clone = Clone::new();
+    let name = |file: &str| format!("solutions/{DESIGN}/{file}");
+    let (style, other) = ("styles/step4_operate/other.rs", "src/step3_choose.rs");
+    let mut zip = rawzip::ZipArchiveWriter::new(Vec::new());
+    for file in [OPERATE, style, other] {
+        let text = format!("//! It is {file}.\n");
+        let (mut inside, _) = zip.new_file(&name(file)).start().unwrap();
+        std::io::Write::write_all(&mut inside, text.as_bytes()).unwrap();
+        let what = rawzip::DataDescriptorOutput::new(rawzip::crc32(text.as_bytes()), text.len() as u64);
+        inside.finish(what).unwrap();
+    }
+    fs::create_dir(clone.path(".dsr")).unwrap();
+    fs::write(clone.path(".dsr/solutions.zip"), zip.finish().unwrap()).unwrap();
+
+    assert_eq!(clone.learn(&["solution", "02/operate"]).code, 2);
+    assert!(!clone.path("solutions").exists());
+    let did = clone.learn(&["solution", "02/operate", "--anyway"]);
+    assert!(did.out.contains(&format!("It is {style}.")), "{}{}", did.out, did.err);
+    let there = |file| clone.path(&name(file)).is_file();
+    assert_eq!((there(OPERATE), there(style), there(other)), (true, true, false));
+
+    // Somebody's notes in it, or an older release's.
+    fs::write(clone.path(&name(OPERATE)), "// my notes").unwrap();
+    let did = clone.learn(&["solution", "02/operate"]);
+    assert!(did.out.contains(&format!("It is {OPERATE}.")), "{}", did.out);
+    assert_eq!(clone.read("kept/solution_step4_operate.1.rs"), "// my notes");
+}
+
+#[test]
 fn a_copy_without_solutions_says_so_and_counts_none_as_seen() {
     let clone = Clone::new();
     let did = clone.learn(&["solution", "02/operate", "--anyway"]);
@@ -177,6 +207,11 @@ fn an_export_holds_what_the_learner_wrote() {
     fs::create_dir(clone.exercise("src/step4_operate")).unwrap();
     fs::write(clone.exercise("src/step4_operate/table.csv"), "1,2\n").unwrap();
     clone.learn(&["hint", "02/operate"]);
+    for untouched in ["", ".starter/"] {
+        let folder = clone.path("exercises/04-retry-storm").join(untouched);
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(folder.join("worksheet.toml"), "answer = []\n").unwrap();
+    }
     let did = clone.learn(&["export"]);
     assert_eq!(did.code, 0, "{}", did.err);
     let pieces = unpacked(&clone.path("my-answers.zip"));

@@ -5,6 +5,9 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+/// Where a server says which book it shows. `cargo learn` knows the book's own server by it.
+pub const STATE: &str = "/__book/state";
+
 /// A request, reduced to what matters here.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
@@ -14,6 +17,38 @@ pub struct Request {
     pub url: String,
     /// Did the `Host` header name this machine? A page elsewhere whose name was pointed here does not (DNS rebinding).
     pub local: bool,
+}
+
+impl Request {
+    /// The address without its query.
+    pub fn path(&self) -> &str {
+        self.url.split(['?', '#']).next().unwrap_or("/")
+    }
+}
+
+/// What a request is answered with.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reply {
+    /// `200 OK`.
+    pub status: &'static str,
+    /// Its media type.
+    pub kind: &'static str,
+    /// More headers, each with its line's end.
+    pub headers: String,
+    /// What is sent.
+    pub body: Vec<u8>,
+}
+
+impl Reply {
+    /// A reply with the usual headers.
+    pub fn new(status: &'static str, kind: &'static str, body: impl Into<Vec<u8>>) -> Reply {
+        Reply { status, kind, headers: String::new(), body: body.into() }
+    }
+
+    /// A reply in plain words.
+    pub fn plain(status: &'static str, text: &str) -> Reply {
+        Reply::new(status, "text/plain; charset=utf-8", text)
+    }
 }
 
 /// Reads the head of a request, at most 16 KiB of it.
@@ -63,12 +98,13 @@ fn is_local(host: &str) -> bool {
 ///
 /// # Errors
 /// When the connection breaks.
-pub fn send(conn: &TcpStream, head_only: bool, status: &str, kind: &str, extra: &str, body: &[u8]) -> io::Result<()> {
+pub fn send(conn: &TcpStream, head_only: bool, reply: &Reply) -> io::Result<()> {
+    let Reply { status, kind, headers, body } = reply;
     let mut out = conn;
     write!(
         out,
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nCache-Control: no-store\r\n\
-         X-Content-Type-Options: nosniff\r\n{extra}Connection: close\r\n\r\n",
+         X-Content-Type-Options: nosniff\r\n{headers}Connection: close\r\n\r\n",
         body.len()
     )?;
     if head_only { Ok(()) } else { out.write_all(body) }

@@ -1,0 +1,129 @@
+//! A learner's folder: where it is, what it holds, and how a file gets into it whole.
+
+use crate::release::{self, LIST, List};
+use anyhow::{Context, Result, bail};
+use std::fs::{self, File, TryLockError};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+/// What `dsr` keeps for itself in a folder.
+pub(crate) const OWN: &str = ".dsr";
+
+pub(crate) struct Folder(pub(crate) PathBuf);
+
+impl Folder {
+    /// The folder that `dsr new` made, at or above a place.
+    pub(crate) fn find(place: &Path) -> Result<Folder> {
+        let found = Folder::above(place)?;
+        if !found.path(OWN).is_dir() {
+            bail!(
+                "{} is a clone: there `cargo book` shows the book, and git brings news",
+                found.0.display()
+            );
+        }
+        Ok(found)
+    }
+
+    /// The same, or a clone.
+    pub(crate) fn above(place: &Path) -> Result<Folder> {
+        // Without `..`, which would lead upwards through the wrong folders. Windows takes it out itself, and would add a prefix.
+        let real = fs::canonicalize(place).ok().filter(|_| cfg!(unix));
+        let place = real.map_or_else(|| std::path::absolute(place), Ok)?;
+        let marks = [LIST, ".dsr/next", "crates/learn/Cargo.toml"];
+        let is_one = |f: &&Path| marks.iter().any(|mark| f.join(mark).exists());
+        match place.ancestors().find(is_one).filter(|_| place.is_dir()) {
+            Some(folder) => Ok(Folder(folder.to_owned())),
+            None => bail!(
+                "{} is no workbook's folder: go into yours, or make one with `dsr new my-workbook`",
+                place.display()
+            ),
+        }
+    }
+
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
+        self.0.join(name)
+    }
+
+    /// What a file holds; `None` when there is none.
+    pub(crate) fn read(&self, name: &str) -> Result<Option<Vec<u8>>> {
+        match fs::read(self.path(name)) {
+            Ok(held) => Ok(Some(held)),
+            Err(e) if e.kind() == ErrorKind::NotFound => Ok(None),
+            Err(e) => Err(e).with_context(|| format!("cannot read {}", self.path(name).display())),
+        }
+    }
+
+    /// The mark of what a file holds.
+    pub(crate) fn mark(&self, name: &str) -> Result<Option<String>> {
+        Ok(self.read(name)?.map(|held| release::mark(&held)))
+    }
+
+    /// The list of the release that the folder has.
+    pub(crate) fn list(&self) -> Result<List> {
+        let Some(text) = self.read(LIST)? else {
+            return Ok(List::default());
+        };
+        List::parse(&String::from_utf8_lossy(&text)).with_context(|| {
+            format!(
+                "cannot use {}; the newest dsr may, or else `dsr new` makes another folder, and `dsr import` takes your answers there",
+                self.path(LIST).display()
+            )
+        })
+    }
+
+    /// Keeps another `dsr` from writing here, until it is dropped.
+    pub(crate) fn lock(&self) -> Result<File> {
+        let path = self.path(OWN).join("lock");
+        let file = File::create(&path).map_err(|e| not_written(&self.0, &e))?;
+        match file.try_lock() {
+            Err(TryLockError::WouldBlock) => bail!("another dsr is at work in {}; wait for it", self.0.display()),
+            // Some network file systems have no locks.
+            _ => Ok(file),
+        }
+    }
+
+    /// The first of `a.1.rs`, `a.2.rs`, … in a folder that is free, or that holds the very same.
+    pub(crate) fn numbered(&self, folder: &str, file: &str, held: &[u8]) -> Result<String> {
+        let (stem, end) = file.rsplit_once('.').unwrap_or((file, "txt"));
+        for n in 1.. {
+            let name = format!("{folder}/{stem}.{n}.{end}");
+            if self.read(&name)?.is_none_or(|there| there == held) {
+                return Ok(name);
+            }
+        }
+        unreachable!("there are enough numbers")
+    }
+}
+
+/// Writes a file, with the folders above it. With `lasting` it is on the disk when this returns.
+pub(crate) fn write(path: &Path, held: &[u8], lasting: bool) -> io::Result<()> {
+    fs::create_dir_all(path.parent().unwrap_or(path))?;
+    let mut file = File::create(path)?;
+    file.write_all(held)?;
+    if lasting { file.sync_all() } else { Ok(()) }
+}
+
+/// Writes a file in one step: it is as it was, or whole.
+pub(crate) fn write_whole(path: &Path, held: &[u8]) -> Result<()> {
+    let beside = path.with_file_name(".dsr-new.tmp");
+    let done = write(&beside, held, true).and_then(|()| fs::rename(&beside, path));
+    done.map_err(|e| {
+        let _ = fs::remove_file(&beside);
+        not_written(path, &e)
+    })
+}
+
+/// Why something cannot be written, and what helps.
+pub(crate) fn not_written(path: &Path, why: &io::Error) -> anyhow::Error {
+    let help = match why.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => {
+            "Make room on the disk; `cargo clean` frees much"
+        }
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
+            "Make it writable, or copy the folder to where you may write"
+        }
+        ErrorKind::CrossesDevices => "It lies on another disk than the rest: move it into the folder",
+        _ => "See what is in the way there",
+    };
+    anyhow::anyhow!("cannot write {}: {why}. {help}", path.display())
+}

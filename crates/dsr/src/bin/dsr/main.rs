@@ -1,0 +1,170 @@
+//! `dsr`: lays out the workbook in a learner's folder, shows its book, and brings newer releases into it.
+//!
+//! It carries one release, packed by `.ci/pack`, and asks no server for anything. See `docs/releasing.md`.
+
+mod archive;
+mod bundle;
+mod change;
+mod folder;
+mod import;
+mod line;
+mod news;
+mod release;
+
+use anyhow::{Result, bail};
+use folder::{Folder, OWN};
+use release::{LIST, Release};
+use std::fs;
+use std::io::{IsTerminal, Write};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+fn main() -> ExitCode {
+    match run() {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            eprintln!("error: {error:#}");
+            ExitCode::from(2)
+        }
+    }
+}
+
+fn run() -> Result<()> {
+    if std::env::args_os().nth(1).is_some_and(|word| word == "learn") {
+        bail!("the exercises are begun with `cargo learn`, in your workbook's folder");
+    }
+    let matches = line::command().get_matches();
+    let (verb, m) = matches.subcommand().expect("clap asks for one");
+    let path = |name: &str| m.get_one::<PathBuf>(name).map(PathBuf::as_path);
+    let given = |name: &str| path(name).unwrap_or(Path::new("."));
+    match verb {
+        "new" => say(&new(given("folder"), &Release::open(path("from"))?)?),
+        "update" => update(&Folder::find(given("folder"))?, path("from"))?,
+        "bundle" => say(&bundle::bundle(Release::open(path("from"))?, given("file"))?),
+        "import" => {
+            let folder = Folder::above(Path::new("."))?;
+            settle(&folder)?;
+            say(&import::import(&folder, given("answers"))?);
+        }
+        "read" => {
+            let folder = Folder::find(given("folder"))?;
+            settle(&folder)?;
+            let open = !m.get_flag("no-open") && std::io::stdout().is_terminal();
+            dsr::read::read(&folder.0, m.get_one("port").copied(), open)?;
+        }
+        other => unreachable!("clap knows no command {other}"),
+    }
+    Ok(())
+}
+
+/// Whoever has stopped listening stops nothing.
+fn say(text: &str) {
+    let _ = std::io::stdout().write_all(text.as_bytes());
+}
+
+fn new(place: &Path, release: &Release) -> Result<String> {
+    let (folder, shown) = (Folder(place.to_owned()), place.display());
+    if folder.path(LIST).is_file() {
+        bail!("{shown} is a workbook's folder already: `dsr update` in it brings this release");
+    }
+    let around = std::path::absolute(place)
+        .ok()
+        .and_then(|p| Folder::find(p.parent()?).ok());
+    if let Some(around) = around {
+        bail!(
+            "{} is a workbook's folder: make the new one beside it, and not in it",
+            around.0.display()
+        );
+    }
+    // One that was interrupted goes on. A repository without files, and what the Finder leaves, are in nobody's way.
+    let harmless = |entry: fs::DirEntry| {
+        [OWN, change::PROBE, ".git", ".DS_Store"]
+            .iter()
+            .any(|n| entry.file_name() == *n)
+    };
+    let empty = fs::read_dir(place).is_ok_and(|entries| entries.flatten().all(harmless));
+    let was_there = place.exists();
+    if was_there && !empty && !change::is_unfinished(&folder) {
+        bail!("{shown} is there already, and is no empty folder: give another name");
+    }
+    let lay_out = || {
+        fs::create_dir_all(folder.path(OWN)).map_err(|e| folder::not_written(place, &e))?;
+        let _lock = folder.lock()?;
+        change::finish(&folder)?;
+        change::bring(&folder, release).inspect_err(|_| {
+            if !folder.path(LIST).is_file() && !change::is_unfinished(&folder) {
+                let _ = fs::remove_dir_all(folder.path(OWN));
+            }
+        })
+    };
+    lay_out().inspect_err(|_| drop((!was_there).then(|| fs::remove_dir(place))))?;
+    let cd = match shown.to_string() {
+        here if here == "." => String::new(),
+        plain if plain.chars().all(|c| c.is_alphanumeric() || "-_./".contains(c)) => format!("  cd {plain}\n"),
+        other if cfg!(windows) => format!("  cd \"{other}\"\n"),
+        other => format!("  cd '{}'\n", other.replace('\'', r"'\''")),
+    };
+    Ok(format!(
+        "Your workbook is ready, in release {}. From here:\n\n{cd}  dsr read       # the book; begin with design 01\n  cargo learn    # the exercises, in a second terminal\n",
+        release.version
+    ))
+}
+
+fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
+    let release = &Release::open(from)?;
+    let _lock = folder
+        .lock()
+        .map_err(|e| anyhow::anyhow!("{e:#}. Nothing was changed"))?;
+    let finished = finish(folder)?;
+    let list = folder.list()?;
+    let (has, offered) = (list.version, release.version);
+    // What a course or a bundle has added is not taken away in passing.
+    let is_other = from.is_none() && has == offered && list != release.list();
+    if finished && (has > offered || is_other) {
+        return Ok(());
+    } else if has > offered {
+        bail!(
+            "the folder has release {has}, which is newer than {offered}; nothing was changed. Install the newest dsr"
+        );
+    } else if is_other {
+        bail!(
+            "the folder has release {has} as a course or a bundle packed it, and this dsr has no newer one; nothing was changed. \
+             To take their newest, or to put back what is missing: dsr update --from FILE"
+        );
+    }
+    let (change, count) = change::bring(folder, release)?;
+    if change.old != change.new {
+        say(&news::of_update(folder, &change)?);
+    } else if count > 0 {
+        say(&format!(
+            "Put back {} of release {has} that the folder lacked.\n",
+            news::files(count)
+        ));
+    } else if !finished {
+        say(&format!(
+            "The folder has release {has} already. A newer release comes with a newer dsr: install that as you did this one, and run `dsr update` again.\n"
+        ));
+    }
+    Ok(())
+}
+
+/// Brings an interrupted update to its end, and says what it changed. False when there was none.
+fn finish(folder: &Folder) -> Result<bool> {
+    let Some(change) = change::finish(folder)? else {
+        return Ok(false);
+    };
+    say("An update was interrupted here, and is finished now.\n");
+    if change.old != change.new {
+        say(&news::of_update(folder, &change)?);
+    }
+    Ok(true)
+}
+
+/// The same for a command that otherwise needs no lock, and so works in a folder that cannot be written.
+fn settle(folder: &Folder) -> Result<()> {
+    if change::is_unfinished(folder) {
+        let _lock = folder.lock()?;
+        finish(folder)?;
+    }
+    Ok(())
+}

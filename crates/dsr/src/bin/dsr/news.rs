@@ -1,0 +1,171 @@
+//! What a change of release means for one learner's answers.
+
+use crate::archive;
+use crate::change::Change;
+use crate::folder::Folder;
+use crate::release::{self, List, Version};
+use anyhow::Result;
+use std::collections::BTreeSet;
+
+/// How the changelog begins a line that this file reads.
+const VERDICT_CHANGE: &str = "- *Verdict change*, ";
+
+/// What is said after an update.
+pub(crate) fn of_update(folder: &Folder, change: &Change) -> Result<String> {
+    let (mut renewed, mut outdated, mut left, mut designs) = (Vec::new(), Vec::new(), Vec::new(), BTreeSet::new());
+    let mut answered = BTreeSet::new();
+    let known = |exercise: &str| {
+        change
+            .old
+            .marks
+            .contains_key(&format!("exercises/{exercise}/Cargo.toml"))
+    };
+    for name in change.names() {
+        let Some((exercise, _)) = release::as_answer(name) else {
+            continue;
+        };
+        let (now, new) = (folder.mark(name)?, change.new.marks.get(name));
+        let called = release::step_of(name).unwrap_or_else(|| name.to_owned());
+        if now.as_ref() != new {
+            answered.extend(release::step_of(name));
+            match new {
+                None => left.push(name.to_owned()),
+                Some(_) if change.touches(name) => outdated.push(called),
+                Some(_) => {}
+            }
+        } else if new.is_some() && !known(exercise) {
+            designs.insert(exercise.to_owned());
+        } else if new.is_some() && change.touches(name) {
+            renewed.extend(release::step_of(name));
+        }
+    }
+    let (old, new) = (change.old.version, change.new.version);
+    let mut text = match old == new {
+        true => format!("The folder has other files of release {new} now."),
+        false => format!("Updated from release {old} to {new}."),
+    };
+    text += " Your answers and records are as you left them.\n";
+    text += &line("New designs", designs);
+    text += &line("New starters, in steps that you had not begun", renewed);
+    text += &line("Your answer stays, though its starter has changed", outdated.clone());
+    if let Some(step) = outdated.iter().find(|called| answered.contains(*called)) {
+        text += &format!(
+            "The new starters are in each exercise's .starter/. `cargo learn reset {step}` takes one, and keeps your version.\n"
+        );
+    }
+    for name in outdated.iter().filter(|called| !answered.contains(*called)) {
+        let starter = name.replacen("/src/", "/.starter/src/", 1);
+        text += &format!("A new step may need a line more in {name}: compare it with {starter}.\n");
+    }
+    text += &line("Yours, and no longer part of an exercise", left);
+    text += &line(
+        "You had changed files that this release changes too. Your versions are",
+        archive::names_below(&folder.0, &change.aside())?,
+    );
+    let has_libraries = |list: &List| list.marks.keys().any(|name| name.starts_with("vendor/"));
+    if !has_libraries(&change.new) {
+        if has_libraries(&change.old) {
+            text += "\nThe bundle's libraries are gone, so the next `cargo learn` needs the network. A newer bundle brings them: dsr update --from FILE.zip\n";
+        } else if change.touches("Cargo.lock") {
+            text += "\nThe next `cargo learn` compiles anew, and may have to download a library.\n";
+        }
+    }
+    Ok(text + &verdict_changes(folder, old, &answered)?)
+}
+
+/// `1 file`, `2 files`.
+pub(crate) fn files(count: usize) -> String {
+    format!("{count} file{}", if count == 1 { "" } else { "s" })
+}
+
+/// A heading with what it names; nothing when there is none.
+pub(crate) fn line(heading: &str, names: impl IntoIterator<Item = String>) -> String {
+    let names: Vec<String> = names.into_iter().collect();
+    match names.is_empty() {
+        true => String::new(),
+        false => format!("\n{heading}:\n{}", indented(&names.join(", "), "  ")),
+    }
+}
+
+/// What the folder's changelog says, after a version, of verdicts on these steps.
+pub(crate) fn verdict_changes(folder: &Folder, since: Version, steps: &BTreeSet<String>) -> Result<String> {
+    let changelog = folder.read("CHANGELOG.md")?.unwrap_or_default();
+    let changelog = String::from_utf8_lossy(&changelog);
+    let found = changes(&changelog, since, steps);
+    if found.is_empty() {
+        return Ok(String::new());
+    }
+    let lines: String = found.iter().map(|change| indented(change, "    ")).collect();
+    Ok(format!(
+        "\nWhat may change a verdict on your answers:\n{lines}`cargo learn check --all` judges them again.\n"
+    ))
+}
+
+fn changes<'a>(changelog: &'a str, since: Version, steps: &BTreeSet<String>) -> Vec<&'a str> {
+    let is_known = |line: &str| {
+        line.strip_prefix("## ")
+            .and_then(Version::parse)
+            .is_some_and(|v| v <= since)
+    };
+    let newer = changelog.lines().take_while(|line| !is_known(line));
+    let concerns = |change: &&str| {
+        let mut whom = change.split(':').next().unwrap_or_default().split(", ");
+        whom.any(|whom| steps.iter().any(|step| means(whom, step)))
+    };
+    let all = newer.filter_map(|line| line.strip_prefix(VERDICT_CHANGE));
+    all.filter(concerns).collect()
+}
+
+/// Is a step meant by `02/operate`, by `02`, or by `operate` in every design?
+fn means(whom: &str, step: &str) -> bool {
+    whom == step || step.split('/').any(|part| part == whom)
+}
+
+/// A text in lines of at most 80 characters: the first after two spaces, the others after `indent`.
+fn indented(text: &str, indent: &str) -> String {
+    let mut lines = vec![String::from(" ")];
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(last) if last.len() == 1 || last.chars().count() + word.chars().count() < 80 => {
+                *last += &format!(" {word}")
+            }
+            _ => lines.push(format!("{indent}{word}")),
+        }
+    }
+    lines.join("\n") + "\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_newer_changes_of_answered_steps_are_named() {
+        let changelog = "## Unreleased\n- *Verdict change*, 02: a\n## 0.3.0\n- *Verdict change*, 02/choose: b\n- 02/operate: c\n\
+            - *Verdict change*, 04, operate: d\n- *Verdict change*, 04/operate: e\n## 0.2.0\n- *Verdict change*, 02/operate: f\n";
+        let steps = BTreeSet::from(["02/operate".to_owned()]);
+        assert_eq!(
+            changes(changelog, Version([0, 2, 0]), &steps),
+            ["02: a", "04, operate: d"]
+        );
+    }
+
+    /// A line that names its steps in another way would be told to nobody.
+    #[test]
+    fn every_verdict_change_of_the_project_names_steps_that_there_are() {
+        let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let names = archive::names_below(&root, "exercises").unwrap();
+        let steps: Vec<String> = names.iter().filter_map(|name| release::step_of(name)).collect();
+        let changelog = std::fs::read_to_string(root.join("CHANGELOG.md")).unwrap();
+        let lines = changelog.lines().filter(|line| line.contains("Verdict change"));
+        for line in lines {
+            let (whom, _) = line
+                .strip_prefix(VERDICT_CHANGE)
+                .and_then(|l| l.split_once(':'))
+                .expect(line);
+            for whom in whom.split(", ") {
+                assert!(steps.iter().any(|step| means(whom, step)), "{whom:?} in {line}");
+            }
+        }
+    }
+}

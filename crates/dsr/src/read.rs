@@ -1,0 +1,34 @@
+//! Shows the book that came built with a learner's folder.
+
+use crate::http::{Reply, STATE};
+use crate::server;
+use std::fs;
+use std::io::{Error, Result};
+use std::path::Path;
+
+/// Serves the book of a learner's folder until the program is interrupted.
+///
+/// # Errors
+/// When the folder has no book, or no port can be had.
+pub fn read(folder: &Path, port: Option<u16>, open: bool) -> Result<()> {
+    let book = folder.join("book");
+    let missing = format!("{} has no first page: `dsr update` puts it back", book.display());
+    if !book.join("index.html").is_file() {
+        return Err(Error::other(missing));
+    }
+    let listener = server::listen(port)?;
+    let address = listener.local_addr()?;
+    // Where `cargo learn` looks for a page. Without this note it tries the usual port only.
+    let target = folder.join("target");
+    let _ = fs::create_dir_all(&target).and_then(|()| fs::write(target.join("book.address"), address.to_string()));
+    let url = format!("http://{address}/");
+    println!("Serving {url}  (Ctrl-C stops)");
+    if open {
+        server::open_browser(&url);
+    }
+    server::accept(&listener, move |request| match request.path() {
+        STATE => Reply::new("200 OK", "application/json", r#"{"book":"built"}"#),
+        _ => server::file(&book, request).unwrap_or_else(|| Reply::plain("503 Service Unavailable", &missing)),
+    });
+    Ok(())
+}

@@ -1,0 +1,59 @@
+//! The solutions of a folder that `dsr new` laid out. They lie in a zip, where no search stumbles over them, until one is shown.
+
+use crate::place::Place;
+use crate::steps::Entry;
+use crate::{files, kept};
+use anyhow::{Context, Result, ensure};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+const ZIP: &str = ".dsr/solutions.zip";
+
+/// Files by the place where a clone has them.
+pub(super) type Packed = BTreeMap<PathBuf, Vec<u8>>;
+
+/// A step's solution and its other right answers; none in a clone.
+pub(super) fn of_step(place: &Place, entry: &Entry, step: usize) -> Result<Packed> {
+    let Some(zip) = files::read_if_there(&place.root.join(ZIP))? else {
+        return Ok(Packed::new());
+    };
+    let folder = Path::new("solutions").join(&entry.folder);
+    let (solution, styles) = (
+        folder.join(entry.file(step)),
+        folder.join("styles").join(entry.test(step)),
+    );
+    let read = || {
+        let zip = rawzip::ZipArchive::from_slice(&zip)?;
+        let mut packed = Packed::new();
+        for file in zip.entries() {
+            let file = file?;
+            let name = PathBuf::from(file.file_path().try_normalize()?.as_ref());
+            if name == solution || name.parent() == Some(&styles) {
+                // They are stored as they are.
+                let held = zip.get_entry(file.wayfinder())?.data();
+                ensure!(rawzip::crc32(held) == file.crc32(), "a file in it is not whole");
+                packed.insert(place.root.join(name), held.to_vec());
+            }
+        }
+        Ok(packed)
+    };
+    read().with_context(|| format!("{ZIP} is damaged: remove it, and `dsr update` puts it back"))
+}
+
+/// Puts them in their places. Whatever else stands there may hold somebody's notes, and is kept with the exercise.
+pub(super) fn lay_out(exercise: &Path, packed: &Packed) -> Result<()> {
+    for (path, held) in packed {
+        match files::read_if_there(path)? {
+            Some(there) if there == *held => continue,
+            Some(there) => {
+                let name = format!("solution_{}", path.file_name().unwrap_or_default().to_string_lossy());
+                kept::keep(exercise, Path::new(&name), &there)?;
+            }
+            // Where that fails, writing says why.
+            None => drop(fs::create_dir_all(path.parent().unwrap_or(path))),
+        }
+        files::write_atomically(path, &String::from_utf8_lossy(held))?;
+    }
+    Ok(())
+}
