@@ -36,7 +36,7 @@ fn a_packed_solution_is_laid_out_when_it_is_shown_and_no_other() {
     let mut zip = rawzip::ZipArchiveWriter::new(Vec::new());
     for file in [OPERATE, style, other] {
         let text = format!("//! It is {file}.\n");
-        let (mut inside, _) = zip.new_file(&name(file)).start().unwrap();
+        let (mut inside, _) = zip.new_file(name(file)).start().unwrap();
         std::io::Write::write_all(&mut inside, text.as_bytes()).unwrap();
         let what = rawzip::DataDescriptorOutput::new(rawzip::crc32(text.as_bytes()), text.len() as u64);
         inside.finish(what).unwrap();
