@@ -48,7 +48,9 @@ try {
     chmodSync(file, 0o755);
   }
   const pasted = join(folder, 'pasted');
-  writeFileSync(pasted, [...lines.keys(), ''].join('\n'));
+  // `cd` is the shell's own: nothing can stand in for it.
+  const called = [...lines].filter(([line]) => !line.startsWith('cd '));
+  writeFileSync(pasted, called.map(([line]) => `${line}\n`).join(''));
   for (const [shell, options] of Object.entries(SHELLS)) {
     try { execFileSync('sh', ['-c', `command -v ${shell}`]); } catch {
       console.log(`shells: there is no ${shell} here`);
@@ -56,7 +58,7 @@ try {
     }
     const { stdout } = spawnSync(shell, options, { cwd: folder, stdio: [openSync(pasted, 'r'), 'pipe', 'ignore'], encoding: 'utf8', env: { PATH: `${join(folder, 'bin')}:${process.env.PATH}`, HOME: folder, TERM: 'dumb' } });
     const ran = [...stdout.matchAll(/ran:(.*)/g)].map(([, words]) => words);
-    for (const [i, [line, name]] of [...lines].entries()) check(ran[i] === line.split(' ').slice(1).join(' '), `${name}, ${shell}: “${line}” ran with “${ran[i]}”`);
+    for (const [i, [line, name]] of called.entries()) check(ran[i] === line.split(' ').slice(1).join(' '), `${name}, ${shell}: “${line}” ran with “${ran[i]}”`);
   }
   // PowerShell takes words of these signs as they stand.
   for (const [line, name] of lines) check(/^[\w./ :=%-]+$/.test(line), `${name}: “${line}” has a sign that PowerShell may read its own way`);
