@@ -6,9 +6,9 @@ use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::reality::{self, Report};
 use crate::sources::Sources;
+use design_schema::belief::{self, Head};
+use design_schema::manifest::{Manifest, StepKind};
 use models::Model;
-use outline::belief::{self, Head};
-use outline::manifest::{Manifest, StepKind};
 use std::path::{Path, PathBuf};
 
 /// One design.

@@ -3,7 +3,7 @@
 
 use crate::data;
 use crate::finding::{Finding, Findings};
-use outline::manifest::Manifest;
+use design_schema::manifest::Manifest;
 use serde::Deserialize;
 use std::fmt;
 use std::path::Path;

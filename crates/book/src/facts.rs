@@ -3,7 +3,7 @@
 use crate::catalogue::Entry;
 use crate::finding::suggest;
 use crate::simulator::Simulator;
-use outline::page::Fact;
+use design_schema::page::Fact;
 
 /// One fact of a design.
 ///

@@ -2,9 +2,9 @@
 
 use crate::catalogue::Catalogue;
 use crate::simulator::Simulator;
+use design_schema::manifest::Manifest;
+use design_schema::page::{Compared, Fact, Figure, Form, Knob, Scene, Shelf};
 use models::{Input, Model, Output};
-use outline::manifest::Manifest;
-use outline::page::{Compared, Fact, Figure, Form, Knob, Scene, Shelf};
 use std::path::Path;
 
 /// Its manifest.

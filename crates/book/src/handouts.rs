@@ -10,7 +10,7 @@ use crate::catalogue::Catalogue;
 use crate::html::escape;
 use crate::preprocess::site::html_path;
 use anyhow::{Context, Result, bail};
-use outline::manifest::Role;
+use design_schema::manifest::Role;
 use std::fs;
 use std::path::Path;
 

@@ -4,11 +4,26 @@ use std::path::{Path, PathBuf};
 
 /// The crates that the lab script is built from.
 pub const LABS: &[&str] = &[
-    "sim", "models", "judge", "outline", "figures", "designs", "system", "labs",
+    "sim",
+    "models",
+    "judge",
+    "design-schema",
+    "figures",
+    "designs",
+    "system-analyser",
+    "labs",
 ];
 
 /// The crates that computed numbers and drawings come from.
-pub const SIMULATED: &[&str] = &["sim", "models", "judge", "outline", "figures", "designs", "simulate"];
+pub const SIMULATED: &[&str] = &[
+    "sim",
+    "models",
+    "judge",
+    "design-schema",
+    "figures",
+    "designs",
+    "lab-runner",
+];
 
 /// FNV-1a, 128 bits: short, and the same on every platform and in every version of Rust.
 #[derive(Clone)]
@@ -113,7 +128,7 @@ impl Sources {
             let folder = name.strip_prefix(DESIGNS).and_then(|rest| rest.split_once('/'));
             folder.is_some_and(|(f, _)| self.has_manifest(f) && !self.has(&format!("{DESIGNS}{f}/experiments.rs")))
         };
-        self.of(|name| !name.starts_with("simulate/") && !is_idle(name), "")
+        self.of(|name| !name.starts_with("lab-runner/") && !is_idle(name), "")
     }
 
     fn has_manifest(&self, folder: &str) -> bool {
@@ -235,7 +250,7 @@ mod tests {
             ("entries/x.toml", "6"),
             ("ledger/src/lib.rs", "7"),
             ("sim/src/lib.rs", "8"),
-            ("simulate/src/main.rs", "9"),
+            ("lab-runner/src/main.rs", "9"),
         ];
         let hashes = |changed: &str| {
             let hash = |(name, hash): &(&str, &str)| file(name, if *name == changed { "new" } else { hash });
@@ -251,7 +266,7 @@ mod tests {
             ("entries/x.toml", false, true),
             ("ledger/src/lib.rs", false, true),
             ("sim/src/lib.rs", true, true),
-            ("simulate/src/main.rs", true, false),
+            ("lab-runner/src/main.rs", true, false),
         ] {
             let after = hashes(changed);
             assert_eq!(

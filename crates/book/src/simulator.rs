@@ -8,9 +8,9 @@
 use crate::catalogue::{Entry, workspace};
 use crate::hash::Sources;
 use crate::pictures;
-use outline::manifest::Manifest;
-use outline::page::{Compared, Fact, Figure, Form};
-use outline::published::Report;
+use design_schema::manifest::Manifest;
+use design_schema::page::{Compared, Fact, Figure, Form};
+use design_schema::published::Report;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -125,7 +125,7 @@ impl Simulator {
         let mut words = question.clone();
         words.insert(1, &number);
         let sources = |sources: &Sources| of_design(sources, design);
-        self.answer(&number, &sources, &question.join(" "), "simulate", &words)
+        self.answer(&number, &sources, &question.join(" "), "lab-runner", &words)
     }
 
     /// The answer to a question: the kept one, or else the program's.

@@ -16,11 +16,11 @@ use sim::Time;
 use std::collections::BTreeMap;
 
 pub use answer::{Answer, Of, answered};
+pub use design_schema::replay::Table;
 pub use front::{Front, Glance, Scene, Seen, glance};
 pub use grid::MOST as MOST_OF_A_MAP;
 pub(crate) use knobs::{ASSUMPTION, SETTING, Typed, knob, knobs, turned};
 pub use knobs::{Knob, KnobKind, Said, read_knobs, snapped};
-pub use outline::replay::Table;
 pub use picture::{Drawn, Fact, Figure, Picture, Place, View};
 pub(crate) use picture::{facts, measured};
 

@@ -60,11 +60,11 @@ pub mod sharded_check_ins;
 pub mod slices;
 pub mod units;
 
+pub(crate) use design_schema::manifest;
 use judge::verdict::{Place, Verdict};
 use judge::worksheet::Asks;
 use lab::{Fact, Lab};
 use manifest::Manifest;
-pub(crate) use outline::manifest;
 use std::path::Path;
 
 /// One design, as the book, the labs and the exercises see it.

@@ -1,7 +1,7 @@
 //! A run as one can watch it, for any design: the engine's trace says what travels and how full each station is.
 
 use crate::run::Run;
-pub use outline::playback::{Fate, Full, Health, Length, Place, Stretch};
+pub use design_schema::playback::{Fate, Full, Health, Length, Place, Stretch};
 use sim::trace::Event;
 use sim::{Id, Level, Node, Sim, Time, Vain, ms};
 use std::cell::RefCell;

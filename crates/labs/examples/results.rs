@@ -46,7 +46,7 @@ fn main() -> Result<(), String> {
             );
         }
     }
-    for (name, text) in system::READY {
+    for (name, text) in system_analyser::READY {
         println!("system {name} {}", judged(text)?);
     }
     Ok(())
@@ -54,7 +54,7 @@ fn main() -> Result<(), String> {
 
 /// The hashes of a description's form and picture, and of its whole answer from short runs.
 fn judged(text: &str) -> Result<String, String> {
-    let mut page = system::Page::default();
+    let mut page = system_analyser::Page::default();
     let mut ask = |request: Value| page.handle(&request.to_string());
     let look = ask(json!({"look": {"text": text, "width": 360}}));
     let mut said = ask(json!({"judge": {"text": text, "seed": 7, "width": 480, "effort": 0.01}}));

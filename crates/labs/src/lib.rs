@@ -19,7 +19,7 @@
 //! Whatever is wrong with a request gives `{"error":"…"}`, in words for the person who turned the knob.
 //! [`handle`] is the whole of it; [`abi`] carries the same function over the border of linear memory.
 //!
-//! One more module, `system`, judges a reader's own system. It has the requests of [`system::Page`] in place of these.
+//! One more module, `system`, judges a reader's own system. It has the requests of [`system_analyser::Page`] in place of these.
 
 pub mod abi;
 pub mod map;
@@ -32,7 +32,7 @@ use std::cell::RefCell;
 
 thread_local! {
     static SESSION: RefCell<Option<Session>> = const { RefCell::new(None) };
-    static PAGE: RefCell<system::Page> = RefCell::default();
+    static PAGE: RefCell<system_analyser::Page> = RefCell::default();
 }
 
 /// Answers one request in this thread's session over everything that this build holds.

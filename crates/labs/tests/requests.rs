@@ -5,7 +5,7 @@
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
-use tried::cases;
+use test_support::cases;
 
 /// What there is to ask for.
 static LABS: LazyLock<Vec<Value>> = LazyLock::new(|| asked(&json!({"op": "labs"}))["labs"].as_array().unwrap().clone());

@@ -8,8 +8,8 @@ use crate::simulator::Simulator;
 use crate::steps::Entry;
 use crate::term::{self, Term, Tone, say};
 use anyhow::{Result, anyhow, bail};
-use outline::lab::{Lab, Run, Turned};
-use outline::page::Scene;
+use design_schema::lab::{Lab, Run, Turned};
+use design_schema::page::Scene;
 
 /// Seed that the page opens with, and that the debrief's numbers come from.
 pub(crate) const SEED: u64 = 7;
@@ -280,7 +280,7 @@ mod tests {
 
     #[test]
     fn a_knob_is_given_once_and_by_its_name() {
-        let knob = |name: &str| outline::lab::Knob {
+        let knob = |name: &str| design_schema::lab::Knob {
             name: name.into(),
             assumed: false,
             range: String::new(),

@@ -29,15 +29,15 @@ pub(crate) fn compiled(place: &Place, name: &str, called: &str) -> Result<PathBu
 /// The authors' commands.
 pub(crate) fn authors() -> Result<Outcome> {
     let place = Place::find()?;
-    if !place.root.join("crates/authors").is_dir() {
+    if !place.root.join("crates/xtask").is_dir() {
         bail!("this copy of the project does not include the authoring tools; clone the repository to get them");
     }
-    hand_over(&place, "authors", "the authoring tool")
+    hand_over(&place, "xtask", "the authoring tool")
 }
 
 /// A reader's own system.
 pub(crate) fn system() -> Result<Outcome> {
-    hand_over(&Place::find()?, "system", "the checker for your own system")
+    hand_over(&Place::find()?, "system-analyser", "the checker for your own system")
 }
 
 /// The commands that this program was compiled without.

@@ -8,7 +8,7 @@ use crate::steps::{At, Target};
 use crate::term::{Tone, columns_of, say};
 use crate::verdict::Failure;
 use anyhow::Result;
-use outline::manifest::StepKind;
+use design_schema::manifest::StepKind;
 use std::path::PathBuf;
 
 /// `cargo learn list`.

@@ -6,14 +6,14 @@ use crate::neighbour;
 use crate::place::Place;
 use crate::steps::Entry;
 use anyhow::{Context, Result, bail};
-use outline::lab::{Lab, Run, Truth};
-use outline::manifest::Question;
+use design_schema::lab::{Lab, Run, Truth};
+use design_schema::manifest::Question;
 use serde::de::DeserializeOwned;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 /// Its package, and its program.
-const NAME: &str = "simulate";
+const NAME: &str = "lab-runner";
 
 /// The simulator, compiled.
 pub(crate) struct Simulator {

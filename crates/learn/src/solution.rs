@@ -9,7 +9,7 @@ use crate::files;
 use crate::steps::At;
 use crate::term::{self, Term, Tone, say};
 use anyhow::{Result, bail};
-use outline::manifest::StepKind;
+use design_schema::manifest::StepKind;
 use similar::{ChangeTag, TextDiff};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};

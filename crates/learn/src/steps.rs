@@ -3,7 +3,7 @@
 use crate::files;
 use crate::near::near;
 use anyhow::{Context, Result, anyhow, bail};
-use outline::manifest::{Manifest, Step, StepKind};
+use design_schema::manifest::{Manifest, Step, StepKind};
 use std::path::{Path, PathBuf};
 
 /// One design with its manifest read.

@@ -1,8 +1,8 @@
 //! What an entry of the ledger says, after reading and checking.
 
 use crate::quantity::Quantity;
+use design_schema::published::Seen;
 use models::Model;
-use outline::published::Seen;
 use std::path::PathBuf;
 
 /// How near a recomputed value must come.

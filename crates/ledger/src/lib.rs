@@ -40,10 +40,10 @@ mod table;
 mod tolerance;
 mod unit;
 
+pub use design_schema::published::{Compared, Input, Outcome, Recomputed, Report, Seen, State, Verdict};
 pub use entry::{Check, Entry, Given, Run, Tolerance};
 pub use eval::{Evaluated, Value, eval};
 pub use finding::Finding;
-pub use outline::published::{Compared, Input, Outcome, Recomputed, Report, Seen, State, Verdict};
 pub use quantity::Quantity;
 pub use table::table;
 pub use unit::Unit;

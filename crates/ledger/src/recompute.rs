@@ -3,8 +3,8 @@
 use crate::entry::{Check, Entry, Run, Tolerance};
 use crate::quantity;
 use crate::unit::Unit;
+use design_schema::published::{Compared, Input, Outcome, Recomputed, Report, State, Verdict};
 use models::Model;
-use outline::published::{Compared, Input, Outcome, Recomputed, Report, State, Verdict};
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
 

@@ -1,8 +1,8 @@
 //! The report as a table for a terminal.
 
 use crate::quantity;
+use design_schema::published::{Compared, Outcome, Recomputed, Report, Seen, State};
 use models::Model;
-use outline::published::{Compared, Outcome, Recomputed, Report, Seen, State};
 
 /// The report for a terminal.
 pub fn table(report: &Report) -> String {

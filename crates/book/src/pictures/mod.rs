@@ -5,8 +5,8 @@ mod runs;
 #[cfg(test)]
 mod tests;
 
+use design_schema::page::Figure;
 use figures::About;
-use outline::page::Figure;
 use places::Places;
 use runs::{Over, Own};
 use serde::Deserialize;

@@ -1,7 +1,7 @@
 //! A picture of what stands where: boxes and arrows on a grid.
 
+use design_schema::page::Figure;
 use figures::{About, Architecture, Arrow, Drawing, Place, Side};
-use outline::page::Figure;
 use serde::Deserialize;
 
 /// Where the parts stand on a wide page and on a narrow one; their words stand once.

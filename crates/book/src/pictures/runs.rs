@@ -2,8 +2,8 @@
 
 use super::Lab;
 use crate::html::escape;
+use design_schema::page::Figure;
 use figures::{About, Drawing, TimeSeries};
-use outline::page::Figure;
 use serde::Deserialize;
 
 /// A figure that the lab draws.

@@ -4,8 +4,8 @@ use super::site::Tab;
 use super::{Cx, Page, inline};
 use crate::catalogue::Entry;
 use crate::html::{escape, one_line};
-use outline::manifest::{Manifest, Role};
-use outline::page::Figure;
+use design_schema::manifest::{Manifest, Role};
+use design_schema::page::Figure;
 
 /// Widths, in CSS pixels, that a figure is drawn for: one for a page, one for a phone.
 pub(super) const WIDE: f64 = 720.0;

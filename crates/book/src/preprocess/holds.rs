@@ -30,7 +30,7 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
         let runs = found.runs;
         if found.held < runs {
             return Err(format!(
-                "the text claims {comparison}, but that is true for only {} of {runs} seeds; fix the sentence. To see the runs: `cargo run -p simulate -- sweep {number} {runs} {}`",
+                "the text claims {comparison}, but that is true for only {} of {runs} seeds; fix the sentence. To see the runs: `cargo run -p lab-runner -- sweep {number} {runs} {}`",
                 found.held,
                 ends(both, end)
             ));

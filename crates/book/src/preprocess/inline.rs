@@ -5,7 +5,7 @@ use super::{Cx, Page};
 use crate::facts::{self, Range};
 use crate::finding::suggest;
 use crate::html::escape;
-use outline::manifest::{Given, ever};
+use design_schema::manifest::{Given, ever};
 
 /// What a `fact` directive asks for.
 struct Asked<'a> {

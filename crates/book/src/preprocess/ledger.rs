@@ -3,7 +3,7 @@
 use super::{Cx, Page, inline, site};
 use crate::finding::{count, suggest};
 use crate::html::escape;
-use outline::published::{Compared, Outcome, Recomputed, Report, Seen, State, Verdict};
+use design_schema::published::{Compared, Outcome, Recomputed, Report, Seen, State, Verdict};
 
 /// `{{ledger}}` shows every entry; `{{ledger 04}}` and `{{ledger queues-and-tails}}` list those that a page uses.
 pub(super) fn ledger(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {

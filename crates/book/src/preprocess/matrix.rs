@@ -3,7 +3,7 @@
 use super::{Cx, Page};
 use crate::catalogue::Entry;
 use crate::html::escape;
-use outline::manifest::{Step, StepKind};
+use design_schema::manifest::{Step, StepKind};
 
 /// Every design, under a heading of its own.
 pub(super) fn matrix(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
@@ -77,8 +77,8 @@ fn beliefs(cx: &Cx<'_>, page: &mut Page, design: &Entry, step: &Step) -> Result<
 #[cfg(test)]
 mod tests {
     use super::super::tests::{book_of, catalogue};
-    use outline::belief::Head;
-    use outline::manifest::StepKind;
+    use design_schema::belief::Head;
+    use design_schema::manifest::StepKind;
 
     #[test]
     fn a_step_shows_its_objectives_and_the_beliefs_that_it_refuses() {

@@ -5,8 +5,8 @@ use super::{Cx, Page, frame};
 use crate::finding::{count, suggest};
 use crate::html::escape;
 use crate::reality::{Answer, FOLDER, Report};
+use design_schema::page::Figure;
 use figures::{About, Intervals};
-use outline::page::Figure;
 
 /// The report of a check.
 fn report<'a>(cx: &Cx<'a>, check: &str) -> Result<&'a Report, String> {

@@ -3,10 +3,10 @@
 
 use super::{Cx, Page, inline};
 use crate::html::{escape, json_script};
+use design_schema::manifest::{Axis, Question, ever};
+use design_schema::page::{Form, Knob, Shelf};
 use figures::number;
 use models::{Input, Model};
-use outline::manifest::{Axis, Question, ever};
-use outline::page::{Form, Knob, Shelf};
 
 /// `{{lab 02}}`.
 pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
@@ -44,7 +44,7 @@ pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, St
 
 /// The situations, each a button that the script wakes up.
 fn scenes(lab: &Form) -> String {
-    let button = |s: &outline::page::Scene| {
+    let button = |s: &design_schema::page::Scene| {
         format!(
             "<button type=\"button\" class=\"scene\" data-scene=\"{}\" data-knobs=\"{}\" disabled>{}</button>",
             escape(&s.key),

@@ -1,9 +1,9 @@
 //! Every manifest is whole, and everything derived from it agrees with it.
 
+use design_schema::manifest::{StepKind, ever};
 use designs::DESIGNS;
 use designs::lab::Fact;
 use judge::worksheet::Sheet;
-use outline::manifest::{StepKind, ever};
 use std::path::{Path, PathBuf};
 
 fn workspace() -> PathBuf {

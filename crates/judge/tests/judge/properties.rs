@@ -4,7 +4,7 @@
 
 use judge::worksheet::{Axis, Interval, Mechanism, Question, Scale, Sheet, no_toml};
 use proptest::prelude::*;
-use tried::cases;
+use test_support::cases;
 
 const DESIGN: &str = "02-x";
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use proptest::prelude::*;
-use tried::cases;
+use test_support::cases;
 
 fn word() -> impl Strategy<Value = String> {
     prop_oneof!["02-fan-out-search/operate", "[a-z/]{0,6}", "\\PC{0,6}", any::<String>()]

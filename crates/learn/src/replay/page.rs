@@ -8,7 +8,7 @@ use crate::page::served;
 use crate::steps::At;
 use crate::term::together;
 use crate::words::html;
-use outline::replay::{Figure, Least, Shown, Table};
+use design_schema::replay::{Figure, Least, Shown, Table};
 use std::fmt::Write as _;
 
 /// How the page looks: the book's tokens, the places of its figures, the figures, and the page itself.
@@ -246,5 +246,5 @@ fn table(t: &Table, class: &str) -> String {
 }
 
 fn capital(text: &str) -> String {
-    outline::replay::sentence(text)
+    design_schema::replay::sentence(text)
 }

@@ -6,7 +6,7 @@ use judge::worksheet::Answer;
 use proptest::prelude::*;
 use std::fs;
 use std::sync::LazyLock;
-use tried::cases;
+use test_support::cases;
 
 static CATALOGUE: LazyLock<Catalogue> = LazyLock::new(|| Catalogue::load(&crate::place::here()).unwrap());
 

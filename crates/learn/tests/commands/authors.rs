@@ -12,7 +12,7 @@ fn the_authors_commands_are_handed_over_as_they_were_typed() {
         "{}",
         did.err
     );
-    fs::create_dir_all(clone.path("crates/authors")).unwrap();
+    fs::create_dir_all(clone.path("crates/xtask")).unwrap();
     clone.script("fake/authors", "#!/bin/sh\necho \"$@\"\nexit 1\n");
     for words in [
         &["verify", "02", "--pools", "3"][..],

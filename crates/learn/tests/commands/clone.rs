@@ -169,7 +169,7 @@ fn simulator() -> &'static str {
     SAID.get_or_init(|| {
         let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
         let done = Command::new(cargo)
-            .args(["build", "--quiet", "--message-format=json", "--package", "simulate"])
+            .args(["build", "--quiet", "--message-format=json", "--package", "lab-runner"])
             .current_dir(env!("CARGO_MANIFEST_DIR"))
             // Whoever shuffles the tests sets it; cargo would compile everything anew.
             .env_remove("RUSTC_BOOTSTRAP")
@@ -182,8 +182,8 @@ fn simulator() -> &'static str {
 }
 
 const FAKE_CARGO: &str = r#"#!/bin/sh
-case "$*" in *"--package simulate") echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac
-case "$*" in *"--package authors")
+case "$*" in *"--package lab-runner") echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac
+case "$*" in *"--package xtask")
   echo "{\"reason\":\"compiler-artifact\",\"target\":{\"name\":\"authors\"},\"executable\":\"$FAKE/authors\"}"
   echo '{"reason":"build-finished","success":true}'
   exit ;;

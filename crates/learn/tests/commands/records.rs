@@ -144,8 +144,8 @@ fn moved(clone: &Clone, simulator_is_there: bool) -> Command {
     }
     if simulator_is_there {
         let source = clone.exercise("worksheet.toml");
-        fs::write(debug.join("simulate.d"), format!("simulate: {}\n", source.display())).unwrap();
-        fs::write(debug.join("simulate"), "").unwrap();
+        fs::write(debug.join("lab-runner.d"), format!("simulate: {}\n", source.display())).unwrap();
+        fs::write(debug.join("lab-runner"), "").unwrap();
     }
     let mut command = Command::new(debug.join("learn"));
     command.envs(
@@ -171,8 +171,8 @@ fn who_waits_for_the_simulator_is_told_so() {
     assert_eq!(silent.out, waited.out);
     assert_eq!(
         fs::read_to_string(clone.path("fake/simulated")).unwrap(),
-        "build --message-format=json-render-diagnostics --package simulate\n\
-         build --message-format=json-render-diagnostics --quiet --package simulate\n",
+        "build --message-format=json-render-diagnostics --package lab-runner\n\
+         build --message-format=json-render-diagnostics --quiet --package lab-runner\n",
         "cargo shows how far it is only where it takes a while"
     );
 }
@@ -195,7 +195,7 @@ fn a_simulator_that_does_not_compile_or_ends_is_named() {
     let ended = cargo(&built(&program.display().to_string()));
     assert_eq!((ended.code, ended.out.as_str()), (2, ""));
     assert!(
-        ended.err.contains("gone wrong") && ended.err.contains("cargo run --package simulate -- lab 02"),
+        ended.err.contains("gone wrong") && ended.err.contains("cargo run --package lab-runner -- lab 02"),
         "{}",
         ended.err
     );
@@ -205,7 +205,7 @@ fn a_simulator_that_does_not_compile_or_ends_is_named() {
     let nothing = cargo("");
     assert_eq!(nothing.code, 2);
     assert!(
-        nothing.err.contains("cargo build --package simulate"),
+        nothing.err.contains("cargo build --package lab-runner"),
         "{}",
         nothing.err
     );

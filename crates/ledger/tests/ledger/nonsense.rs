@@ -9,7 +9,7 @@ use std::path::Path;
 
 /// Runs `check` on as many cases.
 fn holds<S: Strategy>(cases: u32, strategy: S, check: impl Fn(S::Value)) {
-    let mut runner = TestRunner::new(tried::cases(cases));
+    let mut runner = TestRunner::new(test_support::cases(cases));
     let tried = runner.run(&strategy, |case| {
         check(case);
         Ok(())

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use sim::fault::{Fault, Schedule, What, Who};
 use sim::{Arrival, Cx, Discipline, Dist, Id, Node, Sim, Station, Time, TimerId, secs, us};
 use std::ops::RangeInclusive;
-use tried::cases;
+use test_support::cases;
 
 /// One message is known by its sender and its place in what that node sent.
 type Name = (Id, usize);

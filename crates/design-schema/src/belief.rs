@@ -1,0 +1,64 @@
+//! The head of a wrong answer's file, `solutions/NN-slug/misconceptions/STEP/NAME.rs`: what it believes and what it must be told.
+
+/// The head of a wrong answer's file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Head {
+    /// What somebody who answers so believes; for an answer outside the catalogue, what it does.
+    pub believes: String,
+    /// Where the belief was met.
+    pub seen_in: String,
+    /// The test that rejects the answer.
+    pub rejected_by: String,
+    /// The question that its verdict asks.
+    pub must_hear: String,
+}
+
+impl Head {
+    /// Reads the four entries of a file's head; an entry may go on over several lines. What is missing stays empty.
+    ///
+    /// ```
+    /// let head = design_schema::belief::Head::of("//! Believes: a retry\n//! costs nothing.\n//! Must hear: who pays?\n");
+    /// assert_eq!(head.believes, "a retry costs nothing.");
+    /// assert_eq!(head.must_hear, "who pays?");
+    /// ```
+    pub fn of(source: &str) -> Head {
+        let mut head = Head::default();
+        let mut current = None;
+        for line in source.lines().map_while(|l| l.strip_prefix("//!")).map(str::trim) {
+            let entry = [
+                ("Believes:", 0),
+                ("Outside the catalogue:", 0),
+                ("Seen in:", 1),
+                ("Rejected by:", 2),
+                ("Must hear:", 3),
+            ]
+            .into_iter()
+            .find_map(|(key, i)| line.strip_prefix(key).map(|rest| (i, rest)));
+            let text = match entry {
+                Some((i, rest)) => {
+                    current = Some(i);
+                    rest
+                }
+                None => line,
+            };
+            let field = match current {
+                Some(0) => &mut head.believes,
+                Some(1) => &mut head.seen_in,
+                Some(2) => &mut head.rejected_by,
+                Some(3) => &mut head.must_hear,
+                _ => continue,
+            };
+            if !field.is_empty() && !text.trim().is_empty() {
+                field.push(' ');
+            }
+            field.push_str(text.trim());
+        }
+        head.rejected_by = head.rejected_by.trim_matches(['`', '.']).to_owned();
+        head
+    }
+}
+
+/// Does a wrong answer of this name stand outside the catalogue of beliefs: plausible, and told no belief?
+pub fn is_outside(name: &str) -> bool {
+    name.starts_with("other_")
+}

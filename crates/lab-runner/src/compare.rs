@@ -1,0 +1,85 @@
+//! Does one result beat another, whatever the seed? What a sentence that compares rests on.
+
+use crate::{finish, read};
+use design_schema::page::Compared;
+use designs::lab::{Lab, Picture};
+
+/// Runs that a comparison has to hold on, each with a seed of its own.
+const RUNS: u64 = 20;
+
+/// `p50_hedge < p50_wait storm_factor=2`, and after `with` what is turned for the second result alone.
+pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<Compared, String> {
+    let [one, sign @ ("<" | ">"), other, knobs @ ..] = words else {
+        return Err("write RESULT < RESULT [NAME=VALUE …] [with NAME=VALUE …]".into());
+    };
+    let (both, second) = match knobs.iter().position(|word| *word == "with") {
+        Some(at) => (&knobs[..at], &knobs[at + 1..]),
+        None => (knobs, &[][..]),
+    };
+    let turned = |second: &[&str]| {
+        // What is turned for one alone counts more than what is turned for both.
+        let named = |word: &&&str| !second.iter().any(|own| own.split('=').next() == word.split('=').next());
+        read(
+            lab,
+            &both.iter().filter(named).chain(second).copied().collect::<Vec<_>>(),
+        )
+    };
+    let (first, own) = (turned(&[])?, turned(second)?);
+    let seeds: Vec<u64> = (1..=RUNS).collect();
+    let held = sim::sweep(&seeds, |seed| {
+        let run = finish(&mut *lab.start(&first, *seed));
+        let [a, b] = if second.is_empty() {
+            [value(&run, one)?, value(&run, other)?]
+        } else {
+            [value(&run, one)?, value(&finish(&mut *lab.start(&own, *seed)), other)?]
+        };
+        Ok(if *sign == "<" { a < b } else { a > b })
+    });
+    let held: Vec<bool> = held.into_iter().collect::<Result<_, String>>()?;
+    Ok(Compared { runs: held.len(), held: held.iter().filter(|held| **held).count() })
+}
+
+pub(super) fn value(run: &Picture, key: &str) -> Result<f64, String> {
+    let fact = run.facts.iter().find(|f| f.key == key);
+    fact.map(|f| f.value).ok_or_else(|| {
+        let known: Vec<&str> = run.facts.iter().map(|f| f.key.as_str()).collect();
+        format!("the lab has no result “{key}”; it has {}", known.join(", "))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn compared(words: &str) -> Result<Compared, String> {
+        let lab = crate::design("02").unwrap().0.lab;
+        compare(lab, &words.split(' ').collect::<Vec<_>>())
+    }
+
+    #[test]
+    fn a_comparison_is_tried_on_many_seeds() {
+        let few = "leaves=20 queries_per_second=20";
+        let all = |words: &str| compared(&format!("{words} {few}")).unwrap();
+        assert_eq!(all("p99_hedge < p99_wait"), Compared { runs: 20, held: 20 });
+        assert_eq!(all("p99_hedge > p99_wait").held, 0);
+        // The same result of two runs: without a second request, and with them.
+        let own = compared(&format!("extra > extra {few} with hedge_budget=0")).unwrap();
+        assert_eq!(own.held, 20);
+    }
+
+    #[test]
+    fn what_cannot_be_compared_is_named() {
+        for (words, says) in [
+            ("p99_hedge", "write RESULT < RESULT"),
+            ("p99_hedge = p99_wait", "write RESULT < RESULT"),
+            (
+                "p99 < p99_wait leaves=3 queries_per_second=20",
+                "no result “p99”; it has p50_wait",
+            ),
+            ("p99_hedge < p99_wait leafs=3", "leafs"),
+        ] {
+            let e = compared(words).unwrap_err();
+            assert!(e.contains(says), "{words}: {e}");
+        }
+    }
+}

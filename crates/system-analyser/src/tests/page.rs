@@ -1,0 +1,274 @@
+//! What the page is told: form and text stay one description, and its workers come to the terminal's answer.
+
+use crate::{Answer, Effort, Page, READY, against, read};
+use proptest::prelude::*;
+use serde_json::{Value, json};
+
+const CHECKOUT: &str = READY[0].1;
+
+fn ask(page: &mut Page, request: Value) -> Value {
+    serde_json::from_str(&page.handle(&request.to_string())).unwrap()
+}
+
+fn look(text: &str, change: Value) -> Value {
+    ask(
+        &mut Page::default(),
+        json!({"look": {"text": text, "change": change, "width": 360}}),
+    )
+}
+
+fn changed(text: &str, change: Value) -> String {
+    let seen = look(text, change);
+    seen["text"].as_str().unwrap_or_else(|| panic!("{seen}")).to_owned()
+}
+
+fn set(text: &str, key: &str, to: &str) -> String {
+    changed(
+        text,
+        json!({"set": {"path": key.split('.').collect::<Vec<_>>(), "to": to}}),
+    )
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().unwrap()
+}
+
+/// Each field of the form, with its whole path.
+fn fields(text: &str) -> Vec<(Vec<Value>, Value)> {
+    let form = &look(text, Value::Null)["form"];
+    let of = |group: &Value| -> Vec<_> {
+        let one = |field: &Value| ([list(&group["path"]), list(&field["path"])].concat(), field.clone());
+        list(&group["fields"]).iter().map(one).collect()
+    };
+    list(&form["groups"]).iter().flat_map(of).collect()
+}
+
+#[test]
+fn each_example_typed_into_an_empty_form_is_the_same_system() {
+    for (name, text) in READY {
+        let mut typed = String::new();
+        for (path, field) in fields(text).into_iter().filter(|(_, field)| field["value"] != "") {
+            typed = changed(&typed, json!({"set": {"path": path, "to": field["value"]}}));
+        }
+        let [mut ours, mut theirs] = [&typed, text].map(|text| read(text).unwrap());
+        ours.parts
+            .iter_mut()
+            .chain(&mut theirs.parts)
+            .for_each(|part| part.line = 0);
+        assert_eq!(ours, theirs, "{name}:\n{typed}");
+    }
+}
+
+#[test]
+fn every_word_has_a_field_and_every_choice_is_read() {
+    let text = format!("{CHECKOUT}[fault.f]\npart = \"cart\"\nis = \"slow\"\n");
+    for (path, field) in fields(&text)
+        .into_iter()
+        .filter(|(path, _)| path.last().unwrap() != "kind")
+    {
+        for choice in list(&field["choices"]) {
+            let seen = look(&text, json!({"set": {"path": path, "to": choice}}));
+            assert_eq!(seen["mistake"], Value::Null, "{path:?} {choice}");
+        }
+    }
+    // The reader names all words of a table when it meets one that is like none of them.
+    for text in READY.map(|(_, text)| format!("{text}\n[fault.f]\npart = \"x\"\n")) {
+        for group in &list(&look(&text, Value::Null)["form"]["groups"])[1..] {
+            let path = [list(&group["path"]), &[json!("zzzzzzzz")]].concat();
+            let seen = look(&text, json!({"set": {"path": path, "to": "1"}}));
+            let (_, words) = seen["mistake"]["what"]
+                .as_str()
+                .unwrap()
+                .split_once("; expected one of: ")
+                .unwrap();
+            for word in words.split(", ") {
+                assert!(
+                    list(&group["fields"]).iter().any(|field| field["path"][0] == word),
+                    "{word} of {path:?}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn a_change_in_the_form_leaves_the_rest_of_the_text_as_it_is() {
+    assert_eq!(
+        set(CHECKOUT, "part.web.slots", " 24 "),
+        CHECKOUT.replace("slots = 16", "slots = 24")
+    );
+    assert_eq!(
+        set(CHECKOUT, "part.web.takes.p99", "90 ms"),
+        CHECKOUT.replace("60 ms", "90 ms")
+    );
+    let with = set(CHECKOUT, "call.web.stock.time_out", "1 s");
+    assert!(with.contains("[call.web.stock]\ntime_out = \"1 s\"\n"), "{with}");
+    assert_eq!(set(&with, "call.web.stock.time_out", ""), CHECKOUT);
+}
+
+#[test]
+fn a_part_is_renamed_and_removed_wherever_it_is_named() {
+    let rename = |text: &str, old, new| changed(text, json!({"rename": {"path": ["part", old], "to": new}}));
+    for (old, new) in [("web", "front"), ("payment", "bank"), ("stock", "depot")] {
+        let named = |text: &str| {
+            text.lines()
+                .map(|line| line.split('#').next().unwrap().replace(old, new))
+                .collect::<Vec<_>>()
+        };
+        let renamed = rename(CHECKOUT, old, new);
+        assert_eq!(named(&renamed), named(CHECKOUT));
+        assert_eq!(
+            read(&renamed).map(|system| system.parts.iter().any(|part| part.name == new)),
+            Ok(true)
+        );
+        assert_eq!(rename(&renamed, new, old), CHECKOUT);
+    }
+    let taken = look(CHECKOUT, json!({"rename": {"path": ["part", "web"], "to": "cart"}}));
+    assert_eq!(taken["error"], "“cart” already exists; choose another name");
+    for part in ["payment", "stock"] {
+        let without = read(&changed(CHECKOUT, json!({"remove": {"path": ["part", part]}}))).unwrap();
+        assert_eq!((without.parts.len(), without.calls.len()), (4, 4));
+    }
+}
+
+#[test]
+fn a_list_that_is_written_in_another_way_loses_nothing() {
+    let rename = json!({"rename": {"path": ["part", "east"], "to": "e1"}});
+    for asks in [
+        "asks = { any = [\"east\", \"west\"] }",
+        "asks.any = [\"east\", \"west\"]",
+        "asks = [{ any = [\n\"east\", # near\n\"west\"] }]",
+    ] {
+        let text = format!("[part.web]\n{asks}\n[part.east]\n[part.west]\n");
+        let shown = |text: &str| {
+            fields(text)
+                .into_iter()
+                .find(|(path, _)| *path == ["part", "web", "asks"])
+                .unwrap()
+                .1["value"]
+                .take()
+        };
+        let renamed = changed(&text, rename.clone());
+        assert_eq!(
+            (shown(&renamed), renamed.contains("# near")),
+            (json!("e1 or west"), asks.contains('#'))
+        );
+        assert_eq!(
+            shown(&changed(&text, json!({"remove": {"path": ["part", "east"]}}))),
+            "west"
+        );
+    }
+    assert!(look("[part.east]\n[call.web.e1]\ntries = 2", rename)["error"].is_string());
+}
+
+#[test]
+fn comments_above_what_is_taken_out_stay() {
+    assert_eq!(set(CHECKOUT, "name", ""), CHECKOUT.replace("name = \"Checkout\"\n", ""));
+    let text = "[part.a]\nmachines = 2\n# slots = 8\n[part.b]\n";
+    assert_eq!(
+        changed(text, json!({"remove": {"path": ["part", "b"]}})),
+        text.replace("[part.b]\n", "")
+    );
+}
+
+#[test]
+fn a_description_with_a_mistake_has_its_picture_and_the_field_to_mend() {
+    let seen = look(&set(CHECKOUT, "part.stock.asks", "ledger"), Value::Null);
+    assert_eq!(
+        (&seen["mistake"]["key"], &seen["form"]["missing"]),
+        (&json!("part.stock.asks"), &json!(["ledger"]))
+    );
+    assert!(seen["picture"]["svg"].as_str().unwrap().contains(">not described yet<"));
+    let added = look(
+        seen["text"].as_str().unwrap(),
+        json!({"add": {"path": ["part", "ledger"]}}),
+    );
+    assert_eq!(added["mistake"]["key"], "part.ledger.machines");
+    assert_eq!(look("name = ", Value::Null)["form"], Value::Null);
+}
+
+#[test]
+fn a_name_is_text_in_the_picture() {
+    let seen = look(
+        CHECKOUT,
+        json!({"rename": {"path": ["part", "stock"], "to": "<b>\"倉\" & 'x'"}}),
+    );
+    let picture = seen["picture"]["svg"].as_str().unwrap();
+    assert!(
+        seen["mistake"].is_null() && picture.contains("&lt;b&gt;") && !picture.contains("<b>"),
+        "{seen}"
+    );
+}
+
+/// The last that two workers tell, who take turns with the runs.
+fn judged(request: &Value) -> Value {
+    let mut crew = [Page::default(), Page::default()];
+    let mut said = crew.each_mut().map(|page| ask(page, request.clone()));
+    while let Some(due @ 1..) = said[0]["due"].as_u64() {
+        let run = |case: u64| ask(&mut crew[case as usize % 2], json!({"run": {"case": case}}))["result"].take();
+        let results: Vec<Value> = (0..due).map(run).collect();
+        said = crew
+            .each_mut()
+            .map(|page| ask(page, json!({"take": {"results": results}})));
+    }
+    assert_eq!(said[0], said[1]);
+    said[0]["answer"].take()
+}
+
+#[test]
+fn the_workers_of_a_page_come_to_the_answer_of_the_terminal() {
+    let system = read(CHECKOUT).unwrap();
+    let effort = Effort::of(&system, 3).times(0.02);
+    let mut request = json!({"judge": {"text": CHECKOUT, "seed": 3, "width": 480, "effort": 0.02}});
+    let answer = Answer::of(&system, effort);
+    let told = judged(&request);
+    assert_eq!(
+        told["sections"],
+        json!([&answer.sections()[..], &[answer.reverses()]].concat())
+    );
+    assert_eq!(list(&told["faults"]).len(), 3);
+
+    let other = set(CHECKOUT, "part.web.machines", "9");
+    let (rows, ahead) = against(&system, &read(&other).unwrap(), effort).unwrap();
+    request["judge"]["against"] = other.into();
+    assert_eq!(judged(&request), json!({"rows": rows, "sections": [ahead]}));
+}
+
+#[test]
+fn what_is_watched_of_a_frozen_part_is_what_came_meanwhile() {
+    let parts = "[part.web]\nmachines = 2\ntakes = { mean = \"10 ms\" }\n[fault.f]\npart = \"web\"\nis = \"frozen\"\nlasts = \"5 s\"";
+    let system = super::system("99 % within 1 s", 1_000.0, parts);
+    // A tenth of it is run.
+    let course = crate::faults::Struggle::of(&system, &system.faults[0], Effort::of(&system, 1).times(0.012)).course;
+    let at = |seconds: f64| course.0.iter().find(|moment| moment.seconds == seconds).unwrap();
+    super::near(at(5.0).parts[0].waiting.into(), 5_000.0, 0.15);
+    assert_eq!([at(-1.0).in_time, at(2.0).in_time], [Some(1.0), Some(0.0)]);
+    let busy: f32 = (20..60).map(|seconds| at(seconds.into()).parts[0].busy / 40.0).sum();
+    super::near(busy.into(), 10.0 / 64.0, 0.35);
+}
+
+#[test]
+fn orders_out_of_turn_are_refused() {
+    let mut page = Page::default();
+    assert_eq!(
+        ask(&mut page, json!({"run": {"case": 0}}))["error"],
+        "no evaluation is in progress"
+    );
+    ask(
+        &mut page,
+        json!({"judge": {"text": CHECKOUT, "seed": 1, "width": 480, "effort": 0.001}}),
+    );
+    assert!(ask(&mut page, json!({"run": {"case": 999}}))["error"].is_string());
+    assert!(ask(&mut page, json!({"take": {"results": []}}))["error"].is_string());
+}
+
+proptest! {
+    #![proptest_config(test_support::cases(64))]
+
+    #[test]
+    fn whatever_is_typed_into_a_field_the_text_stays_toml(field: prop::sample::Index, words in "(web|cart| and | or |,|\"|\\\\|\\PC){0,6}") {
+        let all = fields(CHECKOUT);
+        let seen = look(CHECKOUT, json!({"set": {"path": field.get(&all).0, "to": words}}));
+        prop_assert!(seen["form"].is_object() && seen["picture"]["svg"].is_string(), "{seen}");
+    }
+}

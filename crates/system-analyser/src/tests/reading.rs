@@ -1,0 +1,148 @@
+//! Whatever is typed is read, or refused with its line.
+
+use super::text;
+use crate::{Answer, Effort, READY, read};
+use proptest::prelude::*;
+
+const WEB: &str = "[part.web]\nmachines = 2\ntakes = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
+
+#[test]
+fn a_mistake_is_named_with_its_line() {
+    let db = WEB.replace("web", "db");
+    for (parts, line, says) in [
+        (format!("{WEB}slotts = 4"), 7, "did you mean “slots”?"),
+        (format!("{WEB}hits = \"9 %\""), 7, "expected one of: machines, balance"),
+        (WEB.replace("\"5 ms\"", "5"), 6, "“5” has no unit"),
+        (WEB.replace("\"5 ms\"", "5 ms"), 6, ""),
+        (WEB.replace("\"5 ms\"", "“5 ms”"), 6, "straight quotation marks"),
+        (WEB.replace("9 ms", "3 ms"), 6, "cannot be less than p50"),
+        (WEB.replace("machines = 2\n", ""), 4, "How many machines does it have?"),
+        (WEB.replace('2', "0"), 5, "between 1 and 100,000"),
+        (format!("{WEB}asks = [\n\"bd\"]\n{db}"), 8, "expected one of: web, db"),
+        (format!("{WEB}{db}"), 7, "no request reaches “db”"),
+        (
+            format!("{WEB}asks = \"db\"\n{db}asks = \"web\""),
+            4,
+            "circular dependency “web” → “db” → “web”",
+        ),
+        (
+            format!("{WEB}asks = \"db\"\n{db}[call.db.web]\ntries = 2"),
+            11,
+            "“db” is not valid here",
+        ),
+        (
+            format!("{WEB}asks = \"db\"\n{db}[call.web.web]\ntries = 2"),
+            11,
+            "“web” does not call “web”",
+        ),
+        (
+            WEB.replace("ms", "s"),
+            4,
+            "That requires 520 workers, and it has 64 (using the default of 32 per machine)",
+        ),
+        (
+            format!("{WEB}asks = \"db\"\n{db}[call.web.db]\ntimes = 100\nat_once = 100"),
+            8,
+            "the simulator's limit is 5,000",
+        ),
+        (
+            format!("{WEB}price = \"1 $ a month\"\nasks = \"db\"\n{db}price = \"1 € a month\""),
+            12,
+            "one currency",
+        ),
+        (WEB.replace("web", "\"a\\u001b[2J\""), 4, "one line of"),
+        (format!("{WEB}```"), 7, "Markdown code fence"),
+        (String::new(), 1, "Which components does the system have?"),
+    ] {
+        let mistake = read(&text("99 % within 1 s", 100.0, &parts)).unwrap_err();
+        assert!(
+            mistake.line == line && mistake.what.contains(says),
+            "{parts}\n{mistake}"
+        );
+    }
+}
+
+#[test]
+fn fifty_parts_are_read_and_no_more() {
+    let chain = |count: usize| {
+        let part = |i: usize| {
+            WEB.replace("web", &format!("p{i}"))
+                + &if i + 1 < count {
+                    format!("asks = \"p{}\"\n", i + 1)
+                } else {
+                    String::new()
+                }
+        };
+        read(&text("99 % within 1 s", 1.0, &(0..count).map(part).collect::<String>()))
+    };
+    assert_eq!(chain(50).unwrap().parts.len(), 50);
+    assert!(
+        chain(51)
+            .unwrap_err()
+            .what
+            .contains("there are 51, but the limit is 50")
+    );
+}
+
+#[test]
+fn a_name_stays_as_it_was_typed() {
+    let name = "<b>\"購物車\" & co.</b>";
+    let system = read(&text("99 % within 1 s", 1.0, &WEB.replace("web", &format!("'{name}'")))).unwrap();
+    let sections = Answer::of(&system, Effort::of(&system, 1).times(0.01)).sections();
+    assert!(sections[1].findings[0].text.starts_with(&format!("Users call {name}.")));
+}
+
+#[test]
+fn a_file_from_another_editor_is_the_same_system() {
+    let (_, clean) = READY[0];
+    for other in [
+        clean.replace('\n', "\r\n"),
+        format!("\u{feff}{clean}"),
+        clean.replace(" = ", "\u{a0}=\t"),
+    ] {
+        assert_eq!(read(&other), read(clean));
+    }
+}
+
+proptest! {
+    #![proptest_config(test_support::cases(150))]
+
+    #[test]
+    fn a_ready_description_with_a_change_is_refused_or_answered(which in 0..READY.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
+        let mut lines: Vec<String> = READY[which].1.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(String::from).collect();
+        let at = at % lines.len();
+        match lines[at].rfind(|c: char| c.is_ascii_digit()).filter(|_| !is_cut) {
+            Some(end) => {
+                let begin = lines[at][..end].trim_end_matches(|c: char| c.is_ascii_digit() || c == '.').len();
+                lines[at].replace_range(begin..=end, &number);
+            }
+            None => lines[at].clear(),
+        }
+        match read(&lines.join("\n")) {
+            Err(mistake) => prop_assert!((1..=lines.len()).contains(&mistake.line)),
+            Ok(system) => {
+                let said = format!("{:?}", Answer::of(&system, Effort::of(&system, 1).times(0.002)).sections());
+                prop_assert!(!said.contains("NaN") && !said.contains(" inf"), "{said}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_circle_that_is_nearly_closed_has_no_way_out() {
+    let cache = "[part.web]\nkind = \"cache\"\nhits = \"90 %\"\nin_front_of = \"web\"";
+    let db = WEB.replace("web", "db");
+    for parts in [
+        cache.into(),
+        format!("{WEB}asks = \"web\"\n[call.web.web]\nshare = \"99.999 %\""),
+        format!(
+            "{WEB}asks = [\"web\", \"db\"]\n{db}asks = \"web\"\n[call.web.web]\nshare = \"50 %\"\n[call.web.db]\nshare = \"50 %\""
+        ),
+    ] {
+        let mistake = read(&text("99 % within 1 s", 0.01, &parts)).unwrap_err();
+        assert!(
+            mistake.what.contains("loop forever in the circular dependency"),
+            "{mistake}"
+        );
+    }
+}

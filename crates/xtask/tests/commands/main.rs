@@ -1,0 +1,12 @@
+//! The real program, on a small clone.
+
+#![cfg(unix)]
+
+#[path = "../../../learn/tests/commands/clone.rs"]
+#[allow(dead_code, reason = "the learner's tests use the rest of it")]
+mod clone;
+mod new_design;
+mod verify;
+
+/// The program that a clone runs.
+const PROGRAM: &str = env!("CARGO_BIN_EXE_xtask");
