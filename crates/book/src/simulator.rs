@@ -162,7 +162,7 @@ impl Simulator {
         };
         let sources = sources(all);
         let text = std::fs::read_to_string(path(home, file)).unwrap_or_default();
-        let there = if recorded(&text) == Some(&sources) {
+        let there = if trust_cache() || recorded(&text) == Some(&sources) {
             answers(&text)
         } else {
             BTreeMap::new()
@@ -181,7 +181,7 @@ impl Simulator {
         let memory = locked(&self.memory);
         let anew: Vec<_> = memory.iter().filter(|(_, kept)| kept.anew.get().is_some()).collect();
         // A source that was saved meanwhile must not get the older one's answers.
-        if anew.is_empty() || Sources::read(home).ok().as_ref() != Some(sources) {
+        if anew.is_empty() || trust_cache() || Sources::read(home).ok().as_ref() != Some(sources) {
             return;
         }
         for (file, kept) in anew {
@@ -215,7 +215,7 @@ pub fn forget(root: &Path) -> std::io::Result<()> {
 /// The files of kept answers whose sources have changed since. A book elsewhere keeps none.
 pub fn stale(root: &Path, designs: &[Entry]) -> Vec<PathBuf> {
     let home = workspace(root);
-    let Some(sources) = Sources::read(&home).ok().filter(|_| home == root) else {
+    let Some(sources) = Sources::read(&home).ok().filter(|_| home == root && !trust_cache()) else {
         return Vec::new();
     };
     let files = designs
@@ -229,6 +229,11 @@ pub fn stale(root: &Path, designs: &[Entry]) -> Vec<PathBuf> {
         })
         .map(|(file, _)| path(Path::new(""), &file))
         .collect()
+}
+
+/// Whether `DSR_TRUST_CACHE=1` asks for cached results even if their sources have changed.
+fn trust_cache() -> bool {
+    std::env::var_os("DSR_TRUST_CACHE").is_some_and(|value| value == "1")
 }
 
 /// Heads the first line, whose second column is the hash.

@@ -283,7 +283,7 @@ fn expand_pages(cx: &Cx<'_>, texts: &[String]) -> Vec<Expanded> {
     let left = AtomicUsize::new(texts.len());
     let out: Vec<Mutex<Expanded>> = texts.iter().map(|_| Mutex::new(None)).collect();
     let work = || {
-        while let Ok(left) = left.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |n| n.checked_sub(1)) {
+        while let Ok(left) = left.try_update(Ordering::Relaxed, Ordering::Relaxed, |n| n.checked_sub(1)) {
             let page = expand_page(cx, left - 1, &texts[left - 1]);
             *out[left - 1].lock().unwrap_or_else(PoisonError::into_inner) = Some(page);
         }
