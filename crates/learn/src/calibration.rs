@@ -3,17 +3,17 @@
 mod picture;
 mod report;
 
-use crate::Outcome;
 use crate::check::Session;
-use crate::sheet::OnDisk;
-use crate::simulator::Simulator;
-use crate::steps::Entry;
-use crate::term::{self, Tone, say};
-use crate::words;
 use anyhow::{Result, bail};
+use cli_support::Outcome;
+use cli_support::term::{self, Tone, say};
+use cli_support::text;
 use judge::calibration::Calibration;
 use judge::worksheet::{Interval, Question, Sheet, Side, asked};
 use std::path::Path;
+use workbook::simulator::Simulator;
+use workbook::steps::Entry;
+use workbook::worksheet::OnDisk;
 
 /// One design's first commit.
 struct Committed<'a> {
@@ -56,7 +56,7 @@ pub(crate) fn calibration(session: &Session, svg: Option<&Path>) -> Result<Outco
     }
     let text = format!("· running the simulator for {} …\n\n", asked.join(", "));
     say(&session.term.tone(Tone::Faint, &text));
-    let simulator = Simulator::ready(&session.place)?;
+    let simulator = Simulator::ready(&session.workspace)?;
     let parts: Vec<Part> = commits.iter().map(|c| hold(c, &simulator)).collect::<Result<_>>()?;
     let mut all = Calibration::default();
     parts.iter().for_each(|p| all.join(&p.counted));
@@ -74,7 +74,7 @@ fn commits(session: &Session) -> Result<Vec<Committed<'_>>> {
     let mut commits = Vec::new();
     for entry in &session.catalogue.entries {
         let remembered = progress.design(&entry.folder);
-        let written: Option<Sheet> = match OnDisk::read(&session.place, entry) {
+        let written: Option<Sheet> = match OnDisk::read(&session.workspace, entry) {
             Ok(disk) => Some(disk.sheet),
             Err(e) => {
                 let counts = if remembered.first.is_empty() {
@@ -85,7 +85,7 @@ fn commits(session: &Session) -> Result<Vec<Committed<'_>>> {
                 term::warn(&format!(
                     "note: design {}: {}; {counts}",
                     entry.number(),
-                    words::one_line(&format!("{e:#}"))
+                    text::one_line(&format!("{e:#}"))
                 ));
                 if remembered.first.is_empty() {
                     continue;

@@ -2,19 +2,19 @@
 
 mod line;
 
-use crate::Outcome;
 use crate::check::{self, Session};
-use crate::near::near;
-use crate::place::Place;
-use crate::steps::{At, Catalogue, Target};
-#[cfg(feature = "more")]
 use crate::{board, calibration, dispute, export, replay, report, solution};
-use crate::{doctor, lab, list, neighbour, reset, show, watch, worksheet};
+use crate::{doctor, lab, list, reset, show, watch, worksheet};
 use anyhow::{Result, bail};
 use clap::error::{ContextKind, ErrorKind};
 use clap::{ArgMatches, Command};
+use cli_support::Outcome;
+use cli_support::suggest::closest;
 use line::command;
 use std::path::{Path, PathBuf};
+use workbook::delegate;
+use workbook::steps::{At, Catalogue, Target};
+use workbook::workspace::Workspace;
 
 /// Reads the command line and does what it says.
 pub(crate) fn run() -> Result<Outcome> {
@@ -26,10 +26,10 @@ pub(crate) fn run() -> Result<Outcome> {
         },
     };
     if matches!(matches.subcommand_name(), Some("verify" | "new-design")) {
-        return neighbour::authors();
+        return delegate::authors();
     }
     if matches.subcommand_name() == Some("system") {
-        return neighbour::system();
+        return delegate::system();
     }
     let session = Session::open()?;
     let Some((verb, m)) = matches.subcommand() else {
@@ -52,7 +52,6 @@ pub(crate) fn run() -> Result<Outcome> {
         "watch" => watch::watch(&session, target()?),
         "lab" if m.get_flag("list") => lab::knobs(&session, text("target").unwrap_or_default()),
         "lab" => lab::lab(&session, &wish(m)),
-        #[cfg(feature = "more")]
         "replay" => {
             let wish = replay::Wish {
                 test: text("test").map(str::to_owned),
@@ -62,16 +61,13 @@ pub(crate) fn run() -> Result<Outcome> {
             };
             replay::replay(&session, the_step(&session, text("target"))?, &wish)
         }
-        #[cfg(feature = "more")]
         "solution" => solution::solution(&session, the_step(&session, text("target"))?, m.get_flag("anyway")),
         "reset" => reset::reset(&session, session.catalogue.target(text("target").unwrap_or_default())?),
         "worksheet" => {
             let design = session.catalogue.target(text("target").unwrap_or_default())?.design();
             worksheet::worksheet(&session, design, text("import").map(Path::new))
         }
-        #[cfg(feature = "more")]
         "calibration" => calibration::calibration(&session, text("svg").map(Path::new)),
-        #[cfg(feature = "more")]
         "board" => {
             let wish = board::Wish {
                 sheets: m
@@ -86,17 +82,11 @@ pub(crate) fn run() -> Result<Outcome> {
             };
             board::board(&session, &wish)
         }
-        #[cfg(feature = "more")]
         "report" => report::report(&session, text("format").unwrap_or("human")),
-        #[cfg(feature = "more")]
         "dispute" => dispute::dispute(&session, the_step(&session, text("target"))?),
-        #[cfg(feature = "more")]
         "export" => export::export(&session, Path::new(text("file").unwrap_or("my-answers.zip"))),
         "doctor" => doctor::doctor(&session, text("branch")),
-        #[cfg(feature = "more")]
         other => unreachable!("clap knows no command {other}"),
-        #[cfg(not(feature = "more"))]
-        _ => neighbour::more(),
     }
 }
 
@@ -109,7 +99,7 @@ fn unknown(error: &clap::Error) -> Option<String> {
 
 /// What is said about a word that is no command: the one that is meant, or all.
 fn no_command(name: &str) -> String {
-    let catalogue = Place::find().and_then(|place| Catalogue::load(&place.root));
+    let catalogue = Workspace::find().and_then(|workspace| Catalogue::load(&workspace.root));
     if catalogue.is_ok_and(|c| c.target(name).is_ok()) {
         return format!("{name} is not a command; to check it, run: cargo learn check {name}");
     }
@@ -119,7 +109,7 @@ fn no_command(name: &str) -> String {
             .filter(|c| !c.is_hide_set())
             .map(Command::get_name)
     };
-    if let Some(meant) = near(name, names()) {
+    if let Some(meant) = closest(name, names()) {
         return format!("unknown command {name:?}; did you mean cargo learn {meant}?");
     }
     let all: Vec<&str> = names().collect();

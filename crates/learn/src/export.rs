@@ -1,19 +1,19 @@
 //! `cargo learn export`: what the learner wrote, in one file to take along.
 
-use crate::Outcome;
-use crate::answers;
 use crate::check::Session;
-use crate::files;
-use crate::kept;
 use crate::reset;
-use crate::term::{Tone, say};
 use anyhow::{Context, Result, bail};
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term::{Tone, say};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use workbook::answers;
+use workbook::backup;
 
 /// Effort of compressing, 0 to 10: texts of some kilobytes take no time at any.
 const EFFORT: u8 = 6;
@@ -44,8 +44,8 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
     let mut pack = Pack::default();
     pack.pieces.insert("README.txt".into(), README.into());
     for (nth, entry) in session.catalogue.entries.iter().enumerate() {
-        let exercise = session.place.exercise(&entry.folder);
-        let pristine = session.place.pristine(&entry.folder);
+        let exercise = session.workspace.exercise(&entry.folder);
+        let pristine = session.workspace.pristine(&entry.folder);
         let below = format!("exercises/{}", entry.folder);
         let mut answers = answers::of(&exercise);
         below_src(&exercise, Path::new("src"), &mut answers);
@@ -60,9 +60,9 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         pack.file(format!("{below}/DECISIONS.md"), &exercise.join("DECISIONS.md"), &|_| {
             true
         });
-        pack.folder(&format!("{below}/{}", kept::FOLDER), &exercise.join(kept::FOLDER));
+        pack.folder(&format!("{below}/{}", backup::FOLDER), &exercise.join(backup::FOLDER));
     }
-    let records = &session.place.records;
+    let records = &session.workspace.records;
     pack.file(".learn/progress.toml".into(), &records.join("progress.toml"), &|_| true);
     pack.folder(".learn/disputes", &records.join("disputes"));
 
@@ -85,7 +85,7 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         session.term.tone(Tone::Bad, "✗")
     );
     for (path, why) in &pack.left_out {
-        out += &format!("  {}: {why}\n", session.place.shown(path));
+        out += &format!("  {}: {why}\n", session.workspace.shown(path));
     }
     say(&out);
     Ok(Outcome::NotYet)

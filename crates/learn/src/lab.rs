@@ -1,15 +1,15 @@
 //! A lab in the terminal, and the address of a run in the page: the same knobs, the same seed, the same numbers.
 
-use crate::Outcome;
 use crate::check::Session;
-use crate::near::near;
-use crate::sheet::OnDisk;
-use crate::simulator::Simulator;
-use crate::steps::Entry;
-use crate::term::{self, Term, Tone, say};
 use anyhow::{Result, anyhow, bail};
+use cli_support::Outcome;
+use cli_support::suggest::closest;
+use cli_support::term::{self, Term, Tone, say};
 use design_schema::lab::{Lab, Run, Turned};
 use design_schema::page::Scene;
+use workbook::simulator::Simulator;
+use workbook::steps::Entry;
+use workbook::worksheet::OnDisk;
 
 /// Seed that the page opens with, and that the debrief's numbers come from.
 pub(crate) const SEED: u64 = 7;
@@ -39,7 +39,7 @@ pub(crate) fn lab(session: &Session, wish: &Wish) -> Result<Outcome> {
     if plain && !may_show(session, entry, wish.anyway)? {
         return Ok(Outcome::NotYet);
     }
-    let simulator = Simulator::ready(&session.place)?;
+    let simulator = Simulator::ready(&session.workspace)?;
     let (lab, mut turned) = read(&simulator, entry, &pairs)?;
     let mut knobs = typed(&pairs);
     if let Some(name) = &wish.scene {
@@ -59,7 +59,7 @@ pub(crate) fn lab(session: &Session, wish: &Wish) -> Result<Outcome> {
 pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
     let design = session.catalogue.target(name)?.design();
     let entry = &session.catalogue.entries[design];
-    let (lab, _) = read(&Simulator::ready(&session.place)?, entry, &[])?;
+    let (lab, _) = read(&Simulator::ready(&session.workspace)?, entry, &[])?;
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &lab.title));
     out += &session.term.hang("", 2, &lab.setup);
     for (assumed, head) in [(false, "Settings"), (true, "Assumptions")] {
@@ -105,7 +105,7 @@ fn scene<'a>(lab: &'a Lab, name: &str) -> Result<&'a Scene> {
         return Ok(scene);
     }
     let keys = || lab.scenes.iter().map(|s| s.key.as_str());
-    match near(&key, keys()) {
+    match closest(&key, keys()) {
         Some(meant) => bail!("this lab has no scenario {name:?}; did you mean {meant}?"),
         None => bail!(
             "this lab has no scenario {name:?}; its scenarios are {}",
@@ -147,7 +147,7 @@ fn meant(lab: &Lab, pairs: &[(&str, &str)]) -> Result<()> {
         }
         let names = || lab.knobs.iter().map(|k| k.name.as_str());
         if !names().any(|known| known == *name)
-            && let Some(meant) = near(name, names())
+            && let Some(meant) = closest(name, names())
         {
             bail!("this lab has no parameter {name:?}; did you mean {meant}?");
         }
@@ -161,7 +161,7 @@ pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: 
     let turned = if pairs.is_empty() {
         Vec::new()
     } else {
-        read(&Simulator::ready(&session.place)?, entry, &pairs)?.1
+        read(&Simulator::ready(&session.workspace)?, entry, &pairs)?.1
     };
     let turned = turned.iter().map(|t| format!("&{}={}", t.name, t.value));
     Ok(format!(
@@ -176,7 +176,7 @@ pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: 
 pub(crate) fn may_show(session: &Session, entry: &Entry, anyway: bool) -> Result<bool> {
     let record = session.store.read()?.design(&entry.folder);
     // A sheet that cannot be read is not committed; what is wrong with it is said by the check.
-    let committed = || OnDisk::read(&session.place, entry).is_ok_and(|disk| disk.committed());
+    let committed = || OnDisk::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
     if anyway || record.shown_anyway || record.committed.is_some() || committed() {
         return Ok(true);
     }

@@ -4,11 +4,11 @@
 //! on the command line), `kind`, `minutes`, `day_step` (it is done in the taught day), `state` (`open`, `begun` or `solved`),
 //! `solved` (when, or `null`), `tries`, `hints`, and `current` (plain `cargo learn` goes on there).
 
-use crate::Outcome;
 use crate::check::Session;
-use crate::files;
-use crate::term;
 use anyhow::{Context, Result};
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term;
 use design_schema::manifest::StepKind;
 use serde::Serialize;
 use std::path::Path;

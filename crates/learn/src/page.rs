@@ -1,14 +1,14 @@
 //! The book's pages, as they are to be had here: served, built, or not yet.
 
-use crate::browse;
 use crate::check::Session;
-use crate::place::Place;
-use crate::steps::At;
-use crate::term::say;
+use cli_support::browse;
+use cli_support::term::say;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::time::Duration;
+use workbook::steps::At;
+use workbook::workspace::Workspace;
 
 /// Where `cargo book` serves, unless another program was there first.
 const USUAL: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(Ipv4Addr::LOCALHOST), 3000);
@@ -19,7 +19,7 @@ const PATIENCE: Duration = Duration::from_secs(1);
 
 /// Where the book is served now.
 fn server() -> Option<SocketAddr> {
-    let noted = Place::find().and_then(|place| Ok(fs::read_to_string(place.root.join(NOTED))?));
+    let noted = Workspace::find().and_then(|workspace| Ok(fs::read_to_string(workspace.root.join(NOTED))?));
     let noted = noted.ok().and_then(|text| text.trim().parse().ok());
     let noted = noted.filter(|at: &SocketAddr| at.ip().is_loopback());
     noted.into_iter().chain([USUAL]).find(|at| is_the_book(*at))
@@ -52,9 +52,9 @@ pub(crate) fn address(session: &Session, page: &str) -> Option<String> {
         return Some(format!("http://{at}/{page}"));
     }
     // A class without a network has the book beside its exercises.
-    let built = ["target/book", "book"].map(|folder| session.place.root.join(folder).join(page));
+    let built = ["target/book", "book"].map(|folder| session.workspace.root.join(folder).join(page));
     let file = built.iter().find(|file| file.is_file())?;
-    Some(crate::term::file_address(file))
+    Some(cli_support::term::file_address(file))
 }
 
 /// Opens the exercise's page of a step in the browser, and says where it is.

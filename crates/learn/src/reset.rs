@@ -1,23 +1,23 @@
 //! `cargo learn reset`: the pristine starter again, and the learner's version kept.
 
-use crate::Outcome;
-use crate::answers;
 use crate::check::Session;
-use crate::files;
-use crate::kept;
-use crate::sheet;
-use crate::steps::{At, Entry, Target};
-use crate::term::{Tone, say};
 use anyhow::{Context, Result};
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term::{Tone, say};
 use judge::worksheet::Sheet;
 use std::path::{Path, PathBuf};
+use workbook::answers;
+use workbook::backup;
+use workbook::steps::{At, Entry, Target};
+use workbook::worksheet;
 
 /// `cargo learn reset`.
 ///
 /// Nothing asks, since nothing is lost: the learner's version is on the disk before the starter takes its place.
 pub(crate) fn reset(session: &Session, target: Target) -> Result<Outcome> {
     let entry = &session.catalogue.entries[target.design()];
-    let starter = session.place.pristine(&entry.folder);
+    let starter = session.workspace.pristine(&entry.folder);
     let files = match target {
         Target::Step(at) => vec![entry.file(at.step)],
         Target::Design(_) => answers::of(&starter),
@@ -25,19 +25,19 @@ pub(crate) fn reset(session: &Session, target: Target) -> Result<Outcome> {
     if files.is_empty() || !starter.join(&files[0]).is_file() {
         anyhow::bail!(
             "{} does not contain the starter files; restore them from a fresh clone or download. Nothing was changed",
-            session.place.shown(&starter)
+            session.workspace.shown(&starter)
         );
     }
     for file in &files {
         one(session, target, entry, file)?;
     }
     if let Target::Design(_) = target {
-        for own in answers::of(&session.place.exercise(&entry.folder)) {
+        for own in answers::of(&session.workspace.exercise(&entry.folder)) {
             if !files.contains(&own) {
-                let path = session.place.exercise(&entry.folder).join(&own);
+                let path = session.workspace.exercise(&entry.folder).join(&own);
                 say(&format!(
                     "{} is a file you added, so it was left unchanged\n",
-                    session.place.shown(&path)
+                    session.workspace.shown(&path)
                 ));
             }
         }
@@ -56,8 +56,8 @@ fn one(session: &Session, target: Target, entry: &Entry, file: &Path) -> Result<
         Some(at) => to_be_solved_again(session, at)?,
         None => false,
     };
-    let path = session.place.exercise(&entry.folder).join(file);
-    let shown = session.place.shown(&path);
+    let path = session.workspace.exercise(&entry.folder).join(file);
+    let shown = session.workspace.shown(&path);
     let name = at.map_or(String::new(), |at| {
         session.term.tone(Tone::Strong, &session.catalogue.short(at)) + "  "
     });
@@ -73,8 +73,8 @@ fn one(session: &Session, target: Target, entry: &Entry, file: &Path) -> Result<
     };
     if let Back::Put { kept, notes } = &back {
         if let Some(kept) = kept {
-            let shown = session.place.shown(kept);
-            let back = kept::way_back(&session.place, kept, &path);
+            let shown = session.workspace.shown(kept);
+            let back = backup::way_back(&session.workspace, kept, &path);
             out += &session
                 .term
                 .whole("  your version     ", &session.term.file(kept, &shown));
@@ -107,9 +107,9 @@ enum Back {
 }
 
 fn put_back(session: &Session, entry: &Entry, file: &Path) -> Result<Back> {
-    let exercise = session.place.exercise(&entry.folder);
+    let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join(file);
-    let starter = files::read_text(&session.place.pristine(&entry.folder).join(file))?;
+    let starter = workbook::read_text(&session.workspace.pristine(&entry.folder).join(file))?;
     let there = files::read_if_there(&path)?;
     let mut notes = Vec::new();
     let wanted = if file == Path::new("worksheet.toml") {
@@ -121,7 +121,7 @@ fn put_back(session: &Session, entry: &Entry, file: &Path) -> Result<Back> {
         return Ok(Back::WasPristine);
     }
     let own = there.filter(|t| !same(t, &starter));
-    let kept = own.map(|own| kept::keep(&exercise, &path, &own)).transpose()?;
+    let kept = own.map(|own| backup::keep(&exercise, &path, &own)).transpose()?;
     files::write_atomically(&path, &wanted)?;
     Ok(Back::Put { kept, notes })
 }
@@ -142,7 +142,7 @@ fn with_first_commits(
             &entry.manifest.questions,
         )
     });
-    let first = sheet::first_commits(entry, old.as_ref().and_then(|o| o.as_ref().ok()), &remembered);
+    let first = worksheet::first_commits(entry, old.as_ref().and_then(|o| o.as_ref().ok()), &remembered);
     if !first.is_empty() {
         notes.push("your first commit was preserved and is still the one that is scored".into());
     } else if let Some(Err(why)) = old {
@@ -151,9 +151,9 @@ fn with_first_commits(
             "the previous worksheet could not be read ({why}); if it had a first commit, that is now only in the saved copy"
         ));
     }
-    let mut sheet = sheet::parse(starter, entry)?;
-    sheet::commit_as(&mut sheet, entry, &first, None);
-    sheet::with_values(starter, &sheet, entry)
+    let mut sheet = worksheet::parse(starter, entry)?;
+    worksheet::commit_as(&mut sheet, entry, &first, None);
+    worksheet::with_values(starter, &sheet, entry)
         .context("the starter worksheet has no fields for your first commit; nothing was changed")
 }
 

@@ -1,15 +1,15 @@
 //! What the learner is told between two checks: the list, the task, the hints, what comes next.
 
-use crate::Outcome;
 use crate::check::Session;
-use crate::files;
-use crate::sheet::OnDisk;
-use crate::steps::{At, Target};
-use crate::term::{Tone, columns_of, say};
-use crate::verdict::Failure;
 use anyhow::Result;
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term::{Tone, columns_of, say};
 use design_schema::manifest::StepKind;
 use std::path::PathBuf;
+use workbook::steps::{At, Target};
+use workbook::verdict::Failure;
+use workbook::worksheet::OnDisk;
 
 /// `cargo learn list`.
 pub(crate) fn list(session: &Session) -> Result<Outcome> {
@@ -111,7 +111,7 @@ pub(crate) fn task(session: &Session, at: At) -> Result<String> {
         out += &session.term.hang("", 2, line);
     }
     let (file, line) = open_at(session, at)?;
-    let shown = format!("{}:{line}", session.place.shown(&file));
+    let shown = format!("{}:{line}", session.workspace.shown(&file));
     out.push('\n');
     out += &session.term.whole("  open   ", &session.term.file(&file, &shown));
     out += &format!("  check  cargo learn check {short}\n");
@@ -121,10 +121,10 @@ pub(crate) fn task(session: &Session, at: At) -> Result<String> {
 /// The file of a step, and the line where something is still to be written.
 fn open_at(session: &Session, at: At) -> Result<(PathBuf, usize)> {
     let entry = session.catalogue.entry(at);
-    let path = session.place.exercise(&entry.folder).join(entry.file(at.step));
+    let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
     if session.catalogue.kind(at) == StepKind::Predict {
         // A sheet that cannot be read is reported by the check; here its first line is where to look.
-        let line = OnDisk::read(&session.place, entry).map_or(1, |disk| {
+        let line = OnDisk::read(&session.workspace, entry).map_or(1, |disk| {
             let open = disk
                 .sheet
                 .answers
@@ -135,7 +135,7 @@ fn open_at(session: &Session, at: At) -> Result<(PathBuf, usize)> {
         });
         return Ok((path, line));
     }
-    let text = files::read_text(&path)?;
+    let text = workbook::read_text(&path)?;
     let line = todos(&text).first().map_or(1, |(line, _)| *line);
     Ok((path, line))
 }
@@ -156,8 +156,8 @@ fn todos(text: &str) -> Vec<(usize, String)> {
 /// A step that is not written yet: every place that waits for the learner, in the order of the file.
 pub(crate) fn not_written(session: &Session, at: At, failure: &Failure) -> Result<String> {
     let entry = session.catalogue.entry(at);
-    let path = session.place.exercise(&entry.folder).join(entry.file(at.step));
-    let shown = session.place.shown(&path);
+    let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
+    let shown = session.workspace.shown(&path);
     let text = files::read_if_there(&path)?.unwrap_or_default();
     let state = if failure.holding > 0 {
         format!(

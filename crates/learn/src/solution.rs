@@ -2,17 +2,17 @@
 
 mod packed;
 
-use crate::Outcome;
-use crate::answers;
 use crate::check::Session;
-use crate::files;
-use crate::steps::At;
-use crate::term::{self, Term, Tone, say};
 use anyhow::{Result, bail};
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term::{self, Term, Tone, say};
 use design_schema::manifest::StepKind;
 use similar::{ChangeTag, TextDiff};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
+use workbook::answers;
+use workbook::steps::At;
 
 /// Lines that stay the same and are shown around a change.
 const AROUND: usize = 3;
@@ -30,26 +30,26 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
         return Ok(Outcome::Done);
     }
     let file = entry.file(at.step);
-    let folder = session.place.root.join("solutions").join(&entry.folder);
+    let folder = session.workspace.root.join("solutions").join(&entry.folder);
     let path = folder.join(&file);
     // Before the question: what cannot be shown was not seen either.
-    let packed = packed::of_step(&session.place, entry, at.step)?;
+    let packed = packed::of_step(&session.workspace, entry, at.step)?;
     let Some(solution) = packed.get(&path).cloned().or(files::read_if_there(&path)?) else {
         bail!(
             "this copy of the project is missing {}; restore the solutions/ folder from a complete copy",
-            session.place.shown(&path)
+            session.workspace.shown(&path)
         );
     };
     let solution = String::from_utf8_lossy(&solution);
     if !may_show(session, at, anyway)? {
         return Ok(Outcome::NotYet);
     }
-    packed::lay_out(&session.place.exercise(&entry.folder), &packed)?;
-    let own = session.place.exercise(&entry.folder).join(&file);
+    packed::lay_out(&session.workspace.exercise(&entry.folder), &packed)?;
+    let own = session.workspace.exercise(&entry.folder).join(&file);
     // An answer need not be valid text to be compared with.
     let yours = files::read_if_there(&own)?.unwrap_or_default();
     let yours = String::from_utf8_lossy(&yours);
-    let starter = files::read_if_there(&session.place.pristine(&entry.folder).join(&file))?.unwrap_or_default();
+    let starter = files::read_if_there(&session.workspace.pristine(&entry.folder).join(&file))?.unwrap_or_default();
     let starter = String::from_utf8_lossy(&starter);
 
     let short = session.catalogue.short(at);
@@ -57,7 +57,7 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     for line in head(&solution) {
         out += &session.term.hang("", 2, line);
     }
-    let names = (session.place.shown(&own), session.place.shown(&path));
+    let names = (session.workspace.shown(&own), session.workspace.shown(&path));
     out.push('\n');
     out += &difference(
         &session.term,
@@ -152,12 +152,12 @@ fn other_ways(session: &Session, folder: &Path) -> Result<String> {
     let ways: Vec<PathBuf> = answers::rust_files(folder);
     let mut out = String::new();
     for (i, path) in ways.iter().enumerate() {
-        let text = files::read_text(path)?;
+        let text = workbook::read_text(path)?;
         let says = head(&text).first().copied().unwrap_or_default().to_owned();
         if i == 0 {
             out += "  alternative solutions\n";
         }
-        out += &format!("    {}\n", session.term.file(path, &session.place.shown(path)));
+        out += &format!("    {}\n", session.term.file(path, &session.workspace.shown(path)));
         out += &session.term.hang("", 6, &says);
     }
     Ok(out)

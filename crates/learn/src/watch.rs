@@ -3,14 +3,13 @@
 //! What counts is what the files hold, not when they were written: our own writes, a touched file or an editor's
 //! temporary files start nothing, and a file that keeps growing is checked once for each content it had, one run at a time.
 
-use crate::Outcome;
 use crate::check::{self, Checked, Session};
 use crate::keys::{self, Key, Single};
 use crate::page;
 use crate::show;
-use crate::steps::{At, Target};
-use crate::term::{self, Tone, say};
 use anyhow::{Context, Result};
+use cli_support::Outcome;
+use cli_support::term::{self, Tone, say};
 use notify::{RecursiveMode, Watcher};
 use std::cell::{Cell, RefCell};
 use std::collections::hash_map::DefaultHasher;
@@ -22,6 +21,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
+use workbook::steps::{At, Target};
 
 /// Quiet time after a change before it counts: many editors write a file in several steps, empty it first, or move it away.
 const SETTLE: Duration = Duration::from_millis(100);
@@ -86,7 +86,7 @@ pub(crate) fn watch(session: &Session, target: Option<Target>) -> Result<Outcome
     let single = Single::begin();
     let (keys, one_key) = (send.clone(), single.is_some());
     thread::spawn(move || keys::listen(one_key, &keys));
-    let root = session.place.root.join("exercises");
+    let root = session.workspace.root.join("exercises");
     let mut watcher = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
         if event.is_ok_and(|e| !matches!(e.kind, notify::EventKind::Access(_))) {
             let _ = send.send(Event::Changed);
@@ -405,7 +405,7 @@ struct Snapshot {
 }
 
 fn snapshot(session: &Session, at: At) -> Snapshot {
-    snapshot_of(&session.place.exercise(&session.catalogue.entry(at).folder))
+    snapshot_of(&session.workspace.exercise(&session.catalogue.entry(at).folder))
 }
 
 fn snapshot_of(folder: &Path) -> Snapshot {
@@ -433,7 +433,7 @@ fn answers(session: &Session) -> Vec<(At, u64)> {
 /// What a step's answer holds.
 fn answer(session: &Session, at: At) -> u64 {
     let entry = session.catalogue.entry(at);
-    hash_of(&session.place.exercise(&entry.folder).join(entry.file(at.step)))
+    hash_of(&session.workspace.exercise(&entry.folder).join(entry.file(at.step)))
 }
 
 fn hash_of(path: &Path) -> u64 {

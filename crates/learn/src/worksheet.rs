@@ -1,17 +1,17 @@
 //! `cargo learn worksheet`: the state of a sheet, and a sheet of the page taken over.
 
-use crate::Outcome;
 use crate::check::Session;
-use crate::files;
-use crate::kept;
 use crate::reset;
-use crate::sheet::{self, OnDisk};
-use crate::steps::Entry;
-use crate::term::{Tone, say};
 use anyhow::{Context, Result, anyhow};
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term::{Tone, say};
 use judge::text::plain_blanks;
 use judge::worksheet::{Interval, Sheet};
 use std::path::Path;
+use workbook::backup;
+use workbook::steps::Entry;
+use workbook::worksheet::{self, OnDisk};
 
 /// `cargo learn worksheet`.
 pub(crate) fn worksheet(session: &Session, design: usize, import: Option<&Path>) -> Result<Outcome> {
@@ -24,10 +24,10 @@ pub(crate) fn worksheet(session: &Session, design: usize, import: Option<&Path>)
 
 /// What is answered and committed. No result: those come with the check.
 fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
-    let disk = OnDisk::read(&session.place, entry)?;
+    let disk = OnDisk::read(&session.workspace, entry)?;
     let questions = disk.sheet.asked(&entry.manifest.questions);
     let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
-    let shown = session.place.shown(&disk.path);
+    let shown = session.workspace.shown(&disk.path);
     let wide = questions.iter().map(|q| q.id.chars().count()).max().unwrap_or(0);
     let head = format!("{}  {}", entry.number(), entry.manifest.title);
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &head));
@@ -84,7 +84,7 @@ fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
     out += &format!("\n{}", session.term.hang("", 2, &end));
     if disk.committed()
         && standing > 0
-        && let Some(unsaid) = sheet::unsaid(&disk.sheet)
+        && let Some(unsaid) = worksheet::unsaid(&disk.sheet)
     {
         out += &session.term.tone(Tone::Faint, &session.term.hang("", 2, &unsaid));
     }
@@ -100,13 +100,13 @@ fn with_unit(interval: Interval, unit: &str) -> String {
 fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     let questions = &entry.manifest.questions;
     let refused = || format!("{} was not imported, so nothing was changed", file.display());
-    let text = files::read_text(file).with_context(refused)?;
+    let text = workbook::read_text(file).with_context(refused)?;
     let text = plain_blanks(&text);
-    let mut wanted = sheet::parse(&text, entry).with_context(refused)?;
+    let mut wanted = worksheet::parse(&text, entry).with_context(refused)?;
     // The page keeps what is no interval yet in a note.
     let as_typed = text.lines().filter_map(|line| Some(line.split_once("# as typed: ")?.1));
 
-    let exercise = session.place.exercise(&entry.folder);
+    let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join("worksheet.toml");
     let there = files::read_if_there(&path)?;
     // One that cannot be read is kept beside the new one, and is no base for it.
@@ -117,20 +117,20 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     let there_text = plain_blanks(&there_text);
     let old = Sheet::read(&there_text, &entry.folder, questions).ok();
     let remembered = session.store.read()?.design(&entry.folder);
-    let own = sheet::first_commits(entry, old.as_ref(), &remembered);
+    let own = worksheet::first_commits(entry, old.as_ref(), &remembered);
     let in_file = |id: &str| wanted.answer(id)?.first;
     let other = own
         .iter()
         .filter(|(id, first)| in_file(id).is_some_and(|i| i != *first));
     let other: Vec<&str> = other.map(|(id, _)| id.as_str()).collect();
-    let not_asked = sheet::commit_as(&mut wanted, entry, &own, old.as_ref());
+    let not_asked = worksheet::commit_as(&mut wanted, entry, &own, old.as_ref());
     let starter =
-        files::read_if_there(&session.place.pristine(&entry.folder).join("worksheet.toml"))?.unwrap_or_default();
+        files::read_if_there(&session.workspace.pristine(&entry.folder).join("worksheet.toml"))?.unwrap_or_default();
     let starter = String::from_utf8_lossy(&starter);
     // The learner's own text first, for the notes in it; then the starter's, which explains each question.
     let new = [&*there_text, &*starter, &*text]
         .into_iter()
-        .find_map(|base| sheet::with_values(base, &wanted, entry))
+        .find_map(|base| worksheet::with_values(base, &wanted, entry))
         .ok_or_else(|| anyhow!("its values cannot be saved: every interval needs two finite numbers"))
         .with_context(refused)?;
 
@@ -144,7 +144,7 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
         return Err(anyhow!(doubt)).with_context(refused);
     }
 
-    let shown = session.place.shown(&path);
+    let shown = session.workspace.shown(&path);
     if there.as_deref() == Some(new.as_bytes()) {
         let text = if other.is_empty() {
             format!("{shown} is already up to date; nothing was changed")
@@ -158,7 +158,7 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
         return Ok(Outcome::Done);
     }
     let replaced = there.filter(|t| !reset::same(t, &starter));
-    let kept = replaced.map(|t| kept::keep(&exercise, &path, &t)).transpose()?;
+    let kept = replaced.map(|t| backup::keep(&exercise, &path, &t)).transpose()?;
     files::write_atomically(&path, &new)?;
 
     let answered = questions.len() - still.len();
@@ -170,8 +170,8 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     );
     let mut out = session.term.hang("", 0, &text);
     if let Some(kept) = kept {
-        let at = session.place.shown(&kept);
-        let back = kept::way_back(&session.place, &kept, &path);
+        let at = session.workspace.shown(&kept);
+        let back = backup::way_back(&session.workspace, &kept, &path);
         out += &session
             .term
             .whole("  previous version  ", &session.term.file(&kept, &at));

@@ -21,12 +21,12 @@ mod views;
 
 use anyhow::{Context, Result, ensure};
 use clap::{Args, Parser, Subcommand};
-use learn::place::Place;
-use learn::steps::Catalogue;
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 use std::sync::Arc;
+use workbook::steps::Catalogue;
+use workbook::workspace::Workspace;
 
 /// Collect a class's answers from their phones and show them on the projector
 #[derive(Parser)]
@@ -92,7 +92,7 @@ fn counted(count: usize, noun: &str) -> String {
 }
 
 /// The book, as it is today.
-fn built(place: &Place) -> Result<PathBuf> {
+fn built(place: &Workspace) -> Result<PathBuf> {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let book = place.root.join("target/book");
     let done = Command::new(cargo)
@@ -108,7 +108,7 @@ fn built(place: &Place) -> Result<PathBuf> {
 }
 
 async fn open(wish: Open) -> Result<()> {
-    let place = Place::find()?;
+    let place = Workspace::find()?;
     let catalogue = Catalogue::load(&place.root)?;
     let listeners = address::listen(wish.listen, wish.port).await?;
     let file = wish.file.unwrap_or_else(|| place.records.join("room.sqlite"));

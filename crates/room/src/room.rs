@@ -4,14 +4,14 @@ use crate::address::HERE;
 use crate::stage::{Order, Stage};
 use crate::store::{Answer, Commit, Person, Store};
 use anyhow::{Context, Result};
+use board::live::{self, Truths};
+use cli_support::text::visible;
 use judge::worksheet::{self, Interval, Question, Sheet};
-use learn::board::live::{self, Truths};
-use learn::place::Place;
-use learn::steps::{Catalogue, Entry};
-use learn::words::visible;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
+use workbook::steps::{Catalogue, Entry};
+use workbook::workspace::Workspace;
 
 /// People in a room, at most.
 pub(crate) const MOST: usize = 1_000;
@@ -135,7 +135,7 @@ impl Commit {
 
 /// The room.
 pub(crate) struct Room {
-    pub(crate) place: Place,
+    pub(crate) place: Workspace,
     pub(crate) catalogue: Catalogue,
     pub(crate) store: Store,
     /// Where phones find it.
@@ -145,7 +145,7 @@ pub(crate) struct Room {
 }
 
 impl Room {
-    pub(crate) fn new(place: Place, catalogue: Catalogue, mut store: Store, address: String) -> Result<Room> {
+    pub(crate) fn new(place: Workspace, catalogue: Catalogue, mut store: Store, address: String) -> Result<Room> {
         if catalogue.design(&store.stage.design).is_err() {
             let design = catalogue
                 .entries

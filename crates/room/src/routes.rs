@@ -11,8 +11,7 @@ use axum::middleware::from_fn_with_state;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Json, Router};
-use learn::board::live::{self, Truths};
-use learn::steps::Entry;
+use board::live::{self, Truths};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -22,6 +21,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
 use tower_http::services::ServeDir;
+use workbook::steps::Entry;
 
 /// Bytes of a request, at most: six reasons of the widest letters take a third of it.
 const LARGEST: usize = 72 * 1024;

@@ -1,10 +1,10 @@
 //! What the room is doing, and how the instructor changes it.
 
-use learn::board::live::Truths;
-use learn::steps::Entry;
+use board::live::Truths;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::time::{SystemTime, UNIX_EPOCH};
+use workbook::steps::Entry;
 
 /// What the wall shows.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]

@@ -3,9 +3,9 @@
 use crate::room::{REASON, Room, Who};
 use crate::stage::Step;
 use crate::store::{Answer, Commit};
+use board::live::{Live, Truths, letters};
 use judge::calibration::on_scale;
 use judge::worksheet::{Interval, Question, Sheet, Side};
-use learn::board::live::{Live, Truths, letters};
 use qrcode::QrCode;
 use qrcode::render::svg;
 use serde_json::{Value, json};
@@ -248,13 +248,13 @@ impl Room {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use learn::place::Place;
-    use learn::steps::Catalogue;
+    use workbook::steps::Catalogue;
+    use workbook::workspace::Workspace;
 
     /// A design that is not in the list has no such way; one that is has it for each question.
     #[test]
     fn every_question_leads_to_a_prompt_that_there_is() {
-        let root = Place::find().unwrap().root;
+        let root = Workspace::find().unwrap().root;
         let catalogue = Catalogue::all_in(&root).unwrap();
         for (number, prompts) in LEADS_TO.iter() {
             let entry = &catalogue.entries[catalogue.design(number).unwrap()];

@@ -300,7 +300,7 @@ fn a_group_answers_as_one_and_nobody_for_two_groups() {
 fn peoples_words_stay_text_on_the_wall_and_in_every_file() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
-    let entry = learn::steps::Catalogue::chosen(&learn::place::Place::find().unwrap().root, "10")
+    let entry = workbook::steps::Catalogue::chosen(&workbook::workspace::Workspace::find().unwrap().root, "10")
         .unwrap()
         .entries
         .remove(0);

@@ -2,8 +2,8 @@
 
 use anyhow::{Context, Result, anyhow};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use learn::files;
-use learn::term::{self, Term, Tone, columns_of, say};
+use cli_support::files;
+use cli_support::term::{self, Term, Tone, columns_of, say};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use system_analyser::{Answer, Effort, Mark, Mistake, READY, Row, Section, System};
@@ -86,7 +86,9 @@ fn read(file: &Path) -> Result<System> {
         "{0} does not exist; to start from an example, run: cargo learn system --new {0}",
         file.display()
     );
-    let text = files::read_text(file).context("could not read the description as text")?;
+    let text = judge::text::read(file)
+        .with_context(|| format!("cannot read {}", file.display()))
+        .context("could not read the description as text")?;
     system_analyser::read(&text).map_err(|mistake| at(file, &mistake))
 }
 

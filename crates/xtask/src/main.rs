@@ -5,16 +5,17 @@ mod new_design;
 mod verify;
 
 use anyhow::{Result, ensure};
-use learn::place::Place;
-use learn::steps::Catalogue;
-use learn::term::{self, Term};
-use learn::{Outcome, answers, files, kept, place, runner, steps, verdict};
+use cli_support::term::{self, Term};
+use cli_support::{Outcome, files};
 use std::process::ExitCode;
 use verify::Wanted;
+use workbook::steps::Catalogue;
+use workbook::workspace::Workspace;
+use workbook::{answers, backup, runner, steps, verdict, workspace};
 
 /// Where a command runs, and how it shows things.
 struct Session {
-    place: Place,
+    place: Workspace,
     catalogue: Catalogue,
     term: Term,
 }
@@ -31,7 +32,7 @@ fn main() -> ExitCode {
 
 fn run() -> Result<Outcome> {
     let matches = cli::command().get_matches();
-    let place = Place::find()?;
+    let place = Workspace::find()?;
     let catalogue = Catalogue::load(&place.root)?;
     let session = Session { place, catalogue, term: Term::detect() };
     let (verb, m) = matches.subcommand().expect("clap wants one");

@@ -1,8 +1,9 @@
 //! The result as a picture: every interval on one axis, as a multiple of what the run gave, which is never printed.
 
 use super::Part;
-use crate::{files, look, made};
 use anyhow::Result;
+use board::theme;
+use cli_support::{files, generated};
 use figures::{About, Intervals, Svg};
 use judge::calibration::{Calibration, expected};
 use judge::worksheet::Side;
@@ -14,12 +15,12 @@ const WIDTH: f64 = 720.0;
 
 /// May the picture be written there?
 pub(super) fn may_write(path: &Path) -> Result<()> {
-    made::may_replace(path, MARK, "choose another file with --svg")
+    generated::may_replace(path, MARK, "choose another file with --svg")
 }
 
 /// Writes the picture.
 pub(super) fn write(path: &Path, parts: &[Part], all: &Calibration) -> Result<()> {
-    files::write_atomically(path, &look::alone(&draw(parts, all), MARK, &head(all)))
+    files::write_atomically(path, &theme::alone(&draw(parts, all), MARK, &head(all)))
 }
 
 fn head(all: &Calibration) -> Vec<String> {

@@ -1,10 +1,10 @@
 //! The result in words and plain characters.
 
 use super::{Held, Part};
-use crate::steps::Entry;
-use crate::term::{Term, Tone};
+use cli_support::term::{Term, Tone};
 use judge::calibration::{Calibration, Reading, SURE, expected, score};
 use judge::worksheet::{Interval, Scale, Side};
+use workbook::steps::Entry;
 
 /// Width of a bar in characters.
 const BAR: usize = 40;

@@ -7,13 +7,8 @@
 use super::bar::Bar;
 use super::builds::{self, Builds, Name};
 use super::{Judged, Session, State, fault, lines, record};
-use crate::files;
-use crate::runner::{self, Ran};
-use crate::sheet::{self, OnDisk};
-use crate::steps::{At, Target};
-use crate::term::say;
-use crate::verdict;
 use anyhow::{Context, Result, bail};
+use cli_support::term::say;
 use design_schema::manifest::StepKind;
 use judge::worksheet::Sheet;
 use std::collections::BTreeMap;
@@ -23,6 +18,10 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
+use workbook::runner::{self, Ran};
+use workbook::steps::{At, Target};
+use workbook::verdict;
+use workbook::worksheet::{self, OnDisk};
 
 /// Judges every step of what is named, or of everything, and shows a line for each, until Ctrl-C.
 pub(super) fn judge(session: &Session, target: Option<Target>) -> Result<Vec<Judged>> {
@@ -97,12 +96,12 @@ pub(super) fn name(session: &Session, at: At) -> Name {
 /// What is known of a step without running it, if that is all that can be done. A whole commit goes to `sheets`.
 fn before_a_run(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>) -> Result<Option<Judged>> {
     let entry = session.catalogue.entry(at);
-    let folder = session.place.exercise(&entry.folder);
+    let folder = session.workspace.exercise(&entry.folder);
     let told = |state, note| Ok(Some(Judged::without_a_run(at, state, note)));
     for file in ["Cargo.toml".into(), format!("tests/{}.rs", entry.test(at.step))] {
         let path = folder.join(file);
         if !path.is_file() {
-            let shown = session.place.shown(&path);
+            let shown = session.workspace.shown(&path);
             return told(
                 State::Unreadable,
                 format!("{shown} is missing; restore it from git or a fresh download"),
@@ -113,23 +112,23 @@ fn before_a_run(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>)
         return Ok(None);
     }
     let short = session.catalogue.short(at);
-    let read = OnDisk::read(&session.place, entry).and_then(|mut disk| {
+    let read = OnDisk::read(&session.workspace, entry).and_then(|mut disk| {
         let back = disk.put_back(entry, &session.store.read()?.design(&entry.folder))?;
         Ok((disk, back))
     });
     let disk = match read {
         Ok((disk, back)) => {
             if !back.is_empty() {
-                say(&sheet::back_again(
+                say(&worksheet::back_again(
                     &session.term,
                     &short,
-                    &session.place.shown(&disk.path),
+                    &session.workspace.shown(&disk.path),
                     &back,
                 ));
             }
             disk
         }
-        Err(why) => return told(State::Unreadable, sheet::on_one_line(&format!("{why:#}"))),
+        Err(why) => return told(State::Unreadable, worksheet::on_one_line(&format!("{why:#}"))),
     };
     if disk.committed() {
         sheets.insert(entry.folder.clone(), disk.sheet);
@@ -160,7 +159,7 @@ fn compile(session: &Session, steps: &[At], stop: &dyn Fn() -> bool) -> Result<O
         .map(|at| (session.catalogue.entry(*at).manifest.slug.clone(), name(session, *at)))
         .collect();
     let bar = Bar::new(&session.term, "compiling", wanted.len());
-    builds::build(&session.place, &wanted, &bar, stop)
+    builds::build(&session.workspace, &wanted, &bar, stop)
 }
 
 /// A step that has no program: its own file is to blame, or another's with which it is compiled.
@@ -191,7 +190,7 @@ fn run(session: &Session, programs: &[(At, PathBuf)], stop: &dyn Fn() -> bool) -
                     programs.get(i).map(|p| (i, p))
                 } {
                     let begun = Instant::now();
-                    let folder = session.place.exercise(&session.catalogue.entry(*at).folder);
+                    let folder = session.workspace.exercise(&session.catalogue.entry(*at).folder);
                     let ended = || stopped.load(Ordering::SeqCst);
                     let ran = runner::run(program, &folder, &[], &[], runner::PATIENCE, &ended);
                     if ended() || send.send((i, ran, begun.elapsed())).is_err() {
@@ -225,7 +224,7 @@ fn run(session: &Session, programs: &[(At, PathBuf)], stop: &dyn Fn() -> bool) -
             return Ok(None);
         };
         let (folder, test) = name(session, *at);
-        let source = files::read_text(&session.place.exercise(&folder).join(format!("tests/{test}.rs")))?;
+        let source = workbook::read_text(&session.workspace.exercise(&folder).join(format!("tests/{test}.rs")))?;
         judged.push(Judged::of(*at, verdict::find(&ran, &folder, &test, &source), took));
     }
     Ok(Some(judged))

@@ -1,6 +1,6 @@
 //! How far several things have come: one line that is written over on a terminal, a line now and then elsewhere.
 
-use crate::term::{Term, Tone, say};
+use cli_support::term::{Term, Tone, say};
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 

@@ -1,8 +1,6 @@
 //! Compiles the test programs of many steps with one call of cargo, in which a step that does not compile hides no other.
 
 use super::bar::Bar;
-use crate::place::Place;
-use crate::runner;
 use anyhow::{Context, Result, bail};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,6 +10,8 @@ use std::process::{Command, Stdio};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
+use workbook::runner;
+use workbook::workspace::Workspace;
 
 /// A test program: the exercise's folder, and the test's name.
 pub(super) type Name = (String, String);
@@ -37,7 +37,7 @@ const RUMOUR: Duration = Duration::from_millis(100);
 /// `cargo build` and not `cargo test`: only the first goes on after an error. Both make the same programs, so that a plain
 /// `cargo test` has nothing left to compile.
 pub(super) fn build(
-    place: &Place,
+    workspace: &Workspace,
     wanted: &[(String, Name)],
     bar: &Bar<'_>,
     stop: &dyn Fn() -> bool,
@@ -52,7 +52,7 @@ pub(super) fn build(
         .arg(format!("--message-format=json{rendered}"))
         .args(packages.iter().flat_map(|p| ["--package", p]))
         .args(tests.iter().flat_map(|t| ["--test", t]))
-        .current_dir(&place.root)
+        .current_dir(&workspace.root)
         .stdin(Stdio::null())
         .stdout(Stdio::piped());
     let mut child = command.spawn().with_context(|| {
@@ -105,12 +105,12 @@ pub(super) fn build(
 /// This asks cargo a second time and not in the first call: there cargo itself writes the compiler's messages to the terminal,
 /// which keeps them, their colours and their order as they are everywhere else. Only what is broken is compiled again. Where no
 /// answer comes soon, another cargo for example holds the lock, none is given.
-pub(super) fn faults(place: &Place, package: &str, name: &Name, stop: &dyn Fn() -> bool) -> Vec<String> {
+pub(super) fn faults(workspace: &Workspace, package: &str, name: &Name, stop: &dyn Fn() -> bool) -> Vec<String> {
     let (folder, test) = name;
     let child = Command::new(runner::cargo())
         .args(["test", "--no-run", "--quiet", "--message-format=json"])
         .args(["--package", package, "--test", test])
-        .current_dir(&place.root)
+        .current_dir(&workspace.root)
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
@@ -200,8 +200,8 @@ impl Builds {
                 }
             }
             ("compiler-message", Some(said)) => {
-                let place = said.spans.iter().find(|s| s.is_primary);
-                if let (true, Some(span)) = (said.level.starts_with("error"), place) {
+                let span = said.spans.iter().find(|s| s.is_primary);
+                if let (true, Some(span)) = (said.level.starts_with("error"), span) {
                     self.breaks(folder, span);
                 }
             }
@@ -227,7 +227,7 @@ impl Builds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::term::Term;
+    use cli_support::term::Term;
 
     #[test]
     fn programs_and_errors_are_told_apart_by_exercise() {

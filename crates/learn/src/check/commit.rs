@@ -2,25 +2,25 @@
 
 use super::Session;
 use super::record::remember;
-use crate::sheet::{self, OnDisk};
-use crate::steps::At;
-use crate::term::{Tone, say};
 use anyhow::{Context, Result};
+use cli_support::term::{Tone, say};
 use judge::worksheet::Interval;
+use workbook::steps::At;
+use workbook::worksheet::{self, OnDisk};
 
 /// Freezes the first commit of a sheet that is whole and valid. Where there is something left to answer nothing is frozen, the
 /// reader is told what is missing, and a line about it is returned.
 pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
     let entry = session.catalogue.entry(at);
     let questions = &entry.manifest.questions;
-    let mut disk = OnDisk::read(&session.place, entry)?;
+    let mut disk = OnDisk::read(&session.workspace, entry)?;
     let short = session.catalogue.short(at);
-    let shown = session.place.shown(&disk.path);
+    let shown = session.workspace.shown(&disk.path);
     let remembered = session.store.read()?.design(&entry.folder);
 
     let back = disk.put_back(entry, &remembered)?;
     if !back.is_empty() {
-        say(&sheet::back_again(&session.term, &short, &shown, &back));
+        say(&worksheet::back_again(&session.term, &short, &shown, &back));
     }
 
     let refusals = disk.sheet.refusals_in(&disk.text, questions);
@@ -60,7 +60,7 @@ pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
             questions.len()
         );
         say(&session.term.hang(&format!("· {short}  "), 2, &text));
-        if let Some(unsaid) = sheet::unsaid(&disk.sheet) {
+        if let Some(unsaid) = worksheet::unsaid(&disk.sheet) {
             let line = session.term.hang(&format!("· {short}  "), 2, &unsaid);
             say(&session.term.tone(Tone::Faint, &line));
         }

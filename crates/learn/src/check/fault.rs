@@ -1,14 +1,14 @@
 //! Whose file it is that the compiler refuses.
 
 use super::Session;
-use crate::steps::At;
 use std::path::Path;
+use workbook::steps::At;
 
 /// Where the fault is that keeps a step from being compiled, in a line. `places` are the first errors of the exercise's files, as
 /// `src/step4_operate.rs:12`.
 pub(super) fn note(session: &Session, at: At, places: &[String]) -> String {
-    let folder = session.place.exercise(&session.catalogue.entry(at).folder);
-    let shown = |place: &str| session.place.shown(&folder.join(place));
+    let folder = session.workspace.exercise(&session.catalogue.entry(at).folder);
+    let shown = |place: &str| session.workspace.shown(&folder.join(place));
     if let Some(own) = places.iter().find(|p| belongs(session, at, p)) {
         return format!("the error is in {}", shown(own));
     }

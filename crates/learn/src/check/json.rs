@@ -17,11 +17,11 @@
 //! | `steps[].verdict` | `null`, or the first test that does not hold: `test`, `kind`, `belief` (a key, or `null`) and the five lines `observed`, `assumes`, `instead`, `ask`, `replay` |
 
 use super::{Judged, State};
-use crate::steps::Catalogue;
 use anyhow::{Context, Result};
 use design_schema::manifest::StepKind;
 use judge::verdict::Kind;
 use serde::Serialize;
+use workbook::steps::Catalogue;
 
 /// Version of the document.
 const SCHEMA: u32 = 1;

@@ -1,10 +1,10 @@
 //! What a check found about one step.
 
-use crate::steps::At;
-use crate::term::{Term, Tone};
-use crate::verdict::{Failure, Finding};
+use cli_support::term::{Term, Tone};
 use judge::verdict::Kind;
 use std::time::Duration;
+use workbook::steps::At;
+use workbook::verdict::{Failure, Finding};
 
 /// The state of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@
 //! nobody has begun is skipped. Written by hand: the format is five elements, and the work is in the escaping.
 
 use super::{Judged, State, lines};
-use crate::steps::Catalogue;
 use std::fmt::Write;
+use workbook::steps::Catalogue;
 
 /// The document about these steps.
 pub(super) fn document(catalogue: &Catalogue, all: &[Judged]) -> String {
@@ -107,11 +107,11 @@ fn allowed(c: char) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::steps::At;
-    use crate::verdict::{Failure, Finding};
     use judge::Verdict;
     use judge::verdict::{Kind, Place};
     use std::time::Duration;
+    use workbook::steps::At;
+    use workbook::verdict::{Failure, Finding};
 
     #[test]
     fn whatever_a_learner_s_program_says_stays_text() {
@@ -125,7 +125,7 @@ mod tests {
 
     #[test]
     fn a_suite_a_design_and_a_case_a_step() {
-        let catalogue = Catalogue::chosen(&crate::place::here(), "02, 04, 08").unwrap();
+        let catalogue = Catalogue::chosen(&workbook::workspace::here(), "02, 04, 08").unwrap();
         let at = |design, step| At { design, step };
         let place = Place { step: "step4_operate".into(), test: "t".into() };
         let mut verdict = Verdict::fail("02-x", &place, Kind::Crash);

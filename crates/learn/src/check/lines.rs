@@ -1,9 +1,9 @@
 //! A line a step, and how many came to what.
 
 use super::{Judged, Session, State};
-use crate::term::Term;
-use crate::verdict::{self, Failure};
+use cli_support::term::Term;
 use judge::verdict::Kind;
+use workbook::verdict::{self, Failure};
 
 /// Every step in order, and a summary.
 pub(super) fn all(session: &Session, all: &[Judged]) -> String {
@@ -105,11 +105,11 @@ fn summary(session: &Session, all: &[Judged]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::steps::At;
-    use crate::verdict::Finding;
     use judge::Verdict;
     use judge::verdict::Place;
     use std::time::Duration;
+    use workbook::steps::At;
+    use workbook::verdict::Finding;
 
     const AT: At = At { design: 0, step: 0 };
 

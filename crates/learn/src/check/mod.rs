@@ -14,27 +14,26 @@ mod record;
 pub(crate) use all::judge_until;
 pub(crate) use judged::Judged;
 
-use crate::Outcome;
-use crate::files;
-use crate::place::Place;
-use crate::progress::Store;
-use crate::runner::{self, Build};
 use crate::show;
-use crate::steps::{At, Catalogue, Target};
-use crate::term::{self, Term, Tone, say};
-use crate::verdict;
 use anyhow::{Context, Result};
+use cli_support::Outcome;
+use cli_support::term::{self, Term, Tone, say};
 use commit::commit;
 use design_schema::manifest::StepKind;
 use judged::State;
 use record::record;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
+use workbook::progress::Store;
+use workbook::runner::{self, Build};
+use workbook::steps::{At, Catalogue, Target};
+use workbook::verdict;
+use workbook::workspace::Workspace;
 
 /// What every command needs.
 pub(crate) struct Session {
     /// Where the clone is.
-    pub(crate) place: Place,
+    pub(crate) workspace: Workspace,
     /// Designs and steps.
     pub(crate) catalogue: Catalogue,
     /// The record.
@@ -57,10 +56,10 @@ pub(crate) enum Checked {
 impl Session {
     /// Finds the clone and reads what there is to learn.
     pub(crate) fn open() -> Result<Session> {
-        let place = Place::find()?;
-        let store = Store::new(&place.records);
-        let catalogue = Catalogue::load(&place.root)?;
-        Ok(Session { place, catalogue, store, term: Term::detect() })
+        let workspace = Workspace::find()?;
+        let store = Store::new(&workspace.records);
+        let catalogue = Catalogue::load(&workspace.root)?;
+        Ok(Session { workspace, catalogue, store, term: Term::detect() })
     }
 
     /// The step to go on with: the one that was worked on last while it is not solved, then the first such of its design, then of all;
@@ -167,14 +166,14 @@ pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Res
         say(&session.term.tone(Tone::Faint, &line));
     };
     let built = runner::build(
-        &session.place,
+        &session.workspace,
         &entry.manifest.slug,
         &entry.test(at.step),
         &waiting,
         stop,
     )?;
     if matches!(built, Build::Refused) {
-        let places = builds::faults(&session.place, &entry.manifest.slug, &all::name(session, at), stop);
+        let places = builds::faults(&session.workspace, &entry.manifest.slug, &all::name(session, at), stop);
         let state = State::DoesNotCompile;
         let head = format!(
             "{} {}  ",
@@ -195,7 +194,7 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let test = entry.test(at.step);
-    let folder = session.place.exercise(&entry.folder);
+    let folder = session.workspace.exercise(&entry.folder);
     if session.catalogue.kind(at) == StepKind::Predict
         && let Some(why) = commit(session, at)?
     {
@@ -218,7 +217,7 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
     if ran.stopped {
         return Ok(None);
     }
-    let source = files::read_text(&folder.join(entry.tests(at.step)))?;
+    let source = workbook::read_text(&folder.join(entry.tests(at.step)))?;
     let finding = verdict::find(&ran, &entry.folder, &test, &source);
     let mut judged = Judged::of(at, finding, begun.elapsed());
     let recorded = record(session, std::slice::from_mut(&mut judged), &BTreeMap::new());

@@ -1,12 +1,12 @@
 //! Remembering what was judged and committed.
 
 use super::{Judged, Session, State};
-use crate::clock;
-use crate::files;
-use crate::progress::Progress;
 use anyhow::Result;
+use cli_support::clock;
+use cli_support::files;
 use judge::worksheet::Sheet;
 use std::collections::BTreeMap;
+use workbook::progress::Progress;
 
 /// Remembers what steps came to, all at once. What is not written or not compiled yet was no try. First commits that stand in
 /// `sheets` and are not recorded yet are remembered too.
@@ -36,7 +36,10 @@ pub(super) fn record(session: &Session, all: &mut [Judged], sheets: &BTreeMap<St
             };
             let before = step.tries;
             let entry = session.catalogue.entry(judged.at);
-            let answer = session.place.exercise(&entry.folder).join(entry.file(judged.at.step));
+            let answer = session
+                .workspace
+                .exercise(&entry.folder)
+                .join(entry.file(judged.at.step));
             judged.just_solved = step.judged(judged.state == State::Holds, files::mark(&answer), clock::now);
             judged.counted = step.tries > before;
             judged.tries = step.tries;

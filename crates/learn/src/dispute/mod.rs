@@ -2,21 +2,21 @@
 
 mod scrub;
 
-use crate::Outcome;
 use crate::check::{self, Session};
-use crate::files;
 use crate::git;
-use crate::runner::{self, Build, Ran};
-use crate::sheet::{self, OnDisk};
-use crate::steps::At;
-use crate::term::{Term, Tone, say};
-use crate::verdict::{self, Failure, Finding};
 use anyhow::{Context, Result};
+use cli_support::Outcome;
+use cli_support::files;
+use cli_support::term::{Term, Tone, say};
 use design_schema::manifest::StepKind;
 use judge::Verdict;
 use judge::verdict::Kind;
 use std::path::Path;
 use std::process::Command;
+use workbook::runner::{self, Build, Ran};
+use workbook::steps::At;
+use workbook::verdict::{self, Failure, Finding};
+use workbook::worksheet::{self, OnDisk};
 
 /// How much of what the tests printed goes into the file, in bytes.
 const MOST_OUTPUT: usize = 16 * 1024;
@@ -26,14 +26,14 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     if session.catalogue.kind(at) == StepKind::Predict {
-        let mut disk = OnDisk::read(&session.place, entry)?;
+        let mut disk = OnDisk::read(&session.workspace, entry)?;
         // Judged as a check judges it: by the recorded commit.
         let back = disk.put_back(entry, &session.store.read()?.design(&entry.folder))?;
         if !back.is_empty() {
-            say(&sheet::back_again(
+            say(&worksheet::back_again(
                 &session.term,
                 &short,
-                &session.place.shown(&disk.path),
+                &session.workspace.shown(&disk.path),
                 &back,
             ));
         }
@@ -48,8 +48,8 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
         return Ok(Outcome::NotYet);
     };
     let test = entry.test(at.step);
-    let exercise = session.place.exercise(&entry.folder);
-    let source = files::read_text(&exercise.join(entry.tests(at.step)))?;
+    let exercise = session.workspace.exercise(&entry.folder);
+    let source = workbook::read_text(&exercise.join(entry.tests(at.step)))?;
     let finding = verdict::find(&ran, &entry.folder, &test, &source);
     if let Finding::Fails(failure) = &finding
         && matches!(failure.verdict.kind, Kind::Todo | Kind::Uncommitted)
@@ -61,10 +61,10 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
     }
     let answer = files::read_if_there(&exercise.join(entry.file(at.step)))?.unwrap_or_default();
     let text = Report { session, at, ran: &ran, finding: &finding, answer: &String::from_utf8_lossy(&answer) }.text();
-    let text = scrub::scrub(&text, &session.place.root);
+    let text = scrub::scrub(&text, &session.workspace.root);
     let name = |n| format!("{}-{}-{n}.md", entry.number(), session.catalogue.kind(at).word());
-    let path = files::write_numbered(&session.place.records.join("disputes"), name, text.as_bytes())?;
-    let shown = session.place.shown(&path);
+    let path = files::write_numbered(&session.workspace.records.join("disputes"), name, text.as_bytes())?;
+    let shown = session.workspace.shown(&path);
     let term = &session.term;
     let head = term.tone(Tone::Strong, &short);
     let mut out = term.whole(&format!("{head}  "), &term.file(&path, &shown)) + "\n";
@@ -99,7 +99,7 @@ fn judged(session: &Session, at: At) -> Result<Option<Ran>> {
     let Build::Built(program) = check::compile(session, at, &|| false)? else {
         return Ok(None);
     };
-    let folder = session.place.exercise(&entry.folder);
+    let folder = session.workspace.exercise(&entry.folder);
     runner::run(&program, &folder, &[], &[], runner::PATIENCE, &|| false).map(Some)
 }
 
@@ -141,7 +141,7 @@ impl Report<'_> {
         out += &format!("\n## The answer\n\n`{file}`:\n\n{}", fenced(language, self.answer));
         out += &format!(
             "\n## Versions\n\n{}",
-            fenced("text", &versions(&self.session.place.root, &entry.folder))
+            fenced("text", &versions(&self.session.workspace.root, &entry.folder))
         );
         out
     }

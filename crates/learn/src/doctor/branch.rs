@@ -28,8 +28,8 @@ pub(super) fn check_name(name: &str) -> Result<()> {
 
 /// Is this a clone, and where are the answers kept?
 pub(super) fn state(session: &Session) -> Line {
-    let root = &session.place.root;
-    if session.place.is_laid_out() {
+    let root = &session.workspace.root;
+    if session.workspace.is_laid_out() {
         return Line::good(ABOUT, format!("not needed: `dsr update` installs updates; {WITHOUT}"));
     }
     if !is_clone(root) {
@@ -53,7 +53,7 @@ pub(super) fn state(session: &Session) -> Line {
 
 /// Begins the branch, or goes to it.
 pub(super) fn begin(session: &Session, name: &str) -> Line {
-    let root = &session.place.root;
+    let root = &session.workspace.root;
     if !is_clone(root) {
         let mut line = Line::note(
             ABOUT,
@@ -74,7 +74,7 @@ pub(super) fn begin(session: &Session, name: &str) -> Line {
 }
 
 fn switch(session: &Session, name: &str) -> Result<Line, String> {
-    let root = &session.place.root;
+    let root = &session.workspace.root;
     let head = format!("refs/heads/{name}");
     // Files that git does not know yet stay where they are, on whatever branch.
     let changed = git(root, &["status", "--porcelain", "--untracked-files=no"])?

@@ -2,7 +2,7 @@
 
 use super::{Line, get_back};
 use crate::check::Session;
-use crate::files;
+use cli_support::files;
 
 /// Settings that matter, each with what it is good for.
 const WANTED: &[(&str, &str, &str)] = &[
@@ -28,7 +28,7 @@ pub(super) fn settings(session: &Session) -> Line {
     let about = "editor";
     let name = ".vscode/settings.json";
     let mend = get_back(session, name);
-    let text = match files::read_if_there(&session.place.root.join(name)) {
+    let text = match files::read_if_there(&session.workspace.root.join(name)) {
         Ok(Some(bytes)) => String::from_utf8_lossy(&bytes).into_owned(),
         Ok(None) => return Line::note(about, format!("{name} is missing; VS Code needs it"), mend),
         Err(e) => return Line::note(about, format!("{e:#}"), mend),

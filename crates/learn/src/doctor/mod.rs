@@ -5,11 +5,11 @@ mod editor;
 mod places;
 mod tools;
 
-use crate::Outcome;
 use crate::check::Session;
 use crate::git;
-use crate::term::{Term, Tone, say};
 use anyhow::Result;
+use cli_support::Outcome;
+use cli_support::term::{Term, Tone, say};
 
 /// How serious it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -108,7 +108,7 @@ pub(crate) fn doctor(session: &Session, branch: Option<&str>) -> Result<Outcome>
 
 /// How to get back a file of the project that is missing or broken.
 fn get_back(session: &Session, path: &str) -> String {
-    if git::is_clone(&session.place.root) {
+    if git::is_clone(&session.workspace.root) {
         format!("git checkout -- {path}")
     } else {
         format!("restore {path} from a fresh download")

@@ -1,7 +1,6 @@
 //! Folders and files: room, permissions, what belongs there; and the clock.
 
 use super::{Line, get_back, tools};
-use crate::answers;
 use crate::check::Session;
 use notify::{RecursiveMode, Watcher};
 use std::env;
@@ -10,6 +9,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use workbook::answers;
 
 /// What a build of `cargo learn`, its exercises and the book comes to, with what an editor adds, in bytes.
 const ROOM: u64 = 2_000_000_000;
@@ -68,7 +68,7 @@ pub(super) fn writable(session: &Session) -> Vec<Line> {
     let about = "folders";
     let mut lines = Vec::new();
     for entry in &session.catalogue.entries {
-        let exercise = session.place.exercise(&entry.folder);
+        let exercise = session.workspace.exercise(&entry.folder);
         if !exercise.join("src").is_dir() {
             let found = format!("exercises/{}/src is missing", entry.folder);
             lines.push(Line::bad(
@@ -80,7 +80,7 @@ pub(super) fn writable(session: &Session) -> Vec<Line> {
         }
         for folder in [exercise.clone(), exercise.join("src")] {
             if let Err(e) = try_writing(&folder) {
-                let shown = session.place.shown(&folder);
+                let shown = session.workspace.shown(&folder);
                 lines.push(Line::bad(
                     about,
                     format!("{shown} is not writable: {e}"),
@@ -91,12 +91,12 @@ pub(super) fn writable(session: &Session) -> Vec<Line> {
         for file in answers::of(&exercise) {
             let path = exercise.join(file);
             if fs::metadata(&path).is_ok_and(|m| m.permissions().readonly()) {
-                let shown = session.place.shown(&path);
+                let shown = session.workspace.shown(&path);
                 lines.push(Line::bad(about, format!("{shown} is read-only"), how_to_open(&shown)));
             }
         }
     }
-    let records = &session.place.records;
+    let records = &session.workspace.records;
     let there = if records.exists() {
         records.clone()
     } else {
@@ -107,7 +107,7 @@ pub(super) fn writable(session: &Session) -> Vec<Line> {
             about,
             format!(
                 "the progress folder {} is not writable: {e}",
-                session.place.shown(records)
+                session.workspace.shown(records)
             ),
             "make it writable, or set DSR_LEARN_DIR to another folder",
         ));
@@ -151,7 +151,10 @@ pub(super) fn record(session: &Session) -> Line {
     match session.store.read() {
         Ok(_) => Line::good(
             "progress",
-            format!("readable, stored in {}", session.place.shown(&session.place.records)),
+            format!(
+                "readable, stored in {}",
+                session.workspace.shown(&session.workspace.records)
+            ),
         ),
         Err(e) => Line::bad("progress", format!("{e:#}"), "this does not affect your answers"),
     }
@@ -161,7 +164,7 @@ pub(super) fn record(session: &Session) -> Line {
 pub(super) fn starters(session: &Session) -> Line {
     let about = "starters";
     let lacking = session.catalogue.entries.iter().filter(|entry| {
-        let folder = session.place.pristine(&entry.folder);
+        let folder = session.workspace.pristine(&entry.folder);
         (0..entry.manifest.steps.len()).any(|step| !folder.join(entry.file(step)).is_file())
     });
     let lacking: Vec<String> = lacking.map(|e| format!("exercises/{}/.starter", e.folder)).collect();
@@ -175,7 +178,7 @@ pub(super) fn starters(session: &Session) -> Line {
 /// Does the system report that a file changed?
 pub(super) fn changes(session: &Session) -> Line {
     let about = "file watching";
-    if reports_changes(&session.place.root.join("exercises")) {
+    if reports_changes(&session.workspace.root.join("exercises")) {
         return Line::good(about, "file change notifications work");
     }
     Line::note(

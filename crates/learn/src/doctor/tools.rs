@@ -2,13 +2,13 @@
 
 use super::Line;
 use crate::check::Session;
-use crate::runner;
 use std::env;
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
+use workbook::runner;
 
 /// The oldest Rust that compiles this.
 const OLDEST: &str = env!("CARGO_PKG_RUST_VERSION");
@@ -21,7 +21,7 @@ pub(super) fn rust(session: &Session) -> Line {
     let mut found = Vec::new();
     for (name, program) in [("rustc", rustc()), ("cargo", runner::cargo())] {
         let mut command = Command::new(program);
-        command.arg("--version").current_dir(&session.place.root);
+        command.arg("--version").current_dir(&session.workspace.root);
         let Ok(said) = answer(&mut command) else {
             return Line::bad(
                 about,
@@ -142,7 +142,7 @@ pub(super) fn crates(session: &Session) -> Line {
     let mut command = Command::new(runner::cargo());
     command
         .args(["fetch", "--locked", "--offline", "--quiet", "--target", "host-tuple"])
-        .current_dir(&session.place.root);
+        .current_dir(&session.workspace.root);
     match answer(&mut command) {
         Ok(done) if done.status.success() => {
             Line::good(about, "all dependencies are downloaded, so you can work offline")

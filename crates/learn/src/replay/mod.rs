@@ -4,18 +4,18 @@ mod numbers;
 mod page;
 mod run;
 
-use crate::Outcome;
 use crate::check::Session;
 use crate::lab;
-use crate::steps::At;
-use crate::term::{Tone, file_address, say};
-use crate::{browse, files, made};
 use anyhow::{Context, Result, bail};
+use cli_support::Outcome;
+use cli_support::term::{Tone, file_address, say};
+use cli_support::{browse, files, generated};
 use design_schema::manifest::StepKind;
 use judge::replay::Lab;
 use run::Taken;
 use std::fs;
 use std::path::{Path, PathBuf};
+use workbook::steps::At;
 
 /// What is to be shown.
 pub(crate) struct Wish {
@@ -95,9 +95,9 @@ const OURS: &str = "<meta name=\"generator\" content=\"cargo learn replay\">";
 fn write(session: &Session, at: At, taken: &Taken, page: &str) -> Result<PathBuf> {
     let short = session.catalogue.short(at).replace('/', "-");
     let name = format!("{short}-{}-{}.html", taken.verdict.test, taken.seed);
-    let folder = session.place.records.join("replays");
+    let folder = session.workspace.records.join("replays");
     let path = folder.join(&name);
-    made::may_replace(&path, OURS, "move it elsewhere")?;
+    generated::may_replace(&path, OURS, "move it elsewhere")?;
     let written = fs::create_dir_all(&folder)
         .with_context(|| format!("cannot create {}", folder.display()))
         .and_then(|()| files::write_atomically(&path, page));
@@ -136,7 +136,7 @@ fn report(session: &Session, at: At, taken: &Taken, links: Option<&Links>, path:
         Some(shown) => out += &term.hang("", 2, &shown.summary),
         None => out += &term.hang("", 2, &format!("There is no run to show: {}", taken.verdict.observed)),
     }
-    let shown = session.place.shown(path);
+    let shown = session.workspace.shown(path);
     out.push('\n');
     out += &term.whole("  page   ", &term.file(path, &shown));
     let Some(links) = links else { return out };

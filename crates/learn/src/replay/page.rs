@@ -5,11 +5,11 @@ use super::run::Taken;
 use super::{Links, OURS};
 use crate::check::Session;
 use crate::page::served;
-use crate::steps::At;
-use crate::term::together;
-use crate::words::html;
+use cli_support::term::together;
+use cli_support::text::html;
 use design_schema::replay::{Figure, Least, Shown, Table};
 use std::fmt::Write as _;
+use workbook::steps::At;
 
 /// How the page looks: the book's tokens, the places of its figures, the figures, and the page itself.
 const STYLE: [&str; 5] = [

@@ -2,20 +2,20 @@
 
 use super::Wish;
 use crate::check::{self, Session};
-use crate::files;
-use crate::near::near;
-use crate::runner::{self, Build, Ran};
 use crate::show;
-use crate::steps::At;
-use crate::term::{Tone, say};
-use crate::verdict::{self, Finding, tests_in_order};
 use anyhow::{Context, Result, bail};
+use cli_support::files;
+use cli_support::suggest::closest;
+use cli_support::term::{Tone, say};
 use design_schema::replay::Shown;
 use judge::Verdict;
 use judge::replay::Replay;
 use judge::verdict::{Kind, Place};
 use std::path::Path;
 use std::time::Duration;
+use workbook::runner::{self, Build, Ran};
+use workbook::steps::At;
+use workbook::verdict::{self, Finding, tests_in_order};
 
 /// How long a test may take: to judge, then to draw, and to look for the least faults.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -42,10 +42,10 @@ impl Taken {
 /// The names of a step's tests, in the order of the file.
 fn tests(session: &Session, at: At) -> Result<Vec<String>> {
     let entry = session.catalogue.entry(at);
-    let file = session.place.exercise(&entry.folder).join(entry.tests(at.step));
-    let tests = tests_in_order(&files::read_text(&file)?);
+    let file = session.workspace.exercise(&entry.folder).join(entry.tests(at.step));
+    let tests = tests_in_order(&workbook::read_text(&file)?);
     if tests.is_empty() {
-        bail!("{} has no tests", session.place.shown(&file));
+        bail!("{} has no tests", session.workspace.shown(&file));
     }
     Ok(tests)
 }
@@ -57,7 +57,7 @@ pub(super) fn known(session: &Session, at: At, test: Option<&str>) -> Result<()>
         return Ok(());
     };
     let short = session.catalogue.short(at);
-    if let Some(meant) = near(name, tests.iter().map(String::as_str)) {
+    if let Some(meant) = closest(name, tests.iter().map(String::as_str)) {
         bail!("{short} has no test {name:?}; did you mean {meant}?");
     }
     bail!("{short} has no test {name:?}; its tests are {}", tests.join(", "))
@@ -121,7 +121,7 @@ fn unnamed(session: &Session, at: At, program: &Path, tests: &[String], seed: Op
 /// The first test that does not hold now.
 fn first_unkept(session: &Session, at: At, program: &Path, tests: &[String]) -> Result<Option<Box<verdict::Failure>>> {
     let entry = session.catalogue.entry(at);
-    let folder = session.place.exercise(&entry.folder);
+    let folder = session.workspace.exercise(&entry.folder);
     let ran = runner::run(program, &folder, &[], &[], runner::PATIENCE, &|| false)?;
     let source: String = tests.iter().map(|t| source_of(t)).collect();
     Ok(
@@ -186,7 +186,7 @@ fn one(session: &Session, at: At, program: &Path, test: &str, seed: Option<u64>)
     if let Some(seed) = seed {
         settings.push(("DSR_SEED", seed.to_string()));
     }
-    let folder = session.place.exercise(&entry.folder);
+    let folder = session.workspace.exercise(&entry.folder);
     let ran = runner::run(program, &folder, &[test, "--exact"], &settings, PATIENCE, &|| false)?;
     let replay = match files::read_if_there(&judge::replay::file(drawn.path(), &step, test))? {
         Some(bytes) => Some(serde_json::from_slice(&bytes).with_context(|| {

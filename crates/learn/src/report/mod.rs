@@ -2,14 +2,14 @@
 
 mod csv;
 
-use crate::Outcome;
 use crate::check::Session;
-use crate::progress::{DesignRecord, StepRecord};
-use crate::steps::Entry;
-use crate::term::{self, Term, Tone, say};
 use anyhow::{Context, Result};
+use cli_support::Outcome;
+use cli_support::term::{self, Term, Tone, say};
 use design_schema::manifest::{Step, StepKind};
 use serde::Serialize;
+use workbook::progress::{DesignRecord, StepRecord};
+use workbook::steps::Entry;
 
 /// Version of the documents.
 const SCHEMA: u32 = 1;

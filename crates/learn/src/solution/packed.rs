@@ -1,12 +1,13 @@
 //! The solutions of a folder that `dsr new` laid out. They lie in a zip, where no search stumbles over them, until one is shown.
 
-use crate::place::Place;
-use crate::steps::Entry;
-use crate::{files, kept};
 use anyhow::{Context, Result, ensure};
+use cli_support::files;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use workbook::backup;
+use workbook::steps::Entry;
+use workbook::workspace::Workspace;
 
 const ZIP: &str = ".dsr/solutions.zip";
 
@@ -14,8 +15,8 @@ const ZIP: &str = ".dsr/solutions.zip";
 pub(super) type Packed = BTreeMap<PathBuf, Vec<u8>>;
 
 /// A step's solution and its other right answers; none in a clone.
-pub(super) fn of_step(place: &Place, entry: &Entry, step: usize) -> Result<Packed> {
-    let Some(zip) = files::read_if_there(&place.root.join(ZIP))? else {
+pub(super) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Result<Packed> {
+    let Some(zip) = files::read_if_there(&workspace.root.join(ZIP))? else {
         return Ok(Packed::new());
     };
     let folder = Path::new("solutions").join(&entry.folder);
@@ -36,7 +37,7 @@ pub(super) fn of_step(place: &Place, entry: &Entry, step: usize) -> Result<Packe
                     rawzip::crc32(held) == file.crc32(),
                     "a file in the archive failed its checksum"
                 );
-                packed.insert(place.root.join(name), held.to_vec());
+                packed.insert(workspace.root.join(name), held.to_vec());
             }
         }
         Ok(packed)
@@ -51,7 +52,7 @@ pub(super) fn lay_out(exercise: &Path, packed: &Packed) -> Result<()> {
             Some(there) if there == *held => continue,
             Some(there) => {
                 let name = format!("solution_{}", path.file_name().unwrap_or_default().to_string_lossy());
-                kept::keep(exercise, Path::new(&name), &there)?;
+                backup::keep(exercise, Path::new(&name), &there)?;
             }
             // Where that fails, writing says why.
             None => drop(fs::create_dir_all(path.parent().unwrap_or(path))),

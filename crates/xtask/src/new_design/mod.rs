@@ -10,11 +10,11 @@ mod template;
 use crate::Outcome;
 use crate::Session;
 use crate::files;
-use crate::place::Place;
 use crate::runner;
 use crate::steps::Catalogue;
 use crate::term::say;
 use crate::verify;
+use crate::workspace::Workspace;
 use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::PathBuf;
@@ -78,7 +78,7 @@ impl Names {
 }
 
 /// The four places of a design.
-fn places(place: &Place, names: &Names) -> [(&'static str, PathBuf); 4] {
+fn places(place: &Workspace, names: &Names) -> [(&'static str, PathBuf); 4] {
     let at = |room: &str, folder: &str| place.root.join(room).join(folder);
     [
         ("chapter", at("src/designs", &names.folder())),
@@ -117,7 +117,7 @@ pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
         .filter(|e| e.manifest.number < names.plain)
         .count();
     let path = session.place.root.join("crates/designs/src/lib.rs");
-    let text = files::read_text(&path)?;
+    let text = workbook::read_text(&path)?;
     enter(
         &session.place,
         &path,
@@ -125,7 +125,7 @@ pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
         &register::lines_of_registry(&names.name),
     )?;
     let path = session.place.root.join("Cargo.toml");
-    let text = files::read_text(&path)?;
+    let text = workbook::read_text(&path)?;
     enter(
         &session.place,
         &path,
@@ -133,7 +133,7 @@ pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
         &register::line_of_members(&names.folder()),
     )?;
     let path = session.place.root.join("src/SUMMARY.md");
-    let text = files::read_text(&path)?;
+    let text = workbook::read_text(&path)?;
     let (pages, teaching) = register::lines_of_summary(&names.number(), &names.title, &names.folder());
     let by_hand = format!("Under # Designs:\n{pages}Under # For instructors:\n{teaching}");
     enter(
@@ -148,7 +148,7 @@ pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
 }
 
 /// Nothing is overwritten, and no name is taken.
-fn free(place: &Place, catalogue: &Catalogue, names: &Names) -> Result<()> {
+fn free(place: &Workspace, catalogue: &Catalogue, names: &Names) -> Result<()> {
     if let Some(e) = catalogue.entries.iter().find(|e| e.manifest.number == names.plain) {
         bail!(
             "number {} is already used by {}; choose another, because design numbers are permanent and never reused",
@@ -193,7 +193,7 @@ fn format(rooms: &[(&str, PathBuf)]) {
 }
 
 /// Enters the two packages in Cargo.lock: scripts that run with `--locked` would stop otherwise.
-fn lock(place: &Place) {
+fn lock(place: &Workspace) {
     let done = Command::new(runner::cargo())
         .args(["metadata", "--offline", "--format-version", "1"])
         .current_dir(&place.root)
@@ -215,7 +215,7 @@ fn rust_below(folder: &std::path::Path, out: &mut Vec<PathBuf>) {
 }
 
 /// Writes a file with the design entered, or says which lines to enter by hand.
-fn enter(place: &Place, path: &std::path::Path, entered: Option<String>, by_hand: &str) -> Result<()> {
+fn enter(place: &Workspace, path: &std::path::Path, entered: Option<String>, by_hand: &str) -> Result<()> {
     match entered {
         Some(text) => {
             files::write_atomically(path, &text)?;

@@ -4,18 +4,18 @@
 use super::Problem;
 use super::matrix::{self, Wrong};
 use crate::files;
-use crate::place::Place;
 use crate::steps::Entry;
+use crate::workspace::Workspace;
 use anyhow::Result;
 use std::path::PathBuf;
 
 /// Writes the page anew.
-pub(super) fn accept(place: &Place, entry: &Entry) -> Result<()> {
+pub(super) fn accept(place: &Workspace, entry: &Entry) -> Result<()> {
     files::write_atomically(&file(place, entry), &page(place, entry)?)
 }
 
 /// Is the page what the heads say?
-pub(super) fn check(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+pub(super) fn check(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let path = file(place, entry);
     let there = files::read_if_there(&path)?.unwrap_or_default();
     // A checkout may have other line ends.
@@ -29,7 +29,7 @@ pub(super) fn check(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Res
     Ok(())
 }
 
-fn file(place: &Place, entry: &Entry) -> PathBuf {
+fn file(place: &Workspace, entry: &Entry) -> PathBuf {
     place
         .root
         .join("solutions")
@@ -37,7 +37,7 @@ fn file(place: &Place, entry: &Entry) -> PathBuf {
         .join("misconceptions/README.md")
 }
 
-fn page(place: &Place, entry: &Entry) -> Result<String> {
+fn page(place: &Workspace, entry: &Entry) -> Result<String> {
     let all = matrix::read(place, entry)?;
     let beliefs = all.iter().filter(|w| !w.is_other()).count();
     let rows: String = all.iter().map(row).collect();

@@ -1,10 +1,10 @@
 //! The folders of exercise and solution: what must be there is, and nothing else.
 
 use super::Problem;
-use crate::kept;
-use crate::place::Place;
+use crate::backup;
 use crate::steps::Entry;
 use crate::verdict::tests_in_order;
+use crate::workspace::Workspace;
 use design_schema::manifest::StepKind;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 const IGNORED: [&str; 2] = [".DS_Store", "Thumbs.db"];
 
 /// Missing files, strays, and tests that judge nothing.
-pub(super) fn check(place: &Place, entry: &Entry, out: &mut Vec<Problem>) {
+pub(super) fn check(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
     let exercise = place.exercise(&entry.folder);
     let solution = place.root.join("solutions").join(&entry.folder);
     missing(place, entry, &exercise, &solution, out);
@@ -42,7 +42,7 @@ fn written(entry: &Entry) -> impl Iterator<Item = String> + '_ {
         .map(|(i, _)| entry.test(i))
 }
 
-fn missing(place: &Place, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
+fn missing(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
     let mut must = |path: &Path| {
         if !path.is_file() {
             out.push(format!(
@@ -67,7 +67,7 @@ fn missing(place: &Place, entry: &Entry, exercise: &Path, solution: &Path, out: 
 }
 
 /// Files that nothing reads: a step that was renamed, an answer in the wrong folder, what an editor left.
-fn strays(place: &Place, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
+fn strays(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
     let tests = tests(entry);
     for (folder, is_solution) in [(exercise, false), (solution, true)] {
         let given = modules(folder);
@@ -119,7 +119,7 @@ fn in_exercise(name: &str, entry: &Entry, modules: &[String]) -> bool {
         "worksheet.toml" => true,
         "Cargo.toml" | "README.md" => !pristine,
         // What `reset` and others kept of a learner's.
-        _ if name.split_once('/').is_some_and(|(first, _)| first == kept::FOLDER) => !pristine,
+        _ if name.split_once('/').is_some_and(|(first, _)| first == backup::FOLDER) => !pristine,
         _ => is_source(name, modules) || (!pristine && is_one_of(name, "tests/", tests(entry))),
     }
 }
@@ -174,7 +174,7 @@ mod tests {
 
     #[test]
     fn every_file_has_a_reader() {
-        let catalogue = Catalogue::load(&crate::place::here()).unwrap();
+        let catalogue = Catalogue::load(&crate::workspace::here()).unwrap();
         let entry = &catalogue.entries[catalogue.design("02").unwrap()];
         let modules = ["step2_calculate".to_owned(), "step4_operate".to_owned()];
         let exercise = |name: &str| in_exercise(name, entry, &modules);

@@ -3,15 +3,15 @@
 //! Luck differs between answers, so the solution is asked, and for each limit the wrong answer that comes nearest to it.
 
 use super::Part;
-use super::generated::Workspace;
+use super::generated::Sandbox;
 use super::margins::distance;
 use super::matrix::Wrong;
 use super::programs::{MANY, Programs};
 use super::starters::{TESTS, solution};
 use crate::files;
-use crate::place::Place;
 use crate::runner::Ran;
 use crate::steps::Entry;
+use crate::workspace::Workspace;
 use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 type Told = BTreeMap<(String, String), (f64, f64)>;
 
 /// Asks for the differences, and writes them beside the solution.
-pub(super) fn check(place: &Place, entry: &Entry, made: &Workspace) -> Result<Part> {
+pub(super) fn check(place: &Workspace, entry: &Entry, made: &Sandbox) -> Result<Part> {
     let asked = [("DSR_LIMITS", "1".to_owned())];
     let folder = place.root.join("solutions").join(&entry.folder);
     let mut told = Told::new();

@@ -2,8 +2,8 @@
 
 use super::{Problem, hints};
 use crate::files;
-use crate::place::Place;
 use crate::steps::{Catalogue, Entry};
+use crate::workspace::Workspace;
 use anyhow::Result;
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 const DAY_STEP: u32 = 15;
 
 /// Everything about `design.toml`.
-pub(super) fn design(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+pub(super) fn design(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let m = &entry.manifest;
     for step in &m.steps {
         let kind = step.kind.word();
@@ -79,7 +79,7 @@ fn is_month(text: &str) -> bool {
 }
 
 /// What it names must be there: sources and building blocks.
-fn references(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+fn references(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let m = &entry.manifest;
     let blocks = place.root.join("src/blocks");
     // Those that `DSR_DESIGNS` leaves out too.
@@ -113,7 +113,7 @@ fn references(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()
 }
 
 /// The packages of exercise and solution: names, dependencies, and that the same tests judge both.
-pub(super) fn packages(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+pub(super) fn packages(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let m = &entry.manifest;
     for (room, name) in [
         ("exercises", m.slug.clone()),
@@ -162,7 +162,7 @@ pub(super) fn packages(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> 
 }
 
 /// The solution's one test program has the exercise's own tests.
-fn same_tests(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+fn same_tests(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let path = place.root.join("solutions").join(&entry.folder).join("steps.rs");
     let Some(text) = files::read_if_there(&path)? else {
         return Ok(()); // said already

@@ -1,15 +1,15 @@
 //! The confusion matrix: every wrong answer is rejected with its own belief, or with none.
 
-use super::generated::Workspace;
+use super::generated::Sandbox;
 use super::margins::Margins;
 use super::programs::Programs;
 use super::{Part, Problem};
 use crate::answers;
 use crate::files;
-use crate::place::Place;
 use crate::runner::Ran;
 use crate::steps::Entry;
 use crate::verdict::tests_in_order;
+use crate::workspace::Workspace;
 use answers::rust_files;
 use anyhow::Result;
 use design_schema::belief::{self, Head};
@@ -52,7 +52,7 @@ impl Wrong {
 }
 
 /// The wrong answers of a design, in order of step and name.
-pub(super) fn read(place: &Place, entry: &Entry) -> Result<Vec<Wrong>> {
+pub(super) fn read(place: &Workspace, entry: &Entry) -> Result<Vec<Wrong>> {
     let base = place.root.join("solutions").join(&entry.folder).join("misconceptions");
     let mut out = Vec::new();
     for i in 0..entry.manifest.steps.len() {
@@ -61,7 +61,7 @@ pub(super) fn read(place: &Place, entry: &Entry) -> Result<Vec<Wrong>> {
         let tests = tests_in_order(&String::from_utf8_lossy(&source.unwrap_or_default()));
         for path in rust_files(&base.join(&step)) {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            let head = Head::of(&files::read_text(&path)?);
+            let head = Head::of(&workbook::read_text(&path)?);
             let (step, tests) = (step.clone(), tests.clone());
             out.push(Wrong { step, name, path, tests, head });
         }
@@ -70,7 +70,7 @@ pub(super) fn read(place: &Place, entry: &Entry) -> Result<Vec<Wrong>> {
 }
 
 /// Are there enough wrong answers, and do their heads say what they must?
-pub(super) fn headers(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let all = read(place, entry)?;
     let beliefs = |step: &str| {
         all.iter()
@@ -149,7 +149,7 @@ struct Row {
 }
 
 /// Runs wrong answers and compares.
-pub(super) fn check(entry: &Entry, made: &Workspace, answers: &[&Wrong], pools: u64) -> Result<Part> {
+pub(super) fn check(entry: &Entry, made: &Sandbox, answers: &[&Wrong], pools: u64) -> Result<Part> {
     let programs = Programs::compile(&made.root, &made.wrong, Some(&made.target))?;
     if !programs.errors.is_empty() {
         return Ok(programs

@@ -20,9 +20,9 @@ mod texts;
 
 use crate::Outcome;
 use crate::Session;
-use crate::place::Place;
 use crate::steps::Entry;
 use crate::term::{Tone, say};
+use crate::workspace::Workspace;
 use anyhow::Result;
 use shard::Shard;
 use std::time::Instant;
@@ -46,7 +46,7 @@ pub(crate) struct Wanted {
 }
 
 /// Makes what stands in an exercise's folder its pristine starter.
-pub(crate) fn accept_starters(place: &Place, folder: &str) -> Result<()> {
+pub(crate) fn accept_starters(place: &Workspace, folder: &str) -> Result<()> {
     starters::accept(place, folder).map(drop)
 }
 
@@ -115,7 +115,7 @@ pub(crate) fn verify(session: &Session, design: Option<usize>, wanted: &Wanted) 
 /// margins are means over the pools.
 fn compiled(session: &Session, entry: &Entry, wanted: &Wanted, shard: &Shard) -> Result<usize> {
     let (place, pools) = (&session.place, wanted.pools);
-    let made = generated::Workspace::write(place, entry)?;
+    let made = generated::Sandbox::write(place, entry)?;
     if wanted.only_limits {
         return part(session, "each margin is larger than the noise", || {
             limits::check(place, entry, &made)

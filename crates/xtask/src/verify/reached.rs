@@ -2,8 +2,8 @@
 
 use super::{Part, Problem};
 use crate::files;
-use crate::place::Place;
 use crate::steps::Entry;
+use crate::workspace::Workspace;
 use anyhow::{Context, Result};
 use judge::Verdict;
 use judge::verdict::Measured;
@@ -39,7 +39,7 @@ impl Reached {
     }
 
     /// Holds the values against those that are kept, or keeps them.
-    pub(super) fn check(&self, place: &Place, entry: &Entry, accept: bool) -> Result<Part> {
+    pub(super) fn check(&self, place: &Workspace, entry: &Entry, accept: bool) -> Result<Part> {
         let path = file(place);
         let mut all: BTreeMap<String, Tests> = match files::read_if_there(&path)? {
             Some(text) => toml::from_str(&String::from_utf8_lossy(&text)).with_context(|| place.shown(&path))?,
@@ -90,7 +90,7 @@ fn rounded(m: &Measured) -> f64 {
     }
 }
 
-fn file(place: &Place) -> PathBuf {
+fn file(place: &Workspace) -> PathBuf {
     place.root.join("crates/designs/reached.toml")
 }
 

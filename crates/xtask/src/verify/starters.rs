@@ -1,16 +1,16 @@
 //! The pristine starters: committed copies in `.starter/` of each exercise, what they must do, and the solutions.
 
-use super::generated::Workspace;
+use super::generated::Sandbox;
 use super::margins::Margins;
 use super::programs::Programs;
 use super::reached::Reached;
 use super::{Part, Problem};
 use crate::answers;
 use crate::files;
-use crate::place::Place;
 use crate::runner::Ran;
 use crate::steps::Entry;
 use crate::verdict::{self, Finding};
+use crate::workspace::Workspace;
 use anyhow::{Context, Result};
 use design_schema::manifest::StepKind;
 use judge::verdict::Kind;
@@ -18,17 +18,17 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folder of the pristine copies of a design.
-pub(super) fn folder(place: &Place, entry: &Entry) -> PathBuf {
+pub(super) fn folder(place: &Workspace, entry: &Entry) -> PathBuf {
     place.pristine(&entry.folder)
 }
 
 /// Makes what stands in exercises/ the pristine copy; returns how many files there are.
-pub(super) fn accept(place: &Place, folder: &str) -> Result<usize> {
+pub(super) fn accept(place: &Workspace, folder: &str) -> Result<usize> {
     let (from, to) = (place.exercise(folder), place.pristine(folder));
     fs::create_dir_all(to.join("src")).with_context(|| format!("cannot create {}", to.display()))?;
     let wanted = answers::of(&from);
     for file in &wanted {
-        files::write_atomically(&to.join(file), &files::read_text(&from.join(file))?)?;
+        files::write_atomically(&to.join(file), &workbook::read_text(&from.join(file))?)?;
     }
     for file in answers::of(&to).into_iter().filter(|f| !wanted.contains(f)) {
         fs::remove_file(to.join(&file)).with_context(|| format!("cannot remove {}", file.display()))?;
@@ -37,7 +37,7 @@ pub(super) fn accept(place: &Place, folder: &str) -> Result<usize> {
 }
 
 /// On a clean checkout exercises/ is the pristine copy.
-pub(super) fn check(place: &Place, entry: &Entry) -> Result<Vec<Problem>> {
+pub(super) fn check(place: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
     let (exercise, pristine) = (place.exercise(&entry.folder), folder(place, entry));
     let (a, b) = (answers::of(&exercise), answers::of(&pristine));
     let number = entry.number();
@@ -66,7 +66,7 @@ pub(super) fn check(place: &Place, entry: &Entry) -> Result<Vec<Problem>> {
 }
 
 /// Compiles and runs the pristine starter: no warnings, and each step fails as it should.
-pub(super) fn run(place: &Place, entry: &Entry, made: &Workspace) -> Result<Vec<Problem>> {
+pub(super) fn run(place: &Workspace, entry: &Entry, made: &Sandbox) -> Result<Vec<Problem>> {
     let programs = Programs::compile(&made.root, &made.starter, Some(&made.target))?;
     if !programs.errors.is_empty() {
         return Ok(programs
@@ -83,7 +83,7 @@ pub(super) fn run(place: &Place, entry: &Entry, made: &Workspace) -> Result<Vec<
     for (i, step) in entry.manifest.steps.iter().enumerate() {
         let test = entry.test(i);
         let ran = programs.run(&test, &made.root.join("starter"), &[], &[])?;
-        let source = files::read_text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
+        let source = workbook::read_text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
         let questions = entry.manifest.questions.len();
         out.extend(starter_problem(&ran, entry, step.kind, &test, &source, questions));
     }
@@ -144,10 +144,10 @@ fn starter_problem(
 pub(super) const TESTS: &str = "steps";
 
 /// The package of a design's solution, and its tests.
-pub(super) fn solution(place: &Place, entry: &Entry, profile: &str) -> Result<(String, Programs)> {
+pub(super) fn solution(place: &Workspace, entry: &Entry, profile: &str) -> Result<(String, Programs)> {
     let path = place.root.join("solutions").join(&entry.folder).join("Cargo.toml");
     let manifest: toml::Table =
-        toml::from_str(&files::read_text(&path)?).with_context(|| format!("{}", path.display()))?;
+        toml::from_str(&workbook::read_text(&path)?).with_context(|| format!("{}", path.display()))?;
     let package = manifest
         .get("package")
         .and_then(|p| p.get("name"))
@@ -161,7 +161,7 @@ pub(super) fn solution(place: &Place, entry: &Entry, profile: &str) -> Result<(S
 
 /// The solutions of these steps pass the same test files.
 pub(super) fn solutions(
-    place: &Place,
+    place: &Workspace,
     entry: &Entry,
     steps: &[usize],
     pools: u64,
@@ -191,7 +191,7 @@ pub(super) fn solutions(
     let mut margins = Margins::default();
     for &i in steps {
         let test = entry.test(i);
-        let source = files::read_text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
+        let source = workbook::read_text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
         // Only a learner's Rust is run on the seeds of a pool; a worksheet is judged by the chapter's one run.
         let pools = if entry.manifest.steps[i].kind == StepKind::Predict {
             1

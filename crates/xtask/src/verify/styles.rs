@@ -1,15 +1,14 @@
 //! Other right answers: the judge rejects beliefs, never styles, so answers unlike the solution must pass as well.
 
-use super::generated::Workspace;
+use super::generated::Sandbox;
 use super::margins::Margins;
 use super::programs::Programs;
 use super::reached::Reached;
 use super::{Part, Problem};
 use crate::answers;
-use crate::files;
-use crate::place::Place;
 use crate::runner::Ran;
 use crate::steps::Entry;
+use crate::workspace::Workspace;
 use answers::rust_files;
 use anyhow::Result;
 use design_schema::manifest::StepKind;
@@ -40,13 +39,13 @@ impl Style {
 }
 
 /// The styles of a design, in order of step and name.
-pub(super) fn read(place: &Place, entry: &Entry) -> Result<Vec<Style>> {
+pub(super) fn read(place: &Workspace, entry: &Entry) -> Result<Vec<Style>> {
     let base = place.root.join("solutions").join(&entry.folder).join("styles");
     let mut out = Vec::new();
     for step in (0..entry.manifest.steps.len()).map(|i| entry.test(i)) {
         for path in rust_files(&base.join(&step)) {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            let source = files::read_text(&path)?;
+            let source = workbook::read_text(&path)?;
             let head = source.lines().next().and_then(|l| l.strip_prefix("//! Another way:"));
             let differs = head.unwrap_or_default().trim().to_owned();
             out.push(Style { step: step.clone(), name, path, differs });
@@ -56,7 +55,7 @@ pub(super) fn read(place: &Place, entry: &Entry) -> Result<Vec<Style>> {
 }
 
 /// Are there enough of them, and do their heads say what is different?
-pub(super) fn headers(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let all = read(place, entry)?;
     let operate = entry.manifest.steps.iter().position(|s| s.kind == StepKind::Operate);
     if let Some(step) = operate.map(|i| entry.test(i)) {
@@ -78,7 +77,7 @@ pub(super) fn headers(place: &Place, entry: &Entry, out: &mut Vec<Problem>) -> R
 }
 
 /// Runs styles: each must pass every test of its step, on every pool.
-pub(super) fn check(made: &Workspace, styles: &[&Style], pools: u64, reached: &mut Reached) -> Result<Part> {
+pub(super) fn check(made: &Sandbox, styles: &[&Style], pools: u64, reached: &mut Reached) -> Result<Part> {
     let mut part = Part::default();
     let programs = Programs::compile(&made.root, &made.wrong, Some(&made.target))?;
     if !programs.errors.is_empty() {

@@ -2,15 +2,15 @@
 
 use super::{Problem, confusion, folders, hints, manifest, matrix, rust_level, styles};
 use crate::files;
-use crate::place::Place;
 use crate::steps::Entry;
+use crate::workspace::Workspace;
 use anyhow::Result;
 use design_schema::manifest::StepKind;
 use judge::worksheet::Sheet;
 use std::path::Path;
 
 /// Everything that can be told from the files of one design.
-pub(super) fn check(place: &Place, entry: &Entry) -> Result<Vec<Problem>> {
+pub(super) fn check(place: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
     let mut out = Vec::new();
     manifest::design(place, entry, &mut out)?;
     manifest::packages(place, entry, &mut out)?;
@@ -47,7 +47,7 @@ pub(super) fn check(place: &Place, entry: &Entry) -> Result<Vec<Problem>> {
 }
 
 /// What `new-design` left for the author to write.
-fn instructions(place: &Place, entry: &Entry, out: &mut Vec<Problem>) {
+fn instructions(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
     let module = format!("crates/designs/src/{}", entry.manifest.slug.replace('-', "_"));
     let mut files = Vec::new();
     for room in ["src/designs", "exercises", "solutions"] {
@@ -87,7 +87,7 @@ fn files_below(folder: &Path, out: &mut Vec<std::path::PathBuf>) {
     }
 }
 
-fn worksheets(place: &Place, entry: &Entry, starter: &Path, solution: &Path, out: &mut Vec<Problem>) -> Result<()> {
+fn worksheets(place: &Workspace, entry: &Entry, starter: &Path, solution: &Path, out: &mut Vec<Problem>) -> Result<()> {
     let questions = &entry.manifest.questions;
     for (folder, whole) in [(starter, false), (solution, true)] {
         let path = folder.join("worksheet.toml");
@@ -135,7 +135,7 @@ fn worksheets(place: &Place, entry: &Entry, starter: &Path, solution: &Path, out
     Ok(())
 }
 
-fn rust(place: &Place, starter: &Path, solution: &Path, test: &str, out: &mut Vec<Problem>) -> Result<()> {
+fn rust(place: &Workspace, starter: &Path, solution: &Path, test: &str, out: &mut Vec<Problem>) -> Result<()> {
     let name = format!("src/{test}.rs");
     let (Some(a), Some(b)) = (
         files::read_if_there(&starter.join(&name))?,

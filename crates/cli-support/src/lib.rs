@@ -1,0 +1,31 @@
+//! Utilities shared by the command-line tools: terminal output, safe file access, escaping and spelling suggestions.
+
+pub mod browse;
+pub mod clock;
+pub mod files;
+pub mod generated;
+pub mod root;
+pub mod suggest;
+pub mod term;
+pub mod text;
+mod wrap;
+
+use std::process::ExitCode;
+
+/// The result of a command that ran without an error.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// The command succeeded, or every test passed: exit code 0.
+    Done,
+    /// At least one test failed: exit code 1.
+    NotYet,
+}
+
+impl From<Outcome> for ExitCode {
+    fn from(outcome: Outcome) -> ExitCode {
+        match outcome {
+            Outcome::Done => ExitCode::SUCCESS,
+            Outcome::NotYet => ExitCode::from(1),
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Finds the root of a clone, or of a folder created by `dsr new`.
+
+use anyhow::{Context, Result};
+use std::path::{Path, PathBuf};
+
+/// Searches upwards from the current directory, then from where this program was compiled.
+///
+/// The current directory comes first because several clones can share one binary through a common target directory.
+pub fn find() -> Result<PathBuf> {
+    let current = std::env::current_dir().unwrap_or_default();
+    let compiled = Path::new(env!("CARGO_MANIFEST_DIR"));
+    above(&current).or_else(|| above(compiled)).with_context(|| {
+        format!(
+            "{} is not inside a workbook folder or a clone of the repository; change to that folder and try again",
+            current.display()
+        )
+    })
+}
+
+/// The nearest root at or above `folder`.
+pub fn above(folder: &Path) -> Option<PathBuf> {
+    folder
+        .ancestors()
+        .find(|f| f.join("crates/learn/Cargo.toml").is_file() && f.join("exercises").is_dir())
+        .map(Path::to_owned)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_root_is_found_from_any_folder_below_it() {
+        let clone = tempfile::tempdir().unwrap();
+        let deep = clone.path().join("exercises/02-x/src");
+        std::fs::create_dir_all(&deep).unwrap();
+        assert_eq!(above(&deep), None);
+        std::fs::create_dir_all(clone.path().join("crates/learn")).unwrap();
+        std::fs::write(clone.path().join("crates/learn/Cargo.toml"), "").unwrap();
+        assert_eq!(above(&deep).as_deref(), Some(clone.path()));
+    }
+}

@@ -1,0 +1,20 @@
+//! A learner's folder: its exercises, worksheets and progress, and the cargo commands that check them.
+
+pub mod answers;
+pub mod backup;
+pub mod delegate;
+pub mod progress;
+pub mod runner;
+pub mod simulator;
+pub mod steps;
+pub mod verdict;
+pub mod worksheet;
+pub mod workspace;
+
+use anyhow::{Context, Result};
+use std::path::Path;
+
+/// Reads a text file in any encoding that [`judge::text::read`] accepts. The error names the file.
+pub fn read_text(path: &Path) -> Result<String> {
+    judge::text::read(path).with_context(|| format!("cannot read {}", path.display()))
+}
