@@ -18,7 +18,10 @@ jobs:
           - { os: ubuntu-latest, target: x86_64-unknown-linux-musl }
           - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
           - { os: macos-latest, target: aarch64-apple-darwin }
-          - { os: windows-latest, target: x86_64-pc-windows-msvc, end: .exe }
+          # Cross-compiled; the smoke test runs under Rosetta.
+          - { os: macos-latest, target: x86_64-apple-darwin }
+          # Link the C runtime statically: a clean Windows has no VCRUNTIME140.dll.
+          - { os: windows-latest, target: x86_64-pc-windows-msvc, end: .exe, rustflags: -C target-feature=+crt-static }
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     defaults:
@@ -30,12 +33,17 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal --target ${{ matrix.target }}
           rustup default stable
-      - name: one file, which lays out a folder
+      - name: Build and smoke-test dsr
+        env:
+          RUSTFLAGS: ${{ matrix.rustflags }}
         run: |
           cargo build --locked --release --package dsr --target ${{ matrix.target }}
           mkdir release
           cp target/${{ matrix.target }}/release/dsr${{ matrix.end }} release/dsr-${{ matrix.target }}${{ matrix.end }}
-          release/dsr-* new tried
+          release/dsr-* new smoke-test
+      - name: Check that dsr.exe does not need the Visual C++ runtime
+        if: runner.os == 'Windows'
+        run: if grep -qai vcruntime140.dll release/dsr-*; then exit 1; fi
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.target }}

@@ -31,9 +31,8 @@ pub struct Cli {
 
 #[derive(Debug, Args)]
 struct ServeArgs {
-    /// Port on 127.0.0.1; 0 picks a free one [default: 3000, or the next free one]
-    #[arg(long, value_name = "N", value_parser = dsr::server::port, allow_negative_numbers = true)]
-    port: Option<u16>,
+    #[command(flatten)]
+    server: dsr::server::Options,
     /// Open the book in the browser
     #[arg(long)]
     open: bool,
@@ -105,13 +104,13 @@ enum Question {
 /// What went wrong, for [`report`].
 pub fn run(cli: Cli) -> Result<ExitCode> {
     let root = || find_root(cli.root.as_deref());
-    if cli.command.is_some() && (cli.serve.open || cli.serve.port.is_some()) {
-        bail!("--port and --open only apply when serving; put them after `serve`, or omit the command");
+    if cli.command.is_some() && (cli.serve.open || cli.serve.server != Default::default()) {
+        bail!("--allow-host, --port and --open only apply when serving; put them after `serve`, or omit the command");
     }
     match cli.command.unwrap_or(Command::Serve(cli.serve)) {
         Command::Serve(args) => {
             on_interrupt("\nStopped.", 0)?;
-            serve::serve(&root()?, args.port, args.open)?;
+            serve::serve(&root()?, &args.server, args.open)?;
         }
         Command::Build { dest } => {
             on_interrupt("\nStopped; the previous build is unchanged.", 130)?;
@@ -280,8 +279,8 @@ mod tests {
 
     #[test]
     fn a_port_out_of_range_is_explained() {
-        assert_eq!(parse(&["--port", "65535"]).unwrap().serve.port, Some(65535));
-        assert_eq!(parse(&["--port", "0"]).unwrap().serve.port, Some(0));
+        assert_eq!(parse(&["--port", "65535"]).unwrap().serve.server.port, Some(65535));
+        assert_eq!(parse(&["--port", "0"]).unwrap().serve.server.port, Some(0));
         assert!(
             parse(&["--port", "-5"])
                 .unwrap_err()
@@ -297,7 +296,7 @@ mod tests {
     fn serving_needs_no_word() {
         assert!(parse(&["--open"]).unwrap().serve.open);
         assert!(
-            matches!(parse(&["serve", "--port", "1"]).unwrap().command, Some(Command::Serve(a)) if a.port == Some(1))
+            matches!(parse(&["serve", "--port", "1"]).unwrap().command, Some(Command::Serve(a)) if a.server.port == Some(1))
         );
         assert!(parse(&["build", "--port", "1"]).is_err());
         let e = run(parse(&["--port", "1", "build"]).unwrap()).unwrap_err().to_string();

@@ -78,10 +78,10 @@ impl Shared {
 ///
 /// # Errors
 /// When no port can be had or files cannot be watched; a book that does not build is no reason to stop.
-pub fn serve(root: &Path, port: Option<u16>, open: bool) -> Result<()> {
+pub fn serve(root: &Path, options: &server::Options, open: bool) -> Result<()> {
     let folder = build::default_folder(root)?;
     let src = config::read(root)?.book.src;
-    let listener = listen(port)?;
+    let listener = listen(options.port)?;
     let url = format!("http://{}/", listener.local_addr()?);
     let shared = Arc::new(Shared::new(folder.clone()));
     // From here on changes are noted, so that one made during the first build is not lost.
@@ -92,7 +92,7 @@ pub fn serve(root: &Path, port: Option<u16>, open: bool) -> Result<()> {
     rebuild(root, &shared);
     // Where `cargo learn` looks for a page. Without this note it tries the usual port only.
     let _ = std::fs::write(folder.with_extension("address"), listener.local_addr()?.to_string());
-    accept(listener, shared.clone())?;
+    accept(listener, options.allowed_hosts.clone(), shared.clone())?;
     println!("Serving {url}  (press Ctrl-C to stop)");
     if open {
         open_browser(&url);
@@ -108,8 +108,8 @@ pub fn serve(root: &Path, port: Option<u16>, open: bool) -> Result<()> {
 ///
 /// # Errors
 /// When no thread can be started.
-pub fn accept(listener: TcpListener, shared: Arc<Shared>) -> Result<()> {
-    let accept = move || server::accept(&listener, move |request| reply(request, &shared));
+pub fn accept(listener: TcpListener, allowed_hosts: Vec<String>, shared: Arc<Shared>) -> Result<()> {
+    let accept = move || server::accept(&listener, &allowed_hosts, move |request| reply(request, &shared));
     std::thread::Builder::new().name("accept".into()).spawn(accept)?;
     Ok(())
 }

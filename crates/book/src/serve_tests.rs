@@ -26,7 +26,7 @@ fn served() -> (tempfile::TempDir, Arc<Shared>, std::net::SocketAddr) {
     let listener = listen(Some(0)).unwrap();
     let address = listener.local_addr().unwrap();
     let shared = Arc::new(Shared::new(dir.path().to_path_buf()));
-    accept(listener, shared.clone()).unwrap();
+    accept(listener, Vec::new(), shared.clone()).unwrap();
     (dir, shared, address)
 }
 
@@ -90,7 +90,7 @@ fn without_any_book_a_page_says_so() {
     let dir = tempfile::tempdir().unwrap();
     let listener = listen(Some(0)).unwrap();
     let address = listener.local_addr().unwrap();
-    accept(listener, Arc::new(Shared::new(dir.path().join("none")))).unwrap();
+    accept(listener, Vec::new(), Arc::new(Shared::new(dir.path().join("none")))).unwrap();
     let page = get(address, "/", "localhost");
     assert!(
         page.starts_with("HTTP/1.1 503") && page.contains("No book yet") && page.contains("reload.js"),

@@ -1,14 +1,12 @@
 //! Files that are either old or new, never half: a crash or a full disk loses nothing.
 
 use anyhow::{Context, Result, bail};
+use dsr::atomic;
 use std::fs::{self, File, Metadata};
-use std::io::{ErrorKind, Write};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tempfile::NamedTempFile;
-
-const PREFIX: &str = ".dsr-";
-const SUFFIX: &str = ".tmp";
 
 /// Nobody writes one file for this long.
 const LONG_AGO: Duration = Duration::from_secs(3_600);
@@ -29,7 +27,7 @@ pub fn sweep_old(folder: &Path) {
 fn remove_leftovers(folder: &Path, which: &dyn Fn(&Metadata) -> bool) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let ours = name.starts_with(PREFIX) && name.ends_with(SUFFIX);
+        let ours = atomic::is_temporary(&name);
         if ours && entry.metadata().is_ok_and(|m| which(&m)) {
             // What cannot be removed now is removed the next time.
             let _ = fs::remove_file(entry.path());
@@ -42,25 +40,7 @@ fn remove_leftovers(folder: &Path, which: &dyn Fn(&Metadata) -> bool) {
 /// The text is written beside the file, flushed to the disk and then renamed over it. A symbolic link is followed, and
 /// the file's permissions are kept.
 pub fn write_atomically(path: &Path, text: &str) -> Result<()> {
-    let real = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    let folder = real.parent().unwrap_or(Path::new("."));
-    let advice = || not_written(path);
-    let mut builder = tempfile::Builder::new();
-    builder.prefix(PREFIX).suffix(SUFFIX);
-    if let Ok(old) = fs::metadata(&real) {
-        // A rename needs only a writable folder: without this a file that its owner has locked would be replaced.
-        if old.permissions().readonly() {
-            return Err(anyhow::anyhow!("the file is read-only")).with_context(advice);
-        }
-        builder.permissions(old.permissions());
-    } else {
-        usual_permissions(&mut builder);
-    }
-    let mut new = builder.tempfile_in(folder).with_context(advice)?;
-    new.write_all(text.as_bytes()).with_context(advice)?;
-    new.as_file().sync_all().with_context(advice)?;
-    new.persist(&real).map_err(|e| e.error).with_context(advice)?;
-    Ok(())
+    atomic::write(path, text.as_bytes()).with_context(|| not_written(path))
 }
 
 /// Writes a new file in one step; what is there already is never touched.
@@ -77,7 +57,7 @@ pub fn write_numbered(folder: &Path, name: impl Fn(u32) -> String, bytes: &[u8])
         }
         match new.persist_noclobber(&path) {
             Ok(_) => {
-                flush_folder(folder);
+                atomic::sync_folder(folder);
                 return Ok(path);
             }
             Err(e) if e.error.kind() == ErrorKind::AlreadyExists => new = e.file,
@@ -94,7 +74,7 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<()> {
     let saved = flushed(folder, path, bytes)?.persist_noclobber(path);
     match saved {
         Ok(_) => {
-            flush_folder(folder);
+            atomic::sync_folder(folder);
             Ok(())
         }
         Err(e) if e.error.kind() == ErrorKind::AlreadyExists => {
@@ -109,18 +89,7 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<()> {
 
 /// A temporary file in a folder that holds these bytes on the disk; `path` is what it will be called.
 fn flushed(folder: &Path, path: &Path, bytes: &[u8]) -> Result<NamedTempFile> {
-    let mut builder = tempfile::Builder::new();
-    builder.prefix(PREFIX).suffix(SUFFIX);
-    usual_permissions(&mut builder);
-    let mut new = builder.tempfile_in(folder).with_context(|| not_written(path))?;
-    new.write_all(bytes).with_context(|| not_written(path))?;
-    new.as_file().sync_all().with_context(|| not_written(path))?;
-    Ok(new)
-}
-
-/// Makes a new name in a folder last through a power cut, where the system lets a folder be flushed.
-fn flush_folder(folder: &Path) {
-    let _ = File::open(folder).and_then(|f| f.sync_all());
+    atomic::stage(folder, bytes, None).with_context(|| not_written(path))
 }
 
 fn not_written(path: &Path) -> String {
@@ -128,17 +97,6 @@ fn not_written(path: &Path) -> String {
         "cannot write {}; check that the folder is writable and the disk is not full. Nothing was changed",
         path.display()
     )
-}
-
-/// A new file's permissions: the usual ones, less the user's umask. Without this only its owner could read it.
-fn usual_permissions(builder: &mut tempfile::Builder<'_, '_>) {
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::PermissionsExt;
-        builder.permissions(fs::Permissions::from_mode(0o666));
-    }
-    #[cfg(not(unix))]
-    let _ = builder;
 }
 
 /// Reads a text file; `None` when there is none.
@@ -152,14 +110,9 @@ pub fn read_if_there(path: &Path) -> Result<Option<Vec<u8>>> {
 
 /// A short mark of what a file holds, the same on every machine (FNV-1a, 64 bits); empty when it cannot be read.
 pub fn mark(path: &Path) -> String {
-    let Ok(bytes) = fs::read(path) else {
-        return String::new();
-    };
-    let start = 0xcbf2_9ce4_8422_2325_u64;
-    let hash = bytes.iter().fold(start, |hash, byte| {
-        (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)
-    });
-    format!("{hash:016x}")
+    fs::read(path)
+        .map(|bytes| crate::hash::fnv64(&bytes))
+        .unwrap_or_default()
 }
 
 /// Holds a lock file until it is dropped, so that two watchers do not undo each other's records.

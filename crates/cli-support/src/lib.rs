@@ -1,14 +1,15 @@
 //! Utilities shared by the command-line tools: terminal output, safe file access, escaping and spelling suggestions.
 
-pub mod browse;
 pub mod clock;
 pub mod files;
 pub mod generated;
-pub mod root;
+pub mod hash;
 pub mod suggest;
 pub mod term;
 pub mod text;
 mod wrap;
+
+pub use dsr::{browse, root, zip};
 
 use std::process::ExitCode;
 

@@ -1,5 +1,7 @@
 //! Words that somebody else wrote, made safe to show: in a terminal, in a page, in Markdown.
 
+pub use dsr::{plural, plural_with};
+
 /// The same text with every character that is not seen, or that moves what is seen, replaced by its number (`⟨U+202E⟩`). Line ends and tabs become
 /// spaces, and a text of more than `most` characters ends with how many there are more.
 pub fn visible(text: &str, most: usize) -> String {
@@ -13,7 +15,7 @@ pub fn visible(text: &str, most: usize) -> String {
     }
     let more = text.chars().count().saturating_sub(most);
     if more > 0 {
-        out += &format!(" … ({more} more character{})", if more == 1 { "" } else { "s" });
+        out += &format!(" … ({})", plural(more, "more character"));
     }
     out
 }
@@ -87,11 +89,6 @@ pub fn markdown(text: &str) -> String {
     }
     // An address is not made into a link.
     out.replace("://", "\\://")
-}
-
-/// A count with a regular noun: `1 file`, `2 files`.
-pub fn plural(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 #[cfg(test)]

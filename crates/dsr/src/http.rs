@@ -1,7 +1,7 @@
 //! The part of HTTP that serving a book to one reader on the same machine needs.
 
 use std::io::{self, BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
+use std::net::{Ipv6Addr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -15,8 +15,8 @@ pub struct Request {
     pub method: String,
     /// Path and query as sent.
     pub url: String,
-    /// Did the `Host` header name this machine? A page elsewhere whose name was pointed here does not (DNS rebinding).
-    pub local: bool,
+    /// The `Host` header in lower case, without its port. `None` if it is missing or malformed.
+    pub host: Option<String>,
 }
 
 impl Request {
@@ -62,36 +62,37 @@ pub fn read(conn: &TcpStream) -> io::Result<Request> {
 }
 
 fn parse(mut head: impl BufRead) -> io::Result<Request> {
-    let (mut first, mut line, mut local) = (String::new(), String::new(), false);
+    let (mut first, mut line, mut host) = (String::new(), String::new(), None);
     head.read_line(&mut first)?;
     loop {
         line.clear();
         if head.read_line(&mut line)? == 0 || line.trim().is_empty() {
             break;
         }
-        if let Some((name, host)) = line.split_once(':')
+        if let Some((name, value)) = line.split_once(':')
             && name.eq_ignore_ascii_case("host")
         {
-            local = is_local(host.trim());
+            host = host_name(value.trim());
         }
     }
     let mut words = first.split_whitespace();
     let mut word = || words.next().unwrap_or("").to_string();
-    Ok(Request { method: word(), url: word(), local })
+    Ok(Request { method: word(), url: word(), host })
 }
 
-fn is_local(host: &str) -> bool {
-    ["localhost", "127.0.0.1", "[::1]"].iter().any(|name| {
-        let rest = host
-            .get(..name.len())
-            .filter(|h| h.eq_ignore_ascii_case(name))
-            .map(|_| &host[name.len()..]);
-        rest.is_some_and(|r| {
-            r.is_empty()
-                || r.strip_prefix(':')
-                    .is_some_and(|p| p.bytes().all(|b| b.is_ascii_digit()))
-        })
-    })
+/// The lower-case host in `host` or `host:port`, if it is a DNS name or an IP address.
+pub(crate) fn host_name(authority: &str) -> Option<String> {
+    let host = match authority.rsplit_once(':') {
+        Some((host, port)) if port.bytes().all(|b| b.is_ascii_digit()) => host,
+        _ => authority,
+    };
+    let valid = match host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
+        Some(address) => address.parse::<Ipv6Addr>().is_ok(),
+        None => {
+            (1..=253).contains(&host.len()) && host.bytes().all(|b| b.is_ascii_alphanumeric() || b"-._".contains(&b))
+        }
+    };
+    valid.then(|| host.to_ascii_lowercase())
 }
 
 /// Sends an answer and ends the connection.
@@ -238,27 +239,13 @@ mod tests {
     }
 
     #[test]
-    fn only_loopback_names_are_local() {
-        for host in ["localhost", "LOCALHOST:3000", "127.0.0.1:3000", "[::1]:3000", "[::1]"] {
-            assert!(is_local(host), "{host}");
-        }
-        for host in [
-            "",
-            "evil.example",
-            "localhost.evil.example",
-            "127.0.0.1.evil.example",
-            "localhost:3000.evil.example",
-            "é",
-        ] {
-            assert!(!is_local(host), "{host}");
-        }
-    }
-
-    #[test]
     fn a_request_is_read_whatever_follows() {
         let r = parse(&b"GET /x HTTP/1.1\r\nhost: localhost:1\r\nA: b\r\n\r\nbody"[..]).unwrap();
-        assert_eq!(r, Request { method: "GET".into(), url: "/x".into(), local: true });
-        assert!(!parse(&b"GET /x HTTP/1.1\r\n\r\n"[..]).unwrap().local);
+        assert_eq!(
+            r,
+            Request { method: "GET".into(), url: "/x".into(), host: Some("localhost".into()) }
+        );
+        assert!(parse(&b"GET /x HTTP/1.1\r\n\r\n"[..]).unwrap().host.is_none());
         assert_eq!(parse(&b""[..]).unwrap().method, "");
     }
 }

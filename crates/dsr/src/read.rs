@@ -10,13 +10,13 @@ use std::path::Path;
 ///
 /// # Errors
 /// When the folder has no book, or no port can be had.
-pub fn read(folder: &Path, port: Option<u16>, open: bool) -> Result<()> {
+pub fn read(folder: &Path, options: &server::Options, open: bool) -> Result<()> {
     let book = folder.join("book");
     let missing = format!("{} has no index.html; run `dsr update` to restore it", book.display());
     if !book.join("index.html").is_file() {
         return Err(Error::other(missing));
     }
-    let listener = server::listen(port)?;
+    let listener = server::listen(options.port)?;
     let address = listener.local_addr()?;
     // Where `cargo learn` looks for a page. Without this note it tries the usual port only.
     let target = folder.join("target");
@@ -26,7 +26,7 @@ pub fn read(folder: &Path, port: Option<u16>, open: bool) -> Result<()> {
     if open {
         server::open_browser(&url);
     }
-    server::accept(&listener, move |request| match request.path() {
+    server::accept(&listener, &options.allowed_hosts, move |request| match request.path() {
         STATE => Reply::new("200 OK", "application/json", r#"{"book":"built"}"#),
         _ => server::file(&book, request).unwrap_or_else(|| Reply::plain("503 Service Unavailable", &missing)),
     });

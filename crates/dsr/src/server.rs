@@ -4,17 +4,41 @@ use crate::http::{self, Reply, Request, Target};
 use std::io::{Error, ErrorKind, Result};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
-use std::process::{Command, Stdio};
 use std::sync::Arc;
 
 /// Where a book is served unless `--port` says otherwise.
 pub const PORT: u16 = 3000;
 
-/// How many ports after [`PORT`] are tried.
-const TRIES: u16 = 20;
+/// The last port to try. Hyper-V reserves ports in blocks of 100, often several in a row.
+const LAST_PORT: u16 = 4999;
+
+const LOOPBACK_HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
+
+/// The URL of `origin.js`, which is added to pages requested through a loopback name other than 127.0.0.1.
+const ORIGIN_SCRIPT: &str = "/__book/origin.js";
 
 /// Connections at once; a reader's browser needs six and one more for each open page.
 const CONNECTIONS: usize = 200;
+
+/// Command-line options shared by `dsr read` and `cargo book`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
+pub struct Options {
+    /// Port on 127.0.0.1; 0 picks a free one [default: 3000, or the next free one]
+    #[arg(long, value_name = "N", value_parser = port, allow_negative_numbers = true)]
+    pub port: Option<u16>,
+    /// Also accept requests forwarded under this host name, as in a cloud dev container (repeatable)
+    #[arg(long = "allow-host", value_name = "HOST", value_parser = allowed_host)]
+    pub allowed_hosts: Vec<String>,
+}
+
+/// Parses a host name, or a URL pasted from the address bar.
+fn allowed_host(text: &str) -> std::result::Result<String, &'static str> {
+    let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
+    rest.split('/')
+        .next()
+        .and_then(http::host_name)
+        .ok_or("expected one host name of at most 253 characters, without wildcards, such as book.example.com")
+}
 
 /// A port as somebody typed it.
 ///
@@ -32,46 +56,74 @@ pub fn port(text: &str) -> std::result::Result<u16, String> {
 /// # Errors
 /// Which port is taken, and what to do.
 pub fn listen(port: Option<u16>) -> Result<TcpListener> {
-    let on = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    listen_with(port, |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)))
+}
+
+fn listen_with<T>(port: Option<u16>, bind: impl Fn(u16) -> Result<T>) -> Result<T> {
     let refused = |port: u16, e: Error| {
         Error::other(match e.kind() {
             ErrorKind::AddrInUse => format!(
                 "port {port} is taken by another program: choose a different port with --port, or omit --port to use the next free one"
             ),
             ErrorKind::PermissionDenied => {
-                format!("port {port} is reserved by the system: choose a port of 1024 or higher")
+                format!(
+                    "port {port} is reserved by the system: choose a different port with --port, or omit --port to use the next free one"
+                )
             }
             _ => format!("cannot listen on port {port}: {e}"),
         })
     };
     if let Some(port) = port {
-        return on(port).map_err(|e| refused(port, e));
+        return bind(port).map_err(|e| refused(port, e));
     }
-    for port in PORT..=PORT + TRIES {
-        match on(port) {
+    let mut reserved = false;
+    for port in PORT..=LAST_PORT {
+        match bind(port) {
             Ok(listener) => {
                 if port != PORT {
-                    println!(
-                        "Port {PORT} is taken; using {port}.\n\
-                         Your browser stores your answers separately for each address, so anything you entered at http://127.0.0.1:{PORT} is still saved but will not appear here. \
-                         To get back to those answers, stop the program using port {PORT} (possibly another `cargo book` or `dsr read`) and run this command again."
-                    );
+                    println!("{}", fallback_notice(port, reserved));
                 }
                 return Ok(listener);
             }
             Err(e) if e.kind() == ErrorKind::AddrInUse => {}
+            // Windows reports a reserved port as "permission denied".
+            Err(e) if e.kind() == ErrorKind::PermissionDenied => reserved |= port == PORT,
             Err(e) => return Err(refused(port, e)),
         }
     }
     Err(Error::other(format!(
-        "ports {PORT} to {} are all taken: choose a different port with --port",
-        PORT + TRIES
+        "ports {PORT} to {LAST_PORT} are all taken or reserved: choose a different port with --port"
     )))
 }
 
+fn fallback_notice(port: u16, reserved: bool) -> String {
+    let (state, remedy) = if reserved {
+        (
+            "reserved by the system",
+            "free the port (on Windows, a restart usually changes which ports are reserved)",
+        )
+    } else {
+        (
+            "taken",
+            "stop the program using that port (possibly another `cargo book` or `dsr read`)",
+        )
+    };
+    format!(
+        "Port {PORT} is {state}; using {port}.\n\
+         Your browser stores your answers separately for each address, so anything you entered at \
+         http://127.0.0.1:{PORT} is still saved but will not appear here. \
+         To get back to those answers, {remedy} and run this command again."
+    )
+}
+
 /// Answers connections for ever, each on a thread of its own. `reply` hears only of requests that this machine makes to read.
-pub fn accept(listener: &TcpListener, reply: impl Fn(&Request) -> Reply + Send + Sync + 'static) {
-    let reply = Arc::new(reply);
+pub fn accept(
+    listener: &TcpListener,
+    allowed_hosts: &[String],
+    reply: impl Fn(&Request) -> Reply + Send + Sync + 'static,
+) {
+    let allowed_hosts = allowed_hosts.to_vec();
+    let reply = Arc::new(move |request: &Request| route(request, &allowed_hosts, &reply));
     for conn in listener.incoming().flatten() {
         // Each connection holds it once.
         if Arc::strong_count(&reply) <= CONNECTIONS {
@@ -84,21 +136,50 @@ pub fn accept(listener: &TcpListener, reply: impl Fn(&Request) -> Reply + Send +
 
 fn answer(conn: &TcpStream, reply: &impl Fn(&Request) -> Reply) -> Result<()> {
     let request = http::read(conn)?;
-    let reply = if !request.local {
-        Reply::plain(
-            "403 Forbidden",
-            "This book is only available from the machine that serves it, at 127.0.0.1 or localhost.\n",
-        )
-    } else if matches!(request.method.as_str(), "GET" | "HEAD") {
-        reply(&request)
-    } else {
-        let refusal = Reply::plain(
+    http::send(conn, request.method == "HEAD", &reply(&request))
+}
+
+fn route(request: &Request, allowed_hosts: &[String], handler: impl Fn(&Request) -> Reply) -> Reply {
+    let Some(host) = request.host.as_deref() else {
+        return Reply::plain("403 Forbidden", "The request has no valid Host header.\n");
+    };
+    let loopback = LOOPBACK_HOSTS.contains(&host);
+    // Prevents DNS rebinding, where another site points its own name at this machine.
+    if !loopback && !allowed_hosts.iter().any(|allowed| allowed == host) {
+        let message = format!(
+            "This book is only available from the machine that serves it, at 127.0.0.1 or localhost.\n\
+             If you forwarded the port yourself, as in a cloud dev container, restart `dsr read` or `cargo book` \
+             with --allow-host {host}\n"
+        );
+        return Reply::plain("403 Forbidden", &message);
+    }
+    if !matches!(request.method.as_str(), "GET" | "HEAD") {
+        let reply = Reply::plain(
             "405 Method Not Allowed",
             "This server only accepts GET and HEAD requests.\n",
         );
-        Reply { headers: "Allow: GET, HEAD\r\n".into(), ..refusal }
-    };
-    http::send(conn, request.method == "HEAD", &reply)
+        return Reply { headers: "Allow: GET, HEAD\r\n".into(), ..reply };
+    }
+    if request.path() == ORIGIN_SCRIPT {
+        return Reply::new("200 OK", "text/javascript; charset=utf-8", include_str!("origin.js"));
+    }
+    let mut reply = handler(request);
+    if loopback && host != "127.0.0.1" && reply.kind.starts_with("text/html") {
+        let head = format!("<head><script src=\"{ORIGIN_SCRIPT}\"></script>");
+        reply.body = String::from_utf8_lossy(&reply.body).replacen("<head>", &head, 1).into();
+    }
+    reply
+}
+
+/// Adds the trailing slash and keeps the query. Empty segments are dropped because `//name` would mean another host.
+fn folder_location(request: &Request) -> String {
+    let path = request.path();
+    let segments: String = path
+        .split('/')
+        .filter(|s| !s.is_empty())
+        .flat_map(|s| [s, "/"])
+        .collect();
+    format!("/{segments}{}", &request.url[path.len()..]).replace(char::is_control, "")
 }
 
 /// What the book in a folder has at an address, or its page for missing pages. `None` when there is no book.
@@ -106,7 +187,7 @@ pub fn file(book: &Path, request: &Request) -> Option<Reply> {
     let (status, file) = match http::resolve(book, &request.url) {
         Some(Target::File(file)) => ("200 OK", file),
         Some(Target::Folder) => {
-            let headers = format!("Location: {}/\r\n", request.path().replace(['\r', '\n'], ""));
+            let headers = format!("Location: {}\r\n", folder_location(request));
             return Some(Reply { headers, ..Reply::plain("301 Moved Permanently", "") });
         }
         None => ("404 Not Found", book.join("404.html")),
@@ -116,15 +197,8 @@ pub fn file(book: &Path, request: &Request) -> Option<Reply> {
 
 /// Opens an address in the reader's browser, or says that it could not.
 pub fn open_browser(url: &str) {
-    let (program, args): (&str, &[&str]) = match std::env::consts::OS {
-        "macos" => ("open", &[]),
-        "windows" => ("cmd", &["/C", "start", ""]),
-        _ => ("xdg-open", &[]),
-    };
-    let mut command = Command::new(program);
-    command.args(args).arg(url).stdout(Stdio::null()).stderr(Stdio::null());
-    if command.spawn().is_err() {
-        println!("Could not start a browser. Open {url} manually.");
+    if let Err(error) = crate::browse::open(url) {
+        eprintln!("warning: {error}");
     }
 }
 
@@ -132,13 +206,93 @@ pub fn open_browser(url: &str) {
 mod tests {
     use super::*;
 
+    fn get(host: &str, url: &str) -> Request {
+        Request { method: "GET".into(), url: url.into(), host: http::host_name(host) }
+    }
+
+    fn page(host: &str, allowed: &[String]) -> (&'static str, String) {
+        let reply = route(&get(host, "/"), allowed, |_| {
+            Reply::new("200 OK", "text/html", "<head>")
+        });
+        (reply.status, String::from_utf8(reply.body).unwrap())
+    }
+
     #[test]
-    fn a_taken_port_is_named_when_asked_for_and_passed_over_when_not() {
-        let first = listen(None).unwrap();
-        let second = listen(None).unwrap();
-        let (a, b) = (first.local_addr().unwrap().port(), second.local_addr().unwrap().port());
-        assert!(a >= PORT && b > a && b <= PORT + TRIES, "{a} {b}");
-        let e = listen(Some(a)).unwrap_err().to_string();
-        assert!(e.contains(&format!("port {a} is taken")), "{e}");
+    fn an_explicit_port_that_is_taken_is_an_error() {
+        let taken = listen(Some(0)).unwrap();
+        let port = taken.local_addr().unwrap().port();
+        let error = listen(Some(port)).unwrap_err().to_string();
+        assert!(error.contains(&format!("port {port} is taken")), "{error}");
+    }
+
+    #[test]
+    fn taken_and_reserved_ports_are_skipped() {
+        let bind = |port| match port {
+            2919..=3218 => Err(ErrorKind::PermissionDenied.into()),
+            3219 => Err(ErrorKind::AddrInUse.into()),
+            _ => Ok(port),
+        };
+        assert_eq!(listen_with(None, Ok).unwrap(), 3000);
+        assert_eq!(listen_with(None, bind).unwrap(), 3220);
+        for result in [listen_with(Some(3000), bind), listen_with(None, |_| bind(3000))] {
+            let error = result.unwrap_err().to_string();
+            assert!(error.contains("reserved") && error.contains("--port"), "{error}");
+        }
+    }
+
+    #[test]
+    fn only_loopback_and_allowed_hosts_are_served() {
+        let allowed = [allowed_host("https://Dev.example:8443/designs/").unwrap()];
+        for host in [
+            "localhost",
+            "LOCALHOST:3000",
+            "127.0.0.1:3000",
+            "[::1]:3000",
+            "[::1]",
+            "dev.example",
+        ] {
+            assert_eq!(page(host, &allowed).0, "200 OK", "{host}");
+        }
+        for host in [
+            "",
+            "é",
+            "a.dev.example",
+            "localhost.example",
+            "127.0.0.1.example",
+            "localhost:3000.example",
+        ] {
+            assert_eq!(page(host, &allowed).0, "403 Forbidden", "{host}");
+        }
+        assert!(page("dev.example:443", &[]).1.ends_with("--allow-host dev.example\n"));
+        for bad in ["", "*", "*.example", "a,b", "https://"] {
+            assert!(allowed_host(bad).is_err(), "{bad}");
+        }
+    }
+
+    #[test]
+    fn only_loopback_aliases_get_the_origin_script() {
+        let allowed = ["dev.example".into()];
+        for (host, expected) in [
+            ("localhost:1", true),
+            ("[::1]", true),
+            ("127.0.0.1", false),
+            ("dev.example", false),
+        ] {
+            assert_eq!(page(host, &allowed).1.contains(ORIGIN_SCRIPT), expected, "{host}");
+        }
+    }
+
+    #[test]
+    fn folder_redirects_stay_on_this_host_and_keep_the_query() {
+        let book = tempfile::tempdir().unwrap();
+        std::fs::create_dir_all(book.path().join("designs/01")).unwrap();
+        for (url, location) in [
+            ("//designs/01", "/designs/01/"),
+            ("///designs//01", "/designs/01/"),
+            ("/designs/01?seed=2", "/designs/01/?seed=2"),
+        ] {
+            let reply = file(book.path(), &get("localhost", url)).unwrap();
+            assert_eq!(reply.headers, format!("Location: {location}\r\n"));
+        }
     }
 }

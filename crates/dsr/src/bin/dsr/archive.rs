@@ -1,12 +1,13 @@
 //! Files by name, as a zip holds them: a release, a bundle, or what `cargo learn export` packed.
 
 use anyhow::{Context, Result, bail, ensure};
-use rawzip::time::UtcDateTime;
-use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchive, ZipArchiveWriter};
+use dsr::zip::Compression;
+use rawzip::{CompressionMethod, ZipArchive};
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{Read, Write};
+use std::io::Read;
 use std::path::Path;
+use walkdir::WalkDir;
 
 /// What each file holds, by its path below a folder, with `/` between the parts.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
@@ -93,16 +94,8 @@ fn without_common_folder(files: Files) -> Files {
 
 /// A zip of these files in one folder. The same files give the same bytes.
 pub(crate) fn zip(folder: &str, files: &Files) -> Result<Vec<u8>> {
-    let mut zip = ZipArchiveWriter::new(Vec::new());
-    let first_day = UtcDateTime::from_components(1980, 1, 1, 0, 0, 0, 0).context("invalid zip timestamp")?;
-    for (name, held) in files {
-        let name = format!("{folder}/{name}");
-        let file = zip.new_file(&name).compression_method(CompressionMethod::DEFLATE);
-        let (mut inside, _) = file.last_modified(first_day).unix_permissions(0o100_644).start()?;
-        inside.write_all(&miniz_oxide::deflate::compress_to_vec(held, 6))?;
-        inside.finish(DataDescriptorOutput::new(rawzip::crc32(held), held.len() as u64))?;
-    }
-    Ok(zip.finish()?)
+    let entries = files.iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes));
+    dsr::zip::write(entries, Compression::Deflated, None)
 }
 
 /// The names of the files below a folder, as seen from `root`. Links to folders are not followed: they could lead in a circle.
@@ -112,13 +105,11 @@ pub(crate) fn names_below(root: &Path, folder: &str) -> Result<Vec<String>> {
     if !path.is_dir() {
         return Ok(names);
     }
-    for entry in fs::read_dir(&path).with_context(|| format!("cannot list the files in {}", path.display()))? {
-        let entry = entry?;
-        let name = format!("{folder}/{}", entry.file_name().to_string_lossy());
-        if entry.file_type()?.is_dir() {
-            names.extend(names_below(root, &name)?);
-        } else if entry.path().is_file() {
-            names.push(name);
+    for entry in WalkDir::new(&path) {
+        let entry = entry.with_context(|| format!("cannot list the files in {}", path.display()))?;
+        if entry.path().is_file() {
+            let name = entry.path().strip_prefix(root)?.to_string_lossy();
+            names.push(name.replace(std::path::MAIN_SEPARATOR, "/"));
         }
     }
     names.sort();

@@ -215,7 +215,9 @@ fn rename(from: &Path, to: &Path) -> io::Result<()> {
 
 /// Makes the names in a folder and below it last through a power cut, where the system lets a folder be flushed.
 fn flush_folders(folder: &Path) {
-    let below = fs::read_dir(folder).into_iter().flatten().flatten().map(|e| e.path());
-    below.filter(|path| path.is_dir()).for_each(|path| flush_folders(&path));
-    let _ = File::open(folder).and_then(|f| f.sync_all());
+    for entry in walkdir::WalkDir::new(folder).into_iter().flatten() {
+        if entry.file_type().is_dir() {
+            dsr::atomic::sync_folder(entry.path());
+        }
+    }
 }

@@ -29,10 +29,8 @@ impl Folder {
         // Without `..`, which would lead upwards through the wrong folders. Windows takes it out itself, and would add a prefix.
         let real = fs::canonicalize(place).ok().filter(|_| cfg!(unix));
         let place = real.map_or_else(|| std::path::absolute(place), Ok)?;
-        let marks = [LIST, ".dsr/next", "crates/learn/Cargo.toml"];
-        let is_one = |f: &&Path| marks.iter().any(|mark| f.join(mark).exists());
-        match place.ancestors().find(is_one).filter(|_| place.is_dir()) {
-            Some(folder) => Ok(Folder(folder.to_owned())),
+        match dsr::root::above(&place).filter(|_| place.is_dir()) {
+            Some(folder) => Ok(Folder(folder)),
             None => bail!(
                 "{} is not a workbook folder; change to your workbook folder, or create one with `dsr new my-workbook`",
                 place.display()
@@ -108,12 +106,9 @@ pub(crate) fn write(path: &Path, held: &[u8], lasting: bool) -> io::Result<()> {
 
 /// Writes a file in one step: it is as it was, or whole.
 pub(crate) fn write_whole(path: &Path, held: &[u8]) -> Result<()> {
-    let beside = path.with_file_name(".dsr-new.tmp");
-    let done = write(&beside, held, true).and_then(|()| fs::rename(&beside, path));
-    done.map_err(|e| {
-        let _ = fs::remove_file(&beside);
-        not_written(path, &e)
-    })
+    fs::create_dir_all(path.parent().unwrap_or(path))
+        .and_then(|()| dsr::atomic::write(path, held))
+        .map_err(|e| not_written(path, &e))
 }
 
 /// Why something cannot be written, and what helps.

@@ -14,7 +14,10 @@ use std::path::Path;
 const FIRST: Version = Version([0, 1, 0]);
 
 pub(crate) fn import(folder: &Folder, from: &Path) -> Result<String> {
-    if from.extension().is_some_and(|end| end == "toml") {
+    if [".toml", ".toml.txt"]
+        .iter()
+        .any(|suffix| from.to_string_lossy().to_lowercase().ends_with(suffix))
+    {
         bail!(
             "{} is a single file, not an export. To import a worksheet, run `cargo learn worksheet 01 --import FILE`, replacing 01 with the design's number",
             from.display()

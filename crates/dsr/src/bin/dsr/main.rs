@@ -5,18 +5,20 @@
 mod archive;
 mod bundle;
 mod change;
+mod cli;
 mod folder;
 mod import;
-mod line;
 mod news;
 mod release;
 
 use anyhow::{Result, bail};
+use clap::Parser;
+use cli::Command;
 use folder::{Folder, OWN};
 use release::{LIST, Release};
 use std::fs;
 use std::io::{IsTerminal, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
@@ -33,26 +35,21 @@ fn run() -> Result<()> {
     if std::env::args_os().nth(1).is_some_and(|word| word == "learn") {
         bail!("to start the exercises, run `cargo learn` in your workbook folder");
     }
-    let matches = line::command().get_matches();
-    let (verb, m) = matches.subcommand().expect("clap asks for one");
-    let path = |name: &str| m.get_one::<PathBuf>(name).map(PathBuf::as_path);
-    let given = |name: &str| path(name).unwrap_or(Path::new("."));
-    match verb {
-        "new" => say(&new(given("folder"), &Release::open(path("from"))?)?),
-        "update" => update(&Folder::find(given("folder"))?, path("from"))?,
-        "bundle" => say(&bundle::bundle(Release::open(path("from"))?, given("file"))?),
-        "import" => {
+    match Command::parse() {
+        Command::New { folder, source } => say(&new(&folder, &Release::open(source.from.as_deref())?)?),
+        Command::Update { folder, source } => update(&Folder::find(&folder)?, source.from.as_deref())?,
+        Command::Bundle { file, source } => say(&bundle::bundle(Release::open(source.from.as_deref())?, &file)?),
+        Command::Import { answers } => {
             let folder = Folder::above(Path::new("."))?;
             settle(&folder)?;
-            say(&import::import(&folder, given("answers"))?);
+            say(&import::import(&folder, &answers)?);
         }
-        "read" => {
-            let folder = Folder::find(given("folder"))?;
+        Command::Read { folder, server, no_open } => {
+            let folder = Folder::find(&folder)?;
             settle(&folder)?;
-            let open = !m.get_flag("no-open") && std::io::stdout().is_terminal();
-            dsr::read::read(&folder.0, m.get_one("port").copied(), open)?;
+            let open = !no_open && std::io::stdout().is_terminal();
+            dsr::read::read(&folder.0, &server, open)?;
         }
-        other => unreachable!("clap knows no command {other}"),
     }
     Ok(())
 }
@@ -124,7 +121,7 @@ fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
         return Ok(());
     } else if has > offered {
         bail!(
-            "this folder is on release {has}, which is newer than {offered}; nothing was changed. Install the latest dsr"
+            "this folder is on release {has}, which is newer than {offered}; nothing was changed. Stop `dsr read` if it is running, then install the latest dsr"
         );
     } else if is_other {
         bail!(
@@ -142,7 +139,7 @@ fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
         ));
     } else if !finished {
         say(&format!(
-            "This folder is already on release {has}. To get a newer release, install the latest dsr the same way you installed this one, then run `dsr update` again.\n"
+            "This folder is already on release {has}. To get a newer release, stop `dsr read` if it is running, install the latest dsr the same way you installed this one, then run `dsr update` again.\n"
         ));
     }
     Ok(())
