@@ -1,22 +1,30 @@
 // What every check shares: a browser with a fresh profile that reaches nothing but the book, and the list of its pages.
 import puppeteer from 'puppeteer-core';
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { serve } from './serve.mjs';
 
+/** A name for this machine that, unlike 127.0.0.1, browsers do not treat as a secure origin. */
+export const INSECURE_HOST = 'room.test';
+
 const FLAGS = ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run',
   '--disable-background-networking', '--disable-component-update', '--disable-sync',
   // Nothing but this machine has an address.
-  '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
+  `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`];
 
 /** How long the browser may take, in ms. Only what hangs comes near: on a busy machine, the whole book on one page can load for many seconds. */
 export const PATIENCE = { timeout: 180_000, protocolTimeout: 600_000 };
 
 /** Starts Chromium ($CHROMIUM or /usr/bin/chromium), runs `work`, stops it, and removes its profile. */
-export async function withBrowser(work) {
+export async function withBrowser(work, { downloads = '' } = {}) {
   const profile = mkdtempSync(join(tmpdir(), 'book-browser-'));
+  if (downloads) {
+    // Set as a preference, because Puppeteer's download option also turns off Chromium's blocking of insecure downloads.
+    mkdirSync(join(profile, 'Default'));
+    writeFileSync(join(profile, 'Default/Preferences'), JSON.stringify({ download: { default_directory: downloads } }));
+  }
   const browser = await puppeteer.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: FLAGS, userDataDir: profile, headless: true, ...PATIENCE });
   try {
     return await work(browser);

@@ -2,36 +2,28 @@
 // node live.mjs FOLDER [PICTURES]: one block of the day in `cargo room`, with eight browsers: the instructor, the wall, and six phones, of
 // which one is Firefox where there is one. The server is killed on the way. With PICTURES, what each saw is saved into that folder.
 import puppeteer from 'puppeteer-core';
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { violations } from './axe.mjs';
 import { PATIENCE, verdict, withBrowser } from './browser.mjs';
+import { startRoom } from './room-server.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
 
 const [book, pictures] = process.argv.slice(2);
 const { check, done } = verdict('live');
 const scratch = mkdtempSync(join(tmpdir(), 'room-'));
-const program = resolve(process.env.CARGO_TARGET_DIR ?? 'target', 'debug/room');
 const DESIGN = '09-lease-service';
 const NAMES = ['<img src=x onerror="document.title=1">', 'W'.repeat(10_000), 'مريم \u202e李雷', '', 'Z\u0351\u0352\u0357\u0350\u0351\u0352', 'in Firefox'];
 /** The phones differ about the first question, and agree about the others. */
 const FIRST = [[200, 400], [20, 40], [100, 200], [600, 1200], [5, 6], [200, 400]];
 const NEAR = [[40, 60], [12, 24], [15, 30], [15, 25], [15, 30]];
 
-/** Starts the room, and gives the three addresses that it prints. @param {string} port */
-async function start(port) {
-  const child = spawn(program, ['--port', port, '--book', book, '--file', join(scratch, 'room.sqlite')], { stdio: ['ignore', 'pipe', 'inherit'] });
-  let said = '';
-  await new Promise((ready, failed) => {
-    child.stdout.on('data', text => (said += text).includes('Ctrl-C') && ready(0));
-    child.on('exit', () => failed(new Error('the room did not start')));
-  });
-  return { child, addresses: said.match(/http:\S+/g) ?? [] };
-}
+/** @param {string} port */
+const start = port => startRoom(['--port', port, '--book', book, '--file', join(scratch, 'room.sqlite')]);
 
 /** Waits for words in an element, and for as long as a simulator may take to compile. @param {Page} page @param {string} selector @param {string} words */
 const shows = (page, selector, words) => page.waitForFunction((selector, words) => /** @type {HTMLElement?} */ (document.querySelector(selector))?.innerText.includes(words),

@@ -21,13 +21,16 @@
     return text.replace(/\r\n?/g, '\n');
   }
 
-  /** Hands a text to the reader as a file. @param {string} name @param {string} text @param {string} type */
+  /** Downloads a text file and returns the name it was given. @param {string} name @param {string} text @param {string} type */
   function save(name, text, type) {
+    // Over plain HTTP, as in a classroom, Chrome blocks downloads unless their extension is on a short list.
+    if (!isSecureContext) [name, type] = [`${name}.txt`, 'text/plain'];
     const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob([text], { type })), download: name });
     document.body.append(link);
     link.click();
     link.remove();
-    setTimeout(() => URL.revokeObjectURL(link.href), 10000);
+    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+    return name;
   }
 
   /** A text as TOML writes it. @param {string} text */

@@ -4,7 +4,7 @@
   const { store } = window.dsr;
   const SCHEMA = 1;
   /** @param {unknown} x @returns {x is [number, number]} */
-  const pair = x => Array.isArray(x) && x.length === 2 && x.every(n => typeof n === 'number' && Number.isFinite(n) && n > 0) && x[0] <= x[1];
+  const pair = x => Array.isArray(x) && x.length === 2 && x.every(n => typeof n === 'number' && Number.isFinite(n) && n >= 0) && x[0] <= x[1];
   const date = (/** @type {unknown} */ x) => (typeof x === 'string' && !Number.isNaN(Date.parse(x)) ? x : null);
   const day = (/** @type {string} */ text) => new Date(text).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
 

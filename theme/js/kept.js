@@ -150,7 +150,7 @@
   };
   const file = make('input');
   file.type = 'file';
-  file.accept = '.json,application/json,text/plain';
+  file.accept = '.json,.txt,application/json,text/plain';
   file.hidden = true;
 
   function show() {
@@ -189,8 +189,8 @@
   function save() {
     const kept = Object.fromEntries(store.keys().map(key => [key, store.get(key)]));
     const text = JSON.stringify({ book: BOOK, schema: SCHEMA, saved: new Date().toISOString(), kept }, null, 1) + '\n';
-    files.save(`${BOOK}.json`, text, 'application/json');
-    say([`Saved as ${BOOK}.json. To use it in another browser, open this page there and press “Import a backup”.`]);
+    const name = files.save(`${BOOK}.json`, text, 'application/json');
+    say([`Saved as ${name}. To use it in another browser, open this page there and press “Import a backup”.`]);
   }
 
   // Forgetting asks first, and says what would go.

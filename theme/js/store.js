@@ -104,6 +104,18 @@
     return navigator.vendor.startsWith('Apple') ? ' Safari deletes a site’s data if you use the browser for seven days without visiting the site. Save your answers as worksheet.toml now, and open that file here if you ever find the form empty.' : '';
   }
 
+  // A page in the back/forward cache can miss storage events. Replay them, or its next save would overwrite newer work.
+  addEventListener('pagehide', ({ persisted }) => {
+    if (!persisted) return;
+    const before = new Map(store.keys().map(key => [key, store.get(key)]));
+    addEventListener('pageshow', () => {
+      for (const key of new Set([...before.keys(), ...store.keys()])) {
+        const [oldValue, newValue] = [before.get(key) ?? null, store.get(key)];
+        if (oldValue !== newValue) dispatchEvent(new StorageEvent('storage', { key, oldValue, newValue }));
+      }
+    }, { once: true });
+  });
+
   // A book opened from disk: in Firefox each page has a storage of its own, and assets/kept.html has the one that all share. What
   // differs is settled when a page opens; from then on each tells the other what is new, as two tabs do.
   const root = document.documentElement.dataset.root;

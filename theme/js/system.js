@@ -59,7 +59,7 @@
     other = make('select', { onchange: () => this.#judge() });
     seed = make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9, onchange: () => this.#judge() });
     area = make('textarea', { ariaLabel: 'System description as text', spellcheck: false, autocapitalize: 'off', oninput: () => this.#write(this.area.value, this.area) });
-    file = make('input', { type: 'file', accept: '.toml,text/plain', hidden: true, onchange: () => this.#bring() });
+    file = make('input', { type: 'file', accept: '.toml,.txt,text/plain', hidden: true, onchange: () => this.#bring() });
     undo = link('Undo', () => this.#travel(this.earlier, this.later));
     redo = link('Redo', () => this.#travel(this.later, this.earlier));
     discard = link('Delete', event => event.detail > 1 || this.#delete());
@@ -167,7 +167,8 @@
       return this.#then(async () => {
         Object.assign(this, { key, text: this.area.value = this.#textOf(key), earlier: [], later: [], hand: undefined, follows: false });
         this.said.textContent = this.other.value = '';
-        if (this.deleted.delete(key)) this.#keep(this.text, key);
+        // Retrying a failed save also brings back its warning.
+        if (this.deleted.delete(key) || (key.startsWith(KEY) && store.trouble())) this.#keep(this.text, key);
         if (key.startsWith(KEY)) store.set('dsr.last-system', key);
         this.form.clear();
         this.#stop('');

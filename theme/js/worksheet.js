@@ -28,7 +28,8 @@
     if (doubt) return doubt.why;
     const [low, high] = read.map(({ value }) => value);
     const share = q.scale === 'share';
-    if (low <= 0 || high <= 0) return 'both values must be greater than zero.';
+    if (share && Math.min(low, high) < 0) return 'a percentage cannot be negative.';
+    if (!share && Math.min(low, high) <= 0) return 'both values must be greater than zero.';
     if (low > high) return `the low value (${typed.said(low)}) is greater than the high value (${typed.said(high)}).`;
     if (share && high > 100) return 'a percentage cannot exceed 100%.';
     if (share && high - low > 40) return `this interval is ${typed.said(high - low)} percentage points wide, and the limit is 40. Narrow it to a prediction that could be wrong.`;
@@ -176,9 +177,9 @@
     save() {
       clearTimeout(this.saving);
       this.saving = null;
-      this.unsaved.clear();
       this.sheet.updated = new Date().toISOString();
       const trouble = store.set(this.key, JSON.stringify(this.sheet));
+      if (!trouble) this.unsaved.clear();
       this.kept.textContent = trouble ? `${trouble}. Your answers will be lost when you leave this page, so save them as worksheet.toml.` : 'Saved in this browser only.';
       this.kept.classList.toggle('trouble', trouble !== null);
     }
@@ -350,8 +351,8 @@
     }
 
     export() {
-      files.save('worksheet.toml', toToml(this.design, this.questions, this.sheet), 'text/plain');
-      this.say('Saved as worksheet.toml. Put it in ', make('code', {}, `exercises/${this.design}/`), ' to have it checked.');
+      const name = files.save('worksheet.toml', toToml(this.design, this.questions, this.sheet), 'text/plain');
+      this.say(`Saved as ${name}. Put it in `, make('code', {}, `exercises/${this.design}/`), ' to have it checked.');
     }
 
     async import() {
@@ -424,7 +425,8 @@
         answer.reason = word(`answers.${id}.reason`);
         answer.mechanism = word(`answers.${id}.mechanism`);
         const first = interval(`answers.${id}.first`).map(end => Number(end.replaceAll('_', '')));
-        if (first.length && !pair(first)) throw new Error(`answers.${id}.first must be [low, high], with both values greater than zero`);
+        const share = this.places.find(place => place.has(id)).get(id).scale === 'share';
+        if (first.length && !(pair(first) && (share || first[0] > 0))) throw new Error(`answers.${id}.first must be [low, high], with ${share ? 'neither value negative' : 'both values greater than zero'}`);
         const own = this.sheet.answers[id]?.first ?? [];
         kept ||= own.length > 0 && first.join() !== own.join();
         answer.first = own.length ? own : first;

@@ -1,20 +1,22 @@
 // @ts-check
 // What the room's three pages share: asking the room, following it, the clock, and the book's prompts.
+// The phone and instructor pages also load the book's typed.js and files.js, which define `window.dsr`.
 
 /**
  * @typedef {{ step: string, question?: string, number?: number }} Step
  * @typedef {{ answered: number, of: number, what: string, joined: number, seats: number }} Count
- * @typedef {{ id: string, axis: string, text: string, unit: string, interval: string?, reason: string?, result: { holds: boolean, words: string }? }} Question
+ * @typedef {{ id: string, axis: string, text: string, unit: string, percentage: boolean, interval: string?, reason: string?, result: { holds: boolean, words: string }? }} Question
  * @typedef {{ design: string, title: string, groups: boolean }} Home
+ * @typedef {{ id: number, name: string, removed: boolean, code?: string, label?: string?, first?: string? }} Entry
  * @typedef {object} View
  * @property {string} version
  * @property {{ folder: string, number: string, title: string, step: string }} design
  * @property {Step} at
  * @property {boolean} groups
  * @property {{ left: number, runs: boolean }?} clock
- * @property {{ name: string, group: { of: string, code: string }?, questions: Question[], longest: number, committed: boolean, late: boolean, letter: string?, home: Home[] }} phone
+ * @property {{ name: string, code: string, removed: boolean, reopened: boolean, group: { of: string, code: string }?, questions: Question[], longest: number, committed: boolean, late: boolean, letter: string?, home: Home[] }} phone
  * @property {{ count: Count, address: string, code: string?, scan: string?, board: string? }} wall
- * @property {{ count: Count, designs: { folder: string, title: string }[], questions: { id: string, text: string, differ: string, truth: string?, prompt: number? }[], names: boolean, late: { sheets: number, counted: boolean }, wall: string }} lead
+ * @property {{ count: Count, designs: { folder: string, title: string }[], questions: { id: string, text: string, differ: string, truth: string?, prompt: number? }[], names: boolean, late: { sheets: number, counted: boolean }, wall: string, people: Entry[], worksheets: Entry[] }} lead
  */
 
 /** @template {Element} [T=HTMLElement] @param {string} selector @returns {T} */
@@ -46,26 +48,41 @@ export function fill(element, shows, children) {
 /** @param {string} selector @param {string} text */
 export const say = (selector, text) => fill(one(selector), text, () => [text]);
 
-/** What the browser keeps; where it refuses to, it lasts as long as the page. @type {Map<string, string>} */
-const memory = new Map();
+/** Values that local storage rejected. The history entry carries them across a reload. @type {Map<string, string>} */
+const unsaved = new Map(history.state?.unsaved);
+
+function saveInHistory() {
+  try { history.replaceState({ unsaved: [...unsaved] }, ''); } catch { /* Safari rate-limits this; the next call catches up. */ }
+}
+
+/** Local storage, read afresh every time because another tab may have written to it. */
 export const kept = {
   /** @param {string} name */
   get(name) {
-    try { return JSON.parse(memory.get(name) ?? localStorage.getItem(`dsr.room.${name}`) ?? 'null'); } catch { return null; }
+    try { return JSON.parse(unsaved.get(name) ?? localStorage.getItem(`dsr.room.${name}`) ?? 'null'); } catch { return null; }
   },
   /** @param {string} name @param {unknown} value */
   set(name, value) {
-    memory.set(name, JSON.stringify(value));
-    try { localStorage.setItem(`dsr.room.${name}`, JSON.stringify(value)); } catch { /* it is in memory */ }
+    try {
+      localStorage.setItem(`dsr.room.${name}`, JSON.stringify(value));
+      if (unsaved.delete(name)) saveInHistory();
+    } catch {
+      unsaved.set(name, JSON.stringify(value));
+      saveInHistory();
+    }
+    document.querySelector('#no-storage')?.toggleAttribute('hidden', !unsaved.size);
   },
 };
 
-/** What stands behind the # of the address. It is taken out of there, where others could read it. */
+/** Returns the URL's fragment and removes it from the address bar, where others could read it. */
 export function fromAddress() {
   const key = location.hash.slice(1);
-  history.replaceState(null, '', location.pathname);
-  // Another code, scanned into the same tab, loads nothing by itself.
-  addEventListener('hashchange', () => location.reload());
+  history.replaceState(history.state, '', location.pathname);
+  // Scanning a code into the same tab starts a new history entry without loading the page.
+  addEventListener('hashchange', () => {
+    saveInHistory();
+    location.reload();
+  });
   return key;
 }
 
@@ -170,9 +187,5 @@ export const committed = ({ answered, of, what }) => `${answered} of ${of} ${of 
 /** "30 phones have joined". @param {Count} count */
 export const present = ({ joined, seats }) => (seats ? `${joined} of ${seats} ${seats === 1 ? 'seat' : 'seats'} taken` : joined === 1 ? '1 phone has joined' : `${joined} phones have joined`);
 
-/** Hands a text to the browser as a file. @param {string} name @param {string} text */
-export function save(name, text) {
-  const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
-  make('a', { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
+/** Downloads a text file and returns the name it was given. @type {(name: string, text: string) => string} */
+export const save = (name, text) => window.dsr.files.save(name, text, 'application/octet-stream');

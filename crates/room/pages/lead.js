@@ -37,9 +37,30 @@ function question(q) {
       q.prompt ? button(`prompt-of-${q.id}`, `Go to prompt ${q.prompt}`, { step: 'prompt', number: q.prompt }, false) : ''));
 }
 
+/** @param {'person' | 'worksheet'} kind @param {import('./common.js').Entry} entry */
+function row(kind, { id, name, removed, code, label, first }) {
+  const action = removed ? 'restore' : 'remove', verb = removed ? 'Restore' : 'Remove';
+  const onclick = () => ask(action, key, { [kind]: id }, true).then(() => say('#trouble', ''), complain);
+  const details = [removed && 'removed', code, label && `labelled ${label}`, first && `question 1: ${first}`].filter(Boolean).join(' · ');
+  return make('li', {}, make('span', {}, make('bdi', {}, name), ' ', make('span', { className: 'how' }, details)),
+    make('button', { id: `${kind}-${id}`, onclick, ariaLabel: `${verb} ${name}${kind === 'worksheet' ? '’s worksheet' : ''}` }, verb));
+}
+
+/** Polled separately from the view, so that a flood of rejections does not cause a flood of redraws. */
+async function watchRejections() {
+  for (;;) {
+    /** @type {{ count: number, latest: string, message: string }[]} */
+    const all = await ask('rejections', key);
+    one('#rejections').hidden = !all.length;
+    fill(one('#rejections ul'), all, () => all.map(({ count, latest, message }) => make('li', {}, `${message} (${count}×, last from `, make('bdi', {}, latest), ')')));
+    await new Promise(done => setTimeout(done, 2000));
+  }
+}
+
 /** @param {View} next */
 async function show(next) {
   if (!next.lead) return say('#trouble', 'This is not the instructor’s link. Open the link labelled “instructor” in the terminal.');
+  if (!view) watchRejections().catch(complain);
   view = next;
   const { lead, design, at, clock } = view, widest = lead.questions[0]?.id;
   one('#inside').hidden = false;
@@ -54,7 +75,9 @@ async function show(next) {
     Object.assign(button('step-intervals', 'Widest disagreement', { step: 'intervals', question: widest }, at.step === 'intervals'), { disabled: !widest }),
     ...['Exercise', 'Lab', 'Debrief'].map(step)]);
   say('#runs', clock && !clock.runs ? 'Resume the timer' : 'Pause the timer');
-  one('#runs').toggleAttribute('disabled', !clock);
+  for (const id of ['#runs', '#restart']) one(id).toggleAttribute('disabled', !clock);
+  fill(one('#people'), lead.people, () => lead.people.map(entry => row('person', entry)));
+  fill(one('#worksheets'), lead.worksheets, () => lead.worksheets.map(entry => row('worksheet', entry)));
   say('#count', `${present(lead.count)}. ${committed(lead.count)}.`);
   /** @type {HTMLInputElement} */ (one('#groups')).checked = view.groups;
   /** @type {HTMLInputElement} */ (one('#names')).checked = lead.names;
@@ -74,7 +97,11 @@ designs.addEventListener('change', () => order({ design: designs.value }));
 for (const name of ['groups', 'names', 'late']) one(`#${name}`).addEventListener('change', event => order({ [name]: /** @type {HTMLInputElement} */ (event.target).checked }));
 one('#runs').addEventListener('click', () => order({ runs: !view.clock?.runs }));
 one('#more').addEventListener('click', () => order('more'));
-one('#board').addEventListener('click', () => ask('board', key).then(html => save(`board-${view.design.folder}.html`, html), complain));
+one('#restart').addEventListener('click', () => order('restart'));
+one('#board').addEventListener('click', () => ask('board', key).then(html => {
+  const name = save(`board-${view.design.folder}.html`, html);
+  say('#saved', `Saved as ${name}.${name.endsWith('.txt') ? ' Remove “.txt” from the name to open it in a browser.' : ''}`);
+}, complain));
 one('#print').addEventListener('click', async () => {
   /** @type {{ seat: number, code: string, address: string, scan: string }[]} */
   const slips = await ask('slips', key).catch(complain) ?? [];

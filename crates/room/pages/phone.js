@@ -12,8 +12,14 @@ const grouping = one('#group');
 const scanned = fromAddress();
 /** @type {string} */
 let key = kept.get('key') ?? '';
+// Saved before joining, so that a lost response or a second tab cannot add a participant, and blocked storage is reported early.
+kept.set('own', kept.get('own') ?? newKey());
 /** What is on the page. @type {View | undefined} */
 let latest;
+
+function newKey() {
+  return [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, '0')).join('').toUpperCase();
+}
 
 /** What to do now. @param {View} view @returns {(Node | string)[]} */
 function now(view) {
@@ -21,6 +27,8 @@ function now(view) {
   const link = (name, words) => make('a', { href: page(view, name), target: '_blank' }, words);
   const brief = link('index.html#the-brief', 'the brief'), { step, question } = view.at;
   const result = view.phone.questions.find(q => q.id === question)?.result;
+  if (view.phone.removed) return ['The instructor removed this phone from the room. If that was a mistake, ask them to restore it.'];
+  if (view.phone.reopened) return ['The instructor removed your worksheet. You can correct it and commit it again.'];
   switch (step) {
     case 'join': return ['You have joined. The instructor will start soon.'];
     case 'brief': return ['Read ', brief, ' on your own.'];
@@ -48,11 +56,12 @@ function show(view = latest) {
   if (phone.committed && ['lab', 'debrief'].includes(at.step)) unlock(`${at.step}.${design.number}`);
   say('#title', `${design.number} ${design.title}`);
   say('#name', phone.name);
-  fill(one('#now'), [design, at, phone.committed, phone.questions.map(q => q.id === at.question && q.result)], () => now(view));
+  say('#code', phone.code);
+  fill(one('#now'), [design, at, phone.committed, phone.removed, phone.reopened, phone.questions.map(q => q.id === at.question && q.result)], () => now(view));
   if (at.number) prompts(view).then(all => latest === view && fill(one('#prompt'), [design, at, all.length], () => [all[Number(at.number) - 1]?.cloneNode(true) ?? '']));
   else fill(one('#prompt'), null, () => []);
 
-  grouping.hidden = !view.groups || phone.committed;
+  grouping.hidden = !view.groups || phone.committed || phone.removed;
   const { group } = phone;
   fill(one('#in-group'), group, () => (group
     ? ['You are in ', make('bdi', {}, group.of), '’s group. The group code is ', make('b', {}, group.code), '. One person commits for the whole group.']
@@ -86,13 +95,14 @@ async function inside() {
 
 door.addEventListener('submit', async event => {
   event.preventDefault();
-  // It is kept first: if the answer is lost and the page is loaded again, this is still one phone.
-  const own = kept.get('own') ?? [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, '0')).join('').toUpperCase();
+  const own = kept.get('own') ?? newKey();
   kept.set('own', own);
   const typed = new FormData(door), code = String(typed.get('code'));
   try {
     ({ key } = await ask('join', '', { code, key: own, name: [...String(typed.get('name'))].slice(0, 1000).join('') }));
     kept.set('key', key);
+    // A personal code returns the key of the browser that first joined. Seat keys are shorter.
+    if (key.length === own.length) kept.set('own', key);
     kept.set('code', code);
     say('#trouble', '');
     if (!door.hidden) inside();

@@ -23,29 +23,55 @@ function sure(questions, intervals) {
   one('dialog ol').replaceChildren(...questions.map((q, i) => make('li', {}, make('b', {}, intervals[i]), make('span', { className: 'how' }, q.text))));
   dialog.returnValue = '';
   dialog.showModal();
-  dialog.scrollTop = 0;
+  one('dialog ol').scrollTop = 0;
   return new Promise(answer => dialog.addEventListener('close', () => answer(dialog.returnValue === 'commit'), { once: true }));
 }
 
+/** Parses both bounds as the book does. An empty bound has neither a value nor an error.
+ * @param {Question} q @param {Record<string, string>} [typed] @returns {{ value?: number, why?: string }[]} */
+const bounds = (q, typed = {}) => [typed.low, typed.high].map(text => (text?.trim() ? window.dsr.typed.read(text, q.unit, q.percentage ? 100 : Infinity) : {}));
+
+/** A draft with its numbers in canonical form. The server rejects the empty string left by an unreadable number.
+ * @param {Question[]} questions @param {Sheet['answers']} draft */
+const normalised = (questions, draft) => Object.fromEntries(questions.map(q => {
+  const [low, high] = bounds(q, draft[q.id]).map(({ value }) => (value === undefined ? '' : window.dsr.typed.bare(value)));
+  return [q.id, { low, high, reason: draft[q.id]?.reason ?? '' }];
+}));
+
+/** Updates the current form from the stored draft. A suspended tab can miss storage events. */
+let refresh = () => {};
+for (const event of ['storage', 'pageshow', 'visibilitychange']) addEventListener(event, () => refresh());
+
 /** @param {string} key @param {View} view @param {(view?: View) => void} show */
 function form(key, view, show) {
-  const { questions, longest } = view.phone, draft = `${key}.${view.design.folder}.${view.groups}`;
-  /** @type {Sheet} */
-  const sheet = { design: view.design.folder, groups: view.groups, answers: kept.get(draft) ?? {} };
+  const { questions, longest } = view.phone, draftKey = `${key}.${view.design.folder}.${view.groups}`;
+  /** @type {Sheet['answers']} */
+  let draft = {};
+  /** @type {(() => void)[]} */
+  const updates = [];
+  const load = () => (draft = kept.get(draftKey) ?? draft);
+  const sync = () => (load(), updates.forEach(update => update()));
+  /** @returns {Sheet} */
+  const current = () => (sync(), { design: view.design.folder, groups: view.groups, answers: normalised(questions, draft) });
   const fields = questions.map((q, i) => {
-    const typed = (sheet.answers[q.id] ??= {});
     /** @param {'input' | 'textarea'} kind @param {string} name @param {object} properties */
     const field = (kind, name, properties) => {
-      const input = Object.assign(document.createElement(kind), { name: `${q.id}.${name}`, value: typed[name] ?? '', autocomplete: 'off' }, properties);
+      const input = Object.assign(document.createElement(kind), { name: `${q.id}.${name}`, autocomplete: 'off' }, properties);
       input.setAttribute('aria-describedby', `wrong-${q.id}`);
+      updates.push(() => {
+        const value = draft[q.id]?.[name] ?? '';
+        if (input.value !== value) input.value = value;
+      });
+      // Change this field only: another tab may have edited the others.
       input.addEventListener('input', () => {
-        typed[name] = input.value;
-        kept.set(draft, sheet.answers);
+        (load()[q.id] ??= {})[name] = input.value;
+        kept.set(draftKey, draft);
+        sync();
       });
       return input;
     };
     /** @param {string} word @param {string} name */
-    const end = (word, name) => make('label', {}, q.unit.endsWith(' in') ? `${word} ${q.unit}` : `${word}${q.unit && ` (${q.unit})`}`, field('input', name, { inputMode: 'decimal' }));
+    const end = (word, name) => make('label', {}, q.unit.endsWith(' in') ? `${word} ${q.unit}` : `${word}${q.unit && ` (${q.unit})`}`, field('input', name, { inputMode: 'decimal', enterKeyHint: 'next' }));
     return make('fieldset', {},
       make('legend', {}, make('span', { className: 'how' }, `${i + 1} of ${questions.length} · ${q.axis}`), q.text),
       make('div', { className: 'ends' }, end('from', 'low'), end('to', 'high')),
@@ -54,12 +80,22 @@ function form(key, view, show) {
   });
   /** @param {Record<string, string>} wrong */
   const mark = wrong => questions.forEach((q, i) => {
-    say(`#wrong-${q.id}`, wrong[q.id] ? `${wrong[q.id][0].toUpperCase()}${wrong[q.id].slice(1)}.` : '');
+    const unreadable = bounds(q, draft[q.id]).find(({ why }) => why)?.why;
+    say(`#wrong-${q.id}`, wrong[q.id] ? unreadable ?? `${wrong[q.id][0].toUpperCase()}${wrong[q.id].slice(1)}.` : '');
     fields[i].querySelectorAll('input').forEach(input => input.setAttribute('aria-invalid', String(q.id in wrong)));
   });
   const button = make('button', { className: 'main' }, view.groups ? 'Commit for the group' : 'Commit worksheet');
   const waiting = make('p', { className: 'wrong', role: 'status' });
   const whole = make('form', {}, make('p', { className: 'how' }, 'Give a 90% interval for each question: a range that you expect to contain the result nine times out of ten.'), ...fields, waiting, button);
+  refresh = sync;
+  sync();
+  // Enter moves to the next field instead of submitting a half-filled form.
+  whole.addEventListener('keydown', event => {
+    if (event.key !== 'Enter' || event.isComposing || !(event.target instanceof HTMLInputElement)) return;
+    event.preventDefault();
+    const controls = /** @type {HTMLElement[]} */ ([...whole.querySelectorAll('input, textarea')]);
+    controls[controls.indexOf(event.target) + 1].focus();
+  });
   let busy = false;
   whole.addEventListener('submit', async event => {
     event.preventDefault();
@@ -70,8 +106,8 @@ function form(key, view, show) {
     try {
       let frozen, intervals;
       // The room may be away for long, and people type on meanwhile.
-      do intervals = await ask('read', key, frozen = structuredClone(sheet));
-      while (JSON.stringify(frozen) !== JSON.stringify(sheet));
+      do intervals = await ask('read', key, frozen = current());
+      while (JSON.stringify(frozen) !== JSON.stringify(current()));
       if (!whole.isConnected) return say('#trouble', 'The instructor moved on before you committed. Your draft is saved on this phone.');
       waited();
       mark({});
@@ -105,7 +141,7 @@ export function sheet(key, view, show) {
   const { committed, late, letter, questions, group } = view.phone, { groups, design: { folder } } = view;
   const unsent = /** @type {Sheet[]} */ (kept.get(`${key}.unsent`) ?? []).some(other => other.design === folder && other.groups === groups);
   const open = !['join', 'brief'].includes(view.at.step) && (!groups || Boolean(group));
-  one('#sheet').hidden = !(committed || unsent || open);
+  one('#sheet').hidden = view.phone.removed || !(committed || unsent || open);
   say('#sheet-title', committed ? 'Committed' : unsent ? 'Sending' : groups ? 'Your group’s worksheet' : 'Your worksheet');
   if (committed) {
     const where = late ? 'This worksheet was committed after an answer was revealed, so it is not shown on the projector.' : letter ? `Your answers are labelled ${letter} on the projector.` : 'Your answers are included on the projector.';

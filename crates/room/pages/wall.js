@@ -13,8 +13,9 @@ const PAGES = { brief: 'index.html#the-brief', lab: 'evaluate.html#the-lab', deb
 /** How to get in, beside a large line. The picture is the room's own. @param {View} view @param {string} line */
 function entrance({ wall: { scan, address, code } }, line) {
   const picture = make('div', { className: 'scan', innerHTML: scan ?? '', role: 'img', ariaLabel: 'QR code for joining the room' });
-  const how = code ? ['Scan the QR code, or open ', make('b', {}, address), ' and enter ', make('b', {}, code)] : ['Scan the slip at your seat, or open ', make('b', {}, address), ' and enter your seat code'];
-  const local = address.includes('//127.0.0.1') ? make('p', { className: 'wrong' }, 'Phones cannot connect yet. Restart the room with --listen.') : '';
+  const how = code ? ['Scan the QR code, or open ', make('b', {}, address), ' and enter the code ', make('b', {}, code)] : ['Scan the slip at your seat, or open ', make('b', {}, address), ' and enter your seat code'];
+  const local = address.includes('//127.0.0.1') ? make('p', { className: 'wrong' }, 'Phones cannot connect yet. Restart the room with --listen.')
+    : make('p', { className: 'hint' }, 'Page not loading? Stay connected to this Wi-Fi even if it has no internet, and turn off mobile data.');
   return make('div', { className: 'entrance' }, make('div', {}, make('p', { className: 'large' }, line), make('p', {}, ...how), local), picture);
 }
 
@@ -50,7 +51,7 @@ async function show(view) {
   const { at, design, wall } = view, place = one('#show');
   latest = view.version;
   say('#title', `${design.number} ${design.title}`);
-  say('#door', wall.scan ? '' : `${wall.address} ${wall.code ?? ''}`);
+  say('#door', wall.scan ? '' : `To join, open ${wall.address} and enter ${wall.code ? `the code ${wall.code}` : 'your seat code'}`);
   if (at.step in PAGES) {
     const src = page(view, PAGES[at.step]);
     fill(place, src, () => [opened(src, `The ${at.step}`)]);

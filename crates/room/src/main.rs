@@ -1,28 +1,32 @@
-//! `cargo room`: a room's answers, from its phones to the wall.
+//! `cargo room`: a classroom server that collects worksheets from phones and shows them on a projector.
 //!
-//! | module | holds |
+//! | Module | Responsibility |
 //! |---|---|
-//! | [`store`] | who is there and what they committed, on disk before anybody is told so |
-//! | [`stage`] | what the room is doing, and how the instructor changes it |
-//! | [`room`] | the rules: who may join, and what counts as a commit |
-//! | [`views`] | what a phone, the wall and the instructor each get to see |
-//! | [`routes`], [`door`] | the same over HTTP; connections, and how much one address may ask |
-//! | [`address`] | where it listens |
-//! | [`trial`] | many phones on this machine, and a server that is killed |
+//! | [`store`] | Participants and worksheets, written through to SQLite |
+//! | [`stage`] | The current step and timer, and the instructor's commands |
+//! | [`room`] | The rules for joining, grouping, committing and removing |
+//! | [`views`] | The JSON that each role is allowed to see |
+//! | [`routes`], [`assets`] | The long-polling API and the static files |
+//! | [`address`], [`server`] | Choosing an interface and accepting connections |
+//! | [`rate_limit`], [`rejections`] | Request quotas, and counters of what was rejected |
+//! | [`load_test`] | `cargo room trial` |
 
 mod address;
-mod door;
+mod assets;
+mod load_test;
+mod rate_limit;
+mod rejections;
 mod room;
 mod routes;
+mod server;
 mod stage;
 mod store;
-mod trial;
 mod views;
 
 use anyhow::{Context, Result, ensure};
 use clap::{Args, Parser, Subcommand};
 use std::net::IpAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 use std::sync::Arc;
 use workbook::steps::Catalogue;
@@ -46,13 +50,20 @@ struct Open {
     /// Port to listen on
     #[arg(long, default_value_t = 4000)]
     port: u16,
+    /// URL to show to phones, if they connect through a forwarded port [default: the address being listened on]
+    #[arg(long, value_name = "URL", value_parser = address::parse_public_url)]
+    public_url: Option<String>,
+    /// Number of phones that may share one IP address; the rate limits scale with it
+    #[arg(long, value_name = "N", default_value_t = 300)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..=room::MOST as i64))]
+    per_address: u16,
     /// Issue N join codes, one per seat, so that nobody can answer twice
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=room::MOST as i64))]
     seats: Option<u16>,
     /// File in which to save the room's participants and answers; use a different file for each class [default: .learn/room.sqlite]
     #[arg(long)]
     file: Option<PathBuf>,
-    /// Folder containing the built book [default: build the book at startup]
+    /// Folder containing the built book [default: book/ in a `dsr new` folder; a clone builds it at startup]
     #[arg(long, value_name = "FOLDER")]
     book: Option<PathBuf>,
     /// Run the simulator only when an answer is revealed
@@ -63,7 +74,7 @@ struct Open {
 #[derive(Subcommand)]
 enum Other {
     /// Load-test a temporary room with simulated phones, on this machine only
-    Trial(trial::Wish),
+    Trial(load_test::Wish),
 }
 
 #[tokio::main]
@@ -73,7 +84,7 @@ async fn main() -> ExitCode {
         rlimit::increase_nofile_limit(16_384)
             .context("cannot raise the limit on open files, which caps the number of connections")?;
         match line.other {
-            Some(Other::Trial(wish)) => trial::run(wish).await,
+            Some(Other::Trial(wish)) => load_test::run(wish).await,
             None => open(line.open).await,
         }
     };
@@ -91,18 +102,21 @@ fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// The book, as it is today.
-fn built(place: &Workspace) -> Result<PathBuf> {
+/// Returns the prebuilt book of a `dsr new` folder, or builds the book from a clone's sources.
+fn find_or_build_book(root: &Path) -> Result<PathBuf> {
+    if !root.join("book.toml").exists() {
+        return Ok(root.join("book"));
+    }
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-    let book = place.root.join("target/book");
+    let book = root.join("target/book");
     let done = Command::new(cargo)
         .args(["book", "build", "--dest"])
         .arg(&book)
-        .current_dir(&place.root)
+        .current_dir(root)
         .status();
     ensure!(
         done.is_ok_and(|done| done.success()),
-        "cannot build the book; see the errors above, or pass an already built book with --book"
+        "cannot build the book; see the errors above, pass a built book with --book, or use a `dsr new` folder"
     );
     Ok(book)
 }
@@ -115,10 +129,10 @@ async fn open(wish: Open) -> Result<()> {
     let mut store =
         store::Store::open(&file).with_context(|| format!("cannot open the room file {}", file.display()))?;
     store.seat(wish.seats.unwrap_or(0).into())?;
-    let book = wish.book.map_or_else(|| built(&place), Ok)?;
+    let book = wish.book.map_or_else(|| find_or_build_book(&place.root), Ok)?;
     ensure!(
         book.is_dir(),
-        "no book found in {}; run `cargo book build` and pass its output folder to --book",
+        "no book found in {}; pass --book the output of `cargo book build`, or book/ from a `dsr new` folder",
         book.display()
     );
 
@@ -131,19 +145,39 @@ async fn open(wish: Open) -> Result<()> {
     );
     println!("  instructor   http://{here}/lead#{}", store.keys.lead);
     println!("  projector    http://{here}/wall#{}", store.keys.wall);
-    let room = room::Room::new(place, catalogue, store, format!("http://{there}/"))?;
+    let url = wish.public_url.unwrap_or_else(|| format!("http://{there}/"));
+    let per_address = wish.per_address.max(store.seats().try_into()?);
+    let room = room::Room::new(place, catalogue, store, url, per_address)?;
     println!("  phones       {}\n", room.invitation());
-    match there.ip().is_loopback() {
-        true => println!("Only this machine can reach the room. To let phones connect, restart with --listen."),
-        false => println!("Listening on {there}. Anyone on that network can reach the room."),
+    if there.ip().is_loopback() {
+        println!("Only this machine can reach the room. To let phones connect, restart with --listen.");
+    } else {
+        let interface = address::interface_name(there.ip()).map_or_else(String::new, |name| format!(" ({name})"));
+        println!("Listening on {there}{interface}. Anyone on that network can reach the room.");
+    }
+    if std::env::var_os("WSL_DISTRO_NAME").is_some() {
+        println!("By default, phones cannot reach WSL. Run `cargo room` in Windows itself, in a `dsr new` folder.");
     }
     println!("Ctrl-C stops the server. Run the same command again to resume where you left off.");
 
+    let rejections = room.rejections.clone();
     let shared = Arc::new(routes::Shared::new(room, wish.lazy));
     Arc::clone(&shared).prepare();
     let app = routes::app(shared, &book);
-    tokio::task::JoinSet::from_iter(listeners.into_iter().map(|listener| door::serve(listener, app.clone())))
+    let serve = |listener| server::serve(listener, app.clone(), per_address, rejections.clone());
+    tokio::task::JoinSet::from_iter(listeners.into_iter().map(serve))
         .join_all()
         .await;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_without_book_sources_uses_its_prebuilt_book() {
+        let folder = tempfile::tempdir().unwrap();
+        assert_eq!(find_or_build_book(folder.path()).unwrap(), folder.path().join("book"));
+    }
 }

@@ -1,6 +1,7 @@
 //! The rules of the room: who may join, and what counts as a commit.
 
 use crate::address::HERE;
+use crate::rejections::{Reason, Rejections};
 use crate::stage::{Order, Stage};
 use crate::store::{Answer, Commit, Person, Store};
 use anyhow::{Context, Result};
@@ -15,8 +16,6 @@ use workbook::workspace::Workspace;
 
 /// People in a room, at most.
 pub(crate) const MOST: usize = 1_000;
-/// Phones of one address, at most, where there are no seats: enough for some closed windows, too few to outvote a room.
-const OF_ONE_ADDRESS: usize = 4;
 /// Characters of a name that are kept.
 const NAME: usize = 30;
 /// Characters of a reason, at most.
@@ -48,12 +47,20 @@ fn because<T>(why: &str) -> Result<T, Refusal> {
 }
 
 /// Whom a key stands for.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Who {
     Lead,
     Wall,
     /// A person, by their place.
     Phone(usize),
+}
+
+/// An entry that the instructor removes or restores, by its index in the store.
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum EntryId {
+    Person(usize),
+    Worksheet(usize),
 }
 
 /// A phone that wants in.
@@ -85,8 +92,12 @@ pub(crate) struct Sent {
 }
 
 /// A code as people type it.
-fn plain(code: &str) -> String {
+pub(crate) fn plain(code: &str) -> String {
     code.chars()
+        .filter_map(|c| match c {
+            '０'..='ｚ' => char::from_u32(u32::from(c) - u32::from('０') + u32::from('0')),
+            _ => Some(c),
+        })
         .filter(char::is_ascii_alphanumeric)
         .map(|c| c.to_ascii_uppercase())
         .collect()
@@ -140,12 +151,20 @@ pub(crate) struct Room {
     pub(crate) store: Store,
     /// Where phones find it.
     pub(crate) address: String,
-    /// How many phones each address has brought in since the start. Addresses are not kept in the file.
-    brought: BTreeMap<IpAddr, usize>,
+    pub(crate) phones_per_address: u16,
+    pub(crate) rejections: Rejections,
+    /// The people who joined from each address since startup. Addresses are never written to the file.
+    joined_from: BTreeMap<IpAddr, Vec<usize>>,
 }
 
 impl Room {
-    pub(crate) fn new(place: Workspace, catalogue: Catalogue, mut store: Store, address: String) -> Result<Room> {
+    pub(crate) fn new(
+        place: Workspace,
+        catalogue: Catalogue,
+        mut store: Store,
+        address: String,
+        phones_per_address: u16,
+    ) -> Result<Room> {
         if catalogue.design(&store.stage.design).is_err() {
             let design = catalogue
                 .entries
@@ -155,7 +174,15 @@ impl Room {
                 .clone();
             store.stage(Stage { design, shown: store.stage.shown.clone(), ..Stage::default() })?;
         }
-        Ok(Room { place, catalogue, store, address, brought: BTreeMap::new() })
+        Ok(Room {
+            place,
+            catalogue,
+            store,
+            address,
+            phones_per_address,
+            rejections: Rejections::default(),
+            joined_from: BTreeMap::new(),
+        })
     }
 
     /// The address that lets a phone in; with seats, each has its own.
@@ -192,42 +219,104 @@ impl Room {
 
     /// Lets a phone in, and gives its key.
     pub(crate) fn join(&mut self, Joining { code, key, name }: Joining, from: IpAddr) -> Result<String, Refusal> {
-        let (code, seated) = (plain(&code), self.store.seats() > 0);
-        let key = if seated { code.clone() } else { key };
-        let known = self.store.people.iter().position(|person| same(&person.key, &key));
-        let (place, mut person) = match known {
-            None if seated => return because("That seat code is not valid. Check the slip at your seat."),
-            _ if !seated && !same(&code, &self.store.keys.room) => {
-                return because("That room code is not valid. Check the code on the projector.");
+        // No code contains the letter O, so it must be a mistyped zero.
+        let (code, seated) = (plain(&code).replace('O', "0"), self.store.seats() > 0);
+        let people = &self.store.people;
+        let reject = |reason, message: &str| {
+            self.rejections.record(reason, from);
+            because(message)
+        };
+        let existing = match people.iter().position(|person| same(person.personal_code(), &code)) {
+            Some(place) => Some(place),
+            None if seated => {
+                return reject(
+                    Reason::WrongCode,
+                    "That seat code is not valid. Check the slip at your seat.",
+                );
             }
-            Some(place) => (place, self.store.people[place].clone()),
+            None if same(&code, &self.store.keys.room) => people.iter().position(|person| same(&person.key, &key)),
+            None => {
+                return reject(
+                    Reason::WrongCode,
+                    "That code is not valid. Check the code on the projector.",
+                );
+            }
+        };
+        let at_address = self
+            .joined_from
+            .get(&from)
+            .into_iter()
+            .flatten()
+            .filter(|place| !people[**place].removed)
+            .count();
+        let (place, mut person) = match existing {
+            Some(place) => (place, people[place].clone()),
             None if key.len() != 32 || key != plain(&key) => {
                 return because("This page is out of date. Please reload it.");
             }
-            None if self.store.people.len() >= MOST => {
-                return because(&format!("This room is full. The limit is {MOST} people."));
-            }
-            None if from != HERE && self.brought.get(&from) == Some(&OF_ONE_ADDRESS) => {
-                return because(
-                    "This phone has joined too many times. Go back to the browser window where you already joined.",
+            None if people.len() >= MOST => {
+                return reject(
+                    Reason::RoomFull,
+                    &format!("This room is full. The limit is {MOST} people."),
                 );
             }
-            None => {
-                *self.brought.entry(from).or_default() += 1;
-                (self.store.people.len(), Person::new(key.clone(), None))
+            None if from != HERE && at_address >= self.phones_per_address.into() => {
+                return reject(
+                    Reason::AddressFull,
+                    "Too many phones have joined from your network address. Please tell the instructor.",
+                );
             }
+            None => (people.len(), Person::new(key, None)),
         };
+        let key = person.key.clone();
         // Whoever comes back with another phone need not say their name again.
         person.name = Some(called(&name))
             .filter(|name| !name.is_empty())
             .or(person.name)
             .or(Some(String::new()));
         self.store.person(place, person)?;
+        if existing.is_none() {
+            self.joined_from.entry(from).or_default().push(place);
+        }
         Ok(key)
+    }
+
+    /// Removes an entry from the counts and charts, or restores it.
+    pub(crate) fn set_removed(&mut self, id: EntryId, removed: bool) -> Result<(), Refusal> {
+        let missing = || Refusal::Because("That entry does not exist. Please reload the page.".into());
+        match id {
+            EntryId::Person(place) => {
+                let person = self.store.people.get(place).ok_or_else(missing)?.clone();
+                self.store.person(place, Person { removed, ..person })?;
+            }
+            EntryId::Worksheet(place) => {
+                let commit = self.store.commits.get(place).ok_or_else(missing)?.clone();
+                let replaces = |other: &Commit| {
+                    let same_round = other.design == commit.design && other.group.is_some() == commit.group.is_some();
+                    let same_group = commit.group.is_some() && other.group == commit.group;
+                    let same_owner = other.owners.iter().any(|owner| commit.owners.contains(owner));
+                    !other.removed && same_round && (same_group || same_owner)
+                };
+                if commit.removed && !removed && self.store.commits.iter().any(replaces) {
+                    return because("Another worksheet has replaced this one. Remove the replacement first.");
+                }
+                self.store.commit(place, Commit { removed, ..commit })?;
+            }
+        }
+        // Anyone's letter may have changed. Saving the stage gives every view a new version.
+        Ok(self.store.stage(self.store.stage.clone())?)
+    }
+
+    fn ensure_not_removed(&self, me: usize) -> Result<(), Refusal> {
+        if self.store.people[me].removed {
+            return because("The instructor removed this phone from the room. Ask them to restore it.");
+        }
+        Ok(())
     }
 
     /// Puts somebody into the group of a code; without one, into a group of their own.
     pub(crate) fn group(&mut self, me: usize, code: &str) -> Result<(), Refusal> {
+        self.ensure_not_removed(me)?;
         let (people, code) = (&self.store.people, plain(code));
         let mut groups = people.iter().filter_map(|person| person.group);
         let group = match groups.find(|group| same(&people[*group].own_group, &code)) {
@@ -245,7 +334,7 @@ impl Room {
     /// Gives somebody who has no group's sheet for a design that of their group, if it has one.
     fn share(&mut self, me: usize, design: &str) -> Result<(), Refusal> {
         let group = self.store.people[me].group;
-        let is_it = |c: &Commit| c.group.is_some() && c.group == group && c.design == design;
+        let is_it = |c: &Commit| !c.removed && c.group.is_some() && c.group == group && c.design == design;
         if let (None, Some(place)) = (
             self.commit_of(me, design, true),
             self.store.commits.iter().position(is_it),
@@ -259,15 +348,22 @@ impl Room {
 
     /// What somebody has committed for a design: alone, or for or with a group.
     pub(crate) fn commit_of(&self, me: usize, design: &str, groups: bool) -> Option<&Commit> {
-        let is_it = |c: &&Commit| c.group.is_some() == groups && c.owners.contains(&me) && c.design == design;
+        let is_it =
+            |c: &&Commit| !c.removed && c.group.is_some() == groups && c.owners.contains(&me) && c.design == design;
         self.store.commits.iter().find(is_it)
     }
 
     /// The sheets of the round that the room is at, in the order of their coming.
     pub(crate) fn round(&self) -> impl Iterator<Item = &Commit> {
+        self.store.commits.iter().filter(|c| !c.removed && self.is_in_round(c))
+    }
+
+    /// Whether a worksheet is for the current design and mode. Removing a person leaves their group's worksheet in.
+    pub(crate) fn is_in_round(&self, commit: &Commit) -> bool {
         let stage = &self.store.stage;
-        let is_of_it = |c: &&Commit| c.group.is_some() == stage.groups && c.design == stage.design;
-        self.store.commits.iter().filter(is_of_it)
+        commit.design == stage.design
+            && commit.group.is_some() == stage.groups
+            && (stage.groups || !self.store.people[commit.by].removed)
     }
 
     /// Those of them that the wall counts.
@@ -293,6 +389,7 @@ impl Room {
 
     /// Freezes a sheet, unless there is one already: so a phone may send it again. It may also come after the room has gone on.
     pub(crate) fn commit(&mut self, me: usize, sent: &Sent) -> Result<(), Refusal> {
+        self.ensure_not_removed(me)?;
         let answers = self.read(sent)?;
         if sent.groups {
             self.share(me, &sent.design)?;
@@ -313,7 +410,7 @@ impl Room {
         let owners = (0..self.store.people.len())
             .filter(|other| *other == me || is_with_me(other))
             .collect();
-        let commit = Commit { design: sent.design.clone(), by: me, group, owners, late, answers };
+        let commit = Commit { design: sent.design.clone(), by: me, group, owners, late, removed: false, answers };
         Ok(self.store.commit(self.store.commits.len(), commit)?)
     }
 

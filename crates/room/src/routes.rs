@@ -1,13 +1,14 @@
 //! The room over HTTP. Each page asks for its view and waits until there is another; so whoever was away only has to ask again.
 
-use crate::door::{Allowance, slow};
-use crate::room::{Joining, Refusal, Room, Sent, Who};
+use crate::assets;
+use crate::rate_limit::RateLimits;
+use crate::room::{EntryId, Joining, Refusal, Room, Sent, Who};
 use crate::stage::Order;
 use crate::views::in_words;
 use anyhow::Context;
-use axum::extract::{DefaultBodyLimit, FromRequestParts, Query, State};
+use axum::extract::{DefaultBodyLimit, FromRequestParts, Query, Request, State};
 use axum::http::{StatusCode, header, request::Parts};
-use axum::middleware::from_fn_with_state;
+use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Json, Router};
@@ -20,7 +21,6 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
-use tower_http::services::ServeDir;
 use workbook::steps::Entry;
 
 /// Bytes of a request, at most: six reasons of the widest letters take a third of it.
@@ -29,13 +29,13 @@ const LARGEST: usize = 72 * 1024;
 const WAIT: Duration = Duration::from_secs(20);
 /// The wall and the instructor wait so long for more changes, since their views take work.
 const GATHER: Duration = Duration::from_millis(150);
-
-const POLICY: &str =
-    "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+/// Delays a 429 response, which slows down a client that retries in a tight loop.
+const REJECTION_DELAY: Duration = Duration::from_secs(1);
 
 /// What all requests share.
 pub(crate) struct Shared {
     room: Arc<Mutex<Room>>,
+    limits: RateLimits,
     /// Told of each change that the wall and the instructor may see, and of those that phones may.
     changed: [watch::Sender<()>; 2],
     /// What the simulator gave, by design.
@@ -50,6 +50,7 @@ type Told<T = Json<Value>> = Result<T, Refusal>;
 impl Shared {
     pub(crate) fn new(room: Room, lazy: bool) -> Shared {
         Shared {
+            limits: RateLimits::new(room.phones_per_address),
             room: Arc::new(Mutex::new(room)),
             changed: Default::default(),
             truths: Mutex::default(),
@@ -149,13 +150,32 @@ impl IntoResponse for Refusal {
 impl FromRequestParts<Arc<Shared>> for Who {
     type Rejection = Refusal;
 
-    async fn from_request_parts(request: &mut Parts, shared: &Arc<Shared>) -> Told<Who> {
-        let key = request
-            .headers
-            .get(header::AUTHORIZATION)
-            .and_then(|key| key.to_str().ok()?.strip_prefix("Bearer "));
-        shared.room.lock().await.who(key.unwrap_or_default())
+    async fn from_request_parts(request: &mut Parts, _: &Arc<Shared>) -> Told<Who> {
+        request.extensions.get().copied().ok_or(Refusal::Unknown)
     }
+}
+
+/// Middleware that resolves the bearer key to a [`Who`] and applies the rate limits.
+async fn admit(State(shared): App, Extension(from): Extension<IpAddr>, mut request: Request, next: Next) -> Response {
+    let authorization = request.headers().get(header::AUTHORIZATION);
+    let who = match authorization.and_then(|value| value.to_str().ok()?.strip_prefix("Bearer ")) {
+        Some(key) => shared.room.lock().await.who(key).ok(),
+        None => None,
+    };
+    if let Err(reason) = shared.limits.check(from, who, request.uri().path()) {
+        let room = shared.room.lock().await;
+        match who {
+            Some(Who::Phone(me)) => room.rejections.record(reason, room.name(me)),
+            _ => room.rejections.record(reason, from),
+        }
+        drop(room);
+        tokio::time::sleep(REJECTION_DELAY).await;
+        return Refusal::TooMuch.into_response();
+    }
+    if let Some(who) = who {
+        request.extensions_mut().insert(who);
+    }
+    next.run(request).await
 }
 
 impl Who {
@@ -178,53 +198,22 @@ impl Who {
 
 /// All that the room answers. Its pages are alike for everybody, and empty without a key.
 pub(crate) fn app(shared: Arc<Shared>, book: &Path) -> Router {
-    let file = |kind: &'static str, text: String| {
-        let head = [
-            (header::CONTENT_TYPE, kind),
-            (header::CONTENT_SECURITY_POLICY, POLICY),
-            (header::CACHE_CONTROL, "no-cache"),
-        ];
-        get(async move || (head, text))
-    };
-    let mut app = Router::new();
-    for (path, text) in [
-        ("/", include_str!("../pages/phone.html")),
-        ("/wall", include_str!("../pages/wall.html")),
-        ("/lead", include_str!("../pages/lead.html")),
-        ("/common.js", include_str!("../pages/common.js")),
-        ("/phone.js", include_str!("../pages/phone.js")),
-        ("/sheet.js", include_str!("../pages/sheet.js")),
-        ("/wall.js", include_str!("../pages/wall.js")),
-        ("/lead.js", include_str!("../pages/lead.js")),
-    ] {
-        let kind = if path.ends_with(".js") {
-            "text/javascript; charset=utf-8"
-        } else {
-            "text/html; charset=utf-8"
-        };
-        app = app.route(path, file(kind, text.into()));
-    }
-    let codes = from_fn_with_state(Allowance::codes(), slow);
-    app.route(
-        "/room.css",
-        file(
-            "text/css; charset=utf-8",
-            live::style() + include_str!("../pages/room.css"),
-        ),
-    )
-    .route("/api/join", post(join).layer(codes.clone()))
-    .route("/api/group", post(group).layer(codes))
-    .route("/api/view", get(view))
-    .route("/api/read", post(read))
-    .route("/api/commit", post(commit))
-    .route("/api/worksheet", get(worksheet))
-    .route("/api/order", post(order))
-    .route("/api/slips", get(slips))
-    .route("/api/board", get(board))
-    .nest_service("/book", ServeDir::new(book))
-    .layer(DefaultBodyLimit::max(LARGEST))
-    .layer(from_fn_with_state(Allowance::requests(), slow))
-    .with_state(shared)
+    assets::router(book)
+        .route("/api/join", post(join))
+        .route("/api/group", post(group))
+        .route("/api/view", get(view))
+        .route("/api/read", post(read))
+        .route("/api/commit", post(commit))
+        .route("/api/worksheet", get(worksheet))
+        .route("/api/order", post(order))
+        .route("/api/slips", get(slips))
+        .route("/api/board", get(board))
+        .route("/api/remove", post(remove))
+        .route("/api/restore", post(restore))
+        .route("/api/rejections", get(rejections))
+        .layer(DefaultBodyLimit::max(LARGEST))
+        .layer(from_fn_with_state(Arc::clone(&shared), admit))
+        .with_state(shared)
 }
 
 async fn join(State(shared): App, Extension(from): Extension<IpAddr>, Json(joining): Json<Joining>) -> Told {
@@ -314,6 +303,29 @@ async fn order(State(shared): App, who: Who, Json(order): Json<Order>) -> Told {
         shared.prepare();
     }
     Ok(view)
+}
+
+async fn remove(State(shared): App, who: Who, Json(id): Json<EntryId>) -> Told {
+    who.lead()?;
+    shared
+        .change(true, move |room| {
+            room.set_removed(id, true).map(|()| Json(room.view(who)))
+        })
+        .await
+}
+
+async fn restore(State(shared): App, who: Who, Json(id): Json<EntryId>) -> Told {
+    who.lead()?;
+    shared
+        .change(true, move |room| {
+            room.set_removed(id, false).map(|()| Json(room.view(who)))
+        })
+        .await
+}
+
+async fn rejections(State(shared): App, who: Who) -> Told {
+    who.lead()?;
+    Ok(Json(json!(shared.room.lock().await.rejections.counters())))
 }
 
 async fn slips(State(shared): App, who: Who) -> Told {

@@ -29,12 +29,15 @@ pub(crate) enum Step {
 
 /// Minutes that a group has for a prompt, as the page Discuss says.
 const PROMPT: u32 = 5;
+/// Minutes for comparing the class's intervals, across all questions; see src/instructor/day.md.
+const INTERVALS_MINUTES: u32 = 4;
 
 impl Step {
     /// The minutes that the taught day gives to it; none where it has no clock.
     fn minutes(&self, entry: &Entry) -> Option<u32> {
         let word = match self {
-            Step::Join | Step::Intervals { .. } => return None,
+            Step::Join => return None,
+            Step::Intervals { .. } => return Some(INTERVALS_MINUTES),
             Step::Prompt { .. } => return Some(PROMPT),
             Step::Brief => "read the brief",
             Step::Commit => "commit the",
@@ -123,9 +126,28 @@ pub(crate) enum Order {
     Runs(bool),
     /// A minute more on it.
     More,
+    /// Resets the timer to the current step's full time.
+    Restart,
 }
 
 impl Stage {
+    /// Changes the step. The timer restarts only if that starts a different activity.
+    fn go_to(&mut self, step: Step, entry: &Entry) {
+        let continues =
+            step == self.step || matches!((&step, &self.step), (Step::Intervals { .. }, Step::Intervals { .. }));
+        self.step = step;
+        if !continues {
+            self.restart_clock(entry);
+        }
+    }
+
+    fn restart_clock(&mut self, entry: &Entry) {
+        self.clock = self
+            .step
+            .minutes(entry)
+            .map(|minutes| Clock::of(60_000 * i64::from(minutes), true));
+    }
+
     /// What an order makes of it. `entry` is the design that the order is about, and `truths` what its run gives.
     pub(crate) fn after(mut self, order: Order, entry: &Entry, truths: &Truths) -> Result<Stage, String> {
         let asks = |id: &str| match entry.manifest.questions.iter().any(|q| q.id == id) {
@@ -140,10 +162,7 @@ impl Stage {
                 if let Step::Intervals { question } = &step {
                     asks(question)?;
                 }
-                self.clock = step
-                    .minutes(entry)
-                    .map(|minutes| Clock::of(60_000 * i64::from(minutes), true));
-                self.step = step;
+                self.go_to(step, entry);
             }
             Order::Reveal(question) => {
                 asks(&question)?;
@@ -154,7 +173,7 @@ impl Stage {
                     .entry(entry.folder.clone())
                     .or_default()
                     .insert(question.clone(), truth);
-                (self.step, self.clock) = (Step::Intervals { question }, None);
+                self.go_to(Step::Intervals { question }, entry);
             }
             Order::Hide(question) => {
                 self.shown.entry(entry.folder.clone()).or_default().remove(&question);
@@ -164,6 +183,7 @@ impl Stage {
             Order::Groups(groups) => self.groups = groups,
             Order::Names(names) => self.names = names,
             Order::Runs(runs) => self.clock = self.clock.map(|clock| Clock::of(clock.left(), runs)),
+            Order::Restart => self.restart_clock(entry),
             Order::More => {
                 let (left, runs) = self.clock.map_or((0, true), |clock| (clock.left(), clock.runs()));
                 self.clock = Some(Clock::of(left + 60_000, runs));

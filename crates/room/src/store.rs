@@ -10,6 +10,10 @@ use std::path::Path;
 /// Version of the file's format.
 const SCHEMA: u32 = 1;
 
+pub(crate) const ROOM_CODE_LEN: usize = 6;
+pub(crate) const SEAT_CODE_LEN: usize = 8;
+pub(crate) const PERSONAL_CODE_LEN: usize = 10;
+
 /// A code that nobody guesses, of signs that nobody mistakes for each other: five bits each.
 pub(crate) fn code(signs: usize) -> String {
     let mut bytes = vec![0; signs];
@@ -42,11 +46,19 @@ pub(crate) struct Person {
     pub(crate) own_group: String,
     /// Who began the group that they are in, by their place among the people.
     pub(crate) group: Option<usize>,
+    /// Set by the instructor. Rows are only flagged, so that indices stay valid and removal can be undone.
+    #[serde(default)]
+    pub(crate) removed: bool,
 }
 
 impl Person {
     pub(crate) fn new(key: String, seat: Option<usize>) -> Person {
-        Person { key, seat, name: None, own_group: code(6), group: None }
+        Person { key, seat, name: None, own_group: code(6), group: None, removed: false }
+    }
+
+    /// The code that lets this person rejoin from another browser: a seat's code, or the end of a phone's key.
+    pub(crate) fn personal_code(&self) -> &str {
+        &self.key[self.key.len().saturating_sub(PERSONAL_CODE_LEN)..]
     }
 }
 
@@ -72,6 +84,9 @@ pub(crate) struct Commit {
     pub(crate) owners: Vec<usize>,
     /// Did it come after an answer was shown? Then it goes home, and on the wall only if the instructor says so.
     pub(crate) late: bool,
+    /// See [`Person::removed`].
+    #[serde(default)]
+    pub(crate) removed: bool,
     pub(crate) answers: Vec<Answer>,
 }
 
@@ -111,8 +126,10 @@ impl Store {
         std::fs::create_dir_all(path.parent().unwrap_or(path))?;
         let file = Connection::open(path)?;
         // The lock is kept until the program ends; each write waits for the disk, also on macOS.
+        // Without TRUNCATE, exclusive mode would leave old pages, and the names in them, in the journal.
         let begun = file.execute_batch(
-            "PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; BEGIN EXCLUSIVE",
+            "PRAGMA locking_mode = EXCLUSIVE; PRAGMA synchronous = FULL; PRAGMA fullfsync = ON;
+             PRAGMA journal_mode = TRUNCATE; BEGIN EXCLUSIVE",
         );
         match begun.as_ref().err().and_then(rusqlite::Error::sqlite_error_code) {
             Some(ErrorCode::DatabaseBusy) => {
@@ -130,7 +147,7 @@ impl Store {
                 &file,
                 "keys",
                 0,
-                &Keys { lead: code(26), wall: code(26), room: code(6) },
+                &Keys { lead: code(26), wall: code(26), room: code(ROOM_CODE_LEN) },
             )?;
         }
         let schema = number("PRAGMA user_version")?;
@@ -150,7 +167,10 @@ impl Store {
 
     /// People who have joined.
     pub(crate) fn joined(&self) -> usize {
-        self.people.iter().filter(|person| person.name.is_some()).count()
+        self.people
+            .iter()
+            .filter(|person| person.name.is_some() && !person.removed)
+            .count()
     }
 
     /// Seats with a code.
@@ -165,7 +185,7 @@ impl Store {
             seats == 0 || has == self.people.len(),
             "cannot use --seats because people have already joined this room without seat codes; start a new room with --file"
         );
-        (has..seats).try_for_each(|place| self.person(place, Person::new(code(8), Some(place + 1))))
+        (has..seats).try_for_each(|place| self.person(place, Person::new(code(SEAT_CODE_LEN), Some(place + 1))))
     }
 
     /// Changes a person; at the next free place, adds one.

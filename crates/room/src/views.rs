@@ -2,10 +2,10 @@
 
 use crate::room::{REASON, Room, Who};
 use crate::stage::Step;
-use crate::store::{Answer, Commit};
+use crate::store::{Answer, Commit, Person};
 use board::live::{Live, Truths, letters};
 use judge::calibration::on_scale;
-use judge::worksheet::{Interval, Question, Sheet, Side};
+use judge::worksheet::{Interval, Question, Scale, Sheet, Side};
 use qrcode::QrCode;
 use qrcode::render::svg;
 use serde_json::{Value, json};
@@ -47,6 +47,13 @@ pub(crate) fn in_words(answer: &Answer, question: &Question) -> String {
     with_unit(format!("{} to {}", answer.low, answer.high), question)
 }
 
+/// Splits a personal code in two, to make it easier to copy.
+fn display_code(person: &Person) -> String {
+    let code = person.personal_code();
+    let (first, second) = code.split_at(code.len() / 2);
+    format!("{first} {second}")
+}
+
 impl Room {
     /// Is another whenever the view is.
     pub(crate) fn version(&self, who: Who) -> String {
@@ -55,6 +62,7 @@ impl Room {
             store
                 .people
                 .iter()
+                .filter(|person| !person.removed)
                 .filter_map(|person| person.group)
                 .collect::<BTreeSet<_>>()
                 .len()
@@ -124,6 +132,7 @@ impl Room {
         let groups: BTreeSet<usize> = store
             .people
             .iter()
+            .filter(|person| !person.removed)
             .filter_map(|person| person.group)
             .chain(self.counted().filter_map(|c| c.group))
             .collect();
@@ -174,7 +183,46 @@ impl Room {
             "names": self.store.stage.names,
             "late": { "sheets": self.round().filter(|c| c.late).count(), "counted": self.store.stage.late },
             "wall": self.store.keys.wall,
+            "people": self.people_list(),
+            "worksheets": self.worksheet_list(),
         })
+    }
+
+    fn people_list(&self) -> Value {
+        let joined = self
+            .store
+            .people
+            .iter()
+            .enumerate()
+            .filter(|(_, person)| person.name.is_some());
+        joined
+            .map(|(id, p)| json!({ "id": id, "name": self.name(id), "code": display_code(p), "removed": p.removed }))
+            .collect()
+    }
+
+    /// Lists this round's worksheets, each with its letter and first answer so that the instructor can identify it.
+    fn worksheet_list(&self) -> Value {
+        let questions = &self.entry().manifest.questions;
+        let mut counted = self.counted().enumerate().peekable();
+        let row = |(id, commit): (usize, &Commit)| {
+            let label = counted
+                .next_if(|(_, c)| std::ptr::eq(*c, commit))
+                .map(|(line, _)| letters(line));
+            let first = commit
+                .answers
+                .first()
+                .zip(questions.first())
+                .filter(|(a, q)| a.id == q.id)
+                .map(|(a, q)| in_words(a, q));
+            json!({ "id": id, "name": self.owner(commit), "label": label, "first": first, "removed": commit.removed })
+        };
+        self.store
+            .commits
+            .iter()
+            .enumerate()
+            .filter(|(_, commit)| self.is_in_round(commit))
+            .map(row)
+            .collect()
     }
 
     /// For each seat its number, its code, and the same to scan.
@@ -186,7 +234,11 @@ impl Room {
 
     /// The sheets that somebody can take home.
     fn home(&self, me: usize) -> Vec<Value> {
-        let own = self.store.commits.iter().filter(|c| c.owners.contains(&me));
+        let own = self
+            .store
+            .commits
+            .iter()
+            .filter(|c| !c.removed && c.owners.contains(&me));
         let one = |c: &Commit| {
             let entry = self.design(&c.design).ok()?;
             Some(json!({ "design": c.design, "title": entry.manifest.title, "groups": c.group.is_some() }))
@@ -224,6 +276,7 @@ impl Room {
             let answer = commit.and_then(|commit| commit.answers.iter().find(|a| a.id == q.id));
             json!({
                 "id": q.id, "axis": q.axis.words(), "text": q.text, "unit": q.unit,
+                "percentage": q.scale == Scale::Share,
                 "interval": answer.map(|a| in_words(a, q)),
                 "reason": answer.map(|a| &a.reason),
                 "result": answer.zip(shown.get(&q.id)).map(|(answer, truth)| self.result(answer, q, *truth)),
@@ -231,8 +284,12 @@ impl Room {
         };
         let line = commit.and_then(|own| self.counted().position(|c| std::ptr::eq(c, own)));
         let group = |group: usize| json!({ "of": self.name(group), "code": self.store.people[group].own_group });
+        let was_removed = |c: &Commit| c.removed && self.is_in_round(c) && c.owners.contains(&me);
         json!({
             "name": self.name(me),
+            "code": display_code(&self.store.people[me]),
+            "removed": self.store.people[me].removed,
+            "reopened": commit.is_none() && self.store.commits.iter().any(was_removed),
             "group": self.store.people[me].group.map(group),
             "questions": self.entry().manifest.questions.iter().map(|q| question(q)).collect::<Vec<_>>(),
             "longest": REASON,

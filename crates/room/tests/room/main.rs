@@ -1,5 +1,10 @@
 //! The room as its pages meet it: a real server on this machine, with a file of its own.
 
+mod instructor;
+#[cfg(target_os = "linux")]
+mod network;
+mod storage;
+
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -27,6 +32,12 @@ fn command(folder: &Path, more: &[&str]) -> Command {
 
 impl Room {
     fn open(folder: &Path, more: &[&str]) -> Room {
+        let room = Room::resume(folder, more);
+        room.order(json!({ "design": DESIGN }));
+        room
+    }
+
+    fn resume(folder: &Path, more: &[&str]) -> Room {
         let mut child = command(folder, more).stdout(Stdio::piped()).spawn().unwrap();
         let lines = BufReader::new(child.stdout.as_mut().unwrap())
             .lines()
@@ -35,9 +46,7 @@ impl Room {
             .take_while(|line| !line.starts_with("Ctrl-C"))
             .collect::<Vec<_>>()
             .join("\n");
-        let room = Room { child, said };
-        room.order(json!({ "design": DESIGN }));
-        room
+        Room { child, said }
     }
 
     /// What stands between two marks on the line that has these words.
@@ -153,53 +162,41 @@ fn a_first_commit_is_frozen_and_outlives_the_server() {
     );
 }
 
-/// A connection from another address of the loopback. Only Linux answers at all of them.
-#[cfg(target_os = "linux")]
-async fn from(address: u8, room: &Room) -> TcpStream {
-    let socket = tokio::net::TcpSocket::new_v4().unwrap();
-    socket.bind(([127, 0, 0, address], 0).into()).unwrap();
-    let stream = socket.connect(room.address()).await.unwrap().into_std().unwrap();
-    stream.set_nonblocking(false).unwrap();
-    stream
-}
-
-#[cfg(target_os = "linux")]
-#[tokio::test]
-async fn who_floods_is_refused_and_nobody_else() {
+#[test]
+fn a_personal_code_rejoins_from_another_browser() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let phone = room.join(1, "");
-    let view = async |address| Room::ask_on(from(address, &room).await, &phone, "view", None).0;
-    let mut met = 0;
-    let refusal = loop {
-        match view(2).await {
-            200 if met < 5_000 => met += 1,
-            status => break status,
-        }
-    };
-    assert!(refusal == 429 && met >= 200, "{refusal} after {met} requests");
-    assert_eq!(view(3).await, 200);
+    let code = room.well(&phone, "view", None)["phone"]["code"].take();
+    assert_eq!(code, "00000 00001");
+    for typed in ["00000 00001", "ooooo-00001", "０００００００００１"] {
+        let body = json!({ "code": typed, "key": format!("{:032}", 2), "name": "" });
+        assert_eq!(room.well("", "join", Some(body))["key"], phone);
+    }
+    assert_eq!(room.wall()["count"]["of"], 1);
 }
 
-#[cfg(target_os = "linux")]
-#[tokio::test]
-async fn one_address_brings_four_phones_and_each_may_come_back() {
+#[test]
+fn hand_typed_addresses_lead_somewhere_useful() {
     let folder = tempfile::tempdir().unwrap();
-    let room = Room::open(folder.path(), &[]);
-    let join = async |address, number: u32| {
-        let joining = json!({ "code": room.key("phones"), "key": format!("{number:032}"), "name": "" });
-        Room::ask_on(from(address, &room).await, "", "join", Some(joining))
-    };
-    for number in [1, 2, 3, 4, 1] {
-        assert_eq!(join(2, number).await.0, 200);
+    std::fs::create_dir(folder.path().join("designs")).unwrap();
+    let room = Room::open(folder.path(), &["--public-url", "http://room.test:8080"]);
+    assert_eq!(room.wall()["address"], "http://room.test:8080/");
+    for (path, status, expected) in [
+        ("/abc234", "303", "location: /#ABC234\r"),
+        ("/%20ABCD%202345", "303", "location: /#ABCD2345\r"),
+        ("/book/designs", "307", "location: /book/designs/\r"),
+        ("/join", "404", "join the room"),
+        ("/book/missing.html", "404", "join the room"),
+    ] {
+        let mut stream = TcpStream::connect(room.address()).unwrap();
+        write!(stream, "GET {path} HTTP/1.0\r\n\r\n").unwrap();
+        let response = std::io::read_to_string(stream).unwrap();
+        assert!(
+            &response[9..12] == status && response.contains(expected),
+            "{path}: {response}"
+        );
     }
-    let (status, said) = join(2, 5).await;
-    assert!(
-        status != 200 && said.to_string().contains("joined too many times"),
-        "{said}"
-    );
-    assert_eq!(join(3, 5).await.0, 200);
-    assert_eq!(room.wall()["count"]["of"], 5);
 }
 
 #[test]
@@ -227,8 +224,15 @@ fn a_phone_sees_its_own_and_gives_no_orders() {
         422
     );
     for key in ["", room.key("phones"), &other, room.key("projector")] {
-        let tries = [("order", Some(json!("more"))), ("slips", None), ("board", None)];
-        assert_eq!(tries.map(|(path, body)| room.ask(key, path, body).0), [403; 3], "{key}");
+        let tries = [
+            ("order", Some(json!("more"))),
+            ("slips", None),
+            ("board", None),
+            ("rejections", None),
+            ("remove", Some(json!({ "person": 0 }))),
+            ("restore", Some(json!({ "person": 0 }))),
+        ];
+        assert_eq!(tries.map(|(path, body)| room.ask(key, path, body).0), [403; 6], "{key}");
     }
     assert_eq!(room.ask("", "view", None).0, 403);
     let stranger = json!({ "code": "WRONG", "key": format!("{:032}", 3), "name": "" });

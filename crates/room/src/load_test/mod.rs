@@ -1,12 +1,13 @@
 //! `cargo room trial`: a room of its own, many phones on this machine's loopback, one that floods it, and a server that is killed.
 
-mod wire;
+mod client;
 
 use crate::address::HERE;
 use crate::counted;
 use crate::room::MOST;
 use crate::store::code;
 use anyhow::{Context, Result, bail, ensure};
+use client::{Manner, Wire};
 use serde_json::{Value, json};
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
@@ -19,7 +20,6 @@ use tokio::process::{Child, Command};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
-use wire::{Manner, Wire};
 
 /// What is tried.
 #[derive(clap::Args)]

@@ -1,0 +1,74 @@
+//! Serves static files: the room's embedded pages and the built book. None of them contains participants' data.
+
+use crate::room::plain;
+use crate::store::{PERSONAL_CODE_LEN, ROOM_CODE_LEN, SEAT_CODE_LEN};
+use axum::Router;
+use axum::extract::Path;
+use axum::http::{HeaderValue, StatusCode, header};
+use axum::middleware::map_response;
+use axum::response::{Html, IntoResponse, Redirect, Response};
+use axum::routing::{get, get_service};
+use board::live;
+use tower_http::services::ServeDir;
+
+const CONTENT_SECURITY_POLICY: &str =
+    "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path) -> Router<S> {
+    let style = live::style() + include_str!("../pages/room.css");
+    let mut router = Router::new();
+    for (path, text) in [
+        ("/", include_str!("../pages/phone.html")),
+        ("/wall", include_str!("../pages/wall.html")),
+        ("/lead", include_str!("../pages/lead.html")),
+        ("/common.js", include_str!("../pages/common.js")),
+        ("/phone.js", include_str!("../pages/phone.js")),
+        ("/sheet.js", include_str!("../pages/sheet.js")),
+        ("/wall.js", include_str!("../pages/wall.js")),
+        ("/lead.js", include_str!("../pages/lead.js")),
+        ("/typed.js", include_str!("../../../theme/js/typed.js")),
+        ("/files.js", include_str!("../../../theme/js/files.js")),
+        ("/room.css", &style),
+    ] {
+        let content_type = match path.rsplit('.').next() {
+            Some("js") => "text/javascript; charset=utf-8",
+            Some("css") => "text/css; charset=utf-8",
+            _ => "text/html; charset=utf-8",
+        };
+        let headers = [
+            (header::CONTENT_TYPE, content_type),
+            (header::CONTENT_SECURITY_POLICY, CONTENT_SECURITY_POLICY),
+            (header::CACHE_CONTROL, "no-cache"),
+        ];
+        router = router.route(path, get((headers, text.to_owned())));
+    }
+    let book = get_service(ServeDir::new(book).fallback(get(not_found))).layer(map_response(restore_book_prefix));
+    router
+        .nest_service("/book", book)
+        .route("/{code}", get(join_link))
+        .fallback(not_found)
+}
+
+/// `ServeDir` redirects a folder to its path with a trailing slash, but does not know that it is mounted at `/book`.
+async fn restore_book_prefix(mut response: Response) -> Response {
+    if let Some(location) = response.headers_mut().get_mut(header::LOCATION)
+        && let Ok(prefixed) = HeaderValue::from_bytes(&[b"/book", location.as_bytes()].concat())
+    {
+        *location = prefixed;
+    }
+    response
+}
+
+/// Accepts the address and a code typed as one URL. Only the code's shape is checked, so this reveals nothing.
+async fn join_link(Path(typed): Path<String>) -> Response {
+    let code = plain(&typed);
+    if !typed.contains('.') && [ROOM_CODE_LEN, SEAT_CODE_LEN, PERSONAL_CODE_LEN].contains(&code.len()) {
+        Redirect::to(&format!("/#{code}")).into_response()
+    } else {
+        not_found().await
+    }
+}
+
+async fn not_found() -> Response {
+    (StatusCode::NOT_FOUND, Html(include_str!("../pages/not-found.html"))).into_response()
+}

@@ -1,0 +1,68 @@
+//! The instructor's controls: removing entries and running the timer.
+
+use super::*;
+
+fn edit(room: &Room, action: &str, kind: &str, id: usize) -> u16 {
+    room.ask(room.key("instructor"), action, Some(json!({ kind: id }))).0
+}
+
+fn counts(room: &Room) -> [Value; 2] {
+    ["answered", "of"].map(|name| room.wall()["count"][name].take())
+}
+
+#[test]
+fn a_removed_phone_stays_uncounted_until_it_is_restored() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let [duplicate, _] = [1, 2].map(|number| room.join(number, ""));
+    room.commit(&duplicate, sheet("1", "2", "", false));
+    assert_eq!([0, 2].map(|id| edit(&room, "remove", "person", id)), [200, 422]);
+    drop(room);
+
+    let room = Room::open(folder.path(), &[]);
+    room.join(1, "");
+    assert_eq!(counts(&room), [0, 1]);
+    assert_eq!(room.ask(&duplicate, "commit", Some(sheet("1", "2", "", false))).0, 422);
+    assert_eq!(room.ask(&duplicate, "group", Some(json!({ "code": "" }))).0, 422);
+    room.well(&duplicate, &format!("worksheet?design={DESIGN}&groups=false"), None);
+    edit(&room, "restore", "person", 0);
+    assert_eq!(counts(&room), [1, 2]);
+}
+
+#[test]
+fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
+    for groups in [false, true] {
+        let folder = tempfile::tempdir().unwrap();
+        let room = Room::open(folder.path(), &[]);
+        let phone = room.join(1, "");
+        room.order(json!({ "groups": groups }));
+        room.well(&phone, "group", Some(json!({ "code": "" })));
+        let commit = |reason| room.commit(&phone, sheet("1", "2", reason, groups))["questions"][0]["reason"].take();
+        commit("original");
+        edit(&room, "remove", "worksheet", 0);
+        assert_eq!(counts(&room), [0, 1]);
+        assert_eq!(commit("replacement"), "replacement");
+        assert_eq!(edit(&room, "restore", "worksheet", 0), 422);
+        edit(&room, "remove", "worksheet", 1);
+        assert_eq!(edit(&room, "restore", "worksheet", 0), 200);
+        assert_eq!(commit("ignored"), "original");
+        assert_eq!(counts(&room), [1, 1]);
+    }
+}
+
+#[test]
+fn the_timer_restarts_only_on_a_new_step_or_on_request() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let clock_after = |order| room.well(room.key("instructor"), "order", Some(order))["clock"].take();
+    let intervals = |question| json!({ "step": "intervals", "question": question });
+    for (first, second) in [
+        (json!({ "step": "commit" }), json!({ "step": "commit" })),
+        (intervals("both"), intervals("hangs")),
+    ] {
+        assert_eq!(clock_after(json!({ "go": first }))["runs"], true);
+        let paused = clock_after(json!({ "runs": false }));
+        assert_eq!(clock_after(json!({ "go": second })), paused);
+        assert_eq!(clock_after(json!("restart"))["runs"], true);
+    }
+}
