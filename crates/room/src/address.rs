@@ -5,7 +5,7 @@ use axum::http::Uri;
 use std::net::{IpAddr, Ipv4Addr};
 use tokio::net::TcpListener;
 
-pub(crate) const HERE: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
+pub(crate) const LOCALHOST: IpAddr = IpAddr::V4(Ipv4Addr::LOCALHOST);
 
 /// Name prefixes of container, virtual machine and VPN interfaces. macOS's `bridge100` is absent: it is the hotspot.
 const VIRTUAL_PREFIXES: &[&str] = &[
@@ -74,7 +74,7 @@ pub(crate) fn interface_name(ip: IpAddr) -> Option<String> {
 pub(crate) async fn listen(requested: Option<Option<IpAddr>>, port: u16) -> Result<Vec<TcpListener>> {
     let external = match requested {
         Some(None) => Some(choose(interfaces()?)?),
-        named => named.flatten().filter(|address| *address != HERE),
+        named => named.flatten().filter(|address| *address != LOCALHOST),
     };
     ensure!(
         !external.is_some_and(|address| address.is_unspecified()),
@@ -88,7 +88,7 @@ pub(crate) async fn listen(requested: Option<Option<IpAddr>>, port: u16) -> Resu
             )
         })
     };
-    let mut listeners = vec![bind(HERE, port).await?];
+    let mut listeners = vec![bind(LOCALHOST, port).await?];
     if let Some(address) = external {
         listeners.push(bind(address, listeners[0].local_addr()?.port()).await?);
     }

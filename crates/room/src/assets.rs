@@ -1,6 +1,6 @@
 //! Serves static files: the room's embedded pages and the built book. None of them contains participants' data.
 
-use crate::room::plain;
+use crate::room::normalise_code;
 use crate::store::{PERSONAL_CODE_LEN, ROOM_CODE_LEN, SEAT_CODE_LEN};
 use axum::Router;
 use axum::extract::Path;
@@ -61,7 +61,7 @@ async fn restore_book_prefix(mut response: Response) -> Response {
 
 /// Accepts the address and a code typed as one URL. Only the code's shape is checked, so this reveals nothing.
 async fn join_link(Path(typed): Path<String>) -> Response {
-    let code = plain(&typed);
+    let code = normalise_code(&typed);
     if !typed.contains('.') && [ROOM_CODE_LEN, SEAT_CODE_LEN, PERSONAL_CODE_LEN].contains(&code.len()) {
         Redirect::to(&format!("/#{code}")).into_response()
     } else {

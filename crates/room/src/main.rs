@@ -35,15 +35,15 @@ use workbook::workspace::Workspace;
 /// Collect a class's answers from their phones and show them on the projector
 #[derive(Parser)]
 #[command(name = "cargo room", bin_name = "cargo room", args_conflicts_with_subcommands = true)]
-struct Line {
+struct Cli {
     #[command(subcommand)]
-    other: Option<Other>,
+    action: Option<Action>,
     #[command(flatten)]
-    open: Open,
+    open: ServeOptions,
 }
 
 #[derive(Args)]
-struct Open {
+struct ServeOptions {
     /// Accept connections from phones on ADDRESS, or on this machine's private network address if ADDRESS is omitted
     #[arg(long, value_name = "ADDRESS")]
     listen: Option<Option<IpAddr>>,
@@ -55,12 +55,13 @@ struct Open {
     public_url: Option<String>,
     /// Number of phones that may share one IP address; the rate limits scale with it
     #[arg(long, value_name = "N", default_value_t = 300)]
-    #[arg(value_parser = clap::value_parser!(u16).range(1..=room::MOST as i64))]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..=room::MAX_PEOPLE as i64))]
     per_address: u16,
     /// Issue N join codes, one per seat, so that nobody can answer twice
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=room::MOST as i64))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=room::MAX_PEOPLE as i64))]
     seats: Option<u16>,
-    /// File in which to save the room's participants and answers; use a different file for each class [default: .learn/room.sqlite]
+    /// File in which to save the room's participants and answers; use a different file for each class
+    /// [default: .learn/room.sqlite]
     #[arg(long)]
     file: Option<PathBuf>,
     /// Folder containing the built book [default: book/ in a `dsr new` folder; a clone builds it at startup]
@@ -72,23 +73,23 @@ struct Open {
 }
 
 #[derive(Subcommand)]
-enum Other {
+enum Action {
     /// Load-test a temporary room with simulated phones, on this machine only
-    Trial(load_test::Wish),
+    Trial(load_test::Options),
 }
 
 #[tokio::main]
 async fn main() -> ExitCode {
-    let line = Line::parse();
-    let done = async {
+    let cli = Cli::parse();
+    let result = async {
         rlimit::increase_nofile_limit(16_384)
             .context("cannot raise the limit on open files, which caps the number of connections")?;
-        match line.other {
-            Some(Other::Trial(wish)) => load_test::run(wish).await,
-            None => open(line.open).await,
+        match cli.action {
+            Some(Action::Trial(options)) => load_test::run(options).await,
+            None => open(cli.open).await,
         }
     };
-    match done.await {
+    match result.await {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error:#}");
@@ -109,51 +110,51 @@ fn find_or_build_book(root: &Path) -> Result<PathBuf> {
     }
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
     let book = root.join("target/book");
-    let done = Command::new(cargo)
+    let result = Command::new(cargo)
         .args(["book", "build", "--dest"])
         .arg(&book)
         .current_dir(root)
         .status();
     ensure!(
-        done.is_ok_and(|done| done.success()),
+        result.is_ok_and(|result| result.success()),
         "cannot build the book; see the errors above, pass a built book with --book, or use a `dsr new` folder"
     );
     Ok(book)
 }
 
-async fn open(wish: Open) -> Result<()> {
-    let place = Workspace::find()?;
-    let catalogue = Catalogue::load(&place.root)?;
-    let listeners = address::listen(wish.listen, wish.port).await?;
-    let file = wish.file.unwrap_or_else(|| place.records.join("room.sqlite"));
+async fn open(options: ServeOptions) -> Result<()> {
+    let workspace = Workspace::find()?;
+    let catalogue = Catalogue::load(&workspace.root)?;
+    let listeners = address::listen(options.listen, options.port).await?;
+    let file = options.file.unwrap_or_else(|| workspace.records.join("room.sqlite"));
     let mut store =
         store::Store::open(&file).with_context(|| format!("cannot open the room file {}", file.display()))?;
-    store.seat(wish.seats.unwrap_or(0).into())?;
-    let book = wish.book.map_or_else(|| find_or_build_book(&place.root), Ok)?;
+    store.ensure_seats(options.seats.unwrap_or(0).into())?;
+    let book = options.book.map_or_else(|| find_or_build_book(&workspace.root), Ok)?;
     ensure!(
         book.is_dir(),
         "no book found in {}; pass --book the output of `cargo book build`, or book/ from a `dsr new` folder",
         book.display()
     );
 
-    let (here, there) = (listeners[0].local_addr()?, listeners[listeners.len() - 1].local_addr()?);
+    let (local, external) = (listeners[0].local_addr()?, listeners[listeners.len() - 1].local_addr()?);
     println!(
         "The room is saved in {}. So far it has {} and {}.\n",
         file.display(),
         counted(store.joined(), "participant"),
         counted(store.commits.len(), "worksheet")
     );
-    println!("  instructor   http://{here}/lead#{}", store.keys.lead);
-    println!("  projector    http://{here}/wall#{}", store.keys.wall);
-    let url = wish.public_url.unwrap_or_else(|| format!("http://{there}/"));
-    let per_address = wish.per_address.max(store.seats().try_into()?);
-    let room = room::Room::new(place, catalogue, store, url, per_address)?;
+    println!("  instructor   http://{local}/lead#{}", store.keys.instructor);
+    println!("  projector    http://{local}/wall#{}", store.keys.projector);
+    let url = options.public_url.unwrap_or_else(|| format!("http://{external}/"));
+    let per_address = options.per_address.max(store.seats().try_into()?);
+    let room = room::Room::new(workspace, catalogue, store, url, per_address)?;
     println!("  phones       {}\n", room.invitation());
-    if there.ip().is_loopback() {
+    if external.ip().is_loopback() {
         println!("Only this machine can reach the room. To let phones connect, restart with --listen.");
     } else {
-        let interface = address::interface_name(there.ip()).map_or_else(String::new, |name| format!(" ({name})"));
-        println!("Listening on {there}{interface}. Anyone on that network can reach the room.");
+        let interface = address::interface_name(external.ip()).map_or_else(String::new, |name| format!(" ({name})"));
+        println!("Listening on {external}{interface}. Anyone on that network can reach the room.");
     }
     if std::env::var_os("WSL_DISTRO_NAME").is_some() {
         println!("By default, phones cannot reach WSL. Run `cargo room` in Windows itself, in a `dsr new` folder.");
@@ -161,8 +162,8 @@ async fn open(wish: Open) -> Result<()> {
     println!("Ctrl-C stops the server. Run the same command again to resume where you left off.");
 
     let rejections = room.rejections.clone();
-    let shared = Arc::new(routes::Shared::new(room, wish.lazy));
-    Arc::clone(&shared).prepare();
+    let shared = Arc::new(routes::AppState::new(room, options.lazy));
+    Arc::clone(&shared).prefetch_results();
     let app = routes::app(shared, &book);
     let serve = |listener| server::serve(listener, app.clone(), per_address, rejections.clone());
     tokio::task::JoinSet::from_iter(listeners.into_iter().map(serve))

@@ -3,9 +3,9 @@
 //! A whole class can share one NAT address, so everyone who has joined gets their own bucket. Only requests without a
 //! valid key are limited by address, with a quota sized for the number of phones allowed behind it.
 
-use crate::address::HERE;
+use crate::address::LOCALHOST;
 use crate::rejections::Reason;
-use crate::room::Who;
+use crate::room::Role;
 use governor::{DefaultKeyedRateLimiter, Quota};
 use std::hash::Hash;
 use std::net::IpAddr;
@@ -18,8 +18,8 @@ const FILES_PER_PHONE: u32 = 60;
 pub(crate) struct RateLimits {
     anonymous: DefaultKeyedRateLimiter<IpAddr>,
     joins: DefaultKeyedRateLimiter<IpAddr>,
-    authenticated: DefaultKeyedRateLimiter<Who>,
-    group_codes: DefaultKeyedRateLimiter<Who>,
+    authenticated: DefaultKeyedRateLimiter<Role>,
+    group_codes: DefaultKeyedRateLimiter<Role>,
 }
 
 fn limiter<K: Clone + Eq + Hash>(burst: u32, refill: Duration) -> DefaultKeyedRateLimiter<K> {
@@ -40,12 +40,12 @@ impl RateLimits {
     }
 
     /// Takes a token from the request's bucket. The instructor's machine is exempt.
-    pub(crate) fn check(&self, from: IpAddr, who: Option<Who>, path: &str) -> Result<(), Reason> {
-        match (path, who) {
-            _ if from == HERE => Ok(()),
+    pub(crate) fn check(&self, from: IpAddr, role: Option<Role>, path: &str) -> Result<(), Reason> {
+        match (path, role) {
+            _ if from == LOCALHOST => Ok(()),
             ("/api/join", _) => self.joins.check_key(&from).map_err(|_| Reason::JoinRate),
-            ("/api/group", Some(who)) => self.group_codes.check_key(&who).map_err(|_| Reason::ParticipantRate),
-            (_, Some(who)) => self.authenticated.check_key(&who).map_err(|_| Reason::ParticipantRate),
+            ("/api/group", Some(role)) => self.group_codes.check_key(&role).map_err(|_| Reason::ParticipantRate),
+            (_, Some(role)) => self.authenticated.check_key(&role).map_err(|_| Reason::ParticipantRate),
             (_, None) => self.anonymous.check_key(&from).map_err(|_| Reason::AddressRate),
         }
     }
@@ -58,18 +58,18 @@ mod tests {
     #[test]
     fn every_bucket_is_bounded_and_independent_of_the_others() {
         let (limits, nat) = (RateLimits::new(100), IpAddr::from([192, 0, 2, 1]));
-        for (who, path, needed) in [
+        for (role, path, needed) in [
             (None, "/book/", 100 * 60),
             (None, "/api/join", 100 * 3),
-            (Some(Who::Phone(0)), "/api/group", 10),
-            (Some(Who::Phone(0)), "/api/view", 200),
-            (Some(Who::Phone(1)), "/api/commit", 200),
+            (Some(Role::Phone(0)), "/api/group", 10),
+            (Some(Role::Phone(0)), "/api/view", 200),
+            (Some(Role::Phone(1)), "/api/commit", 200),
         ] {
             let allowed = (0..100_000)
-                .take_while(|_| limits.check(nat, who, path).is_ok())
+                .take_while(|_| limits.check(nat, role, path).is_ok())
                 .count();
             assert!((needed..2 * needed).contains(&allowed), "{path}: {allowed}");
-            assert!(limits.check(HERE, who, path).is_ok());
+            assert!(limits.check(LOCALHOST, role, path).is_ok());
         }
     }
 }

@@ -1,8 +1,9 @@
-//! The rules of the room: who may join, and what counts as a commit.
+//! The room's rules: joining, forming groups, committing worksheets and removing entries. Joins and commits are
+//! idempotent, so phones can retry them.
 
-use crate::address::HERE;
+use crate::address::LOCALHOST;
 use crate::rejections::{Reason, Rejections};
-use crate::stage::{Order, Stage};
+use crate::stage::{Command, Stage};
 use crate::store::{Answer, Commit, Person, Store};
 use anyhow::{Context, Result};
 use board::live::{self, Truths};
@@ -14,44 +15,42 @@ use std::net::IpAddr;
 use workbook::steps::{Catalogue, Entry};
 use workbook::workspace::Workspace;
 
-/// People in a room, at most.
-pub(crate) const MOST: usize = 1_000;
-/// Characters of a name that are kept.
-const NAME: usize = 30;
-/// Characters of a reason, at most.
-pub(crate) const REASON: usize = 1_000;
+/// Includes removed participants.
+pub(crate) const MAX_PEOPLE: usize = 1_000;
+/// Longer names are truncated.
+const MAX_NAME_CHARS: usize = 30;
+/// Longer reasons are rejected.
+pub(crate) const MAX_REASON_CHARS: usize = 1_000;
 
-/// Why a request is not met.
+/// Why a request failed.
 #[derive(Debug)]
-pub(crate) enum Refusal {
-    /// Its key opens nothing of the kind.
-    Unknown,
-    /// It cannot be done, and why.
-    Because(String),
-    /// What is wrong with a sheet, by question.
+pub(crate) enum ApiError {
+    /// The key is unknown or belongs to another role.
+    Forbidden,
+    /// A message for the user.
+    Invalid(String),
+    /// Validation errors by question ID.
     Sheet(BTreeMap<String, String>),
-    /// Its address asks too much.
-    TooMuch,
-    /// The room itself has failed.
-    Broken(anyhow::Error),
+    RateLimited,
+    Internal(anyhow::Error),
 }
 
-impl From<anyhow::Error> for Refusal {
-    fn from(error: anyhow::Error) -> Refusal {
-        Refusal::Broken(error)
+impl From<anyhow::Error> for ApiError {
+    fn from(error: anyhow::Error) -> ApiError {
+        ApiError::Internal(error)
     }
 }
 
-fn because<T>(why: &str) -> Result<T, Refusal> {
-    Err(Refusal::Because(why.into()))
+fn invalid<T>(message: &str) -> Result<T, ApiError> {
+    Err(ApiError::Invalid(message.into()))
 }
 
-/// Whom a key stands for.
+/// The role that an access key grants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Who {
-    Lead,
-    Wall,
-    /// A person, by their place.
+pub(crate) enum Role {
+    Instructor,
+    Projector,
+    /// An index into [`Store::people`].
     Phone(usize),
 }
 
@@ -63,36 +62,35 @@ pub(crate) enum EntryId {
     Worksheet(usize),
 }
 
-/// A phone that wants in.
 #[derive(Deserialize)]
-pub(crate) struct Joining {
-    /// The room's code, or a seat's.
+pub(crate) struct JoinRequest {
+    /// A room code, seat code or personal code.
     code: String,
-    /// What it will be known by, where there are no seats. It makes that up itself, so that it may ask again when no answer came.
+    /// The phone generates its own key, which makes retries idempotent. Used only with the room code.
     key: String,
     name: String,
 }
 
-/// One answer as it was typed.
+/// An answer before parsing.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Typed {
+struct RawAnswer {
     low: String,
     high: String,
     reason: String,
 }
 
-/// A sheet as a phone sends it.
+/// A worksheet as submitted by a phone.
 #[derive(Deserialize)]
-pub(crate) struct Sent {
+pub(crate) struct Submission {
     pub(crate) design: String,
-    /// Is it the group's?
+    /// Whether it is submitted for a group.
     pub(crate) groups: bool,
-    answers: BTreeMap<String, Typed>,
+    answers: BTreeMap<String, RawAnswer>,
 }
 
-/// A code as people type it.
-pub(crate) fn plain(code: &str) -> String {
+/// Ignores case, separators and full-width forms in a typed code.
+pub(crate) fn normalise_code(code: &str) -> String {
     code.chars()
         .filter_map(|c| match c {
             '０'..='ｚ' => char::from_u32(u32::from(c) - u32::from('０') + u32::from('0')),
@@ -103,19 +101,18 @@ pub(crate) fn plain(code: &str) -> String {
         .collect()
 }
 
-/// Are two keys alike? It takes as long wherever they differ.
-fn same(a: &str, b: &str) -> bool {
+fn constant_time_eq(a: &str, b: &str) -> bool {
     a.len() == b.len() && a.bytes().zip(b.bytes()).fold(0, |differ, (a, b)| differ | (a ^ b)) == 0
 }
 
-/// A name that fits a line, and moves nothing beside it.
-fn called(name: &str) -> String {
+/// Truncates a name and escapes control and bidirectional characters.
+fn sanitise_name(name: &str) -> String {
     let name = name.trim();
-    let kept: String = name.chars().take(NAME).collect();
-    visible(&kept, NAME) + if kept.len() < name.len() { "…" } else { "" }
+    let truncated: String = name.chars().take(MAX_NAME_CHARS).collect();
+    visible(&truncated, MAX_NAME_CHARS) + if truncated.len() < name.len() { "…" } else { "" }
 }
 
-fn read(question: &Question, typed: &Typed) -> Result<Answer, String> {
+fn read(question: &Question, typed: &RawAnswer) -> Result<Answer, String> {
     let number = |text: &str| match text.trim() {
         "" => Err("enter a number for both bounds".to_owned()),
         text if text.len() > 40 => Err("that number is too long".to_owned()),
@@ -123,14 +120,14 @@ fn read(question: &Question, typed: &Typed) -> Result<Answer, String> {
     };
     let (low, high) = (number(&typed.low)?, number(&typed.high)?);
     Interval { low, high }.check(question.scale)?;
-    if typed.reason.chars().count() > REASON {
-        return Err(format!("shorten your reason to {REASON} characters or fewer"));
+    if typed.reason.chars().count() > MAX_REASON_CHARS {
+        return Err(format!("shorten your reason to {MAX_REASON_CHARS} characters or fewer"));
     }
     Ok(Answer { id: question.id.clone(), low, high, reason: typed.reason.trim().into() })
 }
 
 impl Commit {
-    /// As the board and a learner's folder know it.
+    /// Converts to the worksheet type that the board and the exporter use.
     pub(crate) fn sheet(&self) -> Sheet {
         let answer = |Answer { id, low, high, reason }: &Answer| {
             let first = Some(Interval { low: *low, high: *high });
@@ -144,12 +141,11 @@ impl Commit {
     }
 }
 
-/// The room.
 pub(crate) struct Room {
-    pub(crate) place: Workspace,
+    pub(crate) workspace: Workspace,
     pub(crate) catalogue: Catalogue,
     pub(crate) store: Store,
-    /// Where phones find it.
+    /// The URL that phones open.
     pub(crate) address: String,
     pub(crate) phones_per_address: u16,
     pub(crate) rejections: Rejections,
@@ -159,7 +155,7 @@ pub(crate) struct Room {
 
 impl Room {
     pub(crate) fn new(
-        place: Workspace,
+        workspace: Workspace,
         catalogue: Catalogue,
         mut store: Store,
         address: String,
@@ -172,10 +168,10 @@ impl Room {
                 .context("the workbook contains no designs")?
                 .folder
                 .clone();
-            store.stage(Stage { design, shown: store.stage.shown.clone(), ..Stage::default() })?;
+            store.save_stage(Stage { design, shown: store.stage.shown.clone(), ..Stage::default() })?;
         }
         Ok(Room {
-            place,
+            workspace,
             catalogue,
             store,
             address,
@@ -185,7 +181,7 @@ impl Room {
         })
     }
 
-    /// The address that lets a phone in; with seats, each has its own.
+    /// The join link. With seats it has no code, because each seat has its own.
     pub(crate) fn invitation(&self) -> String {
         match self.store.seats() {
             0 => format!("{}#{}", self.address, self.store.keys.room),
@@ -193,48 +189,60 @@ impl Room {
         }
     }
 
-    pub(crate) fn design(&self, folder: &str) -> Result<&Entry, Refusal> {
+    pub(crate) fn design(&self, folder: &str) -> Result<&Entry, ApiError> {
         let entry = self.catalogue.entries.iter().find(|entry| entry.folder == folder);
-        entry.map_or_else(|| because("That design is not available in this room."), Ok)
+        entry.map_or_else(|| invalid("That design is not available in this room."), Ok)
     }
 
-    /// The design that the room is at.
+    /// The current design.
     pub(crate) fn entry(&self) -> &Entry {
         self.design(&self.store.stage.design)
             .expect("the stage has a design of the catalogue")
     }
 
-    pub(crate) fn who(&self, key: &str) -> Result<Who, Refusal> {
+    pub(crate) fn role(&self, key: &str) -> Result<Role, ApiError> {
         let Store { keys, people, .. } = &self.store;
-        let pages = [(&keys.lead, Who::Lead), (&keys.wall, Who::Wall)];
-        let page = pages.into_iter().find(|(own, _)| same(own, key)).map(|(_, who)| who);
+        let pages = [(&keys.instructor, Role::Instructor), (&keys.projector, Role::Projector)];
+        let page = pages
+            .into_iter()
+            .find(|(own, _)| constant_time_eq(own, key))
+            .map(|(_, role)| role);
         let phone = || {
             people
                 .iter()
-                .position(|person| person.name.is_some() && same(&person.key, key))
-                .map(Who::Phone)
+                .position(|person| person.name.is_some() && constant_time_eq(&person.key, key))
+                .map(Role::Phone)
         };
-        page.or_else(phone).ok_or(Refusal::Unknown)
+        page.or_else(phone).ok_or(ApiError::Forbidden)
     }
 
-    /// Lets a phone in, and gives its key.
-    pub(crate) fn join(&mut self, Joining { code, key, name }: Joining, from: IpAddr) -> Result<String, Refusal> {
+    /// Adds a participant, or recognises a returning one, and returns their key.
+    pub(crate) fn join(
+        &mut self,
+        JoinRequest { code, key, name }: JoinRequest,
+        from: IpAddr,
+    ) -> Result<String, ApiError> {
         // No code contains the letter O, so it must be a mistyped zero.
-        let (code, seated) = (plain(&code).replace('O', "0"), self.store.seats() > 0);
+        let (code, seated) = (normalise_code(&code).replace('O', "0"), self.store.seats() > 0);
         let people = &self.store.people;
         let reject = |reason, message: &str| {
             self.rejections.record(reason, from);
-            because(message)
+            invalid(message)
         };
-        let existing = match people.iter().position(|person| same(person.personal_code(), &code)) {
-            Some(place) => Some(place),
+        let existing = match people
+            .iter()
+            .position(|person| constant_time_eq(person.personal_code(), &code))
+        {
+            Some(index) => Some(index),
             None if seated => {
                 return reject(
                     Reason::WrongCode,
                     "That seat code is not valid. Check the slip at your seat.",
                 );
             }
-            None if same(&code, &self.store.keys.room) => people.iter().position(|person| same(&person.key, &key)),
+            None if constant_time_eq(&code, &self.store.keys.room) => {
+                people.iter().position(|person| constant_time_eq(&person.key, &key))
+            }
             None => {
                 return reject(
                     Reason::WrongCode,
@@ -247,20 +255,20 @@ impl Room {
             .get(&from)
             .into_iter()
             .flatten()
-            .filter(|place| !people[**place].removed)
+            .filter(|index| !people[**index].removed)
             .count();
-        let (place, mut person) = match existing {
-            Some(place) => (place, people[place].clone()),
-            None if key.len() != 32 || key != plain(&key) => {
-                return because("This page is out of date. Please reload it.");
+        let (index, mut person) = match existing {
+            Some(index) => (index, people[index].clone()),
+            None if key.len() != 32 || key != normalise_code(&key) => {
+                return invalid("This page is out of date. Please reload it.");
             }
-            None if people.len() >= MOST => {
+            None if people.len() >= MAX_PEOPLE => {
                 return reject(
                     Reason::RoomFull,
-                    &format!("This room is full. The limit is {MOST} people."),
+                    &format!("This room is full. The limit is {MAX_PEOPLE} people."),
                 );
             }
-            None if from != HERE && at_address >= self.phones_per_address.into() => {
+            None if from != LOCALHOST && at_address >= self.phones_per_address.into() => {
                 return reject(
                     Reason::AddressFull,
                     "Too many phones have joined from your network address. Please tell the instructor.",
@@ -269,28 +277,28 @@ impl Room {
             None => (people.len(), Person::new(key, None)),
         };
         let key = person.key.clone();
-        // Whoever comes back with another phone need not say their name again.
-        person.name = Some(called(&name))
+        // A returning participant keeps their name unless they enter a new one.
+        person.name = Some(sanitise_name(&name))
             .filter(|name| !name.is_empty())
             .or(person.name)
             .or(Some(String::new()));
-        self.store.person(place, person)?;
+        self.store.save_person(index, person)?;
         if existing.is_none() {
-            self.joined_from.entry(from).or_default().push(place);
+            self.joined_from.entry(from).or_default().push(index);
         }
         Ok(key)
     }
 
     /// Removes an entry from the counts and charts, or restores it.
-    pub(crate) fn set_removed(&mut self, id: EntryId, removed: bool) -> Result<(), Refusal> {
-        let missing = || Refusal::Because("That entry does not exist. Please reload the page.".into());
+    pub(crate) fn set_removed(&mut self, id: EntryId, removed: bool) -> Result<(), ApiError> {
+        let missing = || ApiError::Invalid("That entry does not exist. Please reload the page.".into());
         match id {
-            EntryId::Person(place) => {
-                let person = self.store.people.get(place).ok_or_else(missing)?.clone();
-                self.store.person(place, Person { removed, ..person })?;
+            EntryId::Person(index) => {
+                let person = self.store.people.get(index).ok_or_else(missing)?.clone();
+                self.store.save_person(index, Person { removed, ..person })?;
             }
-            EntryId::Worksheet(place) => {
-                let commit = self.store.commits.get(place).ok_or_else(missing)?.clone();
+            EntryId::Worksheet(index) => {
+                let commit = self.store.commits.get(index).ok_or_else(missing)?.clone();
                 let replaces = |other: &Commit| {
                     let same_round = other.design == commit.design && other.group.is_some() == commit.group.is_some();
                     let same_group = commit.group.is_some() && other.group == commit.group;
@@ -298,62 +306,62 @@ impl Room {
                     !other.removed && same_round && (same_group || same_owner)
                 };
                 if commit.removed && !removed && self.store.commits.iter().any(replaces) {
-                    return because("Another worksheet has replaced this one. Remove the replacement first.");
+                    return invalid("Another worksheet has replaced this one. Remove the replacement first.");
                 }
-                self.store.commit(place, Commit { removed, ..commit })?;
+                self.store.save_commit(index, Commit { removed, ..commit })?;
             }
         }
         // Anyone's letter may have changed. Saving the stage gives every view a new version.
-        Ok(self.store.stage(self.store.stage.clone())?)
+        Ok(self.store.save_stage(self.store.stage.clone())?)
     }
 
-    fn ensure_not_removed(&self, me: usize) -> Result<(), Refusal> {
+    fn ensure_not_removed(&self, me: usize) -> Result<(), ApiError> {
         if self.store.people[me].removed {
-            return because("The instructor removed this phone from the room. Ask them to restore it.");
+            return invalid("The instructor removed this phone from the room. Ask them to restore it.");
         }
         Ok(())
     }
 
-    /// Puts somebody into the group of a code; without one, into a group of their own.
-    pub(crate) fn group(&mut self, me: usize, code: &str) -> Result<(), Refusal> {
+    /// Joins the group with this code, or starts a group if the code is empty.
+    pub(crate) fn group(&mut self, me: usize, code: &str) -> Result<(), ApiError> {
         self.ensure_not_removed(me)?;
-        let (people, code) = (&self.store.people, plain(code));
+        let (people, code) = (&self.store.people, normalise_code(code));
         let mut groups = people.iter().filter_map(|person| person.group);
-        let group = match groups.find(|group| same(&people[*group].own_group, &code)) {
+        let group = match groups.find(|group| constant_time_eq(&people[*group].own_group, &code)) {
             _ if code.is_empty() => me,
             Some(group) => group,
             None => {
-                return because("That group code is not valid. Anyone in the group can see the code on their phone.");
+                return invalid("That group code is not valid. Anyone in the group can see the code on their phone.");
             }
         };
         self.store
-            .person(me, Person { group: Some(group), ..people[me].clone() })?;
+            .save_person(me, Person { group: Some(group), ..people[me].clone() })?;
         self.share(me, &self.store.stage.design.clone())
     }
 
-    /// Gives somebody who has no group's sheet for a design that of their group, if it has one.
-    fn share(&mut self, me: usize, design: &str) -> Result<(), Refusal> {
+    /// Makes a latecomer an owner of their group's worksheet, unless they already own one for this design.
+    fn share(&mut self, me: usize, design: &str) -> Result<(), ApiError> {
         let group = self.store.people[me].group;
-        let is_it = |c: &Commit| !c.removed && c.group.is_some() && c.group == group && c.design == design;
-        if let (None, Some(place)) = (
+        let is_match = |c: &Commit| !c.removed && c.group.is_some() && c.group == group && c.design == design;
+        if let (None, Some(index)) = (
             self.commit_of(me, design, true),
-            self.store.commits.iter().position(is_it),
+            self.store.commits.iter().position(is_match),
         ) {
-            let mut commit = self.store.commits[place].clone();
+            let mut commit = self.store.commits[index].clone();
             commit.owners.push(me);
-            self.store.commit(place, commit)?;
+            self.store.save_commit(index, commit)?;
         }
         Ok(())
     }
 
-    /// What somebody has committed for a design: alone, or for or with a group.
+    /// Finds a participant's individual or group worksheet for a design.
     pub(crate) fn commit_of(&self, me: usize, design: &str, groups: bool) -> Option<&Commit> {
-        let is_it =
+        let is_match =
             |c: &&Commit| !c.removed && c.group.is_some() == groups && c.owners.contains(&me) && c.design == design;
-        self.store.commits.iter().find(is_it)
+        self.store.commits.iter().find(is_match)
     }
 
-    /// The sheets of the round that the room is at, in the order of their coming.
+    /// The current round's worksheets, in commit order.
     pub(crate) fn round(&self) -> impl Iterator<Item = &Commit> {
         self.store.commits.iter().filter(|c| !c.removed && self.is_in_round(c))
     }
@@ -366,57 +374,60 @@ impl Room {
             && (stage.groups || !self.store.people[commit.by].removed)
     }
 
-    /// Those of them that the wall counts.
+    /// The worksheets shown on the projector. Late ones count only if the instructor includes them.
     pub(crate) fn counted(&self) -> impl Iterator<Item = &Commit> {
         self.round().filter(|c| !c.late || self.store.stage.late)
     }
 
-    /// Reads a sheet as it would be committed.
-    pub(crate) fn read(&self, sent: &Sent) -> Result<Vec<Answer>, Refusal> {
-        let (mut answers, mut wrong) = (Vec::new(), BTreeMap::new());
-        for question in &self.design(&sent.design)?.manifest.questions {
-            match read(question, sent.answers.get(&question.id).unwrap_or(&Typed::default())) {
+    /// Parses and validates a submission without committing it.
+    pub(crate) fn read(&self, submission: &Submission) -> Result<Vec<Answer>, ApiError> {
+        let (mut answers, mut errors) = (Vec::new(), BTreeMap::new());
+        for question in &self.design(&submission.design)?.manifest.questions {
+            match read(
+                question,
+                submission.answers.get(&question.id).unwrap_or(&RawAnswer::default()),
+            ) {
                 Ok(answer) => answers.push(answer),
-                Err(why) => _ = wrong.insert(question.id.clone(), why),
+                Err(message) => _ = errors.insert(question.id.clone(), message),
             }
         }
-        if wrong.is_empty() {
+        if errors.is_empty() {
             Ok(answers)
         } else {
-            Err(Refusal::Sheet(wrong))
+            Err(ApiError::Sheet(errors))
         }
     }
 
-    /// Freezes a sheet, unless there is one already: so a phone may send it again. It may also come after the room has gone on.
-    pub(crate) fn commit(&mut self, me: usize, sent: &Sent) -> Result<(), Refusal> {
+    /// Commits a worksheet. The first commit wins, and it may arrive after the room has moved to another design.
+    pub(crate) fn commit(&mut self, me: usize, submission: &Submission) -> Result<(), ApiError> {
         self.ensure_not_removed(me)?;
-        let answers = self.read(sent)?;
-        if sent.groups {
-            self.share(me, &sent.design)?;
+        let answers = self.read(submission)?;
+        if submission.groups {
+            self.share(me, &submission.design)?;
         }
-        if self.commit_of(me, &sent.design, sent.groups).is_some() {
+        if self.commit_of(me, &submission.design, submission.groups).is_some() {
             return Ok(());
         }
         let group = match self.store.people[me].group {
-            None if sent.groups => return because("Start or join a group before you commit a group worksheet."),
-            group => group.filter(|_| sent.groups),
+            None if submission.groups => return invalid("Start or join a group before you commit a group worksheet."),
+            group => group.filter(|_| submission.groups),
         };
-        let late = self.store.stage.shown.contains_key(&sent.design);
-        let is_with_me = |other: &usize| {
+        let late = self.store.stage.shown.contains_key(&submission.design);
+        let is_teammate = |other: &usize| {
             group.is_some()
                 && self.store.people[*other].group == group
-                && self.commit_of(*other, &sent.design, true).is_none()
+                && self.commit_of(*other, &submission.design, true).is_none()
         };
         let owners = (0..self.store.people.len())
-            .filter(|other| *other == me || is_with_me(other))
+            .filter(|other| *other == me || is_teammate(other))
             .collect();
-        let commit = Commit { design: sent.design.clone(), by: me, group, owners, late, removed: false, answers };
-        Ok(self.store.commit(self.store.commits.len(), commit)?)
+        let commit = Commit { design: submission.design.clone(), by: me, group, owners, late, removed: false, answers };
+        Ok(self.store.save_commit(self.store.commits.len(), commit)?)
     }
 
-    /// Does what the instructor says. `truths` are those of the design that the room is at.
-    pub(crate) fn obey(&mut self, order: Order, truths: &Truths) -> Result<(), Refusal> {
-        let entry = if let Order::Design(folder) = &order {
+    /// Applies an instructor's command. `truths` holds the current design's simulated results.
+    pub(crate) fn apply(&mut self, command: Command, truths: &Truths) -> Result<(), ApiError> {
+        let entry = if let Command::Design(folder) = &command {
             self.design(folder)?
         } else {
             self.entry()
@@ -425,12 +436,12 @@ impl Room {
             .store
             .stage
             .clone()
-            .after(order, entry, truths)
-            .map_err(Refusal::Because)?;
-        Ok(self.store.stage(stage)?)
+            .apply(command, entry, truths)
+            .map_err(ApiError::Invalid)?;
+        Ok(self.store.save_stage(stage)?)
     }
 
-    /// What somebody is called: their name, or else their seat, or else their place in the order of coming.
+    /// A participant's name, falling back to their seat or phone number.
     pub(crate) fn name(&self, person: usize) -> String {
         match &self.store.people[person] {
             Person { name: Some(name), .. } if !name.is_empty() => name.clone(),
@@ -439,19 +450,19 @@ impl Room {
         }
     }
 
-    /// Whose a sheet is.
+    /// The display name of a worksheet's participant or group.
     pub(crate) fn owner(&self, commit: &Commit) -> String {
         commit
             .group
             .map_or_else(|| self.name(commit.by), |group| format!("{}’s group", self.name(group)))
     }
 
-    /// What goes home.
-    pub(crate) fn worksheet(&self, me: usize, design: &str, groups: bool) -> Result<String, Refusal> {
+    /// Exports a committed worksheet as `worksheet.toml`.
+    pub(crate) fn worksheet(&self, me: usize, design: &str, groups: bool) -> Result<String, ApiError> {
         let Some(commit) = self.commit_of(me, design, groups) else {
-            return because("You have not committed that worksheet.");
+            return invalid("You have not committed that worksheet.");
         };
-        let text = live::worksheet(&self.place, self.design(design)?, &commit.sheet())?;
+        let text = live::worksheet(&self.workspace, self.design(design)?, &commit.sheet())?;
         Ok(format!("# Committed in the room: {}\n{text}", self.owner(commit)))
     }
 }

@@ -1,10 +1,10 @@
-//! The room over HTTP. Each page asks for its view and waits until there is another; so whoever was away only has to ask again.
+//! The JSON API. Pages long-poll for a complete, versioned view, so reconnecting needs no replay.
 
 use crate::assets;
 use crate::rate_limit::RateLimits;
-use crate::room::{EntryId, Joining, Refusal, Room, Sent, Who};
-use crate::stage::Order;
-use crate::views::in_words;
+use crate::room::{ApiError, EntryId, JoinRequest, Role, Room, Submission};
+use crate::stage::Command;
+use crate::views::format_interval;
 use anyhow::Context;
 use axum::extract::{DefaultBodyLimit, FromRequestParts, Query, Request, State};
 use axum::http::{StatusCode, header, request::Parts};
@@ -23,33 +23,32 @@ use std::time::Duration;
 use tokio::sync::{Mutex, watch};
 use workbook::steps::Entry;
 
-/// Bytes of a request, at most: six reasons of the widest letters take a third of it.
-const LARGEST: usize = 72 * 1024;
-/// After so long a view is sent although it is the same: by that a page knows that the room is still there.
-const WAIT: Duration = Duration::from_secs(20);
-/// The wall and the instructor wait so long for more changes, since their views take work.
-const GATHER: Duration = Duration::from_millis(150);
+/// Three times the size of six maximum-length reasons in four-byte characters.
+const MAX_BODY_BYTES: usize = 72 * 1024;
+/// An unchanged view is returned after this long, as a heartbeat.
+const POLL_TIMEOUT: Duration = Duration::from_secs(20);
+/// The projector and instructor views are expensive, so changes within this window are batched.
+const BATCH_WINDOW: Duration = Duration::from_millis(150);
 /// Delays a 429 response, which slows down a client that retries in a tight loop.
 const REJECTION_DELAY: Duration = Duration::from_secs(1);
 
-/// What all requests share.
-pub(crate) struct Shared {
+pub(crate) struct AppState {
     room: Arc<Mutex<Room>>,
     limits: RateLimits,
-    /// Told of each change that the wall and the instructor may see, and of those that phones may.
+    /// Change notifications: index 0 for the projector and instructor, index 1 for phones.
     changed: [watch::Sender<()>; 2],
-    /// What the simulator gave, by design.
+    /// Cached simulator results by design.
     truths: Mutex<BTreeMap<String, Truths>>,
-    /// Is it asked only when an answer is to be shown?
+    /// Defers running the simulator until an answer is revealed.
     lazy: bool,
 }
 
-type App = State<Arc<Shared>>;
-type Told<T = Json<Value>> = Result<T, Refusal>;
+type App = State<Arc<AppState>>;
+type ApiResult<T = Json<Value>> = Result<T, ApiError>;
 
-impl Shared {
-    pub(crate) fn new(room: Room, lazy: bool) -> Shared {
-        Shared {
+impl AppState {
+    pub(crate) fn new(room: Room, lazy: bool) -> AppState {
+        AppState {
             limits: RateLimits::new(room.phones_per_address),
             room: Arc::new(Mutex::new(room)),
             changed: Default::default(),
@@ -58,83 +57,86 @@ impl Shared {
         }
     }
 
-    /// Work that waits for the disk, or takes long. Once begun it is finished, also if the phone has gone.
-    async fn with<T: Send + 'static>(&self, work: impl FnOnce(&mut Room) -> Told<T> + Send + 'static) -> Told<T> {
+    /// Runs blocking work under the room's lock. Once started, it completes even if the client disconnects.
+    async fn with<T: Send + 'static>(
+        &self,
+        work: impl FnOnce(&mut Room) -> ApiResult<T> + Send + 'static,
+    ) -> ApiResult<T> {
         let mut room = Arc::clone(&self.room).lock_owned().await;
         tokio::task::spawn_blocking(move || work(&mut room))
             .await
             .context("internal error while handling a request")?
     }
 
-    /// The same for a change, which wakes the wall and perhaps all phones.
+    /// Applies a change, then wakes the projector and instructor and, if `phones` is set, every phone.
     async fn change<T: Send + 'static>(
         &self,
         phones: bool,
-        work: impl FnOnce(&mut Room) -> Told<T> + Send + 'static,
-    ) -> Told<T> {
+        work: impl FnOnce(&mut Room) -> ApiResult<T> + Send + 'static,
+    ) -> ApiResult<T> {
         let changed = self.changed.clone();
         self.with(move |room| {
-            let (before, done) = (room.version(Who::Wall), work(room)?);
-            // What is only sent again wakes nobody.
-            if room.version(Who::Wall) != before {
+            let (before, result) = (room.version(Role::Projector), work(room)?);
+            // A retry that changes nothing wakes nobody.
+            if room.version(Role::Projector) != before {
                 changed[..=usize::from(phones)]
                     .iter()
                     .for_each(|pages| pages.send_replace(()));
             }
-            Ok(done)
+            Ok(result)
         })
         .await
     }
 
-    /// What the run gives for the design that the room is at, with that design's folder.
-    async fn truths(&self) -> Told<(String, Truths)> {
-        let (place, entry) = {
+    /// Returns the current design's folder and simulated results.
+    async fn truths(&self) -> ApiResult<(String, Truths)> {
+        let (workspace, entry) = {
             let room = self.room.lock().await;
             let Entry { manifest, folder } = room.entry();
             (
-                room.place.clone(),
+                room.workspace.clone(),
                 Entry { manifest: manifest.clone(), folder: folder.clone() },
             )
         };
-        let (folder, mut known) = (entry.folder.clone(), self.truths.lock().await);
-        if !known.contains_key(&folder) {
-            let asked = tokio::task::spawn_blocking(move || live::truths(&place, &entry));
-            known.insert(
+        let (folder, mut cache) = (entry.folder.clone(), self.truths.lock().await);
+        if !cache.contains_key(&folder) {
+            let task = tokio::task::spawn_blocking(move || live::truths(&workspace, &entry));
+            cache.insert(
                 folder.clone(),
-                asked.await.context("internal error while running the simulator")??,
+                task.await.context("internal error while running the simulator")??,
             );
         }
-        Ok((folder.clone(), known[&folder].clone()))
+        Ok((folder.clone(), cache[&folder].clone()))
     }
 
-    /// Asks the simulator now, so that nobody waits for it later. A failure is told when an answer is wanted.
-    pub(crate) fn prepare(self: Arc<Shared>) {
+    /// Warms the cache of results in the background. Errors surface when an answer is revealed.
+    pub(crate) fn prefetch_results(self: Arc<AppState>) {
         if !self.lazy {
             tokio::spawn(async move { _ = self.truths().await });
         }
     }
 }
 
-impl IntoResponse for Refusal {
+impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
-        let (status, why, questions) = match self {
-            Refusal::Unknown => (
+        let (status, message, questions) = match self {
+            ApiError::Forbidden => (
                 StatusCode::FORBIDDEN,
                 "This page needs a valid access key. Open the full link you were given, including the part after the #.".into(),
                 None,
             ),
-            Refusal::Because(why) => (StatusCode::UNPROCESSABLE_ENTITY, why, None),
-            Refusal::Sheet(wrong) => (
+            ApiError::Invalid(message) => (StatusCode::UNPROCESSABLE_ENTITY, message, None),
+            ApiError::Sheet(errors) => (
                 StatusCode::UNPROCESSABLE_ENTITY,
                 "The worksheet cannot be committed yet. Fix the marked answers first.".into(),
-                Some(wrong),
+                Some(errors),
             ),
-            Refusal::TooMuch => (
+            ApiError::RateLimited => (
                 StatusCode::TOO_MANY_REQUESTS,
                 "Too many requests. Please wait a few seconds.".into(),
                 None,
             ),
-            Refusal::Broken(error) => {
+            ApiError::Internal(error) => {
                 eprintln!("error: {error:#}");
                 (
                     StatusCode::INTERNAL_SERVER_ERROR,
@@ -143,61 +145,61 @@ impl IntoResponse for Refusal {
                 )
             }
         };
-        (status, Json(json!({ "why": why, "questions": questions }))).into_response()
+        (status, Json(json!({ "why": message, "questions": questions }))).into_response()
     }
 }
 
-impl FromRequestParts<Arc<Shared>> for Who {
-    type Rejection = Refusal;
+impl FromRequestParts<Arc<AppState>> for Role {
+    type Rejection = ApiError;
 
-    async fn from_request_parts(request: &mut Parts, _: &Arc<Shared>) -> Told<Who> {
-        request.extensions.get().copied().ok_or(Refusal::Unknown)
+    async fn from_request_parts(request: &mut Parts, _: &Arc<AppState>) -> ApiResult<Role> {
+        request.extensions.get().copied().ok_or(ApiError::Forbidden)
     }
 }
 
-/// Middleware that resolves the bearer key to a [`Who`] and applies the rate limits.
+/// Middleware that resolves the bearer key to a [`Role`] and applies the rate limits.
 async fn admit(State(shared): App, Extension(from): Extension<IpAddr>, mut request: Request, next: Next) -> Response {
     let authorization = request.headers().get(header::AUTHORIZATION);
-    let who = match authorization.and_then(|value| value.to_str().ok()?.strip_prefix("Bearer ")) {
-        Some(key) => shared.room.lock().await.who(key).ok(),
+    let role = match authorization.and_then(|value| value.to_str().ok()?.strip_prefix("Bearer ")) {
+        Some(key) => shared.room.lock().await.role(key).ok(),
         None => None,
     };
-    if let Err(reason) = shared.limits.check(from, who, request.uri().path()) {
+    if let Err(reason) = shared.limits.check(from, role, request.uri().path()) {
         let room = shared.room.lock().await;
-        match who {
-            Some(Who::Phone(me)) => room.rejections.record(reason, room.name(me)),
+        match role {
+            Some(Role::Phone(me)) => room.rejections.record(reason, room.name(me)),
             _ => room.rejections.record(reason, from),
         }
         drop(room);
         tokio::time::sleep(REJECTION_DELAY).await;
-        return Refusal::TooMuch.into_response();
+        return ApiError::RateLimited.into_response();
     }
-    if let Some(who) = who {
-        request.extensions_mut().insert(who);
+    if let Some(role) = role {
+        request.extensions_mut().insert(role);
     }
     next.run(request).await
 }
 
-impl Who {
-    fn phone(self) -> Told<usize> {
-        if let Who::Phone(me) = self {
+impl Role {
+    fn phone(self) -> ApiResult<usize> {
+        if let Role::Phone(me) = self {
             Ok(me)
         } else {
-            Err(Refusal::Unknown)
+            Err(ApiError::Forbidden)
         }
     }
 
-    fn lead(self) -> Told<()> {
-        if self == Who::Lead {
+    fn require_instructor(self) -> ApiResult<()> {
+        if self == Role::Instructor {
             Ok(())
         } else {
-            Err(Refusal::Unknown)
+            Err(ApiError::Forbidden)
         }
     }
 }
 
-/// All that the room answers. Its pages are alike for everybody, and empty without a key.
-pub(crate) fn app(shared: Arc<Shared>, book: &Path) -> Router {
+/// Builds the router for the API and the static files.
+pub(crate) fn app(shared: Arc<AppState>, book: &Path) -> Router {
     assets::router(book)
         .route("/api/join", post(join))
         .route("/api/group", post(group))
@@ -205,136 +207,146 @@ pub(crate) fn app(shared: Arc<Shared>, book: &Path) -> Router {
         .route("/api/read", post(read))
         .route("/api/commit", post(commit))
         .route("/api/worksheet", get(worksheet))
-        .route("/api/order", post(order))
+        .route("/api/order", post(command))
         .route("/api/slips", get(slips))
         .route("/api/board", get(board))
         .route("/api/remove", post(remove))
         .route("/api/restore", post(restore))
         .route("/api/rejections", get(rejections))
-        .layer(DefaultBodyLimit::max(LARGEST))
+        .layer(DefaultBodyLimit::max(MAX_BODY_BYTES))
         .layer(from_fn_with_state(Arc::clone(&shared), admit))
         .with_state(shared)
 }
 
-async fn join(State(shared): App, Extension(from): Extension<IpAddr>, Json(joining): Json<Joining>) -> Told {
-    let key = shared.change(false, move |room| room.join(joining, from)).await?;
+async fn join(State(shared): App, Extension(from): Extension<IpAddr>, Json(request): Json<JoinRequest>) -> ApiResult {
+    let key = shared.change(false, move |room| room.join(request, from)).await?;
     Ok(Json(json!({ "key": key })))
 }
 
 #[derive(Deserialize)]
-struct Group {
+struct GroupRequest {
     code: String,
 }
 
-async fn group(State(shared): App, who: Who, Json(Group { code }): Json<Group>) -> Told {
-    let me = who.phone()?;
+async fn group(State(shared): App, role: Role, Json(GroupRequest { code }): Json<GroupRequest>) -> ApiResult {
+    let me = role.phone()?;
     shared
-        .change(false, move |room| room.group(me, &code).map(|()| Json(room.view(who))))
+        .change(false, move |room| room.group(me, &code).map(|()| Json(room.view(role))))
         .await
 }
 
 #[derive(Deserialize)]
-struct Seen {
+struct ViewQuery {
     seen: Option<String>,
 }
 
-async fn view(State(shared): App, who: Who, Query(Seen { seen }): Query<Seen>) -> Told {
-    let is_a_phone = who.phone().is_ok();
+async fn view(State(shared): App, role: Role, Query(ViewQuery { seen }): Query<ViewQuery>) -> ApiResult {
+    let is_a_phone = role.phone().is_ok();
     let mut changes = shared.changed[usize::from(is_a_phone)].subscribe();
-    let another =
-        async { while seen == Some(shared.room.lock().await.version(who)) && changes.changed().await.is_ok() {} };
-    _ = tokio::time::timeout(WAIT, another).await;
+    let next_version =
+        async { while seen == Some(shared.room.lock().await.version(role)) && changes.changed().await.is_ok() {} };
+    _ = tokio::time::timeout(POLL_TIMEOUT, next_version).await;
     if !is_a_phone && seen.is_some() {
-        tokio::time::sleep(GATHER).await;
+        tokio::time::sleep(BATCH_WINDOW).await;
     }
-    shared.with(move |room| Ok(Json(room.view(who)))).await
+    shared.with(move |room| Ok(Json(room.view(role)))).await
 }
 
-/// Says how a sheet is understood, and freezes nothing.
-async fn read(State(shared): App, who: Who, Json(sent): Json<Sent>) -> Told {
-    who.phone()?;
+/// Returns the parsed intervals for the confirmation dialog, without committing them.
+async fn read(State(shared): App, role: Role, Json(submission): Json<Submission>) -> ApiResult {
+    role.phone()?;
     let room = shared.room.lock().await;
-    let (answers, questions) = (room.read(&sent)?, &room.design(&sent.design)?.manifest.questions);
+    let (answers, questions) = (
+        room.read(&submission)?,
+        &room.design(&submission.design)?.manifest.questions,
+    );
     Ok(Json(
         answers
             .iter()
             .zip(questions)
-            .map(|(answer, question)| in_words(answer, question))
+            .map(|(answer, question)| format_interval(answer, question))
             .collect(),
     ))
 }
 
-async fn commit(State(shared): App, who: Who, Json(sent): Json<Sent>) -> Told {
-    let me = who.phone()?;
+async fn commit(State(shared): App, role: Role, Json(submission): Json<Submission>) -> ApiResult {
+    let me = role.phone()?;
     shared
-        .change(sent.groups, move |room| {
-            room.commit(me, &sent).map(|()| Json(room.view(who)))
+        .change(submission.groups, move |room| {
+            room.commit(me, &submission).map(|()| Json(room.view(role)))
         })
         .await
 }
 
 #[derive(Deserialize)]
-struct Which {
+struct WorksheetQuery {
     design: String,
     groups: bool,
 }
 
-async fn worksheet(State(shared): App, who: Who, Query(Which { design, groups }): Query<Which>) -> Told {
-    let me = who.phone()?;
+async fn worksheet(
+    State(shared): App,
+    role: Role,
+    Query(WorksheetQuery { design, groups }): Query<WorksheetQuery>,
+) -> ApiResult {
+    let me = role.phone()?;
     shared
         .with(move |room| Ok(Json(room.worksheet(me, &design, groups)?.into())))
         .await
 }
 
-async fn order(State(shared): App, who: Who, Json(order): Json<Order>) -> Told {
-    who.lead()?;
-    let (moves_on, reveals) = (matches!(order, Order::Design(_)), matches!(order, Order::Reveal(_)));
-    let of = if reveals { Some(shared.truths().await?) } else { None };
+async fn command(State(shared): App, role: Role, Json(command): Json<Command>) -> ApiResult {
+    role.require_instructor()?;
+    let (changes_design, reveals) = (
+        matches!(command, Command::Design(_)),
+        matches!(command, Command::Reveal(_)),
+    );
+    let results = if reveals { Some(shared.truths().await?) } else { None };
     let view = shared.change(true, move |room| {
-        // The room may have gone on to another design while the simulator ran.
-        let truths = of
+        // The design may have changed while the simulator was running.
+        let truths = results
             .filter(|(design, _)| *design == room.store.stage.design)
             .map(|(_, truths)| truths);
-        room.obey(order, &truths.unwrap_or_default())
-            .map(|()| Json(room.view(who)))
+        room.apply(command, &truths.unwrap_or_default())
+            .map(|()| Json(room.view(role)))
     });
     let view = view.await?;
-    if moves_on {
-        shared.prepare();
+    if changes_design {
+        shared.prefetch_results();
     }
     Ok(view)
 }
 
-async fn remove(State(shared): App, who: Who, Json(id): Json<EntryId>) -> Told {
-    who.lead()?;
+async fn remove(State(shared): App, role: Role, Json(id): Json<EntryId>) -> ApiResult {
+    role.require_instructor()?;
     shared
         .change(true, move |room| {
-            room.set_removed(id, true).map(|()| Json(room.view(who)))
+            room.set_removed(id, true).map(|()| Json(room.view(role)))
         })
         .await
 }
 
-async fn restore(State(shared): App, who: Who, Json(id): Json<EntryId>) -> Told {
-    who.lead()?;
+async fn restore(State(shared): App, role: Role, Json(id): Json<EntryId>) -> ApiResult {
+    role.require_instructor()?;
     shared
         .change(true, move |room| {
-            room.set_removed(id, false).map(|()| Json(room.view(who)))
+            room.set_removed(id, false).map(|()| Json(room.view(role)))
         })
         .await
 }
 
-async fn rejections(State(shared): App, who: Who) -> Told {
-    who.lead()?;
+async fn rejections(State(shared): App, role: Role) -> ApiResult {
+    role.require_instructor()?;
     Ok(Json(json!(shared.room.lock().await.rejections.counters())))
 }
 
-async fn slips(State(shared): App, who: Who) -> Told {
-    who.lead()?;
+async fn slips(State(shared): App, role: Role) -> ApiResult {
+    role.require_instructor()?;
     shared.with(|room| Ok(Json(room.slips()))).await
 }
 
-async fn board(State(shared): App, who: Who) -> Told {
-    who.lead()?;
+async fn board(State(shared): App, role: Role) -> ApiResult {
+    role.require_instructor()?;
     shared
         .with(|room| Ok(Json(room.board().page(room.store.stage.names).into())))
         .await

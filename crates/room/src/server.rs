@@ -1,6 +1,6 @@
 //! Accepts HTTP connections and caps how many one address can hold, evicting the oldest first.
 
-use crate::address::HERE;
+use crate::address::LOCALHOST;
 use crate::rejections::{Reason, Rejections};
 use axum::Router;
 use hyper::server::conn::http1;
@@ -33,7 +33,7 @@ pub(crate) async fn serve(listener: TcpListener, app: Router, phones_per_address
         let (app, from) = (TowerToHyperService::new(app.clone()), from.ip());
         let connections = by_address.entry(from).or_default();
         connections.retain(|connection| !connection.is_finished());
-        if connections.len() >= limit && from != HERE {
+        if connections.len() >= limit && from != LOCALHOST {
             rejections.record(Reason::Connections, from);
             connections.pop_front().inspect(JoinHandle::abort);
         }

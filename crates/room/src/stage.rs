@@ -1,4 +1,4 @@
-//! What the room is doing, and how the instructor changes it.
+//! The session's state machine: the current step, the timer, and the instructor's commands that change them.
 
 use board::live::Truths;
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::time::{SystemTime, UNIX_EPOCH};
 use workbook::steps::Entry;
 
-/// What the wall shows.
+/// What the projector shows.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(tag = "step", rename_all = "lowercase")]
 pub(crate) enum Step {
@@ -14,31 +14,31 @@ pub(crate) enum Step {
     Join,
     Brief,
     Commit,
-    /// Everybody's intervals for a question.
+    /// Everyone's intervals for one question.
     Intervals {
         question: String,
     },
     Exercise,
     Lab,
-    /// A prompt by its place on the page Discuss, from 1.
+    /// A prompt on the Discuss page, numbered from 1.
     Prompt {
         number: usize,
     },
     Debrief,
 }
 
-/// Minutes that a group has for a prompt, as the page Discuss says.
-const PROMPT: u32 = 5;
+/// Matches the time given on the Discuss page.
+const PROMPT_MINUTES: u32 = 5;
 /// Minutes for comparing the class's intervals, across all questions; see src/instructor/day.md.
 const INTERVALS_MINUTES: u32 = 4;
 
 impl Step {
-    /// The minutes that the taught day gives to it; none where it has no clock.
+    /// The time that the agenda allows, or `None` for an untimed step.
     fn minutes(&self, entry: &Entry) -> Option<u32> {
         let word = match self {
             Step::Join => return None,
             Step::Intervals { .. } => return Some(INTERVALS_MINUTES),
-            Step::Prompt { .. } => return Some(PROMPT),
+            Step::Prompt { .. } => return Some(PROMPT_MINUTES),
             Step::Brief => "read the brief",
             Step::Commit => "commit the",
             Step::Exercise => "at one keyboard",
@@ -54,77 +54,78 @@ impl Step {
     }
 }
 
-/// Milliseconds by the calendar, so that a clock goes on while the program is away.
+/// Wall-clock milliseconds, so that a timer keeps running across a restart.
 fn now() -> i64 {
     SystemTime::now()
         .duration_since(UNIX_EPOCH)
         .map_or(0, |time| time.as_millis() as i64)
 }
 
-/// A clock that counts down, in milliseconds.
+/// A countdown in milliseconds: the deadline while running, or the time left while paused.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
-#[serde(rename_all = "lowercase")]
 pub(crate) enum Clock {
-    Ends(i64),
-    Stands(i64),
+    #[serde(rename = "ends")]
+    Running(i64),
+    #[serde(rename = "stands")]
+    Paused(i64),
 }
 
 impl Clock {
     pub(crate) fn left(self) -> i64 {
         match self {
-            Clock::Ends(at) => (at - now()).max(0),
-            Clock::Stands(left) => left,
+            Clock::Running(at) => (at - now()).max(0),
+            Clock::Paused(left) => left,
         }
     }
 
     pub(crate) fn runs(self) -> bool {
-        matches!(self, Clock::Ends(_))
+        matches!(self, Clock::Running(_))
     }
 
     fn of(left: i64, runs: bool) -> Clock {
         if runs {
-            Clock::Ends(now() + left)
+            Clock::Running(now() + left)
         } else {
-            Clock::Stands(left)
+            Clock::Paused(left)
         }
     }
 }
 
-/// All that the instructor has set.
+/// The state that the instructor controls. Field names are part of the file format.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
 pub(crate) struct Stage {
-    /// How often it has changed.
+    /// A revision counter, used in view versions.
     pub(crate) changes: u64,
     /// The design's folder.
     pub(crate) design: String,
     pub(crate) step: Step,
-    /// Do groups answer as one?
+    /// Whether participants answer in groups.
     pub(crate) groups: bool,
-    /// Does the wall show names, in place of letters?
+    /// Whether the projector shows names instead of letters.
     pub(crate) names: bool,
-    /// Does it have the sheets that came after an answer was shown?
+    /// Whether worksheets committed after a reveal are counted.
     pub(crate) late: bool,
     pub(crate) clock: Option<Clock>,
-    /// The answers that were shown, by design.
+    /// The revealed answers by design.
     pub(crate) shown: BTreeMap<String, Truths>,
 }
 
-/// What the instructor asks for.
+/// An instructor's command, as posted to `/api/order`.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Order {
+pub(crate) enum Command {
     Design(String),
     Go(Step),
-    /// Show what the run gives for this question.
+    /// Reveals a question's simulated result.
     Reveal(String),
-    /// Take that back.
+    /// Undoes a reveal.
     Hide(String),
     Groups(bool),
     Late(bool),
     Names(bool),
-    /// Let the clock run, or stand.
+    /// Resumes or pauses the timer.
     Runs(bool),
-    /// A minute more on it.
+    /// Adds a minute to the timer.
     More,
     /// Resets the timer to the current step's full time.
     Restart,
@@ -148,24 +149,24 @@ impl Stage {
             .map(|minutes| Clock::of(60_000 * i64::from(minutes), true));
     }
 
-    /// What an order makes of it. `entry` is the design that the order is about, and `truths` what its run gives.
-    pub(crate) fn after(mut self, order: Order, entry: &Entry, truths: &Truths) -> Result<Stage, String> {
-        let asks = |id: &str| match entry.manifest.questions.iter().any(|q| q.id == id) {
+    /// Returns the stage after a command. `entry` is the design it refers to, and `truths` that design's results.
+    pub(crate) fn apply(mut self, command: Command, entry: &Entry, truths: &Truths) -> Result<Stage, String> {
+        let check_question = |id: &str| match entry.manifest.questions.iter().any(|q| q.id == id) {
             true => Ok(()),
             false => Err("That question is not part of this design. Please reload the page.".to_owned()),
         };
-        match order {
-            Order::Design(_) => {
+        match command {
+            Command::Design(_) => {
                 (self.design, self.step, self.clock, self.late) = (entry.folder.clone(), Step::Join, None, false);
             }
-            Order::Go(step) => {
+            Command::Go(step) => {
                 if let Step::Intervals { question } = &step {
-                    asks(question)?;
+                    check_question(question)?;
                 }
                 self.go_to(step, entry);
             }
-            Order::Reveal(question) => {
-                asks(&question)?;
+            Command::Reveal(question) => {
+                check_question(&question)?;
                 let truth = *truths
                     .get(&question)
                     .ok_or("The simulator has no result for this question.")?;
@@ -175,16 +176,16 @@ impl Stage {
                     .insert(question.clone(), truth);
                 self.go_to(Step::Intervals { question }, entry);
             }
-            Order::Hide(question) => {
+            Command::Hide(question) => {
                 self.shown.entry(entry.folder.clone()).or_default().remove(&question);
                 self.shown.retain(|_, truths| !truths.is_empty());
             }
-            Order::Late(late) => self.late = late,
-            Order::Groups(groups) => self.groups = groups,
-            Order::Names(names) => self.names = names,
-            Order::Runs(runs) => self.clock = self.clock.map(|clock| Clock::of(clock.left(), runs)),
-            Order::Restart => self.restart_clock(entry),
-            Order::More => {
+            Command::Late(late) => self.late = late,
+            Command::Groups(groups) => self.groups = groups,
+            Command::Names(names) => self.names = names,
+            Command::Runs(runs) => self.clock = self.clock.map(|clock| Clock::of(clock.left(), runs)),
+            Command::Restart => self.restart_clock(entry),
+            Command::More => {
                 let (left, runs) = self.clock.map_or((0, true), |clock| (clock.left(), clock.runs()));
                 self.clock = Some(Clock::of(left + 60_000, runs));
             }

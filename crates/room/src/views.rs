@@ -1,6 +1,6 @@
-//! What a phone, the wall and the instructor each get to see. A phone's view has nothing of anybody else's sheet but its group's.
+//! Builds the JSON view for each role. A phone's view contains only its own and its group's worksheets.
 
-use crate::room::{REASON, Room, Who};
+use crate::room::{MAX_REASON_CHARS, Role, Room};
 use crate::stage::Step;
 use crate::store::{Answer, Commit, Person};
 use board::live::{Live, Truths, letters};
@@ -12,12 +12,12 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-/// The prompt that each question leads to, by the number of the design.
+/// Maps a design number and question ID to the related discussion prompt.
 static LEADS_TO: LazyLock<BTreeMap<String, BTreeMap<String, usize>>> =
     LazyLock::new(|| toml::from_str(include_str!("../leads-to.toml")).expect("a test reads it"));
 
-/// An address as a picture to scan.
-fn scanned(address: &str) -> String {
+/// Renders a URL as an inline SVG QR code.
+fn qr_code(address: &str) -> String {
     let svg = QrCode::new(address)
         .expect("an address is short")
         .render::<svg::Color>()
@@ -25,8 +25,8 @@ fn scanned(address: &str) -> String {
     svg[svg.find("<svg").unwrap_or(0)..].into()
 }
 
-/// A number with three digits that count, and its question's unit.
-fn amount(value: f64, question: &Question) -> String {
+/// Formats a value with at least three significant digits and the question's unit.
+fn format_value(value: f64, question: &Question) -> String {
     let digits = (2.0 - value.abs().log10().floor()).clamp(0.0, 6.0) as usize;
     with_unit(figures::number(value, digits, ""), question)
 }
@@ -42,8 +42,7 @@ fn with_unit(number: String, question: &Question) -> String {
     }
 }
 
-/// An interval as it was understood.
-pub(crate) fn in_words(answer: &Answer, question: &Question) -> String {
+pub(crate) fn format_interval(answer: &Answer, question: &Question) -> String {
     with_unit(format!("{} to {}", answer.low, answer.high), question)
 }
 
@@ -55,8 +54,8 @@ fn display_code(person: &Person) -> String {
 }
 
 impl Room {
-    /// Is another whenever the view is.
-    pub(crate) fn version(&self, who: Who) -> String {
+    /// The long-polling token: a page is sent a new view when this changes.
+    pub(crate) fn version(&self, role: Role) -> String {
         let store = &self.store;
         let groups = || {
             store
@@ -67,11 +66,11 @@ impl Room {
                 .collect::<BTreeSet<_>>()
                 .len()
         };
-        match who {
-            Who::Phone(me) => {
+        match role {
+            Role::Phone(me) => {
                 let has = self.commit_of(me, &store.stage.design, store.stage.groups).is_some();
                 let group = store.people[me].group.map_or(0, |group| group + 1);
-                format!("{}-{has}-{group}-{}", store.stage.changes, self.home(me).len())
+                format!("{}-{has}-{group}-{}", store.stage.changes, self.downloads(me).len())
             }
             _ => format!(
                 "{}-{}-{}-{}",
@@ -83,19 +82,24 @@ impl Room {
         }
     }
 
-    pub(crate) fn view(&self, who: Who) -> Value {
+    pub(crate) fn view(&self, role: Role) -> Value {
         let (stage, entry) = (&self.store.stage, self.entry());
         let mut view = json!({
-            "version": self.version(who),
-            "design": { "folder": entry.folder, "number": entry.number(), "title": entry.manifest.title, "step": entry.manifest.day_step },
+            "version": self.version(role),
+            "design": {
+                "folder": entry.folder,
+                "number": entry.number(),
+                "title": entry.manifest.title,
+                "step": entry.manifest.day_step,
+            },
             "at": stage.step,
             "groups": stage.groups,
             "clock": stage.clock.map(|clock| json!({ "left": clock.left(), "runs": clock.runs() })),
         });
-        match who {
-            Who::Phone(me) => view["phone"] = self.phone(me),
-            Who::Wall => view["wall"] = self.wall(),
-            Who::Lead => view["lead"] = self.lead(),
+        match role {
+            Role::Phone(me) => view["phone"] = self.phone(me),
+            Role::Projector => view["wall"] = self.projector(),
+            Role::Instructor => view["lead"] = self.instructor(),
         }
         view
     }
@@ -109,9 +113,9 @@ impl Room {
             .unwrap_or_default()
     }
 
-    /// The board of the design that the room is at.
+    /// The current design's board.
     pub(crate) fn board(&self) -> Live<'_> {
-        let called = |(i, commit): (usize, &Commit)| {
+        let labelled = |(i, commit): (usize, &Commit)| {
             (
                 if self.store.stage.names {
                     self.owner(commit)
@@ -121,12 +125,12 @@ impl Room {
                 commit.sheet(),
             )
         };
-        let sheets: Vec<(String, Sheet)> = self.counted().enumerate().map(called).collect();
+        let sheets: Vec<(String, Sheet)> = self.counted().enumerate().map(labelled).collect();
         let sheets: Vec<(&str, &Sheet)> = sheets.iter().map(|(name, sheet)| (name.as_str(), sheet)).collect();
         Live::new(self.entry(), &sheets, &self.shown())
     }
 
-    /// How many have answered, of how many, and what those are.
+    /// How many phones, seats or groups have committed, and out of how many.
     fn count(&self) -> Value {
         let store = &self.store;
         let groups: BTreeSet<usize> = store
@@ -141,10 +145,11 @@ impl Room {
             0 => (store.joined(), "phones"),
             _ => (store.joined(), "seats"),
         };
-        json!({ "answered": self.counted().count(), "of": of, "what": what, "joined": store.joined(), "seats": store.seats() })
+        let answered = self.counted().count();
+        json!({ "answered": answered, "of": of, "what": what, "joined": store.joined(), "seats": store.seats() })
     }
 
-    fn wall(&self) -> Value {
+    fn projector(&self) -> Value {
         let board = match &self.store.stage.step {
             Step::Intervals { question } => self.board().question(question),
             _ => None,
@@ -154,12 +159,12 @@ impl Room {
             "count": self.count(),
             "address": self.address,
             "code": open.then_some(&self.store.keys.room),
-            "scan": matches!(self.store.stage.step, Step::Join | Step::Commit).then(|| scanned(&self.invitation())),
+            "scan": matches!(self.store.stage.step, Step::Join | Step::Commit).then(|| qr_code(&self.invitation())),
             "board": board,
         })
     }
 
-    fn lead(&self) -> Value {
+    fn instructor(&self) -> Value {
         let (board, entry, shown) = (self.board(), self.entry(), self.shown());
         let question = |(id, differ): (&str, String)| {
             let question = entry.manifest.questions.iter().find(|q| q.id == id)?;
@@ -167,7 +172,7 @@ impl Room {
                 "id": id,
                 "text": question.text,
                 "differ": differ,
-                "truth": shown.get(id).map(|truth| amount(*truth, question)),
+                "truth": shown.get(id).map(|truth| format_value(*truth, question)),
                 "prompt": LEADS_TO.get(&entry.number()).and_then(|prompts| prompts.get(id)),
             }))
         };
@@ -182,7 +187,7 @@ impl Room {
             "questions": board.order().into_iter().filter_map(question).collect::<Vec<_>>(),
             "names": self.store.stage.names,
             "late": { "sheets": self.round().filter(|c| c.late).count(), "counted": self.store.stage.late },
-            "wall": self.store.keys.wall,
+            "wall": self.store.keys.projector,
             "people": self.people_list(),
             "worksheets": self.worksheet_list(),
         })
@@ -213,7 +218,7 @@ impl Room {
                 .first()
                 .zip(questions.first())
                 .filter(|(a, q)| a.id == q.id)
-                .map(|(a, q)| in_words(a, q));
+                .map(|(a, q)| format_interval(a, q));
             json!({ "id": id, "name": self.owner(commit), "label": label, "first": first, "removed": commit.removed })
         };
         self.store
@@ -225,15 +230,18 @@ impl Room {
             .collect()
     }
 
-    /// For each seat its number, its code, and the same to scan.
+    /// The printable slips: each seat's number, code and QR code.
     pub(crate) fn slips(&self) -> Value {
         let seats = self.store.people.iter().filter(|person| person.seat.is_some());
         let address = &self.address;
-        seats.map(|p| json!({ "seat": p.seat, "code": p.key, "address": address, "scan": scanned(&format!("{address}#{}", p.key)) })).collect()
+        let scan = |code: &str| qr_code(&format!("{address}#{code}"));
+        seats
+            .map(|p| json!({ "seat": p.seat, "code": p.key, "address": address, "scan": scan(&p.key) }))
+            .collect()
     }
 
-    /// The sheets that somebody can take home.
-    fn home(&self, me: usize) -> Vec<Value> {
+    /// The worksheets that a participant can download.
+    fn downloads(&self, me: usize) -> Vec<Value> {
         let own = self
             .store
             .commits
@@ -246,7 +254,7 @@ impl Room {
         own.filter_map(one).collect()
     }
 
-    /// What the run gave, beside one's own answer.
+    /// Compares a participant's interval with the simulated result.
     fn result(&self, answer: &Answer, question: &Question, truth: f64) -> Value {
         let width = |a: &Answer| on_scale(a.high, question.scale) - on_scale(a.low, question.scale);
         let all: Vec<f64> = self
@@ -254,19 +262,19 @@ impl Room {
             .filter_map(|c| c.answers.iter().find(|a| a.id == answer.id))
             .map(width)
             .collect();
-        // By a tenth at least: those that are as wide differ in their last digit.
-        let is_sure = 2 * all.iter().filter(|other| **other > 1.1 * width(answer)).count() > all.len();
+        // The 10% margin stops rounding errors from ranking equally wide intervals.
+        let is_narrow = 2 * all.iter().filter(|other| **other > 1.1 * width(answer)).count() > all.len();
         let side = Interval { low: answer.low, high: answer.high }.side(truth);
-        let (holds, gave) = (side == Side::Inside, amount(truth, question));
-        let mut words = match side {
-            Side::Inside => format!("The simulated result is {gave}, which is inside your interval."),
-            Side::Above => format!("The simulated result is {gave}, which is above your interval."),
-            Side::Below => format!("The simulated result is {gave}, which is below your interval."),
+        let (holds, result) = (side == Side::Inside, format_value(truth, question));
+        let mut message = match side {
+            Side::Inside => format!("The simulated result is {result}, which is inside your interval."),
+            Side::Above => format!("The simulated result is {result}, which is above your interval."),
+            Side::Below => format!("The simulated result is {result}, which is below your interval."),
         };
-        if is_sure && !holds {
-            words += " Your interval was also narrower than most in the room. What made you so sure?";
+        if is_narrow && !holds {
+            message += " Your interval was also narrower than most in the room. What made you so sure?";
         }
-        json!({ "holds": holds, "words": words })
+        json!({ "holds": holds, "words": message })
     }
 
     fn phone(&self, me: usize) -> Value {
@@ -277,7 +285,7 @@ impl Room {
             json!({
                 "id": q.id, "axis": q.axis.words(), "text": q.text, "unit": q.unit,
                 "percentage": q.scale == Scale::Share,
-                "interval": answer.map(|a| in_words(a, q)),
+                "interval": answer.map(|a| format_interval(a, q)),
                 "reason": answer.map(|a| &a.reason),
                 "result": answer.zip(shown.get(&q.id)).map(|(answer, truth)| self.result(answer, q, *truth)),
             })
@@ -292,12 +300,12 @@ impl Room {
             "reopened": commit.is_none() && self.store.commits.iter().any(was_removed),
             "group": self.store.people[me].group.map(group),
             "questions": self.entry().manifest.questions.iter().map(|q| question(q)).collect::<Vec<_>>(),
-            "longest": REASON,
+            "longest": MAX_REASON_CHARS,
             "committed": commit.is_some(),
             "late": commit.is_some() && line.is_none(),
             "line": line.map(|line| line + 1),
             "letter": line.filter(|_| !stage.names).map(letters),
-            "home": self.home(me),
+            "home": self.downloads(me),
         })
     }
 }
@@ -308,9 +316,9 @@ mod tests {
     use workbook::steps::Catalogue;
     use workbook::workspace::Workspace;
 
-    /// A design that is not in the list has no such way; one that is has it for each question.
+    /// A design may be absent from the table, but a listed one must cover every question.
     #[test]
-    fn every_question_leads_to_a_prompt_that_there_is() {
+    fn every_question_maps_to_an_existing_prompt() {
         let root = Workspace::find().unwrap().root;
         let catalogue = Catalogue::all_in(&root).unwrap();
         for (number, prompts) in LEADS_TO.iter() {

@@ -1,4 +1,4 @@
-//! A client that can be as bad as a phone: slow, or gone before the answer.
+//! A minimal HTTP client with fault injection: slow writes and dropped connections.
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -8,29 +8,29 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpSocket;
 use tokio::time::sleep;
 
-/// How a request is sent.
+/// The simulated quality of a connection.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Manner {
-    Well,
-    /// In small pieces, over about two seconds.
+pub(super) enum Link {
+    Healthy,
+    /// Sends the request in small pieces over about two seconds.
     Slow,
-    /// Half of it is sent, or all of it, and then the line is gone.
+    /// Disconnects after sending half of the request, or all of it.
     Drops {
         whole: bool,
     },
 }
 
-/// One address's way to the room.
+/// A client with its own source address and key.
 #[derive(Clone)]
-pub(super) struct Wire {
+pub(super) struct Client {
     pub(super) from: IpAddr,
     pub(super) to: SocketAddr,
     pub(super) key: String,
 }
 
-impl Wire {
-    /// One request, on a connection of its own: its status, and what it says.
-    pub(super) async fn once(&self, path: &str, body: Option<&Value>, manner: Manner) -> Result<(u16, Value)> {
+impl Client {
+    /// Sends one request on a new connection and returns the status and body.
+    pub(super) async fn once(&self, path: &str, body: Option<&Value>, link: Link) -> Result<(u16, Value)> {
         let socket = TcpSocket::new_v4()?;
         socket.bind((self.from, 0).into())?;
         let mut stream = socket.connect(self.to).await?;
@@ -43,24 +43,24 @@ impl Wire {
             body.len()
         );
         let request = request.as_bytes();
-        match manner {
-            Manner::Well => stream.write_all(request).await?,
-            Manner::Slow => {
+        match link {
+            Link::Healthy => stream.write_all(request).await?,
+            Link::Slow => {
                 for piece in request.chunks(request.len().div_ceil(20)) {
                     stream.write_all(piece).await?;
                     sleep(Duration::from_millis(100)).await;
                 }
             }
-            Manner::Drops { whole } => {
+            Link::Drops { whole } => {
                 stream
                     .write_all(&request[..if whole { request.len() } else { request.len() / 2 }])
                     .await?;
                 anyhow::bail!("the connection was dropped");
             }
         }
-        let mut answer = String::new();
-        stream.read_to_string(&mut answer).await?;
-        let (head, body) = answer.split_once("\r\n\r\n").context("the response was truncated")?;
+        let mut response = String::new();
+        stream.read_to_string(&mut response).await?;
+        let (head, body) = response.split_once("\r\n\r\n").context("the response was truncated")?;
         Ok((
             head.split(' ')
                 .nth(1)
@@ -70,19 +70,19 @@ impl Wire {
         ))
     }
 
-    /// As a page does it: again and again until the room answers. A refusal is an error.
-    pub(super) async fn ask(&self, path: &str, body: Option<&Value>, manner: Manner) -> Result<Value> {
-        let mut manner = manner;
+    /// Retries until the server responds, as the pages do. Any status but 200 is an error.
+    pub(super) async fn request(&self, path: &str, body: Option<&Value>, link: Link) -> Result<Value> {
+        let mut link = link;
         loop {
-            match self.once(path, body, manner).await {
-                Ok((200, said)) => return Ok(said),
-                Ok((status, said)) => anyhow::bail!(
-                    "the `{path}` request from {} was rejected with status {status}: {said}",
+            match self.once(path, body, link).await {
+                Ok((200, body)) => return Ok(body),
+                Ok((status, body)) => anyhow::bail!(
+                    "the `{path}` request from {} was rejected with status {status}: {body}",
                     self.from
                 ),
                 Err(_) => sleep(Duration::from_millis(200)).await,
             }
-            manner = Manner::Well;
+            link = Link::Healthy;
         }
     }
 }

@@ -1,13 +1,14 @@
-//! `cargo room trial`: a room of its own, many phones on this machine's loopback, one that floods it, and a server that is killed.
+//! `cargo room trial`: a load and crash-recovery test. It runs simulated phones and a request flood against a temporary
+//! room on loopback, kills the server, and checks that every acknowledged worksheet survives.
 
 mod client;
 
-use crate::address::HERE;
+use crate::address::LOCALHOST;
 use crate::counted;
-use crate::room::MOST;
+use crate::room::MAX_PEOPLE;
 use crate::store::code;
 use anyhow::{Context, Result, bail, ensure};
-use client::{Manner, Wire};
+use client::{Client, Link};
 use serde_json::{Value, json};
 use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
@@ -21,11 +22,10 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 
-/// What is tried.
 #[derive(clap::Args)]
-pub(crate) struct Wish {
+pub(crate) struct Options {
     /// Number of simulated phones; 10% are slow and 10% lose their connection
-    #[arg(long, default_value_t = 300, value_parser = clap::value_parser!(u16).range(1..MOST as i64))]
+    #[arg(long, default_value_t = 300, value_parser = clap::value_parser!(u16).range(1..MAX_PEOPLE as i64))]
     people: u16,
     /// Number of times to kill the server while the phones are answering
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..=200))]
@@ -35,24 +35,23 @@ pub(crate) struct Wish {
     seconds: u16,
 }
 
-/// The flood has so many connections at once, and ends after so many requests or with the trial.
+/// The flood's concurrency and maximum number of requests.
 const FLOOD: (usize, u64) = (16, 100_000);
 
-/// Seconds that the wall may be behind, and MB that the room may take.
-const BEHIND: f64 = 1.0;
-const MEMORY: f64 = 200.0;
+const MAX_LAG_SECONDS: f64 = 1.0;
+const MAX_MEMORY_MB: f64 = 200.0;
 
-/// A number from 0 to 1.
-fn chance() -> f64 {
+/// A uniform random number from 0 to 1.
+fn random_fraction() -> f64 {
     f64::from(getrandom::u32().expect("the operating system should provide random numbers")) / f64::from(u32::MAX)
 }
 
-/// The room under trial.
+/// The server process under test.
 struct Server {
     child: Child,
     folder: PathBuf,
     at: SocketAddr,
-    /// What it printed behind its three addresses: the keys of instructor and wall, and the room's code.
+    /// The instructor key, projector key and room code, parsed from the server's output.
     keys: Vec<String>,
 }
 
@@ -80,12 +79,12 @@ impl Server {
         Ok(Server { child, folder, at: at.context("the server did not print its address")?, keys })
     }
 
-    async fn killed_and_started(mut self) -> Result<Server> {
+    async fn kill_and_restart(mut self) -> Result<Server> {
         self.child.kill().await?;
         Server::start(self.folder.clone(), self.at.port()).await
     }
 
-    /// The most memory that it has had, in MB, where the system says so.
+    /// Peak resident memory in MB. Available on Linux only.
     fn memory(&self) -> Option<f64> {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.child.id()?)).ok()?;
         let kb = status
@@ -97,38 +96,39 @@ impl Server {
     }
 }
 
-/// What a phone was told is safe.
+/// A commit that the server acknowledged.
 struct Acknowledged {
-    wire: Wire,
-    /// Its place on the wall, and when it heard so.
+    client: Client,
+    /// Its position on the projector, from 1.
     line: u64,
     at: Instant,
-    /// How long that took, for a phone that is well.
-    took: Option<Duration>,
-    /// The reasons that it gave, which no other phone has.
+    /// Commit latency, measured on healthy connections only.
+    latency: Option<Duration>,
+    /// Unique to this phone, so they identify its worksheet.
     reasons: Vec<Value>,
 }
 
-/// Joins, follows the room as a page does, and commits at its moment.
+/// Simulates a phone: joins, long-polls, and commits at `moment`.
 async fn phone(
-    wire: Wire,
+    client: Client,
     room: String,
     number: u16,
     moment: Instant,
     done: watch::Sender<u16>,
 ) -> Result<Acknowledged> {
-    let manner = match number % 20 {
-        3 | 13 => Manner::Slow,
-        7 | 17 => Manner::Drops { whole: number % 20 == 7 },
-        _ => Manner::Well,
+    let link = match number % 20 {
+        3 | 13 => Link::Slow,
+        7 | 17 => Link::Drops { whole: number % 20 == 7 },
+        _ => Link::Healthy,
     };
-    wire.ask(
-        "join",
-        Some(&json!({ "code": room, "key": wire.key, "name": format!("phone {number}") })),
-        manner,
-    )
-    .await?;
-    let view = wire.ask("view", None, Manner::Well).await?;
+    client
+        .request(
+            "join",
+            Some(&json!({ "code": room, "key": client.key, "name": format!("phone {number}") })),
+            link,
+        )
+        .await?;
+    let view = client.request("view", None, Link::Healthy).await?;
     let questions = view["phone"]["questions"]
         .as_array()
         .context("the server sent no questions")?;
@@ -136,7 +136,7 @@ async fn phone(
         .map(|i| format!("reason {i} of phone {number}").into())
         .collect();
     let answer = |(question, reason): (&Value, &Value)| {
-        let low = (10.0 + 40.0 * chance()).round();
+        let low = (10.0 + 40.0 * random_fraction()).round();
         let typed = json!({ "low": low.to_string(), "high": (low + 10.0).to_string(), "reason": reason });
         (question["id"].as_str().unwrap_or_default().to_owned(), typed)
     };
@@ -144,8 +144,8 @@ async fn phone(
     let sheet = json!({ "design": view["design"]["folder"], "groups": false, "answers": answers });
     let commits = async {
         tokio::time::sleep_until(moment.into()).await;
-        let begun = Instant::now();
-        let view = wire.ask("commit", Some(&sheet), manner).await?;
+        let started = Instant::now();
+        let view = client.request("commit", Some(&sheet), link).await?;
         done.send_modify(|done| *done += 1);
         let (line, at) = (
             view["phone"]["line"]
@@ -153,19 +153,25 @@ async fn phone(
                 .context("a committed worksheet is missing from the projector view")?,
             Instant::now(),
         );
-        Ok(Acknowledged { wire: wire.clone(), line, at, took: (manner == Manner::Well).then(|| at - begun), reasons })
+        Ok(Acknowledged {
+            client: client.clone(),
+            line,
+            at,
+            latency: (link == Link::Healthy).then(|| at - started),
+            reasons,
+        })
     };
     tokio::select! {
         acknowledged = commits => acknowledged,
-        refused = follow(&wire, |_| false) => refused.and(Err(anyhow::anyhow!("a phone stopped polling for updates"))),
+        rejected = follow(&client, |_| false) => rejected.and(Err(anyhow::anyhow!("a phone stopped polling for updates"))),
     }
 }
 
-/// Asks for one view after the other, until it has seen enough.
-async fn follow(wire: &Wire, mut enough: impl FnMut(&Value) -> bool) -> Result<()> {
+/// Long-polls until `enough` returns true.
+async fn follow(client: &Client, mut enough: impl FnMut(&Value) -> bool) -> Result<()> {
     let mut path = "view".to_owned();
     loop {
-        let view = wire.ask(&path, None, Manner::Well).await?;
+        let view = client.request(&path, None, Link::Healthy).await?;
         if enough(&view) {
             return Ok(());
         }
@@ -173,10 +179,10 @@ async fn follow(wire: &Wire, mut enough: impl FnMut(&Value) -> bool) -> Result<(
     }
 }
 
-/// Asks as fast as it is let, and counts the requests: all of them, and those that were refused as too much.
-async fn flood(wire: Wire, counts: Arc<[AtomicU64; 2]>) {
+/// Sends requests in a closed loop, counting the total and those that were rate-limited.
+async fn flood(client: Client, counts: Arc<[AtomicU64; 2]>) {
     while counts[0].load(Relaxed) < FLOOD.1 {
-        let Ok((status, _)) = wire.once("view", None, Manner::Well).await else {
+        let Ok((status, _)) = client.once("view", None, Link::Healthy).await else {
             sleep(Duration::from_millis(20)).await;
             continue;
         };
@@ -185,29 +191,30 @@ async fn flood(wire: Wire, counts: Arc<[AtomicU64; 2]>) {
     }
 }
 
-/// An address of its own on the loopback, where the system has more than one.
+/// A distinct loopback address, or 127.0.0.1 on systems that have only that one.
 fn address(number: u16) -> IpAddr {
     let own = IpAddr::from([127, 1, (number / 250) as u8, (number % 250) as u8 + 1]);
     if std::net::UdpSocket::bind((own, 0)).is_ok() {
         own
     } else {
-        HERE
+        LOCALHOST
     }
 }
 
-pub(crate) async fn run(wish: Wish) -> Result<()> {
-    let span = Duration::from_secs(wish.seconds.into()) + Duration::from_millis(500) * wish.kills.into();
-    timeout(3 * span + Duration::from_secs(120), tried(wish, span))
+pub(crate) async fn run(options: Options) -> Result<()> {
+    let span = Duration::from_secs(options.seconds.into()) + Duration::from_millis(500) * options.kills.into();
+    timeout(3 * span + Duration::from_secs(120), run_scenario(options, span))
         .await
         .context("the trial timed out")?
 }
 
-async fn tried(Wish { people, kills, .. }: Wish, span: Duration) -> Result<()> {
+async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) -> Result<()> {
     let folder = tempfile::tempdir()?;
     let mut server = Server::start(folder.path().into(), 0).await?;
     let (to, room) = (server.at, server.keys[2].clone());
-    let [lead, wall] = [0, 1].map(|i| Wire { from: HERE, to, key: server.keys[i].clone() });
-    lead.ask("order", Some(&json!({ "go": { "step": "commit" } })), Manner::Well)
+    let [instructor, projector] = [0, 1].map(|i| Client { from: LOCALHOST, to, key: server.keys[i].clone() });
+    instructor
+        .request("order", Some(&json!({ "go": { "step": "commit" } })), Link::Healthy)
         .await?;
     println!(
         "Simulating {} committing over {:.0} s against {to} …",
@@ -215,56 +222,60 @@ async fn tried(Wish { people, kills, .. }: Wish, span: Duration) -> Result<()> {
         span.as_secs_f64()
     );
 
-    let (begun, (done, mut so_far)) = (Instant::now(), watch::channel(0));
+    let (started, (done, mut so_far)) = (Instant::now(), watch::channel(0));
     let mut phones = JoinSet::new();
     for number in 0..people {
-        let wire = Wire { from: address(number), to, key: code(32) };
+        let client = Client { from: address(number), to, key: code(32) };
         phones.spawn(phone(
-            wire,
+            client,
             room.clone(),
             number,
-            begun + span.mul_f64(chance()),
+            started + span.mul_f64(random_fraction()),
             done.clone(),
         ));
     }
     let (counts, from) = (Arc::<[AtomicU64; 2]>::default(), address(2_000));
-    // Whoever floods is in the room, so that each request that gets through is work.
-    let flooder = Wire { from, to, key: code(32) };
-    let joining = json!({ "code": room, "key": flooder.key, "name": "" });
-    flooder.ask("join", Some(&joining), Manner::Well).await?;
-    let flooders = (0..if from == HERE { 0 } else { FLOOD.0 }).map(|_| flood(flooder.clone(), Arc::clone(&counts)));
+    // The flooder joins first, so that every admitted request costs the server real work.
+    let flooder = Client { from, to, key: code(32) };
+    let request = json!({ "code": room, "key": flooder.key, "name": "" });
+    flooder.request("join", Some(&request), Link::Healthy).await?;
+    let flooders =
+        (0..if from == LOCALHOST { 0 } else { FLOOD.0 }).map(|_| flood(flooder.clone(), Arc::clone(&counts)));
     let _flood: JoinSet<()> = flooders.collect();
-    let wall = tokio::spawn(async move {
+    let projector = tokio::spawn(async move {
         let mut seen = Vec::new();
         let note = |view: &Value| {
             let answered = view["wall"]["count"]["answered"].as_u64().unwrap_or(0);
             seen.push((answered, Instant::now()));
             answered == u64::from(people)
         };
-        follow(&wall, note).await.map(|()| seen)
+        follow(&projector, note).await.map(|()| seen)
     });
-    // From half of the room on, the wall has the most work: it draws everybody's intervals anew for each sheet.
+    // Halfway through, switch to the most expensive view, which redraws all intervals on every commit.
     let mut half = so_far.clone();
     let instructor = tokio::spawn(async move {
         half.wait_for(|done| *done >= people.div_ceil(2)).await?;
-        let question = &lead.ask("view", None, Manner::Well).await?["lead"]["questions"][0]["id"];
-        lead.ask(
-            "order",
-            Some(&json!({ "go": { "step": "intervals", "question": question } })),
-            Manner::Well,
-        )
-        .await?;
-        follow(&lead, |_| false).await
+        let question = &instructor.request("view", None, Link::Healthy).await?["lead"]["questions"][0]["id"];
+        instructor
+            .request(
+                "order",
+                Some(&json!({ "go": { "step": "intervals", "question": question } })),
+                Link::Healthy,
+            )
+            .await?;
+        follow(&instructor, |_| false).await
     });
 
-    // Each kill comes a moment after a sheet, when others are under way.
-    let mut moments: Vec<u16> = (0..kills).map(|_| (chance() * f64::from(people)) as u16).collect();
+    // Kill shortly after a commit, while others are in flight.
+    let mut moments: Vec<u16> = (0..kills)
+        .map(|_| (random_fraction() * f64::from(people)) as u16)
+        .collect();
     moments.sort_unstable();
     let killer = async {
         for moment in moments {
             so_far.wait_for(|done| *done >= moment).await?;
-            sleep(Duration::from_millis(100).mul_f64(chance())).await;
-            server = server.killed_and_started().await?;
+            sleep(Duration::from_millis(100).mul_f64(random_fraction())).await;
+            server = server.kill_and_restart().await?;
         }
         anyhow::Ok(server)
     };
@@ -276,21 +287,21 @@ async fn tried(Wish { people, kills, .. }: Wish, span: Duration) -> Result<()> {
         Ok(all)
     };
     let (server, all) = tokio::try_join!(killer, answering)?;
-    let (memory, flooded) = (server.memory(), begun.elapsed());
+    let (memory, flooded) = (server.memory(), started.elapsed());
 
-    // What counts is what a server knows that has nothing but the file.
-    let seen = timeout(Duration::from_secs(30), wall).await;
+    // Verify against a restarted server, which knows only what is in the file.
+    let seen = timeout(Duration::from_secs(30), projector).await;
     instructor.abort();
-    let _server = server.killed_and_started().await?;
+    let _server = server.kill_and_restart().await?;
     let mut lost = 0;
-    for Acknowledged { wire, reasons, .. } in &all {
-        let view = wire.ask("view", None, Manner::Well).await.unwrap_or_default();
-        let kept = view["phone"]["questions"]
+    for Acknowledged { client, reasons, .. } in &all {
+        let view = client.request("view", None, Link::Healthy).await.unwrap_or_default();
+        let stored = view["phone"]["questions"]
             .as_array()
             .into_iter()
             .flatten()
             .map(|question| &question["reason"]);
-        lost += usize::from(!kept.eq(reasons));
+        lost += usize::from(!stored.eq(reasons));
     }
     println!(
         "  worksheets acknowledged    {}\n  acknowledged but lost      {lost}\n  server kills               {}",
@@ -307,35 +318,36 @@ async fn tried(Wish { people, kills, .. }: Wish, span: Duration) -> Result<()> {
     };
     let seen = seen??;
 
-    let mut behind_most = 0.0;
-    // While the server is dead, times say nothing of it.
+    let mut max_lag = 0.0;
+    // Latency is meaningless if it includes downtime.
     if kills == 0 {
-        let behind = |a: &Acknowledged| {
+        let lag = |a: &Acknowledged| {
             seen.iter()
                 .find(|(answered, _)| *answered >= a.line)
                 .map(|(_, at)| at.saturating_duration_since(a.at))
         };
-        let most = |times: &mut dyn Iterator<Item = Duration>| times.max().unwrap_or_default().as_secs_f64();
-        behind_most = most(&mut all.iter().filter_map(behind));
-        println!("  max projector lag          {behind_most:.2} s");
+        let max = |times: &mut dyn Iterator<Item = Duration>| times.max().unwrap_or_default().as_secs_f64();
+        max_lag = max(&mut all.iter().filter_map(lag));
+        println!("  max projector lag          {max_lag:.2} s");
         println!(
             "  max commit latency         {:.2} s (phones with a good connection)",
-            most(&mut all.iter().filter_map(|a| a.took))
+            max(&mut all.iter().filter_map(|a| a.latency))
         );
         memory.inspect(|memory| println!("  peak memory                {memory:.0} MB"));
     }
     match counts.each_ref().map(|count| count.load(Relaxed)) {
-        _ if from == HERE => {
+        _ if from == LOCALHOST => {
             println!("  request flood              skipped: this system has only one loopback address")
         }
-        [asked, refused] => println!(
-            "  request flood              {asked} requests in {:.0} s, {refused} rejected; no phone was rejected",
+        [total, rejected] => println!(
+            "  request flood              {total} requests in {:.0} s, {rejected} rejected; no phone was rejected",
             flooded.as_secs_f64()
         ),
     }
     ensure!(
-        behind_most <= BEHIND && memory.is_none_or(|memory| memory < MEMORY),
-        "projector lag must be at most {BEHIND} s and memory use below {MEMORY} MB; close other programs, or try a smaller --people"
+        max_lag <= MAX_LAG_SECONDS && memory.is_none_or(|memory| memory < MAX_MEMORY_MB),
+        "projector lag must be at most {MAX_LAG_SECONDS} s and memory use below {MAX_MEMORY_MB} MB; \
+         close other programs, or try a smaller --people"
     );
     Ok(())
 }

@@ -3,11 +3,12 @@
 use super::*;
 
 fn edit(room: &Room, action: &str, kind: &str, id: usize) -> u16 {
-    room.ask(room.key("instructor"), action, Some(json!({ kind: id }))).0
+    room.request(room.key("instructor"), action, Some(json!({ kind: id })))
+        .0
 }
 
 fn counts(room: &Room) -> [Value; 2] {
-    ["answered", "of"].map(|name| room.wall()["count"][name].take())
+    ["answered", "of"].map(|name| room.projector()["count"][name].take())
 }
 
 #[test]
@@ -22,9 +23,12 @@ fn a_removed_phone_stays_uncounted_until_it_is_restored() {
     let room = Room::open(folder.path(), &[]);
     room.join(1, "");
     assert_eq!(counts(&room), [0, 1]);
-    assert_eq!(room.ask(&duplicate, "commit", Some(sheet("1", "2", "", false))).0, 422);
-    assert_eq!(room.ask(&duplicate, "group", Some(json!({ "code": "" }))).0, 422);
-    room.well(&duplicate, &format!("worksheet?design={DESIGN}&groups=false"), None);
+    assert_eq!(
+        room.request(&duplicate, "commit", Some(sheet("1", "2", "", false))).0,
+        422
+    );
+    assert_eq!(room.request(&duplicate, "group", Some(json!({ "code": "" }))).0, 422);
+    room.request_ok(&duplicate, &format!("worksheet?design={DESIGN}&groups=false"), None);
     edit(&room, "restore", "person", 0);
     assert_eq!(counts(&room), [1, 2]);
 }
@@ -36,7 +40,7 @@ fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
         let room = Room::open(folder.path(), &[]);
         let phone = room.join(1, "");
         room.order(json!({ "groups": groups }));
-        room.well(&phone, "group", Some(json!({ "code": "" })));
+        room.request_ok(&phone, "group", Some(json!({ "code": "" })));
         let commit = |reason| room.commit(&phone, sheet("1", "2", reason, groups))["questions"][0]["reason"].take();
         commit("original");
         edit(&room, "remove", "worksheet", 0);
@@ -54,7 +58,7 @@ fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
 fn the_timer_restarts_only_on_a_new_step_or_on_request() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
-    let clock_after = |order| room.well(room.key("instructor"), "order", Some(order))["clock"].take();
+    let clock_after = |order| room.request_ok(room.key("instructor"), "order", Some(order))["clock"].take();
     let intervals = |question| json!({ "step": "intervals", "question": question });
     for (first, second) in [
         (json!({ "step": "commit" }), json!({ "step": "commit" })),

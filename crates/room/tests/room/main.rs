@@ -1,4 +1,4 @@
-//! The room as its pages meet it: a real server on this machine, with a file of its own.
+//! Integration tests that run the real server on loopback with a temporary room file.
 
 mod instructor;
 #[cfg(target_os = "linux")]
@@ -16,62 +16,62 @@ const QUESTIONS: [&str; 6] = ["doubled", "hangs", "both", "burns", "power", "any
 
 struct Room {
     child: Child,
-    said: String,
+    output: String,
 }
 
-fn command(folder: &Path, more: &[&str]) -> Command {
+fn command(folder: &Path, args: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_room"));
     command
         .args(["--lazy", "--port", "0", "--book"])
         .arg(folder)
         .arg("--file")
         .arg(folder.join("room.sqlite"))
-        .args(more);
+        .args(args);
     command
 }
 
 impl Room {
-    fn open(folder: &Path, more: &[&str]) -> Room {
-        let room = Room::resume(folder, more);
+    fn open(folder: &Path, args: &[&str]) -> Room {
+        let room = Room::resume(folder, args);
         room.order(json!({ "design": DESIGN }));
         room
     }
 
-    fn resume(folder: &Path, more: &[&str]) -> Room {
-        let mut child = command(folder, more).stdout(Stdio::piped()).spawn().unwrap();
+    fn resume(folder: &Path, args: &[&str]) -> Room {
+        let mut child = command(folder, args).stdout(Stdio::piped()).spawn().unwrap();
         let lines = BufReader::new(child.stdout.as_mut().unwrap())
             .lines()
             .map(Result::unwrap);
-        let said = lines
+        let output = lines
             .take_while(|line| !line.starts_with("Ctrl-C"))
             .collect::<Vec<_>>()
             .join("\n");
-        Room { child, said }
+        Room { child, output }
     }
 
-    /// What stands between two marks on the line that has these words.
-    fn between(&self, words: &str, from: &str, to: char) -> &str {
+    /// Extracts the text between two delimiters from the output line that starts with `label`.
+    fn between(&self, label: &str, from: &str, to: char) -> &str {
         let line = self
-            .said
+            .output
             .lines()
-            .find(|line| line.trim_start().starts_with(words))
+            .find(|line| line.trim_start().starts_with(label))
             .unwrap();
         line.split_once(from).unwrap().1.split(to).next().unwrap()
     }
 
-    fn key(&self, words: &str) -> &str {
-        self.between(words, "#", ' ')
+    fn key(&self, label: &str) -> &str {
+        self.between(label, "#", ' ')
     }
 
-    fn ask(&self, key: &str, path: &str, body: Option<Value>) -> (u16, Value) {
-        Room::ask_on(TcpStream::connect(self.address()).unwrap(), key, path, body)
+    fn request(&self, key: &str, path: &str, body: Option<Value>) -> (u16, Value) {
+        Room::request_on(TcpStream::connect(self.address()).unwrap(), key, path, body)
     }
 
     fn address(&self) -> SocketAddr {
         self.between("instructor", "http://", '/').parse().unwrap()
     }
 
-    fn ask_on(mut stream: TcpStream, key: &str, path: &str, body: Option<Value>) -> (u16, Value) {
+    fn request_on(mut stream: TcpStream, key: &str, path: &str, body: Option<Value>) -> (u16, Value) {
         let (method, body) = body.map_or(("GET", String::new()), |body| ("POST", body.to_string()));
         let head =
             format!("Host: room\r\nAuthorization: Bearer {key}\r\nConnection: close\r\nContent-Type: application/json");
@@ -82,33 +82,36 @@ impl Room {
         stream.write_all(request.as_bytes()).unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
-        let said = serde_json::from_str(answer.split_once("\r\n\r\n").unwrap().1);
-        (answer[9..12].parse().unwrap(), said.unwrap_or_default())
+        let output = serde_json::from_str(answer.split_once("\r\n\r\n").unwrap().1);
+        (answer[9..12].parse().unwrap(), output.unwrap_or_default())
     }
 
-    fn well(&self, key: &str, path: &str, body: Option<Value>) -> Value {
-        let (status, said) = self.ask(key, path, body);
-        assert_eq!(status, 200, "{path}: {said}");
-        said
+    fn request_ok(&self, key: &str, path: &str, body: Option<Value>) -> Value {
+        let (status, output) = self.request(key, path, body);
+        assert_eq!(status, 200, "{path}: {output}");
+        output
     }
 
     fn order(&self, order: Value) {
-        self.well(self.key("instructor"), "order", Some(order));
+        self.request_ok(self.key("instructor"), "order", Some(order));
     }
 
-    fn wall(&self) -> Value {
-        self.well(self.key("projector"), "view", None)["wall"].take()
+    fn projector(&self) -> Value {
+        self.request_ok(self.key("projector"), "view", None)["wall"].take()
     }
 
-    /// A phone of its own for each number.
+    /// Joins with a key derived from `number`, and returns it.
     fn join(&self, number: u32, name: &str) -> String {
-        let joining =
+        let request =
             json!({ "code": self.key("phones").to_lowercase(), "key": format!("{number:032}"), "name": name });
-        self.well("", "join", Some(joining))["key"].as_str().unwrap().into()
+        self.request_ok("", "join", Some(request))["key"]
+            .as_str()
+            .unwrap()
+            .into()
     }
 
     fn commit(&self, key: &str, sheet: Value) -> Value {
-        self.well(key, "commit", Some(sheet))["phone"].take()
+        self.request_ok(key, "commit", Some(sheet))["phone"].take()
     }
 }
 
@@ -128,7 +131,7 @@ fn sheet(low: &str, high: &str, reason: &str, groups: bool) -> Value {
 fn a_first_commit_is_frozen_and_outlives_the_server() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
-    assert!(room.said.contains("Only this machine can reach the room"));
+    assert!(room.output.contains("Only this machine can reach the room"));
     let phone = room.join(1, "");
     for (low, high, why) in [
         ("1", "11", "factor of ten"),
@@ -136,10 +139,10 @@ fn a_first_commit_is_frozen_and_outlives_the_server() {
         ("", "2", "both bounds"),
         ("NaN", "2", ""),
     ] {
-        let (status, said) = room.ask(&phone, "commit", Some(sheet(low, high, "", false)));
+        let (status, output) = room.request(&phone, "commit", Some(sheet(low, high, "", false)));
         assert!(
-            status == 422 && said["questions"]["both"].as_str().unwrap().contains(why),
-            "{low}: {said}"
+            status == 422 && output["questions"]["both"].as_str().unwrap().contains(why),
+            "{low}: {output}"
         );
     }
     room.commit(&phone, sheet("2,5", "20", "first", false));
@@ -150,12 +153,12 @@ fn a_first_commit_is_frozen_and_outlives_the_server() {
 
     let room = Room::open(folder.path(), &[]);
     assert_eq!(room.join(1, ""), phone);
-    let question = &room.well(&phone, "view", None)["phone"]["questions"][0];
+    let question = &room.request_ok(&phone, "view", None)["phone"]["questions"][0];
     assert_eq!(
         [&question["interval"], &question["reason"]],
         ["2.5 to 20 records", "first"]
     );
-    let count = &room.wall()["count"];
+    let count = &room.projector()["count"];
     assert_eq!(
         [&count["answered"], &count["of"], &count["what"]],
         [&json!(1), &json!(1), &json!("phones")]
@@ -167,13 +170,13 @@ fn a_personal_code_rejoins_from_another_browser() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let phone = room.join(1, "");
-    let code = room.well(&phone, "view", None)["phone"]["code"].take();
+    let code = room.request_ok(&phone, "view", None)["phone"]["code"].take();
     assert_eq!(code, "00000 00001");
     for typed in ["00000 00001", "ooooo-00001", "０００００００００１"] {
         let body = json!({ "code": typed, "key": format!("{:032}", 2), "name": "" });
-        assert_eq!(room.well("", "join", Some(body))["key"], phone);
+        assert_eq!(room.request_ok("", "join", Some(body))["key"], phone);
     }
-    assert_eq!(room.wall()["count"]["of"], 1);
+    assert_eq!(room.projector()["count"]["of"], 1);
 }
 
 #[test]
@@ -181,7 +184,7 @@ fn hand_typed_addresses_lead_somewhere_useful() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::create_dir(folder.path().join("designs")).unwrap();
     let room = Room::open(folder.path(), &["--public-url", "http://room.test:8080"]);
-    assert_eq!(room.wall()["address"], "http://room.test:8080/");
+    assert_eq!(room.projector()["address"], "http://room.test:8080/");
     for (path, status, expected) in [
         ("/abc234", "303", "location: /#ABC234\r"),
         ("/%20ABCD%202345", "303", "location: /#ABCD2345\r"),
@@ -200,14 +203,14 @@ fn hand_typed_addresses_lead_somewhere_useful() {
 }
 
 #[test]
-fn a_phone_sees_its_own_and_gives_no_orders() {
+fn a_phone_sees_only_its_own_data_and_cannot_control_the_room() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let [one, other] = [1, 2].map(|number| room.join(number, &format!("name {number}")));
     room.commit(&one, sheet("4711", "4712", "a secret", false));
     room.order(json!({ "names": true }));
     room.order(json!({ "go": { "step": "intervals", "question": "both" } }));
-    let seen = room.well(&other, "view", None).to_string();
+    let seen = room.request_ok(&other, "view", None).to_string();
     for hidden in [
         "4711",
         "a secret",
@@ -219,12 +222,12 @@ fn a_phone_sees_its_own_and_gives_no_orders() {
         assert!(!seen.contains(hidden), "{hidden}");
     }
     assert_eq!(
-        room.ask(&other, &format!("worksheet?design={DESIGN}&groups=false"), None)
+        room.request(&other, &format!("worksheet?design={DESIGN}&groups=false"), None)
             .0,
         422
     );
     for key in ["", room.key("phones"), &other, room.key("projector")] {
-        let tries = [
+        let requests = [
             ("order", Some(json!("more"))),
             ("slips", None),
             ("board", None),
@@ -232,21 +235,25 @@ fn a_phone_sees_its_own_and_gives_no_orders() {
             ("remove", Some(json!({ "person": 0 }))),
             ("restore", Some(json!({ "person": 0 }))),
         ];
-        assert_eq!(tries.map(|(path, body)| room.ask(key, path, body).0), [403; 6], "{key}");
+        assert_eq!(
+            requests.map(|(path, body)| room.request(key, path, body).0),
+            [403; 6],
+            "{key}"
+        );
     }
-    assert_eq!(room.ask("", "view", None).0, 403);
+    assert_eq!(room.request("", "view", None).0, 403);
     let stranger = json!({ "code": "WRONG", "key": format!("{:032}", 3), "name": "" });
-    assert_eq!(room.ask("", "join", Some(stranger)).0, 422);
+    assert_eq!(room.request("", "join", Some(stranger)).0, 422);
 }
 
 #[test]
-fn each_seat_answers_once_with_however_many_phones() {
+fn a_seat_commits_once_across_phones() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &["--seats", "3"]);
-    let slips = room.well(room.key("instructor"), "slips", None);
+    let slips = room.request_ok(room.key("instructor"), "slips", None);
     let code = slips[1]["code"].as_str().unwrap();
     let join = |code: &str, number: u32| {
-        room.ask(
+        room.request(
             "",
             "join",
             Some(json!({ "code": code, "key": format!("{number:032}"), "name": "" })),
@@ -261,27 +268,30 @@ fn each_seat_answers_once_with_however_many_phones() {
         );
     }
     assert_eq!(join("AAAAAAAA", 3).0, 422);
-    let wall = room.wall();
+    let projector = room.projector();
     assert_eq!(
-        wall["count"],
+        projector["count"],
         json!({ "answered": 1, "of": 1, "what": "seats", "joined": 1, "seats": 3 })
     );
-    assert!(wall["code"].is_null());
+    assert!(projector["code"].is_null());
 }
 
 #[test]
-fn a_group_answers_as_one_and_nobody_for_two_groups() {
+fn a_group_commits_once_and_nobody_commits_for_two_groups() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let [first, second, outsider] = [1, 2, 3].map(|number| room.join(number, ""));
     room.order(json!({ "groups": true }));
-    let group = |key: &str, code: &Value| room.ask(key, "group", Some(json!({ "code": code })));
+    let group = |key: &str, code: &Value| room.request(key, "group", Some(json!({ "code": code })));
     let code = group(&first, &json!("")).1["phone"]["group"]["code"].take();
     assert_eq!(
         (group(&second, &code).0, group(&outsider, &json!("WRONG")).0),
         (200, 422)
     );
-    assert_eq!(room.ask(&outsider, "commit", Some(sheet("1", "2", "", true))).0, 422);
+    assert_eq!(
+        room.request(&outsider, "commit", Some(sheet("1", "2", "", true))).0,
+        422
+    );
     room.commit(&second, sheet("1", "2", "ours", true));
     assert_eq!(
         room.commit(&first, sheet("5", "6", "mine", true))["questions"][0]["reason"],
@@ -289,19 +299,19 @@ fn a_group_answers_as_one_and_nobody_for_two_groups() {
     );
     group(&second, &json!(""));
     room.commit(&second, sheet("7", "8", "again", true));
-    assert_eq!(room.wall()["count"]["answered"], 1);
-    assert_eq!(room.well(&outsider, "view", None)["phone"]["committed"], false);
+    assert_eq!(room.projector()["count"]["answered"], 1);
+    assert_eq!(room.request_ok(&outsider, "view", None)["phone"]["committed"], false);
 
-    // At another design people sit elsewhere. Each keeps the sheet that was theirs, and gets no other.
+    // Changing groups for another design neither loses nor grants earlier worksheets.
     room.order(json!({ "design": "09-lease-service" }));
     let sheets = |key: &str, code: &Value| group(key, code).1["phone"]["home"].as_array().unwrap().len();
     assert_eq!(sheets(&outsider, &code), 0);
-    let other = room.well(&second, "view", None)["phone"]["group"]["code"].take();
+    let other = room.request_ok(&second, "view", None)["phone"]["group"]["code"].take();
     assert_eq!([sheets(&first, &other), sheets(&second, &code)], [1, 1]);
 }
 
 #[test]
-fn peoples_words_stay_text_on_the_wall_and_in_every_file() {
+fn user_text_is_escaped_on_the_projector_and_in_exports() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let entry = workbook::steps::Catalogue::chosen(&workbook::workspace::Workspace::find().unwrap().root, "10")
@@ -325,7 +335,7 @@ fn peoples_words_stay_text_on_the_wall_and_in_every_file() {
                 .count()
                 < 50
         );
-        let text = room.well(&phone, &format!("worksheet?design={DESIGN}&groups=false"), None);
+        let text = room.request_ok(&phone, &format!("worksheet?design={DESIGN}&groups=false"), None);
         let read = judge::worksheet::Sheet::read(text.as_str().unwrap(), DESIGN, &entry.manifest.questions).unwrap();
         assert!(
             read.committed() && read.answers.iter().all(|answer| answer.reason == reason),
@@ -335,8 +345,8 @@ fn peoples_words_stay_text_on_the_wall_and_in_every_file() {
     room.order(json!({ "names": true }));
     room.order(json!({ "go": { "step": "intervals", "question": "both" } }));
     for html in [
-        room.wall()["board"].take(),
-        room.well(room.key("instructor"), "board", None),
+        room.projector()["board"].take(),
+        room.request_ok(room.key("instructor"), "board", None),
     ] {
         let html = html.as_str().unwrap();
         assert!(html.contains("&lt;img src=x") && html.contains("مريم 李雷") && html.contains("⟨U+202E⟩"));
@@ -345,7 +355,7 @@ fn peoples_words_stay_text_on_the_wall_and_in_every_file() {
 }
 
 #[test]
-fn the_wall_of_a_large_room_draws_forty_intervals_with_both_ends() {
+fn a_large_room_projects_a_sample_that_includes_both_extremes() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     for number in 1..=81 {
@@ -357,7 +367,7 @@ fn the_wall_of_a_large_room_draws_forty_intervals_with_both_ends() {
     }
     room.order(json!({ "names": true }));
     room.order(json!({ "go": { "step": "intervals", "question": "both" } }));
-    let board = room.wall()["board"].take();
+    let board = room.projector()["board"].take();
     let (drawn, _) = board.as_str().unwrap().split_once("</figure>").unwrap();
     let rows: Vec<u32> = (1..=81).filter(|n| drawn.contains(&format!("n{n}n"))).collect();
     assert_eq!((rows.len(), rows[0], rows[39]), (40, 1, 81));
@@ -365,21 +375,25 @@ fn the_wall_of_a_large_room_draws_forty_intervals_with_both_ends() {
 }
 
 #[test]
-fn a_file_that_is_no_room_is_left_as_it_is() {
+fn an_unrelated_file_is_rejected_and_left_unchanged() {
     let folder = tempfile::tempdir().unwrap();
     let (file, text) = (folder.path().join("room.sqlite"), "notes of my own\n".repeat(20));
     std::fs::write(&file, &text).unwrap();
-    let said = command(folder.path(), &[]).output().unwrap().stderr;
-    assert!(String::from_utf8_lossy(&said).contains("it is not a room file"));
+    let output = command(folder.path(), &[]).output().unwrap().stderr;
+    assert!(String::from_utf8_lossy(&output).contains("it is not a room file"));
     assert_eq!(std::fs::read_to_string(file).unwrap(), text);
 }
 
-/// It fails when a sheet is lost, or a phone is refused.
+/// The load test fails if a worksheet is lost or a phone is rejected.
 #[test]
-fn a_trial_loses_nothing_to_kills_and_a_flood() {
+fn the_load_test_survives_kills_and_a_flood() {
     let trial = ["trial", "--people", "40", "--seconds", "2", "--kills", "4"];
     let done = Command::new(env!("CARGO_BIN_EXE_room")).args(trial).output().unwrap();
-    let said = String::from_utf8_lossy(&done.stdout);
-    assert!(done.status.success(), "{said}{}", String::from_utf8_lossy(&done.stderr));
-    assert!(said.contains("acknowledged    40"), "{said}");
+    let output = String::from_utf8_lossy(&done.stdout);
+    assert!(
+        done.status.success(),
+        "{output}{}",
+        String::from_utf8_lossy(&done.stderr)
+    );
+    assert!(output.contains("acknowledged    40"), "{output}");
 }

@@ -14,11 +14,11 @@ async fn connect(host: u8, room: &Room) -> TcpStream {
 
 async fn join(host: u8, room: &Room, code: &str, number: usize) -> (u16, Value) {
     let body = json!({ "code": code, "key": format!("{number:032}"), "name": "" });
-    Room::ask_on(connect(host, room).await, "", "join", Some(body))
+    Room::request_on(connect(host, room).await, "", "join", Some(body))
 }
 
 fn rejections(room: &Room) -> String {
-    room.well(room.key("instructor"), "rejections", None).to_string()
+    room.request_ok(room.key("instructor"), "rejections", None).to_string()
 }
 
 #[tokio::test]
@@ -26,7 +26,7 @@ async fn a_class_of_100_behind_one_address_joins_and_commits() {
     for args in [&[][..], &["--seats", "100"]] {
         let folder = tempfile::tempdir().unwrap();
         let room = Room::open(folder.path(), args);
-        let slips = room.well(room.key("instructor"), "slips", None);
+        let slips = room.request_ok(room.key("instructor"), "slips", None);
         let mut phones = Vec::new();
         for number in 0..100 {
             let code = slips[number]["code"].as_str().unwrap_or_else(|| room.key("phones"));
@@ -38,12 +38,15 @@ async fn a_class_of_100_behind_one_address_joins_and_commits() {
         for (body, first, second) in phones {
             let key = body["key"].as_str().unwrap();
             assert_eq!(
-                Room::ask_on(first, key, "commit", Some(sheet("1", "2", "", false))).0,
+                Room::request_on(first, key, "commit", Some(sheet("1", "2", "", false))).0,
                 200
             );
-            assert_eq!(Room::ask_on(second, key, "group", Some(json!({ "code": "" }))).0, 200);
+            assert_eq!(
+                Room::request_on(second, key, "group", Some(json!({ "code": "" }))).0,
+                200
+            );
         }
-        assert_eq!(room.wall()["count"]["answered"], 100);
+        assert_eq!(room.projector()["count"]["answered"], 100);
         assert_eq!(rejections(&room), "[]");
     }
 }
@@ -53,7 +56,7 @@ async fn a_flood_is_limited_and_reported_without_affecting_others_at_its_address
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let (flooder, neighbour) = (room.join(1, "flooder"), room.join(2, ""));
-    let view = async |key| Room::ask_on(connect(NAT, &room).await, key, "view", None).0;
+    let view = async |key| Room::request_on(connect(NAT, &room).await, key, "view", None).0;
     let mut served = 0;
     let status = loop {
         match view(&flooder).await {
@@ -78,7 +81,7 @@ async fn a_full_address_is_reported_and_removing_a_phone_frees_a_slot() {
     }
     assert_eq!([join(NAT, 5).await, join(NAT + 1, 6).await], [422, 200]);
     assert!(rejections(&room).contains("--per-address") && rejections(&room).contains("127.0.0.2"));
-    room.well(room.key("instructor"), "remove", Some(json!({ "person": 0 })));
+    room.request_ok(room.key("instructor"), "remove", Some(json!({ "person": 0 })));
     assert_eq!(join(NAT, 5).await, 200);
 }
 

@@ -12,10 +12,10 @@ fn a_file_from_release_0_3_0_opens_intact() {
     )
     .unwrap();
     let room = Room::resume(folder.path(), &[]);
-    assert!(room.said.contains("3 participants and 2 worksheets"));
+    assert!(room.output.contains("3 participants and 2 worksheets"));
     assert_eq!(room.key("phones"), "E54K2U");
     let key = format!("{:032}", 1);
-    let view = room.well(&key, "view", None);
+    let view = room.request_ok(&key, "view", None);
     assert_eq!([&view["design"]["folder"], &view["at"]["step"]], [DESIGN, "commit"]);
     assert_eq!(view["clock"]["runs"], false);
     assert_eq!(view["phone"]["group"]["of"], "première");
@@ -24,7 +24,7 @@ fn a_file_from_release_0_3_0_opens_intact() {
         (true, "[3, 9]", "group answer"),
     ] {
         let text = room
-            .well(&key, &format!("worksheet?design={DESIGN}&groups={groups}"), None)
+            .request_ok(&key, &format!("worksheet?design={DESIGN}&groups={groups}"), None)
             .to_string();
         for expected in [&format!("first = {first}"), reason] {
             assert_eq!(text.matches(expected).count(), QUESTIONS.len(), "{text}");
