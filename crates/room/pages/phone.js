@@ -28,7 +28,7 @@ function now(view) {
   const brief = link('index.html#the-brief', 'the brief'), { step, question } = view.at;
   const result = view.phone.questions.find(q => q.id === question)?.result;
   if (view.phone.removed) return ['The instructor removed this phone from the room. If that was a mistake, ask them to restore it.'];
-  if (view.phone.reopened) return ['The instructor removed your worksheet. You can correct it and commit it again.'];
+  if (view.phone.reopened && ['commit', 'intervals'].includes(step)) return ['The instructor removed your worksheet. You can correct it and commit it again.'];
   switch (step) {
     case 'join': return ['You have joined. The instructor will start soon.'];
     case 'brief': return ['Read ', brief, ' on your own.'];

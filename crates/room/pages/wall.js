@@ -14,9 +14,9 @@ const PAGES = { brief: 'index.html#the-brief', lab: 'evaluate.html#the-lab', deb
 function entrance({ wall: { scan, address, code } }, line) {
   const picture = make('div', { className: 'scan', innerHTML: scan ?? '', role: 'img', ariaLabel: 'QR code for joining the room' });
   const how = code ? ['Scan the QR code, or open ', make('b', {}, address), ' and enter the code ', make('b', {}, code)] : ['Scan the slip at your seat, or open ', make('b', {}, address), ' and enter your seat code'];
-  const local = address.includes('//127.0.0.1') ? make('p', { className: 'wrong' }, 'Phones cannot connect yet. Restart the room with --listen.')
-    : make('p', { className: 'hint' }, 'Page not loading? Stay connected to this Wi-Fi even if it has no internet, and turn off mobile data.');
-  return make('div', { className: 'entrance' }, make('div', {}, make('p', { className: 'large' }, line), make('p', {}, ...how), local), picture);
+  const local = address.includes('//127.0.0.1') ? make('p', { className: 'wrong' }, 'Phones cannot connect yet. Restart the room with --listen.') : '';
+  const hint = make('p', { className: 'hint' }, 'Page not loading? Stay connected to this Wi-Fi even if it has no internet, and turn off mobile data.');
+  return make('div', { className: 'entrance' }, make('div', {}, make('p', { className: 'large' }, line), make('p', {}, ...how), hint, local), picture);
 }
 
 /** A question of the board, with its figures side by side so that all fit. The board has made people's words harmless. @param {string} html */
