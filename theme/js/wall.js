@@ -33,7 +33,7 @@
         act();
       } else if (key === 'Tab') {
         // Round and round: nothing else is on the wall.
-        const stops = [...dialog.querySelectorAll('button, input, a[href], [tabindex="0"]')].filter(el => el.checkVisibility());
+        const stops = [...dialog.querySelectorAll('button, input, a[href], [tabindex="0"]')].filter(el => el.getClientRects().length);
         const edge = e.shiftKey ? stops[0] : stops.at(-1);
         if (document.activeElement === edge || !dialog.contains(document.activeElement)) {
           e.preventDefault();
