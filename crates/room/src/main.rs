@@ -25,6 +25,7 @@ mod views;
 
 use anyhow::{Context, Result, ensure};
 use clap::{Args, Parser, Subcommand};
+use cli_support::text::plural;
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
@@ -98,11 +99,6 @@ async fn main() -> ExitCode {
     }
 }
 
-/// Formats a count with its noun: `1 phone`, `2 phones`.
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
 /// Returns the prebuilt book of a `dsr new` folder, or builds the book from a clone's sources.
 fn find_or_build_book(root: &Path) -> Result<PathBuf> {
     if !root.join("book.toml").exists() {
@@ -141,8 +137,8 @@ async fn open(options: ServeOptions) -> Result<()> {
     println!(
         "The room is saved in {}. So far it has {} and {}.\n",
         file.display(),
-        counted(store.joined(), "participant"),
-        counted(store.commits.len(), "worksheet")
+        plural(store.joined(), "participant"),
+        plural(store.commits.len(), "worksheet")
     );
     println!("  instructor   http://{local}/lead#{}", store.keys.instructor);
     println!("  projector    http://{local}/wall#{}", store.keys.projector);

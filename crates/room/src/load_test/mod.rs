@@ -4,10 +4,10 @@
 mod client;
 
 use crate::address::LOCALHOST;
-use crate::counted;
 use crate::room::MAX_PEOPLE;
 use crate::store::code;
 use anyhow::{Context, Result, bail, ensure};
+use cli_support::text::plural;
 use client::{Client, Link};
 use serde_json::{Value, json};
 use std::net::{IpAddr, SocketAddr};
@@ -218,7 +218,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
         .await?;
     println!(
         "Simulating {} committing over {:.0} s against {to} …",
-        counted(people.into(), "phone"),
+        plural(people.into(), "phone"),
         span.as_secs_f64()
     );
 
@@ -311,7 +311,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
     ensure!(
         lost == 0,
         "the room file is missing {}",
-        counted(lost, "acknowledged worksheet")
+        plural(lost, "acknowledged worksheet")
     );
     let Ok(seen) = seen else {
         bail!("the projector view never showed every worksheet as committed (expected {people})")
