@@ -1,10 +1,13 @@
-//! `cargo learn verify` and `cargo learn new-design`: what authors need, and no learner waits for.
+//! `cargo xtask`: the maintainers' tools, following the cargo-xtask convention. Learners never compile this crate.
 
 mod cli;
+mod members;
 mod new_design;
 mod verify;
 
 use anyhow::{Result, ensure};
+use clap::Parser;
+use cli::{Cli, Task, VerifyArgs};
 use cli_support::term::{self, Term};
 use cli_support::{Outcome, files};
 use std::process::ExitCode;
@@ -13,11 +16,17 @@ use workbook::steps::Catalogue;
 use workbook::workspace::Workspace;
 use workbook::{answers, backup, runner, steps, verdict, workspace};
 
-/// Where a command runs, and how it shows things.
+/// The workspace, its designs and the terminal, as the authoring commands need them.
 struct Session {
     place: Workspace,
     catalogue: Catalogue,
     term: Term,
+}
+
+impl Session {
+    fn new(place: Workspace) -> Result<Self> {
+        Ok(Self { catalogue: Catalogue::load(&place.root)?, place, term: Term::detect() })
+    }
 }
 
 fn main() -> ExitCode {
@@ -31,28 +40,32 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<Outcome> {
-    let matches = cli::command().get_matches();
-    let place = Workspace::find()?;
-    let catalogue = Catalogue::load(&place.root)?;
-    let session = Session { place, catalogue, term: Term::detect() };
-    let (verb, m) = matches.subcommand().expect("clap wants one");
-    let text = |name: &str| m.get_one::<String>(name).map(String::as_str);
-    if verb == "new-design" {
-        return new_design::new_design(&session, text("folder").unwrap_or_default());
+    let task = Cli::parse().task;
+    let workspace = Workspace::find()?;
+    match task {
+        Task::Verify(args) => run_verify(&Session::new(workspace)?, args),
+        Task::NewDesign { folder } => new_design::new_design(&Session::new(workspace)?, &folder),
     }
+}
+
+fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
     ensure!(
-        !m.contains_id("random"),
+        args.random.is_none(),
         "the random-answer checks have been retired; to check the stored answers on more seeds, use `--pools 50`"
     );
-    let design = text("design").map(|d| session.catalogue.design(d)).transpose()?;
+    let design = args
+        .design
+        .as_deref()
+        .map(|d| session.catalogue.design(d))
+        .transpose()?;
     let wanted = Wanted {
-        pools: m.get_one::<u64>("pools").copied().unwrap_or(1),
-        only_limits: m.get_flag("limits"),
-        texts: m.get_flag("texts"),
-        accept_starters: m.get_flag("accept"),
-        accept_reached: m.get_flag("reached"),
-        accept_matrix: m.get_flag("matrix"),
-        shard: text("shard").map(str::to_owned),
+        pools: args.pools,
+        only_limits: args.limits,
+        texts: args.texts,
+        accept_starters: args.accept_starters,
+        accept_reached: args.accept_reached,
+        accept_matrix: args.accept_matrix,
+        shard: args.shard,
     };
-    verify::verify(&session, design, &wanted)
+    verify::verify(session, design, &wanted)
 }

@@ -36,7 +36,7 @@ struct Names {
 impl Names {
     /// Reads `NN-slug`.
     fn parse(wanted: &str) -> Result<Names> {
-        let form = "use two digits followed by lower-case words joined with hyphens, for example `cargo learn new-design 09-quorum-store`";
+        let form = "use two digits followed by lower-case words joined with hyphens, for example `cargo learn new-design 18-job-scheduler`";
         let Some((number, slug)) = wanted.split_once('-') else {
             bail!("{wanted:?} has no slug; {form}");
         };
@@ -129,8 +129,8 @@ pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
     enter(
         &session.place,
         &path,
-        register::members(&text, &names.folder()),
-        &register::line_of_members(&names.folder()),
+        crate::members::add_design(&text, &names.folder()).ok(),
+        &register::members_instructions(&names.folder()),
     )?;
     let path = session.place.root.join("src/SUMMARY.md");
     let text = workbook::read_text(&path)?;
@@ -259,7 +259,10 @@ mod tests {
             "09-ä",
         ] {
             let said = Names::parse(bad).unwrap_err().to_string();
-            assert!(said.contains("cargo learn new-design 09-quorum-store"), "{bad}: {said}");
+            assert!(
+                said.contains("cargo learn new-design 18-job-scheduler"),
+                "{bad}: {said}"
+            );
         }
     }
 

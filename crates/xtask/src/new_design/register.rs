@@ -39,23 +39,11 @@ pub(super) fn lines_of_registry(name: &str) -> String {
     format!("pub mod {name};\nand add `&{name}::DESIGN` to DESIGNS, in order of design number\n")
 }
 
-/// The workspace's manifest with the exercise, and the solution of the same name, as members.
-pub(super) fn members(text: &str, folder: &str) -> Option<String> {
-    let line = line_of_members(folder);
-    let mut lines: Vec<&str> = text.lines().collect();
-    let is_design = |l: &&str| l.starts_with("    \"*s/");
-    let first = lines.iter().position(is_design)?;
-    let smaller = lines[first..]
-        .iter()
-        .take_while(|l| is_design(l) && **l < line.as_str())
-        .count();
-    lines.insert(first + smaller, line.trim_end());
-    Some(lines.join("\n") + "\n")
-}
-
-/// The same line for an author to add.
-pub(super) fn line_of_members(folder: &str) -> String {
-    format!("    \"*s/{folder}\",\n")
+/// Instructions for adding the design's packages to the workspace by hand.
+pub(super) fn members_instructions(folder: &str) -> String {
+    format!(
+        "In members: \"exercises/{folder}\", \"solutions/{folder}\",\nIn default-members: \"solutions/{folder}\",\n"
+    )
 }
 
 /// The five lines of a design's pages, and the one for instructors.
@@ -144,21 +132,6 @@ mod tests {
             registry(&LIB.replace("&fan_out::DESIGN", "fan_out::all()"), "b", 0),
             None
         );
-    }
-
-    #[test]
-    fn packages_are_members_in_the_order_of_numbers() {
-        let text = "members = [\n    \"crates/*\",\n    \"*s/02-fan-out\",\n    \"*s/08-far\",\n]\nx = 1\n";
-        let out = members(text, "04-storm").unwrap();
-        assert!(out.contains("-out\",\n    \"*s/04-storm\",\n    \"*s/08-far"), "{out}");
-        let out = members(&out, "99-z").unwrap();
-        assert!(out.ends_with("\"*s/08-far\",\n    \"*s/99-z\",\n]\nx = 1\n"), "{out}");
-        assert!(
-            members(&out, "01-a")
-                .unwrap()
-                .contains("crates/*\",\n    \"*s/01-a\",\n    \"*s/02")
-        );
-        assert_eq!(members("members = [\"exercises/*\"]\n", "99-z"), None);
     }
 
     #[test]

@@ -16,7 +16,7 @@ fn registry() -> String {
 
 const SUMMARY: &str = "# Designs\n\n- [02 Fan-out](designs/02-fan-out-search/README.md)\n\n# For instructors\n\n- [Teaching 02](designs/02-fan-out-search/facilitate.md)\n";
 
-const MEMBERS: &str = "[workspace]\nmembers = [\n    \"*s/02-fan-out-search\",\n]\n";
+const MEMBERS: &str = "[workspace]\nmembers = [\n    \"exercises/02-fan-out-search\",\n]\ndefault-members = []\n";
 
 fn clone() -> Clone {
     let clone = Clone::new();
@@ -47,7 +47,10 @@ fn a_design_gets_its_four_places_and_its_lines() {
             "//! Believes:",
         ),
         ("src/designs/99-some-store/evaluate.md", "{{worksheet 99}}"),
-        ("Cargo.toml", "search\",\n    \"*s/99-some-store\",\n]"),
+        (
+            "Cargo.toml",
+            "search\",\n    \"exercises/99-some-store\",\n    \"solutions/99-some-store\",\n]",
+        ),
         ("src/SUMMARY.md", "- [99 Some store](designs/99-some-store/README.md)"),
         ("crates/designs/src/lib.rs", "&some_store::DESIGN"),
     ] {
@@ -94,7 +97,7 @@ fn a_list_of_another_form_is_left_to_the_author() {
     for line in [
         "pub mod some_store;",
         "&some_store::DESIGN",
-        "\"*s/99-some-store\",",
+        "\"exercises/99-some-store\",",
         "- [99 Some store](designs/99-some-store/README.md)",
         "- [Teaching 99 Some store]",
     ] {

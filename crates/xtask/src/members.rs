@@ -1,0 +1,91 @@
+//! Edits the member lists of the workspace manifest with `toml_edit`, preserving comments and layout.
+
+use anyhow::{Context, Result};
+use toml_edit::{Array, DocumentMut};
+
+/// Adds a design's exercise and solution. Only the solution is a default member, because the starter's tests fail.
+pub(crate) fn add_design(manifest: &str, folder: &str) -> Result<String> {
+    let mut manifest: DocumentMut = manifest.parse()?;
+    for (key, parent) in [
+        ("members", "exercises"),
+        ("members", "solutions"),
+        ("default-members", "solutions"),
+    ] {
+        let list = list_mut(&mut manifest, key)?;
+        let member = format!("{parent}/{folder}");
+        let index = list.iter().take_while(|other| other.as_str() < Some(&member)).count();
+        list.insert(index, member);
+        one_per_line(list);
+    }
+    Ok(manifest.to_string())
+}
+
+fn list_mut<'a>(manifest: &'a mut DocumentMut, key: &str) -> Result<&'a mut Array> {
+    manifest
+        .get_mut("workspace")
+        .and_then(|workspace| workspace.get_mut(key)?.as_array_mut())
+        .with_context(|| format!("Cargo.toml has no `workspace.{key}` list"))
+}
+
+fn one_per_line(list: &mut Array) {
+    for member in list.iter_mut() {
+        let prefix = member.decor().prefix().and_then(|prefix| prefix.as_str());
+        if !prefix.is_some_and(|prefix| prefix.contains('\n')) {
+            member.decor_mut().set_prefix("\n    ");
+        }
+    }
+    list.set_trailing_comma(true);
+    list.set_trailing("\n");
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::fs;
+
+    fn list(manifest: &str, key: &str) -> Vec<String> {
+        let manifest: toml::Table = manifest.parse().unwrap();
+        manifest["workspace"][key].clone().try_into().unwrap()
+    }
+
+    #[test]
+    fn a_design_is_inserted_in_sorted_order() {
+        let before = "[workspace]\nmembers = [\n    # Why.\n    'exercises/08-b',\n    'solutions/08-b',\n]\n\
+                      default-members = ['crates/sim']\n";
+        let after = add_design(before, "04-a").unwrap();
+        assert_eq!(
+            list(&after, "members"),
+            ["exercises/04-a", "exercises/08-b", "solutions/04-a", "solutions/08-b"]
+        );
+        assert_eq!(list(&after, "default-members"), ["crates/sim", "solutions/04-a"]);
+        assert!(after.contains("# Why."));
+        assert!(add_design("[workspace]\n", "04-a").is_err());
+    }
+
+    #[test]
+    fn cargo_test_covers_every_crate_and_solution() {
+        let root = cli_support::root::find().unwrap();
+        let mut expected = Vec::new();
+        for entry in fs::read_dir(root.join("crates")).unwrap().flatten() {
+            let name = entry.file_name().into_string().unwrap();
+            // A stray copy of a crate has a folder name that differs from its package name.
+            let manifest = fs::read_to_string(entry.path().join("Cargo.toml")).unwrap_or_default();
+            if manifest.contains(&format!("name = \"{name}\"")) {
+                expected.push(format!("crates/{name}"));
+            }
+        }
+        for design in workbook::steps::Catalogue::load(&root).unwrap().entries {
+            let packages = ["exercises", "solutions"].map(|parent| format!("{parent}/{}", design.folder));
+            expected.extend(
+                packages
+                    .into_iter()
+                    .filter(|path| root.join(path).join("Cargo.toml").exists()),
+            );
+        }
+        expected.sort();
+        let manifest = fs::read_to_string(root.join("Cargo.toml")).unwrap();
+        assert_eq!(list(&manifest, "members"), expected, "list every package, sorted");
+        expected.retain(|member| !member.starts_with("exercises/"));
+        assert_eq!(list(&manifest, "default-members"), expected);
+    }
+}
