@@ -144,7 +144,12 @@ fn cannot(e: &std::io::Error) -> String {
 }
 
 fn stem(path: &Path) -> String {
-    text::visible(&path.file_stem().unwrap_or_default().to_string_lossy(), 60)
+    let mut stem = Path::new(path.file_stem().unwrap_or_default());
+    // Notepad and some phones save `ada.toml` as `ada.toml.txt`.
+    if stem.extension().is_some_and(|e| e.eq_ignore_ascii_case("toml")) {
+        stem = Path::new(stem.file_stem().unwrap_or_default());
+    }
+    text::visible(&stem.to_string_lossy(), 60)
 }
 
 /// Puts the folder before names that occur more than once in a design.
@@ -217,4 +222,16 @@ fn design_of<'a>(text: &str, catalogue: &'a Catalogue) -> Result<(usize, &'a Ent
         .enumerate()
         .find(|(_, e)| e.folder == design)
         .ok_or_else(|| format!("belongs to an unknown design, {design:?}; this version has {}", known()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_txt_suffix_does_not_change_the_label() {
+        for file in ["a.b.toml", "a.b.toml.txt", "class/a.b.TOML.TXT"] {
+            assert_eq!(stem(Path::new(file)), "a.b");
+        }
+    }
 }

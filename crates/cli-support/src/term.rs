@@ -3,6 +3,7 @@
 pub use crate::wrap::{columns_of, together};
 
 use crate::wrap::pieces;
+use anstyle::{AnsiColor, Style};
 use std::env;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::Path;
@@ -50,7 +51,10 @@ impl Term {
 
     fn of(is_terminal: bool, columns: Option<usize>) -> Term {
         let set = |name: &str| env::var_os(name).is_some_and(|v| !v.is_empty());
-        let escapes = is_terminal && env::var_os("TERM").is_none_or(|t| t != "dumb");
+        // The classic Windows console only interprets escape sequences on request.
+        let escapes = is_terminal
+            && anstyle_query::windows::enable_ansi_colors() != Some(false)
+            && env::var_os("TERM").is_none_or(|t| t != "dumb");
         let told = env::var("COLUMNS").ok().and_then(|c| c.parse().ok());
         let width = told.or(columns).unwrap_or(100);
         Term {
@@ -69,13 +73,13 @@ impl Term {
         if !self.colour {
             return text.to_owned();
         }
-        let code = match tone {
-            Tone::Good => "32",
-            Tone::Bad => "31",
-            Tone::Strong => "1",
-            Tone::Faint => "2",
+        let style = match tone {
+            Tone::Good => AnsiColor::Green.on_default(),
+            Tone::Bad => AnsiColor::Red.on_default(),
+            Tone::Strong => Style::new().bold(),
+            Tone::Faint => Style::new().dimmed(),
         };
-        format!("\x1b[{code}m{text}\x1b[0m")
+        format!("{style}{text}{style:#}")
     }
 
     /// A file to open, as text that a terminal may make a link of (OSC 8).

@@ -1,5 +1,6 @@
 //! The worksheet on disk: reading it, and writing the first commit into it without touching anything else.
 
+mod edit;
 #[cfg(test)]
 mod random;
 mod values;
@@ -15,10 +16,8 @@ use cli_support::files;
 use cli_support::term::Term;
 use judge::text::plain_blanks;
 use judge::worksheet::{FreeText, Interval, Sheet};
-use serde::Deserialize;
-use std::collections::BTreeMap;
-use std::path::PathBuf;
-use toml::Spanned;
+use std::path::{Path, PathBuf};
+use toml_edit::{Document, DocumentMut, Item};
 
 /// A worksheet with the text that it came from.
 pub struct OnDisk {
@@ -84,7 +83,7 @@ impl OnDisk {
         if let Some(exercise) = self.path.parent() {
             backup::keep(exercise, &self.path, self.text.as_bytes())?;
         }
-        files::write_atomically(&self.path, &text)?;
+        save(&self.path, &text)?;
         (self.text, self.sheet) = (text, sheet);
         Ok(first.into_iter().map(|(id, _)| id).collect())
     }
@@ -101,11 +100,11 @@ impl OnDisk {
 
     /// The line on which a question is answered, counted from 1.
     pub fn line_of(&self, id: &str) -> usize {
-        let spans = spans(&self.text).unwrap_or_default();
-        let at = spans
-            .get(id)
-            .map_or(0, |row| row.answer.as_ref().map_or(row.offset, |a| a.0));
-        line_at(&self.text, at)
+        let offset = Document::parse(&self.text).ok().and_then(|document| {
+            let row = document.get("answers")?.get(id)?;
+            Some(row.get("answer").unwrap_or(row).span()?.start)
+        });
+        line_at(&self.text, offset.unwrap_or(0))
     }
 
     /// Writes the given first commits into the file, all at once.
@@ -132,7 +131,7 @@ impl OnDisk {
             same == self.sheet,
             "writing the first commit would change fields other than `first`, so nothing was written"
         );
-        files::write_atomically(&self.path, &text)?;
+        save(&self.path, &text)?;
         (self.text, self.sheet) = (text, sheet);
         Ok(())
     }
@@ -197,93 +196,31 @@ pub fn unsaid(sheet: &Sheet) -> Option<String> {
     })
 }
 
-/// Where a row's values stand in the text, in bytes.
-#[derive(Default)]
-struct RowSpans {
-    /// Start of the row's own value, for a row without an answer.
-    offset: usize,
-    answer: Option<(usize, usize)>,
-    first: Option<(usize, usize)>,
-}
-
-fn spans(text: &str) -> Result<BTreeMap<String, RowSpans>, toml::de::Error> {
-    #[derive(Deserialize)]
-    struct File {
-        #[serde(default)]
-        answers: BTreeMap<String, Spanned<Row>>,
-    }
-    #[derive(Deserialize)]
-    struct Row {
-        answer: Option<Spanned<toml::Value>>,
-        first: Option<Spanned<toml::Value>>,
-    }
-    let file: File = toml::from_str(text)?;
-    let span = |v: &Option<Spanned<toml::Value>>| v.as_ref().map(|v| (v.span().start, v.span().end));
-    Ok(file
-        .answers
-        .into_iter()
-        .map(|(id, row)| {
-            let offset = row.span().start;
-            let row = row.into_inner();
-            (
-                id,
-                RowSpans { offset, answer: span(&row.answer), first: span(&row.first) },
-            )
-        })
-        .collect())
-}
-
-/// The text with `first` of the given questions set; every other byte stays as it is.
-pub fn with_first(text: &str, first: &[(String, Interval)]) -> Result<String> {
-    let rows = spans(text)?;
-    let mut edits: Vec<(usize, usize, String)> = Vec::new();
-    for (id, interval) in first {
-        let pair = pair(*interval);
-        let row = rows
-            .get(id)
-            .ok_or_else(|| anyhow!("worksheet.toml has no [answers.{id}]; add it, with first = []"))?;
-        match (row.first, row.answer) {
-            (Some((from, to)), _) => edits.push((from, to, pair)),
-            // Without a `first` the line goes right below the answer's. In a table on one line this makes no valid
-            // TOML, which the caller's comparison notices.
-            (None, Some((_, end))) => {
-                let end = text[end..].find('\n').map_or(text.len(), |n| end + n);
-                let line = if text[..end].ends_with('\r') {
-                    format!("first = {pair}\r")
-                } else {
-                    format!("first = {pair}")
-                };
-                edits.push((end, end, format!("\n{line}")));
-            }
-            (None, None) => {
-                return Err(anyhow!("worksheet.toml, [answers.{id}]: add the line `first = []`"));
-            }
-        }
-    }
-    Ok(replaced(text, edits))
-}
-
-/// An interval as a sheet holds it: `[5, 20.5]`.
-fn pair(Interval { low, high }: Interval) -> String {
-    // Written out, a very large number would be an integer that TOML has no room for.
-    let number = |n: f64| {
-        if n.abs() < 1e15 {
-            n.to_string()
-        } else {
-            format!("{n:e}")
-        }
+/// Replaces a worksheet atomically, keeping its UTF-8 byte order mark if it has one.
+pub fn save(path: &Path, text: &str) -> Result<()> {
+    let had_bom = std::fs::read(path).is_ok_and(|old| old.starts_with(edit::BOM.as_bytes()));
+    let bom = if had_bom && !text.starts_with(edit::BOM) {
+        edit::BOM
+    } else {
+        ""
     };
-    format!("[{}, {}]", number(low), number(high))
+    files::write_atomically(path, &format!("{bom}{text}"))
 }
 
-/// The text with other bytes in some places, `(from, to, new)`.
-fn replaced(text: &str, mut edits: Vec<(usize, usize, String)>) -> String {
-    edits.sort_by_key(|e| std::cmp::Reverse(e.0));
-    let mut out = text.to_owned();
-    for (from, to, new) in edits {
-        out.replace_range(from..to, &new);
+/// Sets `first` for the given questions, preserving comments and layout.
+fn with_first(text: &str, first: &[(String, Interval)]) -> Result<String> {
+    let mut document: DocumentMut = text.parse()?;
+    for (id, interval) in first {
+        let row = document
+            .get_mut("answers")
+            .and_then(|answers| answers.get_mut(id)?.as_table_like_mut())
+            .ok_or_else(|| anyhow!("worksheet.toml has no [answers.{id}]; add it, with first = []"))?;
+        edit::replace(
+            row.entry("first").or_insert(Item::Value(edit::interval(None))),
+            edit::interval(Some(*interval)),
+        );
     }
-    out
+    Ok(edit::render(&document, text))
 }
 
 fn line_at(text: &str, byte: usize) -> usize {
@@ -316,19 +253,41 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_first_goes_below_the_answer() {
+    fn a_missing_first_is_appended_to_its_table() {
         let text = "[answers.busy]\nanswer = [5, 20.5] # sure\nreason = \"r\"\n[answers.p90]\nanswer = [600, 700]";
         let out = with_first(text, &both()).unwrap();
         assert_eq!(
             out,
-            "[answers.busy]\nanswer = [5, 20.5] # sure\nfirst = [5, 20.5]\nreason = \"r\"\n[answers.p90]\nanswer = [600, 700]\nfirst = [600, 700]"
+            "[answers.busy]\nanswer = [5, 20.5] # sure\nreason = \"r\"\nfirst = [5, 20.5]\n[answers.p90]\nanswer = [600, 700]\nfirst = [600, 700]"
         );
         let windows = "[answers.busy]\r\nanswer = [5, 20.5]\r\nreason = \"\"\r\n";
         let out = with_first(windows, &both()[1..]).unwrap();
         assert_eq!(
             out,
-            "[answers.busy]\r\nanswer = [5, 20.5]\r\nfirst = [5, 20.5]\r\nreason = \"\"\r\n"
+            "[answers.busy]\r\nanswer = [5, 20.5]\r\nreason = \"\"\r\nfirst = [5, 20.5]\r\n"
         );
+    }
+
+    #[test]
+    fn crlf_and_a_byte_order_mark_survive() {
+        let windows = |text: &str| format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        let expected = windows(&with_first(SHEET, &both()).unwrap());
+        assert_eq!(with_first(&windows(SHEET), &both()).unwrap(), expected);
+
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("worksheet.toml");
+        std::fs::write(&path, windows(SHEET)).unwrap();
+        save(&path, &plain_blanks(&expected)).unwrap();
+        assert_eq!(std::fs::read_to_string(path).unwrap(), expected);
+    }
+
+    #[test]
+    fn inline_tables_and_dotted_keys_can_be_committed() {
+        let text = "[answers]\nbusy = { answer = [5, 20.5] }\np90.answer = [600, 700]\n";
+        let file: toml::Table = with_first(text, &both()).unwrap().parse().unwrap();
+        for id in ["busy", "p90"] {
+            assert_eq!(file["answers"][id]["first"], file["answers"][id]["answer"]);
+        }
     }
 
     #[test]

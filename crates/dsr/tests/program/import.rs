@@ -79,3 +79,33 @@ fn answers_of_a_newer_release_come_with_a_warning() {
         "{said}"
     );
 }
+
+/// Cargo rebuilds by modification time, and these archives are dated 1980.
+#[test]
+fn new_update_and_import_give_files_the_current_time() {
+    let world = World::new();
+    let modified = |path: std::path::PathBuf| path.metadata().unwrap().modified().unwrap();
+    let start = modified(world.0.path().join("1.zip"));
+    let assert_current = |contents: &str| {
+        assert_eq!(world.files()[OPERATE], contents);
+        assert!(modified(world.mine(OPERATE)) >= start, "{contents}");
+        let file = std::fs::File::options().write(true).open(world.mine(OPERATE)).unwrap();
+        file.set_modified(start - std::time::Duration::from_secs(3600)).unwrap();
+    };
+    world.succeeds(&["new", MINE, "--from", "1.zip"]);
+    assert_current("operate 1\n");
+    world.update(2);
+    assert_current("operate 2\n");
+    world.zip("answers.zip", &Files::from([(OPERATE.into(), "mine".into())]));
+    import(&world, "../answers.zip");
+    assert_current("mine");
+}
+
+#[test]
+fn a_single_worksheet_gets_the_right_command() {
+    let world = fresh();
+    for file in ["worksheet.toml", "worksheet.toml.txt"] {
+        let did = did(world.command(&["import", file]).current_dir(world.mine("")));
+        assert!(did.said.contains("cargo learn worksheet"), "{}", did.said);
+    }
+}

@@ -85,3 +85,18 @@ fn the_book_is_served_from_wherever_the_folder_has_moved() {
     assert!(state.unwrap().contains("\"book\":"));
     assert_eq!(world.files()["target/book.address"], address);
 }
+
+#[test]
+fn the_library_manifest_for_learner_folders_has_the_same_dependencies() {
+    let required = |manifest: &'static str| -> Vec<&str> {
+        let lines = manifest.lines().skip_while(|line| *line != "[dependencies]");
+        lines
+            .take_while(|line| !line.is_empty())
+            .filter(|line| !line.contains("optional = true"))
+            .collect()
+    };
+    assert_eq!(
+        required(include_str!("../../folder/crates/dsr/Cargo.toml.in")),
+        required(include_str!("../../Cargo.toml"))
+    );
+}

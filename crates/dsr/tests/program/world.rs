@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -84,14 +83,8 @@ impl World {
     }
 
     pub(crate) fn zip(&self, name: &str, files: &Files) {
-        let mut zip = rawzip::ZipArchiveWriter::new(Vec::new());
-        for (name, text) in files {
-            let (mut inside, _) = zip.new_file(name).start().unwrap();
-            inside.write_all(text.as_bytes()).unwrap();
-            let what = rawzip::DataDescriptorOutput::new(rawzip::crc32(text.as_bytes()), text.len() as u64);
-            inside.finish(what).unwrap();
-        }
-        fs::write(self.0.path().join(name), zip.finish().unwrap()).unwrap();
+        let zip = dsr::zip::write(files, dsr::zip::Compression::Stored, None);
+        fs::write(self.0.path().join(name), zip.unwrap()).unwrap();
     }
 
     pub(crate) fn mine(&self, name: &str) -> PathBuf {

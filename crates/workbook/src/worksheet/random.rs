@@ -4,6 +4,7 @@ use super::*;
 use crate::steps::Catalogue;
 use judge::worksheet::Answer;
 use proptest::prelude::*;
+use std::collections::BTreeMap;
 use std::fs;
 use std::sync::LazyLock;
 use test_support::cases;
@@ -77,8 +78,8 @@ proptest! {
     #![proptest_config(cases(100))]
 
     #[test]
-    fn a_sheet_is_read_as_it_was_written(sheet in sheet(), again in sheet()) {
-        let text = with_values(&starter(), &sheet, entry());
+    fn a_sheet_is_read_as_it_was_written(sheet in sheet(), again in sheet(), newline in "\r?\n") {
+        let text = with_values(&starter().replace('\n', &newline), &sheet, entry());
         prop_assert!(text.is_some(), "it cannot be written");
         // What the program wrote has a place for the next values, too.
         prop_assert!(with_values(&text.unwrap(), &again, entry()).is_some(), "it cannot be written over");

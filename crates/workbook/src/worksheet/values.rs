@@ -1,15 +1,11 @@
 //! All that a sheet says, written into a text that has a place for it.
 
-use super::replaced;
+use super::edit;
 use crate::progress::DesignRecord;
 use crate::steps::Entry;
 use judge::worksheet::{Answer, FreeText, Interval, Item, Question, Sheet, asked, ever};
-use serde::Deserialize;
-use std::collections::BTreeMap;
 use std::slice::from_ref;
-use toml::Spanned;
-
-type Table = BTreeMap<String, Spanned<toml::Value>>;
+use toml_edit::{DocumentMut, TableLike, Value};
 
 /// The first commits of a design, in the order of its questions, each under the one that was asked: those of the sheet, and for the
 /// rest those remembered.
@@ -89,25 +85,15 @@ fn explained(q: &Question) -> Vec<String> {
 
 /// The text with all that `sheet` says; comments and order stay. `None` when the text has no place for it.
 pub fn with_values(text: &str, sheet: &Sheet, entry: &Entry) -> Option<String> {
-    #[derive(Deserialize)]
-    struct File {
-        answers: BTreeMap<String, Table>,
-        verdict: Table,
-    }
-    let text = &asking(text, sheet, &entry.manifest.questions);
-    let file: File = toml::from_str(text).ok()?;
-    let quoted = |text: &str| toml::Value::from(text).to_string();
-    let pair = |i: Option<Interval>| i.map_or("[]".into(), super::pair);
-    let mut edits = Vec::new();
+    let mut document: DocumentMut = asking(text, sheet, &entry.manifest.questions).parse().ok()?;
     for a in &sheet.answers {
-        let row = file.answers.get(&a.id)?;
-        edits.extend([
-            edit(row, "answer", pair(a.answer), a.answer.is_none())?,
-            edit(row, "reason", quoted(&a.reason), a.reason.is_empty())?,
-            edit(row, "mechanism", quoted(&a.mechanism), a.mechanism.is_empty())?,
-            edit(row, "first", pair(a.first), a.first.is_none())?,
-        ]);
+        let row = document.get_mut("answers")?.get_mut(&a.id)?.as_table_like_mut()?;
+        update(row, "answer", edit::interval(a.answer));
+        update(row, "reason", &a.reason);
+        update(row, "mechanism", &a.mechanism);
+        update(row, "first", edit::interval(a.first));
     }
+    let verdict = document.get_mut("verdict")?.as_table_like_mut()?;
     let FreeText { strongest, weakest, swap, decision, reverses_when } = &sheet.verdict;
     for (key, words) in [
         ("strongest", strongest),
@@ -116,19 +102,18 @@ pub fn with_values(text: &str, sheet: &Sheet, entry: &Entry) -> Option<String> {
         ("decision", decision),
         ("reverses_when", reverses_when),
     ] {
-        edits.push(edit(&file.verdict, key, quoted(words), words.is_empty())?);
+        update(verdict, key, words);
     }
-    let out = replaced(text, edits.into_iter().flatten().collect());
+    let out = edit::render(&document, text);
     // The proof that it says that and nothing else: read it again.
     let same = Sheet::read(&out, &entry.folder, &entry.manifest.questions).is_ok_and(|read| read == *sheet);
     same.then_some(out)
 }
 
-/// The change that sets a value, none when a value that is not there is empty anyway; `None` when there is no place for one.
-fn edit(table: &Table, key: &str, new: String, empty: bool) -> Option<Option<(usize, usize, String)>> {
-    match table.get(key) {
-        Some(old) => Some(Some((old.span().start, old.span().end, new))),
-        None => empty.then_some(None),
+/// Replaces the value of `key` if the table has that key.
+fn update(table: &mut dyn TableLike, key: &str, value: impl Into<Value>) {
+    if let Some(item) = table.get_mut(key) {
+        edit::replace(item, value.into());
     }
 }
 
@@ -136,6 +121,7 @@ fn edit(table: &Table, key: &str, new: String, empty: bool) -> Option<Option<(us
 mod tests {
     use super::*;
     use crate::steps::Catalogue;
+    use std::collections::BTreeMap;
 
     #[test]
     fn values_go_into_the_text_and_comments_stay() {
