@@ -1,4 +1,4 @@
-//! Finding and reading worksheets that come from anywhere: no bad one costs a good one, and each bad one is named.
+//! Finds and parses submitted worksheets. Invalid files are skipped and reported individually.
 
 use cli_support::text;
 use judge::text::plain_blanks;
@@ -12,39 +12,39 @@ use workbook::steps::{Catalogue, Entry};
 use workbook::worksheet;
 
 /// A worksheet to show.
-pub(crate) struct Given {
+pub(crate) struct Submission {
     /// Index of its design in the catalogue.
     pub(crate) design: usize,
-    /// What it says.
+    /// The parsed values.
     pub(crate) sheet: Sheet,
-    /// The file's name without its ending, and the folder's before it where several files are called alike.
+    /// The file stem, prefixed with its folder if several files share it.
     pub(crate) name: String,
-    /// Orders sheets without regard to their names.
+    /// A content hash, used to order worksheets anonymously.
     pub(crate) order: u64,
     path: PathBuf,
 }
 
-/// A file that is left out.
+/// A skipped file.
 #[derive(Debug, PartialEq)]
-pub(crate) struct LeftOut {
+pub(crate) struct Skipped {
     /// Its path, as it was found.
     pub(crate) path: String,
-    /// Its name alone.
+    /// Its file name.
     pub(crate) name: String,
-    /// Why, on one line.
+    /// The reason, on one line.
     pub(crate) why: String,
 }
 
-/// What was found.
+/// The result of a search.
 pub(crate) struct Found {
     /// Worksheets to show.
-    pub(crate) sheets: Vec<Given>,
-    /// Files to name.
-    pub(crate) left_out: Vec<LeftOut>,
+    pub(crate) sheets: Vec<Submission>,
+    /// Files that could not be used.
+    pub(crate) skipped: Vec<Skipped>,
 }
 
-/// Reads every worksheet that is named, or lies in a folder that is named, however deep. In folders, names that begin with a dot and
-/// `Cargo.toml` are passed over, so that a folder of clones may be given.
+/// Reads worksheets from files and, recursively, folders. Ignores dotfiles and `Cargo.toml` so that a folder of clones
+/// works.
 pub(crate) fn collect(named: &[PathBuf], catalogue: &Catalogue) -> Found {
     let mut search = Search::default();
     for path in named {
@@ -53,30 +53,30 @@ pub(crate) fn collect(named: &[PathBuf], catalogue: &Catalogue) -> Found {
     let mut sheets = Vec::new();
     for path in std::mem::take(&mut search.files) {
         match read(&path, catalogue) {
-            Ok((design, sheet, order)) => sheets.push(Given { design, sheet, order, name: stem(&path), path }),
-            Err(why) => search.leave_out(&path, &why),
+            Ok((design, sheet, order)) => sheets.push(Submission { design, sheet, order, name: stem(&path), path }),
+            Err(why) => search.skip(&path, &why),
         }
     }
-    tell_apart(&mut sheets);
-    search.left_out.sort_by(|a, b| a.path.cmp(&b.path));
-    Found { sheets, left_out: search.left_out }
+    disambiguate(&mut sheets);
+    search.skipped.sort_by(|a, b| a.path.cmp(&b.path));
+    Found { sheets, skipped: search.skipped }
 }
 
 #[derive(Default)]
 struct Search {
     files: Vec<PathBuf>,
-    left_out: Vec<LeftOut>,
-    /// Real paths of files and folders that were met.
-    met: HashSet<PathBuf>,
+    skipped: Vec<Skipped>,
+    /// Canonical paths already visited.
+    visited: HashSet<PathBuf>,
 }
 
 impl Search {
-    /// A path that the user gave: whatever is wrong with it is said.
+    /// Adds a path from the command line, reporting any problem with it.
     fn named(&mut self, path: &Path) {
         match fs::metadata(path) {
             Ok(there) if there.is_dir() => self.folder(path),
             Ok(there) => self.file(path, there.is_file()),
-            Err(e) => self.leave_out(path, &cannot(&e)),
+            Err(e) => self.skip(path, &read_error(&e)),
         }
     }
 
@@ -84,16 +84,16 @@ impl Search {
         let mut waiting = vec![top.to_owned()];
         while let Some(folder) = waiting.pop() {
             if !self.is_new(&folder) {
-                // Only a link leads to a folder a second time.
+                // Only a symbolic link can reach a folder twice.
                 if folder != top {
-                    self.leave_out(&folder, "links to a folder that has already been read");
+                    self.skip(&folder, "links to a folder that has already been read");
                 }
                 continue;
             }
             let entries = match fs::read_dir(&folder) {
                 Ok(entries) => entries,
                 Err(e) => {
-                    self.leave_out(&folder, &cannot(&e));
+                    self.skip(&folder, &read_error(&e));
                     continue;
                 }
             };
@@ -103,35 +103,35 @@ impl Search {
                 if name.to_string_lossy().starts_with('.') || name == "Cargo.toml" {
                     continue;
                 }
-                // Notepad likes to add an ending of its own.
+                // Notepad and some phones append `.txt`.
                 let lower = name.to_string_lossy().to_lowercase();
                 let toml = lower.ends_with(".toml") || lower.ends_with(".toml.txt");
                 match fs::metadata(&path) {
                     Ok(there) if there.is_dir() => waiting.push(path),
                     Ok(there) if toml => self.file(&path, there.is_file()),
-                    Err(e) if toml => self.leave_out(&path, &cannot(&e)),
+                    Err(e) if toml => self.skip(&path, &read_error(&e)),
                     _ => {}
                 }
             }
         }
     }
 
-    fn file(&mut self, path: &Path, ordinary: bool) {
-        if !ordinary {
-            self.leave_out(path, "not a regular file");
+    fn file(&mut self, path: &Path, is_regular: bool) {
+        if !is_regular {
+            self.skip(path, "not a regular file");
         } else if self.is_new(path) {
             self.files.push(path.to_owned());
         }
     }
 
     fn is_new(&mut self, path: &Path) -> bool {
-        self.met
+        self.visited
             .insert(fs::canonicalize(path).unwrap_or_else(|_| path.to_owned()))
     }
 
-    fn leave_out(&mut self, path: &Path, why: &str) {
+    fn skip(&mut self, path: &Path, why: &str) {
         let name = path.file_name().unwrap_or(path.as_os_str()).to_string_lossy();
-        self.left_out.push(LeftOut {
+        self.skipped.push(Skipped {
             path: text::visible(&path.display().to_string(), 300),
             name: text::visible(&name, 100),
             why: text::one_line(why),
@@ -139,7 +139,7 @@ impl Search {
     }
 }
 
-fn cannot(e: &std::io::Error) -> String {
+fn read_error(e: &std::io::Error) -> String {
     format!("cannot be read: {e}")
 }
 
@@ -152,8 +152,8 @@ fn stem(path: &Path) -> String {
     text::visible(&stem.to_string_lossy(), 60)
 }
 
-/// Puts the folder before names that occur more than once in a design.
-fn tell_apart(sheets: &mut [Given]) {
+/// Prefixes duplicate names within a design with their folder.
+fn disambiguate(sheets: &mut [Submission]) {
     let mut count: HashMap<(usize, String), u32> = HashMap::new();
     for s in &*sheets {
         *count.entry((s.design, s.name.clone())).or_default() += 1;
@@ -166,9 +166,9 @@ fn tell_apart(sheets: &mut [Given]) {
     }
 }
 
-/// The design, the sheet, and its place among the others; or why it cannot be shown.
+/// Returns a file's design index, worksheet and sort key.
 fn read(path: &Path, catalogue: &Catalogue) -> Result<(usize, Sheet, u64), String> {
-    let text = judge::text::read(path).map_err(|e| cannot(&e))?;
+    let text = judge::text::read(path).map_err(|e| read_error(&e))?;
     let text = plain_blanks(&text);
     if text.trim().is_empty() {
         return Err("the file is empty".into());
@@ -176,8 +176,8 @@ fn read(path: &Path, catalogue: &Catalogue) -> Result<(usize, Sheet, u64), Strin
     let (design, entry) = design_of(&text, catalogue)?;
     let sheet =
         Sheet::read(&text, &entry.folder, &entry.manifest.questions).map_err(|why| worksheet::on_one_line(&why))?;
-    let silent = |a: &judge::worksheet::Answer| a.judged().is_none() && a.reason.trim().is_empty();
-    if sheet.answers.iter().all(silent) && sheet.verdict == FreeText::default() {
+    let unanswered = |a: &judge::worksheet::Answer| a.judged().is_none() && a.reason.trim().is_empty();
+    if sheet.answers.iter().all(unanswered) && sheet.verdict == FreeText::default() {
         return Err("no question is answered".into());
     }
     let mut hasher = DefaultHasher::new();
@@ -185,7 +185,7 @@ fn read(path: &Path, catalogue: &Catalogue) -> Result<(usize, Sheet, u64), Strin
     Ok((design, sheet, hasher.finish()))
 }
 
-/// The design that a sheet names. Another version of the format is said before anything else that could be wrong with it.
+/// Looks up a worksheet's design. A schema mismatch is reported ahead of the errors it would cause.
 fn design_of<'a>(text: &str, catalogue: &'a Catalogue) -> Result<(usize, &'a Entry), String> {
     #[derive(Deserialize)]
     struct Head {

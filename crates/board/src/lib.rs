@@ -6,14 +6,14 @@ mod collect;
 pub mod live;
 mod markdown;
 mod page;
-mod part;
 mod question;
+mod section;
 pub mod theme;
 
 use anyhow::Result;
 use cli_support::text::plural;
 use collect::Found;
-use part::Part;
+use section::Section;
 use std::path::PathBuf;
 use workbook::simulator::Simulator;
 use workbook::steps::Catalogue;
@@ -24,8 +24,8 @@ pub const MARK: &str = "<!-- made by `cargo learn board`, which replaces it -->"
 /// The predictions from a set of worksheets.
 pub struct Board<'a> {
     /// One for each design that has worksheets, in order.
-    parts: Vec<Part<'a>>,
-    left_out: Vec<collect::LeftOut>,
+    sections: Vec<Section<'a>>,
+    skipped: Vec<collect::Skipped>,
     /// Whether worksheets are labelled with their file names.
     names: bool,
     /// Whether the simulated results are shown.
@@ -35,28 +35,30 @@ pub struct Board<'a> {
 impl<'a> Board<'a> {
     /// Reads worksheets from files and folders. They stay anonymous unless `names` is set.
     pub fn load(paths: &[PathBuf], catalogue: &'a Catalogue, names: bool) -> Self {
-        let Found { sheets, left_out } = collect::collect(paths, catalogue);
-        Board { parts: part::parts(catalogue, sheets, names), left_out, names, reveal: false }
+        let Found { sheets, skipped } = collect::collect(paths, catalogue);
+        Board { sections: section::sections(catalogue, sheets, names), skipped, names, reveal: false }
     }
 
     /// The number of usable worksheets.
     pub fn worksheet_count(&self) -> usize {
-        self.parts.iter().map(|part| part.people.len()).sum()
+        self.sections.iter().map(|section| section.people.len()).sum()
     }
 
     /// The numbers of the designs that have worksheets.
     pub fn designs(&self) -> Vec<String> {
-        self.parts.iter().map(|p| p.entry.number()).collect()
+        self.sections.iter().map(|p| p.entry.number()).collect()
     }
 
     /// The path of each skipped file, with the reason.
     pub fn skipped(&self) -> Vec<(&str, &str)> {
-        self.left_out.iter().map(|file| (&*file.path, &*file.why)).collect()
+        self.skipped.iter().map(|file| (&*file.path, &*file.why)).collect()
     }
 
     /// Runs the simulator and adds its results.
     pub fn reveal(&mut self, simulator: &Simulator) -> Result<()> {
-        self.parts.iter_mut().try_for_each(|part| part.reveal(simulator))?;
+        self.sections
+            .iter_mut()
+            .try_for_each(|section| section.reveal(simulator))?;
         self.reveal = true;
         Ok(())
     }
@@ -72,7 +74,7 @@ impl<'a> Board<'a> {
     }
 
     /// The label for a skipped file, whose name could identify a student.
-    fn name_of<'b>(&self, file: &'b collect::LeftOut) -> &'b str {
+    fn name_of<'b>(&self, file: &'b collect::Skipped) -> &'b str {
         if self.names { &file.name } else { "a file" }
     }
 }

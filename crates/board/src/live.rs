@@ -1,6 +1,6 @@
-//! The board for a room in which sheets arrive one by one: the same figures, a question at a time.
+//! The board for `cargo room`, which shows one question at a time as worksheets arrive.
 
-use super::part::{Part, part};
+use super::section::{Section, section};
 use super::{Board, page};
 use crate::theme;
 use anyhow::{Context, Result};
@@ -11,34 +11,34 @@ use workbook::steps::Entry;
 use workbook::worksheet;
 use workbook::workspace::Workspace;
 
-pub use super::part::letters;
+pub use super::section::letters;
 
-/// What the simulator gives, by the key of the question.
+/// Simulated results by question ID.
 pub type Truths = BTreeMap<String, f64>;
 
 /// The board of one design.
-pub struct Live<'a>(Part<'a>);
+pub struct Live<'a>(Section<'a>);
 
 impl<'a> Live<'a> {
-    /// From sheets with what each is called. Those truths are drawn that are given.
+    /// Builds a board from labelled worksheets, revealing only the results in `truths`.
     pub fn new(entry: &'a Entry, sheets: &[(&str, &Sheet)], truths: &Truths) -> Live<'a> {
-        let mut part = part(entry, sheets);
-        for asked in &mut part.asked {
+        let mut section = section(entry, sheets);
+        for asked in &mut section.asked {
             asked.truth = truths.get(&asked.question.id).copied();
         }
-        Live(part)
+        Live(section)
     }
 
-    /// The key of each question with how much its answers differ, in words; the most disagreement first.
+    /// Question IDs with a description of their disagreement, largest first.
     pub fn order(&self) -> Vec<(&str, String)> {
         self.0
             .asked
             .iter()
-            .map(|asked| (asked.question.id.as_str(), asked.differ()))
+            .map(|asked| (asked.question.id.as_str(), asked.describe_disagreement()))
             .collect()
     }
 
-    /// One question as HTML, for a wall that has [`style`].
+    /// One question as HTML, for a page that includes [`style`].
     pub fn question(&self, id: &str) -> Option<String> {
         let asked = self.0.asked.iter().find(|asked| asked.question.id == id)?;
         let mut html = String::new();
@@ -49,10 +49,10 @@ impl<'a> Live<'a> {
         Some(html)
     }
 
-    /// All of it as the page that `cargo learn board` makes.
+    /// The complete page, as `cargo learn board` writes it.
     pub fn page(self, names: bool) -> String {
         let reveal = self.0.asked.iter().any(|asked| asked.truth.is_some());
-        page::page(&Board { parts: vec![self.0], left_out: Vec::new(), names, reveal })
+        page::page(&Board { sections: vec![self.0], skipped: Vec::new(), names, reveal })
     }
 }
 
@@ -61,10 +61,7 @@ pub fn style() -> String {
     [theme::TOKENS, figures::CSS, page::CSS].join("\n")
 }
 
-/// Asks the simulator, which is compiled first if it has to be.
-///
-/// # Errors
-/// What keeps it from being compiled or run.
+/// Runs the simulator, compiling it first if needed.
 pub fn truths(workspace: &Workspace, entry: &Entry) -> Result<Truths> {
     let questions = || entry.manifest.questions.iter().map(|item| &item.question);
     let values = Simulator::ready(workspace)?.truths(entry, questions())?;
@@ -75,10 +72,7 @@ pub fn truths(workspace: &Workspace, entry: &Entry) -> Result<Truths> {
         .collect())
 }
 
-/// A sheet as `worksheet.toml`, which the page and a learner's folder open.
-///
-/// # Errors
-/// When the design's starter cannot be read, or has no place for what the sheet says.
+/// Renders a worksheet as `worksheet.toml`. Fails if the starter is unreadable or lacks a needed field.
 pub fn worksheet(workspace: &Workspace, entry: &Entry, sheet: &Sheet) -> Result<String> {
     let starter = workspace.pristine(&entry.folder).join("worksheet.toml");
     worksheet::with_values(&workbook::read_text(&starter)?, sheet, entry).with_context(|| {

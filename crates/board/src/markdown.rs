@@ -1,42 +1,42 @@
-//! The board as Markdown: the same words, with tables in place of figures.
+//! Renders the board as Markdown, with tables instead of figures.
 
-use super::page::{how, missing, sheets, title};
-use super::question::{Asked, Said};
+use super::page::{instructions, missing, sheets, title};
+use super::question::{Quote, Responses};
 use super::{Board, MARK};
 use cli_support::text::markdown as plain;
 use figures::Intervals;
 use std::fmt::Write as _;
 
-/// The text.
+/// Renders the document.
 pub(crate) fn markdown(board: &Board) -> String {
     let mut out = format!("{MARK}\n\n# {}\n", plain(&title(board)));
-    for line in how(board) {
+    for line in instructions(board) {
         let _ = write!(out, "\n{line}\n");
     }
-    for part in &board.parts {
-        let title = format!("{} {}", part.entry.number(), part.entry.manifest.title);
-        let _ = write!(out, "\n## {}\n\n{}.\n", plain(&title), sheets(part));
-        for asked in &part.asked {
+    for section in &board.sections {
+        let title = format!("{} {}", section.entry.number(), section.entry.manifest.title);
+        let _ = write!(out, "\n## {}\n\n{}.\n", plain(&title), sheets(section));
+        for asked in &section.asked {
             question(&mut out, asked);
         }
-        if !part.verdicts.is_empty() {
+        if !section.verdicts.is_empty() {
             out += "\n### Verdicts\n";
         }
-        for (head, said) in &part.verdicts {
+        for (head, quote) in &section.verdicts {
             let _ = write!(out, "\n#### {head}\n");
-            list(&mut out, said);
+            list(&mut out, quote);
         }
     }
-    if !board.left_out.is_empty() {
+    if !board.skipped.is_empty() {
         out += "\n## Skipped files\n\n";
-        for left in &board.left_out {
+        for left in &board.skipped {
             let _ = writeln!(out, "- {}: {}", plain(board.name_of(left)), plain(&left.why));
         }
     }
     out
 }
 
-fn question(out: &mut String, asked: &Asked) {
+fn question(out: &mut String, asked: &Responses) {
     let q = asked.question;
     let _ = write!(
         out,
@@ -44,7 +44,7 @@ fn question(out: &mut String, asked: &Asked) {
         plain(&q.text),
         plain(&q.unit),
         q.axis.words(),
-        asked.differ()
+        asked.describe_disagreement()
     );
     if let Some(revealed) = asked.revealed() {
         let _ = write!(out, "\n**{}**\n", plain(&revealed));
@@ -72,11 +72,11 @@ fn table(out: &mut String, figure: &Intervals, revealed: bool) {
     }
 }
 
-fn list(out: &mut String, said: &[Said]) {
-    if !said.is_empty() {
+fn list(out: &mut String, quote: &[Quote]) {
+    if !quote.is_empty() {
         out.push('\n');
     }
-    for Said { who, words } in said {
+    for Quote { who, words } in quote {
         let _ = writeln!(out, "- **{}**: {}", plain(who), plain(words));
     }
 }

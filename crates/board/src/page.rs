@@ -1,7 +1,7 @@
-//! The board as one HTML page that needs nothing else: no script, no request, and nothing of what learners wrote is markup.
+//! Renders the board as self-contained HTML, with no scripts or requests. All learner text is escaped.
 
-use super::part::Part;
-use super::question::{Asked, Said};
+use super::question::{Quote, Responses};
+use super::section::Section;
 use super::{Board, MARK, plural};
 use crate::theme;
 use cli_support::text::html;
@@ -12,14 +12,14 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 pub(crate) const CSS: &str = include_str!("board.css");
 
-/// Widths that figures are drawn for: a page and a projector, a phone.
+/// Figure widths for large screens and for phones.
 const WIDE: f64 = 720.0;
 const NARROW: f64 = 300.0;
 
-/// The page.
+/// Renders the page.
 pub(crate) fn page(board: &Board) -> String {
     let body = body(board);
-    // Only styles that carry this word count. It cannot be known before the page is made, so nobody can write it into a sheet.
+    // The CSP nonce is derived from the content, so a worksheet's author cannot know it in advance.
     let mut hasher = DefaultHasher::new();
     body.hash(&mut hasher);
     let nonce = format!("{:016x}", hasher.finish());
@@ -34,16 +34,16 @@ pub(crate) fn page(board: &Board) -> String {
     )
 }
 
-/// What the page is called.
+/// The page title.
 pub(crate) fn title(board: &Board) -> String {
-    match &board.parts[..] {
-        [part] => format!("Board: {}", part.entry.manifest.title),
-        parts => format!("Board: {}", plural(parts.len(), "design")),
+    match &board.sections[..] {
+        [section] => format!("Board: {}", section.entry.manifest.title),
+        sections => format!("Board: {}", plural(sections.len(), "design")),
     }
 }
 
-/// How to read it.
-pub(crate) fn how(board: &Board) -> [String; 2] {
+/// Instructions for reading the board.
+pub(crate) fn instructions(board: &Board) -> [String; 2] {
     let who = if board.names {
         "Worksheets are labelled by name."
     } else {
@@ -62,10 +62,10 @@ pub(crate) fn how(board: &Board) -> [String; 2] {
     ]
 }
 
-/// How many sheets, and whether they can still change.
-pub(crate) fn sheets(part: &Part) -> String {
-    let all = part.people.len();
-    let open = match all - part.committed {
+/// Describes how many worksheets there are and how many are committed.
+pub(crate) fn sheets(section: &Section) -> String {
+    let all = section.people.len();
+    let open = match all - section.committed {
         0 => "all committed".to_owned(),
         1 => "1 not yet committed (answers may still change)".to_owned(),
         n => format!("{n} not yet committed (answers may still change)"),
@@ -74,14 +74,14 @@ pub(crate) fn sheets(part: &Part) -> String {
 }
 
 /// People whose answer is not in the figure, and why.
-pub(crate) fn missing(asked: &Asked) -> Vec<String> {
+pub(crate) fn missing(asked: &Responses) -> Vec<String> {
     let mut out: Vec<String> = asked
-        .refused
+        .invalid
         .iter()
         .map(|(who, why)| format!("Not plotted: {who} ({why})."))
         .collect();
-    if !asked.silent.is_empty() {
-        out.push(format!("No interval given: {}.", asked.silent.join(", ")));
+    if !asked.unanswered.is_empty() {
+        out.push(format!("No interval given: {}.", asked.unanswered.join(", ")));
     }
     if !asked.others.is_empty() {
         out.push(format!(
@@ -94,31 +94,31 @@ pub(crate) fn missing(asked: &Asked) -> Vec<String> {
 
 fn body(board: &Board) -> String {
     let mut out = format!("<main>\n<h1>{}</h1>\n", html(&title(board)));
-    for line in how(board) {
+    for line in instructions(board) {
         let _ = writeln!(out, "<p class=\"how\">{}</p>", html(&line));
     }
-    if !board.left_out.is_empty() {
-        let count = plural(board.left_out.len(), "file");
+    if !board.skipped.is_empty() {
+        let count = plural(board.skipped.len(), "file");
         let _ = writeln!(out, "<p class=\"how\"><a href=\"#left-out\">{count} skipped</a>.</p>");
     }
-    if board.parts.len() > 1 {
+    if board.sections.len() > 1 {
         out += "<nav aria-label=\"Designs\">\n<ul>\n";
-        for part in &board.parts {
+        for section in &board.sections {
             let _ = writeln!(
                 out,
                 "<li><a href=\"#design-{}\">{}</a></li>",
-                part.entry.number(),
-                heading(part)
+                section.entry.number(),
+                heading(section)
             );
         }
         out += "</ul>\n</nav>\n";
     }
-    for part in &board.parts {
-        design(&mut out, part);
+    for section in &board.sections {
+        design(&mut out, section);
     }
-    if !board.left_out.is_empty() {
+    if !board.skipped.is_empty() {
         out += "<section id=\"left-out\">\n<h2>Skipped files</h2>\n<ul>\n";
-        for left in &board.left_out {
+        for left in &board.skipped {
             let _ = writeln!(
                 out,
                 "<li><bdi>{}</bdi>: <bdi>{}</bdi></li>",
@@ -131,34 +131,34 @@ fn body(board: &Board) -> String {
     out + "</main>\n"
 }
 
-fn heading(part: &Part) -> String {
-    html(&format!("{} {}", part.entry.number(), part.entry.manifest.title))
+fn heading(section: &Section) -> String {
+    html(&format!("{} {}", section.entry.number(), section.entry.manifest.title))
 }
 
-fn design(out: &mut String, part: &Part) {
-    let number = part.entry.number();
+fn design(out: &mut String, section: &Section) {
+    let number = section.entry.number();
     let _ = writeln!(
         out,
         "<section class=\"design\" id=\"design-{number}\">\n<h2>{}</h2>",
-        heading(part)
+        heading(section)
     );
-    let _ = writeln!(out, "<p class=\"how\">{}.</p>", sheets(part));
-    for asked in &part.asked {
+    let _ = writeln!(out, "<p class=\"how\">{}.</p>", sheets(section));
+    for asked in &section.asked {
         question(out, asked, &asked.figures(), "");
     }
-    if !part.verdicts.is_empty() {
+    if !section.verdicts.is_empty() {
         out.push_str("<section class=\"verdicts\">\n<h3>Verdicts</h3>\n");
-        for (head, said) in &part.verdicts {
+        for (head, quote) in &section.verdicts {
             let _ = writeln!(out, "<h4>{head}</h4>");
-            list(out, said);
+            list(out, quote);
         }
         out.push_str("</section>\n");
     }
     out.push_str("</section>\n");
 }
 
-/// One question with these figures, its table and the reasons. The note says what the figures leave out.
-pub(crate) fn question(out: &mut String, asked: &Asked, figures: &[Intervals], note: &str) {
+/// Renders a question's figures, table and reasons. The note says what the figures omit.
+pub(crate) fn question(out: &mut String, asked: &Responses, figures: &[Intervals], note: &str) {
     let q = asked.question;
     let axis = match q.axis {
         Axis::Cost => "cost",
@@ -169,7 +169,7 @@ pub(crate) fn question(out: &mut String, asked: &Asked, figures: &[Intervals], n
         out,
         "<section class=\"question\">\n<p class=\"kicker\"><span class=\"axis {axis}\">{}</span> {}</p>\n<h3>{} <span class=\"unit\">({})</span></h3>",
         q.axis.words(),
-        html(&(asked.differ() + note)),
+        html(&(asked.describe_disagreement() + note)),
         html(&q.text),
         html(&q.unit)
     );
@@ -211,13 +211,13 @@ fn table(out: &mut String, figure: &Intervals, revealed: bool) {
     out.push_str("</tbody>\n</table>\n</details>\n");
 }
 
-/// Who said what. Each text stands in an element of its own direction, so that it cannot turn its neighbours.
-fn list(out: &mut String, said: &[Said]) {
-    if said.is_empty() {
+/// Lists attributed quotes, isolating each one's text direction from its neighbours.
+fn list(out: &mut String, quote: &[Quote]) {
+    if quote.is_empty() {
         return;
     }
     out.push_str("<ul class=\"said\">\n");
-    for Said { who, words } in said {
+    for Quote { who, words } in quote {
         let _ = writeln!(
             out,
             "<li><span class=\"who\"><bdi>{}</bdi></span> <p class=\"words\" dir=\"auto\">{}</p></li>",

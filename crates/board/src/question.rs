@@ -1,4 +1,4 @@
-//! One question of a board: everybody's intervals and reasons, and how much they differ.
+//! Summarises the answers to one question. Disagreement is the fraction of interval pairs that do not overlap.
 
 use cli_support::text;
 use figures::{About, Intervals};
@@ -6,74 +6,76 @@ use judge::calibration::on_scale;
 use judge::worksheet::{Interval, Question, Scale, Sheet, Side};
 use workbook::steps::Entry;
 
-/// Longest text of a learner that is shown, in characters.
-const LONGEST: usize = 1000;
-/// Rows of one figure; more are drawn as several, so that each fits a sheet of paper.
+/// Maximum characters shown of a learner's text.
+const MAX_CHARS: usize = 1000;
+/// Maximum rows per figure, so that each fits on a printed page.
 const ROWS: usize = 40;
 
 /// One question with everybody's answers.
-pub(crate) struct Asked<'a> {
+pub(crate) struct Responses<'a> {
     /// The question.
     pub(crate) question: &'a Question,
-    /// Who gave which interval, from low to high.
+    /// Labelled intervals, from low to high.
     pub(crate) intervals: Vec<(String, Interval)>,
-    /// Whose sheets have another question in its place.
+    /// People who were asked another version of this question.
     pub(crate) others: Vec<String>,
-    /// Who gave none.
-    pub(crate) silent: Vec<String>,
-    /// Who gave one that cannot be drawn, and why.
-    pub(crate) refused: Vec<(String, String)>,
-    /// Who said why, in the order of the intervals.
-    pub(crate) reasons: Vec<Said>,
-    /// Pairs of intervals that do not overlap, of all pairs.
-    pub(crate) apart: (usize, usize),
-    /// Mean distance of two intervals' middles, on the question's scale.
+    /// People who did not answer.
+    pub(crate) unanswered: Vec<String>,
+    /// People whose interval is invalid, with the reason.
+    pub(crate) invalid: Vec<(String, String)>,
+    /// The reasons given, in the same order as the intervals.
+    pub(crate) reasons: Vec<Quote>,
+    /// The number of disjoint pairs of intervals, and the total number of pairs.
+    pub(crate) disjoint_pairs: (usize, usize),
+    /// Mean distance between interval midpoints, on the question's scale.
     pub(crate) spread: f64,
-    /// What the simulator gives, once revealed.
+    /// The simulated result, once revealed.
     pub(crate) truth: Option<f64>,
     id: String,
 }
 
-/// Somebody's words, made visible and cut, not escaped.
-pub(crate) struct Said {
-    /// Whose.
+/// A learner's text, sanitised and truncated but not yet escaped.
+pub(crate) struct Quote {
+    /// The author's label.
     pub(crate) who: String,
-    /// Which.
+    /// The text.
     pub(crate) words: String,
 }
 
 /// Collects the answers to a question.
-pub(crate) fn ask<'a>(entry: &Entry, question: &'a Question, sheets: &[(&str, &Sheet)]) -> Asked<'a> {
-    let (mut given, mut silent, mut refused, mut others) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+pub(crate) fn summarise<'a>(entry: &Entry, question: &'a Question, sheets: &[(&str, &Sheet)]) -> Responses<'a> {
+    let (mut submitted, mut unanswered, mut invalid, mut others) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     for (who, sheet) in sheets {
         let Some(answer) = sheet.answer(&question.id) else {
             others.push((*who).to_owned());
             continue;
         };
         match answer.judged() {
-            None => silent.push((*who, answer)),
+            None => unanswered.push((*who, answer)),
             Some(interval) => match interval.check(question.scale) {
-                Ok(()) => given.push((*who, interval, answer)),
-                Err(why) => refused.push((*who, why, answer)),
+                Ok(()) => submitted.push((*who, interval, answer)),
+                Err(why) => invalid.push((*who, why, answer)),
             },
         }
     }
     let middle = |i: &Interval| middle(*i, question.scale);
-    given.sort_by(|a, b| middle(&a.1).total_cmp(&middle(&b.1)));
-    let in_order = given.iter().map(|g| (g.0, g.2));
+    submitted.sort_by(|a, b| middle(&a.1).total_cmp(&middle(&b.1)));
+    let in_order = submitted.iter().map(|g| (g.0, g.2));
     let in_order = in_order
-        .chain(refused.iter().map(|r| (r.0, r.2)))
-        .chain(silent.iter().copied());
-    let reasons = in_order.filter_map(|(who, answer)| said(who, &answer.reason)).collect();
-    let intervals: Vec<Interval> = given.iter().map(|g| g.1).collect();
+        .chain(invalid.iter().map(|r| (r.0, r.2)))
+        .chain(unanswered.iter().copied());
+    let reasons = in_order
+        .filter_map(|(who, answer)| quote(who, &answer.reason))
+        .collect();
+    let intervals: Vec<Interval> = submitted.iter().map(|g| g.1).collect();
     let id = format!("board-{}-{}", entry.folder, question.id).to_ascii_lowercase();
-    Asked {
+    Responses {
         question,
-        apart: apart(&intervals),
+        disjoint_pairs: disjoint_pairs(&intervals),
         spread: spread(&intervals.iter().map(middle).collect::<Vec<_>>()),
-        intervals: given.into_iter().map(|g| (g.0.to_owned(), g.1)).collect(),
-        silent: silent.into_iter().map(|s| s.0.to_owned()).collect(),
-        refused: refused.into_iter().map(|r| (r.0.to_owned(), r.1)).collect(),
+        intervals: submitted.into_iter().map(|g| (g.0.to_owned(), g.1)).collect(),
+        unanswered: unanswered.into_iter().map(|s| s.0.to_owned()).collect(),
+        invalid: invalid.into_iter().map(|r| (r.0.to_owned(), r.1)).collect(),
         reasons,
         others,
         truth: None,
@@ -81,30 +83,30 @@ pub(crate) fn ask<'a>(entry: &Entry, question: &'a Question, sheets: &[(&str, &S
     }
 }
 
-/// Words to show, if there are any.
-pub(crate) fn said(who: &str, text: &str) -> Option<Said> {
+/// Builds a quote, unless the text is blank.
+pub(crate) fn quote(who: &str, text: &str) -> Option<Quote> {
     let text = text.trim();
-    (!text.is_empty()).then(|| Said { who: who.to_owned(), words: text::visible(text, LONGEST) })
+    (!text.is_empty()).then(|| Quote { who: who.to_owned(), words: text::visible(text, MAX_CHARS) })
 }
 
 fn middle(interval: Interval, scale: Scale) -> f64 {
     (on_scale(interval.low, scale) + on_scale(interval.high, scale)) / 2.0
 }
 
-/// Pairs of intervals that do not overlap, and all pairs.
-fn apart(intervals: &[Interval]) -> (usize, usize) {
+/// Counts disjoint pairs of intervals, and all pairs.
+fn disjoint_pairs(intervals: &[Interval]) -> (usize, usize) {
     let n = intervals.len();
     let mut lows: Vec<f64> = intervals.iter().map(|i| i.low).collect();
     lows.sort_by(f64::total_cmp);
-    // Of two intervals that do not overlap exactly one begins after the other's end.
+    // In a disjoint pair, exactly one interval starts after the other ends.
     let above = |i: &Interval| n - lows.partition_point(|low| *low <= i.high);
     (intervals.iter().map(above).sum(), n * n.saturating_sub(1) / 2)
 }
 
-/// Mean distance of two middles, which are sorted.
-fn spread(middles: &[f64]) -> f64 {
-    let n = middles.len() as f64;
-    let sum: f64 = middles
+/// Mean pairwise distance between sorted midpoints.
+fn spread(midpoints: &[f64]) -> f64 {
+    let n = midpoints.len() as f64;
+    let sum: f64 = midpoints
         .iter()
         .enumerate()
         .map(|(i, m)| m * (2.0 * i as f64 + 1.0 - n))
@@ -112,32 +114,32 @@ fn spread(middles: &[f64]) -> f64 {
     if n > 1.0 { sum / (n * (n - 1.0) / 2.0) } else { 0.0 }
 }
 
-impl Asked<'_> {
+impl Responses<'_> {
     /// Share of the pairs of intervals that do not overlap.
     pub(crate) fn disagreement(&self) -> f64 {
-        if self.apart.1 == 0 {
+        if self.disjoint_pairs.1 == 0 {
             0.0
         } else {
-            self.apart.0 as f64 / self.apart.1 as f64
+            self.disjoint_pairs.0 as f64 / self.disjoint_pairs.1 as f64
         }
     }
 
-    /// How much the answers differ, in words.
-    pub(crate) fn differ(&self) -> String {
-        match self.apart {
+    /// Describes the disagreement.
+    pub(crate) fn describe_disagreement(&self) -> String {
+        match self.disjoint_pairs {
             (_, 0) => "fewer than two intervals".into(),
             (0, _) => "all intervals overlap".into(),
             (1, 1) => "the two intervals do not overlap".into(),
-            (apart, pairs) => format!(
+            (disjoint_pairs, pairs) => format!(
                 "no overlap in {} of {} interval pairs ({:.0}%)",
-                figures::number(apart as f64, 0, ""),
+                figures::number(disjoint_pairs as f64, 0, ""),
                 figures::number(pairs as f64, 0, ""),
                 100.0 * self.disagreement()
             ),
         }
     }
 
-    /// What the run gave, and how many intervals hold it.
+    /// Describes the simulated result and how many intervals contain it.
     pub(crate) fn revealed(&self) -> Option<String> {
         let truth = self.truth?;
         let held = self
@@ -165,7 +167,8 @@ impl Asked<'_> {
         chunks.map(|(i, rows)| self.figure(i, rows).range(low, high)).collect()
     }
 
-    /// For a wall, where more than two figures cannot be read: one with both ends and evenly spaced intervals between, and words that say so.
+    /// If there are more than two figures, too many to project, returns an evenly spaced sample that includes both
+    /// extremes, with a caption.
     pub(crate) fn sample(&self) -> Option<(Intervals, String)> {
         let all = self.intervals.len();
         (all > 2 * ROWS).then(|| {
@@ -189,7 +192,7 @@ impl Asked<'_> {
             "{}, sorted from low to high, in {}; {}.{revealed} The values are in the table below.",
             super::plural(rows.len(), "interval"),
             self.question.unit,
-            self.differ()
+            self.describe_disagreement()
         );
         let mut figure = Intervals::new(
             About::new(format!("{}-{place}", self.id), title, description),
@@ -218,14 +221,17 @@ mod tests {
 
     #[test]
     fn pairs_that_do_not_overlap_are_counted() {
-        assert_eq!(apart(&intervals(&[])), (0, 0));
-        assert_eq!(apart(&intervals(&[(1.0, 2.0)])), (0, 0));
+        assert_eq!(disjoint_pairs(&intervals(&[])), (0, 0));
+        assert_eq!(disjoint_pairs(&intervals(&[(1.0, 2.0)])), (0, 0));
         assert_eq!(
-            apart(&intervals(&[(1.0, 2.0), (2.0, 3.0)])),
+            disjoint_pairs(&intervals(&[(1.0, 2.0), (2.0, 3.0)])),
             (0, 1),
             "touching is overlapping"
         );
-        assert_eq!(apart(&intervals(&[(1.0, 2.0), (3.0, 4.0), (1.5, 3.5)])), (1, 3));
+        assert_eq!(
+            disjoint_pairs(&intervals(&[(1.0, 2.0), (3.0, 4.0), (1.5, 3.5)])),
+            (1, 3)
+        );
         let mixed = intervals(&[
             (1.0, 9.0),
             (2.0, 3.0),
@@ -238,11 +244,11 @@ mod tests {
             .flat_map(|i| (0..i).map(move |j| (i, j)))
             .filter(|(i, j)| mixed[*i].low > mixed[*j].high || mixed[*j].low > mixed[*i].high)
             .count();
-        assert_eq!(apart(&mixed), (slow, 15));
+        assert_eq!(disjoint_pairs(&mixed), (slow, 15));
     }
 
     #[test]
-    fn the_spread_is_the_mean_distance_of_two() {
+    fn the_spread_is_the_mean_pairwise_distance() {
         assert_eq!(spread(&[]), 0.0);
         assert_eq!(spread(&[5.0]), 0.0);
         assert!((spread(&[1.0, 3.0]) - 2.0).abs() < 1e-12);

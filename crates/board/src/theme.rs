@@ -1,17 +1,17 @@
-//! The book's colours, for pictures and pages that stand alone.
+//! Applies the book's theme to standalone figures and pages.
 
 use figures::Svg;
 
-/// The book's vocabulary of type, space and colour: custom properties only.
+/// The book's design tokens, as CSS custom properties.
 pub const TOKENS: &str = include_str!("../../../theme/css/tokens.css");
 
-/// Room around a picture that stands alone, and the height of a line above it.
+/// The margin around a standalone figure, and the line height of its caption.
 const MARGIN: f64 = 18.0;
 const LINE: f64 = 20.0;
 
-/// A figure as a file of its own: with its style, light and dark, a ground, and lines of text above it.
+/// Turns a figure into a standalone SVG with light and dark styles, a background and a caption above it.
 ///
-/// The colours are written out, since many programs that show SVG know no custom properties.
+/// Colours are inlined because many SVG viewers do not support custom properties.
 pub fn alone(svg: &Svg, mark: &str, above: &[String]) -> String {
     let size = |name: &str| -> f64 {
         let value = svg
@@ -47,7 +47,7 @@ pub fn alone(svg: &Svg, mark: &str, above: &[String]) -> String {
     format!("{mark}\n{drawn}")
 }
 
-/// The figures' style sheet with the colours of one scheme in place of their names.
+/// The figures' style sheet with one colour scheme inlined.
 fn coloured(dark: bool) -> String {
     let rules = figures::CSS.rsplit("*/").next().unwrap_or_default().trim_start();
     let mut css = rules
@@ -71,7 +71,7 @@ mod tests {
     use figures::{About, Intervals};
 
     #[test]
-    fn a_picture_alone_has_every_colour_written_out() {
+    fn a_standalone_figure_inlines_every_colour() {
         for dark in [false, true] {
             let css = coloured(dark);
             assert!(
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_alone_is_larger_by_its_margin_and_says_what_it_is() {
+    fn a_standalone_figure_has_a_margin_and_a_caption() {
         let about = About::new("x", "A title", "What it shows.");
         let svg = Intervals::new(about, "ms").row("A", 1.0, 2.0).draw(340.0);
         let file = alone(&svg, "<!-- mark -->", &["one < two".into(), "three".into()]);

@@ -1,4 +1,4 @@
-//! The date and time of a record, in UTC.
+//! RFC 3339 timestamps in UTC, for progress records.
 
 use std::time::{SystemTime, UNIX_EPOCH};
 

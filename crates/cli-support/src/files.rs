@@ -1,4 +1,4 @@
-//! Files that are either old or new, never half: a crash or a full disk loses nothing.
+//! Crash-safe file access: atomic writes, numbered backups and advisory locks.
 
 use anyhow::{Context, Result, bail};
 use dsr::atomic;
@@ -8,19 +8,19 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tempfile::NamedTempFile;
 
-/// Nobody writes one file for this long.
-const LONG_AGO: Duration = Duration::from_secs(3_600);
+/// A temporary file older than this is assumed to be abandoned.
+const STALE_AFTER: Duration = Duration::from_secs(3_600);
 
-/// Removes what killed programs left half-written in a folder. Only for who holds the folder's [`Lock`].
+/// Removes temporary files left by killed processes. The caller must hold the folder's [`Lock`].
 pub fn sweep(folder: &Path) {
     remove_leftovers(folder, &|_| true);
 }
 
-/// Removes what programs that were killed long ago left half-written in a folder that has no lock.
+/// Like [`sweep`], for a folder with no lock: removes only files too old to still be in use.
 pub fn sweep_old(folder: &Path) {
     remove_leftovers(folder, &|file| {
         let age = file.modified().ok().and_then(|written| written.elapsed().ok());
-        age.is_some_and(|age| age > LONG_AGO)
+        age.is_some_and(|age| age > STALE_AFTER)
     });
 }
 
@@ -29,30 +29,26 @@ fn remove_leftovers(folder: &Path, which: &dyn Fn(&Metadata) -> bool) {
         let name = entry.file_name().to_string_lossy().into_owned();
         let ours = atomic::is_temporary(&name);
         if ours && entry.metadata().is_ok_and(|m| which(&m)) {
-            // What cannot be removed now is removed the next time.
+            // On failure, the next sweep tries again.
             let _ = fs::remove_file(entry.path());
         }
     }
 }
 
-/// Replaces the content of `path` in one step.
-///
-/// The text is written beside the file, flushed to the disk and then renamed over it. A symbolic link is followed, and
-/// the file's permissions are kept.
+/// Creates or replaces a file atomically, following symbolic links and preserving permissions.
 pub fn write_atomically(path: &Path, text: &str) -> Result<()> {
-    atomic::write(path, text.as_bytes()).with_context(|| not_written(path))
+    atomic::write(path, text.as_bytes()).with_context(|| write_advice(path))
 }
 
-/// Writes a new file in one step; what is there already is never touched.
+/// Atomically writes to the first free name among `name(1)`, `name(2)`, … and returns the path.
 ///
-/// `name` gives the name for 1, 2, 3, …: the first that is free is taken, and returned with its folder. A file of such a name that
-/// holds the very same is taken for the new one.
+/// Never overwrites. An existing file with identical contents is reused.
 pub fn write_numbered(folder: &Path, name: impl Fn(u32) -> String, bytes: &[u8]) -> Result<PathBuf> {
-    fs::create_dir_all(folder).with_context(|| not_written(folder))?;
-    let mut new = flushed(folder, &folder.join(name(1)), bytes)?;
+    fs::create_dir_all(folder).with_context(|| write_advice(folder))?;
+    let mut new = stage(folder, &folder.join(name(1)), bytes)?;
     for n in 1.. {
         let path = folder.join(name(n));
-        if fs::read(&path).is_ok_and(|there| there == bytes) {
+        if fs::read(&path).is_ok_and(|existing| existing == bytes) {
             return Ok(path);
         }
         match new.persist_noclobber(&path) {
@@ -61,17 +57,17 @@ pub fn write_numbered(folder: &Path, name: impl Fn(u32) -> String, bytes: &[u8])
                 return Ok(path);
             }
             Err(e) if e.error.kind() == ErrorKind::AlreadyExists => new = e.file,
-            Err(e) => return Err(e.error).with_context(|| not_written(&path)),
+            Err(e) => return Err(e.error).with_context(|| write_advice(&path)),
         }
     }
     unreachable!("there are enough numbers")
 }
 
-/// Writes a new file in one step; fails when there is one of this name.
+/// Creates a file atomically, failing if it already exists.
 pub fn write_new(path: &Path, bytes: &[u8]) -> Result<()> {
     let folder = path.parent().filter(|f| !f.as_os_str().is_empty());
     let folder = folder.unwrap_or(Path::new("."));
-    let saved = flushed(folder, path, bytes)?.persist_noclobber(path);
+    let saved = stage(folder, path, bytes)?.persist_noclobber(path);
     match saved {
         Ok(_) => {
             atomic::sync_folder(folder);
@@ -83,23 +79,23 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<()> {
                 path.display()
             )
         }
-        Err(e) => Err(e.error).with_context(|| not_written(path)),
+        Err(e) => Err(e.error).with_context(|| write_advice(path)),
     }
 }
 
-/// A temporary file in a folder that holds these bytes on the disk; `path` is what it will be called.
-fn flushed(folder: &Path, path: &Path, bytes: &[u8]) -> Result<NamedTempFile> {
-    atomic::stage(folder, bytes, None).with_context(|| not_written(path))
+/// Writes and syncs a temporary file. Errors name `path`, its destination.
+fn stage(folder: &Path, path: &Path, bytes: &[u8]) -> Result<NamedTempFile> {
+    atomic::stage(folder, bytes, None).with_context(|| write_advice(path))
 }
 
-fn not_written(path: &Path) -> String {
+fn write_advice(path: &Path) -> String {
     format!(
         "cannot write {}; check that the folder is writable and the disk is not full. Nothing was changed",
         path.display()
     )
 }
 
-/// Reads a text file; `None` when there is none.
+/// Reads a file, or returns `None` if it does not exist.
 pub fn read_if_there(path: &Path) -> Result<Option<Vec<u8>>> {
     match fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
@@ -108,18 +104,18 @@ pub fn read_if_there(path: &Path) -> Result<Option<Vec<u8>>> {
     }
 }
 
-/// A short mark of what a file holds, the same on every machine (FNV-1a, 64 bits); empty when it cannot be read.
+/// The 64-bit FNV-1a hash of a file's contents, or an empty string if it is unreadable.
 pub fn mark(path: &Path) -> String {
     fs::read(path)
         .map(|bytes| crate::hash::fnv64(&bytes))
         .unwrap_or_default()
 }
 
-/// Holds a lock file until it is dropped, so that two watchers do not undo each other's records.
+/// An advisory lock, released on drop, that stops two processes from overwriting each other's updates.
 pub struct Lock(#[allow(dead_code, reason = "held for its drop, which releases the lock")] Option<File>);
 
 impl Lock {
-    /// Takes the lock of a folder, waiting for whoever holds it.
+    /// Locks a folder, blocking until the lock is available.
     pub fn take(folder: &Path) -> Result<Lock> {
         let path = folder.join("lock");
         let file = File::create(&path).with_context(|| {
@@ -130,7 +126,7 @@ impl Lock {
         })?;
         match file.lock() {
             Ok(()) => Ok(Lock(Some(file))),
-            // Some network file systems have no locks; records are still written whole.
+            // Some network file systems have no locks. Writes are still atomic there.
             Err(e) if e.kind() == ErrorKind::Unsupported => Ok(Lock(None)),
             Err(e) => Err(e).with_context(|| format!("cannot lock {}", path.display())),
         }
@@ -142,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_is_replaced_whole_and_nothing_is_left_beside_it() {
+    fn replacing_a_file_leaves_no_temporary_files() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a.toml");
         write_atomically(&path, "one").unwrap();
@@ -165,9 +161,9 @@ mod tests {
     }
 
     #[test]
-    fn only_old_leftovers_of_ours_are_removed() {
+    fn only_our_stale_temporary_files_are_removed() {
         let folder = tempfile::tempdir().unwrap();
-        let long_ago = std::time::SystemTime::now() - 2 * LONG_AGO;
+        let long_ago = std::time::SystemTime::now() - 2 * STALE_AFTER;
         for (name, old) in [(".dsr-a.tmp", true), (".dsr-b.tmp", false), ("notes.tmp", true)] {
             let file = File::create(folder.path().join(name)).unwrap();
             if old {
@@ -175,9 +171,9 @@ mod tests {
             }
         }
         sweep_old(folder.path());
-        let there = |name: &str| folder.path().join(name).exists();
+        let existing = |name: &str| folder.path().join(name).exists();
         assert_eq!(
-            (there(".dsr-a.tmp"), there(".dsr-b.tmp"), there("notes.tmp")),
+            (existing(".dsr-a.tmp"), existing(".dsr-b.tmp"), existing("notes.tmp")),
             (false, true, true)
         );
     }
@@ -197,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_there_is_not_replaced() {
+    fn write_new_does_not_overwrite() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a.zip");
         write_new(&path, b"one").unwrap();
@@ -213,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_that_is_not_there_is_named() {
+    fn a_write_error_names_the_path() {
         let folder = tempfile::tempdir().unwrap();
         let error = write_atomically(&folder.path().join("no/a.toml"), "x").unwrap_err();
         assert!(format!("{error:#}").contains("a.toml"));

@@ -1,29 +1,29 @@
-//! Files that we made carry a mark near their beginning; only they are replaced.
+//! Protects users' files from being overwritten: generated files have a marker near the start.
 
 use anyhow::{Result, bail};
 use std::fs::File;
 use std::io::{ErrorKind, Read};
 use std::path::Path;
 
-/// The mark stands within the first so many bytes.
-const WITHIN: u64 = 2048;
+/// How many bytes to search for the marker.
+const SEARCH_BYTES: u64 = 2048;
 
-/// May a file be written here: is there none yet, or one that carries our mark? `else_do` ends the error: what to do instead.
-pub fn may_replace(path: &Path, mark: &str, else_do: &str) -> Result<()> {
+/// Succeeds if `path` does not exist or contains the marker. `advice` is appended to any error.
+pub fn may_replace(path: &Path, mark: &str, advice: &str) -> Result<()> {
     let shown = path.display();
-    // Only an ordinary file is opened: a pipe would wait for a writer.
+    // Open only regular files: a FIFO would block.
     match std::fs::metadata(path) {
-        // Where a folder is no folder, there is no file either; writing says what is wrong.
+        // If a parent is not a directory, the write will report it.
         Err(e) if matches!(e.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => return Ok(()),
-        Ok(there) if there.is_file() => {}
-        _ => bail!("{shown} is not a regular file and cannot be overwritten; {else_do}"),
+        Ok(existing) if existing.is_file() => {}
+        _ => bail!("{shown} is not a regular file and cannot be overwritten; {advice}"),
     }
     let mut head = Vec::new();
     File::open(path)
-        .and_then(|f| f.take(WITHIN).read_to_end(&mut head))
-        .map_err(|e| anyhow::anyhow!("{shown} already exists and cannot be read ({e}); {else_do}"))?;
+        .and_then(|f| f.take(SEARCH_BYTES).read_to_end(&mut head))
+        .map_err(|e| anyhow::anyhow!("{shown} already exists and cannot be read ({e}); {advice}"))?;
     if !String::from_utf8_lossy(&head).contains(mark) {
-        bail!("{shown} already exists and was not created by this command, so it was not overwritten; {else_do}");
+        bail!("{shown} already exists and was not created by this command, so it was not overwritten; {advice}");
     }
     Ok(())
 }
@@ -34,7 +34,7 @@ mod tests {
     use std::fs;
 
     #[test]
-    fn only_what_carries_the_mark_is_replaced() {
+    fn only_marked_files_may_be_replaced() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("a.html");
         let may = || may_replace(&path, "<!-- ours -->", "name another with --out");

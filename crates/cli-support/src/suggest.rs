@@ -1,16 +1,16 @@
-//! The name that a mistyped one was meant to be.
+//! "Did you mean" suggestions, by Damerau-Levenshtein distance.
 
-/// The one name that is so near that it must be meant: a letter or two differ, or it begins so. `None` when none or several are.
+/// The unique closest name by edit distance, or else by prefix. `None` if there is no match or a tie.
 pub fn closest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let typed = typed.to_lowercase();
     let names: Vec<&str> = names.into_iter().collect();
     let letters = typed.chars().count();
-    // A third of the letters may be wrong; of a number or of two letters none, since every other one is as near.
-    let most = letters / 3;
+    // Allow one edit per three characters, so very short names never match by accident.
+    let limit = letters / 3;
     let distances = names
         .iter()
         .map(|n| (strsim::damerau_levenshtein(&typed, &n.to_lowercase()), *n));
-    let mut close: Vec<(usize, &str)> = distances.filter(|(d, _)| *d <= most).collect();
+    let mut close: Vec<(usize, &str)> = distances.filter(|(d, _)| *d <= limit).collect();
     close.sort();
     match close[..] {
         [(_, only)] => return Some(only),
@@ -18,10 +18,10 @@ pub fn closest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> Opt
         [_, _, ..] => return None,
         [] => {}
     }
-    let mut begun = names
+    let mut prefixed = names
         .iter()
         .filter(|n| letters > 1 && n.to_lowercase().starts_with(&typed));
-    match (begun.next(), begun.next()) {
+    match (prefixed.next(), prefixed.next()) {
         (Some(only), None) => Some(only),
         _ => None,
     }
@@ -32,7 +32,7 @@ mod tests {
     use super::closest;
 
     #[test]
-    fn a_slip_of_the_hand_is_understood_and_a_riddle_is_not() {
+    fn typos_match_and_unrelated_words_do_not() {
         let steps = ["predict", "calculate", "choose", "operate", "attack"];
         for (typed, meant) in [
             ("operat", Some("operate")),
@@ -48,7 +48,7 @@ mod tests {
         ] {
             assert_eq!(closest(typed, steps), meant, "{typed:?}");
         }
-        // Two names are equally near: the list says more than a guess.
+        // A tie gives no suggestion.
         assert_eq!(closest("leave_", ["leaves", "leaved"]), None);
         assert_eq!(closest("hedge_", ["hedge_after", "hedge_budget"]), None);
     }

@@ -1,50 +1,50 @@
-//! What a terminal can do, and plain lines where there is none.
+//! Terminal output with colour, hyperlinks and wrapping, falling back to plain text when redirected.
 
 pub use crate::wrap::{columns_of, together};
 
-use crate::wrap::pieces;
+use crate::wrap::chunks;
 use anstyle::{AnsiColor, Style};
 use std::env;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Standard output carries a document for a program; people are talked to on standard error.
-static DOCUMENT: AtomicBool = AtomicBool::new(false);
+/// Set when stdout is reserved for machine-readable output, so messages go to stderr.
+static STDOUT_RESERVED: AtomicBool = AtomicBool::new(false);
 
-/// How a piece of text is meant; colour never carries it alone.
+/// A text style. Colour must never be the only way that meaning is conveyed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
-    /// It holds.
+    /// Success.
     Good,
-    /// It does not.
+    /// Failure.
     Bad,
-    /// A head.
+    /// A heading.
     Strong,
-    /// Said before, or in passing.
+    /// Secondary information.
     Faint,
 }
 
-/// The abilities of standard output.
+/// The capabilities of an output stream.
 #[derive(Clone, Copy, Debug)]
 pub struct Term {
-    /// Colours are welcome.
+    /// Whether to use colour.
     pub colour: bool,
-    /// Wrapping is welcome.
+    /// Whether the stream is a terminal, in which case lines are wrapped.
     pub terminal: bool,
-    /// Control sequences are understood: links, and lines that are written over. A dumb terminal would show them as rubbish.
+    /// Whether escape sequences are supported, for hyperlinks and redrawing lines.
     pub escapes: bool,
     /// Columns to wrap at, on a terminal.
     pub width: usize,
 }
 
 impl Term {
-    /// What standard output can do. `NO_COLOR` (any value but an empty one) turns colour off.
+    /// Detects the capabilities of stdout. A non-empty `NO_COLOR` turns colour off.
     pub fn detect() -> Term {
         Term::of(io::stdout().is_terminal(), columns(Stream::Output))
     }
 
-    /// What standard error can do: messages go there.
+    /// Detects the capabilities of stderr.
     pub fn of_errors() -> Term {
         Term::of(io::stderr().is_terminal(), columns(Stream::Errors))
     }
@@ -55,8 +55,8 @@ impl Term {
         let escapes = is_terminal
             && anstyle_query::windows::enable_ansi_colors() != Some(false)
             && env::var_os("TERM").is_none_or(|t| t != "dumb");
-        let told = env::var("COLUMNS").ok().and_then(|c| c.parse().ok());
-        let width = told.or(columns).unwrap_or(100);
+        let configured = env::var("COLUMNS").ok().and_then(|c| c.parse().ok());
+        let width = configured.or(columns).unwrap_or(100);
         Term {
             colour: escapes && !set("NO_COLOR"),
             terminal: is_terminal,
@@ -68,7 +68,7 @@ impl Term {
     /// No colour, no links, no wrapping: for a file, for example.
     pub const PLAIN: Term = Term { colour: false, terminal: false, escapes: false, width: 100 };
 
-    /// Text in a tone.
+    /// Styles text, if colour is enabled.
     pub fn tone(&self, tone: Tone, text: &str) -> String {
         if !self.colour {
             return text.to_owned();
@@ -82,12 +82,12 @@ impl Term {
         format!("{style}{text}{style:#}")
     }
 
-    /// A file to open, as text that a terminal may make a link of (OSC 8).
+    /// Formats a hyperlink to a file (OSC 8), if supported.
     pub fn file(&self, path: &Path, shown: &str) -> String {
         self.link(&file_address(path), shown)
     }
 
-    /// An address to open, as text that a terminal may make a link of (OSC 8).
+    /// Formats a hyperlink to a URL (OSC 8), if supported.
     pub fn link(&self, address: &str, shown: &str) -> String {
         if !self.escapes {
             return shown.to_owned();
@@ -95,12 +95,12 @@ impl Term {
         format!("\x1b]8;;{address}\x1b\\{shown}\x1b]8;;\x1b\\")
     }
 
-    /// Do so many columns fit on a line? Where nothing is wrapped they always do.
+    /// Whether this many columns fit on a line. Always true when not wrapping.
     pub fn fits(&self, wide: usize) -> bool {
         !self.terminal || wide <= self.width
     }
 
-    /// A head, and behind it what must stay whole: a path, a command, an address. Without room it gets a line of its own.
+    /// Formats a label and an unbreakable value, such as a path. The value moves to its own line if needed.
     pub fn whole(&self, head: &str, what: &str) -> String {
         if self.fits(columns_of(head) + columns_of(what)) {
             return format!("{head}{what}\n");
@@ -108,16 +108,16 @@ impl Term {
         format!("{}\n    {what}\n", head.trim_end())
     }
 
-    /// The same for a command to be copied, which goes on below where its own line is too short as well.
+    /// Formats a label and a command, using shell line continuations if the command needs several lines.
     pub fn whole_command(&self, head: &str, command: &str) -> String {
-        // Inside quotation marks no line can end.
+        // A quoted argument cannot be split across lines.
         if self.fits(columns_of(head) + columns_of(command)) || command.contains('"') {
             return self.whole(head, command);
         }
         format!("{}\n{}", head.trim_end(), self.command("", 4, command))
     }
 
-    /// A place that must stay whole, and a text about it: behind it, or below it where there is no room.
+    /// Formats an unbreakable location with a description beside it, or below it if that does not fit.
     pub fn beside(&self, place: &str, text: &str) -> String {
         if text.is_empty() || self.fits(2 + columns_of(place) + 3 + columns_of(text)) {
             return format!("  {}\n", format!("{place}   {text}").trim_end());
@@ -125,28 +125,28 @@ impl Term {
         format!("  {}\n{}", place.trim_end(), self.hang("", 6, text))
     }
 
-    /// Lines for a `head` of `indent` columns and a text that may be long: later lines stand below the text.
+    /// Wraps `text` after `head` with a hanging indent of `indent` columns.
     pub fn hang(&self, head: &str, indent: usize, text: &str) -> String {
-        self.broken(head, indent, text, "")
+        self.wrap_lines(head, indent, text, "")
     }
 
-    /// The same for a command, which can be copied as it stands: where it goes on below, the shell is told so.
+    /// Wraps a command with shell line continuations, so it can still be pasted.
     ///
-    /// What stands behind it in brackets is no part of it, and gets a line of its own where the two do not fit on one.
+    /// A trailing note in parentheses moves to its own line if needed.
     pub fn command(&self, head: &str, indent: usize, command: &str) -> String {
         if self.fits(usize::max(indent, columns_of(head)) + columns_of(command)) {
             return self.hang(head, indent, command);
         }
         let (command, note) = command.split_once(" (").unwrap_or((command, ""));
-        let mut out = self.broken(head, indent, command, if cfg!(windows) { "" } else { " \\" });
+        let mut out = self.wrap_lines(head, indent, command, if cfg!(windows) { "" } else { " \\" });
         if !note.is_empty() {
             out += &self.hang("", indent, &format!("({note}"));
         }
         out
     }
 
-    /// Lines of a file, each with a text about it: `path:12   text`, or below the path when one of them has no room. `shown` is the
-    /// path as it is shown; `mark` stands before each line, and may be empty.
+    /// Formats `(marker, line, message)` diagnostics as `path:12   message`. If any is too wide, prints the path once,
+    /// above them all.
     pub fn places(&self, path: &Path, shown: &str, lines: &[(&str, usize, String)]) -> String {
         let wide = |mark: &str| columns_of(mark) + usize::from(!mark.is_empty());
         let longest = lines.iter().map(|(mark, _, text)| wide(mark) + columns_of(text)).max();
@@ -171,38 +171,38 @@ impl Term {
         out
     }
 
-    /// A message on one line, or as many as it needs. Lines that it has already keep their indent; a picture of a place stays as it is.
+    /// Wraps a message, preserving indentation and leaving source snippets unchanged.
     pub fn message(&self, text: &str) -> String {
         let line = |line: &str| {
             let line = line.trim_end();
             let words = line.trim_start_matches(' ');
             let indent = line.len() - words.len();
-            let picture = words.starts_with(['|', '^']) || words.contains(" | ");
-            if picture || self.fits(columns_of(line)) {
+            let is_snippet = words.starts_with(['|', '^']) || words.contains(" | ");
+            if is_snippet || self.fits(columns_of(line)) {
                 return format!("{line}\n");
             }
             let deeper = if text.contains('\n') { indent + 2 } else { indent };
-            // The first word stands where it stood, and what follows hangs.
+            // Keep the first word's position and indent continuation lines.
             let (first, rest) = words.split_once(' ').unwrap_or((words, ""));
             self.hang(&format!("{}{first} ", " ".repeat(indent)), deeper, rest)
         };
         text.lines().map(line).collect()
     }
 
-    fn broken(&self, head: &str, indent: usize, text: &str, goes_on: &str) -> String {
+    fn wrap_lines(&self, head: &str, indent: usize, text: &str, continuation: &str) -> String {
         let pad = indent.saturating_sub(columns_of(head));
         let mut out = format!("{head}{}", " ".repeat(pad));
         let room = if self.terminal {
-            self.width.saturating_sub(indent + goes_on.len()).max(20)
+            self.width.saturating_sub(indent + continuation.len()).max(20)
         } else {
             usize::MAX
         };
-        // A head may be longer than the columns that later lines leave free.
+        // The label may be wider than the indent.
         let mut column = columns_of(head).saturating_sub(indent);
-        for (i, word) in pieces(text).iter().enumerate() {
+        for (i, word) in chunks(text).iter().enumerate() {
             let wide = columns_of(word);
             if i > 0 && column + 1 + wide > room {
-                out.push_str(goes_on);
+                out.push_str(continuation);
                 out.push('\n');
                 out.push_str(&" ".repeat(indent));
                 column = 0;
@@ -218,14 +218,14 @@ impl Term {
     }
 }
 
-/// Which of our streams.
+/// An output stream.
 #[derive(Clone, Copy)]
 enum Stream {
     Output,
     Errors,
 }
 
-/// Columns of the terminal behind one of our streams.
+/// The width of the terminal attached to a stream.
 #[cfg(unix)]
 fn columns(of: Stream) -> Option<usize> {
     let size = match of {
@@ -235,13 +235,13 @@ fn columns(of: Stream) -> Option<usize> {
     size.ok().map(|s| usize::from(s.ws_col)).filter(|columns| *columns > 0)
 }
 
-/// Elsewhere nobody is asked.
+/// The width is not detected on other platforms.
 #[cfg(not(unix))]
 fn columns(_of: Stream) -> Option<usize> {
     None
 }
 
-/// The address of a file, for a link.
+/// The `file://` URL of a path.
 pub fn file_address(path: &Path) -> String {
     let text = path.to_string_lossy().replace('\\', "/");
     let mut out = String::from(if text.starts_with('/') { "file://" } else { "file:///" });
@@ -254,31 +254,31 @@ pub fn file_address(path: &Path) -> String {
     out
 }
 
-/// From now on standard output is kept for one document, and what is said to people goes to standard error.
+/// Reserves stdout for machine-readable output. Later messages go to stderr.
 pub fn keep_output_for_a_document() {
-    DOCUMENT.store(true, Ordering::Relaxed);
+    STDOUT_RESERVED.store(true, Ordering::Relaxed);
 }
 
-/// Says something to people: on standard output, unless that is kept for a document.
+/// Prints a message to stdout, or to stderr if stdout is reserved.
 pub fn say(text: &str) {
-    if DOCUMENT.load(Ordering::Relaxed) {
+    if STDOUT_RESERVED.load(Ordering::Relaxed) {
         write_to(io::stderr().lock(), text);
     } else {
         write_to(io::stdout().lock(), text);
     }
 }
 
-/// Says what is amiss, on standard error.
+/// Prints a warning or error to stderr.
 pub fn warn(text: &str) {
     write_to(io::stderr().lock(), &Term::of_errors().message(text));
 }
 
-/// Writes a document to standard output.
+/// Prints machine-readable output to stdout.
 pub fn hand_over(document: &str) {
     write_to(io::stdout().lock(), document);
 }
 
-/// Writes text. A reader who closed the pipe has seen enough.
+/// Writes text, treating a closed pipe as normal.
 fn write_to(mut out: impl Write, text: &str) {
     if out
         .write_all(text.as_bytes())
@@ -289,12 +289,12 @@ fn write_to(mut out: impl Write, text: &str) {
     }
 }
 
-/// Can a question be asked?
+/// Whether the session is interactive.
 pub fn can_ask() -> bool {
     io::stdin().is_terminal()
 }
 
-/// Asks a question that is answered by y or n; anything else is no.
+/// Asks a yes/no question. The default is no.
 pub fn ask(question: &str) -> bool {
     say(&format!("{question} [y/N] "));
     let mut line = String::new();
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn long_text_hangs_on_a_terminal_and_stays_whole_elsewhere() {
+    fn text_wraps_only_on_a_terminal() {
         let narrow = Term { terminal: true, width: 30, ..Term::PLAIN };
         assert_eq!(
             narrow.hang("a", 4, "one two three four five six seven"),
@@ -334,7 +334,7 @@ mod tests {
             narrow.hang("", 0, "one two three four five six 6\u{202f}s"),
             "one two three four five six\n6\u{202f}s\n"
         );
-        // Nor does a number leave its unit where the text has a plain space.
+        // A number stays with its unit even across an ordinary space.
         for (text, want) in [
             (
                 "one two three four five six 12 ms",
@@ -379,7 +379,7 @@ mod tests {
         );
     }
     #[test]
-    fn places_in_a_file_name_it_once_where_there_is_no_room() {
+    fn narrow_diagnostics_print_the_path_once() {
         let lines = [
             ("✓", 7, "a  [1, 2] ms".to_owned()),
             ("·", 12, "b  no answer yet".to_owned()),
@@ -404,7 +404,7 @@ mod tests {
 
     #[cfg(unix)]
     #[test]
-    fn a_long_command_can_be_copied_as_it_stands() {
+    fn a_wrapped_command_can_be_pasted() {
         let narrow = Term { terminal: true, width: 30, ..Term::PLAIN };
         assert_eq!(
             narrow.command("a", 4, "cargo learn replay 02/op --seed 1 (first of 3)"),
@@ -436,7 +436,7 @@ mod tests {
     }
 
     #[test]
-    fn what_must_stay_whole_gets_a_line_where_there_is_no_room() {
+    fn an_unbreakable_value_moves_to_its_own_line() {
         let narrow = Term { terminal: true, width: 30, ..Term::PLAIN };
         let path = "exercises/02-x/src/step4.rs:34";
         assert_eq!(narrow.whole("  open   ", "a.rs:3"), "  open   a.rs:3\n");

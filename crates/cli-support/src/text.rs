@@ -1,27 +1,27 @@
-//! Words that somebody else wrote, made safe to show: in a terminal, in a page, in Markdown.
+//! Escapes untrusted text for the terminal, HTML and Markdown.
 
 pub use dsr::{plural, plural_with};
 
-/// The same text with every character that is not seen, or that moves what is seen, replaced by its number (`⟨U+202E⟩`). Line ends and tabs become
-/// spaces, and a text of more than `most` characters ends with how many there are more.
-pub fn visible(text: &str, most: usize) -> String {
-    let mut out = String::with_capacity(text.len().min(most * 2));
-    for c in text.chars().take(most) {
+/// Replaces invisible and bidirectional control characters with their code points (`⟨U+202E⟩`), and newlines and tabs
+/// with spaces. Truncates after `limit` characters, saying how many were omitted.
+pub fn visible(text: &str, limit: usize) -> String {
+    let mut out = String::with_capacity(text.len().min(limit * 2));
+    for c in text.chars().take(limit) {
         match c {
             '\n' | '\r' | '\t' | '\u{2028}' | '\u{2029}' => out.push(' '),
             c if hidden(c) => out.push_str(&format!("⟨U+{:04X}⟩", u32::from(c))),
             c => out.push(c),
         }
     }
-    let more = text.chars().count().saturating_sub(most);
+    let more = text.chars().count().saturating_sub(limit);
     if more > 0 {
         out += &format!(" … ({})", plural(more, "more character"));
     }
     out
 }
 
-/// Characters without a picture of their own: controls, marks of direction, fillers, tags, and those of private use. What
-/// joins letters or emoji (U+200C, U+200D) stays.
+/// Whether `c` is a control, direction, filler, tag or private-use character. The joiners U+200C and U+200D are allowed
+/// because some scripts and emoji need them.
 fn hidden(c: char) -> bool {
     matches!(
         u32::from(c),
@@ -45,7 +45,7 @@ fn hidden(c: char) -> bool {
     )
 }
 
-/// An error's text on one line, without the picture of the place that a TOML error brings along.
+/// Flattens an error to one line, dropping the source snippet of a TOML error.
 pub fn one_line(error: &str) -> String {
     let kept = error.lines().map(str::trim).filter(|l| {
         !l.is_empty()
@@ -56,7 +56,7 @@ pub fn one_line(error: &str) -> String {
     visible(&kept.collect::<Vec<_>>().join(": "), 300)
 }
 
-/// For element content and for attributes of HTML.
+/// Escapes text for HTML or XML, in content or attributes.
 pub fn html(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     for c in text.chars() {
@@ -72,7 +72,7 @@ pub fn html(text: &str) -> String {
     out
 }
 
-/// For Markdown, inside a line: nothing of it is markup, also none of the HTML that Markdown lets through.
+/// Escapes inline Markdown, including embedded HTML.
 pub fn markdown(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     for c in text.chars() {
@@ -87,7 +87,7 @@ pub fn markdown(text: &str) -> String {
             c => out.push(c),
         }
     }
-    // An address is not made into a link.
+    // Prevent autolinking.
     out.replace("://", "\\://")
 }
 
@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_not_seen_becomes_visible() {
+    fn invisible_characters_become_code_points() {
         assert_eq!(visible("a\x1b[31mb\0\x07", 99), "a⟨U+001B⟩[31mb⟨U+0000⟩⟨U+0007⟩");
         assert_eq!(visible("a\n\r\tb\u{2028}c", 99), "a   b c");
         assert_eq!(visible("\u{202e}evil\u{2066}", 99), "⟨U+202E⟩evil⟨U+2066⟩");
@@ -106,13 +106,13 @@ mod tests {
     }
 
     #[test]
-    fn a_long_text_says_how_much_is_left_out() {
+    fn truncation_reports_the_omitted_length() {
         assert_eq!(visible("äöü", 3), "äöü");
         assert_eq!(visible("äöüß!", 3), "äöü … (2 more characters)");
     }
 
     #[test]
-    fn html_and_markdown_mean_nothing() {
+    fn markup_is_escaped() {
         assert_eq!(
             html("<b a='1' b=\"2\">&"),
             "&lt;b a=&#39;1&#39; b=&quot;2&quot;&gt;&amp;"

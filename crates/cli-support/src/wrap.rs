@@ -1,34 +1,34 @@
-//! Where a line of prose may end, and how much room a text takes.
+//! Line-breaking rules that keep numbers with their units, and display width.
 
-/// What a line may be broken between: words, numbers with what they count, and options with their values.
-pub(crate) fn pieces(text: &str) -> Vec<String> {
+/// Splits text into unbreakable chunks: words, numbers with their units, and options with their values.
+pub(crate) fn chunks(text: &str) -> Vec<String> {
     let breaks = |c: char| c.is_whitespace() && !matches!(c, '\u{a0}' | '\u{202f}');
     let mut out: Vec<String> = Vec::new();
     let mut words = text.split(breaks).filter(|w| !w.is_empty()).peekable();
     while let Some(word) = words.next() {
-        let mut piece = word.to_owned();
+        let mut chunk = word.to_owned();
         if word.starts_with("--") && words.peek().is_some_and(|next| !next.starts_with('-')) {
-            // An option of a command, and its value.
-            piece = format!("{piece} {}", words.next().unwrap_or_default());
-        } else if is_number(word) && words.peek().is_some_and(|next| counts(next)) {
+            // A command-line option and its value.
+            chunk = format!("{chunk} {}", words.next().unwrap_or_default());
+        } else if is_number(word) && words.peek().is_some_and(|next| is_unit(next)) {
             let unit = words.next().unwrap_or_default();
-            piece = format!("{piece} {unit}");
+            chunk = format!("{chunk} {unit}");
             // `200 per s`
             if unit == "per"
                 && let Some(each) = words.next()
             {
-                piece = format!("{piece} {each}");
+                chunk = format!("{chunk} {each}");
             }
         }
-        out.push(piece);
+        out.push(chunk);
     }
     out
 }
 
-/// The text with no break between a number and what it counts, for where something else breaks the lines.
+/// Joins numbers to their units with no-break spaces, for text that is wrapped elsewhere.
 pub fn together(text: &str) -> String {
-    let pieces = pieces(text);
-    let whole: Vec<String> = pieces.iter().map(|p| p.replace(' ', "\u{a0}")).collect();
+    let chunks = chunks(text);
+    let whole: Vec<String> = chunks.iter().map(|p| p.replace(' ', "\u{a0}")).collect();
     whole.join(" ")
 }
 
@@ -42,13 +42,13 @@ fn is_number(word: &str) -> bool {
         && bare.chars().all(|c| c.is_ascii_digit() || ",.'’/–-".contains(c))
 }
 
-/// What may be a unit, or what is counted: `ms`, `%`, `µs,`, `tries`. A number or a sign is none.
-fn counts(word: &str) -> bool {
+/// Whether a word could be a unit or a counted noun: `ms`, `%`, `µs,`, `attempts`.
+fn is_unit(word: &str) -> bool {
     let bare = word.trim_end_matches(|c: char| ",.;:)]”\"".contains(c));
     bare == "%" || bare == "×" || (bare.chars().count() <= 12 && bare.starts_with(char::is_alphabetic))
 }
 
-/// The columns that a text takes: what stands in a link's address, and colours, take none.
+/// The display width of text, ignoring colour and hyperlink escape sequences.
 pub fn columns_of(text: &str) -> usize {
     let mut rest = text;
     let mut columns = 0;
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_stays_with_what_it_counts_and_an_option_with_its_value() {
+    fn units_and_option_values_are_not_split_off() {
         for (text, want) in [
             ("in 12 ms, then", &["in", "12 ms,", "then"][..]),
             ("(38 %) of 1,200 queries", &["(38 %)", "of", "1,200 queries"]),
@@ -82,13 +82,13 @@ mod tests {
             ),
             ("at 5", &["at", "5"]),
         ] {
-            assert_eq!(pieces(text), want, "{text}");
+            assert_eq!(chunks(text), want, "{text}");
         }
         assert_eq!(together("freeze after 28 s, then"), "freeze after 28\u{a0}s, then");
     }
 
     #[test]
-    fn what_is_not_seen_takes_no_room() {
+    fn escape_sequences_have_no_width() {
         assert_eq!(columns_of("plain ü"), 7);
         assert_eq!(columns_of("\u{1b}[31m✗\u{1b}[0m x"), 3);
         assert_eq!(columns_of("\u{1b}]8;;http://a/b\u{1b}\\here\u{1b}]8;;\u{1b}\\"), 4);

@@ -1,14 +1,14 @@
-//! The part of HTTP that serving a book to one reader on the same machine needs.
+//! Minimal HTTP/1.1 for serving static files to one local reader.
 
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv6Addr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// Where a server says which book it shows. `cargo learn` knows the book's own server by it.
+/// The build status endpoint. `cargo learn` also uses it to recognise this server.
 pub const STATE: &str = "/__book/state";
 
-/// A request, reduced to what matters here.
+/// The parts of a request that the server uses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     /// `GET`, `HEAD` or something else.
@@ -20,22 +20,22 @@ pub struct Request {
 }
 
 impl Request {
-    /// The address without its query.
+    /// The URL without its query.
     pub fn path(&self) -> &str {
         self.url.split(['?', '#']).next().unwrap_or("/")
     }
 }
 
-/// What a request is answered with.
+/// An HTTP response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reply {
     /// `200 OK`.
     pub status: &'static str,
     /// Its media type.
     pub kind: &'static str,
-    /// More headers, each with its line's end.
+    /// Extra headers, each ending in CRLF.
     pub headers: String,
-    /// What is sent.
+    /// The response body.
     pub body: Vec<u8>,
 }
 
@@ -45,16 +45,13 @@ impl Reply {
         Reply { status, kind, headers: String::new(), body: body.into() }
     }
 
-    /// A reply in plain words.
+    /// A plain-text reply.
     pub fn plain(status: &'static str, text: &str) -> Reply {
         Reply::new(status, "text/plain; charset=utf-8", text)
     }
 }
 
-/// Reads the head of a request, at most 16 KiB of it.
-///
-/// # Errors
-/// When the connection breaks, or sends nothing for 10 s.
+/// Reads up to 16 KiB of request headers. Fails if the connection is idle for 10 s.
 pub fn read(conn: &TcpStream) -> io::Result<Request> {
     conn.set_read_timeout(Some(Duration::from_secs(10)))?;
     conn.set_write_timeout(Some(Duration::from_secs(30)))?;
@@ -95,10 +92,7 @@ pub(crate) fn host_name(authority: &str) -> Option<String> {
     valid.then(|| host.to_ascii_lowercase())
 }
 
-/// Sends an answer and ends the connection.
-///
-/// # Errors
-/// When the connection breaks.
+/// Sends a response with `Connection: close`.
 pub fn send(conn: &TcpStream, head_only: bool, reply: &Reply) -> io::Result<()> {
     let Reply { status, kind, headers, body } = reply;
     let mut out = conn;
@@ -111,16 +105,16 @@ pub fn send(conn: &TcpStream, head_only: bool, reply: &Reply) -> io::Result<()> 
     if head_only { Ok(()) } else { out.write_all(body) }
 }
 
-/// What a path leads to.
+/// What a URL resolves to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A file of the book.
     File(PathBuf),
-    /// A folder asked for without its slash: relative links would lead astray, so the browser is sent on.
+    /// A folder requested without a trailing slash. It needs a redirect for relative links to work.
     Folder,
 }
 
-/// The file of the book that a URL asks for; nothing outside the book's folder.
+/// Resolves a URL under `root`, rejecting path traversal.
 pub fn resolve(root: &Path, url: &str) -> Option<Target> {
     let path = url.split(['?', '#']).next().unwrap_or("/");
     let mut file = root.to_path_buf();
@@ -137,13 +131,13 @@ pub fn resolve(root: &Path, url: &str) -> Option<Target> {
         }
         file.push("index.html");
     }
-    // A link on the disk must not lead out either.
+    // Symbolic links must not escape the root either.
     let real = file.canonicalize().ok().filter(|f| f.is_file())?;
     real.starts_with(root.canonicalize().ok()?)
         .then_some(Target::File(file))
 }
 
-/// `%20` and its kin; `None` where the text is cut off, not hexadecimal, or not UTF-8.
+/// Decodes percent-encoding. `None` if an escape is malformed or the result is not UTF-8.
 pub fn percent_decode(text: &str) -> Option<String> {
     let (bytes, mut out, mut i) = (text.as_bytes(), Vec::new(), 0);
     while i < bytes.len() {
@@ -195,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn urls_lead_to_files_of_the_book() {
+    fn urls_resolve_to_files() {
         let dir = book();
         let root = dir.path().join("book");
         let file = |name: &str| Some(Target::File(root.join(name)));
@@ -208,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_leads_out_of_the_book() {
+    fn path_traversal_is_rejected() {
         let dir = book();
         let root = dir.path().join("book");
         for url in [
@@ -231,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn percent_signs_are_decoded_or_refused() {
+    fn percent_escapes_are_decoded_or_rejected() {
         assert_eq!(percent_decode("a%20b%C3%A9").unwrap(), "a bé");
         for bad in ["%", "%2", "%zz", "%+1", "%ff", "%é"] {
             assert_eq!(percent_decode(bad), None, "{bad}");
@@ -239,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_is_read_whatever_follows() {
+    fn parsing_ignores_the_body() {
         let r = parse(&b"GET /x HTTP/1.1\r\nhost: localhost:1\r\nA: b\r\n\r\nbody"[..]).unwrap();
         assert_eq!(
             r,

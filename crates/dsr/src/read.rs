@@ -1,4 +1,4 @@
-//! Shows the book that came built with a learner's folder.
+//! Serves the prebuilt book in a learner's folder.
 
 use crate::http::{Reply, STATE};
 use crate::server;
@@ -6,10 +6,7 @@ use std::fs;
 use std::io::{Error, Result};
 use std::path::Path;
 
-/// Serves the book of a learner's folder until the program is interrupted.
-///
-/// # Errors
-/// When the folder has no book, or no port can be had.
+/// Serves until interrupted. Fails if the book is missing or no port is available.
 pub fn read(folder: &Path, options: &server::Options, open: bool) -> Result<()> {
     let book = folder.join("book");
     let missing = format!("{} has no index.html; run `dsr update` to restore it", book.display());
@@ -18,7 +15,7 @@ pub fn read(folder: &Path, options: &server::Options, open: bool) -> Result<()> 
     }
     let listener = server::listen(options.port)?;
     let address = listener.local_addr()?;
-    // Where `cargo learn` looks for a page. Without this note it tries the usual port only.
+    // Tell `cargo learn` the address. Otherwise it only tries the default port.
     let target = folder.join("target");
     let _ = fs::create_dir_all(&target).and_then(|()| fs::write(target.join("book.address"), address.to_string()));
     let url = format!("http://{address}/");

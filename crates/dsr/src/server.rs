@@ -1,4 +1,4 @@
-//! A port on the loopback address, and the files of a book behind it.
+//! A thread-per-connection static file server on the loopback interface, with a `Host` allowlist.
 
 use crate::http::{self, Reply, Request, Target};
 use std::io::{Error, ErrorKind, Result};
@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
 use std::sync::Arc;
 
-/// Where a book is served unless `--port` says otherwise.
+/// The default port.
 pub const PORT: u16 = 3000;
 
 /// The last port to try. Hyper-V reserves ports in blocks of 100, often several in a row.
@@ -17,8 +17,8 @@ const LOOPBACK_HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
 /// The URL of `origin.js`, which is added to pages requested through a loopback name other than 127.0.0.1.
 const ORIGIN_SCRIPT: &str = "/__book/origin.js";
 
-/// Connections at once; a reader's browser needs six and one more for each open page.
-const CONNECTIONS: usize = 200;
+/// Maximum concurrent connections. A browser needs six, plus one per open page.
+const MAX_CONNECTIONS: usize = 200;
 
 /// Command-line options shared by `dsr read` and `cargo book`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, clap::Args)]
@@ -40,10 +40,7 @@ fn allowed_host(text: &str) -> std::result::Result<String, &'static str> {
         .ok_or("expected one host name of at most 253 characters, without wildcards, such as book.example.com")
 }
 
-/// A port as somebody typed it.
-///
-/// # Errors
-/// What a port is.
+/// Parses a `--port` argument.
 pub fn port(text: &str) -> std::result::Result<u16, String> {
     match text.parse::<i64>() {
         Ok(n) => u16::try_from(n).map_err(|_| format!("port {n} is out of range: a port is a number from 0 to 65535")),
@@ -51,16 +48,13 @@ pub fn port(text: &str) -> std::result::Result<u16, String> {
     }
 }
 
-/// Takes the port asked for, or the first free one from [`PORT`] on.
-///
-/// # Errors
-/// Which port is taken, and what to do.
+/// Binds the requested port, or the first available one starting at [`PORT`].
 pub fn listen(port: Option<u16>) -> Result<TcpListener> {
     listen_with(port, |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)))
 }
 
 fn listen_with<T>(port: Option<u16>, bind: impl Fn(u16) -> Result<T>) -> Result<T> {
-    let refused = |port: u16, e: Error| {
+    let bind_error = |port: u16, e: Error| {
         Error::other(match e.kind() {
             ErrorKind::AddrInUse => format!(
                 "port {port} is taken by another program: choose a different port with --port, or omit --port to use the next free one"
@@ -74,7 +68,7 @@ fn listen_with<T>(port: Option<u16>, bind: impl Fn(u16) -> Result<T>) -> Result<
         })
     };
     if let Some(port) = port {
-        return bind(port).map_err(|e| refused(port, e));
+        return bind(port).map_err(|e| bind_error(port, e));
     }
     let mut reserved = false;
     for port in PORT..=LAST_PORT {
@@ -88,7 +82,7 @@ fn listen_with<T>(port: Option<u16>, bind: impl Fn(u16) -> Result<T>) -> Result<
             Err(e) if e.kind() == ErrorKind::AddrInUse => {}
             // Windows reports a reserved port as "permission denied".
             Err(e) if e.kind() == ErrorKind::PermissionDenied => reserved |= port == PORT,
-            Err(e) => return Err(refused(port, e)),
+            Err(e) => return Err(bind_error(port, e)),
         }
     }
     Err(Error::other(format!(
@@ -116,7 +110,7 @@ fn fallback_notice(port: u16, reserved: bool) -> String {
     )
 }
 
-/// Answers connections for ever, each on a thread of its own. `reply` hears only of requests that this machine makes to read.
+/// Serves connections forever. `reply` only receives GET and HEAD requests for an allowed host.
 pub fn accept(
     listener: &TcpListener,
     allowed_hosts: &[String],
@@ -125,16 +119,16 @@ pub fn accept(
     let allowed_hosts = allowed_hosts.to_vec();
     let reply = Arc::new(move |request: &Request| route(request, &allowed_hosts, &reply));
     for conn in listener.incoming().flatten() {
-        // Each connection holds it once.
-        if Arc::strong_count(&reply) <= CONNECTIONS {
+        // The reference count doubles as the connection count.
+        if Arc::strong_count(&reply) <= MAX_CONNECTIONS {
             let reply = Arc::clone(&reply);
-            // A browser that goes away in mid-answer is nobody's mistake.
-            std::thread::spawn(move || drop(answer(&conn, &*reply)));
+            // Browsers routinely disconnect mid-response, so ignore errors.
+            std::thread::spawn(move || drop(handle(&conn, &*reply)));
         }
     }
 }
 
-fn answer(conn: &TcpStream, reply: &impl Fn(&Request) -> Reply) -> Result<()> {
+fn handle(conn: &TcpStream, reply: &impl Fn(&Request) -> Reply) -> Result<()> {
     let request = http::read(conn)?;
     http::send(conn, request.method == "HEAD", &reply(&request))
 }
@@ -182,7 +176,7 @@ fn folder_location(request: &Request) -> String {
     format!("/{segments}{}", &request.url[path.len()..]).replace(char::is_control, "")
 }
 
-/// What the book in a folder has at an address, or its page for missing pages. `None` when there is no book.
+/// Serves a file, a redirect or the 404 page. `None` if the book is missing.
 pub fn file(book: &Path, request: &Request) -> Option<Reply> {
     let (status, file) = match http::resolve(book, &request.url) {
         Some(Target::File(file)) => ("200 OK", file),
@@ -195,7 +189,7 @@ pub fn file(book: &Path, request: &Request) -> Option<Reply> {
     Some(Reply::new(status, http::media_type(&file), std::fs::read(file).ok()?))
 }
 
-/// Opens an address in the reader's browser, or says that it could not.
+/// Opens a URL in the browser, with a warning on failure.
 pub fn open_browser(url: &str) {
     if let Err(error) = crate::browse::open(url) {
         eprintln!("warning: {error}");

@@ -1,8 +1,8 @@
-//! The files of an exercise that are a learner's own.
+//! Lists the files of an exercise that the learner edits.
 
 use std::path::{Path, PathBuf};
 
-/// What a learner edits, relative to an exercise's folder or its pristine starter: the worksheet and the sources, in order.
+/// The worksheet and source files, in order, relative to an exercise or starter folder.
 pub fn of(folder: &Path) -> Vec<PathBuf> {
     let sheet = PathBuf::from("worksheet.toml");
     let sheet = folder.join(&sheet).is_file().then_some(sheet);
@@ -11,7 +11,7 @@ pub fn of(folder: &Path) -> Vec<PathBuf> {
     sheet.into_iter().chain(sources).collect()
 }
 
-/// The Rust files of a folder, in order of name.
+/// The Rust files in a folder, sorted by name.
 pub fn rust_files(folder: &Path) -> Vec<PathBuf> {
     let mut files: Vec<_> = std::fs::read_dir(folder)
         .into_iter()

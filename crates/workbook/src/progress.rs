@@ -1,4 +1,4 @@
-//! What the learner has done: one small file, written whole or not at all.
+//! The learner's progress, stored in one TOML file that is updated atomically under a lock.
 
 use anyhow::{Context, Result, bail};
 use cli_support::files::{self, Lock};
@@ -9,10 +9,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// A damaged file was moved aside: whoever only looks at the exit code hears of it too.
+/// Set when a corrupted file is moved aside, so the exit code can report it.
 static DAMAGED: AtomicBool = AtomicBool::new(false);
 
-/// Was a damaged record moved aside?
+/// Whether this process moved a corrupted progress file aside.
 pub fn was_damaged() -> bool {
     DAMAGED.load(Ordering::Relaxed)
 }
@@ -33,24 +33,24 @@ pub struct Progress {
     designs: BTreeMap<String, DesignRecord>,
 }
 
-/// What is remembered of one step.
+/// Progress on one step. The field names are part of the file format.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StepRecord {
-    /// Verdicts so far, until it was solved.
+    /// Attempts up to the first pass.
     pub tries: u32,
-    /// Mark of the answer that was judged last: the same answer, judged again, is no new try.
+    /// Hash of the last answer checked. Checking it again does not count as an attempt.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub answer: String,
     /// Hints shown, 0 to 3.
     pub hints: u32,
-    /// When it was solved first; none while it is to be solved, also again.
+    /// When the step was first solved. `None` while it is unsolved, including after a reset.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub solved: Option<String>,
-    /// It was solved, and the answer that was judged last does not hold.
+    /// The step was solved, but the latest answer fails.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fallen: bool,
-    /// For a step that was put back to its starter: when it was solved first, until it is solved again.
+    /// The original `solved` time, held from a reset until the step is solved again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before_reset: Option<String>,
     /// The learner chose to see the solution before the step was solved.
@@ -59,9 +59,9 @@ pub struct StepRecord {
 }
 
 impl StepRecord {
-    /// Takes in a verdict on an answer, known by its mark. True when this made it solved, be it again.
+    /// Records a verdict for the answer with this hash. Returns true if the step has just become solved.
     ///
-    /// Tries count how long it took to solve it first, so what comes later is none.
+    /// Attempts after the first pass are not counted.
     pub fn judged(&mut self, passed: bool, answer: String, now: impl FnOnce() -> String) -> bool {
         if self.solved.is_some() {
             self.fallen = !passed;
@@ -78,12 +78,12 @@ impl StepRecord {
         passed
     }
 
-    /// Is there something left to do?
+    /// Whether the step still needs work.
     pub fn is_open(&self) -> bool {
         self.solved.is_none() || self.fallen
     }
 
-    /// It is to be solved again. Tries and hints stay, and so does the date at which it was solved first.
+    /// Marks the step unsolved, keeping its attempts, hints and original completion time.
     pub fn reset(&mut self) {
         if let Some(when) = self.solved.take() {
             self.before_reset = Some(when);
@@ -92,16 +92,16 @@ impl StepRecord {
     }
 }
 
-/// What is remembered of one design.
+/// Progress on one design. The field names are part of the file format.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct DesignRecord {
-    /// When the sheet was committed.
+    /// When the worksheet was committed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub committed: Option<String>,
     /// The learner chose to see results before committing.
     pub shown_anyway: bool,
-    /// The first commit, question by question: it survives a worksheet that was replaced.
+    /// The first commit for each question, stored here so that it survives replacing the worksheet.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub first: BTreeMap<String, [f64; 2]>,
 }
@@ -126,18 +126,18 @@ impl Progress {
         self.last.as_deref()
     }
 
-    /// The record of a step, to change it: it is the one that was worked on last.
+    /// Mutable access to a step's record. Also makes it the current step.
     pub fn step_mut(&mut self, key: &str) -> &mut StepRecord {
         self.go_on_at(key);
         self.step_in_passing(key)
     }
 
-    /// Makes a step the one that was worked on last.
+    /// Sets the current step.
     pub fn go_on_at(&mut self, key: &str) {
         self.last = Some(key.to_owned());
     }
 
-    /// The record of a step, to change it without saying that somebody works on its design.
+    /// Mutable access to a step's record, without changing the current step.
     pub fn step_in_passing(&mut self, key: &str) -> &mut StepRecord {
         self.steps.entry(key.to_owned()).or_default()
     }
@@ -147,13 +147,13 @@ impl Progress {
         self.designs.get(key).cloned().unwrap_or_default()
     }
 
-    /// The record of a design, to change it.
+    /// Mutable access to a design's record.
     pub fn design_mut(&mut self, key: &str) -> &mut DesignRecord {
         self.designs.entry(key.to_owned()).or_default()
     }
 }
 
-/// The file that holds the record.
+/// The progress file.
 pub struct Store {
     folder: PathBuf,
 }
@@ -193,7 +193,7 @@ impl Store {
         Ok(Progress { schema: SCHEMA, ..Progress::default() })
     }
 
-    /// Changes the record: reads it afresh, so that two programs at once lose nothing, and writes it in one step.
+    /// Does a read-modify-write under the lock, so concurrent processes do not lose updates.
     pub fn update<T>(&self, change: impl FnOnce(&mut Progress) -> T) -> Result<T> {
         fs::create_dir_all(&self.folder).with_context(|| {
             format!(
@@ -232,7 +232,7 @@ impl Store {
 
 fn parse(bytes: &[u8]) -> Result<Progress, String> {
     let text = std::str::from_utf8(bytes).map_err(|e| e.to_string())?;
-    // A file of another version may differ in everything but its schema.
+    // Read only `schema` first: everything else may differ between versions.
     #[derive(Deserialize)]
     struct Head {
         schema: u32,
@@ -251,7 +251,7 @@ fn parse(bytes: &[u8]) -> Result<Progress, String> {
 }
 
 #[cfg(test)]
-mod random;
+mod proptests;
 
 #[cfg(test)]
 mod tests {
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read() {
+    fn updates_are_persisted() {
         let folder = tempfile::tempdir().unwrap();
         let store = Store::new(&folder.path().join("new/.learn"));
         assert_eq!(store.read().unwrap().step("a/b"), StepRecord::default());
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_without_the_newer_marks_is_read() {
+    fn a_file_without_newer_fields_is_read() {
         let folder = tempfile::tempdir().unwrap();
         let store = Store::new(folder.path());
         fs::write(
@@ -352,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_killed_program_left_is_swept() {
+    fn abandoned_temporary_files_are_removed() {
         let folder = tempfile::tempdir().unwrap();
         let store = Store::new(folder.path());
         fs::write(folder.path().join(".dsr-Ab12.tmp"), "half").unwrap();
@@ -367,7 +367,7 @@ mod tests {
     }
 
     #[test]
-    fn writers_at_once_lose_nothing() {
+    fn concurrent_writers_lose_no_updates() {
         let folder = tempfile::tempdir().unwrap();
         std::thread::scope(|s| {
             for _ in 0..4 {

@@ -1,11 +1,11 @@
-//! Designs and steps, and how a person names them.
+//! The catalogue of designs and steps, with lookup by the names that users type.
 
 use anyhow::{Context, Result, anyhow, bail};
 use cli_support::suggest::closest;
 use design_schema::manifest::{Manifest, Step, StepKind};
 use std::path::{Path, PathBuf};
 
-/// One design with its manifest read.
+/// A design and its parsed manifest.
 pub struct Entry {
     /// Its manifest.
     pub manifest: Manifest,
@@ -28,7 +28,7 @@ pub struct At {
     pub step: usize,
 }
 
-/// What a person named: a design, or one of its steps.
+/// A design or step named on the command line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A whole design.
@@ -38,7 +38,7 @@ pub enum Target {
 }
 
 impl Target {
-    /// The design that it names or belongs to.
+    /// The index of the target's design.
     pub fn design(self) -> usize {
         match self {
             Target::Design(design) | Target::Step(At { design, .. }) => design,
@@ -47,24 +47,24 @@ impl Target {
 }
 
 impl Entry {
-    /// `02`.
+    /// The two-digit design number, such as `02`.
     pub fn number(&self) -> String {
         format!("{:02}", self.manifest.number)
     }
 
-    /// Is this its number (`02`, `2`), its slug or its folder?
+    /// Whether `name` is this design's number (`02`, `2`), slug or folder.
     fn is_called(&self, name: &str) -> bool {
         name.parse::<u32>().is_ok_and(|n| n == self.manifest.number)
             || name == self.manifest.slug
             || name == self.folder
     }
 
-    /// Test of a step: `step4_operate`.
+    /// The name of a step's test target, such as `step4_operate`.
     pub fn test(&self, step: usize) -> String {
         format!("step{}_{}", step + 1, self.manifest.steps[step].kind.word())
     }
 
-    /// The file that a step is answered in, below the exercise's folder: `worksheet.toml` or `src/step4_operate.rs`.
+    /// A step's answer file, relative to the exercise: `worksheet.toml` or `src/step4_operate.rs`.
     pub fn file(&self, step: usize) -> PathBuf {
         match self.manifest.steps[step].kind {
             StepKind::Predict => PathBuf::from("worksheet.toml"),
@@ -72,7 +72,7 @@ impl Entry {
         }
     }
 
-    /// The file with a step's tests, below the exercise's folder: `tests/step4_operate.rs`.
+    /// A step's test file, relative to the exercise: `tests/step4_operate.rs`.
     pub fn tests(&self, step: usize) -> PathBuf {
         Path::new("tests").join(format!("{}.rs", self.test(step)))
     }
@@ -94,7 +94,7 @@ impl Entry {
 }
 
 impl Catalogue {
-    /// Reads every manifest, or those of the designs that `DSR_DESIGNS` names: a class that takes three designs is offered three.
+    /// Loads all designs, or only those that a course lists in `DSR_DESIGNS`.
     pub fn load(root: &Path) -> Result<Catalogue> {
         match std::env::var("DSR_DESIGNS") {
             Ok(names) if !names.trim().is_empty() => Catalogue::chosen(root, &names),
@@ -102,7 +102,7 @@ impl Catalogue {
         }
     }
 
-    /// The designs of a list of numbers or names, in the book's order: `"02, 04"`.
+    /// Loads the designs in a list such as `"02, 04"`, in book order.
     pub fn chosen(root: &Path, names: &str) -> Result<Catalogue> {
         let mut all = Catalogue::all_in(root)?;
         let mut numbers = Vec::new();
@@ -118,7 +118,7 @@ impl Catalogue {
         Ok(all)
     }
 
-    /// Every design of a clone: the folders with a `design.toml` are the list.
+    /// Loads every folder that has a `design.toml`.
     pub fn all_in(root: &Path) -> Result<Catalogue> {
         let folder = root.join("crates/designs/src");
         let mut entries: Vec<Entry> = Vec::new();
@@ -144,7 +144,7 @@ impl Catalogue {
         Ok(Catalogue { entries })
     }
 
-    /// A design or step from what a person typed: `02`, `fan-out-search`, `02/operate`, `02/4`, `02/step4_operate`.
+    /// Resolves a name such as `02`, `fan-out-search`, `02/operate`, `02/4` or `02/step4_operate`.
     pub fn target(&self, name: &str) -> Result<Target> {
         let name = name.trim().trim_end_matches('/');
         let (design, step) = name.split_once('/').map_or((name, None), |(d, s)| (d, Some(s)));
@@ -169,7 +169,7 @@ impl Catalogue {
         if let Some(found) = self.entries.iter().position(|e| e.is_called(name)) {
             return Ok(found);
         }
-        // The kind of a step alone is what people try next.
+        // A common mistake is to name a step without its design.
         if let Some(e) = self
             .entries
             .iter()
@@ -180,7 +180,7 @@ impl Catalogue {
                 e.number()
             );
         }
-        if let Some(meant) = self.near_design(name) {
+        if let Some(meant) = self.suggest_design(name) {
             bail!("no design {name:?}; did you mean {meant}?");
         }
         let all: Vec<_> = self
@@ -194,8 +194,8 @@ impl Catalogue {
         )
     }
 
-    /// What a mistyped name of a design, or of a step without its design, was meant to be.
-    fn near_design(&self, name: &str) -> Option<String> {
+    /// Suggests a correction for a mistyped design or step name.
+    fn suggest_design(&self, name: &str) -> Option<String> {
         let designs = self.entries.iter().flat_map(|e| [&*e.manifest.slug, &*e.folder]);
         if let Some(meant) = closest(name, designs) {
             let entry = self
@@ -209,27 +209,27 @@ impl Catalogue {
         Some(format!("{}/{step}", first.number()))
     }
 
-    /// The entry of a step.
+    /// The design that a step belongs to.
     pub fn entry(&self, at: At) -> &Entry {
         &self.entries[at.design]
     }
 
-    /// The step itself.
+    /// A step's manifest entry.
     pub fn step(&self, at: At) -> &Step {
         &self.entries[at.design].manifest.steps[at.step]
     }
 
-    /// Its kind.
+    /// A step's kind.
     pub fn kind(&self, at: At) -> StepKind {
         self.step(at).kind
     }
 
-    /// `02/operate`.
+    /// A step's display name, such as `02/operate`.
     pub fn short(&self, at: At) -> String {
         format!("{}/{}", self.entry(at).number(), self.kind(at).word())
     }
 
-    /// Key of the records: `02-fan-out-search/operate`.
+    /// A step's key in the progress file, such as `02-fan-out-search/operate`.
     pub fn key(&self, at: At) -> String {
         format!("{}/{}", self.entry(at).folder, self.kind(at).word())
     }
@@ -276,7 +276,7 @@ mod tests {
         assert_eq!(c.key(at), "02-fan-out-search/operate");
     }
 
-    /// The registry of `designs` and the folders are one list, in one order.
+    /// The order must match too.
     #[test]
     fn the_folders_with_a_manifest_are_the_registered_designs() {
         let found = Catalogue::all_in(&here()).unwrap().entries;
@@ -285,7 +285,7 @@ mod tests {
         assert_eq!(folders, registered.collect::<Vec<_>>());
     }
 
-    /// A clone with designs of these texts.
+    /// A temporary clone with these manifests.
     fn clone_with(texts: &[&str]) -> tempfile::TempDir {
         let clone = tempfile::tempdir().unwrap();
         for (i, text) in texts.iter().enumerate() {
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn two_designs_of_one_number_are_refused() {
+    fn duplicate_design_numbers_are_rejected() {
         let [first, second] = [0, 1].map(|i| designs::DESIGNS[i].manifest_toml);
         let error = Catalogue::all_in(clone_with(&[first, second, first]).path()).err();
         let said = error.expect("one number, two designs").to_string();
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn a_class_is_offered_what_it_takes() {
+    fn a_course_can_select_designs() {
         let numbers = |names: &str| {
             let entries = Catalogue::chosen(&here(), names).unwrap().entries;
             entries.iter().map(|e| e.manifest.number).collect::<Vec<_>>()
@@ -338,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_name_lists_what_there_is() {
+    fn an_unknown_name_lists_the_choices() {
         let c = catalogue();
         let error = |name: &str| c.target(name).unwrap_err().to_string();
         assert!(error("00").contains("02 (fan-out-search)"));

@@ -1,43 +1,43 @@
-//! One verdict for the reader: which test to talk about, and in which words.
+//! Picks the test failure to report from a step's run, and renders its verdict.
 
 use crate::runner::Ran;
 use cli_support::term::{Term, Tone, columns_of};
 use judge::Verdict;
 use judge::verdict::Kind;
 
-/// Width of the heads of the five lines: the longest, and room before its text.
+/// Width of the label column, including padding.
 const INDENT: usize = 26;
-/// The least room for a text beside its head; with less it stands below it.
-const ROOM: usize = 40;
+/// Minimum width for text beside its label. With less, the text goes below.
+const MIN_TEXT_WIDTH: usize = 40;
 
-/// What one run of a step comes to.
+/// The result of running a step's tests.
 #[derive(Debug, PartialEq)]
 pub enum Finding {
-    /// Every test holds.
+    /// Every test passes.
     Holds {
         /// Number of tests.
         tests: usize,
-        /// What a judge observed although the answer holds, a line each: how many intervals of a worksheet held, for example.
+        /// Observations to show with the pass, such as how many intervals contained the result.
         observed: Vec<String>,
     },
-    /// The first test that does not hold, in the order of the file.
+    /// The first failing test, in source order.
     Fails(Box<Failure>),
 }
 
-/// The test to talk about.
+/// The failing test to report.
 #[derive(Debug, PartialEq)]
 pub struct Failure {
-    /// The verdict on it.
+    /// The judge's verdict.
     pub verdict: Verdict,
-    /// Where the learner's code stopped, as `path:line`.
+    /// Where the learner's code panicked, as `path:line`.
     pub place: Option<String>,
-    /// Tests that hold.
+    /// Number of passing tests.
     pub holding: usize,
-    /// All tests.
+    /// Total number of tests.
     pub tests: usize,
 }
 
-/// The names of the tests of a file, in the order of the file.
+/// The test names in a source file, in order.
 pub fn tests_in_order(source: &str) -> Vec<String> {
     let mut tests = Vec::new();
     let mut marked = false;
@@ -55,7 +55,7 @@ pub fn tests_in_order(source: &str) -> Vec<String> {
     tests
 }
 
-/// Chooses the test to talk about. `step` is `step4_operate`, `source` the text of its test file.
+/// Picks the result to report. `step` is a name such as `step4_operate`, and `source` is its test file.
 pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
     let tests = tests_in_order(source);
     if ran.passed {
@@ -71,7 +71,7 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
         results.iter().any(|(name, ok)| name == t && *ok) || ran.verdicts.iter().any(|v| v.test == *t && v.passed)
     };
     let holding = tests.iter().filter(|t| ended_well(t)).count();
-    // A test that failed comes before one that had no time to end.
+    // Prefer a test that failed to one that did not finish.
     let failed = |t: &&String| {
         results.iter().any(|(name, ok)| name == *t && !ok) || ran.verdicts.iter().any(|v| v.test == **t && !v.passed)
     };
@@ -83,17 +83,17 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
     let block = block_of(&ran.output, &test);
     let verdict = match ran.verdicts.iter().find(|v| v.test == test && !v.passed) {
         Some(v) => v.clone(),
-        None => made_up(ran, design, step, &test, block),
+        None => fallback_verdict(ran, design, step, &test, block),
     };
     Finding::Fails(Box::new(Failure {
         verdict,
-        place: panic_place(block, step),
+        place: panic_location(block, step),
         holding,
         tests: tests.len(),
     }))
 }
 
-/// `test name ... ok` lines.
+/// Parses `test name ... ok` lines.
 fn results(output: &str) -> Vec<(String, bool)> {
     let name = |l: &str| {
         l.rsplit("::")
@@ -113,7 +113,7 @@ fn results(output: &str) -> Vec<(String, bool)> {
         .collect()
 }
 
-/// What one test printed, or everything when that cannot be told apart.
+/// One test's captured output, or all output if it cannot be isolated.
 fn block_of<'a>(output: &'a str, test: &str) -> &'a str {
     let head = format!("---- {test} stdout ----");
     let Some(from) = output.find(&head) else {
@@ -123,8 +123,8 @@ fn block_of<'a>(output: &'a str, test: &str) -> &'a str {
     rest.find("\n---- ").map_or(rest, |end| &rest[..end])
 }
 
-/// The first `panicked at path:line:column` in the learner's file of the step.
-fn panic_place(block: &str, step: &str) -> Option<String> {
+/// The first `panicked at path:line:column` in the step's answer file.
+fn panic_location(block: &str, step: &str) -> Option<String> {
     let file = format!("{step}.rs");
     block
         .lines()
@@ -138,8 +138,8 @@ fn panic_place(block: &str, step: &str) -> Option<String> {
         })
 }
 
-/// The verdict on a test about which the judge wrote nothing.
-fn made_up(ran: &Ran, design: &str, step: &str, test: &str, block: &str) -> Verdict {
+/// Builds a verdict for a test that ended without writing one.
+fn fallback_verdict(ran: &Ran, design: &str, step: &str, test: &str, block: &str) -> Verdict {
     let place = judge::verdict::Place { step: step.into(), test: test.into() };
     let fail = |kind| Verdict::fail(design, &place, kind);
     if ran.timed_out {
@@ -170,7 +170,7 @@ fn made_up(ran: &Ran, design: &str, step: &str, test: &str, block: &str) -> Verd
     v
 }
 
-/// The verdict as it is shown, with the step's name and how the reader goes on.
+/// Renders a failure with the step's name and what to do next.
 pub fn render(term: &Term, short: &str, failure: &Failure) -> String {
     let v = &failure.verdict;
     let mut out = String::new();
@@ -207,14 +207,14 @@ pub fn render(term: &Term, short: &str, failure: &Failure) -> String {
     out
 }
 
-/// A head and its text, side by side or, on a narrow terminal, one below the other.
+/// Formats a label and its text side by side, or stacked on a narrow terminal.
 fn line_of(term: &Term, head: &str, text: &str) -> String {
     let faint = term.tone(Tone::Faint, head);
-    let below = !term.fits(INDENT + ROOM);
+    let below = !term.fits(INDENT + MIN_TEXT_WIDTH);
     let mut out = String::new();
     for (i, part) in text.lines().enumerate() {
         let mut head = if i == 0 { format!("  {faint}") } else { String::new() };
-        // A list's lines keep their indent, and hang by it.
+        // List items keep their indentation when wrapped.
         let own = part.len() - part.trim_start_matches(' ').len();
         let mut indent = INDENT + own;
         if below {
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_was_ended_names_the_test_that_did_not_end() {
+    fn a_timeout_names_the_unfinished_test() {
         let f = failure(&Ran { timed_out: true, ..ran("test zeta ... ok\n", vec![]) });
         assert_eq!((f.verdict.kind, f.verdict.test.as_str()), (Kind::Timeout, "alpha"));
         let f = failure(&Ran { abnormal: Some("ended by signal 6".into()), ..ran("", vec![]) });

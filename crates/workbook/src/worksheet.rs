@@ -1,8 +1,8 @@
-//! The worksheet on disk: reading it, and writing the first commit into it without touching anything else.
+//! Reads `worksheet.toml` and records first commits in it, preserving the learner's comments and layout.
 
 mod edit;
 #[cfg(test)]
-mod random;
+mod proptests;
 mod values;
 
 pub use values::{commit_as, first_commits, with_values};
@@ -19,22 +19,22 @@ use judge::worksheet::{FreeText, Interval, Sheet};
 use std::path::{Path, PathBuf};
 use toml_edit::{Document, DocumentMut, Item};
 
-/// A worksheet with the text that it came from.
+/// A parsed worksheet with its source.
 pub struct OnDisk {
-    /// Where it is.
+    /// The file's path.
     pub path: PathBuf,
-    /// The text.
+    /// The TOML source.
     pub text: String,
-    /// What it says.
+    /// The parsed values.
     pub sheet: Sheet,
 }
 
 impl OnDisk {
-    /// Reads the sheet of a design.
+    /// Reads a design's worksheet.
     pub fn read(workspace: &Workspace, entry: &Entry) -> Result<OnDisk> {
         let path = workspace.exercise(&entry.folder).join("worksheet.toml");
         let text = crate::read_text(&path).with_context(|| {
-            // Only where there is nothing to lose.
+            // Suggest replacing the file only if it is missing.
             if path.exists() {
                 return "the worksheet cannot be read, so nothing was changed".into();
             }
@@ -49,16 +49,16 @@ impl OnDisk {
         Ok(OnDisk { path, text, sheet })
     }
 
-    /// Puts the remembered first commits back where the sheet says something else, or nothing, and says of which questions. What
-    /// one thought before cannot be thought again, so a sheet that was replaced or changed after its commit keeps its commit.
-    pub fn put_back(&mut self, entry: &Entry, remembered: &DesignRecord) -> Result<Vec<String>> {
-        let mut back = self.ask_again(entry, remembered)?;
+    /// Restores first commits that are missing or differ from the progress file, and returns their question IDs. A
+    /// first commit is permanent, even if the worksheet is edited or replaced.
+    pub fn put_back(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
+        let mut back = self.restore_questions(entry, recorded)?;
         let lost: Vec<(String, Interval)> = self
             .sheet
             .answers
             .iter()
             .filter_map(|a| {
-                let first = remembered.first_of(&a.id)?;
+                let first = recorded.first_of(&a.id)?;
                 (a.first != Some(first)).then(|| (a.id.clone(), first))
             })
             .collect();
@@ -69,9 +69,9 @@ impl OnDisk {
         Ok(back)
     }
 
-    /// A newer starter may have taken the sheet's place since the commit: it asks again what was committed, and is kept as it was.
-    fn ask_again(&mut self, entry: &Entry, remembered: &DesignRecord) -> Result<Vec<String>> {
-        let mut first = first_commits(entry, None, remembered);
+    /// Restores committed questions that a newer starter has replaced, after backing up the file.
+    fn restore_questions(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
+        let mut first = first_commits(entry, None, recorded);
         first.retain(|(id, _)| self.sheet.answer(id).is_none());
         if first.is_empty() {
             return Ok(Vec::new());
@@ -88,17 +88,17 @@ impl OnDisk {
         Ok(first.into_iter().map(|(id, _)| id).collect())
     }
 
-    /// How many questions have an answer in the sheet as it stands, committed or not.
+    /// The number of answered questions, committed or not.
     pub fn standing(&self) -> usize {
         self.sheet.answers.iter().filter(|a| a.answer.is_some()).count()
     }
 
-    /// Is every question committed?
+    /// Whether every question is committed.
     pub fn committed(&self) -> bool {
         self.sheet.committed()
     }
 
-    /// The line on which a question is answered, counted from 1.
+    /// The 1-based line number of a question's answer.
     pub fn line_of(&self, id: &str) -> usize {
         let offset = Document::parse(&self.text).ok().and_then(|document| {
             let row = document.get("answers")?.get(id)?;
@@ -107,7 +107,7 @@ impl OnDisk {
         line_at(&self.text, offset.unwrap_or(0))
     }
 
-    /// Writes the given first commits into the file, all at once.
+    /// Writes first commits to the file atomically.
     pub fn write_first(&mut self, entry: &Entry, first: &[(String, Interval)]) -> Result<()> {
         let text = with_first(&self.text, first)?;
         let sheet = Sheet::read(&text, &entry.folder, &entry.manifest.questions)
@@ -115,7 +115,7 @@ impl OnDisk {
             .context(
                 "cannot save the first commit, so nothing was written; add the line `first = []` to each [answers.…] table",
             )?;
-        // The proof that nothing else was touched: undo the change in what was read, and compare.
+        // Verify that nothing else changed: undo the edit in the parsed result and compare.
         let mut same = sheet.clone();
         for (new, old) in same.answers.iter_mut().zip(&self.sheet.answers) {
             if let Some((_, interval)) = first.iter().find(|(id, _)| *id == new.id) {
@@ -137,7 +137,7 @@ impl OnDisk {
     }
 }
 
-/// Reads a sheet's text. Several things that are wrong with it stand below each other.
+/// Parses a worksheet, reporting each error on its own line.
 pub fn parse(text: &str, entry: &Entry) -> Result<Sheet> {
     Sheet::read(text, &entry.folder, &entry.manifest.questions).map_err(|why| match why.lines().count() {
         1 => anyhow!(why),
@@ -145,13 +145,13 @@ pub fn parse(text: &str, entry: &Entry) -> Result<Sheet> {
     })
 }
 
-/// What is wrong with a sheet, where there is only one line for it.
+/// Joins a multi-line worksheet error into one line.
 pub fn on_one_line(why: &str) -> String {
     let lines: Vec<&str> = why.lines().map(str::trim).filter(|l| !l.is_empty()).collect();
     lines.join("; ").replace(":; ", ": ")
 }
 
-/// What is said when [`OnDisk::put_back`] did something.
+/// The message shown after [`OnDisk::put_back`] changes the file.
 pub fn back_again(term: &Term, short: &str, shown: &str, questions: &[String]) -> String {
     let text = format!(
         "a first commit cannot be changed: restored the recorded first commit for {} in {shown}",
@@ -160,7 +160,7 @@ pub fn back_again(term: &Term, short: &str, shown: &str, questions: &[String]) -
     term.hang(&format!("· {short}  "), 2, &text)
 }
 
-/// What a sheet leaves unsaid that a debrief lives on: reasons, and the sentences of the verdict. No fault.
+/// A reminder listing blank reasons and verdict fields. They are optional, but the debrief builds on them.
 pub fn unsaid(sheet: &Sheet) -> Option<String> {
     let empty = |text: &str| text.trim().is_empty();
     let reasons: Vec<&str> = sheet
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sheet_without_the_question_is_refused() {
+    fn a_missing_question_is_an_error() {
         assert!(
             with_first("[answers.busy]\nanswer = [5, 20.5]\n", &both())
                 .unwrap_err()
@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_left_unsaid_is_named() {
+    fn blank_fields_are_listed() {
         let answer = |id: &str, reason: &str| judge::worksheet::Answer {
             id: id.into(),
             answer: None,
@@ -324,7 +324,7 @@ mod tests {
     }
 
     #[test]
-    fn several_slips_fit_a_line() {
+    fn several_errors_fit_on_one_line() {
         assert_eq!(
             on_one_line("x cannot be read: \n  line 3: a\n  line 5: b"),
             "x cannot be read: line 3: a; line 5: b"

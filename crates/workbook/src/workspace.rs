@@ -1,4 +1,4 @@
-//! Where the clone is, and where the learner's records are.
+//! Paths within a clone or workbook folder.
 
 use anyhow::Result;
 use std::env;
@@ -14,8 +14,7 @@ pub struct Workspace {
 }
 
 impl Workspace {
-    /// Finds the clone: upwards from the current folder first, since one program may be shared by several clones through
-    /// a common target folder; then where this program was compiled.
+    /// Finds the workspace with [`cli_support::root::find`].
     pub fn find() -> Result<Workspace> {
         let root = cli_support::root::find()?;
         let records = match env::var_os("DSR_LEARN_DIR").filter(|v| !v.is_empty()) {
@@ -25,7 +24,7 @@ impl Workspace {
         Ok(Workspace { root, records })
     }
 
-    /// Did `dsr new` lay it out? Then it is no clone, though it works as one.
+    /// Whether this folder was created by `dsr new` rather than cloned.
     pub fn is_laid_out(&self) -> bool {
         self.root.join(".dsr").is_dir()
     }
@@ -35,15 +34,15 @@ impl Workspace {
         self.root.join("exercises").join(folder)
     }
 
-    /// The folder of an exercise's pristine copies.
+    /// The folder with an exercise's unmodified starter files.
     pub fn pristine(&self, folder: &str) -> PathBuf {
         self.exercise(folder).join(".starter")
     }
 
-    /// A path as a person types it where they are: `../worksheet.toml`.
+    /// Formats a path relative to the current directory, such as `../worksheet.toml`.
     pub fn shown(&self, path: &Path) -> String {
         let here = env::current_dir().unwrap_or_default();
-        // Outside the clone the whole path is the clearest.
+        // Outside the workspace, an absolute path is clearer.
         if !here.starts_with(&self.root) {
             path.display().to_string()
         } else {
@@ -52,7 +51,7 @@ impl Workspace {
     }
 }
 
-/// `path` as seen from the folder `here`, both absolute.
+/// `path` relative to `here`. Both must be absolute.
 fn relative(here: &Path, path: &Path) -> PathBuf {
     let common = here
         .components()
@@ -64,7 +63,7 @@ fn relative(here: &Path, path: &Path) -> PathBuf {
     up.chain(down).collect()
 }
 
-/// The clone that this is compiled in.
+/// The root of the source tree that this crate was compiled in.
 pub fn here() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
@@ -78,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_seen_from_where_one_stands() {
+    fn paths_are_relative_to_the_current_directory() {
         let path = Path::new("/c/exercises/02-x/worksheet.toml");
         assert_eq!(
             relative(Path::new("/c"), path),

@@ -1,39 +1,39 @@
 //! `dsr import`.
 
-use crate::world::{CHOOSE, Files, MINE, OPERATE, SHEET, World, did, release, with};
+use crate::fixture::{CHOOSE, Files, Fixture, LEARNER_DIR, OPERATE, SHEET, release, run, with};
 
-fn import(world: &World, from: &str) -> String {
-    let did = did(world.command(&["import", from]).current_dir(world.mine("")));
-    assert_eq!(did.code, 0, "{}", did.said);
-    did.said
+fn import(fixture: &Fixture, from: &str) -> String {
+    let run = run(fixture.command(&["import", from]).current_dir(fixture.learner_path("")));
+    assert_eq!(run.code, 0, "{}", run.output);
+    run.output
 }
 
-fn fresh() -> World {
-    let world = World::new();
-    world.succeeds(&["new", MINE, "--from", "3.zip"]);
-    world
+fn fresh() -> Fixture {
+    let fixture = Fixture::new();
+    fixture.succeeds(&["new", LEARNER_DIR, "--from", "3.zip"]);
+    fixture
 }
 
 #[test]
-fn answers_come_from_an_older_folder_and_its_starters_do_not() {
-    let ((old, mut own), new) = (World::worked_in(), fresh());
+fn answers_are_imported_but_old_starters_are_not() {
+    let ((old, mut own), new) = (Fixture::with_edits(), fresh());
     let before = old.files();
-    let said = import(&new, old.mine("").to_str().unwrap());
+    let output = import(&new, old.learner_path("").to_str().unwrap());
     own.retain(|name, _| name.starts_with("exercises/") || name.starts_with(".learn/"));
     assert_eq!(new.files(), with(release(3), &own));
     assert_eq!(old.files(), before);
     assert!(
-        said.contains("Imported 6 files") && said.contains("01/operate: limit 2."),
-        "{said}"
+        output.contains("Imported 6 files") && output.contains("01/operate: limit 2."),
+        "{output}"
     );
-    assert!(import(&new, old.mine("").to_str().unwrap()).contains("6 files were already up to date"));
+    assert!(import(&new, old.learner_path("").to_str().unwrap()).contains("6 files were already up to date"));
 }
 
 #[test]
-fn an_export_replaces_nothing_that_was_written_here() {
-    let world = fresh();
-    world.write(OPERATE, "here");
-    world.write(".learn/progress.toml", "here");
+fn importing_never_overwrites_local_work() {
+    let fixture = fresh();
+    fixture.write(OPERATE, "here");
+    fixture.write(".learn/progress.toml", "here");
     let export = [
         ("README.txt", "Release: 0.2.0\n"),
         (
@@ -45,12 +45,12 @@ fn an_export_replaces_nothing_that_was_written_here() {
         (".learn/progress.toml", "there"),
         ("exercises/99-z/src/step2_choose.rs", "there"),
     ];
-    // As it is after somebody has unpacked it and packed its folder again.
+    // Simulate an export that was unzipped and zipped again as a folder.
     let export: Files = export
         .map(|(name, text)| (format!("my-answers/{name}"), text.into()))
         .into();
-    world.zip("export.zip", &export);
-    let said = import(&world, "../export.zip");
+    fixture.zip("export.zip", &export);
+    let output = import(&fixture, "../export.zip");
     let own = [
         (CHOOSE, "there"),
         (OPERATE, "here"),
@@ -59,53 +59,56 @@ fn an_export_replaces_nothing_that_was_written_here() {
         (".learn/kept/progress.1.toml", "there"),
     ];
     assert_eq!(
-        world.files(),
+        fixture.files(),
         with(release(3), &own.map(|(n, t)| (n.into(), t.into())).into())
     );
     assert!(
-        said.contains("kept/step3_operate.1.rs") && said.contains("exercises/99-z"),
-        "{said}"
+        output.contains("kept/step3_operate.1.rs") && output.contains("exercises/99-z"),
+        "{output}"
     );
-    assert!(said.contains("price 3") && !said.contains("price 2"), "{said}");
+    assert!(output.contains("price 3") && !output.contains("price 2"), "{output}");
 }
 
 #[test]
 fn answers_of_a_newer_release_come_with_a_warning() {
-    let (new, (old, _)) = (fresh(), World::worked_in());
+    let (new, (old, _)) = (fresh(), Fixture::with_edits());
     new.write(CHOOSE, "newer");
-    let said = import(&old, new.mine("").to_str().unwrap());
+    let output = import(&old, new.learner_path("").to_str().unwrap());
     assert!(
-        said.contains("Imported answers: 01/choose") && said.contains("0.3.0, which is newer"),
-        "{said}"
+        output.contains("Imported answers: 01/choose") && output.contains("0.3.0, which is newer"),
+        "{output}"
     );
 }
 
 /// Cargo rebuilds by modification time, and these archives are dated 1980.
 #[test]
 fn new_update_and_import_give_files_the_current_time() {
-    let world = World::new();
+    let fixture = Fixture::new();
     let modified = |path: std::path::PathBuf| path.metadata().unwrap().modified().unwrap();
-    let start = modified(world.0.path().join("1.zip"));
+    let start = modified(fixture.0.path().join("1.zip"));
     let assert_current = |contents: &str| {
-        assert_eq!(world.files()[OPERATE], contents);
-        assert!(modified(world.mine(OPERATE)) >= start, "{contents}");
-        let file = std::fs::File::options().write(true).open(world.mine(OPERATE)).unwrap();
+        assert_eq!(fixture.files()[OPERATE], contents);
+        assert!(modified(fixture.learner_path(OPERATE)) >= start, "{contents}");
+        let file = std::fs::File::options()
+            .write(true)
+            .open(fixture.learner_path(OPERATE))
+            .unwrap();
         file.set_modified(start - std::time::Duration::from_secs(3600)).unwrap();
     };
-    world.succeeds(&["new", MINE, "--from", "1.zip"]);
+    fixture.succeeds(&["new", LEARNER_DIR, "--from", "1.zip"]);
     assert_current("operate 1\n");
-    world.update(2);
+    fixture.update(2);
     assert_current("operate 2\n");
-    world.zip("answers.zip", &Files::from([(OPERATE.into(), "mine".into())]));
-    import(&world, "../answers.zip");
+    fixture.zip("answers.zip", &Files::from([(OPERATE.into(), "mine".into())]));
+    import(&fixture, "../answers.zip");
     assert_current("mine");
 }
 
 #[test]
 fn a_single_worksheet_gets_the_right_command() {
-    let world = fresh();
+    let fixture = fresh();
     for file in ["worksheet.toml", "worksheet.toml.txt"] {
-        let did = did(world.command(&["import", file]).current_dir(world.mine("")));
-        assert!(did.said.contains("cargo learn worksheet"), "{}", did.said);
+        let run = run(fixture.command(&["import", file]).current_dir(fixture.learner_path("")));
+        assert!(run.output.contains("cargo learn worksheet"), "{}", run.output);
     }
 }

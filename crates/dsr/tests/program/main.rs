@@ -1,7 +1,7 @@
-//! The program from outside. Most tests give it small releases of their own; `.ci/installed` tries the real one with cargo.
+//! End-to-end tests of the `dsr` binary, using small synthetic releases.
 
+mod fixture;
 mod import;
+mod interrupted;
 mod new;
-mod stopped;
 mod update;
-mod world;

@@ -1,6 +1,6 @@
 //! `dsr new` and `dsr read`.
 
-use crate::world::{Files, MINE, World, release};
+use crate::fixture::{Files, Fixture, LEARNER_DIR, release};
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -8,36 +8,39 @@ use std::process::Stdio;
 
 #[test]
 fn a_new_folder_is_the_release() {
-    let world = World::new();
-    let said = world.succeeds(&["new", MINE, "--from", "2.zip"]);
-    assert!(said.contains("release 0.2.0") && said.contains("dsr read"), "{said}");
-    assert_eq!(world.files(), release(2));
-    let again = |place: &str| world.dsr(&["new", place, "--from", "2.zip"]).said;
-    assert!(again(MINE).contains("`dsr update`"));
-    assert!(again(&format!("{MINE}/inner")).contains("outside it"));
+    let fixture = Fixture::new();
+    let output = fixture.succeeds(&["new", LEARNER_DIR, "--from", "2.zip"]);
+    assert!(
+        output.contains("release 0.2.0") && output.contains("dsr read"),
+        "{output}"
+    );
+    assert_eq!(fixture.files(), release(2));
+    let again = |place: &str| fixture.dsr(&["new", place, "--from", "2.zip"]).output;
+    assert!(again(LEARNER_DIR).contains("`dsr update`"));
+    assert!(again(&format!("{LEARNER_DIR}/inner")).contains("outside it"));
 }
 
 #[test]
 fn only_an_empty_folder_is_filled() {
-    let world = World::new();
-    world.write("notes.md", "mine");
-    let did = world.dsr(&["new", MINE, "--from", "1.zip"]);
+    let fixture = Fixture::new();
+    fixture.write("notes.md", "mine");
+    let run = fixture.dsr(&["new", LEARNER_DIR, "--from", "1.zip"]);
     assert!(
-        did.code == 2 && did.said.contains("not an empty folder"),
+        run.code == 2 && run.output.contains("not an empty folder"),
         "{}",
-        did.said
+        run.output
     );
-    assert_eq!(world.files().len(), 1);
-    fs::remove_file(world.mine("notes.md")).unwrap();
-    world.succeeds(&["new", MINE, "--from", "1.zip"]);
+    assert_eq!(fixture.files().len(), 1);
+    fs::remove_file(fixture.learner_path("notes.md")).unwrap();
+    fixture.succeeds(&["new", LEARNER_DIR, "--from", "1.zip"]);
 }
 
 #[test]
-fn what_is_no_release_is_refused_by_name_and_leaves_no_folder() {
-    let world = World::new();
-    fs::write(world.0.path().join("text.zip"), "some words").unwrap();
-    fs::write(world.0.path().join("cut.xz"), b"\xfd7zXZ\0\0").unwrap();
-    world.zip("answers.zip", &Files::from([("README.txt".into(), String::new())]));
+fn an_invalid_release_is_rejected_without_creating_a_folder() {
+    let fixture = Fixture::new();
+    fs::write(fixture.0.path().join("text.zip"), "some words").unwrap();
+    fs::write(fixture.0.path().join("cut.xz"), b"\xfd7zXZ\0\0").unwrap();
+    fixture.zip("answers.zip", &Files::from([("README.txt".into(), String::new())]));
     let causes = [
         ("text.zip", "not a zip file"),
         ("cut.xz", "truncated or corrupted"),
@@ -45,25 +48,25 @@ fn what_is_no_release_is_refused_by_name_and_leaves_no_folder() {
         (".", "not a regular file"),
     ];
     for (file, cause) in causes {
-        let did = world.dsr(&["new", MINE, "--from", file]);
+        let run = fixture.dsr(&["new", LEARNER_DIR, "--from", file]);
         assert!(
-            did.code == 2 && did.said.contains(file) && did.said.contains(cause),
+            run.code == 2 && run.output.contains(file) && run.output.contains(cause),
             "{}",
-            did.said
+            run.output
         );
-        assert!(!world.mine("").exists());
+        assert!(!fixture.learner_path("").exists());
     }
 }
 
 #[test]
 fn the_book_is_served_from_wherever_the_folder_has_moved() {
-    let world = World::new();
-    assert!(world.dsr(&["read"]).said.contains("`dsr new my-workbook`"));
-    world.succeeds(&["new", "first", "--from", "1.zip"]);
-    fs::rename(world.0.path().join("first"), world.0.path().join(MINE)).unwrap();
-    let mut read = world.command(&["read", "--port", "0"]);
+    let fixture = Fixture::new();
+    assert!(fixture.dsr(&["read"]).output.contains("`dsr new my-workbook`"));
+    fixture.succeeds(&["new", "first", "--from", "1.zip"]);
+    fs::rename(fixture.0.path().join("first"), fixture.0.path().join(LEARNER_DIR)).unwrap();
+    let mut read = fixture.command(&["read", "--port", "0"]);
     let mut server = read
-        .current_dir(world.mine("exercises"))
+        .current_dir(fixture.learner_path("exercises"))
         .stdout(Stdio::piped())
         .spawn()
         .unwrap();
@@ -81,9 +84,9 @@ fn the_book_is_served_from_wherever_the_folder_has_moved() {
     server.kill().unwrap();
     server.wait().unwrap();
     assert!(page.unwrap().ends_with("<h1>book 1</h1>"));
-    // By these two `cargo learn` finds it.
+    // `cargo learn` uses both of these to find the server.
     assert!(state.unwrap().contains("\"book\":"));
-    assert_eq!(world.files()["target/book.address"], address);
+    assert_eq!(fixture.files()["target/book.address"], address);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! All that a sheet says, written into a text that has a place for it.
+//! Writes a worksheet's values into existing TOML, handling questions that changed between releases.
 
 use super::edit;
 use crate::progress::DesignRecord;
@@ -7,11 +7,11 @@ use judge::worksheet::{Answer, FreeText, Interval, Item, Question, Sheet, asked,
 use std::slice::from_ref;
 use toml_edit::{DocumentMut, TableLike, Value};
 
-/// The first commits of a design, in the order of its questions, each under the one that was asked: those of the sheet, and for the
-/// rest those remembered.
-pub fn first_commits(entry: &Entry, sheet: Option<&Sheet>, remembered: &DesignRecord) -> Vec<(String, Interval)> {
+/// A design's first commits in question order, keyed by the version of the question that was asked. The worksheet takes
+/// precedence over the progress file.
+pub fn first_commits(entry: &Entry, sheet: Option<&Sheet>, recorded: &DesignRecord) -> Vec<(String, Interval)> {
     let in_sheet = |id: &str| sheet?.answer(id)?.first;
-    let first = |id: &str| in_sheet(id).or_else(|| remembered.first_of(id));
+    let first = |id: &str| in_sheet(id).or_else(|| recorded.first_of(id));
     let questions = asked(&entry.manifest.questions, |id| first(id).is_some());
     questions
         .into_iter()
@@ -19,8 +19,9 @@ pub fn first_commits(entry: &Entry, sheet: Option<&Sheet>, remembered: &DesignRe
         .collect()
 }
 
-/// Puts first commits into a sheet. One that was made to another question than the sheet asks brings its question along, with what
-/// `before` says to it; what the sheet said in its place is given back.
+/// Applies first commits to a worksheet and returns any answers they displace.
+///
+/// A commit to another version of a question swaps that version in, with its answer from `before`.
 pub fn commit_as(
     sheet: &mut Sheet,
     entry: &Entry,
@@ -42,8 +43,8 @@ pub fn commit_as(
     replaced
 }
 
-/// The text with the sheet's questions, where it asks what took their place, or what they took the place of.
-fn asking(text: &str, sheet: &Sheet, questions: &[Item]) -> String {
+/// Rewrites table headers and their comments to match the question versions that `sheet` uses.
+fn with_questions(text: &str, sheet: &Sheet, questions: &[Item]) -> String {
     let mut lines: Vec<String> = text.split('\n').map(String::from).collect();
     for (q, wanted) in questions.iter().zip(sheet.asked(questions)) {
         for other in ever(from_ref(q)).filter(|o| o.id != wanted.id) {
@@ -61,15 +62,15 @@ fn asking(text: &str, sheet: &Sheet, questions: &[Item]) -> String {
             let first = (from..at).find(|n| lines[*n].starts_with(&axis));
             let last = (from..at).rfind(|n| lines[*n].trim_end().ends_with(&unit));
             if let Some((first, last)) = first.zip(last).filter(|(first, last)| first <= last) {
-                lines.splice(first..=last, explained(wanted));
+                lines.splice(first..=last, question_comment(wanted));
             }
         }
     }
     lines.join("\n")
 }
 
-/// A question as it stands above its answer: a comment, in lines that fit an editor.
-fn explained(q: &Question) -> Vec<String> {
+/// Formats a question as a wrapped TOML comment.
+fn question_comment(q: &Question) -> Vec<String> {
     let mut lines = vec!["#".to_owned()];
     for word in format!("{}: {} ({})", q.axis.words(), q.text, q.unit).split(' ') {
         if lines
@@ -83,9 +84,10 @@ fn explained(q: &Question) -> Vec<String> {
     lines
 }
 
-/// The text with all that `sheet` says; comments and order stay. `None` when the text has no place for it.
+/// Writes all of `sheet` into `text`, preserving comments and order. `None` if a needed key is missing or a value is
+/// invalid.
 pub fn with_values(text: &str, sheet: &Sheet, entry: &Entry) -> Option<String> {
-    let mut document: DocumentMut = asking(text, sheet, &entry.manifest.questions).parse().ok()?;
+    let mut document: DocumentMut = with_questions(text, sheet, &entry.manifest.questions).parse().ok()?;
     for a in &sheet.answers {
         let row = document.get_mut("answers")?.get_mut(&a.id)?.as_table_like_mut()?;
         update(row, "answer", edit::interval(a.answer));
@@ -105,7 +107,7 @@ pub fn with_values(text: &str, sheet: &Sheet, entry: &Entry) -> Option<String> {
         update(verdict, key, words);
     }
     let out = edit::render(&document, text);
-    // The proof that it says that and nothing else: read it again.
+    // Parse the result to verify that no value was lost or altered.
     let same = Sheet::read(&out, &entry.folder, &entry.manifest.questions).is_ok_and(|read| read == *sheet);
     same.then_some(out)
 }
@@ -152,7 +154,7 @@ mod tests {
             "{out}"
         );
         assert_eq!(out.matches("# what is it?").count(), questions.len());
-        // Values that no place is left for are not lost silently.
+        // A missing key must not silently drop its value.
         assert_eq!(with_values(&text.replace("swap = \"\"\n", ""), &sheet, entry), None);
         assert_eq!(with_values("[answers]\n[verdict]\n", &sheet, entry), None);
         sheet.answers[0].answer = Some(Interval { low: f64::NAN, high: 1.0 });
@@ -170,8 +172,8 @@ mod tests {
         );
         let sheet = Sheet::read(&text, &entry.folder, &entry.manifest.questions).unwrap();
         let first = BTreeMap::from([(ids[0].to_owned(), [3.0, 4.0]), (ids[1].to_owned(), [5.0, 6.0])]);
-        let remembered = DesignRecord { first, ..DesignRecord::default() };
-        let both = first_commits(entry, Some(&sheet), &remembered);
+        let recorded = DesignRecord { first, ..DesignRecord::default() };
+        let both = first_commits(entry, Some(&sheet), &recorded);
         assert_eq!(
             both,
             [
@@ -179,6 +181,6 @@ mod tests {
                 (ids[1].to_owned(), Interval { low: 5.0, high: 6.0 })
             ]
         );
-        assert_eq!(first_commits(entry, None, &remembered).len(), 2);
+        assert_eq!(first_commits(entry, None, &recorded).len(), 2);
     }
 }

@@ -1,4 +1,4 @@
-//! Files by name, as a zip holds them: a release, a bundle, or what `cargo learn export` packed.
+//! Reads releases, bundles and exports into memory, with size limits and path validation.
 
 use anyhow::{Context, Result, bail, ensure};
 use dsr::zip::Compression;
@@ -9,37 +9,37 @@ use std::io::Read;
 use std::path::Path;
 use walkdir::WalkDir;
 
-/// What each file holds, by its path below a folder, with `/` between the parts.
+/// File contents by relative path, with `/` as the separator.
 pub(crate) type Files = BTreeMap<String, Vec<u8>>;
 
-/// The most that is read or unpacked, in bytes. A bundle unpacks to a fifth of it.
+/// Maximum bytes to read or unpack, about five times the size of a bundle.
 const LIMIT: usize = 500_000_000;
 const TOO_LARGE: &str = "the contents exceed the 500 MB limit";
-/// How a file begins that is compressed with xz.
+/// The xz magic number.
 const XZ: &[u8] = b"\xfd7zXZ\0";
 
-/// The files of a zip on the disk.
+/// Reads and unpacks an archive.
 pub(crate) fn open(path: &Path) -> Result<Files> {
     let read = || {
-        // A pipe would wait for a writer.
+        // Opening a FIFO would block.
         let found = fs::metadata(path)?;
         ensure!(found.is_file(), "it is not a regular file");
         ensure!(found.len() <= LIMIT as u64, TOO_LARGE);
-        unpack(&all_of(File::open(path)?)?)
+        unpack(&read_limited(File::open(path)?)?)
     };
     read().with_context(|| format!("cannot read {}", path.display()))
 }
 
-/// The files of a zip, which may be compressed with xz as a whole. One folder around them all is left out of their names.
+/// Unpacks a zip or an xz-compressed zip, stripping a common top-level folder.
 pub(crate) fn unpack(bytes: &[u8]) -> Result<Files> {
     if bytes.starts_with(XZ) {
-        let zip = all_of(lzma_rust2::XzReader::new(bytes, false));
+        let zip = read_limited(lzma_rust2::XzReader::new(bytes, false));
         return unzip(&zip.context("it is truncated or corrupted; download it again")?);
     }
     unzip(bytes)
 }
 
-fn all_of(from: impl Read) -> Result<Vec<u8>> {
+fn read_limited(from: impl Read) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     from.take(LIMIT as u64 + 1).read_to_end(&mut bytes)?;
     ensure!(bytes.len() <= LIMIT, TOO_LARGE);
@@ -50,56 +50,59 @@ fn unzip(bytes: &[u8]) -> Result<Files> {
     let zip = ZipArchive::from_slice(bytes)
         .ok()
         .context("it is not a zip file, or it is truncated")?;
-    let (mut files, mut room) = (Files::new(), LIMIT);
+    let (mut files, mut remaining) = (Files::new(), LIMIT);
     for entry in zip.entries() {
         let entry = entry?;
         let name = String::from_utf8_lossy(entry.file_path().as_ref()).replace('\\', "/");
         let name = name.trim_start_matches("./");
-        // The second is what the Finder adds.
+        // Skip directories and macOS Finder metadata.
         if name.is_empty() || name.ends_with('/') || name.starts_with("__MACOSX/") {
             continue;
         }
-        ensure!(stays_inside(name), "the entry {name:?} is not a safe relative path");
+        ensure!(is_safe_path(name), "the entry {name:?} is not a safe relative path");
         let size = usize::try_from(entry.uncompressed_size_hint())?;
-        room = room.checked_sub(size).context(TOO_LARGE)?;
+        remaining = remaining.checked_sub(size).context(TOO_LARGE)?;
         let data = zip.get_entry(entry.wayfinder())?.data();
-        let held = match entry.compression_method() {
+        let contents = match entry.compression_method() {
             CompressionMethod::STORE => Some(data.to_vec()),
             CompressionMethod::DEFLATE => miniz_oxide::inflate::decompress_to_vec_with_limit(data, size + 1).ok(),
             other => {
                 bail!("the entry {name} uses unsupported compression ({other}); recreate the archive as a standard zip")
             }
         };
-        let whole = held.filter(|held| held.len() == size && rawzip::crc32(held) == entry.crc32());
+        let verified = contents.filter(|contents| contents.len() == size && rawzip::crc32(contents) == entry.crc32());
         files.insert(
             name.into(),
-            whole.with_context(|| format!("the entry {name} is corrupted"))?,
+            verified.with_context(|| format!("the entry {name} is corrupted"))?,
         );
     }
     Ok(without_common_folder(files))
 }
 
-/// Does this name a file below a folder, on every system?
-pub(crate) fn stays_inside(name: &str) -> bool {
+/// Whether `name` is a relative path that cannot escape its folder on any platform.
+pub(crate) fn is_safe_path(name: &str) -> bool {
     let odd = |c: char| c.is_control() || c == ':' || c == '\\';
     !name.contains(odd) && name.split('/').all(|part| !["", ".", ".."].contains(&part))
 }
 
 fn without_common_folder(files: Files) -> Files {
     let first = files.keys().next().and_then(|name| name.split_inclusive('/').next());
-    let around = first.filter(|f| f.ends_with('/') && *f != "exercises/" && files.keys().all(|n| n.starts_with(f)));
-    let length = around.map_or(0, str::len);
-    files.into_iter().map(|(n, held)| (n[length..].into(), held)).collect()
+    let prefix = first.filter(|f| f.ends_with('/') && *f != "exercises/" && files.keys().all(|n| n.starts_with(f)));
+    let length = prefix.map_or(0, str::len);
+    files
+        .into_iter()
+        .map(|(n, contents)| (n[length..].into(), contents))
+        .collect()
 }
 
-/// A zip of these files in one folder. The same files give the same bytes.
+/// Creates a reproducible zip with all files under `folder`.
 pub(crate) fn zip(folder: &str, files: &Files) -> Result<Vec<u8>> {
     let entries = files.iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes));
     dsr::zip::write(entries, Compression::Deflated, None)
 }
 
-/// The names of the files below a folder, as seen from `root`. Links to folders are not followed: they could lead in a circle.
-pub(crate) fn names_below(root: &Path, folder: &str) -> Result<Vec<String>> {
+/// Lists a folder recursively, relative to `root`, without following symbolic links to folders.
+pub(crate) fn list_files(root: &Path, folder: &str) -> Result<Vec<String>> {
     let path = root.join(folder);
     let mut names = Vec::new();
     if !path.is_dir() {
@@ -116,15 +119,15 @@ pub(crate) fn names_below(root: &Path, folder: &str) -> Result<Vec<String>> {
     Ok(names)
 }
 
-/// The files of these names below a folder.
+/// Reads the named files, relative to `root`.
 pub(crate) fn read(root: &Path, names: Vec<String>) -> Result<Files> {
-    let (mut files, mut room) = (Files::new(), LIMIT);
+    let (mut files, mut remaining) = (Files::new(), LIMIT);
     for name in names {
         let path = root.join(&name);
         let mut one = || {
-            let held = all_of(File::open(&path)?)?;
-            room = room.checked_sub(held.len()).context(TOO_LARGE)?;
-            anyhow::Ok(held)
+            let contents = read_limited(File::open(&path)?)?;
+            remaining = remaining.checked_sub(contents.len()).context(TOO_LARGE)?;
+            anyhow::Ok(contents)
         };
         files.insert(name, one().with_context(|| format!("cannot read {}", path.display()))?);
     }
@@ -136,29 +139,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_packed_is_unpacked_without_its_folder() {
+    fn unpacking_strips_the_top_level_folder() {
         let files = Files::from([("a b/größe.rs".into(), b"one".to_vec()), ("empty".into(), Vec::new())]);
         assert_eq!(unpack(&zip("day", &files).unwrap()).unwrap(), files);
     }
 
     #[test]
-    fn a_zip_that_is_cut_off_or_changed_is_refused() {
+    fn a_truncated_or_corrupted_zip_is_rejected() {
         let files = Files::from([("a.rs".into(), b"some text, some text".to_vec())]);
         let mut bytes = zip("day", &files).unwrap();
-        let said = |bytes: &[u8]| unpack(bytes).unwrap_err().to_string();
-        assert!(said(&bytes[..bytes.len() / 2]).contains("truncated"));
+        let message = |bytes: &[u8]| unpack(bytes).unwrap_err().to_string();
+        assert!(message(&bytes[..bytes.len() / 2]).contains("truncated"));
         let archive = ZipArchive::from_slice(&bytes).unwrap();
         let entry = archive.entries().next().unwrap().unwrap();
         let (data, _) = archive.get_entry(entry.wayfinder()).unwrap().compressed_data_range();
         bytes[data as usize + 3] ^= 0xff;
-        assert_eq!(said(&bytes), "the entry day/a.rs is corrupted");
+        assert_eq!(message(&bytes), "the entry day/a.rs is corrupted");
     }
 
     #[test]
-    fn no_name_leads_out_of_a_folder() {
-        assert!(stays_inside(".cargo/config.toml") && stays_inside("a b/..c"));
+    fn unsafe_paths_are_rejected() {
+        assert!(is_safe_path(".cargo/config.toml") && is_safe_path("a b/..c"));
         for name in ["../a", "a/../../b", "/a", "C:/a", "a\\b", "a//b", "a\nb", ""] {
-            assert!(!stays_inside(name), "{name:?}");
+            assert!(!is_safe_path(name), "{name:?}");
         }
     }
 }

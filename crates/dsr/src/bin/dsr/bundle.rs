@@ -1,15 +1,15 @@
-//! `dsr bundle`: a new folder with the sources of its libraries in it, as one zip. It is a release like any other, only larger.
+//! `dsr bundle`: zips a release with vendored dependencies for offline use. A bundle is itself a valid release.
 
 use crate::archive;
 use crate::change;
 use crate::folder::{self, Folder};
-use crate::release::{LIST, Release};
+use crate::release::{INDEX, Release};
 use anyhow::{Context, Result, bail, ensure};
 use std::path::Path;
 use std::process::{self, Command, Stdio};
 use std::{env, fs};
 
-/// The folder that it unpacks to.
+/// The bundle's top-level folder.
 const NAME: &str = "distributed-systems-reasoning";
 
 const OFFLINE: &str = r#"
@@ -31,17 +31,17 @@ pub(crate) fn bundle(mut release: Release, zip: &Path) -> Result<String> {
     }
     if !release.files.keys().any(|name| name.starts_with("vendor/")) {
         let scratch = Folder(env::temp_dir().join(format!("dsr-bundle-{}", process::id())));
-        fs::create_dir(&scratch.0).map_err(|e| folder::not_written(&scratch.0, &e))?;
+        fs::create_dir(&scratch.0).map_err(|e| folder::write_error(&scratch.0, &e))?;
         let libraries = vendor(&scratch, &release);
         let _ = fs::remove_dir_all(&scratch.0);
         release.files.extend(libraries?);
         let config = release.files.entry(".cargo/config.toml".into()).or_default();
         config.extend(OFFLINE.bytes());
     }
-    let list = release.list().text();
-    release.files.insert(LIST.into(), list.into());
+    let index = release.index().text();
+    release.files.insert(INDEX.into(), index.into());
     let bytes = archive::zip(NAME, &release.files)?;
-    folder::write_whole(&std::path::absolute(zip)?, &bytes)?;
+    folder::write_atomically(&std::path::absolute(zip)?, &bytes)?;
     Ok(format!(
         "Wrote {} (release {}, {} MB).\nUnpack it on any machine with Rust installed. `cargo book` and `cargo learn` will work offline.\n",
         zip.display(),
@@ -50,12 +50,12 @@ pub(crate) fn bundle(mut release: Release, zip: &Path) -> Result<String> {
     ))
 }
 
-/// The sources of the libraries that a release's lock file names.
+/// Runs `cargo vendor` for a release and returns the vendored files.
 fn vendor(scratch: &Folder, release: &Release) -> Result<archive::Files> {
-    change::bring(scratch, release)?;
+    change::install(scratch, release)?;
     eprintln!("Collecting dependencies. Cargo will download any that are not cached.");
     let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    // A mirror that cargo is set up for is used, too.
+    // Respect any configured registry mirror.
     cargo.args([
         "vendor",
         "--quiet",
@@ -69,5 +69,5 @@ fn vendor(scratch: &Folder, release: &Release) -> Result<archive::Files> {
         done.success(),
         "cargo could not collect the dependencies; see its output above. Creating a bundle requires network access"
     );
-    archive::read(&scratch.0, archive::names_below(&scratch.0, "vendor")?)
+    archive::read(&scratch.0, archive::list_files(&scratch.0, "vendor")?)
 }

@@ -1,11 +1,11 @@
-//! Takes a folder from one release to the next, wholly or not at all. Laying out a new folder is the same, from no release.
+//! Installs a release as a crash-safe transaction: stage, commit, then roll forward.
 //!
-//! First all that is new is written to [`NEXT`], where nobody looks. Whatever can go wrong goes wrong then, and the folder is as it
-//! was. The release's list comes last, and with it the change is decided. What follows only renames, and any `dsr` goes on with it
-//! where another one was stopped. See `docs/decisions/0021-a-folder-is-a-release.md`.
+//! New files are first staged in [`STAGING`], so a failure leaves the folder unchanged. Writing the release's index there
+//! is the commit point. Only renames follow, and any later `dsr` can finish them. Creating a folder is an update from
+//! an empty release. See `docs/decisions/0021-a-folder-is-a-release.md`.
 
-use crate::folder::{self, Folder, not_written};
-use crate::release::{self, LIST, List, MANIFEST, Release};
+use crate::folder::{self, Folder, write_error};
+use crate::release::{self, INDEX, Index, MANIFEST, Release};
 use anyhow::{Context, Result};
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -13,133 +13,134 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-/// Holds the new files below `files/`, and beside them the following.
-const NEXT: &str = ".dsr/next";
-/// The new release's list.
-const DECIDED: &str = ".dsr/next/release";
+/// The staging folder. New files go in its `files/` subfolder.
+const STAGING: &str = ".dsr/next";
+/// The new release's index. Once it exists, the update is committed.
+const COMMITTED: &str = ".dsr/next/release";
 /// Stands in for the manifest while files are renamed.
 const GUARD: &str = ".dsr/next/guard";
-/// Keeps room on the disk for new folders.
-const ROOM: &str = ".dsr/next/room";
-/// What that file is called while it tries whether a folder takes files.
+/// Reserves disk space for the directories created after the commit.
+const RESERVE: &str = ".dsr/next/room";
+/// The name used to probe whether a folder is writable.
 pub(crate) const PROBE: &str = ".dsr-room.tmp";
 
-/// No TOML, so cargo shows this line and compiles nothing of a folder that is between two releases.
+/// Deliberately invalid TOML, so cargo prints this line instead of compiling a half-updated folder.
 const GUARD_TEXT: &str = "An update was interrupted. Nothing is lost: run `dsr update` to finish it.\n";
 
-/// What becomes of one file.
+/// What an update does with one file.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Fate {
-    Stays,
-    /// It is missing, or as the old release had it: the new release's takes its place, or none.
-    Follows,
-    /// It is no answer, and both the learner and the release have changed it: theirs is put aside first.
-    Yields,
+enum Action {
+    Keep,
+    /// The file is missing or unmodified: install the new version, or delete it if there is none.
+    Replace,
+    /// Both the learner and the release changed a file that is not an answer: back it up first.
+    BackUpAndReplace,
 }
 
-/// The lists of two releases.
+/// The indexes of the old and new releases.
 pub(crate) struct Change {
-    pub(crate) old: List,
-    pub(crate) new: List,
+    pub(crate) old: Index,
+    pub(crate) new: Index,
 }
 
 impl Change {
-    /// The files that either release has.
+    /// The files in either release.
     pub(crate) fn names(&self) -> BTreeSet<&str> {
-        let all = self.old.marks.keys().chain(self.new.marks.keys());
+        let all = self.old.hashes.keys().chain(self.new.hashes.keys());
         all.map(String::as_str).collect()
     }
 
-    /// Does the release change this file?
+    /// Whether the file differs between the releases.
     pub(crate) fn touches(&self, name: &str) -> bool {
-        self.old.marks.get(name) != self.new.marks.get(name)
+        self.old.hashes.get(name) != self.new.hashes.get(name)
     }
 
-    /// Where the learner's versions of files that are no answers are put aside.
-    pub(crate) fn aside(&self) -> String {
+    /// The folder for backups of conflicting files.
+    pub(crate) fn backup_path(&self) -> String {
         format!("kept/before-{}", self.new.version)
     }
 
-    /// Asked of the file as it is now, and so again before each rename: it may have been edited since the change was decided.
-    fn fate(&self, folder: &Folder, name: &str) -> Result<Fate> {
-        let now = folder.mark(name)?;
+    /// Does a three-way comparison. Repeated before each rename, because the file may be edited after the commit.
+    fn action(&self, folder: &Folder, name: &str) -> Result<Action> {
+        let now = folder.content_hash(name)?;
         let now = now.as_ref();
-        let guarded = name == MANIFEST && now == Some(&release::mark(GUARD_TEXT.as_bytes()));
-        Ok(if now == self.new.marks.get(name) {
-            Fate::Stays
-        } else if now.is_none() || now == self.old.marks.get(name) || guarded {
-            Fate::Follows
+        let guarded = name == MANIFEST && now == Some(&release::content_hash(GUARD_TEXT.as_bytes()));
+        Ok(if now == self.new.hashes.get(name) {
+            Action::Keep
+        } else if now.is_none() || now == self.old.hashes.get(name) || guarded {
+            Action::Replace
         } else if release::as_answer(name).is_some() || !self.touches(name) {
-            Fate::Stays
+            Action::Keep
         } else {
-            Fate::Yields
+            Action::BackUpAndReplace
         })
     }
 }
 
-/// Brings a release into a folder whose lock is held, and in which no change is [unfinished](finish). Also tells how many files followed.
-pub(crate) fn bring(folder: &Folder, release: &Release) -> Result<(Change, usize)> {
-    let change = Change { old: folder.list()?, new: release.list() };
-    let prepared = prepare(folder, release, &change).inspect_err(|_| drop(fs::remove_dir_all(folder.path(NEXT))));
+/// Installs a release and counts the files changed. The caller must hold the lock and have called [`finish`].
+pub(crate) fn install(folder: &Folder, release: &Release) -> Result<(Change, usize)> {
+    let change = Change { old: folder.index()?, new: release.index() };
+    let prepared = prepare(folder, release, &change).inspect_err(|_| drop(fs::remove_dir_all(folder.path(STAGING))));
     let files = prepared.map_err(|e| anyhow::anyhow!("{e:#}. Nothing was changed"))?;
     complete(folder, &change)?;
     Ok((change, files))
 }
 
-/// Was a change decided, and not brought to its end?
+/// Whether an update was committed but not completed.
 pub(crate) fn is_unfinished(folder: &Folder) -> bool {
-    folder.path(DECIDED).is_file()
+    folder.path(COMMITTED).is_file()
 }
 
-/// Brings such a change to its end, in a folder whose lock is held.
+/// Completes an interrupted update, if there is one. The caller must hold the lock.
 pub(crate) fn finish(folder: &Folder) -> Result<Option<Change>> {
-    let Some(list) = folder.read(DECIDED)? else {
-        // What was not decided is of no use.
-        let _ = fs::remove_dir_all(folder.path(NEXT));
+    let Some(index) = folder.read(COMMITTED)? else {
+        // Discard uncommitted files.
+        let _ = fs::remove_dir_all(folder.path(STAGING));
         return Ok(None);
     };
-    let new = List::parse(&String::from_utf8_lossy(&list)).with_context(|| format!("cannot use {DECIDED}"))?;
-    let change = Change { old: folder.list()?, new };
+    let new = Index::parse(&String::from_utf8_lossy(&index)).with_context(|| format!("cannot use {COMMITTED}"))?;
+    let change = Change { old: folder.index()?, new };
     complete(folder, &change)?;
     Ok(Some(change))
 }
 
-fn waiting(folder: &Folder, name: &str) -> PathBuf {
-    folder.path(NEXT).join("files").join(name)
+fn staged(folder: &Folder, name: &str) -> PathBuf {
+    folder.path(STAGING).join("files").join(name)
 }
 
 fn prepare(folder: &Folder, release: &Release, change: &Change) -> Result<usize> {
-    // A new folder has nothing that a power cut could take.
-    let lasting = !change.old.marks.is_empty();
-    let write = |path: &Path, held: &[u8]| folder::write(path, held, lasting).map_err(|e| not_written(&folder.0, &e));
-    write(&folder.path(ROOM), &vec![1; 1 << 20])?;
+    // A new folder has no work to lose, so skip fsync.
+    let durable = !change.old.hashes.is_empty();
+    let write =
+        |path: &Path, contents: &[u8]| folder::write(path, contents, durable).map_err(|e| write_error(&folder.0, &e));
+    write(&folder.path(RESERVE), &vec![1; 1 << 20])?;
     write(&folder.path(GUARD), GUARD_TEXT.as_bytes())?;
-    let (mut places, mut files) = (BTreeSet::new(), 0);
+    let (mut directories, mut files) = (BTreeSet::new(), 0);
     for name in change.names() {
-        let fate = change.fate(folder, name)?;
-        if fate == Fate::Stays {
+        let action = change.action(folder, name)?;
+        if action == Action::Keep {
             continue;
         }
         files += 1;
-        if let Some(held) = release.files.get(name) {
-            write(&waiting(folder, name), held)?;
+        if let Some(contents) = release.files.get(name) {
+            write(&staged(folder, name), contents)?;
         }
-        let aside = (fate == Fate::Yields).then(|| format!("{}/{name}", change.aside()));
-        for name in aside.as_deref().into_iter().chain([name]) {
+        let backup_path = (action == Action::BackUpAndReplace).then(|| format!("{}/{name}", change.backup_path()));
+        for name in backup_path.as_deref().into_iter().chain([name]) {
             let path = folder.path(name);
-            places.extend(path.ancestors().skip(1).find(|f| f.exists()).map(Path::to_owned));
+            directories.extend(path.ancestors().skip(1).find(|f| f.exists()).map(Path::to_owned));
         }
     }
-    // Each folder is asked what will be asked of it: to take a file from here.
-    for place in places {
-        let (room, there) = (folder.path(ROOM), place.join(PROBE));
-        let tried = fs::rename(&room, &there).and_then(|()| fs::rename(&there, &room));
-        tried.map_err(|e| not_written(&place, &e))?;
+    // Before committing, check that a rename into each destination works.
+    for directory in directories {
+        let (reserve, there) = (folder.path(RESERVE), directory.join(PROBE));
+        let tried = fs::rename(&reserve, &there).and_then(|()| fs::rename(&there, &reserve));
+        tried.map_err(|e| write_error(&directory, &e))?;
     }
-    if lasting {
-        flush_folders(&folder.path(NEXT));
+    if durable {
+        sync_tree(&folder.path(STAGING));
     }
-    folder::write_whole(&folder.path(DECIDED), change.new.text().as_bytes())?;
+    folder::write_atomically(&folder.path(COMMITTED), change.new.text().as_bytes())?;
     Ok(files)
 }
 
@@ -148,64 +149,66 @@ fn complete(folder: &Folder, change: &Change) -> Result<()> {
 }
 
 fn rename_all(folder: &Folder, change: &Change) -> Result<()> {
-    let _ = fs::remove_file(folder.path(ROOM));
-    let (manifest, guard) = (waiting(folder, MANIFEST), folder.path(GUARD));
+    let _ = fs::remove_file(folder.path(RESERVE));
+    let (manifest, guard) = (staged(folder, MANIFEST), folder.path(GUARD));
     if change.old != change.new && guard.is_file() {
-        // One that stays waits with the new files.
-        if change.fate(folder, MANIFEST)? == Fate::Stays {
-            rename(&folder.path(MANIFEST), &manifest).map_err(|e| not_written(&folder.0, &e))?;
+        // Stage the existing manifest while the guard replaces it.
+        if change.action(folder, MANIFEST)? == Action::Keep {
+            rename(&folder.path(MANIFEST), &manifest).map_err(|e| write_error(&folder.0, &e))?;
         }
-        put(folder, change, MANIFEST, &guard)?;
+        apply(folder, change, MANIFEST, &guard)?;
     }
     for name in change.names().into_iter().filter(|name| *name != MANIFEST) {
-        put(folder, change, name, &waiting(folder, name))?;
+        apply(folder, change, name, &staged(folder, name))?;
     }
-    put(folder, change, MANIFEST, &manifest)?;
-    // Somebody has mended the guard by hand, and the learner's own manifest still waits.
-    if fs::read(&manifest).is_ok_and(|held| change.new.marks.get(MANIFEST) != Some(&release::mark(&held))) {
-        put_aside(folder, change, MANIFEST, &manifest)?;
+    apply(folder, change, MANIFEST, &manifest)?;
+    // The guard was replaced by hand while the learner's manifest was still staged.
+    if fs::read(&manifest)
+        .is_ok_and(|contents| change.new.hashes.get(MANIFEST) != Some(&release::content_hash(&contents)))
+    {
+        back_up(folder, change, MANIFEST, &manifest)?;
     }
-    fs::rename(folder.path(DECIDED), folder.path(LIST)).map_err(|e| not_written(&folder.path(LIST), &e))?;
-    let _ = fs::remove_dir_all(folder.path(NEXT));
+    fs::rename(folder.path(COMMITTED), folder.path(INDEX)).map_err(|e| write_error(&folder.path(INDEX), &e))?;
+    let _ = fs::remove_dir_all(folder.path(STAGING));
     Ok(())
 }
 
-/// Does with one file what is its fate; `new` is what waits for its place.
-fn put(folder: &Folder, change: &Change, name: &str, new: &Path) -> Result<()> {
-    let (path, goes) = (folder.path(name), !change.new.marks.contains_key(name));
-    if !goes && !new.is_file() {
+/// Applies the action for one file. `new` is its staged replacement.
+fn apply(folder: &Folder, change: &Change, name: &str, new: &Path) -> Result<()> {
+    let (path, removed) = (folder.path(name), !change.new.hashes.contains_key(name));
+    if !removed && !new.is_file() {
         return Ok(());
     }
-    let fate = change.fate(folder, name)?;
-    if fate == Fate::Yields {
-        put_aside(folder, change, name, &path)?;
+    let action = change.action(folder, name)?;
+    if action == Action::BackUpAndReplace {
+        back_up(folder, change, name, &path)?;
     }
-    if goes {
-        if fate == Fate::Follows {
-            fs::remove_file(&path).map_err(|e| not_written(&path, &e))?;
+    if removed {
+        if action == Action::Replace {
+            fs::remove_file(&path).map_err(|e| write_error(&path, &e))?;
         }
-        // Only empty ones go.
+        // This removes only empty directories.
         let above = path.ancestors().skip(1).take_while(|f| *f != folder.0);
         above.for_each(|f| drop(fs::remove_dir(f)));
-    } else if fate != Fate::Stays {
-        // Cargo goes by the time of a file, and may have compiled since this one was written.
+    } else if action != Action::Keep {
+        // Cargo compares modification times, and may have run since this file was staged.
         let _ = File::options()
             .write(true)
             .open(new)
             .and_then(|f| f.set_modified(SystemTime::now()));
-        rename(new, &path).map_err(|e| not_written(&path, &e))?;
+        rename(new, &path).map_err(|e| write_error(&path, &e))?;
     }
     Ok(())
 }
 
-/// Moves the learner's version of a file, which lies at `path`, to where it is kept.
-fn put_aside(folder: &Folder, change: &Change, name: &str, path: &Path) -> Result<()> {
-    let mut aside = format!("{}/{name}", change.aside());
-    if folder.path(&aside).exists() {
-        let (above, file) = aside.rsplit_once('/').unwrap_or_default();
-        aside = folder.numbered(above, file, &fs::read(path)?)?;
+/// Moves the learner's version at `path` into the backup folder.
+fn back_up(folder: &Folder, change: &Change, name: &str, path: &Path) -> Result<()> {
+    let mut backup_path = format!("{}/{name}", change.backup_path());
+    if folder.path(&backup_path).exists() {
+        let (above, file) = backup_path.rsplit_once('/').unwrap_or_default();
+        backup_path = folder.numbered(above, file, &fs::read(path)?)?;
     }
-    rename(path, &folder.path(&aside)).map_err(|e| not_written(&folder.path(&aside), &e))
+    rename(path, &folder.path(&backup_path)).map_err(|e| write_error(&folder.path(&backup_path), &e))
 }
 
 fn rename(from: &Path, to: &Path) -> io::Result<()> {
@@ -213,8 +216,8 @@ fn rename(from: &Path, to: &Path) -> io::Result<()> {
     fs::rename(from, to)
 }
 
-/// Makes the names in a folder and below it last through a power cut, where the system lets a folder be flushed.
-fn flush_folders(folder: &Path) {
+/// Syncs a directory tree, where the platform supports it.
+fn sync_tree(folder: &Path) {
     for entry in walkdir::WalkDir::new(folder).into_iter().flatten() {
         if entry.file_type().is_dir() {
             dsr::atomic::sync_folder(entry.path());

@@ -1,21 +1,21 @@
-//! A learner's folder: where it is, what it holds, and how a file gets into it whole.
+//! Locates, locks, reads and writes a learner's folder.
 
-use crate::release::{self, LIST, List};
+use crate::release::{self, INDEX, Index};
 use anyhow::{Context, Result, bail};
 use std::fs::{self, File, TryLockError};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-/// What `dsr` keeps for itself in a folder.
-pub(crate) const OWN: &str = ".dsr";
+/// The directory for `dsr`'s own state.
+pub(crate) const STATE_DIR: &str = ".dsr";
 
 pub(crate) struct Folder(pub(crate) PathBuf);
 
 impl Folder {
-    /// The folder that `dsr new` made, at or above a place.
-    pub(crate) fn find(place: &Path) -> Result<Folder> {
-        let found = Folder::above(place)?;
-        if !found.path(OWN).is_dir() {
+    /// Finds the enclosing folder created by `dsr new`.
+    pub(crate) fn find(directory: &Path) -> Result<Folder> {
+        let found = Folder::above(directory)?;
+        if !found.path(STATE_DIR).is_dir() {
             bail!(
                 "{} is a clone of the repository; use `cargo book` to read the book and `git pull` to update it",
                 found.0.display()
@@ -24,16 +24,16 @@ impl Folder {
         Ok(found)
     }
 
-    /// The same, or a clone.
-    pub(crate) fn above(place: &Path) -> Result<Folder> {
-        // Without `..`, which would lead upwards through the wrong folders. Windows takes it out itself, and would add a prefix.
-        let real = fs::canonicalize(place).ok().filter(|_| cfg!(unix));
-        let place = real.map_or_else(|| std::path::absolute(place), Ok)?;
-        match dsr::root::above(&place).filter(|_| place.is_dir()) {
+    /// Like [`Folder::find`], but also accepts a clone.
+    pub(crate) fn above(directory: &Path) -> Result<Folder> {
+        // Resolve `..` before walking up. On Windows `absolute` does that, and `canonicalize` would add a prefix.
+        let real = fs::canonicalize(directory).ok().filter(|_| cfg!(unix));
+        let directory = real.map_or_else(|| std::path::absolute(directory), Ok)?;
+        match dsr::root::above(&directory).filter(|_| directory.is_dir()) {
             Some(folder) => Ok(Folder(folder)),
             None => bail!(
                 "{} is not a workbook folder; change to your workbook folder, or create one with `dsr new my-workbook`",
-                place.display()
+                directory.display()
             ),
         }
     }
@@ -42,37 +42,37 @@ impl Folder {
         self.0.join(name)
     }
 
-    /// What a file holds; `None` when there is none.
+    /// Reads a file, or returns `None` if it does not exist.
     pub(crate) fn read(&self, name: &str) -> Result<Option<Vec<u8>>> {
         match fs::read(self.path(name)) {
-            Ok(held) => Ok(Some(held)),
+            Ok(contents) => Ok(Some(contents)),
             Err(e) if e.kind() == ErrorKind::NotFound => Ok(None),
             Err(e) => Err(e).with_context(|| format!("cannot read {}", self.path(name).display())),
         }
     }
 
-    /// The mark of what a file holds.
-    pub(crate) fn mark(&self, name: &str) -> Result<Option<String>> {
-        Ok(self.read(name)?.map(|held| release::mark(&held)))
+    /// A file's content hash, if it exists.
+    pub(crate) fn content_hash(&self, name: &str) -> Result<Option<String>> {
+        Ok(self.read(name)?.map(|contents| release::content_hash(&contents)))
     }
 
-    /// The list of the release that the folder has.
-    pub(crate) fn list(&self) -> Result<List> {
-        let Some(text) = self.read(LIST)? else {
-            return Ok(List::default());
+    /// The index of the installed release.
+    pub(crate) fn index(&self) -> Result<Index> {
+        let Some(text) = self.read(INDEX)? else {
+            return Ok(Index::default());
         };
-        List::parse(&String::from_utf8_lossy(&text)).with_context(|| {
+        Index::parse(&String::from_utf8_lossy(&text)).with_context(|| {
             format!(
                 "cannot use {} (try the latest dsr, or create a new folder with `dsr new` and copy your answers into it with `dsr import`)",
-                self.path(LIST).display()
+                self.path(INDEX).display()
             )
         })
     }
 
-    /// Keeps another `dsr` from writing here, until it is dropped.
+    /// Locks out other `dsr` processes until the returned file is dropped.
     pub(crate) fn lock(&self) -> Result<File> {
-        let path = self.path(OWN).join("lock");
-        let file = File::create(&path).map_err(|e| not_written(&self.0, &e))?;
+        let path = self.path(STATE_DIR).join("lock");
+        let file = File::create(&path).map_err(|e| write_error(&self.0, &e))?;
         match file.try_lock() {
             Err(TryLockError::WouldBlock) => bail!(
                 "another dsr process is running in {}; wait for it to finish",
@@ -83,12 +83,12 @@ impl Folder {
         }
     }
 
-    /// The first of `a.1.rs`, `a.2.rs`, … in a folder that is free, or that holds the very same.
-    pub(crate) fn numbered(&self, folder: &str, file: &str, held: &[u8]) -> Result<String> {
+    /// The first of `a.1.rs`, `a.2.rs`, … that is unused or has identical contents.
+    pub(crate) fn numbered(&self, folder: &str, file: &str, contents: &[u8]) -> Result<String> {
         let (stem, end) = file.rsplit_once('.').unwrap_or((file, "txt"));
         for n in 1.. {
             let name = format!("{folder}/{stem}.{n}.{end}");
-            if self.read(&name)?.is_none_or(|there| there == held) {
+            if self.read(&name)?.is_none_or(|there| there == contents) {
                 return Ok(name);
             }
         }
@@ -96,23 +96,23 @@ impl Folder {
     }
 }
 
-/// Writes a file, with the folders above it. With `lasting` it is on the disk when this returns.
-pub(crate) fn write(path: &Path, held: &[u8], lasting: bool) -> io::Result<()> {
+/// Writes a file, creating its parents. Calls fsync if `durable` is set.
+pub(crate) fn write(path: &Path, contents: &[u8], durable: bool) -> io::Result<()> {
     fs::create_dir_all(path.parent().unwrap_or(path))?;
     let mut file = File::create(path)?;
-    file.write_all(held)?;
-    if lasting { file.sync_all() } else { Ok(()) }
+    file.write_all(contents)?;
+    if durable { file.sync_all() } else { Ok(()) }
 }
 
-/// Writes a file in one step: it is as it was, or whole.
-pub(crate) fn write_whole(path: &Path, held: &[u8]) -> Result<()> {
+/// Writes a file atomically, creating its parents.
+pub(crate) fn write_atomically(path: &Path, contents: &[u8]) -> Result<()> {
     fs::create_dir_all(path.parent().unwrap_or(path))
-        .and_then(|()| dsr::atomic::write(path, held))
-        .map_err(|e| not_written(path, &e))
+        .and_then(|()| dsr::atomic::write(path, contents))
+        .map_err(|e| write_error(path, &e))
 }
 
-/// Why something cannot be written, and what helps.
-pub(crate) fn not_written(path: &Path, why: &io::Error) -> anyhow::Error {
+/// Builds a write error with advice on fixing it.
+pub(crate) fn write_error(path: &Path, why: &io::Error) -> anyhow::Error {
     let help = match why.kind() {
         ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => {
             "Free up disk space, for example with `cargo clean`"

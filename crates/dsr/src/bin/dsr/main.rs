@@ -1,6 +1,6 @@
-//! `dsr`: lays out the workbook in a learner's folder, shows its book, and brings newer releases into it.
+//! `dsr`: creates a learner's workbook folder, serves its book and installs updates.
 //!
-//! It carries one release, packed by `.ci/pack`, and asks no server for anything. See `docs/releasing.md`.
+//! The binary embeds one release, so it needs no network. See `docs/releasing.md`.
 
 mod archive;
 mod bundle;
@@ -8,14 +8,14 @@ mod change;
 mod cli;
 mod folder;
 mod import;
-mod news;
 mod release;
+mod summary;
 
 use anyhow::{Result, bail};
 use clap::Parser;
 use cli::Command;
-use folder::{Folder, OWN};
-use release::{LIST, Release};
+use folder::{Folder, STATE_DIR};
+use release::{INDEX, Release};
 use std::fs;
 use std::io::{IsTerminal, Write};
 use std::path::Path;
@@ -41,12 +41,12 @@ fn run() -> Result<()> {
         Command::Bundle { file, source } => say(&bundle::bundle(Release::open(source.from.as_deref())?, &file)?),
         Command::Import { answers } => {
             let folder = Folder::above(Path::new("."))?;
-            settle(&folder)?;
+            recover(&folder)?;
             say(&import::import(&folder, &answers)?);
         }
         Command::Read { folder, server, no_open } => {
             let folder = Folder::find(&folder)?;
-            settle(&folder)?;
+            recover(&folder)?;
             let open = !no_open && std::io::stdout().is_terminal();
             dsr::read::read(&folder.0, &server, open)?;
         }
@@ -54,17 +54,17 @@ fn run() -> Result<()> {
     Ok(())
 }
 
-/// Whoever has stopped listening stops nothing.
+/// Prints to stdout, ignoring errors so that a closed pipe cannot abort an update.
 fn say(text: &str) {
     let _ = std::io::stdout().write_all(text.as_bytes());
 }
 
-fn new(place: &Path, release: &Release) -> Result<String> {
-    let (folder, shown) = (Folder(place.to_owned()), place.display());
-    if folder.path(LIST).is_file() {
+fn new(directory: &Path, release: &Release) -> Result<String> {
+    let (folder, shown) = (Folder(directory.to_owned()), directory.display());
+    if folder.path(INDEX).is_file() {
         bail!("{shown} is already a workbook folder; run `dsr update` there to update it to this release");
     }
-    let around = std::path::absolute(place)
+    let around = std::path::absolute(directory)
         .ok()
         .and_then(|p| Folder::find(p.parent()?).ok());
     if let Some(around) = around {
@@ -73,28 +73,28 @@ fn new(place: &Path, release: &Release) -> Result<String> {
             around.0.display()
         );
     }
-    // One that was interrupted goes on. A repository without files, and what the Finder leaves, are in nobody's way.
+    // Allow leftovers from an interrupted run, an empty git repository and Finder metadata.
     let harmless = |entry: fs::DirEntry| {
-        [OWN, change::PROBE, ".git", ".DS_Store"]
+        [STATE_DIR, change::PROBE, ".git", ".DS_Store"]
             .iter()
             .any(|n| entry.file_name() == *n)
     };
-    let empty = fs::read_dir(place).is_ok_and(|entries| entries.flatten().all(harmless));
-    let was_there = place.exists();
-    if was_there && !empty && !change::is_unfinished(&folder) {
+    let empty = fs::read_dir(directory).is_ok_and(|entries| entries.flatten().all(harmless));
+    let existed = directory.exists();
+    if existed && !empty && !change::is_unfinished(&folder) {
         bail!("{shown} already exists and is not an empty folder; choose another name");
     }
-    let lay_out = || {
-        fs::create_dir_all(folder.path(OWN)).map_err(|e| folder::not_written(place, &e))?;
+    let create = || {
+        fs::create_dir_all(folder.path(STATE_DIR)).map_err(|e| folder::write_error(directory, &e))?;
         let _lock = folder.lock()?;
         change::finish(&folder)?;
-        change::bring(&folder, release).inspect_err(|_| {
-            if !folder.path(LIST).is_file() && !change::is_unfinished(&folder) {
-                let _ = fs::remove_dir_all(folder.path(OWN));
+        change::install(&folder, release).inspect_err(|_| {
+            if !folder.path(INDEX).is_file() && !change::is_unfinished(&folder) {
+                let _ = fs::remove_dir_all(folder.path(STATE_DIR));
             }
         })
     };
-    lay_out().inspect_err(|_| drop((!was_there).then(|| fs::remove_dir(place))))?;
+    create().inspect_err(|_| drop((!existed).then(|| fs::remove_dir(directory))))?;
     let cd = match shown.to_string() {
         here if here == "." => String::new(),
         plain if plain.chars().all(|c| c.is_alphanumeric() || "-_./".contains(c)) => format!("  cd {plain}\n"),
@@ -113,10 +113,10 @@ fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
         .lock()
         .map_err(|e| anyhow::anyhow!("{e:#}. Nothing was changed"))?;
     let finished = finish(folder)?;
-    let list = folder.list()?;
-    let (has, offered) = (list.version, release.version);
-    // What a course or a bundle has added is not taken away in passing.
-    let is_other = from.is_none() && has == offered && list != release.list();
+    let index = folder.index()?;
+    let (has, offered) = (index.version, release.version);
+    // Do not silently remove what a course or bundle added.
+    let is_other = from.is_none() && has == offered && index != release.index();
     if finished && (has > offered || is_other) {
         return Ok(());
     } else if has > offered {
@@ -129,13 +129,13 @@ fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
              To update from the course or bundle, or to restore missing files, run `dsr update --from FILE`"
         );
     }
-    let (change, count) = change::bring(folder, release)?;
+    let (change, count) = change::install(folder, release)?;
     if change.old != change.new {
-        say(&news::of_update(folder, &change)?);
+        say(&summary::for_update(folder, &change)?);
     } else if count > 0 {
         say(&format!(
             "Restored {} missing from this folder (release {has}).\n",
-            news::files(count)
+            dsr::plural(count, "file")
         ));
     } else if !finished {
         say(&format!(
@@ -145,20 +145,20 @@ fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
     Ok(())
 }
 
-/// Brings an interrupted update to its end, and says what it changed. False when there was none.
+/// Completes and reports an interrupted update. Returns false if there was none.
 fn finish(folder: &Folder) -> Result<bool> {
     let Some(change) = change::finish(folder)? else {
         return Ok(false);
     };
     say("Finished an update that had been interrupted.\n");
     if change.old != change.new {
-        say(&news::of_update(folder, &change)?);
+        say(&summary::for_update(folder, &change)?);
     }
     Ok(true)
 }
 
-/// The same for a command that otherwise needs no lock, and so works in a folder that cannot be written.
-fn settle(folder: &Folder) -> Result<()> {
+/// Like [`finish`], but takes the lock only when needed, so that read-only folders work.
+fn recover(folder: &Folder) -> Result<()> {
     if change::is_unfinished(folder) {
         let _lock = folder.lock()?;
         finish(folder)?;

@@ -1,4 +1,4 @@
-//! A release: the files of a learner's folder. And the list of them that the folder keeps, by which it knows what was changed there.
+//! A release's files, and the index of content hashes used to detect a learner's edits.
 
 use crate::archive::{self, Files};
 use anyhow::{Context, Result, bail, ensure};
@@ -7,14 +7,14 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 use std::path::Path;
 
-/// Where a folder keeps its [`List`].
-pub(crate) const LIST: &str = ".dsr/release";
-/// The file without which cargo does nothing in a folder.
+/// Where a folder keeps its [`Index`].
+pub(crate) const INDEX: &str = ".dsr/release";
+/// The workspace manifest.
 pub(crate) const MANIFEST: &str = "Cargo.toml";
-/// The first line of a list, before the release's version.
+/// The start of an index's first line, followed by the version.
 const HEAD: &str = "schema 1, release ";
 
-/// `0.2.0`.
+/// A release version, such as `0.2.0`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Version(pub(crate) [u32; 3]);
 
@@ -24,8 +24,8 @@ impl Version {
         numbers?.try_into().ok().map(Version)
     }
 
-    /// The version that a workspace's manifest names.
-    pub(crate) fn of_manifest(manifest: &[u8]) -> Option<Version> {
+    /// Reads the version from a workspace manifest.
+    pub(crate) fn from_manifest(manifest: &[u8]) -> Option<Version> {
         let text = String::from_utf8_lossy(manifest);
         let (_, package) = text.split_once("[workspace.package]")?;
         let version = package.lines().find_map(|line| line.strip_prefix("version = "))?;
@@ -46,15 +46,15 @@ pub(crate) struct Release {
 }
 
 impl Release {
-    /// The release in a file, or the one that this program carries.
+    /// Loads a release from a file, or the embedded one by default.
     pub(crate) fn open(file: Option<&Path>) -> Result<Release> {
         let mut files = match file {
             Some(file) => archive::open(file)?,
             None => archive::unpack(include_bytes!("../../../release/workbook.zip.xz"))?,
         };
-        // A bundle is a folder, and has its list.
-        files.remove(LIST);
-        let version = files.get(MANIFEST).and_then(|m| Version::of_manifest(m));
+        // A bundle includes its own index.
+        files.remove(INDEX);
+        let version = files.get(MANIFEST).and_then(|m| Version::from_manifest(m));
         match version.filter(|_| files.contains_key("book/index.html")) {
             Some(version) => Ok(Release { version, files }),
             None => bail!(
@@ -64,26 +64,33 @@ impl Release {
         }
     }
 
-    pub(crate) fn list(&self) -> List {
-        let marks = self.files.iter().map(|(name, held)| (name.clone(), mark(held)));
-        List { version: self.version, marks: marks.collect() }
+    pub(crate) fn index(&self) -> Index {
+        let hashes = self
+            .files
+            .iter()
+            .map(|(name, contents)| (name.clone(), content_hash(contents)));
+        Index { version: self.version, hashes: hashes.collect() }
     }
 }
 
-/// The files of a release, each with the [`mark`] of what it held. Empty before a folder is laid out.
+/// The [`content_hash`] of every file in a release. Empty for a new folder.
 #[derive(Debug, Default, PartialEq)]
-pub(crate) struct List {
+pub(crate) struct Index {
     pub(crate) version: Version,
-    pub(crate) marks: BTreeMap<String, String>,
+    pub(crate) hashes: BTreeMap<String, String>,
 }
 
-impl List {
+impl Index {
     pub(crate) fn text(&self) -> String {
-        let lines: String = self.marks.iter().map(|(n, mark)| format!("{mark} {n}\n")).collect();
+        let lines: String = self
+            .hashes
+            .iter()
+            .map(|(n, content_hash)| format!("{content_hash} {n}\n"))
+            .collect();
         format!("{HEAD}{}\n{lines}", self.version)
     }
 
-    pub(crate) fn parse(text: &str) -> Result<List> {
+    pub(crate) fn parse(text: &str) -> Result<Index> {
         let mut lines = text.lines();
         let head = lines.next().unwrap_or_default();
         ensure!(
@@ -92,33 +99,35 @@ impl List {
         );
         let version = head.strip_prefix(HEAD).and_then(Version::parse);
         let version = version.context("line 1 is corrupted")?;
-        let marks = lines.zip(2..).map(|(line, number)| {
-            let read = line.split_once(' ').filter(|(_, name)| archive::stays_inside(name));
-            let (mark, name) = read.with_context(|| format!("line {number} is corrupted"))?;
-            Ok((name.to_owned(), mark.to_owned()))
+        let hashes = lines.zip(2..).map(|(line, number)| {
+            let read = line.split_once(' ').filter(|(_, name)| archive::is_safe_path(name));
+            let (content_hash, name) = read.with_context(|| format!("line {number} is corrupted"))?;
+            Ok((name.to_owned(), content_hash.to_owned()))
         });
-        Ok(List { version, marks: marks.collect::<Result<_>>()? })
+        Ok(Index { version, hashes: hashes.collect::<Result<_>>()? })
     }
 }
 
-/// Tells what a file holds from anything else, however an editor or git ended its lines.
-pub(crate) fn mark(held: &[u8]) -> String {
-    let held = held.strip_prefix("\u{feff}".as_bytes()).unwrap_or(held);
+/// A truncated SHA-256 that ignores carriage returns and a byte order mark.
+pub(crate) fn content_hash(contents: &[u8]) -> String {
+    let contents = contents.strip_prefix("\u{feff}".as_bytes()).unwrap_or(contents);
     let mut hash = Sha256::new();
-    held.split(|byte| *byte == b'\r').for_each(|piece| hash.update(piece));
+    contents
+        .split(|byte| *byte == b'\r')
+        .for_each(|piece| hash.update(piece));
     hash.finalize()[..16].iter().fold(String::new(), |mut hex, byte| {
         let _ = write!(hex, "{byte:02x}");
         hex
     })
 }
 
-/// A file that a learner answers in: its exercise's folder, and its name there.
+/// Splits the path of an answer file into its exercise and the path within it.
 pub(crate) fn as_answer(name: &str) -> Option<(&str, &str)> {
     let (exercise, file) = name.strip_prefix("exercises/")?.split_once('/')?;
     (file == "worksheet.toml" || file.starts_with("src/")).then_some((exercise, file))
 }
 
-/// The step that is answered in a file: `02/operate`.
+/// The step that an answer file belongs to, such as `02/operate`.
 pub(crate) fn step_of(name: &str) -> Option<String> {
     let (exercise, file) = as_answer(name)?;
     let kind = match file {
@@ -133,15 +142,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_release_that_is_carried_has_this_version() {
+    fn the_embedded_release_matches_the_crate_version() {
         let release = Release::open(None).unwrap();
         assert_eq!(
             release.version.to_string(),
             env!("CARGO_PKG_VERSION"),
             "a version is raised with its release: docs/releasing.md"
         );
-        let list = release.list();
-        assert_eq!(List::parse(&list.text().replace('\n', "\r\n")).unwrap(), list);
+        let index = release.index();
+        assert_eq!(Index::parse(&index.text().replace('\n', "\r\n")).unwrap(), index);
     }
 
     #[test]
@@ -151,15 +160,15 @@ mod tests {
     }
 
     #[test]
-    fn the_ends_of_lines_are_no_change() {
-        assert_eq!(mark(b"a\nb\n"), mark("\u{feff}a\r\nb\r\n".as_bytes()));
-        assert_ne!(mark(b"a\nb\n"), mark(b"a\nb \n"));
-        // Folders keep it: the first half of SHA-256.
-        assert_eq!(mark(b"abc"), "ba7816bf8f01cfea414140de5dae2223");
+    fn hashes_ignore_line_endings() {
+        assert_eq!(content_hash(b"a\nb\n"), content_hash("\u{feff}a\r\nb\r\n".as_bytes()));
+        assert_ne!(content_hash(b"a\nb\n"), content_hash(b"a\nb \n"));
+        // These hashes are stored in learners' folders and must not change.
+        assert_eq!(content_hash(b"abc"), "ba7816bf8f01cfea414140de5dae2223");
     }
 
     #[test]
-    fn answers_are_known_by_their_place() {
+    fn answer_paths_map_to_steps() {
         let step = |file: &str| step_of(&format!("exercises/02-fan-out-search/{file}"));
         assert_eq!(step("worksheet.toml").unwrap(), "02/predict");
         assert_eq!(step("src/step4_operate.rs").unwrap(), "02/operate");

@@ -1,62 +1,62 @@
-//! One design's part of a board: who is who, and what they disagree about.
+//! Groups worksheets by design, labels them and ranks the questions by disagreement.
 
-use super::collect::Given;
-use super::question::{Asked, Said, ask, said};
+use super::collect::Submission;
+use super::question::{Quote, Responses, quote, summarise};
 use anyhow::Result;
 use judge::worksheet::{Sheet, ever};
 use workbook::simulator::Simulator;
 use workbook::steps::{Catalogue, Entry};
 
-/// One design.
-pub(crate) struct Part<'a> {
+/// One design's section of the board.
+pub(crate) struct Section<'a> {
     /// The design.
     pub(crate) entry: &'a Entry,
-    /// What each sheet is called, in their order.
+    /// The label of each worksheet, in order.
     pub(crate) people: Vec<String>,
     /// Questions, the most disagreement first.
-    pub(crate) asked: Vec<Asked<'a>>,
-    /// The free texts, head by head; heads that nobody filled in are missing.
-    pub(crate) verdicts: Vec<(&'static str, Vec<Said>)>,
-    /// Sheets that are committed.
+    pub(crate) asked: Vec<Responses<'a>>,
+    /// Free-text verdicts by heading, omitting headings that nobody filled in.
+    pub(crate) verdicts: Vec<(&'static str, Vec<Quote>)>,
+    /// The number of committed worksheets.
     pub(crate) committed: usize,
 }
 
-/// The parts of a board. Sheets are called by letters in an order that does not depend on their names, or by their names.
-pub(crate) fn parts<'a>(catalogue: &'a Catalogue, mut sheets: Vec<Given>, names: bool) -> Vec<Part<'a>> {
+/// Builds a section for each design. Unless `names` is set, worksheets get letters in an anonymous order.
+pub(crate) fn sections<'a>(catalogue: &'a Catalogue, mut sheets: Vec<Submission>, names: bool) -> Vec<Section<'a>> {
     if names {
         sheets.sort_by(|a, b| a.name.cmp(&b.name));
     } else {
         sheets.sort_by(|a, b| (a.order, &a.name).cmp(&(b.order, &b.name)));
     }
-    let mut parts = Vec::new();
+    let mut sections = Vec::new();
     for (design, entry) in catalogue.entries.iter().enumerate() {
-        let given: Vec<&Given> = sheets.iter().filter(|s| s.design == design).collect();
-        if given.is_empty() {
+        let submitted: Vec<&Submission> = sheets.iter().filter(|s| s.design == design).collect();
+        if submitted.is_empty() {
             continue;
         }
-        let called = |i: usize, g: &Given| if names { g.name.clone() } else { letters(i) };
-        let people: Vec<String> = given.iter().enumerate().map(|(i, g)| called(i, g)).collect();
+        let label = |i: usize, g: &Submission| if names { g.name.clone() } else { letters(i) };
+        let people: Vec<String> = submitted.iter().enumerate().map(|(i, g)| label(i, g)).collect();
         let sheets: Vec<(&str, &Sheet)> = people
             .iter()
             .map(String::as_str)
-            .zip(given.iter().map(|g| &g.sheet))
+            .zip(submitted.iter().map(|g| &g.sheet))
             .collect();
-        parts.push(part(entry, &sheets));
+        sections.push(section(entry, &sheets));
     }
-    parts
+    sections
 }
 
-/// One design, from its sheets with what each is called.
-pub(crate) fn part<'a>(entry: &'a Entry, sheets: &[(&str, &Sheet)]) -> Part<'a> {
-    // Each question that somebody was asked, with the answers to it alone.
+/// Builds one design's section from labelled worksheets.
+pub(crate) fn section<'a>(entry: &'a Entry, sheets: &[(&str, &Sheet)]) -> Section<'a> {
+    // Each version of a question is summarised separately.
     let questions = ever(&entry.manifest.questions).filter(|q| sheets.iter().any(|s| s.1.answer(&q.id).is_some()));
-    let mut asked: Vec<Asked> = questions.map(|q| ask(entry, q, sheets)).collect();
+    let mut asked: Vec<Responses> = questions.map(|q| summarise(entry, q, sheets)).collect();
     asked.sort_by(|a, b| {
         b.disagreement()
             .total_cmp(&a.disagreement())
             .then(b.spread.total_cmp(&a.spread))
     });
-    Part {
+    Section {
         entry,
         people: sheets.iter().map(|s| s.0.to_owned()).collect(),
         asked,
@@ -65,7 +65,7 @@ pub(crate) fn part<'a>(entry: &'a Entry, sheets: &[(&str, &Sheet)]) -> Part<'a> 
     }
 }
 
-fn verdicts(sheets: &[(&str, &Sheet)]) -> Vec<(&'static str, Vec<Said>)> {
+fn verdicts(sheets: &[(&str, &Sheet)]) -> Vec<(&'static str, Vec<Quote>)> {
     const HEADS: [&str; 5] = [
         "Strongest point",
         "Weakest point",
@@ -78,14 +78,14 @@ fn verdicts(sheets: &[(&str, &Sheet)]) -> Vec<(&'static str, Vec<Said>)> {
         [v.strongest, v.weakest, v.swap, v.decision, v.reverses_when]
     };
     let heads = HEADS.into_iter().enumerate().map(|(i, head)| {
-        let said = sheets.iter().filter_map(|(who, sheet)| said(who, &texts(sheet)[i]));
-        (head, said.collect::<Vec<_>>())
+        let quote = sheets.iter().filter_map(|(who, sheet)| quote(who, &texts(sheet)[i]));
+        (head, quote.collect::<Vec<_>>())
     });
-    heads.filter(|(_, said)| !said.is_empty()).collect()
+    heads.filter(|(_, quote)| !quote.is_empty()).collect()
 }
 
-impl Part<'_> {
-    /// Asks the simulator.
+impl Section<'_> {
+    /// Adds the simulated results.
     pub(crate) fn reveal(&mut self, simulator: &Simulator) -> Result<()> {
         let truths = simulator.truths(self.entry, self.asked.iter().map(|a| a.question))?;
         for (asked, truth) in self.asked.iter_mut().zip(truths) {
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn letters_go_on_after_z() {
+    fn letters_continue_after_z() {
         let some: Vec<String> = [0, 1, 25, 26, 27, 51, 52, 701, 702]
             .iter()
             .map(|i| letters(*i))

@@ -1,30 +1,30 @@
-//! What a change of release means for one learner's answers.
+//! Summarises an update, including the changelog entries that affect the learner's answers.
 
 use crate::archive;
 use crate::change::Change;
 use crate::folder::Folder;
-use crate::release::{self, List, Version};
+use crate::release::{self, Index, Version};
 use anyhow::Result;
 use std::collections::BTreeSet;
 
-/// How the changelog begins a line that this file reads.
+/// The prefix of changelog entries that can change a verdict.
 const VERDICT_CHANGE: &str = "- *Verdict change*, ";
 
-/// What is said after an update.
-pub(crate) fn of_update(folder: &Folder, change: &Change) -> Result<String> {
+/// The summary printed after an update.
+pub(crate) fn for_update(folder: &Folder, change: &Change) -> Result<String> {
     let (mut renewed, mut outdated, mut left, mut designs) = (Vec::new(), Vec::new(), Vec::new(), BTreeSet::new());
     let mut answered = BTreeSet::new();
     let known = |exercise: &str| {
         change
             .old
-            .marks
+            .hashes
             .contains_key(&format!("exercises/{exercise}/Cargo.toml"))
     };
     for name in change.names() {
         let Some((exercise, _)) = release::as_answer(name) else {
             continue;
         };
-        let (now, new) = (folder.mark(name)?, change.new.marks.get(name));
+        let (now, new) = (folder.content_hash(name)?, change.new.hashes.get(name));
         let called = release::step_of(name).unwrap_or_else(|| name.to_owned());
         if now.as_ref() != new {
             answered.extend(release::step_of(name));
@@ -66,9 +66,9 @@ pub(crate) fn of_update(folder: &Folder, change: &Change) -> Result<String> {
     );
     text += &line(
         "This release changes files that you had also edited. Your versions were saved as",
-        archive::names_below(&folder.0, &change.aside())?,
+        archive::list_files(&folder.0, &change.backup_path())?,
     );
-    let has_libraries = |list: &List| list.marks.keys().any(|name| name.starts_with("vendor/"));
+    let has_libraries = |index: &Index| index.hashes.keys().any(|name| name.starts_with("vendor/"));
     if !has_libraries(&change.new) {
         if has_libraries(&change.old) {
             text += "\nThe bundled dependencies were removed, so the next `cargo learn` needs network access. To keep working offline, update from a newer bundle with `dsr update --from FILE.zip`.\n";
@@ -79,12 +79,7 @@ pub(crate) fn of_update(folder: &Folder, change: &Change) -> Result<String> {
     Ok(text + &verdict_changes(folder, old, &answered)?)
 }
 
-/// `1 file`, `2 files`.
-pub(crate) fn files(count: usize) -> String {
-    format!("{count} file{}", if count == 1 { "" } else { "s" })
-}
-
-/// A heading with what it names; nothing when there is none.
+/// Formats a heading and a list, or nothing if the list is empty.
 pub(crate) fn line(heading: &str, names: impl IntoIterator<Item = String>) -> String {
     let names: Vec<String> = names.into_iter().collect();
     match names.is_empty() {
@@ -93,7 +88,7 @@ pub(crate) fn line(heading: &str, names: impl IntoIterator<Item = String>) -> St
     }
 }
 
-/// What the folder's changelog says, after a version, of verdicts on these steps.
+/// The verdict changes to these steps in releases after `since`.
 pub(crate) fn verdict_changes(folder: &Folder, since: Version, steps: &BTreeSet<String>) -> Result<String> {
     let changelog = folder.read("CHANGELOG.md")?.unwrap_or_default();
     let changelog = String::from_utf8_lossy(&changelog);
@@ -115,19 +110,19 @@ fn changes<'a>(changelog: &'a str, since: Version, steps: &BTreeSet<String>) -> 
     };
     let newer = changelog.lines().take_while(|line| !is_known(line));
     let concerns = |change: &&str| {
-        let mut whom = change.split(':').next().unwrap_or_default().split(", ");
-        whom.any(|whom| steps.iter().any(|step| means(whom, step)))
+        let mut pattern = change.split(':').next().unwrap_or_default().split(", ");
+        pattern.any(|pattern| steps.iter().any(|step| matches_step(pattern, step)))
     };
     let all = newer.filter_map(|line| line.strip_prefix(VERDICT_CHANGE));
     all.filter(concerns).collect()
 }
 
-/// Is a step meant by `02/operate`, by `02`, or by `operate` in every design?
-fn means(whom: &str, step: &str) -> bool {
-    whom == step || step.split('/').any(|part| part == whom)
+/// Whether a pattern such as `02/operate`, `02` or `operate` matches a step.
+fn matches_step(pattern: &str, step: &str) -> bool {
+    pattern == step || step.split('/').any(|part| part == pattern)
 }
 
-/// A text in lines of at most 80 characters: the first after two spaces, the others after `indent`.
+/// Wraps at 80 columns, indenting the first line by two spaces and the rest by `indent`.
 fn indented(text: &str, indent: &str) -> String {
     let mut lines = vec![String::from(" ")];
     for word in text.split(' ') {
@@ -156,21 +151,24 @@ mod tests {
         );
     }
 
-    /// A line that names its steps in another way would be told to nobody.
+    /// An entry that matches no step would never be shown.
     #[test]
-    fn every_verdict_change_of_the_project_names_steps_that_there_are() {
+    fn every_verdict_change_names_existing_steps() {
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-        let names = archive::names_below(&root, "exercises").unwrap();
+        let names = archive::list_files(&root, "exercises").unwrap();
         let steps: Vec<String> = names.iter().filter_map(|name| release::step_of(name)).collect();
         let changelog = std::fs::read_to_string(root.join("CHANGELOG.md")).unwrap();
         let lines = changelog.lines().filter(|line| line.contains("Verdict change"));
         for line in lines {
-            let (whom, _) = line
+            let (pattern, _) = line
                 .strip_prefix(VERDICT_CHANGE)
                 .and_then(|l| l.split_once(':'))
                 .expect(line);
-            for whom in whom.split(", ") {
-                assert!(steps.iter().any(|step| means(whom, step)), "{whom:?} in {line}");
+            for pattern in pattern.split(", ") {
+                assert!(
+                    steps.iter().any(|step| matches_step(pattern, step)),
+                    "{pattern:?} in {line}"
+                );
             }
         }
     }

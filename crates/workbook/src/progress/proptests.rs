@@ -1,4 +1,4 @@
-//! The record over random content: what a full disk, an editor or another program may leave of it.
+//! Property tests for reading valid and corrupted progress files.
 
 use super::*;
 use proptest::prelude::*;
@@ -53,7 +53,7 @@ fn progress() -> impl Strategy<Value = Progress> {
     })
 }
 
-/// A record with some bytes replaced, or cut off.
+/// A progress file that is truncated or has some bytes replaced.
 fn damaged() -> impl Strategy<Value = Vec<u8>> {
     let new = prop_oneof![
         prop::collection::vec(any::<u8>(), 0..6),
@@ -86,13 +86,13 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn a_record_is_read_as_it_was_written(record in progress()) {
+    fn progress_round_trips(record in progress()) {
         let text = toml::to_string(&record).unwrap();
         prop_assert_eq!(parse(text.as_bytes()), Ok(record), "{}", text);
     }
 
     #[test]
-    fn any_bytes_are_read_or_refused_on_one_line(
+    fn arbitrary_bytes_parse_or_give_a_one_line_error(
         bytes in prop_oneof![damaged(), prop::collection::vec(any::<u8>(), 0..40)],
     ) {
         if let Err(why) = parse(&bytes) {
@@ -102,11 +102,11 @@ proptest! {
 }
 
 proptest! {
-    // Few, because each damaged record is told of on the terminal.
+    // Few cases, because each prints a warning.
     #![proptest_config(cases(12))]
 
     #[test]
-    fn what_cannot_be_read_is_set_aside_whole(bytes in damaged()) {
+    fn a_corrupted_file_is_backed_up_intact(bytes in damaged()) {
         let folder = tempfile::tempdir().unwrap();
         let store = Store::new(folder.path());
         fs::write(store.file(), &bytes).unwrap();

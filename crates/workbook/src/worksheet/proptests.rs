@@ -1,4 +1,4 @@
-//! Writing into sheets of every shape: what was committed first is there afterwards, or nothing was written.
+//! Property tests for worksheet edits: values round-trip, and a failed edit leaves the file unchanged.
 
 use super::*;
 use crate::steps::Catalogue;
@@ -33,7 +33,7 @@ fn words() -> impl Strategy<Value = String> {
     ]
 }
 
-/// A sheet of the first design that somebody could have filled in.
+/// An arbitrary worksheet for the first design.
 fn sheet() -> impl Strategy<Value = Sheet> {
     let questions = &entry().manifest.questions;
     let row = (
@@ -63,7 +63,7 @@ fn sheet() -> impl Strategy<Value = Sheet> {
     })
 }
 
-/// The sheet that a learner starts with.
+/// The starter worksheet.
 fn starter() -> String {
     fs::read_to_string(
         crate::workspace::here()
@@ -78,20 +78,20 @@ proptest! {
     #![proptest_config(cases(100))]
 
     #[test]
-    fn a_sheet_is_read_as_it_was_written(sheet in sheet(), again in sheet(), newline in "\r?\n") {
+    fn a_worksheet_round_trips(sheet in sheet(), again in sheet(), newline in "\r?\n") {
         let text = with_values(&starter().replace('\n', &newline), &sheet, entry());
         prop_assert!(text.is_some(), "it cannot be written");
-        // What the program wrote has a place for the next values, too.
+        // The output must itself be editable.
         prop_assert!(with_values(&text.unwrap(), &again, entry()).is_some(), "it cannot be written over");
     }
 }
 
 proptest! {
-    // Few, because each is flushed to the disk.
+    // Few cases, because each one calls fsync.
     #![proptest_config(cases(25))]
 
     #[test]
-    fn a_first_commit_comes_back_or_nothing_is_written(
+    fn a_first_commit_is_restored_or_nothing_is_written(
         sheet in sheet(),
         first in prop::collection::vec(interval(), 9),
         at in any::<prop::sample::Index>(),
@@ -109,14 +109,14 @@ proptest! {
         let mut disk = OnDisk { path: path.clone(), text: text.clone(), sheet };
         let ids = entry().manifest.questions.iter().map(|q| q.id.clone());
         let first: BTreeMap<_, _> = ids.zip(first.iter().map(|i| [i.low, i.high])).collect();
-        let remembered = DesignRecord { first, ..DesignRecord::default() };
-        let back = disk.put_back(entry(), &remembered);
+        let recorded = DesignRecord { first, ..DesignRecord::default() };
+        let back = disk.put_back(entry(), &recorded);
         let written = fs::read_to_string(&path).unwrap();
         if back.is_err() {
             prop_assert_eq!(written, text);
         } else {
             let sheet = parse(&written, entry()).unwrap();
-            prop_assert!(sheet.answers.iter().all(|a| a.first == remembered.first_of(&a.id)), "{written}");
+            prop_assert!(sheet.answers.iter().all(|a| a.first == recorded.first_of(&a.id)), "{written}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A place with three small releases, and what the tests ask of a folder.
+//! Test fixture: a temporary directory with three small releases.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -7,14 +7,14 @@ use std::process::{Command, Stdio};
 
 pub(crate) type Files = BTreeMap<String, String>;
 
-/// The learner's folder, with a name that people may give.
-pub(crate) const MINE: &str = "my Übungen 練習";
+/// The learner's folder, with spaces and non-ASCII characters in its name.
+pub(crate) const LEARNER_DIR: &str = "my Übungen 練習";
 pub(crate) const SHEET: &str = "exercises/01-a/worksheet.toml";
 pub(crate) const CHOOSE: &str = "exercises/01-a/src/step2_choose.rs";
 pub(crate) const OPERATE: &str = "exercises/01-a/src/step3_operate.rs";
 pub(crate) const ATTACK: &str = "exercises/01-a/src/step4_attack.rs";
 
-/// Release 0.`n`.0, for 1 to 3. Each changes two starters and many other files, drops some, and has a design more.
+/// Release 0.`n`.0, for `n` from 1 to 3. Each changes two starters, replaces other files and adds a design.
 pub(crate) fn release(n: u32) -> Files {
     let mut files = Files::new();
     let mut add = |name: &str, text: String| {
@@ -46,27 +46,27 @@ pub(crate) fn release(n: u32) -> Files {
     files
 }
 
-pub(crate) struct World(pub(crate) tempfile::TempDir);
+pub(crate) struct Fixture(pub(crate) tempfile::TempDir);
 
-/// What a command did.
-pub(crate) struct Did {
+/// A command's exit code and output.
+pub(crate) struct Run {
     pub(crate) code: i32,
-    /// Both outputs, with each run of white space as one space.
-    pub(crate) said: String,
+    /// Stdout and stderr, with whitespace collapsed.
+    pub(crate) output: String,
 }
 
-impl World {
-    /// The releases lie in `1.zip` to `3.zip`.
-    pub(crate) fn new() -> World {
-        let world = World(tempfile::tempdir().unwrap());
-        (1..=3).for_each(|n| world.zip(&format!("{n}.zip"), &release(n)));
-        world
+impl Fixture {
+    /// Writes the releases to `1.zip`, `2.zip` and `3.zip`.
+    pub(crate) fn new() -> Fixture {
+        let fixture = Fixture(tempfile::tempdir().unwrap());
+        (1..=3).for_each(|n| fixture.zip(&format!("{n}.zip"), &release(n)));
+        fixture
     }
 
-    /// The same with a folder of release 1 that somebody has worked in, and what they wrote.
-    pub(crate) fn worked_in() -> (World, Files) {
-        let world = World::new();
-        world.succeeds(&["new", MINE, "--from", "1.zip"]);
+    /// Also creates a folder on release 1 with a learner's edits, and returns those edits.
+    pub(crate) fn with_edits() -> (Fixture, Files) {
+        let fixture = Fixture::new();
+        fixture.succeeds(&["new", LEARNER_DIR, "--from", "1.zip"]);
         let own = [
             SHEET,
             OPERATE,
@@ -78,8 +78,8 @@ impl World {
             "notes.md",
         ];
         let own: Files = own.map(|name| (name.into(), format!("my {name}"))).into();
-        own.iter().for_each(|(name, text)| world.write(name, text));
-        (world, own)
+        own.iter().for_each(|(name, text)| fixture.write(name, text));
+        (fixture, own)
     }
 
     pub(crate) fn zip(&self, name: &str, files: &Files) {
@@ -87,51 +87,51 @@ impl World {
         fs::write(self.0.path().join(name), zip.unwrap()).unwrap();
     }
 
-    pub(crate) fn mine(&self, name: &str) -> PathBuf {
-        self.0.path().join(MINE).join(name)
+    pub(crate) fn learner_path(&self, name: &str) -> PathBuf {
+        self.0.path().join(LEARNER_DIR).join(name)
     }
 
     pub(crate) fn write(&self, name: &str, text: &str) {
-        let path = self.mine(name);
+        let path = self.learner_path(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(path, text).unwrap();
     }
 
-    pub(crate) fn command(&self, words: &[&str]) -> Command {
+    pub(crate) fn command(&self, args: &[&str]) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_dsr"));
-        command.args(words).current_dir(self.0.path()).stdin(Stdio::null());
+        command.args(args).current_dir(self.0.path()).stdin(Stdio::null());
         command
     }
 
-    pub(crate) fn dsr(&self, words: &[&str]) -> Did {
-        did(&mut self.command(words))
+    pub(crate) fn dsr(&self, args: &[&str]) -> Run {
+        run(&mut self.command(args))
     }
 
-    pub(crate) fn succeeds(&self, words: &[&str]) -> String {
-        let did = self.dsr(words);
-        assert_eq!(did.code, 0, "{words:?}: {}", did.said);
-        did.said
+    pub(crate) fn succeeds(&self, args: &[&str]) -> String {
+        let run = self.dsr(args);
+        assert_eq!(run.code, 0, "{args:?}: {}", run.output);
+        run.output
     }
 
     pub(crate) fn update(&self, to: u32) -> String {
-        self.succeeds(&["update", MINE, "--from", &format!("{to}.zip")])
+        self.succeeds(&["update", LEARNER_DIR, "--from", &format!("{to}.zip")])
     }
 
-    /// The files of the learner's folder, but for dsr's own.
+    /// The files in the learner's folder, excluding `.dsr/`.
     pub(crate) fn files(&self) -> Files {
         let mut files = Files::new();
-        below(&self.mine(""), "", &mut files);
+        below(&self.learner_path(""), "", &mut files);
         files.retain(|name, _| !name.starts_with(".dsr/"));
         files
     }
 }
 
-pub(crate) fn did(command: &mut Command) -> Did {
+pub(crate) fn run(command: &mut Command) -> Run {
     let done = command.output().unwrap();
-    let said = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
-    Did {
+    let output = String::from_utf8([done.stdout, done.stderr].concat()).unwrap();
+    Run {
         code: done.status.code().unwrap(),
-        said: said.split_whitespace().collect::<Vec<_>>().join(" "),
+        output: output.split_whitespace().collect::<Vec<_>>().join(" "),
     }
 }
 
@@ -146,7 +146,7 @@ fn below(folder: &Path, prefix: &str, files: &mut Files) {
     }
 }
 
-/// A release with a learner's files over it.
+/// Overlays a learner's files on a release.
 pub(crate) fn with(mut release: Files, own: &Files) -> Files {
     release.extend(own.clone());
     release
