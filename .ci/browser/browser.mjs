@@ -12,7 +12,7 @@ export const INSECURE_HOST = 'room.test';
 const FLAGS = ['--headless=new', '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run',
   '--disable-background-networking', '--disable-component-update', '--disable-sync',
   // Nothing but this machine has an address.
-  `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`];
+  `--host-resolver-rules=MAP ${INSECURE_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost`];
 
 /** How long the browser may take, in ms. Only what hangs comes near: on a busy machine, the whole book on one page can load for many seconds. */
 export const PATIENCE = { timeout: 180_000, protocolTimeout: 600_000 };
