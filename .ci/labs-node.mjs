@@ -1,6 +1,6 @@
 // node .ci/labs-node.mjs [FOLDER]: a hash of every result of the page's WebAssembly modules on a fixed list of runs.
 // `cargo run -p labs --example results` prints the same lines from native code; CI compares the two. With DSR_SEEDS=1000 both
-// print every lab's first picture with each of the seeds 1 to 1000 instead.
+// print every lab's first picture with each of the seeds 1 to 1000 instead. FOLDER defaults to DSR_LABS_DIR, or else the prebuilt modules.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -72,15 +72,24 @@ function judged(ask) {
   });
 }
 
-/** The scripts in a folder, in the registry's order: designs by number, then the calculators and a reader's system. */
-export const scriptsIn = folder => readdirSync(folder).filter(name => name.endsWith('.js')).sort().map(name => join(folder, name));
+/** The modules in a folder, in the registry's order: designs by number, then the calculators and the system analyser. */
+function modulesIn(folder) {
+  const names = readdirSync(folder).filter(name => name.endsWith('.wasm')).sort();
+  if (!names.length) throw new Error(`found no lab modules in ${folder}; run: cargo xtask labs --out ${folder}`);
+  return names.map(name => join(folder, name));
+}
 
-/** The module inside a script, as a function from request to text. */
-export function moduleOf(file) {
+/** The WebAssembly in a .wasm file, or in one of a built book's lab scripts. */
+function bytesOf(file) {
+  if (file.endsWith('.wasm')) return readFileSync(file);
   const page = createContext({});
   runInContext(readFileSync(file, 'utf8'), page);
-  const { wasmGz } = page.dsrLabs[basename(file, '.js')];
-  const wasm = new WebAssembly.Instance(new WebAssembly.Module(gunzipSync(Buffer.from(wasmGz, 'base64'))), {}).exports;
+  return gunzipSync(Buffer.from(page.dsrLabs[basename(file, '.js')].wasmGz, 'base64'));
+}
+
+/** The module in a file, as a function from request to response text. */
+export function moduleOf(file) {
+  const wasm = new WebAssembly.Instance(new WebAssembly.Module(bytesOf(file)), {}).exports;
   return request => {
     const bytes = new TextEncoder().encode(JSON.stringify(request));
     const at = wasm.alloc(bytes.length);
@@ -95,10 +104,10 @@ export function moduleOf(file) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const folder = process.argv[2] ?? fileURLToPath(new URL('../src/assets/labs', import.meta.url));
-  for (const script of scriptsIn(folder)) {
-    const isSystem = basename(script) === 'system.js';
+  const folder = process.argv[2] || process.env.DSR_LABS_DIR || fileURLToPath(new URL('../crates/labs/prebuilt', import.meta.url));
+  for (const file of modulesIn(folder)) {
+    const isSystem = basename(file) === 'system.wasm';
     if (isSystem && process.env.DSR_SEEDS) continue;
-    for (const line of await (isSystem ? judged : lines)(moduleOf(script))) console.log(line);
+    for (const line of await (isSystem ? judged : lines)(moduleOf(file))) console.log(line);
   }
 }

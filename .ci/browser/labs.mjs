@@ -41,7 +41,7 @@ await withBook(given, base => withBrowser(async browser => {
     check((await page.$$('.lab-scroll tbody tr')).length > 2, 'no data table');
     const loaded = await page.evaluate(() => [Object.entries(window.dsrLabs).map(([module, { sources }]) => [module, sources]), document.querySelector('design-lab').getAttribute('name'), [...document.querySelectorAll('script[src*="assets/labs/"]')].map(s => s.src)]);
     check(loaded[0].length === 1 && loaded[0][0][0] === loaded[1] && loaded[2].length === 1, `another module than the lab’s was loaded: ${loaded[2]}`);
-    check(loaded[0][0][1].startsWith(new URL(loaded[2][0]).search.slice(1)), 'the address of the lab’s script names another version: run crates/labs/build.sh');
+    check(loaded[0][0][1] === new URL(loaded[2][0]).search.slice(1), 'the address of the lab’s script names another version');
     await page.reload();
     await state(page, 'complete');
     check(!(await page.$('.lab-locked')), '“show anyway” is not remembered');

@@ -3,8 +3,8 @@
 // when the first widget needs it, so that a page without one costs nothing and a book opened from disk works.
 (() => {
   const own = document.currentScript?.src;
-  // Which scripts this book was built with: part of their address, so that no browser runs an old one. Written by crates/labs/build.sh.
-  const VERSION = '304354192c0a';
+  // `cargo book` stamps each page with a hash of the scripts, so that the browser never runs an outdated one from its cache.
+  const VERSION = document.documentElement.dataset.labs ?? '';
 
   class Engine {
     constructor(name) {

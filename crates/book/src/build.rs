@@ -4,10 +4,12 @@ use crate::finding::{Finding, Findings};
 use crate::math::StrictKatex;
 use crate::preprocess::Workbook;
 use crate::preprocess::site::Site;
-use crate::{config, log, print, scripts};
+use crate::simulator::CacheMode;
+use crate::{config, labs, log, print, scripts};
 use anyhow::{Context, Result, bail};
 use mdbook::MDBook;
 use mdbook::config::Config;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
@@ -40,7 +42,7 @@ pub fn default_folder(root: &Path) -> Result<PathBuf> {
 /// # Errors
 /// Every mistake with file and line; the old book stays as it was.
 pub fn build(root: &Path, dest: &Path) -> Result<Built> {
-    build_then(root, dest, |swap| swap())
+    build_then(root, dest, CacheMode::from_env(), |swap| swap())
 }
 
 /// The same; `around` is called with the step that replaces the old book, so that a server can hold its readers off.
@@ -50,6 +52,7 @@ pub fn build(root: &Path, dest: &Path) -> Result<Built> {
 pub fn build_then(
     root: &Path,
     dest: &Path,
+    cache: CacheMode,
     around: impl FnOnce(&dyn Fn() -> Result<()>) -> Result<()>,
 ) -> Result<Built> {
     let start = Instant::now();
@@ -57,7 +60,7 @@ pub fn build_then(
     may_replace(root, dest)?;
     let scratch = Scratch::beside(dest)?;
     // A panic in a simulated design or in mdBook is a failed build; it must not take a serving program with it.
-    let built = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| into_folder(root, &scratch.0)));
+    let built = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| into_folder(root, &scratch.0, cache)));
     let pages = built.unwrap_or_else(|_| {
         Err(anyhow::anyhow!(
             "the build panicked; see the message above for the location"
@@ -186,7 +189,7 @@ pub fn clean_up() {
 }
 
 /// Builds into an empty folder and returns the number of pages.
-fn into_folder(root: &Path, folder: &Path) -> Result<usize> {
+fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Result<usize> {
     let config = config::read(root)?;
     config::missing(root, &config)?.into_result()?;
     let src = config.book.src.clone();
@@ -194,10 +197,23 @@ fn into_folder(root: &Path, folder: &Path) -> Result<usize> {
     let site = Site::of(&book.book);
     book.config.build.build_dir = folder.to_path_buf();
     leave_out_of_search(&mut book.config, &site)?;
-    book.with_preprocessor(Workbook);
+    book.with_preprocessor(Workbook(cache));
     book.with_preprocessor(StrictKatex);
-    let (result, warned) = log::listen(|| book.build());
+    let ((result, warned), labs) = std::thread::scope(|threads| {
+        let labs = threads.spawn(|| (labs::Scripts::load(root), labs::stale_notice(root)));
+        (log::listen(|| book.build()), labs.join())
+    });
     result?;
+    let (labs, notice) = labs.unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+    let labs = labs?;
+    if let Some(labs) = &labs {
+        // Discard any scripts that a plain `mdbook build` left among the sources.
+        let _ = fs::remove_dir_all(folder.join(labs::SCRIPTS));
+        labs.write(folder)?;
+    }
+    if let Some(notice) = notice {
+        eprintln!("{notice}");
+    }
     let mut all = Findings::default();
     all.extend(warned.iter().map(|w| warning(root, &src, w)));
     all.into_result()?;
@@ -213,8 +229,12 @@ fn into_folder(root: &Path, folder: &Path) -> Result<usize> {
         fs::write(&printed, print::without_left_out(&html, &left_out))?;
     }
     let pages = site.pages.iter().map(|page| page.html.as_str());
-    for page in pages.chain(["index.html", "404.html", "print.html"]) {
+    for page in pages
+        .chain(["index.html", "404.html", "print.html"])
+        .collect::<BTreeSet<_>>()
+    {
         if let Ok(html) = fs::read_to_string(folder.join(page)) {
+            let html = labs.as_ref().map(|labs| labs.stamp(&html)).unwrap_or(html);
             fs::write(folder.join(page), scripts::without_unused(&html))?;
         }
     }

@@ -1,12 +1,13 @@
 //! The command line of `cargo book`.
 
 use crate::catalogue::Catalogue;
-use crate::finding::{Finding, count};
 use crate::math::StrictKatex;
 use crate::preprocess::Workbook;
-use crate::{build, check, handouts, hash, serve, simulator};
+use crate::simulator::CacheMode;
+use crate::{build, check, fingerprint, handouts, labs, serve, simulator};
 use anyhow::{Context, Result, bail};
 use clap::{Args, Parser, Subcommand};
+use cli_support::text::plural;
 use mdbook_preprocessor::{Preprocessor, parse_input};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -17,7 +18,10 @@ use std::process::ExitCode;
     name = "cargo book",
     bin_name = "cargo book",
     version,
-    after_help = "With no command, `cargo book` serves the book. Example: cargo book --open"
+    after_help = "With no command, `cargo book` serves the book. Example: cargo book --open\n\n\
+        Environment:\n  \
+        DSR_TRUST_CACHE=1  Use the committed results even if the models have changed, to preview text\n  \
+        DSR_LABS_DIR=DIR   Use the labs from `cargo xtask labs --out DIR` instead of the prebuilt ones"
 )]
 pub struct Cli {
     /// Folder that contains book.toml [default: the current folder or the nearest parent that has one]
@@ -59,7 +63,7 @@ enum Command {
     Check,
     /// Build the book, recomputing every simulated number and figure, and each lab's controls
     #[command(
-        after_help = "Example: cargo book compute\n\nYou do not need this after changing a model, because the next build recomputes the affected results. Use it to confirm that the cached results in crates/book/kept match the models."
+        after_help = "Example: cargo book compute\n\nYou do not need this after changing a model, because the next build recomputes the affected results. It rewrites the committed results in crates/book/cache, as part of `cargo xtask regenerate`."
     )]
     Compute,
     /// Build the book and a list of class hand-outs, with PDFs if Chromium is available
@@ -87,6 +91,9 @@ enum Command {
     /// Print the hash of the sources that the lab scripts are built from
     #[command(after_help = "Example: cargo book labs-hash")]
     LabsHash,
+    /// Fail if the committed labs or cached results are stale (only a release needs them to be fresh)
+    #[command(after_help = "Example: cargo book check-generated")]
+    CheckGenerated,
 }
 
 #[derive(Debug, Subcommand)]
@@ -114,7 +121,7 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
         }
         Command::Build { dest } => {
             on_interrupt("\nStopped; the previous build is unchanged.", 130)?;
-            build_to(&root()?, dest)?;
+            build_to(&root()?, dest, CacheMode::from_env())?;
         }
         Command::Check => {
             on_interrupt("\nStopped; the previous build is unchanged.", 130)?;
@@ -122,21 +129,15 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
         }
         Command::Compute => {
             on_interrupt("\nStopped; the next build will compute whatever is missing.", 130)?;
-            let root = root()?;
-            simulator::forget(&root).context("cannot remove the cached results")?;
-            build_to(&root, None)?;
+            build_to(&root()?, None, CacheMode::Refresh)?;
         }
         Command::Handouts { dest, no_pdf } => {
             on_interrupt("\nStopped.", 130)?;
             write_handouts(&root()?, dest, no_pdf)?;
         }
         Command::Preprocess { name, question } => return preprocess(&name, question),
-        Command::LabsHash => {
-            let root = root()?;
-            let hash = hash::of_crates(&root, hash::LABS)
-                .with_context(|| format!("cannot read the lab crates under {}", root.display()))?;
-            println!("{hash}");
-        }
+        Command::LabsHash => println!("{}", fingerprint::labs(&root()?)?),
+        Command::CheckGenerated => check_generated(&root()?)?,
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -146,13 +147,14 @@ pub fn report(e: &anyhow::Error) {
     eprintln!("{}", serve::error_text(e));
 }
 
-fn build_to(root: &Path, dest: Option<PathBuf>) -> Result<build::Built> {
+fn build_to(root: &Path, dest: Option<PathBuf>, cache: CacheMode) -> Result<build::Built> {
     let dest = match dest {
         Some(dest) => dest,
         None => build::default_folder(root)?,
     };
     println!("Building the book …");
-    let built = build::build(root, &dest).inspect_err(|_| eprintln!("The book was not built:"))?;
+    let built =
+        build::build_then(root, &dest, cache, |swap| swap()).inspect_err(|_| eprintln!("The book was not built:"))?;
     println!("{} Output: {}", serve::summary(&built), built.folder.display());
     Ok(built)
 }
@@ -171,41 +173,44 @@ fn write_handouts(root: &Path, dest: Option<PathBuf>, no_pdf: bool) -> Result<()
     };
     println!(
         "Built {}. Open {} for the list.{pdfs}",
-        count(list, "hand-out", "hand-outs"),
+        plural(list, "hand-out"),
         dest.join(handouts::LIST).display()
     );
     Ok(())
 }
 
-fn run_check(root: &Path) -> Result<ExitCode> {
-    // Before the build, which computes them.
-    let stale = simulator::stale(root, &Catalogue::load(root)?.designs);
-    let built = build_to(root, None)?;
-    let mut report = check::check(root, &built.folder)?;
-    for file in stale {
-        let what = "was older than the models and has been recomputed; commit the updated file";
-        report.findings.push(Finding::of(file, what));
+fn check_generated(root: &Path) -> Result<()> {
+    let mut stale = simulator::stale_files(root, &Catalogue::load(root)?.designs)?;
+    if !labs::is_fresh(root, &root.join(labs::PREBUILT)) {
+        stale.push(labs::PREBUILT.into());
     }
+    if !stale.is_empty() {
+        let list: String = stale.iter().map(|file| format!("  {}\n", file.display())).collect();
+        bail!("These generated files are stale:\n{list}Run `cargo xtask regenerate` and commit the result.");
+    }
+    println!("The committed labs and cached results match the sources.");
+    Ok(())
+}
+
+fn run_check(root: &Path) -> Result<ExitCode> {
+    let built = build_to(root, None, CacheMode::from_env())?;
+    let report = check::check(root, &built.folder)?;
     for finding in report.findings.iter() {
         eprintln!("{finding}");
     }
-    let looked = format!(
-        "{} and {}",
-        count(report.pages, "page", "pages"),
-        count(report.links, "link", "links")
-    );
+    let looked = format!("{} and {}", plural(report.pages, "page"), plural(report.links, "link"));
     if report.findings.is_empty() {
         println!("Checked {looked}: no errors.");
         return Ok(ExitCode::SUCCESS);
     }
-    eprintln!("Checked {looked}: {}.", count(report.findings.len(), "error", "errors"));
+    eprintln!("Checked {looked}: {}.", plural(report.findings.len(), "error"));
     Ok(ExitCode::FAILURE)
 }
 
 /// mdBook's protocol: `supports RENDERER` answers by exit code; otherwise JSON comes in and goes out.
 fn preprocess(name: &str, question: Option<Question>) -> Result<ExitCode> {
     let preprocessor: &dyn Preprocessor = match name {
-        "workbook" => &Workbook,
+        "workbook" => &Workbook(CacheMode::from_env()),
         "katex" => &StrictKatex,
         _ => bail!("unknown preprocessor “{name}”; use workbook or katex"),
     };
@@ -222,6 +227,12 @@ fn preprocess(name: &str, question: Option<Question>) -> Result<ExitCode> {
     let line = |v: &str| v.split('.').take(2).map(str::to_string).collect::<Vec<_>>();
     if line(&ctx.mdbook_version) != line(ours) {
         bail!("this is mdBook {}, but the book needs {ours}", ctx.mdbook_version);
+    }
+    // mdBook clears its output folder after preprocessing, so the scripts go into a git-ignored folder that it copies.
+    if name == "workbook"
+        && let Some(scripts) = labs::Scripts::load(&ctx.root)?
+    {
+        scripts.write(&ctx.root.join(&ctx.config.book.src))?;
     }
     let book = preprocessor.run(&ctx, book)?;
     serde_json::to_writer(std::io::stdout().lock(), &book)?;
@@ -247,12 +258,8 @@ fn find_root(named: Option<&Path>) -> Result<PathBuf> {
         }
         return Ok(named.canonicalize()?);
     }
-    let here = std::env::current_dir()?;
-    let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2);
-    let found = here.ancestors().chain(workspace).find(|f| has_book(f));
-    found
-        .map(Path::to_path_buf)
-        .with_context(|| format!("there is no book.toml in {} or any parent folder", here.display()))
+    cli_support::root::find_containing(&["book.toml"])
+        .context("there is no book.toml in the current folder or any parent folder")
 }
 
 #[cfg(test)]

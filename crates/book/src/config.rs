@@ -1,7 +1,7 @@
 //! `book.toml` and `SUMMARY.md`: read strictly, every mistake with its line.
 
 use crate::finding::{Finding, Findings, suggest};
-use crate::markdown;
+use crate::{markdown, repository_url};
 use anyhow::{Context, Result, bail};
 use mdbook::config::Config;
 use std::fs;
@@ -17,6 +17,9 @@ pub fn read(root: &Path) -> Result<Config> {
     let mut config: Config = toml_error(&text, text.parse())?;
     config.update_from_env()?;
     known_keys(&text, &config)?;
+    if let Some(url) = repository_url::find(&config) {
+        config.set(repository_url::SETTING, url)?;
+    }
     if let Some(other) = config.outputs::<toml::Value>()?.keys().find(|k| *k != "html") {
         bail!("book.toml: [output.{other}] is not supported; this book only builds HTML");
     }

@@ -22,7 +22,7 @@ pub fn get(simulator: &Simulator, design: &Entry, run: Option<&str>, key: &str, 
     let fact = match run {
         None => find(simulator, design, key)?,
         Some(knobs) => pick(
-            &simulator.shown(design, knobs)?,
+            &simulator.lab_results(design, knobs)?,
             key,
             &format!("the lab of design {number}"),
         )?,

@@ -121,18 +121,13 @@ impl fmt::Display for Findings {
 
 impl std::error::Error for Findings {}
 
-/// `1 error`, `3 errors`.
-pub fn count(n: usize, one: &str, many: &str) -> String {
-    format!("{n} {}", if n == 1 { one } else { many })
-}
-
 /// The names nearest to a wrong one come first; the list is cut so that a message stays readable.
 pub fn suggest<'a>(wrong: &str, names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names: Vec<&str> = names.into_iter().collect();
     if names.is_empty() {
         return "none are defined yet".into();
     }
-    names.sort_by_key(|n| (distance(wrong, n), *n));
+    names.sort_by_key(|n| (strsim::levenshtein(wrong, n), *n));
     let shown = names.len().min(12);
     let more = if names.len() > shown {
         format!(" and {} more", names.len() - shown)
@@ -140,22 +135,6 @@ pub fn suggest<'a>(wrong: &str, names: impl IntoIterator<Item = &'a str>) -> Str
         String::new()
     };
     format!("available: {}{more}", names[..shown].join(", "))
-}
-
-/// Letters to insert, delete or replace to come from one name to the other.
-fn distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (i, x) in a.chars().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = i + 1;
-        for (j, y) in b.iter().enumerate() {
-            let replace = diagonal + usize::from(x != *y);
-            diagonal = row[j + 1];
-            row[j + 1] = replace.min(row[j] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }
 
 #[cfg(test)]
@@ -205,12 +184,5 @@ mod tests {
         assert_eq!(suggest("x", []), "none are defined yet");
         let many: Vec<String> = (0..20).map(|i| format!("k{i:02}")).collect();
         assert!(suggest("k00", many.iter().map(String::as_str)).ends_with("and 8 more"));
-    }
-
-    #[test]
-    fn distance_counts_letters() {
-        assert_eq!(distance("kitten", "sitting"), 3);
-        assert_eq!(distance("", "abc"), 3);
-        assert_eq!(distance("same", "same"), 0);
     }
 }

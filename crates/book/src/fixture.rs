@@ -87,7 +87,7 @@ pub(crate) fn catalogue() -> Catalogue {
 
 /// Answers for the design, and none for the ledger.
 pub(crate) fn simulator() -> Simulator {
-    Simulator::answering(answer)
+    Simulator::from_fn(answer)
 }
 
 /// What `simulate` would say.
@@ -210,3 +210,57 @@ static ANY_SLOW: Model = Model {
 
 /// The registry of one model.
 pub(crate) static MODELS: &[&Model] = &[&ANY_SLOW];
+
+/// A temporary Cargo workspace with empty crates, laid out like the real one.
+pub(crate) struct Workspace(tempfile::TempDir);
+
+impl Workspace {
+    pub(crate) fn new() -> Self {
+        let workspace = Self(tempfile::tempdir().unwrap());
+        workspace.write(
+            "Cargo.toml",
+            "[workspace]\nresolver = '3'\nmembers = ['crates/*']\ndependencies.designs.path = 'crates/designs'\n",
+        );
+        for (name, dependencies) in [
+            ("quantity", ""),
+            ("test-support", ""),
+            (
+                "sim",
+                "quantity.path = '../quantity'\n[dev-dependencies]\ntest-support.path = '../test-support'",
+            ),
+            ("designs", "sim.path = '../sim'"),
+            ("labs", "designs.workspace = true"),
+            ("lab-runner", "designs.workspace = true"),
+            ("ledger", "designs.workspace = true"),
+        ] {
+            let manifest = format!("[package]\nname = '{name}'\nedition = '2024'\n[dependencies]\n{dependencies}\n");
+            workspace.write(&format!("crates/{name}/Cargo.toml"), &manifest);
+            workspace.write(&format!("crates/{name}/src/lib.rs"), "pub const N: u8 = 1;");
+        }
+        workspace.write("crates/labs/src/worker.js", "function dsrWorker() {}\n");
+        workspace.write("data/ledger/x.toml", "a = 1");
+        workspace
+    }
+
+    pub(crate) fn root(&self) -> &std::path::Path {
+        self.0.path()
+    }
+
+    /// Writes a file and backdates it, so that code which trusts modification times fails its test.
+    pub(crate) fn write(&self, name: &str, text: &str) {
+        let path = self.root().join(name);
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(&path, text).unwrap();
+        let long_ago = std::time::UNIX_EPOCH + std::time::Duration::from_secs(1_000_000_000);
+        std::fs::File::options()
+            .write(true)
+            .open(path)
+            .unwrap()
+            .set_modified(long_ago)
+            .unwrap();
+    }
+
+    pub(crate) fn read(&self, name: &str) -> String {
+        std::fs::read_to_string(self.root().join(name)).unwrap_or_default()
+    }
+}

@@ -1,18 +1,14 @@
 //! Small tools for HTML: escaping what we write, reading what mdBook wrote.
 
-use std::borrow::Cow;
+use html5gum::{DefaultEmitter, State, Tokenizer};
 
 /// Text made safe for element content and for attributes, and inert for Markdown: whatever either could take as
 /// markup becomes a numeric entity. So a piece of HTML can be put into a Markdown paragraph or a table cell.
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
-    for c in text.chars() {
+    for c in cli_support::text::html(text).chars() {
         match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\'' | '$' | '|' | '{' | '}' | '[' | ']' | '*' | '_' | '`' | '~' | '\\' => {
+            '$' | '|' | '{' | '}' | '[' | ']' | '*' | '_' | '`' | '~' | '\\' => {
                 out.push_str(&format!("&#{};", c as u32));
             }
             c => out.push(c),
@@ -77,20 +73,18 @@ pub enum Token<'a> {
 pub struct Tag<'a> {
     /// Name as written.
     pub name: &'a str,
-    /// Everything between name and `>`.
-    pub inside: &'a str,
+    attributes: Vec<(String, String)>,
+    self_closing: bool,
     /// Offset of `<`.
     pub start: usize,
     /// Offset after `>`.
     pub end: usize,
 }
 
-impl<'a> Tag<'a> {
+impl Tag<'_> {
     /// The value of an attribute, entities decoded; `Some("")` when it has no value.
-    pub fn attr(&self, name: &str) -> Option<Cow<'a, str>> {
-        self.attrs()
-            .find(|(n, _)| n.eq_ignore_ascii_case(name))
-            .map(|(_, v)| decode(v))
+    pub fn attr(&self, name: &str) -> Option<&str> {
+        self.attrs().find(|(n, _)| n.eq_ignore_ascii_case(name)).map(|(_, v)| v)
     }
 
     /// Has it this class?
@@ -105,105 +99,66 @@ impl<'a> Tag<'a> {
             "area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "param", "source", "track",
             "wbr",
         ];
-        self.inside.ends_with('/') || VOID.contains(&self.name)
+        self.self_closing || VOID.contains(&self.name)
     }
 
-    /// The attributes, values undecoded.
-    pub fn attrs(&self) -> impl Iterator<Item = (&'a str, &'a str)> {
-        let mut rest = self.inside;
-        std::iter::from_fn(move || {
-            rest = rest.trim_start_matches(|c: char| c.is_ascii_whitespace() || c == '/');
-            if rest.is_empty() {
-                return None;
-            }
-            let end = rest
-                .find(|c: char| c.is_ascii_whitespace() || c == '=' || c == '/')
-                .unwrap_or(rest.len());
-            let (name, after) = rest.split_at(end.max(1));
-            let after = after.trim_start();
-            let Some(value) = after.strip_prefix('=').map(str::trim_start) else {
-                rest = after;
-                return Some((name, ""));
-            };
-            let quote = value.chars().next().filter(|c| *c == '"' || *c == '\'');
-            let (value, left) = match quote {
-                Some(q) => value[1..].split_once(q).unwrap_or((&value[1..], "")),
-                None => value.split_at(value.find(|c: char| c.is_ascii_whitespace()).unwrap_or(value.len())),
-            };
-            rest = left;
-            Some((name, value))
-        })
+    /// The attributes' names and decoded values.
+    pub fn attrs(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.attributes
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_str()))
     }
 }
 
-/// Splits a page into tags and text; comments and declarations are left out, `<script>` and `<style>` hold one text.
+/// Splits a page into tags and text, omitting comments and declarations.
 pub fn tokens(html: &str) -> Vec<Token<'_>> {
-    let (mut out, mut at) = (Vec::new(), 0);
-    while at < html.len() {
-        let Some(open) = html[at..].find('<').map(|i| at + i) else {
-            out.push(Token::Text(&html[at..]));
-            break;
-        };
-        if open > at {
-            out.push(Token::Text(&html[at..open]));
-        }
-        let rest = &html[open..];
-        if rest.starts_with("<!--") {
-            at = rest.find("-->").map_or(html.len(), |i| open + i + 3);
-        } else if rest.starts_with("<!") || rest.starts_with("<?") {
-            at = rest.find('>').map_or(html.len(), |i| open + i + 1);
-        } else if rest[1..].starts_with(|c: char| c.is_ascii_alphabetic() || c == '/') {
-            let end = tag_end(rest).map_or(html.len(), |i| open + i);
-            at = end;
-            let inner = html[open + 1..end].trim_end_matches('>');
-            if let Some(name) = inner.strip_prefix('/') {
-                out.push(Token::Close(name.trim(), end));
-                continue;
-            }
-            let split = inner
-                .find(|c: char| c.is_ascii_whitespace() || c == '/')
-                .unwrap_or(inner.len());
-            let (name, inside) = inner.split_at(split);
-            out.push(Token::Open(Tag { name, inside, start: open, end }));
-            if name == "script" || name == "style" {
-                let close = html[end..].find(&format!("</{name}")).map_or(html.len(), |i| end + i);
-                if close > end {
-                    out.push(Token::Text(&html[end..close]));
+    let mut tokenizer = Tokenizer::new_with_emitter(html, DefaultEmitter::<usize>::new_with_span());
+    let string = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    let name_at = |start: usize, name: &[u8]| html.get(start..start + name.len()).unwrap_or_default();
+    let (mut out, mut text_start) = (Vec::new(), 0);
+    while let Some(Ok(token)) = tokenizer.next() {
+        let (span, token) = match token {
+            html5gum::Token::StartTag(tag) => {
+                // A browser also skips the contents of `<noscript>`, but the checks need to see them.
+                match &tag.name[..] {
+                    b"script" => tokenizer.set_state(State::ScriptData),
+                    b"style" => tokenizer.set_state(State::RawText),
+                    _ => {}
                 }
-                at = close;
+                let open = Tag {
+                    name: name_at(tag.span.start + "<".len(), &tag.name),
+                    attributes: tag
+                        .attributes
+                        .iter()
+                        .map(|(name, value)| (string(name), string(value)))
+                        .collect(),
+                    self_closing: tag.self_closing,
+                    start: tag.span.start,
+                    end: tag.span.end,
+                };
+                (tag.span, Some(Token::Open(open)))
             }
-        } else {
-            out.push(Token::Text("<"));
-            at = open + 1;
-        }
+            html5gum::Token::EndTag(tag) => (
+                tag.span,
+                Some(Token::Close(
+                    name_at(tag.span.start + "</".len(), &tag.name),
+                    tag.span.end,
+                )),
+            ),
+            html5gum::Token::Comment(comment) => (comment.span, None),
+            html5gum::Token::Doctype(doctype) => (doctype.span, None),
+            _ => continue,
+        };
+        out.extend(
+            html.get(text_start..span.start)
+                .filter(|text| !text.is_empty())
+                .map(Token::Text),
+        );
+        out.extend(token);
+        text_start = span.end;
     }
+    out.extend(html.get(text_start..).filter(|text| !text.is_empty()).map(Token::Text));
     out
-}
-
-/// Offset after the `>` that ends the tag at the start of `text`; a `>` in a quoted value does not.
-fn tag_end(text: &str) -> Option<usize> {
-    let mut quote = None;
-    for (i, c) in text.char_indices().skip(1) {
-        match (c, quote) {
-            ('>', None) => return Some(i + 1),
-            ('"' | '\'', None) => quote = Some(c),
-            (c, Some(q)) if c == q => quote = None,
-            _ => {}
-        }
-    }
-    None
-}
-
-/// The few entities that can occur in an address or an id.
-fn decode(text: &str) -> Cow<'_, str> {
-    if !text.contains('&') {
-        return Cow::Borrowed(text);
-    }
-    let mut out = text.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"");
-    for c in ['\'', '$', '|', '{', '}', '[', ']', '*', '_', '`', '~', '\\'] {
-        out = out.replace(&format!("&#{};", c as u32), &c.to_string());
-    }
-    Cow::Owned(out.replace("&#x27;", "'").replace("&amp;", "&"))
 }
 
 /// Offset after the end tag that belongs to the element opened at `tags[i]`.
@@ -277,11 +232,27 @@ mod tests {
     }
 
     #[test]
-    fn a_lone_angle_bracket_is_text() {
+    fn offsets_survive_entities_line_ends_and_raw_text() {
+        let html = "<!DOCTYPE html>é\r\n&amp;<!-- c --><style>a<b</style><noscript><a id='&eacute;&#x41;'>";
+        let all = tokens(html);
+        assert_eq!(all[0], Token::Text("é\r\n&amp;"));
         assert_eq!(
-            tokens("1 < 2"),
-            [Token::Text("1 "), Token::Text("<"), Token::Text(" 2")]
+            all[2..4],
+            [
+                Token::Text("a<b"),
+                Token::Close("style", html.find("<noscript").unwrap())
+            ]
         );
+        let link = &opens(html)[2];
+        assert_eq!(
+            (&html[link.start..link.end], link.attr("id")),
+            ("<a id='&eacute;&#x41;'>", Some("éA"))
+        );
+    }
+
+    #[test]
+    fn a_lone_angle_bracket_is_text() {
+        assert_eq!(tokens("1 < 2"), [Token::Text("1 < 2")]);
     }
 
     #[test]

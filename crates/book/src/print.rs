@@ -23,12 +23,11 @@ pub fn without_left_out(html: &str, left_out: &[String]) -> String {
         let end = element_end(&all, i).unwrap_or(html.len());
         let page = left_out.get(n).cloned().unwrap_or_default();
         n += 1;
-        for inner in tokens(&html[tag.start..end]) {
-            if let Token::Open(t) = inner
-                && let Some(id) = t.attr("id")
-            {
-                moved.insert(id.into_owned(), page.clone());
-            }
+        let tags = all[i..]
+            .iter()
+            .filter_map(|t| if let Token::Open(tag) = t { Some(tag) } else { None });
+        for id in tags.take_while(|tag| tag.start < end).filter_map(|tag| tag.attr("id")) {
+            moved.insert(id.to_owned(), page.clone());
         }
         let before = html[at..tag.start].trim_end();
         out.push_str(before.strip_suffix(BREAK).unwrap_or(before));

@@ -2,9 +2,11 @@
 
 use crate::build::{self, Built};
 use crate::config;
-use crate::finding::{Findings, count};
+use crate::finding::Findings;
+use crate::simulator::CacheMode;
 use crate::watch;
 use anyhow::Result;
+use cli_support::text::plural;
 use dsr::http::{Reply, Request, STATE};
 use dsr::server::{self, listen, open_browser};
 use std::net::TcpListener;
@@ -86,7 +88,7 @@ pub fn serve(root: &Path, options: &server::Options, open: bool) -> Result<()> {
     let shared = Arc::new(Shared::new(folder.clone()));
     // From here on changes are noted, so that one made during the first build is not lost.
     let (tx, rx) = mpsc::channel();
-    let _watcher = watch::start(root, &src, tx)?;
+    let mut _watcher = watch::start(root, &src, tx.clone())?;
 
     println!("Building the book …");
     rebuild(root, &shared);
@@ -99,6 +101,15 @@ pub fn serve(root: &Path, options: &server::Options, open: bool) -> Result<()> {
     }
     while let Some(path) = watch::next(&rx) {
         println!("{} changed, rebuilding …", path.display());
+        // A folder that was replaced is no longer watched. If restarting fails, the old watcher stays in place.
+        if let Ok(watcher) = watch::start(root, &src, tx.clone()) {
+            _watcher = watcher;
+        }
+        if watch::needs_restart(&path) {
+            println!(
+                "Note: calculators and diagrams use code that is compiled into `cargo book`. Restart it to update them."
+            );
+        }
         rebuild(root, &shared);
     }
     Ok(())
@@ -116,7 +127,7 @@ pub fn accept(listener: TcpListener, allowed_hosts: Vec<String>, shared: Arc<Sha
 
 /// Builds, and says how it went here and in open pages.
 fn rebuild(root: &Path, shared: &Shared) {
-    let result = build::build_then(root, &shared.folder, |swap| {
+    let result = build::build_then(root, &shared.folder, CacheMode::from_env(), |swap| {
         let _no_reader = shared.swap.write();
         swap()
     });
@@ -143,7 +154,7 @@ fn rebuild(root: &Path, shared: &Shared) {
 pub fn summary(built: &Built) -> String {
     format!(
         "Built {} in {:.2} s.",
-        count(built.pages, "page", "pages"),
+        plural(built.pages, "page"),
         built.took.as_secs_f64()
     )
 }
@@ -151,7 +162,7 @@ pub fn summary(built: &Built) -> String {
 /// An error for people: the list of mistakes if it is one, otherwise the chain of causes.
 pub fn error_text(e: &anyhow::Error) -> String {
     match e.chain().find_map(|c| c.downcast_ref::<Findings>()) {
-        Some(all) => format!("{all}\n{}", count(all.len(), "error", "errors")),
+        Some(all) => format!("{all}\n{}", plural(all.len(), "error")),
         None => format!("{e:#}"),
     }
 }

@@ -1,13 +1,15 @@
 //! What a served book is built from, and being told when it changes.
 
+use crate::fingerprint::{LAB_RUNNER, LEDGER, dependency_closure};
 use anyhow::{Context, Result};
 use notify::{RecommendedWatcher, RecursiveMode, Watcher};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
 /// Does the book depend on this file? `path` is relative to the folder of `book.toml`.
-pub fn matters(path: &Path, src: &Path) -> bool {
+pub fn matters(path: &Path, src: &Path, crates: &[PathBuf]) -> bool {
     let name = path
         .file_name()
         .map(|n| n.to_string_lossy().into_owned())
@@ -24,19 +26,29 @@ pub fn matters(path: &Path, src: &Path) -> bool {
         || path.starts_with("theme")
         || path == Path::new("book.toml")
         || path.starts_with(crate::data::FOLDER)
-        || [crate::sources::Sources::FILE, crate::days::FILE, crate::numbers::FILE].map(Path::new).contains(&path)
-        || (name.ends_with(".rs") && crates().any(|sources| path.starts_with(sources)))
+        || [crate::sources::Sources::FILE, crate::days::FILE, crate::numbers::FILE]
+            .map(Path::new)
+            .contains(&path)
+        || (!name.ends_with(".md") && crates.iter().any(|folder| path.starts_with(folder)))
         || path.starts_with(crate::reality::FOLDER)
-        || (path.starts_with("crates/designs/src") && ["design.toml", crate::pictures::FILE].contains(&&*name))
-        || (path.starts_with(crate::catalogue::SOLUTIONS) && path.components().any(|c| c.as_os_str() == "misconceptions"))
-        // The figures' style sheet lies beside the code that draws them.
-        || (path.starts_with("crates/figures/src") && name.ends_with(".css"))
+        || (path.starts_with(crate::catalogue::SOLUTIONS)
+            && path.components().any(|c| c.as_os_str() == "misconceptions"))
 }
 
-/// The sources of what simulates: when one changes, its numbers are computed anew.
-fn crates() -> impl Iterator<Item = PathBuf> {
-    let all = crate::hash::SIMULATED.iter().chain(&["ledger"]);
-    all.map(|name| Path::new("crates").join(name).join("src"))
+/// Whether the file is compiled into this program, so that rebuilding the book cannot pick up all of its effects.
+pub fn needs_restart(path: &Path) -> bool {
+    let linked = ["crates/models/src", "crates/figures/src", "crates/design-schema/src"];
+    path.extension().is_some_and(|e| e == "rs") && linked.iter().any(|folder| path.starts_with(folder))
+}
+
+/// The folders that results and labs come from, relative to `root` if they are inside it.
+fn crate_folders(root: &Path) -> Vec<PathBuf> {
+    let closures = [LAB_RUNNER, LEDGER, "labs"].map(|package| dependency_closure(root, package).unwrap_or_default());
+    let names = closures.iter().flat_map(|closure| closure.keys().map(String::as_str));
+    let crates = names.chain(["designs"]).map(|name| Path::new("crates").join(name));
+    let modules = crate::labs::modules_folder(root).and_then(|folder| folder.canonicalize().ok());
+    let modules = modules.map(|folder| folder.strip_prefix(root).unwrap_or(&folder).to_path_buf());
+    crates.chain(modules).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Reports changed files that matter, relative to `root`, until the watcher is dropped.
@@ -46,14 +58,20 @@ fn crates() -> impl Iterator<Item = PathBuf> {
 pub fn start(root: &Path, src: &Path, changed: Sender<PathBuf>) -> Result<RecommendedWatcher> {
     let (root, src) = (root.canonicalize()?, src.to_path_buf());
     let (base, text) = (root.clone(), root.join(&src));
+    let crates = crate_folders(&root);
+    let watched_crates: Vec<_> = crates.iter().map(|folder| root.join(folder)).collect();
     let mut watcher = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
         let Ok(event) = event else { return };
+        // The system dropped events, so anything may have changed.
+        if event.need_rescan() {
+            let _ = changed.send(src.clone());
+        }
         if event.kind.is_access() {
             return;
         }
         for path in event.paths {
             let path = path.strip_prefix(&base).unwrap_or(&path);
-            if matters(path, &src) {
+            if matters(path, &src, &crates) {
                 // The receiver is gone only when the server stops.
                 let _ = changed.send(path.to_path_buf());
             }
@@ -72,7 +90,7 @@ pub fn start(root: &Path, src: &Path, changed: Sender<PathBuf>) -> Result<Recomm
         root.join(crate::catalogue::SOLUTIONS),
     ]
     .into_iter()
-    .chain(crates().map(|sources| root.join(sources)))
+    .chain(watched_crates)
     {
         if folder.is_dir() {
             watcher.watch(&folder, RecursiveMode::Recursive)?;
@@ -98,6 +116,7 @@ mod tests {
     #[test]
     fn text_theme_settings_and_manifests_matter() {
         let src = Path::new("src");
+        let crates = crate_folders(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
         for path in [
             "src/a/b.md",
             "src/assets/x.svg",
@@ -113,8 +132,11 @@ mod tests {
             "crates/figures/src/figures.css",
             "crates/designs/src/x/mod.rs",
             "crates/sim/src/queue.rs",
+            "crates/sim/src/moved_folder",
+            "crates/sim/Cargo.toml",
+            "crates/labs/prebuilt/02.wasm",
         ] {
-            assert!(matters(Path::new(path), src), "{path}");
+            assert!(matters(Path::new(path), src, &crates), "{path}");
         }
         for path in [
             "src/.a.md.swp",
@@ -125,7 +147,7 @@ mod tests {
             "crates/designs/src/x/notes.md",
             "crates/book/src/a.rs",
         ] {
-            assert!(!matters(Path::new(path), src), "{path}");
+            assert!(!matters(Path::new(path), src, &crates), "{path}");
         }
     }
 

@@ -46,7 +46,7 @@ fn main() -> ExitCode {
             Err(_) => ExitCode::from(1),
         },
         Err(why) => {
-            eprintln!("simulate: {why}");
+            eprintln!("lab-runner: {why}");
             ExitCode::from(2)
         }
     }

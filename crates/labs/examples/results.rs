@@ -110,6 +110,5 @@ fn word(value: &Value) -> &str {
 
 /// FNV-1a, 64 bits, over the answer's very bytes.
 fn hash(text: &str) -> String {
-    let fnv = |h: u64, b: u8| (h ^ u64::from(b)).wrapping_mul(0x0000_0100_0000_01b3);
-    format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, fnv))
+    cli_support::hash::fnv64(text.as_bytes())
 }

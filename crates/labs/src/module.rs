@@ -1,6 +1,6 @@
 //! What one build of this crate holds: everything, or one module of the page.
 //!
-//! Natively it holds every lab and every calculator. For the page the crate is built once for each name of [`names`], which
+//! Natively it holds every lab and every calculator. For the page the crate is built once for each module, which
 //! the variable `LABS_MODULE` gives to the compiler: one design's lab, the calculators, or a reader's own system. The choice is a constant that
 //! names nothing of the other designs, so the linker leaves them out.
 
@@ -68,12 +68,6 @@ pub(crate) static MODELS: &[&Model] = match CHOSEN {
     _ => models::MODELS,
 };
 
-/// The modules of the page: one for each design in the registry, the calculators, and a reader's own system.
-pub fn names() -> Vec<String> {
-    let designs = (0..DESIGNS.len()).map(|place| LabEntry::of(place).name());
-    designs.chain([CALCULATORS, SYSTEM].map(String::from)).collect()
-}
-
 /// The place of a design's number in the registry.
 const fn place_of(wanted: u32) -> usize {
     let mut place = 0;
@@ -140,11 +134,6 @@ mod tests {
     #[test]
     fn without_a_choice_everything_is_here() {
         assert_eq!((LABS.len(), MODELS.len()), (DESIGNS.len(), models::MODELS.len()));
-        let labs = LABS
-            .iter()
-            .map(LabEntry::name)
-            .chain([CALCULATORS, SYSTEM].map(String::from));
-        assert_eq!(names(), labs.collect::<Vec<_>>());
     }
 
     #[test]

@@ -1,4 +1,4 @@
-// The worker behind every lab and calculator of a page. build.sh puts this function's text, with the module, into one
+// The worker behind every lab and calculator of a page. `cargo book` puts this function's text, with the module, into one
 // classic script, so that it runs from http, from a sub-path and from disk alike.
 //
 // In:  {kind: "module", bytes}                              once, first

@@ -19,6 +19,11 @@ pub(crate) enum Task {
   cargo learn verify --shard 2/4
   cargo learn verify 02 --accept-starters")]
     Verify(VerifyArgs),
+    /// Compile the labs to WebAssembly
+    #[command(after_help = "Example:\n  cargo xtask labs --out target/labs\n  DSR_LABS_DIR=target/labs cargo book")]
+    Labs(crate::labs::Args),
+    /// Refresh the committed labs and cached results (needed for a release, never for a pull request)
+    Regenerate,
     /// Create a design's chapter, exercise, solution and model from a working template
     #[command(after_help = "Examples:\n  cargo learn new-design 18-job-scheduler")]
     NewDesign {

@@ -1,6 +1,7 @@
 //! `cargo xtask`: the maintainers' tools, following the cargo-xtask convention. Learners never compile this crate.
 
 mod cli;
+mod labs;
 mod members;
 mod new_design;
 mod verify;
@@ -44,6 +45,8 @@ fn run() -> Result<Outcome> {
     let workspace = Workspace::find()?;
     match task {
         Task::Verify(args) => run_verify(&Session::new(workspace)?, args),
+        Task::Labs(args) => labs::run(&workspace.root, &args).map(|()| Outcome::Done),
+        Task::Regenerate => labs::regenerate(&workspace.root).map(|()| Outcome::Done),
         Task::NewDesign { folder } => new_design::new_design(&Session::new(workspace)?, &folder),
     }
 }

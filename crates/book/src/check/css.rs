@@ -3,7 +3,7 @@
 use super::links::join;
 use super::{Built, Html, slashed, walk};
 use crate::finding::{Finding, Findings};
-use crate::html::{Token, tokens};
+use crate::html::Token;
 
 /// Checks every `url(…)` and `@import` of the book's style sheets and returns how many there are.
 pub(super) fn check_sheets(book: &Built, all: &mut Findings) -> std::io::Result<usize> {
@@ -28,13 +28,13 @@ pub(super) fn check_sheets(book: &Built, all: &mut Findings) -> std::io::Result<
 }
 
 /// Checks the styles written into a page and returns how many addresses they hold.
-pub(super) fn check_page(page: &Html, all: &mut Findings) -> usize {
+pub(super) fn check_page(page: &Html, tokens: &[Token<'_>], all: &mut Findings) -> usize {
     let (mut n, mut in_style) = (0, false);
-    for token in tokens(&page.text) {
-        let part = match &token {
+    for token in tokens {
+        let part = match token {
             Token::Open(tag) => {
                 in_style = tag.name == "style";
-                tag.attr("style").map(|s| s.into_owned())
+                tag.attr("style").map(str::to_owned)
             }
             Token::Text(text) if in_style => Some((*text).to_string()),
             _ => None,

@@ -2,25 +2,25 @@
 
 use super::{Built, Html};
 use crate::finding::Findings;
-use crate::html::{Tag, Token, tokens};
+use crate::html::{Tag, Token};
 use crate::markdown;
 use crate::preprocess::site::Site;
 use dsr::http::percent_decode;
 
 /// Checks every address on a page and returns how many there are.
-pub(super) fn check(book: &Built, page: &Html, site: &Site, all: &mut Findings) -> usize {
+pub(super) fn check(book: &Built, page: &Html, tokens: &[Token<'_>], site: &Site, all: &mut Findings) -> usize {
     let mut n = 0;
     let mut base = page.name.rsplit_once('/').map_or("", |(folder, _)| folder).to_string();
     // The page for "not found" is shown at any address; its <base> says where the book begins.
     let mut from_root = false;
-    for token in tokens(&page.text) {
+    for token in tokens {
         let Token::Open(tag) = token else { continue };
         if tag.name == "base" {
             base = String::new();
             from_root = true;
             continue;
         }
-        for (url, loads) in addresses(&tag) {
+        for (url, loads) in addresses(tag) {
             n += 1;
             let line = line_of(page, &url);
             if let Some(what) = wrong(book, page, &base, from_root, &url, loads) {
@@ -31,7 +31,7 @@ pub(super) fn check(book: &Built, page: &Html, site: &Site, all: &mut Findings) 
             .attr("rel")
             .is_some_and(|r| r.split(' ').any(|r| r == "prev" || r == "next"))
             && let Some(to) = tag.attr("href")
-            && let Some((target, _)) = join(&base, &to)
+            && let Some((target, _)) = join(&base, to)
             && site.pages.iter().any(|p| p.html == target && !p.on_path())
         {
             all.push(page.finding(None, format!("a previous or next link points to {target}, which is not on the reading path; the template must not use mdBook’s own previous and next links")));
@@ -55,7 +55,7 @@ fn addresses(tag: &Tag<'_>) -> Vec<(String, bool)> {
             let rel = tag.attr("rel").unwrap_or_default();
             take(
                 "href",
-                !["canonical", "license", "author", "next", "prev", "alternate"].contains(&&*rel),
+                !["canonical", "license", "author", "next", "prev", "alternate"].contains(&rel),
             );
         }
         "form" => take("action", true),

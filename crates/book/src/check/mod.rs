@@ -46,8 +46,9 @@ fn check_with(root: &Path, folder: &Path, catalogue: &Catalogue, config: mdbook:
     let mut report = Report { pages: book.pages.len(), ..Report::default() };
     let mut all = Findings::default();
     let mut look_at = |page: &Html, all: &mut Findings| {
-        page::check(page, catalogue, &site, all);
-        report.links += links::check(&book, page, &site, all) + css::check_page(page, all);
+        let tokens = tokens(&page.text);
+        page::check(page, &tokens, catalogue, &site, all);
+        report.links += links::check(&book, page, &tokens, &site, all) + css::check_page(page, &tokens, all);
     };
     // The front page is the first chapter once more, at the same depth unless that lies in a folder.
     let is_copy = |page: &Html| {
@@ -133,7 +134,7 @@ impl Built {
                 let file = src.join(&p.source);
                 std::fs::read_to_string(root.join(&file)).ok().map(|t| (file, t))
             });
-            let ids = ids(&text).into_iter().collect();
+            let ids = ids(&tokens(&text)).into_iter().collect();
             pages.insert(name.clone(), Html { name, text, ids, source });
         }
         Ok(Self { folder: folder.to_path_buf(), pages })
@@ -141,11 +142,11 @@ impl Built {
 }
 
 /// Every id of a page, as often as it is given.
-fn ids(html: &str) -> Vec<String> {
-    tokens(html)
+fn ids(tokens: &[Token<'_>]) -> Vec<String> {
+    tokens
         .iter()
         .filter_map(|t| match t {
-            Token::Open(tag) => tag.attr("id").map(|id| id.into_owned()),
+            Token::Open(tag) => tag.attr("id").map(str::to_owned),
             _ => None,
         })
         .filter(|id| !id.is_empty())
@@ -154,14 +155,9 @@ fn ids(html: &str) -> Vec<String> {
 
 /// Every file below a folder, in order of name.
 fn walk(folder: &Path, visit: &mut impl FnMut(&Path)) -> std::io::Result<()> {
-    let mut entries: Vec<PathBuf> = std::fs::read_dir(folder)?
-        .map(|e| e.map(|e| e.path()))
-        .collect::<Result<_, _>>()?;
-    entries.sort();
-    for path in entries {
-        if path.is_dir() {
-            walk(&path, visit)?;
-        } else {
+    for entry in walkdir::WalkDir::new(folder).sort_by_file_name() {
+        let path = entry?.into_path();
+        if path.is_file() {
             visit(&path);
         }
     }

@@ -3,13 +3,12 @@
 use super::{Html, ids};
 use crate::catalogue::Catalogue;
 use crate::finding::Findings;
-use crate::html::{Tag, Token, element_end, tokens};
+use crate::html::{Tag, Token, element_end};
 use crate::preprocess::site::{Site, Tab};
 use std::collections::HashSet;
 
 /// Checks a page.
-pub(super) fn check(page: &Html, catalogue: &Catalogue, site: &Site, all: &mut Findings) {
-    let tokens = tokens(&page.text);
+pub(super) fn check(page: &Html, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
     let is_redirect = tokens.iter().any(|t| {
         matches!(t, Token::Open(tag) if tag.name == "meta" && tag.attr("http-equiv").is_some())
             && page.text.contains("url=")
@@ -17,25 +16,25 @@ pub(super) fn check(page: &Html, catalogue: &Catalogue, site: &Site, all: &mut F
     if is_redirect && page.source.is_none() && page.name != "404.html" {
         return;
     }
-    duplicate_ids(page, all);
-    morals(page, &tokens, catalogue, site, all);
+    duplicate_ids(page, tokens, all);
+    morals(page, tokens, catalogue, site, all);
     if page.is_print() || page.name == "toc.html" {
         return;
     }
-    headings(page, &tokens, all);
+    headings(page, tokens, all);
     for (i, token) in tokens.iter().enumerate() {
         if let Token::Open(tag) = token {
-            picture(page, &tokens, i, tag, all);
+            picture(page, tokens, i, tag, all);
             script(page, tag, all);
             name(page, tag, catalogue, all);
         }
     }
-    leftovers(page, &tokens, all);
+    leftovers(page, tokens, all);
 }
 
-fn duplicate_ids(page: &Html, all: &mut Findings) {
+fn duplicate_ids(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
     let mut seen = HashSet::new();
-    for id in ids(&page.text) {
+    for id in ids(tokens) {
         if !seen.insert(id.clone()) {
             let line = page
                 .line_with(&format!("{{#{id}}}"))
@@ -67,7 +66,7 @@ fn picture(page: &Html, tokens: &[Token<'_>], i: usize, tag: &Tag<'_>, all: &mut
     let hidden = tag.attr("aria-hidden").is_some_and(|h| h == "true");
     if tag.name == "img" && !hidden && tag.attr("alt").is_none_or(|a| a.trim().is_empty()) {
         let src = tag.attr("src").unwrap_or_default();
-        all.push(page.finding(page.line_with(&src), format!("the image {src} has no alt text")));
+        all.push(page.finding(page.line_with(src), format!("the image {src} has no alt text")));
     }
     if tag.name == "svg" && !hidden && tag.attr("role").is_some_and(|r| r == "img") {
         let named = tag
@@ -107,8 +106,8 @@ fn script(page: &Html, tag: &Tag<'_>, all: &mut Findings) {
 fn name(page: &Html, tag: &Tag<'_>, catalogue: &Catalogue, all: &mut Findings) {
     let name = tag.attr("name").unwrap_or_default();
     let wrong = match tag.name {
-        "design-lab" | "design-worksheet" => catalogue.design(&name).err(),
-        "block-calculator" => catalogue.model(&name).err(),
+        "design-lab" | "design-worksheet" => catalogue.design(name).err(),
+        "block-calculator" => catalogue.model(name).err(),
         _ => None,
     };
     if let Some(what) = wrong {

@@ -3,14 +3,11 @@
 use super::{Built, slashed, walk};
 use crate::catalogue::Catalogue;
 use crate::finding::{Finding, Findings};
-use crate::hash;
+use crate::labs;
 use crate::preprocess::site::{Page, Site, Tab};
 use crate::preprocess::widgets::cited_by;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
-
-/// The folder of the labs' scripts, relative to the book's text: one for each design's lab, the calculators and a reader's own system.
-const LABS: &str = "assets/labs";
+use std::path::Path;
 
 /// Checks the files.
 pub(super) fn check(
@@ -25,7 +22,7 @@ pub(super) fn check(
     designs(root, src, site, catalogue, all);
     search(book, site, all)?;
     keys(root, src, site, all);
-    labs(root, src, book, all);
+    lab_scripts(root, book, all);
     Ok(())
 }
 
@@ -140,9 +137,12 @@ fn keys(root: &Path, src: &Path, site: &Site, all: &mut Findings) {
     }
 }
 
-/// The scripts of the labs are committed; the pages' must all be there, and each must come from the sources beside it.
-fn labs(root: &Path, src: &Path, book: &Built, all: &mut Findings) {
-    let folder = src.join(LABS);
+/// Reports lab scripts that a page needs and the book lacks.
+fn lab_scripts(root: &Path, book: &Built, all: &mut Findings) {
+    // Stale modules cannot include a new design. The build has already printed a notice about them.
+    if labs::stale_notice(root).is_some() {
+        return;
+    }
     let mut scripts = BTreeSet::new();
     for page in book.pages.values() {
         let labs = page.text.split("<design-lab name=\"").skip(1);
@@ -151,51 +151,12 @@ fn labs(root: &Path, src: &Path, book: &Built, all: &mut Findings) {
             scripts.extend(page.text.contains(tag).then(|| script.into()));
         }
     }
-    for name in scripts.iter().filter(|name| !root.join(&folder).join(name).is_file()) {
-        all.push(Finding::of(
-            folder.join(name),
-            "does not exist, but a page needs it; run crates/labs/build.sh",
-        ));
-    }
-    // Where the crates are not beside the book there is nothing to compare with.
-    if !root.join("crates/labs").is_dir() {
-        return;
-    }
-    let present = std::fs::read_dir(root.join(&folder)).into_iter().flatten().flatten();
-    let mut present: Vec<_> = present.map(|e| folder.join(e.file_name())).collect();
-    present.retain(|file| file.extension().is_some_and(|e| e == "js"));
-    present.sort();
-    if present.is_empty() {
-        return;
-    }
-    let now = hash::of_crates(root, hash::LABS);
-    for script in present {
-        if let Some(finding) = stale(root, script, &now) {
-            all.push(finding);
+    for script in scripts.iter().map(|name| format!("{}/{name}", labs::SCRIPTS)) {
+        if !book.folder.join(&script).is_file() {
+            all.push(Finding::of(
+                script,
+                "does not exist, but a page needs it; run `cargo xtask labs`",
+            ));
         }
-    }
-}
-
-/// What is wrong with a script's first line, which names the sources that it was built from.
-fn stale(root: &Path, script: PathBuf, now: &std::io::Result<String>) -> Option<Finding> {
-    let text = std::fs::read_to_string(root.join(&script)).unwrap_or_default();
-    let head = text.lines().next().unwrap_or_default().trim();
-    let recorded = head
-        .strip_prefix("/* dsr-labs sources:")
-        .and_then(|rest| rest.strip_suffix("*/"));
-    match (recorded.map(str::trim), now) {
-        (None, _) => Some(Finding::at(
-            script,
-            1,
-            "the first line is not /* dsr-labs sources:HASH */; run crates/labs/build.sh",
-        )),
-        (Some(_), Err(e)) => Some(Finding::of(script, format!("cannot read its sources: {e}"))),
-        (Some(old), Ok(new)) if old != new => {
-            let what = format!(
-                "is stale: built from sources with hash {old}, but the hash is now {new}; run crates/labs/build.sh"
-            );
-            Some(Finding::at(script, 1, what))
-        }
-        _ => None,
     }
 }

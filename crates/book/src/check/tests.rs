@@ -1,7 +1,7 @@
 //! One planted mistake of each kind: the check finds it, with the place where it is mended, and finds nothing else.
 
 use super::*;
-use crate::{build, config, fixture, hash};
+use crate::{build, config, fixture};
 use std::fs;
 
 /// A book that is in order, built into `out`.
@@ -193,7 +193,7 @@ fn leftovers_are_found_in_text_and_not_in_code() {
 fn names_of_labs_and_calculators_are_known() {
     let p = Planted::new();
     for name in ["02", "99", "calculators"] {
-        p.write(&format!("src/assets/labs/{name}.js"), "/* dsr-labs sources:0 */\n");
+        p.write(&format!("src/assets/labs/{name}.js"), "");
     }
     let found = p.one("<design-lab name=\"99\"></design-lab>\n\n<block-calculator name=\"tails.no\"></block-calculator>\n\n<design-lab name=\"02\"></design-lab>");
     assert_eq!(
@@ -204,38 +204,20 @@ fn names_of_labs_and_calculators_are_known() {
 }
 
 #[test]
-fn a_missing_or_stale_script_of_the_labs_is_found() {
+fn a_missing_lab_is_an_error_unless_the_modules_are_stale() {
     let p = Planted::new();
     let lab = "<design-lab name=\"02\"></design-lab>";
-    let missing = |name: &str| {
-        format!("src/assets/labs/{name}.js: does not exist, but a page needs it; run crates/labs/build.sh")
-    };
+    let missing =
+        |name: &str| format!("assets/labs/{name}.js: does not exist, but a page needs it; run `cargo xtask labs`");
     assert_eq!(p.one(lab), missing("02"));
     assert_eq!(
         p.one("<block-calculator name=\"tails.any_slow\"></block-calculator>"),
         missing("calculators")
     );
     assert_eq!(p.one("<own-system></own-system>"), missing("system"));
-    for name in hash::LABS {
-        p.write(&format!("crates/{name}/Cargo.toml"), "[package]\n");
-        p.write(&format!("crates/{name}/src/lib.rs"), "//! x\n");
-    }
-    p.write("src/assets/labs/02.js", "let x;\n");
-    assert!(p.one(lab).contains("02.js:1: the first line is not"));
-    p.write("src/assets/labs/02.js", "/* dsr-labs sources:abc */\n");
-    assert!(
-        p.one(lab)
-            .contains("02.js:1: is stale: built from sources with hash abc")
-    );
-    let hash = hash::of_crates(p.0.path(), hash::LABS).unwrap();
-    p.write(
-        "src/assets/labs/02.js",
-        &format!("/* dsr-labs sources:{hash} */\nlet x;\n"),
-    );
+    p.write("crates/labs/src/worker.js", "");
+    p.write("crates/labs/prebuilt/01.wasm", "\0asm");
     assert_eq!(p.one(lab), "");
-    // One that no page needs may have been left behind.
-    p.write("src/assets/labs/98.js", "/* dsr-labs sources:abc */\n");
-    assert!(p.one(lab).contains("98.js:1: is stale"));
 }
 
 #[test]

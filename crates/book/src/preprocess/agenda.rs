@@ -5,8 +5,9 @@ use super::site::Tab;
 use super::{Cx, Page};
 use crate::catalogue::Catalogue;
 use crate::days::{FILE, Timed, What};
-use crate::finding::{Finding, count};
+use crate::finding::Finding;
 use crate::html::escape;
+use cli_support::text::plural;
 use std::ops::Range;
 use std::path::Path;
 
@@ -64,7 +65,7 @@ pub(super) fn agenda(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
         (Some(over), Some(ends)) => {
             format!("{work} min of work and {pauses} min of breaks; finishes at {over} (scheduled end: {ends})")
         }
-        _ => format!("{work} min of work in {}", count(sessions, "session", "sessions")),
+        _ => format!("{work} min of work in {}", plural(sessions, "session")),
     };
     Ok(format!(
         "<div class=\"table-wrapper\"><table class=\"agenda\"><caption>{}</caption>\

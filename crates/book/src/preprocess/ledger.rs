@@ -1,8 +1,9 @@
 //! `{{ledger}}`: published numbers beside what our models make of the same inputs.
 
 use super::{Cx, Page, inline, site};
-use crate::finding::{count, suggest};
+use crate::finding::suggest;
 use crate::html::escape;
+use cli_support::text::plural_with;
 use design_schema::published::{Compared, Outcome, Recomputed, Report, Seen, State, Verdict};
 
 /// `{{ledger}}` shows every entry; `{{ledger 04}}` and `{{ledger queues-and-tails}}` list those that a page uses.
@@ -88,12 +89,12 @@ fn summary(report: &Report) -> String {
         0 => String::new(),
         n => format!(
             " For {}, the published figures have not been checked against the source. Those figures are marked, and no page presents them as facts.",
-            count(n, "entry", "entries")
+            plural_with(n, "entry", "entries")
         ),
     };
     format!(
         "<p>The ledger has {}. {not}{unchecked}</p>",
-        count(all, "entry", "entries")
+        plural_with(all, "entry", "entries")
     )
 }
 

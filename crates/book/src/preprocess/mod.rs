@@ -25,7 +25,8 @@ use crate::finding::{Finding, Findings};
 use crate::html::escape;
 use crate::markdown;
 use crate::math::{self, Math};
-use crate::simulator::Simulator;
+use crate::repository_url;
+use crate::simulator::{CacheMode, Simulator};
 use anyhow::Result;
 use mdbook_preprocessor::book::Book;
 use mdbook_preprocessor::config::Config;
@@ -38,7 +39,7 @@ use std::sync::{Mutex, PoisonError};
 use terms::Glossary;
 
 /// The preprocessor.
-pub struct Workbook;
+pub struct Workbook(pub CacheMode);
 
 impl Preprocessor for Workbook {
     fn name(&self) -> &str {
@@ -47,11 +48,11 @@ impl Preprocessor for Workbook {
 
     fn run(&self, ctx: &PreprocessorContext, mut book: Book) -> Result<Book> {
         let catalogue = Catalogue::load(&ctx.root)?;
-        let simulator = Simulator::of(&ctx.root);
+        let simulator = Simulator::new(&ctx.root, self.0);
         let expanded = expand_book(ctx, &mut book, &catalogue, &simulator);
         // A book elsewhere only reads.
         if workspace(&ctx.root) == ctx.root {
-            simulator.keep(expanded.is_ok());
+            simulator.save(expanded.is_ok())?;
         }
         expanded.map(|()| book)
     }
@@ -71,6 +72,20 @@ pub fn expand_book(
     let math = Math::new(&ctx.config, &ctx.root)?;
     let site = Site::of(book);
     let mut all = Findings::default();
+    let url = repository_url::find(&ctx.config);
+    book.for_each_chapter_mut(
+        |chapter| match repository_url::expand(&chapter.content, url.as_deref()) {
+            Ok(text) => chapter.content = text,
+            Err((line, message)) => {
+                let file = ctx
+                    .config
+                    .book
+                    .src
+                    .join(chapter.source_path.clone().unwrap_or_default());
+                all.push(Finding::at(file, line, message));
+            }
+        },
+    );
     let glossary = glossary(book, &ctx.config.book.src, &mut all);
     let cx = Cx {
         catalogue,
@@ -102,7 +117,7 @@ pub fn expand_book(
         .collect();
     all.extend(agenda::too_long(catalogue, &sources));
     let mut expanded = expand_pages(&cx, &as_written);
-    if let Some(why) = simulator.fault() {
+    if let Some(why) = simulator.build_error() {
         anyhow::bail!(why.to_owned());
     }
     book.for_each_chapter_mut(|chapter| {

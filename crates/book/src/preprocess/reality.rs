@@ -2,9 +2,10 @@
 
 use super::blocks::{NARROW, WIDE, as_table, drawing};
 use super::{Cx, Page, frame};
-use crate::finding::{count, suggest};
+use crate::finding::suggest;
 use crate::html::escape;
 use crate::reality::{Answer, FOLDER, Report};
+use cli_support::text::plural;
 use design_schema::page::Figure;
 use figures::{About, Intervals};
 
@@ -147,7 +148,7 @@ fn table(report: &Report) -> Result<String, String> {
         .map(|(name, version)| format!("{name} {version}, "))
         .collect();
     let trials = report.setting.get("trials").copied().unwrap_or(1.0);
-    let trials = count(trials as usize, "trial", "trials");
+    let trials = plural(trials as usize, "trial");
     let assumes: String = report
         .assumes
         .iter()
@@ -163,7 +164,7 @@ fn table(report: &Report) -> Result<String, String> {
         date(report)?,
         escape(&report.trial),
         escape(&with),
-        count(report.machine.cores as usize, "core", "cores"),
+        plural(report.machine.cores as usize, "core"),
         escape(&report.machine.system),
         escape(&report.silent)
     ))

@@ -49,7 +49,7 @@ fn small_book() -> tempfile::TempDir {
 
 fn book(root: &Path, args: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_book"));
-    command.arg("--root").arg(root).args(args);
+    command.arg("--root").arg(root).args(args).env_remove("DSR_LABS_DIR");
     command
 }
 
@@ -124,6 +124,24 @@ fn a_folder_of_somebody_else_is_left_alone() {
     let dest = dir.path().join("new/deep");
     assert!(run(dir.path(), &["build", "--dest", dest.to_str().unwrap()]).0);
     assert!(dest.join("index.html").is_file());
+}
+
+#[test]
+fn stale_labs_are_a_notice_and_another_folder_can_replace_them() {
+    let dir = small_book();
+    let root = dir.path();
+    write(root, "crates/labs/src/worker.js", "");
+    write(root, "crates/labs/prebuilt/01.wasm", "\0asm");
+    write(root, "mine/02.wasm", "\0asm");
+    let scripts = || ["01", "02"].map(|name| root.join(format!("target/book/assets/labs/{name}.js")).exists());
+    let (ok, _, err) = run(root, &["check"]);
+    assert!(ok && err.starts_with("Note: the labs in crates"), "{err}");
+    assert_eq!(scripts(), [true, false]);
+    book(root, &["build"])
+        .env("DSR_LABS_DIR", root.join("mine"))
+        .output()
+        .unwrap();
+    assert_eq!(scripts(), [false, true]);
 }
 
 #[test]
@@ -231,6 +249,13 @@ fn a_served_book_follows_its_text_and_stops_cleanly() {
     };
     assert!(soon(&|| get("/one.html").contains("changed")));
 
+    // Restore the whole folder from a backup. The edit that follows must still be noticed.
+    let backup = small_book();
+    write(backup.path(), "src/one.md", "# One\n\nchanged and restored\n");
+    std::fs::rename(dir.path().join("src"), backup.path().join("old")).unwrap();
+    std::fs::rename(backup.path().join("src"), dir.path().join("src")).unwrap();
+    assert!(soon(&|| get("/one.html").contains("restored")));
+
     write(dir.path(), "src/one.md", "# One\n\n{{nope}}\n");
     assert!(lines.any(|l| l.starts_with("src/one.md changed")));
     let mut errors = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
@@ -264,9 +289,10 @@ fn a_served_book_follows_its_text_and_stops_cleanly() {
 fn mdbooks_own_template_is_the_one_that_ours_was_written_against() {
     let dir = tempfile::tempdir().unwrap();
     mdbook::MDBook::init(dir.path()).copy_theme(true).build().unwrap();
-    let hash = |name: &str| book::hash::of_text(&std::fs::read_to_string(dir.path().join("theme").join(name)).unwrap());
+    let mut hash = cli_support::hash::Fnv128::default();
+    hash.write(&std::fs::read(dir.path().join("theme/index.hbs")).unwrap());
     assert_eq!(
-        hash("index.hbs"),
+        hash.hex(),
         "b2e94aabb3bf41b518b22a4c7c78aeac",
         "mdBook’s index.hbs changed: compare it with theme/index.hbs"
     );

@@ -1,4 +1,4 @@
 //! `cargo book` from outside, and the house that it describes.
 
 mod command;
-mod house;
+mod repository;

@@ -235,7 +235,7 @@ fn next(names: &Names) -> String {
         "\n\
          The new design builds, its starters fail and its solution passes. Next steps:\n\
          \x20 cargo learn verify {n}    run the checks and list what you still need to write\n\
-         \x20 crates/labs/build.sh    build its lab for the browser\n\
+         \x20 cargo xtask labs        build its lab for the browser\n\
          \x20 cargo book              preview its pages (`cargo book check` checks them)\n\
          Write the questions first, then the wrong answers, then the debrief, then a model that tells the answers apart. Write the brief last.\n"
     )

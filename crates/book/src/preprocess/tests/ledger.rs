@@ -8,7 +8,7 @@ const LEDGER: &str = include_str!("ledger.json");
 /// A book with the ledger above.
 fn with_ledger(report: &str, pages: &[(&str, &str)]) -> Result<String, String> {
     let report = report.to_owned();
-    let simulator = Simulator::answering(move |program, _| match program {
+    let simulator = Simulator::from_fn(move |program, _| match program {
         "ledger" => Ok(report.clone()),
         _ => Err(format!("{program} is not asked here")),
     });

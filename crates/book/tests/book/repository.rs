@@ -57,9 +57,12 @@ fn built(root: &Path) -> Arrows {
 fn the_arrows_are_those_that_are_drawn() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let page = std::fs::read_to_string(root.join("docs/architecture.md")).unwrap();
+    let mut expected = drawn(&page);
+    // A course copy has no solutions.
+    expected.retain(|name, _| name != "solutions" || root.join(name).exists());
     assert_eq!(
         built(&root),
-        drawn(&page),
+        expected,
         "left: the manifests, right: the table in docs/architecture.md. Is the new arrow wanted, enter it there; else take the dependency out"
     );
 }
@@ -71,14 +74,13 @@ const REASON: &str = "//! Long because ";
 
 /// The files of Rust below a folder; those that a learner has put aside are left out.
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
-    for entry in std::fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() && !path.ends_with("kept") && !path.ends_with("target") {
-            sources(&path, found);
-        } else if path.extension().is_some_and(|e| e == "rs") {
-            found.push(path);
-        }
-    }
+    let entries = walkdir::WalkDir::new(folder).into_iter();
+    let entries = entries.filter_entry(|entry| entry.file_name() != "kept" && entry.file_name() != "target");
+    found.extend(
+        entries
+            .map(|entry| entry.unwrap().into_path())
+            .filter(|path| path.extension().is_some_and(|e| e == "rs")),
+    );
 }
 
 /// Is a text too long, and has no reason for it?
@@ -91,8 +93,12 @@ fn too_long(text: &str) -> bool {
 fn a_long_file_says_why() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut all = Vec::new();
-    for room in ["crates", "exercises", "solutions"] {
-        sources(&root.join(room), &mut all);
+    for folder in ["crates", "exercises", "solutions"]
+        .map(|name| root.join(name))
+        .iter()
+        .filter(|folder| folder.exists())
+    {
+        sources(folder, &mut all);
     }
     all.retain(|path| too_long(&std::fs::read_to_string(path).unwrap()));
     let names: Vec<_> = all

@@ -1,0 +1,124 @@
+//! Finds the repository's URL and expands the conditional passages that depend on it.
+//!
+//! ```text
+//! <!-- if repository -->
+//! Run `cargo install --git {{repository}} dsr`.
+//! <!-- else -->
+//! In a clone, run `cargo install --path crates/dsr`.
+//! <!-- end if -->
+//! ```
+//!
+//! `<!-- if github-repository -->` works the same way, and its variable holds the owner and name on GitHub. Put the
+//! markers between blocks: omitted lines become blank, so that errors keep their line numbers.
+
+use mdbook::config::Config;
+
+/// mdBook's own setting, which also enables the links in the footer.
+pub(crate) const SETTING: &str = "output.html.git-repository-url";
+
+/// The URL from `book.toml`, or else from GitHub Actions. An empty setting means that there is none.
+pub(crate) fn find(config: &Config) -> Option<String> {
+    choose(config.get(SETTING).ok().flatten(), |name| std::env::var(name).ok())
+}
+
+fn choose(setting: Option<String>, env: impl Fn(&str) -> Option<String>) -> Option<String> {
+    let url = setting.or_else(|| Some(format!("{}/{}", env("GITHUB_SERVER_URL")?, env("GITHUB_REPOSITORY")?)))?;
+    Some(url.trim_end_matches('/').trim_end_matches(".git").to_owned()).filter(|url| !url.is_empty())
+}
+
+/// Keeps the applicable branch of each conditional passage. An error comes with its line number.
+pub(crate) fn expand(text: &str, url: Option<&str>) -> Result<String, (usize, &'static str)> {
+    const UNCLOSED: &str = "this condition needs an <!-- else --> and an <!-- end if -->, and cannot contain another";
+    let mut out = String::with_capacity(text.len());
+    let mut lines = text.split_inclusive('\n').zip(1..);
+    while let Some((line, number)) = lines.next() {
+        let (variable, value) = match line.trim_end() {
+            "<!-- if repository -->" => ("{{repository}}", url),
+            "<!-- if github-repository -->" => (
+                "{{github-repository}}",
+                url.and_then(|url| url.strip_prefix("https://github.com/")),
+            ),
+            "<!-- else -->" | "<!-- end if -->" => {
+                return Err((
+                    number,
+                    "expected <!-- if repository --> or <!-- if github-repository --> before this",
+                ));
+            }
+            _ => {
+                out.push_str(line);
+                continue;
+            }
+        };
+        out.push('\n');
+        for (end, keep) in [("<!-- else -->", value.is_some()), ("<!-- end if -->", value.is_none())] {
+            loop {
+                let (line, _) = lines
+                    .next()
+                    .filter(|(line, _)| !line.starts_with("<!-- if "))
+                    .ok_or((number, UNCLOSED))?;
+                let at_end = line.trim_end() == end;
+                if keep && !at_end {
+                    out.push_str(&line.replace(variable, value.unwrap_or(variable)));
+                } else {
+                    out.push('\n');
+                }
+                if at_end {
+                    break;
+                }
+            }
+        }
+    }
+    Ok(out)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGE: &str = "a\n<!-- if repository -->\n`{{repository}}`\n<!-- else -->\nclone\n<!-- end if -->\nb";
+
+    #[test]
+    fn the_setting_overrides_the_ci_environment() {
+        let ci = |name: &str| {
+            Some(
+                if name == "GITHUB_REPOSITORY" {
+                    "a/b"
+                } else {
+                    "https://github.com"
+                }
+                .to_owned(),
+            )
+        };
+        assert_eq!(choose(None, ci).unwrap(), "https://github.com/a/b");
+        assert_eq!(
+            choose(Some("https://example.org/c.git/".into()), ci).unwrap(),
+            "https://example.org/c"
+        );
+        assert_eq!(choose(Some(String::new()), ci), None);
+        assert_eq!(choose(None, |_| None), None);
+    }
+
+    #[test]
+    fn one_branch_is_kept_on_its_original_lines() {
+        assert_eq!(expand(PAGE, Some("url")).unwrap(), "a\n\n`url`\n\n\n\nb");
+        assert_eq!(expand(PAGE, None).unwrap(), "a\n\n\n\nclone\n\nb");
+        let github = PAGE.replace("repository", "github-repository");
+        assert!(
+            expand(&github, Some("https://github.com/a/b"))
+                .unwrap()
+                .contains("`a/b`")
+        );
+        assert_eq!(expand(&github, Some("https://example.org/a/b")), expand(PAGE, None));
+    }
+
+    #[test]
+    fn a_missing_marker_is_reported_with_its_line() {
+        for (marker, line) in [
+            ("<!-- else -->", 2),
+            ("<!-- end if -->", 2),
+            ("<!-- if repository -->", 4),
+        ] {
+            assert_eq!(expand(&(PAGE.replace(marker, "") + PAGE), None).unwrap_err().0, line);
+        }
+    }
+}

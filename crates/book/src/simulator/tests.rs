@@ -1,0 +1,114 @@
+//! Tests when results are computed and where they are stored.
+
+use super::CacheMode::{Checked, Refresh, Trusted};
+use super::*;
+use crate::fixture::{self, Workspace};
+use std::sync::atomic::AtomicUsize;
+
+const COMMITTED_FILE: &str = "crates/book/cache/02.tsv";
+
+/// Queries each setting twice, as a build might, and returns how often the program ran.
+fn build(workspace: &Workspace, mode: CacheMode, settings: &[&str]) -> usize {
+    let runs = Arc::new(AtomicUsize::new(0));
+    let counter = Arc::clone(&runs);
+    let run = move |program: &str, args: &[&str]| {
+        counter.fetch_add(1, Ordering::Relaxed);
+        fixture::answer(program, args)
+    };
+    let simulator = Simulator { root: Some(workspace.root().into()), mode, ..Simulator::from_fn(run) };
+    let design = &fixture::catalogue().designs[0];
+    let failures = settings
+        .iter()
+        .chain(settings)
+        .filter(|knobs| simulator.lab_results(design, knobs).is_err());
+    simulator.save(failures.count() == 0).unwrap();
+    runs.load(Ordering::Relaxed)
+}
+
+/// A workspace with two committed results and no `target/`.
+fn fresh_clone() -> Workspace {
+    let workspace = Workspace::new();
+    assert_eq!(build(&workspace, Refresh, &["storm=2", ""]), 2);
+    std::fs::remove_dir_all(workspace.root().join("target")).unwrap();
+    workspace
+}
+
+fn change_the_model(workspace: &Workspace) {
+    workspace.write("crates/sim/src/lib.rs", "pub const N: u8 = 2;");
+}
+
+#[test]
+fn stale_and_new_results_are_computed_once_without_touching_the_committed_cache() {
+    let workspace = fresh_clone();
+    let committed = workspace.read(COMMITTED_FILE);
+    assert_eq!(build(&workspace, Checked, &["storm=2", ""]), 0);
+    assert_eq!(build(&workspace, Checked, &["storm=3", ""]), 1);
+    change_the_model(&workspace);
+    assert_eq!(build(&workspace, Checked, &["storm=3", ""]), 2);
+    assert_eq!(build(&workspace, Checked, &["storm=3", ""]), 0);
+    assert_eq!(workspace.read(COMMITTED_FILE), committed);
+}
+
+#[test]
+fn trusted_results_are_never_recorded_as_fresh() {
+    let workspace = fresh_clone();
+    change_the_model(&workspace);
+    assert_eq!(build(&workspace, Trusted, &["storm=2", "storm=3"]), 1);
+    assert_eq!(build(&workspace, Checked, &["storm=2"]), 1);
+}
+
+#[test]
+fn corrupt_lines_and_failed_queries_are_computed_again() {
+    let workspace = fresh_clone();
+    workspace.write(
+        COMMITTED_FILE,
+        &workspace.read(COMMITTED_FILE).replace("shown\t[", "shown\t"),
+    );
+    assert_eq!(build(&workspace, Checked, &["storm=2", "", "strom=2"]), 2);
+    assert_eq!(build(&workspace, Checked, &["storm=2", "", "strom=2"]), 1);
+}
+
+#[test]
+fn only_a_successful_refresh_drops_unused_results() {
+    let workspace = fresh_clone();
+    build(&workspace, Refresh, &["strom=2"]);
+    assert_eq!(workspace.read(COMMITTED_FILE).lines().count(), 3);
+    assert_eq!(build(&workspace, Refresh, &[""]), 1);
+    assert_eq!(workspace.read(COMMITTED_FILE).lines().count(), 2);
+}
+
+#[test]
+fn nothing_is_stored_if_a_source_changes_during_the_build() {
+    for mode in [Checked, Refresh] {
+        let workspace = Workspace::new();
+        let simulator = Simulator { root: Some(workspace.root().into()), mode, ..fixture::simulator() };
+        simulator.facts(&fixture::catalogue().designs[0]).unwrap();
+        change_the_model(&workspace);
+        assert_eq!(simulator.save(true).is_err(), mode == Refresh);
+        assert!(!workspace.root().join(COMMITTED).exists() && !workspace.root().join(LOCAL).exists());
+    }
+}
+
+#[test]
+fn stale_files_are_listed() {
+    let workspace = fresh_clone();
+    let stale = || stale_files(workspace.root(), &fixture::catalogue().designs).unwrap();
+    assert_eq!(stale(), [Path::new("crates/book/cache/ledger.tsv")]);
+    change_the_model(&workspace);
+    build(&workspace, Checked, &[""]);
+    assert_eq!(stale()[0], Path::new(COMMITTED_FILE));
+}
+
+#[test]
+fn a_source_file_with_an_old_modification_time_is_recompiled() {
+    let workspace = Workspace::new();
+    workspace.write("crates/designs/src/lib.rs", "pub use sim::N;");
+    workspace.write(
+        "crates/lab-runner/src/main.rs",
+        "fn main() { print!(\"{}\", designs::N) }",
+    );
+    let run = || Programs::new(workspace.root().into()).run(LAB_RUNNER, &[]).unwrap();
+    assert_eq!(run(), "1");
+    change_the_model(&workspace);
+    assert_eq!(run(), "2");
+}
