@@ -1,5 +1,4 @@
-# Versions of dependencies, once a month and together: each change of one that the labs link makes their committed modules stale,
-# and labs.yml builds them anew on the same branch.
+# Monthly, grouped dependency updates. `cargo xtask remove-solutions` deletes this file from a course's copy.
 version: 2
 updates:
   - package-ecosystem: cargo

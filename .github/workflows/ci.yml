@@ -1,6 +1,5 @@
-# The maintainers' CI. It runs only where the repository variable UPSTREAM is "true" (Settings → Secrets and variables → Actions →
-# Variables), and there on pull requests from forks, which may not see variables. A fork does not inherit variables: a learner's
-# fork runs learner.yml instead, and is never red for a starter. Its own pull requests are from a fork, too, but within one.
+# The maintainers' CI. It runs where the repository variable UPSTREAM is "true" (see docs/releasing.md), and on pull
+# requests into that repository from forks, which cannot read variables. Learners' copies run learner.yml instead.
 name: CI
 
 on:
@@ -15,39 +14,42 @@ permissions:
   contents: read
 
 concurrency:
-  # A push ends the run of the push before it, and not the nightly one on the same branch.
+  # A push cancels the previous push's run, but not the nightly run on the same branch.
   group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 env:
   CARGO_TERM_COLOR: never
+  # Pinned, so that a new Rust release cannot fail the build with new lints, larger lab modules or different
+  # instruction counts. The `learner` job tests the latest stable release.
+  PINNED_RUST: "1.95.0"
 
 jobs:
   all:
-    name: what must hold
+    name: Checks
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
     runs-on: ubuntu-latest
-    # A night tries every design.
-    timeout-minutes: 180
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
-          # .ci/run needs the history to find recently changed designs and the answers of earlier releases.
+          # The compatibility checks read earlier releases from the history.
           fetch-depth: 0
       - name: Rust, with a WebAssembly target
         run: |
-          rustup toolchain install stable --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
-          rustup default stable
+          rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
+          rustup default "$PINNED_RUST"
       - uses: Swatinem/rust-cache@v2
+      # Installs missing packages with sudo.
       - run: .ci/run
-        env:
-          # A shared machine: the first picture of a lab may take longer than the 50 ms that a reader's has.
-          SLOW: "1"
-          # Each night the browser looks at every design.
-          DSR_CI_DESIGNS: ${{ github.event_name == 'schedule' && 'all' || '' }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: ci-logs
+          path: target/ci/logs
 
   learner:
-    name: a learner's machine
+    name: Learner's tools on ${{ matrix.os }}
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
     strategy:
       fail-fast: false
@@ -70,7 +72,7 @@ jobs:
         run: |
           cargo test --locked -p learn
           cargo learn list
-      - name: dsr, and a first verdict in its folder
+      - name: Install dsr and check a step in a new folder
         run: |
           cargo test --locked -p dsr
           cargo install --locked --path crates/dsr
@@ -79,7 +81,7 @@ jobs:
           cd "$RUNNER_TEMP/my Übungen 練習"
           cargo book --help
           cargo learn check 01/predict
-      - name: the first step, before and after
+      - name: Check each worksheet, empty and filled in
         run: |
           for exercise in exercises/*/; do
             folder=$(basename "$exercise")
@@ -90,26 +92,26 @@ jobs:
             cp "solutions/$folder/worksheet.toml" "$exercise"
             cargo learn check "$step"
           done
-      - name: every solution
+      - name: Test every solution
         run: |
           for solution in solutions/*/Cargo.toml; do
             cargo test --locked --manifest-path "$solution"
           done
 
   oldest:
-    name: the least Rust that the README names
+    name: Minimum supported Rust version
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
       - run: |
-          least=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
-          rustup toolchain install "$least" --profile minimal
-          cargo "+$least" check --locked --all-targets
+          msrv=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$msrv" --profile minimal
+          cargo "+$msrv" check --locked --all-targets
 
   designs:
-    name: the list of designs
+    name: List the designs
     if: vars.UPSTREAM == 'true' && github.event_name == 'schedule'
     runs-on: ubuntu-latest
     outputs:
@@ -119,8 +121,8 @@ jobs:
       - id: list
         run: echo "numbers=$(ls exercises | sed 's/-.*//' | jq --raw-input . | jq --slurp --compact-output .)" >> "$GITHUB_OUTPUT"
 
-  nightly:
-    name: fifty pools and mutants of design ${{ matrix.design }}
+  nightly-designs:
+    name: More seeds and mutation tests for design ${{ matrix.design }}
     needs: designs
     strategy:
       fail-fast: false
@@ -134,29 +136,34 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal
           rustup default stable
-      - run: cargo run --locked -p learn -- verify ${{ matrix.design }} --pools 50
-      - run: .ci/mutants ${{ matrix.design }}
+      - run: cargo xtask verify ${{ matrix.design }} --pools 50
+      - run: cargo xtask mutants ${{ matrix.design }}
 
-  engine:
-    name: what is too slow for each commit
+  nightly:
+    name: Nightly checks
     if: vars.UPSTREAM == 'true' && github.event_name == 'schedule'
     runs-on: ubuntu-latest
-    timeout-minutes: 240
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
-      - name: Rust
+      - name: Rust, with the cross-compilation targets
         run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-      - name: Valgrind, which counts instructions
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends valgrind
-      - run: .ci/nightly
+          rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt \
+            --target wasm32-unknown-unknown,x86_64-pc-windows-gnu,aarch64-apple-darwin
+          rustup default "$PINNED_RUST"
+      # Testing all of the engine's mutants takes too long for one night, so each run takes one shard.
+      - run: DSR_SHARD=$((GITHUB_RUN_NUMBER % 20))/20 .ci/nightly
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: nightly-logs
+          path: target/ci/logs
 
   advisories:
-    name: known holes in dependencies
+    name: Security advisories
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
     runs-on: ubuntu-latest
-    # A new advisory is news, not the fault of the change at hand.
+    # A new advisory should not block an unrelated pull request.
     continue-on-error: ${{ github.event_name == 'pull_request' }}
     steps:
       - uses: actions/checkout@v7

@@ -24,7 +24,7 @@ permissions:
 
 jobs:
   list:
-    name: the repositories
+    name: List the repositories
     runs-on: ubuntu-latest
     outputs:
       names: ${{ steps.list.outputs.names }}
@@ -34,7 +34,7 @@ jobs:
           REPOSITORIES: ${{ inputs.repositories }}
         run: |
           names=$(tr -s ' ,;\t\r\n' '\n' <<<"$REPOSITORIES" | sed -E "s|^$GITHUB_SERVER_URL/||; s|(\.git)?/?$||; /^$/d" | awk '!seen[$0]++')
-          # Who is left out silently has no points.
+          # Fail on a malformed name, or that learner would silently get no points.
           if [ -z "$names" ] || grep -vE '^[A-Za-z0-9-]+/[A-Za-z0-9._-]+$' <<<"$names"; then
             echo "::error::Write each repository as owner/name, separated by spaces. The log shows the entries that could not be parsed."
             exit 1
@@ -45,23 +45,23 @@ jobs:
     name: ${{ matrix.repository }}
     needs: list
     strategy:
-      # One learner's trouble is not another's.
+      # One failed submission must not cancel the others.
       fail-fast: false
       matrix:
         repository: ${{ fromJSON(needs.list.outputs.names) }}
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    # There is no cache here: a stranger's code runs, and what it leaves behind must not reach the next learner.
+    # No cache: submissions are untrusted code, and must not affect the next learner's run.
     steps:
-      # Called from elsewhere, the plain checkout would bring the caller. No token stays in a folder that a stranger's code can read.
-      - name: the tests
+      # A plain checkout would fetch the calling repository. Tokens are not persisted, because submissions could read them.
+      - name: Check out the tests
         uses: actions/checkout@v7
         with:
           repository: ${{ job.workflow_repository }}
           ref: ${{ job.workflow_sha }}
           token: ${{ job.workflow_repository != github.repository && secrets.answers || github.token }}
           persist-credentials: false
-      - name: the answers
+      - name: Check out the answers
         uses: actions/checkout@v7
         with:
           repository: ${{ matrix.repository }}
@@ -72,7 +72,7 @@ jobs:
         run: |
           rustup toolchain install stable --profile minimal
           rustup default stable
-      - name: judge
+      - name: Grade
         env:
           REPOSITORY: ${{ matrix.repository }}
         run: |
@@ -85,7 +85,7 @@ jobs:
           path: sheets
 
   together:
-    name: one sheet
+    name: Collect the grades
     needs: [list, grade]
     if: ${{ !cancelled() && needs.list.result == 'success' }}
     runs-on: ubuntu-latest
@@ -101,7 +101,7 @@ jobs:
           pattern: sheet-*
           path: sheets
           merge-multiple: true
-      - name: a column for the learner
+      - name: Merge the results
         env:
           NAMES: ${{ needs.list.outputs.names }}
         run: |
@@ -109,7 +109,7 @@ jobs:
           cd sheets
           jq --raw-output '.[] + ".csv"' <<<"$NAMES" | xargs ../.ci/grades ../grades.csv
       - uses: actions/upload-artifact@v7
-        # Whoever could not be graded stands in it, too.
+        # The file also lists the submissions that could not be graded.
         if: ${{ !cancelled() }}
         with:
           name: grades

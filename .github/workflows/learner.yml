@@ -1,5 +1,4 @@
-# For forks: checks the steps that you have begun, and is green when each of them holds. A step that nobody has begun is no fault.
-# Your first commits and your progress stay where they are: this run writes nothing back.
+# For learners' copies: passes if every step you have started passes. It writes nothing back to the repository.
 name: My answers
 
 on:
@@ -16,7 +15,7 @@ concurrency:
 
 jobs:
   answers:
-    name: the steps that were begun
+    name: Check the started steps
     if: vars.UPSTREAM != 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -28,7 +27,7 @@ jobs:
           rustup default stable
       - uses: Swatinem/rust-cache@v2
       - run: .ci/learner
-      - name: what was found, as JUnit
+      - name: Upload the JUnit report
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:

@@ -1,6 +1,5 @@
-# Publishes the book. A project's page lies below a path (/name/): the book's links are relative, and only the page for missing pages
-# has to know the path. Upstream publishes each push to main; a fork that wants its own copy starts this workflow by hand,
-# with Settings → Pages → Source set to "GitHub Actions".
+# Publishes the book on GitHub Pages: on every push to main upstream, and on request in a fork. Either way, first set
+# Settings → Pages → Source to "GitHub Actions". Links are relative, so only the 404 page needs the site's base path.
 name: Pages
 
 on:
@@ -25,15 +24,19 @@ jobs:
       pages: read
     steps:
       - uses: actions/checkout@v7
+      # The same version as PINNED_RUST in ci.yml.
       - name: Rust
         run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
+          rustup toolchain install 1.95.0 --profile minimal --target wasm32-unknown-unknown
+          rustup default 1.95.0
       - uses: Swatinem/rust-cache@v2
       - uses: actions/configure-pages@v6
         id: pages
+      # The committed labs may lag behind the sources between releases.
+      - run: cargo xtask labs --out target/labs
       - run: cargo book build --dest site
         env:
+          DSR_LABS_DIR: ${{ github.workspace }}/target/labs
           MDBOOK_OUTPUT__HTML__SITE_URL: ${{ steps.pages.outputs.base_path }}/
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -1,5 +1,5 @@
-# A tag makes a release: dsr as one file for each system and as a package, the bundle with which a class works without a network, and
-# the hand-outs as PDF. Only upstream. docs/releasing.md says what comes before the tag.
+# Publishes a release for a tag: dsr's executables and package, the offline bundle, and the handouts as PDF.
+# See docs/releasing.md for the steps before tagging.
 name: Release
 
 on:
@@ -10,6 +10,12 @@ permissions:
   contents: read
 
 jobs:
+  skipped:
+    if: vars.UPSTREAM != 'true'
+    runs-on: ubuntu-latest
+    steps:
+      - run: echo "::warning::No release was published, because the repository variable UPSTREAM is not true. See docs/releasing.md."
+
   program:
     if: vars.UPSTREAM == 'true'
     strategy:
@@ -65,18 +71,18 @@ jobs:
           rustup toolchain install stable --profile minimal
           rustup default stable
       - uses: Swatinem/rust-cache@v2
-      - name: dsr carries this commit, under the tag's version
+      - name: Check that dsr embeds this commit and has the tag's version
         run: |
-          .ci/pack --check
+          cargo xtask pack --check
           [ "$(cargo run --quiet --locked --package dsr -- --version)" = "dsr ${GITHUB_REF_NAME#v}" ]
-      - name: what a learner and a class take along
+      - name: Build the package, the bundle and the handouts
         run: |
           mkdir release
           gh run download "$GITHUB_RUN_ID" --dir target/programs
           cargo package --locked --package dsr
           cp target/programs/*/dsr-* target/package/dsr-*.crate release
           .ci/bundle "release/distributed-systems-reasoning-$GITHUB_REF_NAME.zip"
-          # The bundle has printed them already.
+          # The bundle already contains the PDFs.
           unzip -q release/*.zip '*/book/handouts/*' -d printed
           (cd printed/*/book && zip -qr "$GITHUB_WORKSPACE/release/handouts-$GITHUB_REF_NAME.zip" handouts)
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*

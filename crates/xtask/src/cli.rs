@@ -1,5 +1,6 @@
 //! The command-line interface. `cargo learn` forwards `verify` and `new-design` here unchanged.
 
+use crate::{ci, mutants, pack};
 use clap::{Args, Parser, Subcommand, value_parser};
 
 /// Maintainers' tools: CI, releases and checks for authors.
@@ -12,6 +13,20 @@ pub(crate) struct Cli {
 
 #[derive(Subcommand)]
 pub(crate) enum Task {
+    /// Run the checks that every commit must pass
+    #[command(after_help = "Examples:
+  cargo xtask ci --quick
+  cargo xtask ci lint test
+  cargo xtask ci --no-deps browser/labs")]
+    Ci {
+        #[command(flatten)]
+        args: ci::Args,
+        /// Run only the Rust lints, the static checks and `cargo test`
+        #[arg(long, conflicts_with = "parts")]
+        quick: bool,
+    },
+    /// Run the checks that are too slow for every commit
+    Nightly(ci::Args),
     /// Check starters, solutions, misconceptions, alternative solutions, hints and text
     #[command(after_help = "Examples:
   cargo learn verify
@@ -30,6 +45,32 @@ pub(crate) enum Task {
         /// Design number and slug; neither can be changed later
         #[arg(value_name = "NN-slug")]
         folder: String,
+    },
+    /// Build the archive from which `dsr new` creates a learner's folder
+    Pack(pack::Args),
+    /// Remove solutions/ from this clone, to make a copy for a course
+    RemoveSolutions,
+    /// Check that the everyday commands share their compiled dependencies
+    Features,
+    /// Check that answers written for earlier releases still compile
+    ReleasedAnswers {
+        /// Design numbers [default: all]
+        #[arg(value_name = "NN")]
+        designs: Vec<String>,
+    },
+    /// Run mutation tests on the solutions or the engine
+    Mutants(mutants::Args),
+    /// Compare the simulator's instructions per event with the baseline
+    Speed {
+        /// Save the current counts as the new baseline
+        #[arg(long)]
+        accept: bool,
+    },
+    /// Time a cold build of the book against plain mdBook
+    Compare {
+        /// Reuse what the previous run compiled
+        #[arg(long)]
+        again: bool,
     },
 }
 

@@ -1,9 +1,18 @@
 //! `cargo xtask`: the maintainers' tools, following the cargo-xtask convention. Learners never compile this crate.
 
+mod ci;
 mod cli;
+mod compare;
+mod course;
+mod features;
 mod labs;
 mod members;
+mod mutants;
 mod new_design;
+mod pack;
+mod released_answers;
+mod repo;
+mod speed;
 mod verify;
 
 use anyhow::{Result, ensure};
@@ -43,12 +52,23 @@ fn main() -> ExitCode {
 fn run() -> Result<Outcome> {
     let task = Cli::parse().task;
     let workspace = Workspace::find()?;
+    let sh = &repo::shell(&workspace.root)?;
     match task {
-        Task::Verify(args) => run_verify(&Session::new(workspace)?, args),
-        Task::Labs(args) => labs::run(&workspace.root, &args).map(|()| Outcome::Done),
-        Task::Regenerate => labs::regenerate(&workspace.root).map(|()| Outcome::Done),
-        Task::NewDesign { folder } => new_design::new_design(&Session::new(workspace)?, &folder),
+        Task::Labs(args) => labs::run(&workspace.root, &args)?,
+        Task::Regenerate => labs::regenerate(&workspace.root)?,
+        Task::Ci { args, quick } => return ci::run(sh, ci::Suite::Ci, &if quick { args.quick() } else { args }),
+        Task::Nightly(args) => return ci::run(sh, ci::Suite::Nightly, &args),
+        Task::Verify(args) => return run_verify(&Session::new(workspace)?, args),
+        Task::NewDesign { folder } => return new_design::new_design(&Session::new(workspace)?, &folder),
+        Task::Pack(args) => pack::run(sh, &args)?,
+        Task::RemoveSolutions => course::remove_solutions(sh)?,
+        Task::Features => features::check(sh)?,
+        Task::ReleasedAnswers { designs } => released_answers::check(sh, &designs)?,
+        Task::Mutants(args) => mutants::run(sh, &args)?,
+        Task::Speed { accept } => speed::check(sh, accept)?,
+        Task::Compare { again } => compare::run(sh, again)?,
     }
+    Ok(Outcome::Done)
 }
 
 fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {

@@ -20,6 +20,39 @@ pub(crate) fn add_design(manifest: &str, folder: &str) -> Result<String> {
     Ok(manifest.to_string())
 }
 
+pub(crate) fn remove_solutions(manifest: &str) -> Result<String> {
+    let mut manifest: DocumentMut = manifest.parse()?;
+    for key in ["members", "default-members"] {
+        list_mut(&mut manifest, key)?
+            .retain(|member| !member.as_str().is_some_and(|path| path.starts_with("solutions/")));
+    }
+    Ok(manifest.to_string())
+}
+
+/// Reads `members` or `default-members`.
+pub(crate) fn list(manifest: &DocumentMut, key: &str) -> Result<Vec<String>> {
+    let list = manifest
+        .get("workspace")
+        .and_then(|workspace| workspace.get(key)?.as_array());
+    let list = list.with_context(|| format!("Cargo.toml has no `workspace.{key}` list"))?;
+    Ok(list
+        .iter()
+        .filter_map(|member| member.as_str())
+        .map(String::from)
+        .collect())
+}
+
+/// Replaces a list, and drops the comment that described the old one.
+pub(crate) fn replace(manifest: &mut DocumentMut, key: &str, members: Vec<String>) -> Result<()> {
+    let mut list = Array::from_iter(members);
+    one_per_line(&mut list);
+    let workspace = manifest["workspace"]
+        .as_table_mut()
+        .context("Cargo.toml has no [workspace] table")?;
+    workspace.insert(key, toml_edit::value(list));
+    Ok(())
+}
+
 fn list_mut<'a>(manifest: &'a mut DocumentMut, key: &str) -> Result<&'a mut Array> {
     manifest
         .get_mut("workspace")
@@ -44,8 +77,7 @@ mod tests {
     use std::fs;
 
     fn list(manifest: &str, key: &str) -> Vec<String> {
-        let manifest: toml::Table = manifest.parse().unwrap();
-        manifest["workspace"][key].clone().try_into().unwrap()
+        super::list(&manifest.parse().unwrap(), key).unwrap()
     }
 
     #[test]

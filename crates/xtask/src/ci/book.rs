@@ -1,0 +1,189 @@
+//! Builds the labs and the book from source, and tests them under Node and in browsers.
+
+use super::sandbox::Sandbox;
+use super::{expect, output_dir};
+use crate::repo;
+use anyhow::{Context, Result, ensure};
+use std::path::PathBuf;
+use xshell::{Shell, cmd};
+
+/// Every script in `.ci/browser` is a check, except for these libraries and tools.
+const NOT_CHECKS: &[&str] = &[
+    "axe",
+    "browser",
+    "colour-fallback",
+    "figures",
+    "profile",
+    "room-server",
+    "serve",
+    "shots",
+    "widgets",
+];
+/// These start first, so that no long check is left running alone at the end.
+const SLOWEST_CHECKS: &[&str] = &[
+    "designs", "labs", "pages", "places", "rooms", "sheets", "states", "storage", "system",
+];
+/// These cover every design on every commit.
+const UNSAMPLED_CHECKS: &[&str] = &["designs", "pages", "rooms"];
+
+pub(super) fn build_labs(sh: &Shell) -> Result<()> {
+    let (xtask, labs) = (std::env::current_exe()?, output_dir(sh).join("labs"));
+    sh.remove_path(&labs)?;
+    Ok(cmd!(sh, "{xtask} labs --out {labs}").run()?)
+}
+
+/// Makes later commands use the modules from [`build_labs`] instead of the committed ones.
+pub(super) fn use_built_labs(sh: &Shell) {
+    sh.set_var("DSR_LABS_DIR", output_dir(sh).join("labs"));
+}
+
+pub(super) fn build(sh: &Shell) -> Result<()> {
+    use_built_labs(sh);
+    Ok(cmd!(sh, "cargo book build --dest")
+        .arg(output_dir(sh).join("book"))
+        .run()?)
+}
+
+pub(super) fn check(sh: &Shell) -> Result<()> {
+    use_built_labs(sh);
+    Ok(cmd!(sh, "cargo book check").run()?)
+}
+
+pub(super) fn lab_parity(sh: &Shell) -> Result<()> {
+    use_built_labs(sh);
+    compare_native_and_wasm(sh)
+}
+
+pub(super) fn lab_parity_on_many_seeds(sh: &Shell) -> Result<()> {
+    sh.set_var("DSR_SEEDS", sh.var("DSR_SEEDS").unwrap_or_else(|_| "1000".into()));
+    lab_parity(sh)
+}
+
+fn compare_native_and_wasm(sh: &Shell) -> Result<()> {
+    let native = cmd!(sh, "cargo run --quiet --locked --package labs --example results").read()?;
+    let wasm = cmd!(sh, "node .ci/labs-node.mjs").read()?;
+    ensure!(!native.is_empty(), "the native run produced no results");
+    for (native, wasm) in native
+        .lines()
+        .zip(wasm.lines())
+        .filter(|(native, wasm)| native != wasm)
+        .take(10)
+    {
+        println!("native: {native}\nwasm:   {wasm}");
+    }
+    println!(
+        "{} native results, {} from WebAssembly",
+        native.lines().count(),
+        wasm.lines().count()
+    );
+    ensure!(
+        native == wasm,
+        "the results differ; look for platform maths, hash order or a clock in simulated code"
+    );
+    Ok(())
+}
+
+/// If the committed labs and cached results claim to be current, checks that they match what the sources produce.
+pub(super) fn generated_files(sh: &Shell) -> Result<()> {
+    cmd!(sh, "cargo build --locked --package book").run()?;
+    let (current, report) = expect::capture(cmd!(sh, "cargo book check-generated"))?;
+    if !current {
+        println!("{report}\nSkipped: generated files may be out of date between releases.");
+        return Ok(());
+    }
+    compare_native_and_wasm(sh)?;
+    let sandbox = Sandbox::with_working_tree(sh)?;
+    sandbox.reuse_dependencies(sh)?;
+    cmd!(sandbox.sh, "cargo book compute").run()?;
+    let diff = cmd!(sandbox.sh, "git diff --text --unified=0").read()?;
+    // A removed line is only a result that no page uses any more.
+    let changed = diff
+        .lines()
+        .any(|line| line.starts_with('+') && !line.starts_with("+++"));
+    ensure!(
+        !changed,
+        "{diff}\nthe cached results differ from the models'; run `cargo xtask regenerate`"
+    );
+    Ok(())
+}
+
+/// Checks the fonts and KaTeX files against their published packages. The script is Python because it needs fontTools.
+pub(super) fn third_party_assets(sh: &Shell) -> Result<()> {
+    let scratch = tempfile::tempdir()?;
+    let venv = scratch.path();
+    cmd!(sh, "python3 -m venv {venv}").run()?;
+    let python = venv.join("bin/python");
+    cmd!(sh, "{python} -m pip install --quiet fonttools==4.68.0 brotli==1.2.1").run()?;
+    Ok(cmd!(sh, "{python} .ci/assets --check").run()?)
+}
+
+pub(super) fn install_npm_packages(sh: &Shell) -> Result<()> {
+    let major: u32 = cmd!(sh, "node --print parseInt(process.versions.node).toString()")
+        .read()?
+        .parse()?;
+    ensure!(major >= 20, "Node {major} is too old; install version 20 or newer");
+    sh.change_dir(".ci/browser");
+    // `npm ci` always starts from scratch, so skip it while the lock file is unchanged.
+    let (lock, stamp) = (sh.read_file("package-lock.json")?, "node_modules/.made-from");
+    if !sh.read_file(stamp).is_ok_and(|installed| installed == lock) {
+        cmd!(
+            sh,
+            "npm ci --no-progress --no-audit --no-fund --loglevel=error --ignore-scripts"
+        )
+        .run()?;
+        sh.write_file(stamp, lock)?;
+    }
+    Ok(())
+}
+
+pub(super) fn chromium(sh: &Shell) -> Result<PathBuf> {
+    let installed = || repo::find_program(&["google-chrome", "chromium", "chromium-browser"]);
+    sh.var_os("CHROMIUM")
+        .map(PathBuf::from)
+        .or_else(installed)
+        .context("Chromium was not found; install it or set CHROMIUM")
+}
+
+pub(super) fn browser_checks(sh: &Shell) -> Result<Vec<String>> {
+    let files = sh.read_dir(".ci/browser")?;
+    let scripts = files
+        .iter()
+        .filter_map(|path| path.file_name()?.to_str()?.strip_suffix(".mjs"));
+    let mut checks: Vec<_> = scripts.filter(|name| !NOT_CHECKS.contains(name)).collect();
+    checks.sort_by_key(|name| !SLOWEST_CHECKS.contains(name));
+    Ok(checks.into_iter().map(String::from).collect())
+}
+
+/// Runs one browser check on the given designs, or on all of them if the list is empty.
+pub(super) fn browser_check(sh: &Shell, name: &str, designs: &[&str]) -> Result<()> {
+    use_built_labs(sh);
+    sh.set_var("CHROMIUM", chromium(sh)?);
+    if let (None, Some(firefox)) = (sh.var_os("FIREFOX"), repo::find_program(&["firefox-esr", "firefox"])) {
+        sh.set_var("FIREFOX", firefox);
+    }
+    // Report timings without enforcing them, so that a busy machine cannot fail the build.
+    sh.set_var("SLOW", "1");
+    if designs.is_empty() {
+        sh.set_var("EACH", "all");
+    } else if !UNSAMPLED_CHECKS.contains(&name) {
+        sh.set_var("DESIGNS", designs.join(" "));
+    }
+    // `origin` tests dsr's server rather than the pages.
+    let subject = if name == "origin" {
+        super::folder::artifacts(sh).0
+    } else {
+        output_dir(sh).join("book")
+    };
+    let check = || cmd!(sh, "node .ci/browser/{name}.mjs {subject}");
+    let (passed, output) = expect::capture(check())?;
+    print!("{output}");
+    if !passed {
+        ensure!(
+            !output.lines().any(|line| line.starts_with('✗')),
+            "see the lines marked ✗"
+        );
+        println!("The check stopped without a failed assertion. Retrying once, in case the browser crashed.");
+        check().run()?;
+    }
+    Ok(())
+}

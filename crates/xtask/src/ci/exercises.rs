@@ -1,0 +1,29 @@
+//! Checks what a learner sees when running plain `cargo test` on an unsolved exercise.
+
+use super::expect;
+use crate::repo;
+use anyhow::{Result, ensure};
+use xshell::{Shell, cmd};
+
+pub(super) fn starters_fail(sh: &Shell) -> Result<()> {
+    repo::design_folders(sh, &[])?
+        .iter()
+        .try_for_each(|folder| starter_fails(sh, folder))
+}
+
+/// `cargo test` must stop at the worksheet, and `--no-fail-fast` must list every step as failed.
+pub(super) fn starter_fails(sh: &Shell, folder: &str) -> Result<()> {
+    let test = || cmd!(sh, "cargo test --locked --manifest-path exercises/{folder}/Cargo.toml");
+    expect::failure(test(), "not committed: 0 of")?;
+    let output = expect::failure(test().arg("--no-fail-fast"), "targets failed")?;
+    let failed = output
+        .lines()
+        .filter(|line| line.trim_start().starts_with('`') && line.contains("--test step"))
+        .count();
+    let steps = repo::tracked_files(sh, &[&format!(":(glob)exercises/{folder}/tests/step*.rs")])?.len();
+    ensure!(
+        failed == steps,
+        "{output}\n{folder}: the starter fails {failed} of its {steps} steps, but must fail all"
+    );
+    Ok(())
+}

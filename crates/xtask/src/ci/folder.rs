@@ -1,0 +1,114 @@
+//! End-to-end checks of the folder that `dsr new` creates, using an archive packed from the working tree.
+
+use super::sandbox::{Sandbox, commit_all};
+use super::server::Server;
+use super::{book, expect, output_dir};
+use crate::pack::EMBEDDED_ARCHIVE;
+use crate::repo::RELEASES;
+use anyhow::{Context, Result};
+use std::path::PathBuf;
+use xshell::{Shell, cmd};
+
+const EXERCISE: &str = "exercises/01-photo-store";
+const SOLUTION: &str = "solutions/01-photo-store";
+const ANSWER: &str = "src/step2_calculate.rs";
+/// Spaces and non-ASCII characters expose quoting and encoding bugs.
+const FOLDER_NAME: &str = "my Übungen 練習";
+
+/// The executable from [`install_dsr`] and the archive from [`pack`].
+pub(super) fn artifacts(sh: &Shell) -> (PathBuf, PathBuf) {
+    (output_dir(sh).join("bin/dsr"), output_dir(sh).join("workbook.zip.xz"))
+}
+
+pub(super) fn install_dsr(sh: &Shell) -> Result<()> {
+    let root = output_dir(sh);
+    Ok(cmd!(
+        sh,
+        "cargo install --locked --path crates/dsr --quiet --debug --force --root {root}"
+    )
+    .run()?)
+}
+
+pub(super) fn pack(sh: &Shell) -> Result<()> {
+    book::use_built_labs(sh);
+    let (xtask, (_, archive)) = (std::env::current_exe()?, artifacts(sh));
+    Ok(cmd!(sh, "{xtask} pack {archive}").run()?)
+}
+
+/// After an update, a folder from any release must equal a new folder, and still contain the learner's answer.
+pub(super) fn update(repo: &Shell) -> Result<()> {
+    let (dsr, archive) = artifacts(repo);
+    let sandbox = Sandbox::new()?;
+    let sh = &sandbox.sh;
+    let answer = repo.read_file(format!("{SOLUTION}/{ANSWER}"))?;
+    cmd!(sh, "{dsr} new expected --from {archive}").run()?;
+    sh.write_file(format!("expected/{EXERCISE}/{ANSWER}"), &answer)?;
+    for release in RELEASES.iter().filter(|release| release.has_archive) {
+        let version = release.version;
+        release.extract(repo, &[EMBEDDED_ARCHIVE], sandbox.path())?;
+        cmd!(sh, "{dsr} new {version} --from {EMBEDDED_ARCHIVE}").run()?;
+        let _directory = sh.push_dir(version);
+        sh.write_file(format!("{EXERCISE}/{ANSWER}"), &answer)?;
+        cmd!(sh, "{dsr} update --from {archive}").run()?;
+        cmd!(sh, "diff --recursive --brief . ../expected")
+            .run()
+            .with_context(|| format!("{version} did not update cleanly"))?;
+    }
+    Ok(())
+}
+
+/// Follows a learner from `dsr new` to the first solved steps, and starts the room as an instructor would.
+pub(super) fn first_session(repo: &Shell) -> Result<()> {
+    let (dsr, archive) = artifacts(repo);
+    let sandbox = Sandbox::new()?;
+    let sh = &sandbox.sh;
+    cmd!(sh, "{dsr} new {FOLDER_NAME}").run()?;
+    sh.change_dir(FOLDER_NAME);
+    cmd!(sh, "{dsr} update --from {archive}").run()?;
+    commit_all(sh)?;
+    sandbox.reuse_dependencies(repo)?;
+    sandbox.set_designs_opt_level(0)?;
+
+    for (command, prefix) in [
+        (cmd!(sh, "{dsr} read"), ""),
+        (cmd!(sh, "cargo book"), ""),
+        (cmd!(sh, "cargo room --lazy"), "book/"),
+    ] {
+        let server = Server::start(command)?;
+        server.get(sh, "")?;
+        expect::contains(
+            &server.get(sh, &format!("{prefix}designs/01-photo-store/"))?,
+            "Photo store",
+        )?;
+    }
+    expect::failure(cmd!(sh, "cargo test --locked --package photo-store"), "not committed")?;
+    expect::failure(cmd!(sh, "cargo learn check 01/predict"), "not committed")?;
+
+    // Moving the folder exposes any path that was compiled in.
+    let moved = sandbox.path().join("moved");
+    std::fs::rename(sh.current_dir(), &moved)?;
+    sh.change_dir(moved);
+    let solution = repo.current_dir().join(SOLUTION);
+    for (step, file) in [("01/predict", "worksheet.toml"), ("01/calculate", ANSWER)] {
+        sh.copy_file(solution.join(file), format!("{EXERCISE}/{file}"))?;
+        cmd!(sh, "cargo learn check {step}").run()?;
+    }
+    cmd!(sh, "cargo learn solution 01/calculate").run()?;
+    cmd!(sh, "cmp {solution}/{ANSWER} {SOLUTION}/{ANSWER}").run()?;
+    sh.remove_path("solutions")?;
+    cmd!(sh, "git restore {EXERCISE}/worksheet.toml {EXERCISE}/{ANSWER}").run()?;
+    sandbox.expect_no_stray_files()
+}
+
+pub(super) fn offline_bundle(repo: &Shell) -> Result<()> {
+    let (dsr, archive) = artifacts(repo);
+    let sandbox = Sandbox::new()?;
+    let sh = &sandbox.sh;
+    cmd!(sh, "{dsr} bundle bundle.zip --from {archive}").run()?;
+    cmd!(sh, "python3 -m zipfile --extract bundle.zip .").run()?;
+    sh.set_var("CARGO_HOME", sh.create_dir("empty-cargo-home")?);
+    sh.set_var("CARGO_NET_OFFLINE", "true");
+    sh.change_dir("distributed-systems-reasoning");
+    cmd!(sh, "cargo learn list").run()?;
+    Ok(cmd!(sh, "cargo check --locked --workspace").run()?)
+}

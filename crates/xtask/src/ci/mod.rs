@@ -1,0 +1,186 @@
+//! `cargo xtask ci` and `cargo xtask nightly`: run the steps listed in [`plan`] and summarise the results.
+//!
+//! Each step runs in a child process with its own log, so steps can overlap and a failure doesn't stop the others.
+
+mod book;
+mod exercises;
+mod expect;
+mod folder;
+mod install;
+mod lint;
+mod plan;
+mod platforms;
+pub(crate) mod sandbox;
+mod scheduler;
+mod server;
+mod template;
+mod testing;
+
+pub(crate) use plan::Suite;
+
+use crate::repo;
+use anyhow::{Context, Result, ensure};
+use cli_support::Outcome;
+use scheduler::{Status, Step};
+use std::env;
+use std::fs::{self, File};
+use std::num::NonZeroUsize;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::Instant;
+use xshell::Shell;
+
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    /// Parts such as `lint`, or single steps such as `browser/labs` [default: all]
+    #[arg(value_name = "PART")]
+    parts: Vec<String>,
+    /// List the selected steps without running them
+    #[arg(long)]
+    list: bool,
+    /// Skip the steps' prerequisites, reusing the labs and the book from an earlier run
+    #[arg(long)]
+    no_deps: bool,
+    /// Number of steps to run concurrently
+    #[arg(short, long, value_name = "N", default_value = "2")]
+    jobs: NonZeroUsize,
+    /// Run one step in this process; used for the child processes
+    #[arg(long, hide = true)]
+    in_process: Option<String>,
+}
+
+impl Args {
+    pub(crate) fn quick(self) -> Self {
+        Self { parts: plan::QUICK.iter().map(|&name| name.into()).collect(), ..self }
+    }
+}
+
+pub(crate) fn run(sh: &Shell, suite: Suite, args: &Args) -> Result<Outcome> {
+    let steps = plan::steps(sh, suite)?;
+    if let Some(name) = &args.in_process {
+        let step = steps.iter().find(|step| step.name == *name).context("unknown step")?;
+        (step.action)(sh)?;
+        return Ok(Outcome::Done);
+    }
+    let steps = scheduler::select(&steps, &args.parts, !args.no_deps)?;
+    if args.list {
+        for step in steps {
+            println!("{}", step.name);
+        }
+        return Ok(Outcome::Done);
+    }
+
+    let logs = sh.create_dir(output_dir(sh).join("logs"))?;
+    // Steps rebuild the workspace, which replaces the running executable.
+    let private = tempfile::tempdir_in(output_dir(sh))?;
+    let program = private.path().join("xtask").with_extension(env::consts::EXE_EXTENSION);
+    sh.copy_file(env::current_exe()?, &program)?;
+    println!("Logs: {}", logs.display());
+    let runner = Runner { program, suite, root: sh.current_dir(), logs, started: Instant::now() };
+    let statuses = scheduler::run(&steps, args.jobs.get(), |step| runner.run(step));
+    Ok(runner.summarise(&steps, &statuses))
+}
+
+/// Where steps leave their logs and the files that later steps use.
+fn output_dir(sh: &Shell) -> PathBuf {
+    repo::target_dir(sh).join("ci")
+}
+
+struct Runner {
+    program: PathBuf,
+    suite: Suite,
+    root: PathBuf,
+    logs: PathBuf,
+    started: Instant,
+}
+
+impl Runner {
+    fn log_path(&self, step: &Step) -> PathBuf {
+        self.logs.join(step.name.replace('/', "-")).with_extension("log")
+    }
+
+    fn elapsed(&self) -> String {
+        let seconds = self.started.elapsed().as_secs();
+        format!("{:02}:{:02}", seconds / 60, seconds % 60)
+    }
+
+    fn run(&self, step: &Step) -> Status {
+        println!("[{}] {} started", self.elapsed(), step.name);
+        let started = Instant::now();
+        let (status, details) = match self.spawn(step) {
+            Ok(()) => (Status::Passed(started.elapsed()), excerpt(&self.log_path(step), 2)),
+            Err(error) => (
+                Status::Failed(started.elapsed()),
+                format!("{}    {error:#}\n", excerpt(&self.log_path(step), 200)),
+            ),
+        };
+        print!("[{}] {} {status}\n{details}", self.elapsed(), step.name);
+        status
+    }
+
+    fn spawn(&self, step: &Step) -> Result<()> {
+        let log = File::create(self.log_path(step))?;
+        let status = Command::new(&self.program)
+            .args([self.suite.command(), "--in-process", &step.name])
+            .current_dir(&self.root)
+            .envs([("CI", "true"), ("CARGO_TERM_COLOR", "never")])
+            // These two would change what the exercises' tests print.
+            .env_remove("RUST_BACKTRACE")
+            .env_remove("DSR_VERDICTS")
+            .stdin(Stdio::null())
+            .stdout(log.try_clone()?)
+            .stderr(log)
+            .status()?;
+        ensure!(status.success(), "{status}");
+        Ok(())
+    }
+
+    /// Prints every step's result and then repeats the failures, so that a truncated log still shows them.
+    fn summarise(&self, steps: &[&Step], statuses: &[Status]) -> Outcome {
+        println!("\nSummary after {}", self.elapsed());
+        for (step, status) in steps.iter().zip(statuses) {
+            println!("  {:<28}{status}", step.name);
+        }
+        let mut rerun = Vec::new();
+        for (step, status) in steps.iter().zip(statuses) {
+            if let Status::Failed(_) = status {
+                let log = self.log_path(step);
+                print!(
+                    "\n{} failed; the full log is {}\n{}",
+                    step.name,
+                    log.display(),
+                    excerpt(&log, 20)
+                );
+            }
+            if !status.passed() {
+                rerun.push(step.name.as_str());
+            }
+        }
+        if rerun.is_empty() {
+            return Outcome::Done;
+        }
+        println!(
+            "\nTo rerun: cargo xtask {} --no-deps {}",
+            self.suite.command(),
+            rerun.join(" ")
+        );
+        Outcome::NotYet
+    }
+}
+
+/// The last `count` lines of a log, preceded by up to `count` earlier lines that report an error.
+fn excerpt(log: &Path, count: usize) -> String {
+    let bytes = fs::read(log).unwrap_or_default();
+    let text = String::from_utf8_lossy(&bytes);
+    let lines: Vec<_> = text.trim_end().lines().collect();
+    let (earlier, tail) = lines.split_at(lines.len().saturating_sub(count));
+    let markers = ["✗", "error:", "error[", "panicked at", "FAILED"];
+    let errors = earlier
+        .iter()
+        .filter(|line| markers.iter().any(|marker| line.contains(marker)));
+    errors
+        .take(count)
+        .chain(tail)
+        .map(|line| format!("    {line:.400}\n"))
+        .collect()
+}

@@ -1,0 +1,174 @@
+//! The steps of the CI and nightly suites, in the order they are started. `docs/testing.md` describes them.
+
+use super::scheduler::Step;
+use super::{book, exercises, folder, install, lint, platforms, template, testing};
+use crate::{features, released_answers, repo, speed};
+use anyhow::Result;
+use xshell::{Shell, cmd};
+
+/// The designs that get the slow per-design checks on every commit: one about load and one about replication.
+const SAMPLE_DESIGNS: [&str; 2] = ["04", "08"];
+
+/// The steps of `cargo xtask ci --quick`, which need only Rust and git.
+pub(super) const QUICK: &[&str] = &[
+    "lint/format",
+    "lint/features",
+    "lint/unsafe",
+    "lint/links",
+    "lint/clippy",
+    "exercises/static",
+    "test/default",
+];
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Suite {
+    Ci,
+    Nightly,
+}
+
+impl Suite {
+    pub(super) fn command(self) -> &'static str {
+        match self {
+            Self::Ci => "ci",
+            Self::Nightly => "nightly",
+        }
+    }
+}
+
+pub(super) fn steps(sh: &Shell, suite: Suite) -> Result<Vec<Step>> {
+    match suite {
+        Suite::Ci => ci_steps(sh),
+        Suite::Nightly => nightly_steps(sh),
+    }
+}
+
+/// Cheap checks come first, for early feedback. Cargo locks the target directory while it compiles, so steps that
+/// compile there are listed next to steps that don't.
+fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
+    let mut steps = vec![
+        Step::new("lint/format", lint::format),
+        Step::new("lint/features", features::check),
+        Step::new("lint/unsafe", lint::unsafe_code),
+        Step::new("lint/links", lint::links),
+        Step::new("lint/shell", lint::shell_scripts),
+        xtask("exercises/static", "verify --texts"),
+        Step::new("setup/npm", book::install_npm_packages),
+        Step::new("lint/javascript", lint::javascript).after(&["setup/npm"]),
+        Step::new("lint/workflows", lint::workflows).after(&["setup/npm"]),
+        Step::new("lint/licences", lint::licences),
+        Step::new("lint/clippy", lint::clippy),
+        cargo("setup/book", "build --locked --package book"),
+        Step::new("labs/build", book::build_labs).after(&["setup/book"]),
+        cargo("test/build", "test --locked --no-run"),
+        cargo("test/default", "test --locked --no-fail-fast").after(&["test/build"]),
+        Step::new("book/build", book::build).after(&["labs/build"]),
+        Step::new("book/check", book::check).after(&["book/build"]),
+        Step::new("labs/parity", book::lab_parity).after(&["labs/build"]),
+        Step::new("setup/dsr", folder::install_dsr),
+        Step::new("folder/pack", folder::pack).after(&["book/build"]),
+        Step::new("folder/update", folder::update).after(&["setup/dsr", "folder/pack"]),
+        Step::new("folder/use", folder::first_session).after(&["setup/dsr", "folder/pack"]),
+        Step::new("exercises/starters", exercises::starters_fail).after(&["test/build"]),
+        Step::new("exercises/released", |sh| released_answers::check(sh, &[])).after(&["test/build"]),
+        cargo("test/slow", "test --locked --no-fail-fast --tests -- --ignored").after(&["test/build"]),
+        Step::new("lint/docs", lint::rustdoc),
+    ];
+    steps.extend(SAMPLE_DESIGNS.map(verify_design));
+    steps.extend(browser_steps(sh, &SAMPLE_DESIGNS)?);
+    steps.push(Step::new("reality", testing::real_servers).exclusive());
+    Ok(steps)
+}
+
+fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
+    let mutants_shard = sh.var("DSR_SHARD").unwrap_or_else(|_| "0/20".into());
+    let mut steps = vec![
+        Step::new("setup/npm", book::install_npm_packages),
+        Step::new("labs/build", book::build_labs),
+        Step::new("book/build", book::build).after(&["labs/build"]),
+        Step::new("setup/dsr", folder::install_dsr),
+        Step::new("folder/pack", folder::pack).after(&["book/build"]),
+        xtask("mutants", &format!("mutants --engine {mutants_shard}")),
+        Step::new("shuffled", testing::shuffled),
+        Step::new("seeds", book::lab_parity_on_many_seeds).after(&["labs/build"]),
+        Step::new("generated", book::generated_files),
+        Step::new("template", template::check),
+        Step::new("platforms", platforms::cross_check),
+        Step::new("install/clone", install::fresh_clone),
+        Step::new("install/package", install::package),
+        Step::new("install/bundle", folder::offline_bundle).after(&["setup/dsr", "folder/pack"]),
+        Step::new("install/own-workbook", install::own_workbook),
+        Step::new("install/course", install::course_copy),
+        Step::new("assets", book::third_party_assets),
+        Step::new("speed", |sh| speed::check(sh, false)),
+    ];
+    let folders = repo::design_folders(sh, &[])?;
+    let numbers = folders.iter().map(|folder| &folder[..2]);
+    steps.extend(
+        numbers
+            .filter(|number| !SAMPLE_DESIGNS.contains(number))
+            .map(verify_design),
+    );
+    steps.extend(browser_steps(sh, &[])?);
+    steps.push(cargo("room/load", "room trial --people 300").exclusive());
+    steps.push(cargo("room/crashes", "room trial --people 300 --kills 50").exclusive());
+    Ok(steps)
+}
+
+fn cargo(name: &str, args: &'static str) -> Step {
+    Step::new(name, move |sh| Ok(cmd!(sh, "cargo").args(args.split(' ')).run()?))
+}
+
+/// Calls this executable directly, because `cargo xtask` would wait for the build lock.
+fn xtask(name: &str, args: &str) -> Step {
+    let args = args.to_owned();
+    Step::new(name, move |sh| {
+        Ok(sh.cmd(std::env::current_exe()?).args(args.split(' ')).run()?)
+    })
+}
+
+fn verify_design(number: &str) -> Step {
+    xtask(&format!("exercises/{number}"), &format!("verify {number}"))
+}
+
+fn browser_steps(sh: &Shell, designs: &'static [&str]) -> Result<Vec<Step>> {
+    let mut steps = vec![cargo("setup/room", "build --locked --package room")];
+    for name in book::browser_checks(sh)? {
+        let step = Step::new(format!("browser/{name}"), move |sh| {
+            book::browser_check(sh, &name, designs)
+        });
+        steps.push(step.after(&["setup/npm", "setup/dsr", "setup/room", "book/build"]));
+    }
+    Ok(steps)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn shell() -> Shell {
+        repo::shell(&cli_support::root::find().unwrap()).unwrap()
+    }
+
+    #[test]
+    fn names_are_unique_and_prerequisites_come_first() {
+        for suite in [Suite::Ci, Suite::Nightly] {
+            let mut earlier = std::collections::BTreeSet::new();
+            for step in steps(&shell(), suite).unwrap() {
+                assert!(
+                    step.prerequisites.iter().all(|&name| earlier.contains(name)),
+                    "{}",
+                    step.name
+                );
+                assert!(earlier.insert(step.name));
+            }
+        }
+    }
+
+    #[test]
+    fn the_quick_steps_are_part_of_ci() {
+        let steps = ci_steps(&shell()).unwrap();
+        for name in QUICK {
+            assert!(steps.iter().any(|step| step.name == *name), "{name}");
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! End-to-end check of `new-design`: the generated design builds, its starters fail and nothing else changes.
+
+use super::sandbox::{Sandbox, commit_all};
+use super::{exercises, expect, lint};
+use anyhow::{Result, ensure};
+use xshell::{Shell, cmd};
+
+const EXPECTED_CHANGES: [&str; 8] = [
+    "Cargo.lock",
+    "Cargo.toml",
+    "crates/designs/src/example/",
+    "crates/designs/src/lib.rs",
+    "exercises/99-example/",
+    "solutions/99-example/",
+    "src/SUMMARY.md",
+    "src/designs/99-example/",
+];
+
+/// What `verify` must tell the author is still to be written.
+const REMAINING_WORK: [&str; 5] = [
+    "instructions to the author",
+    "a right answer reaches",
+    "misconceptions; at least 8",
+    "wrong answers outside the catalogue",
+    "alternative solutions; at least 3",
+];
+
+pub(super) fn check(source: &Shell) -> Result<()> {
+    let sandbox = Sandbox::with_working_tree(source)?;
+    sandbox.reuse_dependencies(source)?;
+    sandbox.set_designs_opt_level(1)?;
+    let sh = &sandbox.sh;
+
+    cmd!(sh, "cargo learn new-design 99-example").run()?;
+    check_changed_files(sh)?;
+    commit_all(sh)?;
+    expect::failure(cmd!(sh, "cargo learn new-design 99-example"), "already used")?;
+    expect::failure(
+        cmd!(sh, "cargo learn new-design 98-example"),
+        "crates/designs/src/example",
+    )?;
+
+    lint::format(sh)?;
+    cmd!(
+        sh,
+        "cargo clippy --quiet -p designs -p example -p example-solution --all-targets -- -D warnings"
+    )
+    .run()?;
+    exercises::starter_fails(sh, "99-example")?;
+    cmd!(sh, "cargo test --quiet --package example-solution").run()?;
+    cmd!(
+        sh,
+        "cargo test --quiet --package designs --test chapters -- manifests:: maps::"
+    )
+    .run()?;
+
+    let report = expect::failure(cmd!(sh, "cargo learn verify 99"), "to fix")?;
+    ensure!(
+        report.matches("\n  ✗").count() == 2,
+        "{report}\nonly the static checks and the recorded results should fail"
+    );
+    for item in REMAINING_WORK {
+        expect::contains(&report, item)?;
+    }
+
+    let book = sandbox.path().join("book");
+    cmd!(sh, "cargo book build --dest {book}").run()?;
+    for page in ["index", "evaluate", "discuss", "exercise", "debrief", "facilitate"] {
+        expect::contains(
+            &sh.read_file(book.join(format!("designs/99-example/{page}.html")))?,
+            "Example",
+        )?;
+    }
+    sandbox.expect_no_stray_files()
+}
+
+fn check_changed_files(sh: &Shell) -> Result<()> {
+    let status = cmd!(sh, "git status --porcelain").read()?;
+    let mut changed: Vec<_> = status.lines().map(|line| &line["XY ".len()..]).collect();
+    changed.sort_unstable();
+    ensure!(
+        changed == EXPECTED_CHANGES,
+        "expected changes to {EXPECTED_CHANGES:?}, but found:\n{status}"
+    );
+    for (file, added) in [
+        ("Cargo.toml", 3),
+        ("crates/designs/src/lib.rs", 2),
+        ("src/SUMMARY.md", 6),
+    ] {
+        let counts = cmd!(sh, "git diff --numstat {file}").read()?;
+        ensure!(
+            counts.starts_with(&format!("{added}\t0\t")),
+            "expected only {added} added lines, but found {counts}"
+        );
+    }
+    Ok(())
+}

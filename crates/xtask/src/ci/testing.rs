@@ -1,0 +1,41 @@
+//! Test runs that need more than one cargo command: shuffled order, and experiments on real servers.
+
+use anyhow::{Result, bail, ensure};
+use std::process::Command;
+use xshell::{Shell, cmd};
+
+/// A measurement falls outside the model's range by chance once in 250 runs, so only repeated misses count.
+const REALITY_ATTEMPTS: u32 = 3;
+
+/// Runs the tests in random order, serially and in parallel, to find tests that depend on each other.
+pub(super) fn shuffled(sh: &Shell) -> Result<()> {
+    // --shuffle is unstable. Setting RUSTC_BOOTSTRAP only for the test binaries avoids a rebuild.
+    let runner = "target.'cfg(all())'.runner = ['env', 'RUSTC_BOOTSTRAP=1']";
+    for threads in [Some("--test-threads=1"), None] {
+        cmd!(
+            sh,
+            "cargo test --locked --tests --config {runner} -- -Zunstable-options --shuffle {threads...}"
+        )
+        .run()?;
+    }
+    Ok(())
+}
+
+/// Compares the models with etcd, HAProxy and Redis. `cargo reality` skips a server that isn't installed.
+pub(super) fn real_servers(sh: &Shell) -> Result<()> {
+    for check in ["R1 --trials 12", "R2", "R3", "R4"] {
+        for attempt in 1..=REALITY_ATTEMPTS {
+            let status = Command::from(cmd!(sh, "cargo reality run").args(check.split(' '))).status()?;
+            match status.code() {
+                // Exit code 3 means that the machine was too busy to measure anything.
+                Some(0 | 3) => break,
+                Some(1) => ensure!(
+                    attempt < REALITY_ATTEMPTS,
+                    "{check} disagreed with the model {attempt} times in a row"
+                ),
+                _ => bail!("`cargo reality run {check}` failed ({status})"),
+            }
+        }
+    }
+    Ok(())
+}

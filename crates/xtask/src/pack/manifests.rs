@@ -1,0 +1,129 @@
+//! Derives the cargo manifests of a learner's folder from the repository's, by walking the dependency graph.
+
+use super::OVERLAY;
+use crate::{members, repo};
+use anyhow::Result;
+use std::collections::{BTreeMap, BTreeSet};
+use toml_edit::{DocumentMut, Item};
+use xshell::Shell;
+
+/// Manifests by crate name.
+type Crates = BTreeMap<String, DocumentMut>;
+
+/// The `programs` and every workspace crate they depend on, without tests, benchmarks or examples.
+pub(super) fn required_crates(sh: &Shell, programs: &[&str]) -> Result<Crates> {
+    let mut crates = Crates::new();
+    let mut pending: Vec<String> = programs.iter().map(|&name| name.into()).collect();
+    while let Some(name) = pending.pop() {
+        let path = format!("crates/{name}/Cargo.toml");
+        if crates.contains_key(&name) {
+            continue;
+        }
+        let overlay = format!("{OVERLAY}{path}.in");
+        let mut manifest: DocumentMut = sh
+            .read_file(if sh.path_exists(&overlay) { overlay } else { path })?
+            .parse()?;
+        manifest.retain(|key, _| !["dev-dependencies", "bench", "test", "example"].contains(&key));
+        if let Some(targets) = manifest.get_mut("target").and_then(Item::as_table_mut) {
+            for (_, target) in targets.iter_mut() {
+                retain(target, |key| key != "dev-dependencies");
+            }
+        }
+        pending.extend(
+            dependencies(&manifest)
+                .filter(|name| is_workspace_crate(sh, name))
+                .map(String::from),
+        );
+        crates.insert(name, manifest);
+    }
+    Ok(crates)
+}
+
+/// The root manifest, in which plain `cargo test` runs the exercises.
+pub(super) fn workspace(sh: &Shell, crates: &Crates) -> Result<String> {
+    let mut manifest: DocumentMut = sh.read_file("Cargo.toml")?.parse()?;
+    let mut exercises = members::list(&manifest, "members")?;
+    exercises.retain(|member| member.starts_with("exercises/"));
+    let all = crates
+        .keys()
+        .map(|name| format!("crates/{name}"))
+        .chain(exercises.clone());
+    members::replace(&mut manifest, "members", all.collect())?;
+    members::replace(&mut manifest, "default-members", exercises)?;
+
+    let used: BTreeSet<&str> = crates.values().flat_map(dependencies).collect();
+    retain(&mut manifest["workspace"]["dependencies"], |name| used.contains(name));
+    retain(&mut manifest["profile"], |name| {
+        !["many", "bench", "wasm"].contains(&name)
+    });
+    // Cargo warns about an override for a package that isn't in the dependency graph.
+    retain(&mut manifest["profile"]["dev"]["package"], |name| {
+        name != "lzma-rust2" && (crates.contains_key(name) || !is_workspace_crate(sh, name))
+    });
+    Ok(manifest.to_string())
+}
+
+pub(super) fn cargo_config(sh: &Shell) -> Result<String> {
+    let mut config: DocumentMut = sh.read_file(".cargo/config.toml")?.parse()?;
+    retain(&mut config["alias"], |name| name != "xtask");
+    Ok(config.to_string())
+}
+
+fn is_workspace_crate(sh: &Shell, name: &str) -> bool {
+    repo::package_name(sh, &format!("crates/{name}")).is_ok_and(|package| package == name)
+}
+
+/// The names of a crate's normal and build dependencies on any platform.
+fn dependencies(manifest: &DocumentMut) -> impl Iterator<Item = &str> {
+    let targets = entries(manifest.get("target")).map(|(_, target)| target);
+    targets
+        .chain([manifest.as_item()])
+        .flat_map(|scope| entries(scope.get("dependencies")).chain(entries(scope.get("build-dependencies"))))
+        .map(|(name, _)| name)
+}
+
+fn entries(table: Option<&Item>) -> impl Iterator<Item = (&str, &Item)> {
+    table.and_then(Item::as_table).into_iter().flatten()
+}
+
+fn retain(table: &mut Item, keep: impl Fn(&str) -> bool) {
+    if let Some(table) = table.as_table_mut() {
+        table.retain(|key, _| keep(key));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_folder_has_the_room_but_no_maintainer_tools() {
+        let sh = repo::shell(&cli_support::root::find().unwrap()).unwrap();
+        let crates = required_crates(&sh, crate::pack::PROGRAMS).unwrap();
+        let text = workspace(&sh, &crates).unwrap() + &cargo_config(&sh).unwrap();
+        for present in [
+            "crates/room",
+            "crates/board",
+            "crates/dsr",
+            "exercises/01-photo-store",
+            "\nroom = \"run",
+        ] {
+            assert!(text.contains(present), "{present} is missing from:\n{text}");
+        }
+        for absent in [
+            "xtask",
+            "solutions/",
+            "test-support",
+            "mdbook",
+            "crates/ledger",
+            "profile.wasm",
+        ] {
+            assert!(!text.contains(absent), "{absent} is in:\n{text}");
+        }
+        assert!(
+            crates
+                .values()
+                .all(|manifest| !manifest.to_string().contains("dev-dependencies]"))
+        );
+    }
+}

@@ -1,0 +1,244 @@
+//! `cargo xtask pack`: builds the reproducible archive from which `dsr new` creates a learner's folder.
+//!
+//! It packs tracked files as they are in the working tree. See `docs/releasing.md`.
+
+mod archive;
+mod manifests;
+
+use crate::repo;
+use anyhow::{Context, Result, ensure};
+use archive::Files;
+use regex::Regex;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
+use xshell::{Shell, cmd};
+
+/// The archive that is compiled into `dsr`.
+pub(crate) const EMBEDDED_ARCHIVE: &str = "crates/dsr/release/workbook.zip.xz";
+/// The crates.io size limit, less an allowance for dsr's own sources.
+const MAX_EMBEDDED_BYTES: usize = 10_000_000 - 200_000;
+/// Files that exist only in a learner's folder, or replace the repository's version there.
+const OVERLAY: &str = "crates/dsr/folder/";
+/// The programs that a learner's folder can run. Their dependencies come from the manifests.
+const PROGRAMS: &[&str] = &["book", "lab-runner", "learn", "reality", "room", "system-analyser"];
+const COPIED_UNCHANGED: &[&str] = &[
+    ".devcontainer",
+    ".gitattributes",
+    ".rustfmt.toml",
+    ".vscode",
+    "AGENTS.md",
+    "CHANGELOG.md",
+    "LICENSE-*",
+];
+
+#[derive(clap::Args)]
+pub(crate) struct Args {
+    /// Write to this file, for `dsr new --from FILE` [default: the archive embedded in dsr]
+    file: Option<PathBuf>,
+    /// Write nothing, and fail unless dsr embeds exactly these files
+    #[arg(long, conflicts_with = "file")]
+    check: bool,
+    /// Include the handouts as PDF, which needs Chromium and takes minutes (also enabled by PDF=1)
+    #[arg(long)]
+    pdf: bool,
+}
+
+pub(crate) fn run(sh: &Shell, args: &Args) -> Result<()> {
+    if args.file.is_none() {
+        cmd!(sh, "cargo run --quiet --locked --package book -- check-generated").run()?;
+    }
+    let mut files = source_files(sh)?;
+    files.insert("Cargo.lock".into(), pruned_lock_file(sh, &files)?);
+    files.extend(built_book(
+        sh,
+        args.pdf || sh.var("PDF").is_ok_and(|value| !value.is_empty()),
+    )?);
+    reject_local_paths(sh, &files)?;
+
+    let embedded = archive::read(&sh.read_binary_file(EMBEDDED_ARCHIVE)?)?;
+    let names: BTreeSet<&str> = files.keys().chain(embedded.keys()).map(String::as_str).collect();
+    archive::reject_collisions(names.iter().copied())?;
+    if args.check {
+        let changed: Vec<_> = names
+            .into_iter()
+            .filter(|&name| files.get(name) != embedded.get(name))
+            .take(10)
+            .collect();
+        ensure!(
+            changed.is_empty(),
+            "dsr's archive is out of date ({}); run `cargo xtask pack` and commit",
+            changed.join(", ")
+        );
+        return Ok(());
+    }
+    let bytes = archive::write(&files)?;
+    let size = bytes.len();
+    let destination = match &args.file {
+        Some(file) => std::path::absolute(file)?,
+        None => {
+            ensure!(
+                size <= MAX_EMBEDDED_BYTES,
+                "the archive is {size} bytes; crates.io leaves room for {MAX_EMBEDDED_BYTES}"
+            );
+            EMBEDDED_ARCHIVE.into()
+        }
+    };
+    sh.write_file(&destination, bytes)?;
+    println!("{}: {} files in {size} bytes", destination.display(), files.len());
+    Ok(())
+}
+
+fn read_tracked(sh: &Shell, pathspecs: &[&str]) -> Result<Files> {
+    let names = repo::tracked_files(sh, pathspecs)?;
+    names
+        .into_iter()
+        .map(|name| Ok((name.clone(), sh.read_binary_file(name)?)))
+        .collect()
+}
+
+/// Everything in a learner's folder except the lock file and the book.
+fn source_files(sh: &Shell) -> Result<Files> {
+    let mut files = read_tracked(sh, COPIED_UNCHANGED)?;
+    files.extend(without_answers(read_tracked(sh, &["exercises"])?));
+    let crates = manifests::required_crates(sh, PROGRAMS)?;
+    for (name, manifest) in &crates {
+        files.insert(format!("crates/{name}/Cargo.toml"), manifest.to_string().into());
+        files.extend(match name.as_str() {
+            // The book is prebuilt, so `cargo book` is only dsr's server.
+            "book" => [(
+                "crates/book/src/main.rs".into(),
+                sh.read_binary_file("crates/dsr/examples/book.rs")?,
+            )]
+            .into(),
+            "dsr" => read_tracked(sh, &["crates/dsr/src", ":!crates/dsr/src/bin"])?,
+            _ => read_tracked(sh, &[&format!("crates/{name}/src"), &format!("crates/{name}/build.rs")])?,
+        });
+    }
+    for name in included_files(&files)? {
+        let contents = sh.read_binary_file(&name)?;
+        files.entry(name).or_insert(contents);
+    }
+    for (name, contents) in read_tracked(sh, &[OVERLAY])? {
+        files.insert(
+            name[OVERLAY.len()..]
+                .trim_end_matches(".in")
+                .replace("gitignore", ".gitignore"),
+            contents,
+        );
+    }
+    files.insert("Cargo.toml".into(), manifests::workspace(sh, &crates)?.into());
+    files.insert(".cargo/config.toml".into(), manifests::cargo_config(sh)?.into());
+    let solutions = read_tracked(sh, &[":(glob)solutions/*/src/step*.rs", ":(glob)solutions/*/styles/**"])?;
+    files.insert(".dsr/solutions.zip".into(), archive::zip(&solutions)?);
+    Ok(files)
+}
+
+/// Restores the starters, because the person packing may have solved some exercises.
+fn without_answers(mut exercises: Files) -> Files {
+    exercises.retain(|name, _| !name.contains("/kept/") && !name.ends_with("/DECISIONS.md"));
+    let starters = exercises.iter().filter(|(name, _)| name.contains("/.starter/"));
+    let starters: Files = starters
+        .map(|(name, contents)| (name.replace("/.starter/", "/"), contents.clone()))
+        .collect();
+    exercises.extend(starters);
+    exercises
+}
+
+/// The files that the Rust sources embed from parent directories with `include_str!` or `include_bytes!`.
+fn included_files(files: &Files) -> Result<Vec<String>> {
+    let include = Regex::new(r#"include_(?:str|bytes)!\(\s*"((?:\.\./)+)([^"]+)""#)?;
+    let mut included = Vec::new();
+    for (name, source) in files.iter().filter(|(name, _)| name.ends_with(".rs")) {
+        for found in include.captures_iter(str::from_utf8(source)?) {
+            let base = Path::new(name).ancestors().nth(1 + found[1].matches("../").count());
+            let base = base.with_context(|| format!("{name} includes a file from outside the repository"))?;
+            included.push(archive_name(&base.join(&found[2])));
+        }
+    }
+    Ok(included)
+}
+
+fn archive_name(path: &Path) -> String {
+    path.to_string_lossy().replace('\\', "/")
+}
+
+/// The repository's lock file with the same versions, less the packages that a learner's folder doesn't need.
+fn pruned_lock_file(sh: &Shell, files: &Files) -> Result<Vec<u8>> {
+    let scratch = tempfile::tempdir()?;
+    sh.copy_file("Cargo.lock", scratch.path())?;
+    let _directory = sh.push_dir(scratch.path());
+    for (name, contents) in files {
+        sh.write_file(name, contents)?;
+    }
+    cmd!(sh, "cargo update --quiet --workspace").run()?;
+    Ok(sh.read_binary_file("Cargo.lock")?)
+}
+
+fn built_book(sh: &Shell, pdf: bool) -> Result<Files> {
+    // Chromium installed as a snap cannot write to the system's temporary directory.
+    let scratch = tempfile::Builder::new()
+        .prefix("pack-")
+        .tempdir_in(sh.create_dir("target")?)?;
+    let (book, no_pdf) = (scratch.path(), (!pdf).then_some("--no-pdf"));
+    // The archive must be identical on GitHub and locally, so only book.toml may supply the repository URL.
+    cmd!(
+        sh,
+        "cargo run --quiet --locked --package book -- handouts --dest {book} {no_pdf...}"
+    )
+    .env_remove("GITHUB_REPOSITORY")
+    .ignore_stdout()
+    .run()?;
+    let mut files = Files::new();
+    for entry in WalkDir::new(book) {
+        let entry = entry?;
+        if entry.file_type().is_file() && !entry.file_name().to_string_lossy().starts_with('.') {
+            let name = archive_name(entry.path().strip_prefix(book)?);
+            files.insert(format!("book/{name}"), sh.read_binary_file(entry.path())?);
+        }
+    }
+    Ok(files)
+}
+
+fn reject_local_paths(sh: &Shell, files: &Files) -> Result<()> {
+    let paths = ["crates/", "src/", "target/"].map(|folder| sh.current_dir().join(folder).display().to_string());
+    for (name, contents) in files {
+        let text = String::from_utf8_lossy(contents);
+        for path in &paths {
+            ensure!(
+                !text.contains(path),
+                "{name} contains the local path {path}; a learner's folder must work anywhere"
+            );
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn files(entries: &[(&str, &str)]) -> Files {
+        entries.iter().map(|&(name, text)| (name.into(), text.into())).collect()
+    }
+
+    #[test]
+    fn answers_are_replaced_with_starters() {
+        let starter = ("e/.starter/src/a.rs", "todo");
+        let solved = files(&[
+            starter,
+            ("e/src/a.rs", "42"),
+            ("e/kept/a.rs", "41"),
+            ("e/DECISIONS.md", "why"),
+        ]);
+        assert_eq!(without_answers(solved), files(&[starter, ("e/src/a.rs", "todo")]));
+    }
+
+    #[test]
+    fn included_paths_are_relative_to_the_source_file() {
+        let source = r#"include_str!("../pages/a.js"); include_bytes!( "../../../theme/b.css")"#;
+        let included = included_files(&files(&[("crates/room/src/lib.rs", source)])).unwrap();
+        assert_eq!(included, ["crates/room/pages/a.js", "theme/b.css"]);
+        assert!(included_files(&files(&[("src/lib.rs", source)])).is_err());
+    }
+}

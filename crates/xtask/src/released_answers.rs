@@ -1,0 +1,86 @@
+//! `cargo xtask released-answers`: checks that answers and tests from earlier releases still compile without warnings.
+//!
+//! It extracts them from the git history and type-checks them as the modules of one generated crate.
+
+use crate::repo::{self, RELEASES};
+use anyhow::{Context, Result, ensure};
+use regex::Regex;
+use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
+use xshell::{Shell, cmd};
+
+pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
+    let folders = repo::design_folders(sh, designs)?;
+    let target = repo::target_dir(sh);
+    let package = target.join("released-answers");
+    sh.remove_path(&package)?;
+    let mut modules = Vec::new();
+    for release in RELEASES {
+        let extracted = package.join(release.version);
+        release.extract(sh, &["exercises", "solutions"], &extracted)?;
+        for folder in folders
+            .iter()
+            .filter(|folder| extracted.join("solutions").join(folder).exists())
+        {
+            let name = format!("v{}_{folder}", release.version).replace(['.', '-'], "_");
+            sh.write_file(
+                package.join(format!("src/{name}.rs")),
+                design_module(sh, &extracted, folder)?,
+            )?;
+            modules.push(format!("pub mod {name};\n"));
+        }
+    }
+    ensure!(!modules.is_empty(), "no release contains {}", folders.join(" or "));
+    sh.write_file(
+        package.join("src/lib.rs"),
+        format!("#![deny(warnings)]\n{}", modules.concat()),
+    )?;
+    let mut manifest =
+        String::from("[workspace]\n[package]\nname = 'released-answers'\nedition = '2024'\n[dependencies]\n");
+    for name in ["designs", "judge"] {
+        let path = toml::Value::try_from(sh.current_dir().join("crates").join(name))?;
+        manifest += &format!("{name}.path = {path}\n");
+    }
+    sh.write_file(package.join("Cargo.toml"), manifest)?;
+    sh.copy_file("Cargo.lock", &package)?;
+    let _directory = sh.push_dir(&package);
+    cmd!(sh, "cargo check --quiet --tests --target-dir {target}")
+        .run()
+        .context("a released answer no longer compiles; keep the old name in the design's aliases.rs")?;
+    println!("{} released exercises compile without warnings", modules.len());
+    Ok(())
+}
+
+/// Declares one design's solution, stored answers and tests as modules.
+fn design_module(sh: &Shell, release: &Path, folder: &str) -> Result<String> {
+    let declare = |name: &str, path: &Path| format!("#[path = {path:?}]\npub mod {name};\n");
+    let steps = |directory| rust_files(directory).filter(|(stem, _)| stem.starts_with("step"));
+    let solution = release.join("solutions").join(folder);
+    let mut source: String = steps(solution.join("src"))
+        .map(|(stem, path)| declare(&stem, &path))
+        .collect();
+    let stored = rust_files(solution.join("misconceptions")).chain(rust_files(solution.join("styles")));
+    for (index, (_, path)) in stored.enumerate() {
+        // Wrong answers leave things unused on purpose.
+        source += "#[allow(unused)]\n";
+        source += &declare(&format!("answer_{index}"), &path);
+    }
+    // A test refers to its exercise as a crate; here the exercise is the parent module.
+    let library = Regex::new(&format!(r"(^|[^\w:]){}::", folder["NN-".len()..].replace('-', "_")))?;
+    for (stem, path) in steps(release.join("exercises").join(folder).join("tests")) {
+        sh.write_file(&path, &*library.replace_all(&sh.read_file(&path)?, "${1}super::"))?;
+        source += &declare(&format!("test_{stem}"), &path);
+    }
+    Ok(source)
+}
+
+/// The stem and path of every Rust file under a directory, which need not exist.
+fn rust_files(directory: PathBuf) -> impl Iterator<Item = (String, PathBuf)> {
+    let entries = WalkDir::new(directory).sort_by_file_name().into_iter().flatten();
+    entries.filter_map(|entry| {
+        Some((
+            entry.file_name().to_str()?.strip_suffix(".rs")?.to_owned(),
+            entry.into_path(),
+        ))
+    })
+}

@@ -1,0 +1,111 @@
+//! Helpers for tasks that inspect the repository. They expect a shell whose current directory is its root.
+
+use anyhow::{Context, Result};
+use std::path::{Path, PathBuf};
+use workbook::steps::Catalogue;
+use xshell::{Shell, cmd};
+
+/// A published release that later versions must stay compatible with.
+pub(crate) struct Release {
+    pub(crate) version: &'static str,
+    pub(crate) commit: &'static str,
+    /// Whether learners could create a folder from it with `dsr new`.
+    pub(crate) has_archive: bool,
+}
+
+pub(crate) const RELEASES: &[Release] = &[
+    Release { version: "0.1.0", commit: "c93d2c1", has_archive: false },
+    Release { version: "0.3.0", commit: "95450f32", has_archive: true },
+    Release { version: "0.4.0", commit: "7d80b5c5", has_archive: true },
+];
+
+impl Release {
+    /// Extracts `paths` from the release's commit into `destination`.
+    pub(crate) fn extract(&self, sh: &Shell, paths: &[&str], destination: &Path) -> Result<()> {
+        let commit = self.commit;
+        let archive = cmd!(sh, "git archive {commit} {paths...}").output().with_context(|| {
+            format!(
+                "cannot read release {}; in a shallow clone, run `git fetch --unshallow`",
+                self.version
+            )
+        })?;
+        sh.create_dir(destination)?;
+        Ok(cmd!(sh, "tar -xmf - -C {destination}")
+            .stdin(archive.stdout)
+            .quiet()
+            .run()?)
+    }
+}
+
+pub(crate) fn shell(directory: &Path) -> Result<Shell> {
+    let sh = Shell::new()?;
+    sh.change_dir(directory);
+    Ok(sh)
+}
+
+/// The absolute path of cargo's target directory.
+pub(crate) fn target_dir(sh: &Shell) -> PathBuf {
+    sh.current_dir()
+        .join(sh.var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()))
+}
+
+/// The tracked files that match git pathspecs and still exist in the working tree.
+pub(crate) fn tracked_files(sh: &Shell, pathspecs: &[&str]) -> Result<Vec<String>> {
+    let names = cmd!(sh, "git ls-files -z -- {pathspecs...}").read()?;
+    Ok(names
+        .split_terminator('\0')
+        .filter(|name| sh.path_exists(name))
+        .map(String::from)
+        .collect())
+}
+
+/// The `NN-slug` folder names of the designs with these numbers, or of all designs if none is given.
+pub(crate) fn design_folders(sh: &Shell, numbers: &[String]) -> Result<Vec<String>> {
+    let catalogue = Catalogue::load(&sh.current_dir())?;
+    if numbers.is_empty() {
+        return Ok(catalogue.entries.iter().map(|entry| entry.folder.clone()).collect());
+    }
+    numbers
+        .iter()
+        .map(|number| Ok(catalogue.entries[catalogue.design(number)?].folder.clone()))
+        .collect()
+}
+
+pub(crate) fn read_toml<T: serde::de::DeserializeOwned>(sh: &Shell, path: &str) -> Result<T> {
+    toml::from_str(&sh.read_file(path)?).with_context(|| format!("cannot parse {path}"))
+}
+
+pub(crate) fn package_name(sh: &Shell, folder: &str) -> Result<String> {
+    let manifest: toml::Table = read_toml(sh, &format!("{folder}/Cargo.toml"))?;
+    let name = manifest
+        .get("package")
+        .and_then(|package| package.get("name")?.as_str());
+    Ok(name
+        .with_context(|| format!("{folder}/Cargo.toml has no package name"))?
+        .to_owned())
+}
+
+/// Finds the first of `names` that is on the `PATH`.
+pub(crate) fn find_program(names: &[&str]) -> Option<PathBuf> {
+    let path = std::env::var_os("PATH")?;
+    let mut candidates = names
+        .iter()
+        .flat_map(|name| std::env::split_paths(&path).map(move |dir| dir.join(name)));
+    candidates.find(|candidate| candidate.is_file())
+}
+
+/// Finds a cargo plugin on the `PATH`, or installs it under the target directory.
+pub(crate) fn cargo_plugin(sh: &Shell, name: &str, version: &str) -> Result<PathBuf> {
+    if let Some(program) = find_program(&[name]) {
+        return Ok(program);
+    }
+    let root = target_dir(sh).join("ci-tools");
+    // A debug build is enough, and a separate target directory leaves the workspace's build lock free.
+    cmd!(
+        sh,
+        "cargo install {name}@{version} --quiet --locked --debug --no-default-features --root {root}"
+    )
+    .env_remove("CARGO_TARGET_DIR")
+    .run()?;
+    Ok(root.join("bin").join(name))
+}
