@@ -176,7 +176,7 @@ fn run(card: &Card) -> [Kept; 2] {
         let slices = judged::pooled(Totals::POOL, run);
         let judged = &slices[second(s.from + GRACE)..second(s.until)];
         let least = |share: fn(&Slice) -> Option<f64>| {
-            let windows = judged.chunks_exact(WINDOW).map(Slice::of);
+            let windows = judged.as_chunks::<WINDOW>().0.iter().map(|window| Slice::of(window));
             windows.map(|window| share(&window).unwrap_or(1.0)).fold(1.0, f64::min)
         };
         Kept {
