@@ -1,11 +1,11 @@
-//! The head of a wrong answer's file, `solutions/NN-slug/misconceptions/STEP/NAME.rs`: what it believes and what it must be told.
+//! Parses the doc-comment header of a wrong-answer fixture, `solutions/NN-slug/misconceptions/STEP/NAME.rs`.
 
-/// The head of a wrong answer's file.
+/// A wrong answer's misconception and the feedback it must receive.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Head {
-    /// What somebody who answers so believes; for an answer outside the catalogue, what it does.
+pub struct Header {
+    /// The misconception or, for an uncatalogued answer, what it does.
     pub believes: String,
-    /// Where the belief was met.
+    /// Where the misconception has been observed.
     pub seen_in: String,
     /// The test that rejects the answer.
     pub rejected_by: String,
@@ -13,16 +13,17 @@ pub struct Head {
     pub must_hear: String,
 }
 
-impl Head {
-    /// Reads the four entries of a file's head; an entry may go on over several lines. What is missing stays empty.
+impl Header {
+    /// Parses the four header fields. A field may span several lines, and missing fields are empty.
     ///
     /// ```
-    /// let head = design_schema::belief::Head::of("//! Believes: a retry\n//! costs nothing.\n//! Must hear: who pays?\n");
+    /// use design_schema::belief::Header;
+    /// let head = Header::of("//! Believes: a retry\n//! costs nothing.\n//! Must hear: who pays?\n");
     /// assert_eq!(head.believes, "a retry costs nothing.");
     /// assert_eq!(head.must_hear, "who pays?");
     /// ```
-    pub fn of(source: &str) -> Head {
-        let mut head = Head::default();
+    pub fn of(source: &str) -> Header {
+        let mut head = Header::default();
         let mut current = None;
         for line in source.lines().map_while(|l| l.strip_prefix("//!")).map(str::trim) {
             let entry = [
@@ -58,7 +59,7 @@ impl Head {
     }
 }
 
-/// Does a wrong answer of this name stand outside the catalogue of beliefs: plausible, and told no belief?
+/// Whether this fixture is a plausible wrong answer that matches no catalogued misconception.
 pub fn is_outside(name: &str) -> bool {
     name.starts_with("other_")
 }

@@ -1,12 +1,12 @@
-//! A lab and a run of it in words: what the program `simulate` answers, as JSON, and `cargo learn lab` shows.
+//! The JSON messages that `lab-runner` sends to `cargo learn`.
 //!
-//! Numbers travel as they are printed, so that nothing is lost on the way.
+//! Numbers are sent as strings to preserve their formatting and precision.
 
 use crate::page::Scene;
 use crate::replay::Table;
 use serde::{Deserialize, Serialize};
 
-/// A lab: what can be turned, and what was.
+/// A lab's knobs, scenarios and current overrides.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Lab {
     /// Its title.
@@ -15,39 +15,39 @@ pub struct Lab {
     pub setup: String,
     /// Every knob, settings first.
     pub knobs: Vec<Knob>,
-    /// Situations by name.
+    /// Named scenarios.
     pub scenes: Vec<Scene>,
-    /// The knobs that do not stand at their default, or what is wrong with a wish.
-    pub turned: Result<Vec<Turned>, String>,
+    /// The knobs that differ from their defaults, or why a requested setting is invalid.
+    pub turned: Result<Vec<Override>, String>,
 }
 
-/// One knob.
+/// An adjustable parameter.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Knob {
-    /// What is typed: `hedge_after`.
+    /// The command-line name: `hedge_after`.
     pub name: String,
-    /// Is it something that the model takes for granted? Else a choice that the designer makes.
+    /// Whether this is a model assumption rather than a design choice.
     pub assumed: bool,
-    /// Its default, and what it can be turned to: `18 ms; from 0 to 1000 ms`.
+    /// The default and allowed values: `18 ms; from 0 to 1000 ms`.
     pub range: String,
-    /// What turning it does, and which values have a word of their own.
+    /// Help text, including any special values.
     pub help: String,
-    /// Its default as it is typed: `18`.
+    /// The default in command-line form: `18`.
     pub default: String,
 }
 
-/// A knob that was turned.
+/// A knob set to a non-default value.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Turned {
+pub struct Override {
     /// The knob's name.
     pub name: String,
-    /// Where it stands, as it is typed.
+    /// The value in command-line form.
     pub value: String,
-    /// The same for a reader: `Second request after = 18 ms   (default off)`.
+    /// The label, value and default, formatted for display.
     pub words: String,
 }
 
-/// A run that is complete.
+/// The results of a completed run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Run {
     /// One or two sentences.
@@ -58,11 +58,11 @@ pub struct Run {
     pub table: Table,
 }
 
-/// What the simulator gives for a question of the worksheet.
+/// The simulated ground truth for a worksheet question.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Truth {
     /// The question's id.
     pub id: String,
-    /// The number in the question's unit, with every digit that it has; `NaN` when there is none.
+    /// The full-precision value in the question's unit, or `NaN` if there is none.
     pub value: String,
 }

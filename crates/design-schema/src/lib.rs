@@ -1,16 +1,16 @@
-//! What is known of a design without its simulator: enough for `cargo learn` to guide, to check and to show.
+//! Serde types for design manifests and simulator output, so that tools can use them without linking the simulator.
 //!
-//! | module | holds |
+//! | Module | Contents |
 //! |---|---|
 //! | [`manifest`] | `design.toml`: title, questions, steps, hints |
-//! | [`belief`] | the head of a wrong answer's file |
-//! | [`replay`] | one run of an answer, drawn, as the exercise's test program hands it over |
-//! | [`playback`] | a stretch of a run as one can watch it |
-//! | [`page`] | what the book's pages show of a design and only its simulator knows |
-//! | [`published`] | published numbers beside what the models give |
-//! | [`lab`] | a lab and a run of it in words, as the program `simulate` tells them |
+//! | [`belief`] | the header of a wrong-answer fixture |
+//! | [`replay`] | a rendered run of a learner's answer |
+//! | [`playback`] | animation data for a segment of a run |
+//! | [`page`] | simulator output embedded in the book |
+//! | [`published`] | the ledger's comparison of published and recomputed numbers |
+//! | [`lab`] | lab descriptions and results from `lab-runner` |
 //!
-//! It compiles in seconds, however many designs there are. What runs a simulation stands in `designs`.
+//! Its build time is independent of the number of designs. The simulations themselves are in `designs`.
 //!
 //! ```
 //! use design_schema::manifest::{Manifest, StepKind};

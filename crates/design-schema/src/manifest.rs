@@ -1,6 +1,6 @@
-//! `design.toml`: the single source of everything about a design that is not code.
+//! Parses and validates `design.toml`, the single source of a design's metadata.
 //!
-//! The map, the agenda, the exercise lists, the worksheets, the hints: all are derived from here and typed nowhere else.
+//! The map, agenda, exercise lists, worksheets and hints are all generated from it.
 
 pub use judge::worksheet::{Axis, Item, Mechanism, Question, asked, ever};
 use serde::{Deserialize, Serialize};
@@ -9,34 +9,34 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Manifest {
-    /// Stable number, also the head of its folder names.
+    /// Stable number, used as the folder prefix.
     pub number: u32,
     /// Folder name without the number, and the name of the exercise package: `fan-out-search`.
     pub slug: String,
-    /// Neutral title.
+    /// A title without spoilers.
     pub title: String,
-    /// Neutral one-line promise.
+    /// A one-line summary without spoilers.
     pub promise: String,
     /// What the design teaches; shown in the debrief only.
     pub moral: String,
-    /// "After this you can …", three of them.
+    /// Three learning objectives.
     pub objectives: Vec<String>,
     /// Designs and blocks that it builds on.
     #[serde(default)]
     pub needs: Vec<String>,
-    /// Rust that its steps ask for.
+    /// The Rust knowledge that its steps require.
     pub rust: RustLevel,
-    /// Its place in the day.
+    /// The design's role in a taught day.
     pub role: Role,
-    /// The day's blocks.
+    /// The agenda when it is taught.
     pub day: Vec<DayBlock>,
-    /// The step that is done in the day: a kind of [`Step`].
+    /// The [`Step`] done in class.
     pub day_step: StepKind,
-    /// Minutes for someone alone.
+    /// Estimated minutes for self-study.
     pub self_study_minutes: u32,
     /// Slugs of the building blocks that it is made of.
     pub blocks: Vec<String>,
-    /// Keys of `sources.toml` that the chapter rests on.
+    /// Keys in `sources.toml` of the chapter's sources.
     pub sources: Vec<String>,
     /// Date of the facts, `YYYY-MM`.
     pub as_of: String,
@@ -48,7 +48,7 @@ pub struct Manifest {
     pub steps: Vec<Step>,
 }
 
-/// Rust that a learner needs.
+/// Required Rust knowledge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum RustLevel {
@@ -58,7 +58,7 @@ pub enum RustLevel {
     Basic,
 }
 
-/// Place in the taught day.
+/// The design's role in a taught day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -68,11 +68,11 @@ pub enum Role {
     Clinic,
     /// Can be swapped in.
     Alternate,
-    /// For oneself.
+    /// Self-study only.
     SelfStudy,
 }
 
-/// One block of the day.
+/// One agenda item.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct DayBlock {
@@ -130,7 +130,7 @@ impl StepKind {
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
-    /// Kind; each occurs at most once a design.
+    /// Each kind occurs at most once per design.
     pub kind: StepKind,
     /// Minutes.
     pub minutes: u32,
@@ -138,7 +138,7 @@ pub struct Step {
     pub serves: Vec<usize>,
     /// The task in a few lines.
     pub task: String,
-    /// A question; the idea; nearly the answer.
+    /// Progressive hints: a question, the idea, and nearly the answer.
     pub hints: [String; 3],
 }
 
@@ -195,7 +195,7 @@ impl Manifest {
         if let Some(n) = (1..=3).find(|n| !self.steps.iter().any(|s| s.serves.contains(n))) {
             return fail(format!("no step serves objective {n}"));
         }
-        // A slip of the keyboard, which sums of minutes have no room for.
+        // Catch typos that could overflow the total.
         let minutes = self
             .day
             .iter()
@@ -208,7 +208,7 @@ impl Manifest {
             q.check()
                 .map_err(|e| format!("design.toml of {}: {e}", self.folder()))?;
         }
-        // A sheet says by the key which question it was asked.
+        // Saved worksheets identify questions by key, so keys must be unique.
         let mut former = self.questions.iter().flat_map(|item| &item.former);
         if let Some(f) = former.find(|f| ever(&self.questions).filter(|o| o.id == f.id).count() > 1) {
             return fail(format!(
@@ -230,7 +230,7 @@ impl Manifest {
         Some(format!("step{}_{}", i + 1, kind.word()))
     }
 
-    /// Minutes of all its blocks of the day.
+    /// Total minutes of the agenda.
     pub fn day_minutes(&self) -> u32 {
         self.day.iter().map(|b| b.minutes).sum()
     }

@@ -1,4 +1,4 @@
-//! What the book's pages show of a design and only its simulator knows: what the program `simulate` answers, and the book keeps.
+//! The JSON messages that `lab-runner` sends to the book build, which caches them.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,17 +16,17 @@ pub struct Fact {
     pub digits: usize,
     /// The value as printed.
     pub text: String,
-    /// The run of the lab that it is read off, where there is one: its knobs, as typed.
+    /// The knob settings of the lab run that produced it, if any.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub run: Option<String>,
 }
 
-/// On how many runs, each with a seed of its own, a comparison held.
+/// The result of checking a comparison across seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Compared {
-    /// Runs that were tried.
+    /// Number of seeds run.
     pub runs: usize,
-    /// Those on which it held.
+    /// Number of seeds for which it was true.
     pub held: usize,
 }
 
@@ -35,13 +35,13 @@ pub struct Compared {
 pub struct Figure {
     /// The drawing.
     pub svg: String,
-    /// Heads of the columns of the table that tells it.
+    /// Column headers of the accessible table.
     pub head: Vec<String>,
     /// The table's rows.
     pub rows: Vec<Vec<String>>,
 }
 
-/// A lab before it runs.
+/// The data needed to render a lab's form.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Form {
     /// Its title.
@@ -50,70 +50,70 @@ pub struct Form {
     pub setup: String,
     /// Every knob, settings first.
     pub knobs: Vec<Knob>,
-    /// What its map opens with: the knob to the right, the one downwards, and the result in the cells.
+    /// The initial heat map: x-axis knob, y-axis knob and result.
     pub map: [String; 3],
-    /// The result in large print, and the figure beside it.
+    /// The headline result and the figure beside it.
     pub result: [String; 2],
-    /// Situations by name.
+    /// Named scenarios.
     pub scenes: Vec<Scene>,
 }
 
-/// A situation by name.
+/// A named scenario.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Scene {
-    /// What is typed: `every-leaf-slow`.
+    /// The command-line name: `every-leaf-slow`.
     pub key: String,
-    /// What a person reads.
+    /// The display label.
     pub name: String,
-    /// The knobs that differ from how the lab opens: `storm_factor=5`.
+    /// Overrides of the default knobs: `storm_factor=5`.
     pub knobs: Vec<String>,
     /// The key it had in an earlier release, which is still accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub former_key: Option<String>,
 }
 
-/// Where a knob stands as the lab opens.
+/// Where the knob appears in the lab's form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Shelf {
-    /// In the head of a side: it chooses that side's rule.
+pub enum KnobPlacement {
+    /// In the header of one side of the comparison, as its policy selector.
     Rule,
     /// Below the result.
     Front,
-    /// Folded.
+    /// In the collapsed section.
     Back,
 }
 
 /// One knob of a lab's form.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Knob {
-    /// What is typed: `hedge_after`.
+    /// The command-line name: `hedge_after`.
     pub name: String,
-    /// What a person reads.
+    /// The display label.
     pub label: String,
     /// Unit as printed after the value.
     pub unit: String,
-    /// One sentence: what turning it does.
+    /// One sentence of help text.
     pub help: String,
     /// Smallest value.
     pub min: f64,
     /// Largest value.
     pub max: f64,
-    /// Distance between two values.
+    /// The step between values.
     pub step: f64,
-    /// Value before anyone turns it.
+    /// The default value.
     pub default: f64,
-    /// Is it something that the model takes for granted? Else a choice that the designer makes.
+    /// Whether this is a model assumption rather than a design choice.
     pub assumed: bool,
-    /// Words for special values, for example `(0, "off")`.
+    /// Names for special values, such as `(0, "off")`.
     pub words: Vec<(f64, String)>,
-    /// What a reader chooses from, where that reads better than the words.
+    /// Optional display labels that replace `words` in a selector.
     pub names: Vec<String>,
-    /// Where it stands as the lab opens.
-    pub shelf: Shelf,
+    /// Where the knob appears in the lab's form.
+    pub shelf: KnobPlacement,
 }
 
-/// A number travels as text: as a JSON number it may come back with another last bit.
+/// Serialises an `f64` as a string, because a JSON number may not round-trip bit for bit.
 mod exact {
     use serde::{Deserialize, Deserializer, Serializer, de::Error};
 

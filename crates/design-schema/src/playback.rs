@@ -1,88 +1,88 @@
-//! A stretch of a run as one can watch it: who is there, how full each is, and what travels between them.
+//! Animation data for a run: components, their occupancy over time, and the messages between them.
 
 use serde::{Deserialize, Serialize};
 
-/// What happened between two moments of a run. Times are seconds of the run, places are numbers in [`Stretch::places`].
+/// An interval of a run. Times are simulated seconds, and components are indices into [`Segment::places`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Stretch {
-    /// Its begin.
+pub struct Segment {
+    /// The start time.
     pub from: f64,
-    /// Its end.
+    /// The end time.
     pub until: f64,
-    /// Does nothing happen after it?
+    /// Whether the run ends with this segment.
     pub over: bool,
-    /// Everything that has a place in the picture; a longer stretch, or a later one, may know more of them.
-    pub places: Vec<Place>,
-    /// How full each place was at the begin.
-    pub full: Vec<Full>,
-    /// … and each time that this changed: when, where, how full.
-    pub changes: Vec<(f64, usize, Full)>,
-    /// Messages that ended: when it was sent and when it ended, from where to where, and what became of it.
-    pub ways: Vec<(f64, f64, usize, usize, Fate)>,
-    /// So many messages of the run stand behind each of them.
+    /// The components seen so far. Later segments may add more.
+    pub places: Vec<Component>,
+    /// Each component's initial occupancy.
+    pub full: Vec<Occupancy>,
+    /// Changes as (time, component, occupancy).
+    pub changes: Vec<(f64, usize, Occupancy)>,
+    /// Completed messages as (send time, end time, sender, receiver, outcome).
+    pub ways: Vec<(f64, f64, usize, usize, Delivery)>,
+    /// The sampling factor: how many messages each entry of `ways` represents.
     pub each: u32,
 }
 
-/// What became of a message.
+/// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Fate {
+pub enum Delivery {
     /// It arrived.
     Arrived,
-    /// It told of an error.
+    /// It reported an error.
     Error,
-    /// It was an answer that nobody waited for any more.
+    /// It arrived after the caller had stopped waiting.
     Late,
     /// It never arrived.
     Lost,
 }
 
-/// How long a run is, in its seconds.
+/// The duration of a run, in simulated seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Length {
-    /// How far it has come: it ends there when it is over.
+    /// The time reached so far, which is final once the run ends.
     pub end: f64,
-    /// When the first of its faults begins, if the engine has any.
+    /// The start of the first injected fault, if any.
     pub trouble: Option<f64>,
 }
 
-/// A machine, or a station of one that has several: a disk, a pool of slots.
+/// A machine, or one of its stations, such as a disk or worker pool.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Place {
-    /// What it is, in the model's word: "leaf".
+pub struct Component {
+    /// The component type, such as "leaf".
     pub kind: String,
-    /// Which of its kind it is, if it has a name.
+    /// The instance name, if any.
     pub name: String,
-    /// What those of its jobs do that do not wait: "in work".
+    /// The label for jobs in service.
     pub doing: String,
-    /// The number of the machine in the run.
+    /// The machine's node id.
     pub machine: u32,
-    /// Which of its stations, counted from 0.
+    /// The station's index within the machine.
     pub station: u32,
 }
 
-/// How a place is doing.
+/// A component's load and health.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Full {
-    /// Jobs that are worked on.
+pub struct Occupancy {
+    /// Jobs in service.
     pub busy: u32,
-    /// Jobs that wait.
+    /// Jobs in the queue.
     pub waiting: u32,
-    /// How well it works.
+    /// The machine's health.
     pub health: Health,
 }
 
-/// How well a machine works.
+/// The machine's health.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Health {
-    /// As usual.
+    /// Healthy.
     #[default]
     Well,
-    /// More slowly.
+    /// Slower than normal.
     Slow,
-    /// It answers with errors.
+    /// Returning errors.
     Failing,
-    /// Nothing is heard of it: it is down, or stands still.
+    /// Unresponsive: down or paused.
     Silent,
 }

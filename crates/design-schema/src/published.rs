@@ -1,38 +1,38 @@
-//! Published numbers beside what our models give: what `cargo run -p ledger` tells, and the book's ledger shows.
+//! The ledger's JSON report, which compares published numbers with our models' results.
 
 use serde::{Deserialize, Serialize};
 
-/// Where a figure was seen.
+/// How the published figures were verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Seen {
-    /// In the source itself.
+pub enum Provenance {
+    /// Checked against the primary source.
     Primary,
-    /// Quoted by somebody else.
+    /// Taken from a secondary source.
     Quoted,
-    /// Nowhere: known from memory or hearsay, not printed as a fact.
+    /// Unverified, and never presented as a fact.
     NotSeen,
 }
 
-impl Seen {
-    /// As it is written in an entry.
-    pub const WORDS: [(&str, Seen); 3] = [
-        ("primary", Seen::Primary),
-        ("quoted", Seen::Quoted),
-        ("not seen", Seen::NotSeen),
+impl Provenance {
+    /// The spellings accepted in a ledger entry.
+    pub const WORDS: [(&str, Provenance); 3] = [
+        ("primary", Provenance::Primary),
+        ("quoted", Provenance::Quoted),
+        ("not seen", Provenance::NotSeen),
     ];
 
-    /// For a reader.
+    /// A description for display.
     pub fn sentence(self) -> &'static str {
         match self {
-            Seen::Primary => "figure checked against the source",
-            Seen::Quoted => "figure taken from a secondary source",
-            Seen::NotSeen => "figure not checked against the source",
+            Provenance::Primary => "figure checked against the source",
+            Provenance::Quoted => "figure taken from a secondary source",
+            Provenance::NotSeen => "figure not checked against the source",
         }
     }
 }
 
-/// What became of one value.
+/// The result of comparing one value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
@@ -40,20 +40,20 @@ pub enum Verdict {
     Agrees,
     /// Far from the published value, as it should be.
     Differs,
-    /// Shown; nothing is published.
+    /// Informational: there is no published value.
     Information,
-    /// Out of tolerance, and marked so.
+    /// Out of tolerance, and marked as a known discrepancy.
     KnownMiss,
     /// Out of tolerance.
     Misses,
-    /// Marked as not reproducing, and it does: the mark is wrong.
+    /// Marked as a known discrepancy, but within tolerance.
     FalseMark,
     /// The model gives no value for these inputs.
     NoValue,
 }
 
 impl Verdict {
-    /// In a word or two.
+    /// A short label.
     pub fn words(self) -> &'static str {
         match self {
             Verdict::Agrees => "agrees",
@@ -66,13 +66,13 @@ impl Verdict {
         }
     }
 
-    /// Is it a reason to stop?
+    /// Whether this verdict fails the ledger check.
     pub fn is_wrong(self) -> bool {
         matches!(self, Verdict::Misses | Verdict::FalseMark | Verdict::NoValue)
     }
 }
 
-/// What became of an entry.
+/// The overall result of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum State {
@@ -80,14 +80,14 @@ pub enum State {
     Reproduced,
     /// At least one value does not agree, and is marked with the reason.
     NotReproduced,
-    /// Something is out of tolerance and nobody said so.
+    /// At least one check failed unexpectedly.
     Wrong,
 }
 
-/// One value beside what is published.
+/// A recomputed value and its published counterpart.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Compared {
-    /// What it is.
+    /// A description of the value.
     pub what: String,
     /// The model's output.
     pub output: String,
@@ -99,13 +99,13 @@ pub struct Compared {
     pub recomputed: Option<String>,
     /// The recomputed value as a number, in the published value's unit.
     pub recomputed_value: Option<f64>,
-    /// How near it must come.
+    /// The allowed difference.
     pub tolerance: String,
-    /// What became of it.
+    /// The result of comparing one value.
     pub verdict: Verdict,
-    /// Where the published figure was seen.
-    pub seen: Seen,
-    /// Why it does not agree, where that is marked.
+    /// How the published figures were verified.
+    pub seen: Provenance,
+    /// The explanation of a known discrepancy.
     pub reason: Option<String>,
 }
 
@@ -114,11 +114,11 @@ pub struct Compared {
 pub struct Input {
     /// The model's input.
     pub name: String,
-    /// What a person reads.
+    /// The display label.
     pub label: String,
     /// As stated, with its unit.
     pub stated: String,
-    /// Is it ours, since the source does not say?
+    /// Whether we assumed it because the source doesn't say.
     pub assumed: bool,
 }
 
@@ -146,13 +146,13 @@ pub struct Outcome {
     pub title: String,
     /// Key in `sources.toml`.
     pub source: String,
-    /// Place in the source.
+    /// The page or section of the source.
     pub place: String,
-    /// Where its figures were seen.
-    pub seen: Seen,
-    /// Who quotes it.
+    /// How the published figures were verified.
+    pub seen: Provenance,
+    /// The secondary source, if any.
     pub quoted_by: Option<String>,
-    /// The belief that it speaks against.
+    /// The misconception that it refutes.
     pub against: String,
     /// What a reader should know about it.
     pub note: Option<String>,
@@ -160,7 +160,7 @@ pub struct Outcome {
     pub used_by: Vec<String>,
     /// The design (`04`) whose worksheet must be committed before a reader should see it.
     pub after: Option<String>,
-    /// What became of it.
+    /// The overall result of an entry.
     pub state: State,
     /// Its runs.
     pub runs: Vec<Recomputed>,
@@ -179,7 +179,7 @@ impl Report {
         self.entries.iter().filter(|e| e.state == state).count()
     }
 
-    /// Is every entry reproduced, or marked as not?
+    /// Whether every entry is either reproduced or a known discrepancy.
     pub fn holds(&self) -> bool {
         self.count(State::Wrong) == 0
     }

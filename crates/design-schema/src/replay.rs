@@ -1,37 +1,37 @@
-//! One run of an answer beside a built-in one, as the exercise's test program hands it over and `cargo learn replay` shows it.
+//! The JSON that an exercise's test binary sends to `cargo learn replay`, comparing an answer with a built-in one.
 //!
-//! The figures come drawn: who reads this needs neither the design nor the crate that draws.
+//! Figures are pre-rendered, so consumers need neither `designs` nor `figures`.
 
-use crate::playback::Stretch;
+use crate::playback::Segment;
 use serde::{Deserialize, Serialize};
 
-/// What a run shows.
+/// A side-by-side report of two runs.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Shown {
-    /// What the two runs are called: heads of columns.
+pub struct RunComparison {
+    /// The names of the two runs, used as column headers.
     pub sides: [String; 2],
-    /// One or two sentences in words.
+    /// A summary of one or two sentences.
     pub summary: String,
     /// The figures, most important first.
     pub figures: Vec<Figure>,
     /// Every fact of both runs.
     pub facts: Table,
-    /// What was counted in both.
+    /// The counters of both runs.
     pub table: Table,
-    /// From when to when something is marked in its figures, in seconds of the run.
+    /// The interval highlighted in the figures, in simulated seconds.
     #[serde(default)]
     pub marked: Option<(f64, f64)>,
-    /// Each of both runs for a while from there on, for whoever wants to watch it.
+    /// Playback data for each run, from the start of that interval.
     #[serde(default)]
-    pub watched: Vec<Stretch>,
-    /// In a run with several faults that goes wrong: the least of them that still does it.
-    pub least: Option<Least>,
+    pub watched: Vec<Segment>,
+    /// The shrunk fault schedule, if a run with several faults failed.
+    pub least: Option<MinimalFailure>,
 }
 
 /// A figure, drawn for a page and for a phone, with its numbers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Figure {
-    /// One sentence under it.
+    /// The caption.
     pub caption: String,
     /// The drawing for a page.
     pub wide: String,
@@ -39,37 +39,37 @@ pub struct Figure {
     pub narrow: String,
     /// The numbers behind it, or what it shows in order of time.
     pub table: Table,
-    /// Are its rows events in order of time, to be read one after the other?
+    /// Whether the table's rows are events in chronological order.
     pub events: bool,
 }
 
 /// The fewest and mildest faults with which an answer still fails.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Least {
+pub struct MinimalFailure {
     /// What still goes wrong: "3 promotions".
     pub wrong: String,
-    /// The faults of the run, one after the other.
+    /// The original faults, in order.
     pub before: Vec<String>,
-    /// Those that are left.
+    /// The faults left after shrinking.
     pub after: Vec<String>,
     /// Simulated runs that the search took.
     pub runs: u32,
-    /// The run with them.
+    /// The run under the shrunk schedule.
     pub figure: Figure,
 }
 
-/// A table beside a figure, for readers who do not see it and for those who want the numbers.
+/// A figure's data table, which also serves screen readers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Table {
     /// What the table shows.
     pub caption: String,
-    /// Column heads.
+    /// Column headers.
     pub head: Vec<String>,
-    /// Rows; the first cell of each is its head.
+    /// Rows, each starting with its header cell.
     pub rows: Vec<Vec<String>>,
 }
 
-/// A situation's words as the beginning of a sentence: "On an ordinary day".
+/// Capitalises the first letter.
 pub fn sentence(words: &str) -> String {
     let mut letters = words.chars();
     letters

@@ -1,15 +1,15 @@
-//! A manifest is read, or refused in words, whatever stands in it: authors write it by hand.
+//! Property tests: any manifest text either parses or gives a descriptive error.
 //!
-//! The same cases come each time; `ROUNDS=1000` tries a thousand times as many.
+//! Cases are seeded. Set `ROUNDS=1000` to run 1,000 times as many.
 
-use design_schema::belief::Head;
+use design_schema::belief::Header;
 use design_schema::manifest::{Manifest, StepKind};
 use proptest::prelude::*;
 use std::path::Path;
 use std::sync::LazyLock;
 use test_support::cases;
 
-/// The manifests that there are, by name, so that a seed means the same case on each machine.
+/// The real manifests, sorted by path so that a seed gives the same case on every machine.
 static GOOD: LazyLock<Vec<String>> = LazyLock::new(|| {
     let designs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../designs/src");
     let mut files: Vec<_> = std::fs::read_dir(designs)
@@ -21,7 +21,7 @@ static GOOD: LazyLock<Vec<String>> = LazyLock::new(|| {
     files.iter().map(|f| std::fs::read_to_string(f).unwrap()).collect()
 });
 
-/// What manifests are made of, and what stands there by mistake; a bar parts them.
+/// Valid and invalid manifest fragments, separated by `|`.
 const PIECES: &str = concat!(
     "number|slug|steps|questions|mechanisms|right|serves|hints|minutes|day-step|day|kind|value|",
     "\"operate\"|\"attack\"|\"predict\"|\"basic\"|true|false| = |[|]|[[|]]|[[steps]]\n|[[questions]]\n|",
@@ -38,7 +38,7 @@ fn text(pieces: usize) -> impl Strategy<Value = String> {
     prop::collection::vec(piece(), 0..pieces).prop_map(|all| all.concat())
 }
 
-/// Reads a manifest and asks it for all that is computed from it.
+/// Parses a manifest and exercises its derived values.
 fn read(text: &str) -> Option<Manifest> {
     match Manifest::parse(text) {
         Ok(manifest) => {
@@ -59,18 +59,18 @@ fn read(text: &str) -> Option<Manifest> {
     }
 }
 
-/// One change of a manifest, as it happens to somebody who edits it.
+/// A plausible editing mistake.
 #[derive(Clone, Debug)]
 enum Change {
-    /// So many characters are replaced.
+    /// This many characters are replaced.
     Typed(usize, String),
-    /// A line is gone.
+    /// A line is deleted.
     Gone,
-    /// A line stands there twice.
+    /// A line is duplicated.
     Twice,
-    /// What follows the `=` of a line is another value.
+    /// A line's value is replaced.
     Value(String),
-    /// The last number of a line is another one.
+    /// A line's last number is replaced.
     Number(&'static str),
 }
 
@@ -119,7 +119,7 @@ proptest! {
     #![proptest_config(cases(120))]
 
     #[test]
-    fn one_change_of_a_good_manifest_is_read_or_refused(
+    fn edited_manifest_parses_or_gives_an_error(
         which in any::<prop::sample::Index>(),
         at in any::<prop::sample::Index>(),
         change in change(),
@@ -132,27 +132,27 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn any_text_is_refused_in_words(text in text(12)) {
+    fn random_text_gives_a_descriptive_error(text in text(12)) {
         prop_assert!(read(&text).is_none(), "too little for a manifest");
     }
 
-    /// The head of a wrong answer is a comment: nothing in it is an error.
+    /// The header is a comment, so parsing never fails.
     #[test]
-    fn any_head_of_a_wrong_answer_is_read(
+    fn any_misconception_header_parses(
         lines in prop::collection::vec(prop_oneof![
             Just("//! Believes:".to_owned()), Just("//! Must hear: `why?`".to_owned()), Just("//!".to_owned()),
             "//! ?\\PC{0,12}", "\\PC{0,12}",
         ], 0..8),
     ) {
         let source = lines.join("\n");
-        let head = Head::of(&source);
+        let head = Header::of(&source);
         let said = head.believes.len() + head.seen_in.len() + head.rejected_by.len() + head.must_hear.len();
         prop_assert!(said <= source.len());
     }
 }
 
 #[test]
-fn every_good_manifest_comes_back_as_it_was_written() {
+fn manifests_round_trip() {
     assert!(!GOOD.is_empty());
     for good in GOOD.iter() {
         let manifest = read(good).expect("it is read");

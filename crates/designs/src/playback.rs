@@ -1,9 +1,11 @@
 //! A run as one can watch it, for any design: the engine's trace says what travels and how full each station is.
 
 use crate::run::Run;
-pub use design_schema::playback::{Fate, Full, Health, Length, Place, Stretch};
+pub use design_schema::playback::{
+    Component as Place, Delivery as Fate, Health, Length, Occupancy as Full, Segment as Stretch,
+};
 use sim::trace::Event;
-use sim::{Id, Level, Node, Sim, Time, Vain, ms};
+use sim::{DeliveryFailure, Id, Node, Occupancy, Sim, Time, ms};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -63,7 +65,7 @@ impl<N: Node, S> Watched for Run<N, S> {
     }
 
     fn length(&self) -> Length {
-        let troubles = self.sim.troubles().iter().map(|fault| fault.from.as_secs());
+        let troubles = self.sim.scheduled_faults().iter().map(|fault| fault.from.as_secs());
         Length { end: self.now().as_secs(), trouble: troubles.min_by(f64::total_cmp) }
     }
 }
@@ -97,7 +99,7 @@ impl Known {
     /// Takes in what the trace has, and how the nodes look now, and tells it.
     fn take<N: Node>(&mut self, sim: &mut Sim<N>, now: Time, told: &mut Stretch) {
         let trace = sim.take_trace();
-        let mut vain = trace.vain().iter().peekable();
+        let mut vain = trace.delivery_failures().iter().peekable();
         for (i, record) in trace.iter().enumerate() {
             let Some(number) = record.message else { continue };
             match record.what {
@@ -107,8 +109,8 @@ impl Known {
                 Event::Received { .. } => {
                     let fate = match vain.next_if(|(record, _)| *record == i) {
                         None => Fate::Arrived,
-                        Some((_, Vain::Error)) => Fate::Error,
-                        Some((_, Vain::Late)) => Fate::Late,
+                        Some((_, DeliveryFailure::Error)) => Fate::Error,
+                        Some((_, DeliveryFailure::Late)) => Fate::Late,
                     };
                     self.end(number, record.at, fate, told);
                 }
@@ -116,7 +118,7 @@ impl Known {
                 _ => {}
             }
         }
-        for level in trace.levels() {
+        for level in trace.occupancy() {
             let place = self.station(level);
             let full = Full { busy: level.busy, waiting: level.waiting, ..self.full[place] };
             self.change(level.at, place, full, told);
@@ -124,7 +126,7 @@ impl Known {
         for (id, node) in (0..).zip(sim.nodes()) {
             let look = node.look(now);
             let own = match sim.slowdown(id) {
-                _ if sim.is_still(id) => sim::Health::Silent,
+                _ if sim.is_halted(id) => sim::Health::Silent,
                 s if s > 1.0 => sim::Health::Slow,
                 _ => look.health,
             };
@@ -142,7 +144,7 @@ impl Known {
     }
 
     /// Where a station stands. The first one of a node takes the node's own place.
-    fn station(&mut self, level: &Level) -> usize {
+    fn station(&mut self, level: &Occupancy) -> usize {
         let key = (level.node, Some(level.station));
         if let Some(place) = self.stations.get(&key) {
             return *place;

@@ -6,7 +6,7 @@
 use crate::lab::{Drawn, Fact, Table, View};
 use crate::playback;
 
-pub use design_schema::replay::{Figure, Least, Shown, sentence};
+pub use design_schema::replay::{Figure, MinimalFailure as Least, RunComparison as Shown, sentence};
 
 /// Widths, in CSS pixels, that a figure is drawn for: a page, and a phone.
 const WIDTHS: [f64; 2] = [720.0, 296.0];

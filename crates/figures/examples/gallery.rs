@@ -1,5 +1,5 @@
-//! Writes a page with every sample figure, light and dark, narrow and wide, to look at before golden files are renewed:
-//! `cargo run -p figures --example gallery > gallery.html`, or one part of it with `-- dark 340`.
+//! Renders every sample figure in both themes and several widths, for review before updating golden files:
+//! `cargo run -p figures --example gallery > gallery.html`. Add `-- dark 340` for one theme and width.
 
 #[path = "../tests/samples/mod.rs"]
 mod samples;

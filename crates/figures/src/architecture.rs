@@ -1,4 +1,4 @@
-//! Boxes, groups and arrows on a grid.
+//! Architecture diagrams: boxes, groups and arrows in a grid layout.
 
 mod arrow;
 
@@ -9,22 +9,22 @@ use crate::labels::Rect;
 use crate::{Svg, text};
 use arrow::arrow_label;
 
-/// A place on the grid: columns and rows from the top left, in cells; halves are allowed.
+/// A rectangle of grid cells, measured from the top left. Fractions are allowed.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct GridArea {
     column: f64,
     row: f64,
     wide: f64,
     high: f64,
 }
 
-impl Place {
+impl GridArea {
     /// The cell in a column and a row, counted from 0.
     pub const fn at(column: f64, row: f64) -> Self {
-        Place { column, row, wide: 1.0, high: 1.0 }
+        GridArea { column, row, wide: 1.0, high: 1.0 }
     }
 
-    /// As many cells wide and high.
+    /// Sets the width and height in cells.
     pub const fn span(mut self, wide: f64, high: f64) -> Self {
         self.wide = wide;
         self.high = high;
@@ -32,23 +32,23 @@ impl Place {
     }
 }
 
-/// What a box, an arrow or a bar stands for. It is never colour alone: the label says it too.
+/// The semantic colour of a box, arrow or bar. Its label must convey the same meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Tone {
-    /// A part like any other.
+    /// Neutral.
     #[default]
     Plain,
     /// Belongs to series A.
     A,
     /// Belongs to series B.
     B,
-    /// Is about cost.
+    /// Cost.
     Cost,
-    /// Is about performance.
+    /// Performance.
     Perf,
-    /// Has failed, or fails.
+    /// Failed or failing.
     Fail,
-    /// Is well.
+    /// Healthy.
     Good,
 }
 
@@ -71,23 +71,24 @@ struct Node {
     key: String,
     label: String,
     detail: String,
-    place: Place,
+    place: GridArea,
     tone: Tone,
     copies: usize,
 }
 
-/// A drawing of parts and what flows between them, on a grid of equal columns and rows.
+/// A diagram of components and their connections on a uniform grid.
 ///
-/// A wide and a narrow arrangement are two values with the same boxes at different places:
+/// For a responsive layout, position the same boxes according to the width:
 ///
 /// ```
-/// use figures::{About, Architecture, Arrow, Place};
+/// use figures::{About, Architecture, Arrow, GridArea};
 /// fn search(width: f64) -> figures::Svg {
-///     let about = About::new("search", "A root asks its leaves", "The root sends a query to each leaf and waits for all.");
+///     let about = About::new("search", "Fan-out", "The root sends a query to each leaf and waits for all.");
 ///     let narrow = width < 480.0;
-///     let leaf = |i: f64| if narrow { Place::at(i, 1.0) } else { Place::at(1.0, i) };
-///     let root = if narrow { Place::at(0.5, 0.0) } else { Place::at(0.0, 0.5) };
-///     let grid = if narrow { Architecture::new(about, 2.0, 2.0) } else { Architecture::new(about, 2.0, 2.0).gaps(90.0, 16.0) };
+///     let leaf = |i: f64| if narrow { GridArea::at(i, 1.0) } else { GridArea::at(1.0, i) };
+///     let root = if narrow { GridArea::at(0.5, 0.0) } else { GridArea::at(0.0, 0.5) };
+///     let grid = Architecture::new(about, 2.0, 2.0);
+///     let grid = if narrow { grid } else { grid.gaps(90.0, 16.0) };
 ///     grid.part("root", "root", "merges", root)
 ///         .part("leaf-1", "leaf 1", "shard 1", leaf(0.0))
 ///         .part("leaf-2", "leaf 2", "shard 2", leaf(1.0))
@@ -105,8 +106,8 @@ pub struct Architecture {
     gaps: Option<(f64, f64)>,
     row_height: f64,
     parts: Vec<Node>,
-    groups: Vec<(String, Place)>,
-    notes: Vec<(String, Place)>,
+    groups: Vec<(String, GridArea)>,
+    notes: Vec<(String, GridArea)>,
     arrows: Vec<Arrow>,
 }
 
@@ -128,8 +129,8 @@ impl Architecture {
         }
     }
 
-    /// Sets the space between columns and between rows, in pixels; unless set, the columns' grows with the
-    /// width (24 to 72 px, so that arrows have a length), and the rows' is 28.
+    /// Sets the column and row gaps in pixels. By default, the column gap scales with the width from 24 to 72 px, and
+    /// the row gap is 28 px.
     pub fn gaps(mut self, across: f64, down: f64) -> Self {
         self.gaps = Some((across, down));
         self
@@ -147,47 +148,47 @@ impl Architecture {
         key: impl Into<String>,
         label: impl Into<String>,
         detail: impl Into<String>,
-        place: Place,
+        place: GridArea,
     ) -> Self {
         self.add(key.into(), label.into(), detail.into(), place, Tone::Plain, 0)
     }
 
-    /// Adds a box that stands for something particular.
+    /// Adds a box with a semantic colour.
     pub fn toned(
         self,
         key: impl Into<String>,
         label: impl Into<String>,
         detail: impl Into<String>,
-        place: Place,
+        place: GridArea,
         tone: Tone,
     ) -> Self {
         self.add(key.into(), label.into(), detail.into(), place, tone, 0)
     }
 
-    /// Adds a box with the edges of two more behind it: many of the same kind.
+    /// Adds a stack of boxes that represents many instances.
     pub fn stack(
         self,
         key: impl Into<String>,
         label: impl Into<String>,
         detail: impl Into<String>,
-        place: Place,
+        place: GridArea,
     ) -> Self {
         self.add(key.into(), label.into(), detail.into(), place, Tone::Plain, 2)
     }
 
-    fn add(mut self, key: String, label: String, detail: String, place: Place, tone: Tone, copies: usize) -> Self {
+    fn add(mut self, key: String, label: String, detail: String, place: GridArea, tone: Tone, copies: usize) -> Self {
         self.parts.push(Node { key, label, detail, place, tone, copies });
         self
     }
 
     /// Draws a frame around cells, with a label above its left corner. Leave 24 px between rows for it.
-    pub fn group(mut self, label: impl Into<String>, place: Place) -> Self {
+    pub fn group(mut self, label: impl Into<String>, place: GridArea) -> Self {
         self.groups.push((label.into(), place));
         self
     }
 
-    /// Writes a text in the middle of a place, broken into lines that fit.
-    pub fn note(mut self, words: impl Into<String>, place: Place) -> Self {
+    /// Adds centred, wrapped text.
+    pub fn note(mut self, words: impl Into<String>, place: GridArea) -> Self {
         self.notes.push((words.into(), place));
         self
     }
@@ -198,8 +199,8 @@ impl Architecture {
         self
     }
 
-    /// What does not fit when drawn this wide: boxes whose text is wider or higher than they are, places outside the
-    /// grid, and arrows to unknown keys. Empty when all is well; a design's test asks for that at each of its widths.
+    /// Lists layout problems at this width: overflowing text, areas outside the grid and arrows to unknown keys. Each
+    /// design's tests assert that there are none.
     pub fn faults(&self, width: f64) -> Vec<String> {
         let width = fit(width);
         let mut faults = Vec::new();
@@ -248,8 +249,8 @@ impl Architecture {
         if self.groups.is_empty() { 0.0 } else { 10.0 }
     }
 
-    /// A place in pixels.
-    fn rect(&self, place: Place, width: f64) -> Rect {
+    /// Converts a grid area to pixels.
+    fn rect(&self, place: GridArea, width: f64) -> Rect {
         let (across, down) = self.gaps.unwrap_or(((width * 0.085).clamp(24.0, 72.0), 28.0));
         let behind = if self.parts.iter().any(|p| p.copies > 0) {
             8.0
@@ -267,7 +268,7 @@ impl Architecture {
         (x, y, x + w, y + h)
     }
 
-    /// The heads of the table that tells the drawing.
+    /// Column headers of the accessible table.
     pub const HEAD: [&'static str; 3] = ["Component", "Description", "Connects to"];
 
     /// The drawing as a table: each box, its text, and where its arrows lead. Notes have a row of their own.
@@ -281,9 +282,9 @@ impl Architecture {
                 .arrows
                 .iter()
                 .filter(|a| a.from == key)
-                .map(|a| a.told(&label(&a.to)));
+                .map(|a| a.describe(&label(&a.to)));
             let back = self.arrows.iter().filter(|a| a.is_both() && a.to == key);
-            let back = back.map(|a| a.told(&label(&a.from)));
+            let back = back.map(|a| a.describe(&label(&a.from)));
             out.chain(back).collect::<Vec<_>>().join("; ")
         };
         let parts = self
@@ -300,7 +301,7 @@ impl Architecture {
     /// Draws the figure.
     pub fn draw(&self, width: f64) -> Svg {
         let width = fit(width);
-        let last = self.rect(Place::at(0.0, self.rows - 1.0), width);
+        let last = self.rect(GridArea::at(0.0, self.rows - 1.0), width);
         let mut canvas = Canvas::new(&self.about, width, last.3 + EDGE + self.group_edge());
         for (label, place) in &self.groups {
             let (x0, y0, x1, y1) = self.rect(*place, width);
@@ -328,7 +329,7 @@ impl Architecture {
                 .collect();
             centred(&mut canvas, &lines, (x0 + x1) / 2.0, (y0 + y1) / 2.0);
         }
-        // Labels of arrows last: their halo keeps them readable over lines.
+        // Draw arrow labels last, so that their halo covers the lines.
         for arrow in self.arrows.iter().filter(|a| !a.label.is_empty()) {
             if let Some(path) = self.path(arrow, width) {
                 arrow_label(&mut canvas, arrow, &path);
@@ -363,7 +364,7 @@ fn line_height(strong: bool) -> f64 {
     if strong { 16.0 } else { 14.0 }
 }
 
-/// Writes lines one below the other around a middle.
+/// Draws a centred block of lines.
 fn centred(canvas: &mut Canvas, lines: &[(bool, String)], x: f64, y: f64) {
     let total: f64 = lines.iter().map(|l| line_height(l.0)).sum();
     let mut top = y - total / 2.0;

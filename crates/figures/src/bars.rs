@@ -1,4 +1,4 @@
-//! A few amounts against a limit.
+//! Horizontal bar charts with a limit line.
 
 use crate::canvas::{About, Anchor, Canvas, fit};
 use crate::curves::{self, SERIES};
@@ -21,20 +21,19 @@ impl Bars {
         Bars { about, unit: unit.into(), bars: Vec::new(), limit: None, end: None }
     }
 
-    /// Adds a bar, of series A if it is the first, of series B if it is the second. A value below zero, or that is not a
-    /// number, is drawn as zero.
+    /// Adds a bar: series A first, then series B. Negative and non-finite values are drawn as zero.
     ///
     /// # Panics
-    /// When there are two already: a third has no colour and no dash.
+    /// If there are already two series, since only two styles are available.
     pub fn bar(self, name: impl Into<String>, value: f64) -> Self {
         let class = SERIES[self.bars.len().min(1)];
         self.add(name.into(), value, class)
     }
 
-    /// Adds a bar of series B, also when it is the only one: a policy keeps its colour in all figures of a page.
+    /// Adds a bar of series B even if it is the only one, so that a policy keeps its colour across figures.
     ///
     /// # Panics
-    /// When there are two already.
+    /// If there are already two series, since only two styles are available.
     pub fn bar_b(self, name: impl Into<String>, value: f64) -> Self {
         self.add(name.into(), value, SERIES[1])
     }
@@ -58,7 +57,7 @@ impl Bars {
         self
     }
 
-    /// The heads of the columns of [`Bars::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         vec![String::new(), "value".into()]
     }
@@ -131,7 +130,7 @@ impl Bars {
             let label = format!("{label} {}", short(*at, &self.unit));
             curves::limit_label(&mut canvas, &label, x.at(*at), (left, width), head - 10.0);
         }
-        // Texts last: their halo keeps them readable where they stand on a bar or on the limit.
+        // Draw text last, so that its halo covers the bars and limit line.
         for (i, (name, value, class)) in self.bars.iter().enumerate() {
             let (name_at, anchor) = if beside {
                 ((left - 10.0, top(i) + 14.0), Anchor::End)
@@ -188,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_above_the_limit_is_said_in_words() {
+    fn exceeding_the_limit_is_labelled() {
         let above = |value: f64| {
             bars()
                 .bar("a", value)

@@ -1,11 +1,11 @@
-//! The writer: a few SVG elements, with what every figure must have.
+//! A minimal SVG writer that enforces an accessible title and description.
 
 use crate::{Svg, text};
 use std::fmt::Write as _;
 
-/// What a figure must say about itself: an id for its parts, a title, and a description for those who do not see it.
+/// A figure's id prefix, title and screen reader description.
 ///
-/// The fields are private and the only constructor refuses empty texts, so a figure without them cannot be drawn.
+/// The constructor rejects empty text, so every figure has all three.
 #[derive(Clone, Debug, PartialEq)]
 pub struct About {
     id: String,
@@ -14,11 +14,12 @@ pub struct About {
 }
 
 impl About {
-    /// An id (lower-case letters, digits, `-`), a short title, and one or more sentences that say what the figure shows.
+    /// An id (lower-case letters, digits, `-`), a short title, and one or more sentences that say what the figure
+    /// shows.
     ///
     /// # Panics
-    /// When one of them is empty, or the id holds other characters or does not begin with a letter: a figure that
-    /// cannot be read aloud is a mistake of its author, not of its data.
+    /// If any argument is empty, or the id has other characters or doesn't start with a letter. These are programming
+    /// errors, independent of the data.
     pub fn new(id: impl Into<String>, title: impl Into<String>, description: impl Into<String>) -> Self {
         let one_line = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
         let (id, title, description) = (id.into(), one_line(title.into()), one_line(description.into()));
@@ -50,7 +51,7 @@ impl About {
     }
 }
 
-/// Which point of a text its x coordinate means.
+/// Horizontal text alignment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
     /// x is the left end.
@@ -61,16 +62,16 @@ pub enum Anchor {
     End,
 }
 
-/// Which way the strokes of a hatching run.
+/// The direction of hatching.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strokes {
     /// From the lower left to the upper right.
     Rising,
     /// From the upper left to the lower right.
     Falling,
-    /// Up and down.
+    /// Vertical.
     Upright,
-    /// From side to side.
+    /// Horizontal.
     Level,
 }
 
@@ -123,8 +124,7 @@ impl Canvas {
         self.element(format_args!(r#"<polygon class="{class}" points="{points}"/>"#));
     }
 
-    /// Where moments of a run lie: seconds from one end of an axis to the other, pixels there, and the shaded interval. A page finds the moment
-    /// in it that a reader watches.
+    /// Embeds the time-to-pixel mapping and shaded interval, so that the page can draw a playback cursor.
     pub(crate) fn moments(
         &mut self,
         seconds: (f64, f64),
@@ -162,8 +162,8 @@ impl Canvas {
         self.element(format_args!(r#"<circle class="{class}" cx="{x}" cy="{y}" r="{r}"/>"#));
     }
 
-    /// Parallel strokes `step` pixels apart inside a rectangle. They lie on one grid for the whole drawing, so that
-    /// neighbours join. A `<pattern>` would need an id, and two figures in one page would share it.
+    /// Hatches a rectangle with strokes `step` pixels apart, aligned globally so that neighbours join. A `<pattern>`
+    /// would need an id, which could collide with another figure's.
     pub fn hatch(&mut self, class: &str, (x, y): (f64, f64), (w, h): (f64, f64), strokes: Strokes, step: f64) {
         let (x1, y1) = (x + w.max(0.0), y + h.max(0.0));
         let (first, last) = match strokes {
@@ -226,8 +226,8 @@ impl Canvas {
         self.element(format_args!(r#"<text{class}{anchor} x="{x}" y="{y}">{content}</text>"#));
     }
 
-    /// An arrow through points: a line of class `f-flow` and a head of class `f-head` drawn as a polygon, each with
-    /// `class` added. A marker would need an id, and two figures in one page would share it.
+    /// Draws an arrow as an `f-flow` line and an `f-head` polygon, each with `class` added. A `<marker>` would need an
+    /// id, which could collide with another figure's.
     pub fn arrow(&mut self, class: &str, points: &[(f64, f64)]) {
         const LENGTH: f64 = 8.0;
         const HALF: f64 = 3.6;
@@ -257,8 +257,8 @@ impl Canvas {
         );
     }
 
-    /// The finished `<svg>` element: no blank line in it, so that Markdown does not end the HTML block there; ids
-    /// carry the width, so that the wide and the narrow version of a figure may stand in one page.
+    /// Returns the `<svg>` element. It has no blank lines, which would end a Markdown HTML block. Ids include the
+    /// width, so that wide and narrow versions can share a page.
     pub fn finish(self) -> Svg {
         let Canvas { about, width, height, body } = self;
         let id = format!("{}-{}", about.id, width.round());
@@ -276,7 +276,7 @@ impl Canvas {
     }
 }
 
-/// The width that is really drawn.
+/// Clamps and rounds a requested width.
 pub(crate) fn fit(width: f64) -> f64 {
     if width.is_finite() {
         width.clamp(200.0, 4000.0).round()
@@ -285,7 +285,7 @@ pub(crate) fn fit(width: f64) -> f64 {
     }
 }
 
-/// Two class lists as one.
+/// Joins two class lists.
 pub(crate) fn joined(a: &str, b: &str) -> String {
     [a, b]
         .iter()
@@ -326,7 +326,7 @@ fn escape(text: &str) -> String {
     out
 }
 
-/// Draws `name` in strong type and `value` in plain type as one label; gives its width.
+/// Measures a label with a bold `name` and a regular `value`.
 pub(crate) fn pair_width(name: &str, value: &str) -> f64 {
     text::width_strong(name, 12.0)
         + if value.is_empty() {
@@ -355,13 +355,13 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "no description")]
-    fn a_figure_without_description_is_refused() {
+    fn missing_description_panics() {
         About::new("x", "A title", " \n ");
     }
 
     #[test]
     #[should_panic(expected = "figure id")]
-    fn an_id_with_a_quote_is_refused() {
+    fn invalid_id_panics() {
         About::new("x\"y", "A title", "What it shows.");
     }
 

@@ -1,12 +1,12 @@
-//! What holds for every drawing, whatever the data: texts stay inside it and off each other.
+//! Randomised layout tests: for any data, labels stay inside the figure and don't overlap.
 
 use crate::labels::{Rect, overlap};
 use crate::{
-    About, Architecture, Arrow, Axis, Bars, Bucket, Distribution, Heatmap, Intervals, Lanes, Place, Series, SpaceTime,
-    Span, Svg, TimeSeries, Tone, View, text,
+    About, Architecture, Arrow, Axis, Bars, Bucket, Distribution, GridArea, Heatmap, Intervals, Lanes, Series,
+    SpaceTime, Span, Svg, TimeSeries, Tone, View, text,
 };
 
-/// The texts of a drawing with the rectangles that they take.
+/// Extracts each label and its bounding box.
 fn texts(svg: &Svg) -> Vec<(String, Rect)> {
     let lines = svg.0.lines().filter(|l| l.starts_with("<text"));
     lines
@@ -29,7 +29,7 @@ fn texts(svg: &Svg) -> Vec<(String, Rect)> {
             let content = content.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
             let class = attribute("class").unwrap_or_default();
             let size = if class.contains("f-minor") { 11.0 } else { 12.0 };
-            // Labels are measured with a reserve of 4 % for other faces; here it counts as room.
+            // Remove the 4% allowance for fallback fonts.
             let wide = text::width(&content, size) / 1.04 * if line.contains("f-strong") { 1.03 } else { 1.0 };
             let (x, y) = (number("x"), number("y"));
             let left = match attribute("text-anchor") {
@@ -42,7 +42,7 @@ fn texts(svg: &Svg) -> Vec<(String, Rect)> {
         .collect()
 }
 
-/// Panics when a text leaves the drawing or lies on another one.
+/// Panics if a label overflows the figure or overlaps another.
 fn check(what: &str, svg: &Svg) {
     let size = |name: &str| {
         let rest = svg.0.split(&format!(" {name}=\"")).nth(1).unwrap();
@@ -69,9 +69,9 @@ fn check(what: &str, svg: &Svg) {
 }
 
 /// A small generator, so that cases are the same on every machine.
-struct Draw(u64);
+struct Rng(u64);
 
-impl Draw {
+impl Rng {
     fn unit(&mut self) -> f64 {
         self.0 = self
             .0
@@ -84,7 +84,7 @@ impl Draw {
         (self.unit() * n as f64) as usize
     }
 
-    /// A size between a hundredth and ten million, all magnitudes alike.
+    /// A log-uniform value between 0.01 and 10⁷.
     fn size(&mut self) -> f64 {
         libm::exp10(self.unit() * 9.0 - 2.0)
     }
@@ -128,8 +128,8 @@ fn about() -> About {
 
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
-fn distributions_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(7);
+fn distribution_labels_never_overlap() {
+    let mut draw = Rng(7);
     for case in 0..500 {
         let axis = [Axis::Linear, Axis::Log, Axis::Auto][draw.below(3)];
         let mut figure = Distribution::new(about(), draw.series("no hedge")).axis(axis);
@@ -154,8 +154,8 @@ fn distributions_keep_their_texts_apart_whatever_the_data() {
 }
 
 #[test]
-fn time_series_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(11);
+fn time_series_labels_never_overlap() {
+    let mut draw = Rng(11);
     for case in 0..500 {
         let mut figure = TimeSeries::new(about(), "extra requests", "%");
         for name in &["hedge after 18 ms", "no hedge", "useful"][..draw.below(4)] {
@@ -181,8 +181,8 @@ fn time_series_keep_their_texts_apart_whatever_the_data() {
 }
 
 #[test]
-fn heat_maps_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(19);
+fn heat_map_labels_never_overlap() {
+    let mut draw = Rng(19);
     for case in 0..500 {
         let unit = ["ms", "", "%"][draw.below(3)];
         let mut names = |most: usize| -> Vec<String> {
@@ -209,8 +209,8 @@ fn heat_maps_keep_their_texts_apart_whatever_the_data() {
 }
 
 #[test]
-fn bars_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(13);
+fn bar_labels_never_overlap() {
+    let mut draw = Rng(13);
     for case in 0..500 {
         let mut figure = Bars::new(about(), ["%", "", "machines"][draw.below(3)]);
         for name in &["hedge after 18 ms, with a budget", "no hedge"][..draw.below(3)] {
@@ -229,8 +229,8 @@ fn bars_keep_their_texts_apart_whatever_the_data() {
 }
 
 #[test]
-fn intervals_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(29);
+fn interval_labels_never_overlap() {
+    let mut draw = Rng(29);
     for case in 0..500 {
         let mut figure = Intervals::new(about(), ["ms", "", "1 in", "hours of repair per second"][draw.below(4)]);
         if draw.below(3) == 0 {
@@ -252,12 +252,12 @@ fn intervals_keep_their_texts_apart_whatever_the_data() {
     }
 }
 
-/// Widths that timelines are drawn for: a narrow and a usual phone, the change of direction, a page, a wide figure.
+/// Phone and desktop widths, including both sides of the orientation breakpoint.
 const WIDTHS: [f64; 7] = [300.0, 340.0, 479.0, 559.0, 560.0, 720.0, 900.0];
 
 #[test]
-fn space_time_diagrams_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(17);
+fn space_time_labels_never_overlap() {
+    let mut draw = Rng(17);
     let names = ["East", "lease store", "west-1", "client", "primary of shard 17", "disk"];
     let words = [
         "",
@@ -274,7 +274,7 @@ fn space_time_diagrams_keep_their_texts_apart_whatever_the_data() {
         if draw.below(4) > 0 {
             figure = figure.window(start, start + long);
         }
-        let at = |draw: &mut Draw| start + long * (1.2 * draw.unit() - 0.1);
+        let at = |draw: &mut Rng| start + long * (1.2 * draw.unit() - 0.1);
         for _ in 0..[0, 1, 20, 80][draw.below(4)] {
             let (from, to, sent) = (draw.below(lanes.len()), draw.below(lanes.len()), at(&mut draw));
             let received = (draw.below(5) > 0).then(|| sent + long * 0.1 * draw.unit());
@@ -300,8 +300,8 @@ fn space_time_diagrams_keep_their_texts_apart_whatever_the_data() {
 }
 
 #[test]
-fn lanes_keep_their_texts_apart_whatever_the_data() {
-    let mut draw = Draw(19);
+fn lane_labels_never_overlap() {
+    let mut draw = Rng(19);
     let tones = [
         Tone::Plain,
         Tone::A,
@@ -348,8 +348,8 @@ fn lanes_keep_their_texts_apart_whatever_the_data() {
 }
 
 #[test]
-fn labels_of_a_space_time_diagram_keep_off_bands_dots_and_crosses() {
-    let mut draw = Draw(23);
+fn space_time_labels_avoid_bands_dots_and_crosses() {
+    let mut draw = Rng(23);
     for case in 0..60 {
         let mut figure = SpaceTime::new(about(), &["East", "West", "disk"]).window(0.0, 10.0);
         for _ in 0..30 {
@@ -395,7 +395,7 @@ fn labels_of_a_space_time_diagram_keep_off_bands_dots_and_crosses() {
 }
 
 #[test]
-fn infinite_and_unsorted_data_is_drawn_all_the_same() {
+fn infinite_and_unsorted_data_renders() {
     let wild = [
         (f64::NAN, 0.1),
         (50.0, f64::INFINITY),
@@ -415,11 +415,11 @@ fn infinite_and_unsorted_data_is_drawn_all_the_same() {
 }
 
 #[test]
-fn an_architecture_names_what_does_not_fit() {
+fn architecture_reports_layout_problems() {
     let plan = |columns: f64| {
         Architecture::new(about(), columns, 1.0)
-            .part("a", "load balancer", "8 slots, a queue of 64", Place::at(0.0, 0.0))
-            .part("b", "leaf", "", Place::at(1.0, 0.0))
+            .part("a", "load balancer", "8 slots, a queue of 64", GridArea::at(0.0, 0.0))
+            .part("b", "leaf", "", GridArea::at(1.0, 0.0))
             .arrow(Arrow::new("a", "b").label("asks"))
     };
     assert_eq!(plan(2.0).faults(720.0), Vec::<String>::new());

@@ -1,11 +1,11 @@
-//! One amount for each of many alike, for one or two series: a strip of columns a series, on one scale.
+//! Column charts of a per-instance value, drawn as small multiples on a shared scale.
 
 use crate::canvas::{About, Anchor, Canvas, fit};
 use crate::curves::SERIES;
 use crate::scale::{Scale, nice_end};
 use crate::{Svg, short};
 
-/// Strips of columns, one above the other: who got how much, under each of two policies.
+/// One column chart per series, such as traffic per server under two policies.
 #[derive(Clone, Debug)]
 pub struct Columns {
     about: About,
@@ -35,7 +35,7 @@ impl Columns {
     /// Adds a strip. A value below zero, or that is not a number, is drawn as zero.
     ///
     /// # Panics
-    /// When there are two already: a third has no colour of its own.
+    /// If there are already two series, since only two styles are available.
     pub fn strip(mut self, name: impl Into<String>, values: impl IntoIterator<Item = f64>) -> Self {
         assert!(self.strips.len() < 2, "a column figure can have at most two strips");
         let plain = |v: f64| if v.is_finite() { v.max(0.0) } else { 0.0 };
@@ -55,7 +55,7 @@ impl Columns {
         self
     }
 
-    /// The heads of the columns of [`Columns::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         let names = self.strips.iter().map(|(name, _)| name.clone());
         std::iter::once(self.each.clone()).chain(names).collect()
@@ -94,7 +94,7 @@ impl Columns {
             let x = |i: usize| left + (i as f64 + 0.5) * pitch;
             for (i, value) in values.iter().enumerate() {
                 let at = y.at(*value);
-                // A column of nothing is still a line on the ground.
+                // Keep zero values visible.
                 let tall = (foot - at).max(1.0);
                 canvas.rect(
                     &format!("f-bar {class}"),
@@ -106,15 +106,15 @@ impl Columns {
             canvas.line("f-axis", (left, foot), (right, foot));
             if let Some((label, at)) = &self.level {
                 canvas.line("f-limit", (left, y.at(*at)), (right, y.at(*at)));
-                // Said once; it lies at the same height in both.
+                // The level is the same in both strips, so label it once.
                 if k == 0 {
                     let label = format!("{label} {}", short(*at, &self.unit));
                     canvas.text("f-minor", Anchor::End, (right, y.at(*at) - 5.0), &label);
                 }
             }
-            // The amounts of marked columns, and of the greatest where none is marked.
+            // Label the first marked column, or the tallest if none is marked.
             let greatest = (0..values.len()).max_by(|a, b| values[*a].total_cmp(&values[*b]));
-            let told: Vec<(usize, &str)> = if self.marked.is_empty() {
+            let labelled: Vec<(usize, &str)> = if self.marked.is_empty() {
                 greatest.map(|i| (i, "")).into_iter().collect()
             } else {
                 self.marked
@@ -123,7 +123,7 @@ impl Columns {
                     .map(|(i, word)| (*i, word.as_str()))
                     .collect()
             };
-            for (i, word) in told.into_iter().filter(|(i, _)| *i < values.len()) {
+            for (i, word) in labelled.into_iter().filter(|(i, _)| *i < values.len()) {
                 let text = format!("{} {word}", short(values[i], &self.unit));
                 let anchor = if x(i) < width / 2.0 { Anchor::Start } else { Anchor::End };
                 let at = x(i)
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn every_column_is_told_with_its_mark() {
+    fn table_lists_every_column_and_mark() {
         assert_eq!(figure().head(), ["server", "in turn", "fewest"]);
         let rows = figure().rows();
         assert_eq!(rows[0], ["1 (broken)", "5%", "50%"]);

@@ -1,10 +1,10 @@
-//! What figures with axes share: curves with direct labels, and a vertical or horizontal limit.
+//! Draws curves and limit lines with direct labels, placed by minimising a cost function.
 
 use crate::canvas::{Anchor, Canvas};
 use crate::labels::{Rect, crossing, overlap};
 use crate::text;
 
-/// The classes of the series, in order: an unbroken, a dashed and a dash-dotted line. Only a time series has a third.
+/// Series classes in order: solid, dashed and dash-dotted. Only time series use the third.
 pub(crate) const SERIES: [&str; 3] = ["f-a", "f-b", "f-c"];
 
 /// A named curve in pixels.
@@ -14,7 +14,7 @@ pub(crate) struct Curve<'a> {
     pub(crate) points: Vec<(f64, f64)>,
 }
 
-/// Leaves out points that lie within half a pixel of the last one kept: they cannot be seen.
+/// Simplifies a polyline by dropping points within half a pixel of the last one kept.
 pub(crate) fn thin(points: impl IntoIterator<Item = (f64, f64)>) -> Vec<(f64, f64)> {
     let mut kept: Vec<(f64, f64)> = Vec::new();
     let mut last = None;
@@ -37,8 +37,8 @@ pub(crate) fn thin(points: impl IntoIterator<Item = (f64, f64)>) -> Vec<(f64, f6
     kept
 }
 
-/// Draws the curves and writes each one's name beside it, where it is near its own curve, far from the other, inside
-/// the frame and clear of `taken`. Gives the rectangles that the names take.
+/// Draws and labels the curves. Each label is near its own curve, away from the others, inside the frame and clear of
+/// `taken`. Returns all occupied rectangles.
 pub(crate) fn draw(canvas: &mut Canvas, frame: Rect, curves: &[Curve<'_>], taken: &[Rect]) -> Vec<Rect> {
     for curve in curves {
         match curve.points[..] {
@@ -65,7 +65,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Rect, curves: &[Curve<'_>], taken
         };
         let hit = |rect: &Rect| taken.iter().any(|t| overlap(*rect, *t) > 0.0);
         let near = candidates(&curve.points, w, frame);
-        // Where the near places are all taken, a name goes a line or two further off.
+        // If every nearby position is occupied, try one or two lines further away.
         let all = || {
             near.iter()
                 .copied()
@@ -87,7 +87,7 @@ pub(crate) fn draw(canvas: &mut Canvas, frame: Rect, curves: &[Curve<'_>], taken
 
 const HEIGHT: f64 = 14.0;
 
-/// Places beside the curve: at points along it, on each side, pushed back into the frame.
+/// Candidate label positions on both sides of the curve, clamped to the frame.
 fn candidates(points: &[(f64, f64)], w: f64, frame: Rect) -> Vec<Rect> {
     const STEPS: usize = 40;
     const OFF: f64 = 6.0;
@@ -115,7 +115,7 @@ fn candidates(points: &[(f64, f64)], w: f64, frame: Rect) -> Vec<Rect> {
     rects
 }
 
-/// The same place one and two lines higher and lower, as far as the frame allows.
+/// Shifts a candidate up and down by one and two lines, clamped to the frame.
 fn lifted(rect: Rect, frame: Rect) -> impl Iterator<Item = Rect> {
     [-2.4, -1.2, 1.2, 2.4].into_iter().map(move |lines| {
         let top = (rect.1 + lines * HEIGHT).min(frame.3 - HEIGHT).max(frame.1);
@@ -123,8 +123,7 @@ fn lifted(rect: Rect, frame: Rect) -> impl Iterator<Item = Rect> {
     })
 }
 
-/// What a place for a name costs, if that is less than `most`. Every part of it is at least zero, so a place is given up as soon as
-/// the parts so far are too much: of the hundreds of places along a curve few are looked at whole.
+/// Returns a candidate's cost if it is below `most`. Every term is non-negative, so most candidates are pruned early.
 fn cost_below(most: f64, rect: Rect, own: usize, curves: &[Curve<'_>], taken: &[Rect]) -> Option<f64> {
     let padded = (rect.0 - 3.0, rect.1 - 2.0, rect.2 + 3.0, rect.3 + 2.0);
     let middle = ((rect.0 + rect.2) / 2.0, (rect.1 + rect.3) / 2.0);
@@ -171,7 +170,7 @@ fn along(points: &[(f64, f64)], mut distance: f64) -> (f64, f64) {
     points.last().copied().unwrap_or((0.0, 0.0))
 }
 
-/// Square of the distance from a point to a segment: one root is drawn for a whole curve.
+/// Squared distance from a point to a segment, so that a curve needs only one square root.
 fn square_distance(p: (f64, f64), a: (f64, f64), b: (f64, f64)) -> f64 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let square = dx * dx + dy * dy;

@@ -1,7 +1,7 @@
-//! Latency distributions: histogram strips with percentiles, and the share of answers over time.
+//! Latency distribution charts: histograms with percentile markers, and CDF or CCDF curves.
 
+mod cdf;
 mod series;
-mod shares;
 mod strips;
 
 pub use series::{Bucket, Series};
@@ -13,26 +13,26 @@ use crate::{Svg, short, text};
 /// The kind of the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Axis {
-    /// From zero, equal steps.
+    /// Linear, starting at zero.
     Linear,
-    /// Equal factors: for heavy tails.
+    /// Logarithmic, for heavy tails.
     Log,
-    /// Logarithmic when some answer takes more than twelve times the median, else linear.
+    /// Logarithmic if the maximum exceeds 12× the median, otherwise linear.
     Auto,
 }
 
 /// What the curves show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
-    /// Share of answers not later than x, 0 to 100 %.
+    /// The CDF: the percentage of responses with latency at most x.
     NotLater,
-    /// Share of answers later than x on a logarithmic axis, so that one in a thousand is as visible as one in ten.
+    /// The complementary CDF on a logarithmic axis, which makes the tail visible.
     Later,
 }
 
 /// One or two latency distributions on a common time axis.
 ///
-/// On a narrow page the strips stand above the curves; from 860 px they stand side by side.
+/// The histograms are above the curves, or beside them at 860 px and wider.
 #[derive(Clone, Debug)]
 pub struct Distribution {
     about: About,
@@ -73,7 +73,7 @@ impl Distribution {
     /// Adds the second series.
     ///
     /// # Panics
-    /// When there are two already: a third has no colour and no dash.
+    /// If there are already two series, since only two styles are available.
     pub fn and(mut self, series: Series) -> Self {
         assert!(
             self.series.len() < 2,
@@ -107,7 +107,7 @@ impl Distribution {
         self
     }
 
-    /// On a phone the strips alone: they hold what decides, in half the height.
+    /// Omits the curves on narrow screens, which halves the height.
     pub fn slim(mut self) -> Self {
         self.slim = true;
         self
@@ -119,13 +119,13 @@ impl Distribution {
         self
     }
 
-    /// The heads of the columns of [`Distribution::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         let names = self.series.iter().map(|s| s.name.clone());
         std::iter::once(self.quantity.clone()).chain(names).collect()
     }
 
-    /// The marked percentiles of each series; a series without answers has empty cells.
+    /// Each series' marked percentiles. An empty series has empty cells.
     pub fn rows(&self) -> Vec<Vec<String>> {
         let marks: Vec<Vec<(f64, f64)>> = self.series.iter().map(Series::marks).collect();
         let mut percentiles: Vec<f64> = marks.iter().flatten().map(|m| m.0).collect();
@@ -157,7 +157,7 @@ impl Distribution {
         self.render(width, Parts::Curves)
     }
 
-    /// Is the time axis logarithmic, and from where to where does it go?
+    /// Returns whether the time axis is logarithmic, and its bounds.
     fn time_range(&self) -> (bool, f64, f64) {
         let ends: Vec<(f64, f64)> = self.series.iter().filter_map(Series::ends).collect();
         let log = match self.axis {
@@ -182,7 +182,7 @@ impl Distribution {
             .flat_map(Series::marks)
             .map(|m| m.1)
             .fold(last, f64::max);
-        // A deadline does not stand on the frame: answers cut there need a column to its right.
+        // Leave space to the right of the deadline for the column of timed-out requests.
         let room = |end: f64, more: f64| match &self.deadline {
             Some((_, at)) if *at > end / more => end * more,
             _ => end,
@@ -199,7 +199,7 @@ impl Distribution {
         (true, round_down(least), room(round_up(last), 1.12))
     }
 
-    /// Ticks of the time axis; none while there is nothing that could say how long it is.
+    /// Ticks of the time axis, or none if its range is unknown.
     fn time_ticks(&self, x: &Scale, width: f64) -> Vec<Tick> {
         let known = self.range.is_some() || self.deadline.is_some() || self.series.iter().any(|s| !s.is_empty());
         if known { x.ticks("", width) } else { Vec::new() }
@@ -215,7 +215,7 @@ impl Distribution {
         } else {
             parts
         };
-        // Names stand left of the strips when there is room, above them otherwise.
+        // Put names to the left of the strips if they fit, otherwise above.
         let names = self
             .series
             .iter()
@@ -250,7 +250,7 @@ impl Distribution {
     }
 }
 
-/// Tick labels below an axis; gives where they end.
+/// Draws tick labels below an axis and returns their bottom edge.
 pub(crate) fn axis_labels(canvas: &mut Canvas, x: &Scale, ticks: &[Tick], bottom: f64) -> f64 {
     for tick in ticks {
         let at = x.at(tick.value);

@@ -1,16 +1,16 @@
-//! What every figure can do.
+//! The [`Drawing`] trait, which gives figures a common interface.
 
 use crate::{Architecture, Bars, Columns, Distribution, Heatmap, Lanes, Scatter, SpaceTime, Svg, TimeSeries};
 
-/// A figure: it can be drawn for any width, and told as a table to those who do not see it or want the numbers.
+/// A figure that renders as SVG at any width and as an accessible table.
 pub trait Drawing {
     /// Draws it for a width in CSS pixels.
     fn draw(&self, width: f64) -> Svg;
-    /// The heads of the table's columns.
+    /// Column headers of the accessible table.
     fn head(&self) -> Vec<String>;
-    /// The table's rows; the first cell of each is its head.
+    /// The table's rows, each starting with its header cell.
     fn rows(&self) -> Vec<Vec<String>>;
-    /// From when to when something is marked, in seconds of the run; most figures mark nothing.
+    /// The highlighted interval in simulated seconds, if any.
     fn marked(&self) -> Option<(f64, f64)> {
         None
     }
@@ -66,7 +66,7 @@ mod tests {
         About::new("x", "t", "d")
     }
 
-    fn told(figure: &dyn Drawing) -> Vec<String> {
+    fn table(figure: &dyn Drawing) -> Vec<String> {
         assert!(figure.draw(320.0).0.starts_with("<svg"));
         let head = figure.head();
         let rows = figure.rows();
@@ -75,18 +75,18 @@ mod tests {
     }
 
     #[test]
-    fn bars_tell_their_amounts_and_the_limit() {
+    fn bar_table_lists_values_and_limit() {
         let bars = Bars::new(about(), "%").bar("yours", 12.5).limit("allowed", 8.0);
-        assert_eq!(told(&bars), [" | value", "yours | 12.5%", "allowed | 8%"]);
+        assert_eq!(table(&bars), [" | value", "yours | 12.5%", "allowed | 8%"]);
     }
 
     #[test]
-    fn lines_that_lack_a_moment_leave_its_cell_empty() {
+    fn missing_time_points_give_empty_cells() {
         let lines = TimeSeries::new(about(), "p90", "ms")
             .line("a", [(0.5, 20.0), (1.5, 30.0)])
             .line("b", [(1.5, 7.25)]);
         assert_eq!(
-            told(&lines),
+            table(&lines),
             [
                 "time (s) | a: p90 | b: p90",
                 "0.5 | 20\u{202f}ms | ",
@@ -96,18 +96,18 @@ mod tests {
     }
 
     #[test]
-    fn a_distribution_tells_its_percentiles() {
+    fn distribution_table_lists_percentiles() {
         let a = Series::new("a", [(10.0, 0.5), (20.0, 1.0)]).percentiles([(50.0, 10.0), (99.0, 20.0)]);
         let b = Series::new("b", []);
         let figure = Distribution::new(about(), a).and(b);
         assert_eq!(
-            told(&figure),
+            table(&figure),
             ["latency | a | b", "p50 | 10\u{202f}ms | ", "p99 | 20\u{202f}ms | "]
         );
     }
 
     #[test]
-    fn a_heat_map_tells_every_cell() {
+    fn heat_map_table_lists_every_cell() {
         let names = |a: &str, b: &str| vec![a.to_string(), b.to_string()];
         let map = Heatmap::new(about(), ("p99", "ms"), ("x", names("1", "2")), ("y", names("a", "b"))).values([
             Some(1.5),
@@ -116,7 +116,7 @@ mod tests {
             Some(1310.0),
         ]);
         assert_eq!(
-            told(&map),
+            table(&map),
             [
                 "y ↓, x → | 1 | 2",
                 "a | 1.5\u{202f}ms | 20\u{202f}ms",
@@ -126,15 +126,15 @@ mod tests {
     }
 
     #[test]
-    fn what_happens_on_lanes_is_told_in_order() {
+    fn lane_table_is_chronological() {
         let lanes = Lanes::new(about()).lane("East").bar(0, 1.0, 2.0, Tone::A, "leads");
         assert_eq!(
-            told(&lanes),
+            table(&lanes),
             ["time (s) | location | event", "1 | East | leads until 2 s"]
         );
-        let said = SpaceTime::new(about(), &["East"])
+        let diagram = SpaceTime::new(about(), &["East"])
             .span(0, 0.0, 2.0, Span::Leads, "leads")
             .mark(0, 1.0, "stops");
-        assert_eq!(told(&said).len(), 3);
+        assert_eq!(table(&diagram).len(), 3);
     }
 }

@@ -1,7 +1,6 @@
-//! Names of moments above a time axis: each stands beside its own line, and no line runs through a name if it can be
-//! helped.
+//! Greedily places event labels above a time axis, avoiding other events' marker lines where possible.
 
-/// Where one name stands.
+/// The position of one label.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Flag {
     /// Rows are counted from 0, the one next to the picture.
@@ -14,9 +13,8 @@ pub(crate) struct Flag {
 const BESIDE: f64 = 4.0;
 const GAP: f64 = 8.0;
 
-/// Gives each moment (its pixel and the width of its name) a place between `lo` and `hi`, from the right to the left,
-/// always the cheapest one: low rows are better than high ones, a name right of its line better than left of it.
-/// Names must not be wider than `hi - lo`.
+/// Places each (x, label width) between `lo` and `hi`, from right to left. Prefers lower rows and the right side of the
+/// marker. Labels must not be wider than `hi - lo`.
 pub(crate) fn place(moments: &[(f64, f64)], lo: f64, hi: f64) -> Vec<Flag> {
     let mut order: Vec<usize> = (0..moments.len()).collect();
     order.sort_by(|&a, &b| moments[b].0.total_cmp(&moments[a].0).then(a.cmp(&b)));
@@ -33,7 +31,7 @@ pub(crate) fn place(moments: &[(f64, f64)], lo: f64, hi: f64) -> Vec<Flag> {
                 if !placed.iter().filter(|j| flags[**j].row == row).all(apart) {
                     continue;
                 }
-                // A name that the frame pushed onto its own line hides a part of it.
+                // Penalise a label that was clamped onto its own marker.
                 let mut cost = price + 10.0 * row as f64 + if left < x && x < left + w { 22.0 } else { 0.0 };
                 for &j in &placed {
                     let (own, its) = (
@@ -62,18 +60,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_with_room_stand_in_one_row_right_of_their_lines() {
+    fn sparse_labels_share_one_row_right_of_their_markers() {
         let flags = place(&[(20.0, 40.0), (120.0, 40.0)], 0.0, 300.0);
         assert_eq!(flags, [Flag { row: 0, left: 24.0 }, Flag { row: 0, left: 124.0 }]);
     }
 
     #[test]
-    fn a_name_at_the_end_stands_left_of_its_line() {
+    fn label_at_the_right_edge_flips_left() {
         assert_eq!(place(&[(290.0, 40.0)], 0.0, 300.0), [Flag { row: 0, left: 246.0 }]);
     }
 
     #[test]
-    fn an_earlier_name_stands_higher_so_that_no_line_runs_through_it() {
+    fn earlier_labels_are_raised_to_avoid_markers() {
         let flags = place(&[(20.0, 80.0), (60.0, 80.0), (100.0, 80.0)], 0.0, 190.0);
         assert!(flags[0].row > flags[1].row && flags[1].row > flags[2].row, "{flags:?}");
     }

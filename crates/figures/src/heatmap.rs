@@ -1,16 +1,16 @@
-//! One result over two settings: a grid of cells from pale to strong.
+//! Heat maps of one result over two parameters.
 
 use crate::canvas::{About, Anchor, Canvas, Strokes, fit};
 use crate::{Svg, short, text};
 
-/// Shades between the lowest and the highest value: more cannot be told apart.
+/// Number of shades. More would be hard to distinguish.
 const STEPS: usize = 7;
 const GAP: f64 = 2.0;
 /// Room for the marks beside the grid.
 const MARK: f64 = 9.0;
 
-/// A result over two settings, as a grid. Shades rise evenly in lightness, so that they can be told without colour vision;
-/// values stand in the cells where they fit, and always in the table.
+/// A heat map. Shades vary evenly in lightness, so they don't rely on colour vision. Values appear in the cells if they
+/// fit, and always in the table.
 #[derive(Clone, Debug)]
 pub struct Heatmap {
     about: About,
@@ -26,8 +26,7 @@ pub struct Heatmap {
 pub type Cell = (usize, usize, f64);
 
 impl Heatmap {
-    /// A grid of a quantity in a unit, with a title and the values of the setting that grows to the right and of the one
-    /// that grows downwards. Cells have no value yet.
+    /// Creates an empty grid. `across` and `down` each give an axis title and its labels.
     pub fn new(
         about: About,
         (quantity, unit): (&str, &str),
@@ -54,8 +53,8 @@ impl Heatmap {
         self
     }
 
-    /// Marks the current setting, by column and row: 2.0 is in the third column, 2.5 between the third and the fourth. A setting in a
-    /// cell is framed; marks beside the grid show both.
+    /// Marks the current setting by zero-based column and row; 2.5 is between two columns. Both axes get a marker, and
+    /// an exact cell is outlined.
     pub fn here(mut self, column: f64, row: f64) -> Self {
         let within = |at: f64, count: usize| (-0.5..=count as f64 - 0.5).contains(&at);
         self.here = (within(column, self.columns()) && within(row, self.rows_of_cells())).then_some((column, row));
@@ -86,7 +85,7 @@ impl Heatmap {
         ends
     }
 
-    /// The heads of the columns of [`Heatmap::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         let corner = format!("{} ↓, {} →", self.down.0, self.across.0);
         std::iter::once(corner).chain(self.across.1.iter().cloned()).collect()
@@ -112,7 +111,7 @@ impl Heatmap {
     pub fn draw(&self, width: f64) -> Svg {
         let width = fit(width);
         let mut canvas = Canvas::new(&self.about, width, 0.0);
-        let left = self.row_room(width) + 4.0 + MARK;
+        let left = self.row_label_width(width) + 4.0 + MARK;
         let size = (
             (width - left - 2.0) / self.columns().max(1) as f64,
             if width < 480.0 { 32.0 } else { 38.0 },
@@ -132,8 +131,9 @@ impl Heatmap {
         canvas.finish()
     }
 
-    /// What the names of the rows take: a third of the width at most, unless one needs more for its longest word or for two lines.
-    fn row_room(&self, width: f64) -> f64 {
+    /// Width of the row labels: at most a third of the figure, unless needed to fit a long word or stay within two
+    /// lines.
+    fn row_label_width(&self, width: f64) -> f64 {
         let measure = |t: &str| text::width(t, 11.0);
         let names = &self.down.1;
         let whole = names.iter().map(|t| measure(t)).fold(0.0, f64::max);
@@ -193,7 +193,7 @@ impl Heatmap {
         }
     }
 
-    /// Names below the columns, whole, on as many lines in turn as keep them apart, and the setting's own name.
+    /// Draws the axis title and column labels, staggered over enough lines to avoid overlap.
     fn column_names(&self, canvas: &mut Canvas, left: f64, w: f64, bottom: f64) -> f64 {
         let names = &self.across.1;
         // The frame pushes names at the edges towards their neighbours.
@@ -227,7 +227,7 @@ impl Heatmap {
         y - 15.0
     }
 
-    /// The quantity, its shades with the values at their ends, and what the marks mean; gives where it ends.
+    /// Draws the legend and returns its bottom edge.
     fn legend(&self, canvas: &mut Canvas, top: f64) -> f64 {
         let width = canvas.width();
         let mut y = top + 12.0;
@@ -269,7 +269,7 @@ impl Heatmap {
     }
 }
 
-/// Which shade a value has: equal differences, or equal factors where the values differ by more than twenty times.
+/// The colour scale: linear, or logarithmic if the values span more than 20×.
 #[derive(Clone, Copy)]
 struct Shades {
     low: f64,
@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn values_of_many_sizes_are_shaded_by_factors_and_the_legend_says_so() {
+    fn wide_ranges_use_a_labelled_log_scale() {
         let wide = map([1.0, 10.0, 100.0, 1000.0]);
         assert_eq!(steps(&wide), ['0', '2', '4', '6']);
         assert!(wide.draw(320.0).0.contains("p99 (ms, log scale)"));
@@ -342,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn the_current_setting_is_framed_in_its_cell_and_marked_beside_the_grid_elsewhere() {
+    fn current_setting_is_outlined_or_marked_on_the_axes() {
         let drawn = |column, row| map([1.0, 2.0, 3.0, 4.0]).here(column, row).draw(320.0).0;
         let (framed, marks) = (
             |svg: &str| svg.contains("f-here"),
@@ -355,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn no_name_is_cut_however_narrow_the_columns() {
+    fn labels_are_never_truncated() {
         let long = ["never", "at-once", "pauses", "limit", "breaker-count", "breaker-share"];
         let about = About::new("x", "t", "d");
         let map = Heatmap::new(

@@ -1,11 +1,11 @@
-//! Several people's intervals side by side.
+//! Forest plots of people's interval estimates.
 
 mod draw;
 
 use crate::canvas::About;
 use crate::{Svg, number, short};
 
-/// An interval and whose it is.
+/// A labelled interval.
 #[derive(Clone, Debug)]
 struct Row {
     label: String,
@@ -13,11 +13,11 @@ struct Row {
     high: f64,
 }
 
-/// Intervals one below the other on one axis, logarithmic unless said otherwise, and optionally the truth as a line through them.
+/// Intervals on a shared axis, logarithmic by default, with an optional line at the true value.
 ///
-/// With a truth each row says by shape whether it holds it: a solid interval with a dot on the line, or a dashed one with a cross
-/// on the line and a lead to it. More than 24 rows are drawn closer together. Intervals so far away that the others would shrink to
-/// dots are shown by an arrow at the edge. [`Intervals::rows`] has everything as text, for a table beside.
+/// An interval that contains the true value is solid with a dot; a miss is dashed with a cross and a leader line. More
+/// than 24 rows use a compact layout. Extreme outliers appear as arrows at the edge. [`Intervals::rows`] provides the
+/// accessible table.
 ///
 /// ```
 /// use figures::{About, Intervals};
@@ -41,7 +41,7 @@ pub struct Intervals {
 const DECADES: f64 = 6.0;
 
 impl Intervals {
-    /// A figure without intervals yet, whose values have a unit. A unit that ends in “in” stands before its number: `1 in 20`.
+    /// Creates an empty figure. A unit ending in “in” is a prefix: `1 in 20`.
     pub fn new(about: About, unit: impl Into<String>) -> Self {
         Intervals { about, unit: unit.into(), linear: false, rows: Vec::new(), truth: None, range: None }
     }
@@ -52,8 +52,7 @@ impl Intervals {
         self
     }
 
-    /// Adds an interval below the others. What is no interval (an end that is not a positive number, or the larger one first)
-    /// is left out.
+    /// Appends an interval. It is ignored unless its bounds are positive, finite and ordered.
     pub fn row(mut self, label: impl Into<String>, low: f64, high: f64) -> Self {
         if low > 0.0 && low <= high && high.is_finite() {
             self.rows.push(Row { label: label.into(), low, high });
@@ -61,13 +60,13 @@ impl Intervals {
         self
     }
 
-    /// Draws the truth as a line, named above the rows, and marks each row as holding it or not.
+    /// Adds a labelled line at the true value and marks each row as a hit or miss.
     pub fn truth(mut self, label: impl Into<String>, value: f64) -> Self {
         self.truth = (value.is_finite() && (value > 0.0 || self.linear)).then(|| (label.into(), value));
         self
     }
 
-    /// Shows these values, so that figures can be compared; without it, what is needed. What reaches beyond becomes an arrow.
+    /// Fixes the axis range, which otherwise fits the data. Intervals that extend beyond it get an arrow.
     pub fn range(mut self, low: f64, high: f64) -> Self {
         let begins = low > 0.0 || (self.linear && low == 0.0);
         self.range = (begins && high > low && high.is_finite()).then_some((low, high));
@@ -84,15 +83,15 @@ impl Intervals {
         self.rows.len()
     }
 
-    /// Is there none?
+    /// Whether there are no intervals.
     pub fn is_empty(&self) -> bool {
         self.rows.is_empty()
     }
 
-    /// The heads of the columns of [`Intervals::rows`].
+    /// Column headers of the accessible table.
     pub const HEAD: [&str; 4] = ["name", "low", "high", "actual value is"];
 
-    /// Every interval: whose, its two ends, and where the truth lies (below, inside, above; empty without a truth).
+    /// Each interval's label and bounds, and whether the true value, if set, is below, inside or above it.
     pub fn rows(&self) -> Vec<[String; 4]> {
         let side = |row: &Row| match &self.truth {
             None => "",
@@ -141,7 +140,7 @@ impl Intervals {
         let log = libm::log10;
         let (mut from, mut to) = (log(low) - 0.06, log(high) + 0.06);
         if to - from > DECADES {
-            // The middle of the middles: one interval far away does not make all others unreadable.
+            // Centre on the median midpoint, so that an outlier doesn't squash the rest.
             let mut middles: Vec<f64> = self.rows.iter().map(|r| (log(r.low) + log(r.high)) / 2.0).collect();
             middles.sort_by(f64::total_cmp);
             let centre = middles.get(middles.len() / 2).copied().unwrap_or(from);
@@ -156,14 +155,14 @@ impl Intervals {
     }
 }
 
-/// Does a unit stand before its number?
-fn stands_before(unit: &str) -> bool {
+/// Whether the unit precedes the number.
+fn is_prefix_unit(unit: &str) -> bool {
     unit.ends_with(" in")
 }
 
-/// A value as the table prints it; very large and very small ones by their power of ten.
+/// Formats a value, using scientific notation for extreme magnitudes.
 fn amount(value: f64, unit: &str) -> String {
-    if stands_before(unit) {
+    if is_prefix_unit(unit) {
         return format!("{unit} {}", amount(value, ""));
     }
     if (1e-3..1e9).contains(&value) {
@@ -188,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_factors_are_equally_long_and_equal_shares_on_a_linear_axis() {
+    fn lengths_follow_the_axis_scale() {
         let wide = |svg: Svg| -> Vec<f64> {
             let bars = svg.0.lines().filter(|l| l.contains("\"f-bar "));
             let value = |l: &str| {
@@ -219,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn held_and_missed_differ_by_shape() {
+    fn hits_and_misses_differ_by_shape() {
         let rows = figure().row("A", 1.0, 10.0).row("B", 20.0, 30.0).row("C", 2.0, 3.0);
         let hidden = rows.draw(340.0);
         assert_eq!(
@@ -230,17 +229,17 @@ mod tests {
             ),
             (0, 0, 0)
         );
-        let told = rows.clone().truth("the run", 5.0).draw(340.0);
-        // One dot and one cross (two strokes) more stand in the legend.
-        assert_eq!((count(&told, "f-moment"), count(&told, "f-cross")), (2, 6));
-        assert_eq!((count(&told, "f-bar f-a"), count(&told, "f-bar f-b")), (1, 2));
-        assert!(told.0.contains(">the run 5\u{202f}ms<"));
+        let revealed = rows.clone().truth("the run", 5.0).draw(340.0);
+        // The legend adds one dot and one cross (two strokes).
+        assert_eq!((count(&revealed, "f-moment"), count(&revealed, "f-cross")), (2, 6));
+        assert_eq!((count(&revealed, "f-bar f-a"), count(&revealed, "f-bar f-b")), (1, 2));
+        assert!(revealed.0.contains(">the run 5\u{202f}ms<"));
         let sides: Vec<String> = rows.truth("the run", 5.0).rows().iter().map(|r| r[3].clone()).collect();
         assert_eq!(sides, ["inside", "below", "above"]);
     }
 
     #[test]
-    fn what_is_no_interval_is_left_out() {
+    fn invalid_intervals_are_ignored() {
         let f = [
             (0.0, 5.0),
             (-1.0, 5.0),
@@ -256,7 +255,7 @@ mod tests {
     }
 
     #[test]
-    fn one_interval_far_away_becomes_an_arrow_and_the_others_stay_readable() {
+    fn outlier_becomes_an_arrow() {
         let near = (0..9).fold(figure(), |f, i| f.row("near", 10.0 + f64::from(i), 30.0));
         assert_eq!(count(&near.draw(720.0), "<polygon"), 0);
         let far = near
@@ -274,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn a_unit_that_stands_before_or_is_too_long_for_ticks_stands_at_the_axis_once() {
+    fn prefix_and_long_units_appear_once_on_the_axis() {
         let of = |unit: &str| {
             let figure = Intervals::new(About::new("x", "t", "d"), unit);
             figure.row("A", 2.0, 50.0).truth("the run", 1.86)
@@ -293,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn many_rows_stand_closer() {
+    fn many_rows_use_a_compact_layout() {
         let high = |rows: usize| {
             let f = (0..rows).fold(figure(), |f, i| f.row(format!("P{i}"), 1.0, 2.0 + i as f64));
             let svg = f.draw(720.0).0;

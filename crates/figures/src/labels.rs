@@ -1,16 +1,15 @@
-//! Where labels go, so that none hides another or leaves the frame.
+//! Label geometry: one-dimensional spreading by isotonic regression, and overlap and intersection tests.
 
 /// A rectangle that must stay free, as (left, top, right, bottom).
 pub(crate) type Rect = (f64, f64, f64, f64);
 
-/// Puts labels of the given widths on one line between `lo` and `hi`, each as near as possible to its wish, with `gap`
-/// between neighbours and in the order of the wishes. Gives the middles in the order of the input, or `None` when they
-/// do not fit.
-pub(crate) fn spread(wishes: &[f64], widths: &[f64], gap: f64, lo: f64, hi: f64) -> Option<Vec<f64>> {
-    let n = wishes.len();
+/// Places labels between `lo` and `hi`, as close to their targets as possible while preserving order and a `gap`.
+/// Returns their centres in input order, or `None` if they don't fit.
+pub(crate) fn spread(targets: &[f64], widths: &[f64], gap: f64, lo: f64, hi: f64) -> Option<Vec<f64>> {
+    let n = targets.len();
     let mut order: Vec<usize> = (0..n).collect();
-    order.sort_by(|&a, &b| wishes[a].total_cmp(&wishes[b]).then(a.cmp(&b)));
-    // Positions when packed to the left of zero; what is left to choose is one shift each, never decreasing.
+    order.sort_by(|&a, &b| targets[a].total_cmp(&targets[b]).then(a.cmp(&b)));
+    // Pack the labels tightly from zero. What remains is to choose a non-decreasing shift for each.
     let mut packed = Vec::with_capacity(n);
     let mut right = 0.0;
     for &i in &order {
@@ -23,10 +22,10 @@ pub(crate) fn spread(wishes: &[f64], widths: &[f64], gap: f64, lo: f64, hi: f64)
     if right - gap > hi - lo {
         return None;
     }
-    // Least squares with the order kept: neighbours that would overlap become one block with a common shift.
+    // Pool adjacent violators: merge neighbours that would overlap into a block with a common shift.
     let mut blocks: Vec<(f64, usize)> = Vec::new();
     for (k, &i) in order.iter().enumerate() {
-        blocks.push((wishes[i] - packed[k], 1));
+        blocks.push((targets[i] - packed[k], 1));
         while let [.., (a, m), (b, n)] = blocks[..] {
             if a <= b {
                 break;
@@ -88,7 +87,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn labels_that_do_not_touch_stay_where_they_want() {
+    fn separated_labels_stay_at_their_targets() {
         assert_eq!(
             spread(&[50.0, 150.0], &[40.0, 40.0], 8.0, 0.0, 300.0),
             Some(vec![50.0, 150.0])
@@ -101,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn equal_wishes_are_spread_evenly() {
+    fn equal_targets_are_spread_evenly() {
         let places = spread(&[100.0; 3], &[40.0; 3], 10.0, 0.0, 300.0).unwrap();
         assert_eq!(places, [50.0, 100.0, 150.0]);
     }
@@ -117,9 +116,9 @@ mod tests {
         };
         for _ in 0..2000 {
             let n = draw(6) as usize;
-            let wishes: Vec<f64> = (0..n).map(|_| draw(400) - 50.0).collect();
+            let targets: Vec<f64> = (0..n).map(|_| draw(400) - 50.0).collect();
             let widths: Vec<f64> = (0..n).map(|_| 10.0 + draw(60)).collect();
-            let Some(places) = spread(&wishes, &widths, 6.0, 0.0, 300.0) else {
+            let Some(places) = spread(&targets, &widths, 6.0, 0.0, 300.0) else {
                 assert!(widths.iter().sum::<f64>() + 6.0 * (n as f64 - 1.0) > 300.0);
                 continue;
             };

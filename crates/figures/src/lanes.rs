@@ -1,4 +1,4 @@
-//! What each of a few sites did, and when.
+//! Swimlane timelines of each site's state.
 
 mod draw;
 
@@ -15,11 +15,11 @@ struct Bar {
     label: String,
 }
 
-/// A timeline: a lane for each site with bars that say what it did, moments that concern them all, and hatched
-/// stretches of time over all lanes, for example while two sites wrote different histories.
+/// A timeline with a lane of state bars per site, plus events and hatched intervals (such as split brain) across all
+/// lanes.
 ///
-/// Bars differ by pattern and edge as well as by colour, and each carries its label, inside it or below it. Bars of one
-/// lane that overlap stand one below the other. [`Lanes::rows`] has everything as text, for a table beside.
+/// Bars differ by pattern and outline as well as colour, and are labelled inside or below. Overlapping bars are
+/// stacked. [`Lanes::rows`] provides the accessible table.
 ///
 /// ```
 /// use figures::{About, Lanes, Tone};
@@ -61,7 +61,7 @@ impl Lanes {
         }
     }
 
-    /// Adds a lane below the others; bars name it by its place among them, from 0.
+    /// Appends a lane. Bars refer to lanes by zero-based index.
     pub fn lane(mut self, name: impl Into<String>) -> Self {
         self.lanes.push(name.into());
         self
@@ -80,7 +80,7 @@ impl Lanes {
         self
     }
 
-    /// Hatches a stretch of time over all lanes and names it below them.
+    /// Hatches an interval across all lanes, with a label below.
     pub fn shade(mut self, from_s: f64, to_s: f64, label: impl Into<String>) -> Self {
         if from_s.is_finite() && to_s > from_s {
             self.shades.push((from_s, to_s, label.into()));
@@ -88,7 +88,7 @@ impl Lanes {
         self
     }
 
-    /// Marks a moment over all lanes and names it above them.
+    /// Marks an event across all lanes, with a label above.
     pub fn event(mut self, at_s: f64, label: impl Into<String>) -> Self {
         if at_s.is_finite() {
             self.events.push((at_s, label.into()));
@@ -96,24 +96,24 @@ impl Lanes {
         self
     }
 
-    /// Shows this much time, in seconds; everything that was added, unless set. What reaches beyond is cut off there.
+    /// Clips the figure to this interval in seconds. By default it fits the data.
     pub fn range(mut self, from_s: f64, to_s: f64) -> Self {
         self.range = (from_s.is_finite() && to_s.is_finite() && to_s > from_s).then_some((from_s, to_s));
         self
     }
 
-    /// Takes all times for minutes.
+    /// Interprets all times as minutes.
     pub fn minutes(mut self) -> Self {
         self.unit = "min";
         self
     }
 
-    /// The heads of the columns of [`Lanes::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         vec![format!("time ({})", self.unit), "location".into(), "event".into()]
     }
 
-    /// What the range shows, in order of time: when, on which lane, and what.
+    /// The visible entries as (time, location, event), in chronological order.
     pub fn rows(&self) -> Vec<[String; 3]> {
         let (from, to) = self.shown();
         let stretch = |place: &str, a: f64, b: f64, label: &str| {
@@ -208,7 +208,7 @@ mod tests {
             let svg = figure().bar(0, 50.0, to, Tone::Good, "takes writes").draw(340.0).0;
             assert!(svg.contains(">takes writes<"), "{svg}");
         }
-        // Equal short bars need one label between them.
+        // Identical short bars share a label.
         let many = (0..20).fold(figure(), |f, i| {
             f.bar(0, f64::from(i) * 5.0, f64::from(i) * 5.0 + 1.0, Tone::Cost, "paused")
         });
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn bars_that_overlap_stand_one_below_the_other() {
+    fn overlapping_bars_are_stacked() {
         let tops = |second: f64| {
             let svg = figure()
                 .bar(0, 0.0, 50.0, Tone::A, "takes writes")
@@ -256,7 +256,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "has no lane 2")]
-    fn an_unknown_lane_is_refused() {
+    fn unknown_lane_panics() {
         let _ = figure().bar(2, 0.0, 1.0, Tone::Plain, "nowhere");
     }
 }

@@ -1,25 +1,24 @@
-//! Accessible SVG figures in one visual language.
+//! Renders accessible, deterministic SVG charts and diagrams in a consistent style.
 //!
-//! Every figure has a title and a description, takes its colours from CSS variables only (so that it follows the page's
-//! theme), tells series apart by shape and label as well as colour, and keeps its text at 11 px or more by being drawn
-//! for the width it is shown at.
+//! Every figure has a title and description, and follows the page's theme through CSS variables. Series differ by shape
+//! and label as well as colour. Figures are laid out for their display width, so text is never smaller than 11 px.
 //!
 //! | figure | shows |
 //! |---|---|
-//! | [`Architecture`] | boxes, groups and arrows on a grid; one arrangement for a wide page, one for a phone |
-//! | [`Distribution`] | one or two latency distributions: histogram strips with percentiles, and the share of answers over time |
+//! | [`Architecture`] | boxes, groups and arrows on a grid |
+//! | [`Distribution`] | latency histograms with percentiles, and CDF curves |
 //! | [`TimeSeries`] | one to three lines over time, with a shaded interval and a limit |
 //! | [`Bars`] | a few amounts against a limit |
-//! | [`Columns`] | an amount for each of many alike, one strip a series |
-//! | [`Intervals`] | several people's intervals on one axis, with or without the truth |
+//! | [`Columns`] | a value per instance, with one chart per series |
+//! | [`Intervals`] | interval estimates, with an optional true value |
 //! | [`Scatter`] | one result against another, a point for each setting, two of them marked |
-//! | [`SpaceTime`] | messages between parts over time, with lost ones, pauses and marks |
-//! | [`Heatmap`] | one result over two settings, as a grid from pale to strong |
-//! | [`Lanes`] | what each of a few sites did and when, with the time in which they diverged |
+//! | [`SpaceTime`] | messages between components over time, with losses and pauses |
+//! | [`Heatmap`] | one result over two parameters |
+//! | [`Lanes`] | a swimlane timeline of each site's state |
 //!
-//! Each is built from an [`About`] (id, title, description) and drawn with `draw(width)`, the width in CSS pixels.
-//! The page must hold [`CSS`] and the variables that it names (`--paper --panel --rule --ink --ink-2 --a --b --cost --perf
-//! --fail --good`, for heat maps `--heat-low --heat-high`, and `--font-ui`); nothing else in a page is touched, since every rule is below the class `fig`.
+//! Build a figure from an [`About`] and render it with `draw(width)`, in CSS pixels. The page must include [`CSS`] and
+//! define `--paper --panel --rule --ink --ink-2`, `--a --b --cost --perf --fail --good`, `--font-ui` and, for heat
+//! maps, `--heat-low --heat-high`. All rules are scoped to the class `fig`.
 //!
 //! ```
 //! use figures::{About, Bars};
@@ -49,7 +48,7 @@ mod spacetime;
 mod text;
 mod timeseries;
 
-pub use architecture::{Architecture, Arrow, Place, Side, Tone};
+pub use architecture::{Architecture, Arrow, GridArea, Side, Tone};
 pub use bars::Bars;
 pub use canvas::{About, Anchor, Canvas, Strokes};
 pub use columns::Columns;
@@ -69,7 +68,7 @@ use serde::Serialize;
 #[serde(transparent)]
 pub struct Svg(pub String);
 
-/// The style sheet of every figure. It names the theme's variables and no colour of its own; the page includes it once.
+/// The shared style sheet, included once per page. All its colours come from theme variables.
 pub const CSS: &str = include_str!("figures.css");
 
 /// Formats a number for the book: grouped thousands and a narrow no-break space before the unit (`1,310 ms`),
@@ -79,7 +78,7 @@ pub fn number(value: f64, digits: usize, unit: &str) -> String {
     let (whole, rest) = plain
         .split_once('.')
         .map_or((plain.as_str(), String::new()), |(w, r)| (w, format!(".{r}")));
-    // What rounds to nothing has no sign.
+    // Avoid negative zero.
     let minus = if plain.contains(|c| !"-0.".contains(c)) {
         "−"
     } else {
@@ -106,7 +105,7 @@ pub(crate) fn short(value: f64, unit: &str) -> String {
         _ => 3,
     };
     let text = number(value, digits, "");
-    // `30.0` says no more than `30`.
+    // Trim trailing zeros.
     let text = if text.contains('.') {
         text.trim_end_matches('0').trim_end_matches('.').to_string()
     } else {
@@ -142,7 +141,7 @@ pub(crate) fn axis_title(quantity: &str, unit: &str, log: bool) -> String {
     }
 }
 
-/// A moment in seconds as a table prints it: to the millisecond, without zeros that say nothing.
+/// Formats seconds to millisecond precision, without trailing zeros.
 pub(crate) fn moment(seconds: f64) -> String {
     let text = number(seconds, 3, "");
     let text = text.trim_end_matches('0').trim_end_matches('.');
@@ -175,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn moments_are_as_short_as_they_can_be() {
+    fn times_omit_trailing_zeros() {
         assert_eq!(moment(0.0), "0");
         assert_eq!(moment(12.5), "12.5");
         assert_eq!(moment(1200.0), "1,200");
@@ -203,7 +202,7 @@ mod tests {
         ] {
             assert!(CSS.contains(&format!("var(--{token})")), "--{token} is never used");
         }
-        // Every rule is below `.fig`, so the sheet cannot change anything else in a page.
+        // Every rule must be scoped to `.fig`.
         let rules = CSS.split("*/").last().unwrap_or_default();
         for selector in rules
             .split('}')

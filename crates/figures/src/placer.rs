@@ -1,8 +1,8 @@
-//! Puts labels into a drawing full of lines: each goes where it is free, or is left out.
+//! Greedy label placement: picks the cheapest free candidate position, or omits the label.
 
 use crate::labels::{Rect, crossing, overlap};
 
-/// What is already in the drawing.
+/// The obstacles that labels must avoid.
 pub(crate) struct Placer {
     frame: Rect,
     taken: Vec<Rect>,
@@ -11,10 +11,10 @@ pub(crate) struct Placer {
 
 /// How many lines a label may run across.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Patience {
+pub(crate) enum MaxOverlap {
     /// Any number: the label must be shown, its halo keeps it readable.
     Any,
-    /// One at most besides its own: with more, nobody could tell whose it is.
+    /// At most one besides its own; more would make it ambiguous.
     One,
     /// None, and none may pass close by.
     None,
@@ -25,19 +25,24 @@ impl Placer {
         Placer { frame, taken: Vec::new(), lines: Vec::new() }
     }
 
-    /// A place where no label may stand.
+    /// Reserves a rectangle.
     pub(crate) fn take(&mut self, rect: Rect) {
         self.taken.push(rect);
     }
 
-    /// A line that labels should not run across. Gives its number.
+    /// Adds a line to avoid and returns its index.
     pub(crate) fn line(&mut self, points: Vec<(f64, f64)>) -> usize {
         self.lines.push(points);
         self.lines.len() - 1
     }
 
-    /// Takes the cheapest free one of some places, each with the price that the caller puts on it.
-    pub(crate) fn place(&mut self, own: Option<usize>, patience: Patience, choices: &[(Rect, f64)]) -> Option<Rect> {
+    /// Reserves and returns the cheapest free candidate, given each candidate's base cost.
+    pub(crate) fn place(
+        &mut self,
+        own: Option<usize>,
+        max_overlap: MaxOverlap,
+        choices: &[(Rect, f64)],
+    ) -> Option<Rect> {
         let mut best: Option<(f64, Rect)> = None;
         for (rect, price) in choices {
             if best.is_some_and(|b| b.0 <= *price) || !self.free(*rect) {
@@ -55,10 +60,10 @@ impl Placer {
                 }
             }
             let near = |i: usize, line: &[(f64, f64)]| Some(i) != own && crossing(grown(*rect, 3.0), line) > 0.0;
-            let refused = match patience {
-                Patience::Any => false,
-                Patience::One => crossed > 1,
-                Patience::None => self.lines.iter().enumerate().any(|(i, l)| near(i, l)),
+            let refused = match max_overlap {
+                MaxOverlap::Any => false,
+                MaxOverlap::One => crossed > 1,
+                MaxOverlap::None => self.lines.iter().enumerate().any(|(i, l)| near(i, l)),
             };
             if refused {
                 continue;
@@ -101,22 +106,28 @@ mod tests {
     fn the_cheapest_free_place_is_taken_once() {
         let mut p = placer();
         let choices = [(WHERE, 0.0), (ELSE, 5.0)];
-        assert_eq!(p.place(None, Patience::Any, &choices), Some(WHERE));
-        assert_eq!(p.place(None, Patience::Any, &choices), Some(ELSE));
-        assert_eq!(p.place(None, Patience::Any, &choices), None);
-        assert_eq!(p.place(None, Patience::Any, &[((80.0, 40.0, 120.0, 54.0), 0.0)]), None);
+        assert_eq!(p.place(None, MaxOverlap::Any, &choices), Some(WHERE));
+        assert_eq!(p.place(None, MaxOverlap::Any, &choices), Some(ELSE));
+        assert_eq!(p.place(None, MaxOverlap::Any, &choices), None);
+        assert_eq!(
+            p.place(None, MaxOverlap::Any, &[((80.0, 40.0, 120.0, 54.0), 0.0)]),
+            None
+        );
     }
 
     #[test]
-    fn a_label_keeps_off_lines_and_does_without_a_place_among_many() {
+    fn label_avoids_lines_or_is_omitted() {
         let upright = |x: f64| vec![(x, 0.0), (x, 40.0)];
         let mut p = placer();
         p.line(upright(20.0));
-        assert_eq!(p.place(None, Patience::One, &[(WHERE, 0.0), (ELSE, 5.0)]), Some(ELSE));
-        assert_eq!(p.place(None, Patience::None, &[(WHERE, 0.0)]), None);
-        assert_eq!(p.place(None, Patience::None, &[((22.0, 10.0, 60.0, 24.0), 0.0)]), None);
+        assert_eq!(p.place(None, MaxOverlap::One, &[(WHERE, 0.0), (ELSE, 5.0)]), Some(ELSE));
+        assert_eq!(p.place(None, MaxOverlap::None, &[(WHERE, 0.0)]), None);
+        assert_eq!(
+            p.place(None, MaxOverlap::None, &[((22.0, 10.0, 60.0, 24.0), 0.0)]),
+            None
+        );
         p.line(upright(30.0));
-        assert_eq!(p.place(None, Patience::One, &[(WHERE, 0.0)]), None);
-        assert_eq!(p.place(None, Patience::Any, &[(WHERE, 0.0)]), Some(WHERE));
+        assert_eq!(p.place(None, MaxOverlap::One, &[(WHERE, 0.0)]), None);
+        assert_eq!(p.place(None, MaxOverlap::Any, &[(WHERE, 0.0)]), Some(WHERE));
     }
 }

@@ -1,4 +1,4 @@
-//! Axes: from a value to a pixel, and where the ticks stand.
+//! Linear and logarithmic scales, with tick selection from round numbers.
 
 use crate::{number, text};
 
@@ -34,7 +34,7 @@ impl Scale {
         Scale { log, lo, hi, from, to }
     }
 
-    /// The pixel of a value; values outside the axis lie on its end.
+    /// Maps a value to a pixel, clamped to the axis.
     pub(crate) fn at(&self, value: f64) -> f64 {
         let (low, high) = (self.from.min(self.to), self.from.max(self.to));
         let pixel = self.beyond(value);
@@ -45,7 +45,7 @@ impl Scale {
         }
     }
 
-    /// The pixel of a value, also outside the axis. On a logarithmic axis, what is not above zero lies at its beginning.
+    /// Maps a value to a pixel without clamping. On a logarithmic axis, non-positive values map to the start.
     pub(crate) fn beyond(&self, value: f64) -> f64 {
         let v = match (self.log, value > 0.0) {
             (true, true) => libm::log10(value),
@@ -64,8 +64,8 @@ impl Scale {
         }
     }
 
-    /// Ticks for a horizontal axis, at most about one in 56 px, with room between their labels, which carry `unit` and
-    /// are pushed into the drawing, 0 to `width`.
+    /// Horizontal ticks about 56 px or more apart, whose labels include `unit` and fit within `width` without
+    /// overlapping.
     pub(crate) fn ticks(&self, unit: &str, width: f64) -> Vec<Tick> {
         let with_unit = |mut tick: Tick| {
             if !unit.is_empty() {
@@ -93,8 +93,8 @@ impl Scale {
         (middle - half, middle + half)
     }
 
-    /// Ticks for a vertical axis: about one in `every` px.
-    pub(crate) fn ticks_up(&self, every: f64) -> Vec<Tick> {
+    /// Vertical ticks about `every` px apart.
+    pub(crate) fn vertical_ticks(&self, every: f64) -> Vec<Tick> {
         let most = (((self.to - self.from).abs() / every) as usize).clamp(2, 12);
         self.choices(most).into_iter().next().unwrap_or_default()
     }
@@ -157,7 +157,7 @@ pub(crate) fn round_down(value: f64) -> f64 {
         .unwrap_or(base)
 }
 
-/// The end of a linear axis from zero that shows `value`: the next multiple of a round step, so that a tick stands there.
+/// Rounds an axis maximum up to a multiple of a round step, so that it ends on a tick.
 pub(crate) fn nice_end(value: f64, steps: f64) -> f64 {
     if !(value > 0.0 && value.is_finite()) {
         return 1.0;

@@ -1,13 +1,13 @@
-//! Many settings as points: one result against another, with a few of them marked.
+//! Scatter plots with labelled and highlighted points.
 
 use crate::canvas::{About, Anchor, Canvas, fit};
 use crate::curves::SERIES;
 use crate::distribution::axis_labels;
-use crate::placer::{Patience, Placer};
+use crate::placer::{MaxOverlap, Placer};
 use crate::scale::{Scale, nice_end, round_down, round_up};
 use crate::{Svg, short, text};
 
-/// Points with names over two results: what every setting costs in one and brings in the other.
+/// A scatter plot of the trade-off between two results, with one point per setting.
 #[derive(Clone, Debug)]
 pub struct Scatter {
     about: About,
@@ -21,7 +21,7 @@ pub struct Scatter {
 struct Point {
     name: String,
     at: (f64, f64),
-    /// Which of the two marked ones it is.
+    /// The series index, if highlighted.
     mark: Option<usize>,
 }
 
@@ -38,7 +38,7 @@ impl Scatter {
         self
     }
 
-    /// Adds a point that is marked as the first (0) or the second (1) of those that are compared.
+    /// Adds a point highlighted as series A (0) or B (1).
     pub fn marked(mut self, name: impl Into<String>, at: (f64, f64), which: usize) -> Self {
         self.add(name.into(), at, Some(which.min(1)));
         self
@@ -50,13 +50,13 @@ impl Scatter {
         }
     }
 
-    /// Makes the axis to the right logarithmic; points at zero stand at its beginning.
+    /// Makes the x axis logarithmic. Points at zero appear at its start.
     pub fn log(mut self) -> Self {
         self.log = true;
         self
     }
 
-    /// The heads of the columns of [`Scatter::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         vec![String::new(), self.across.0.clone(), self.up.0.clone()]
     }
@@ -85,7 +85,7 @@ impl Scatter {
         let (top, bottom) = (24.0, 24.0 + plot);
         let most = self.points.iter().map(|p| p.at.1).fold(0.0, f64::max);
         let y = Scale::new(false, 0.0, nice_end(most.max(1e-9) * 1.08, 4.0), bottom - 8.0, top);
-        let ticks = y.ticks_up(34.0);
+        let ticks = y.vertical_ticks(34.0);
         let left = 14.0 + ticks.iter().map(|t| text::width(&t.label, 11.0)).fold(18.0, f64::max);
         let right = width - 14.0;
         let (lo, hi) = self.across_range();
@@ -107,7 +107,7 @@ impl Scatter {
             let (px, py) = at(p);
             placer.take((px - 5.0, py - 5.0, px + 5.0, py + 5.0));
         }
-        // Those that are marked come last: on top, and their names first.
+        // Highlighted points are drawn on top and labelled first.
         for p in self.points.iter().filter(|p| p.mark.is_none()) {
             canvas.dot("f-dot f-c", at(p), 3.5);
         }
@@ -151,12 +151,12 @@ impl Scatter {
                     place(-w / 2.0, 8.0 + far, price + 1.0),
                 ]);
             }
-            let patience = if p.mark.is_some() {
-                Patience::Any
+            let max_overlap = if p.mark.is_some() {
+                MaxOverlap::Any
             } else {
-                Patience::None
+                MaxOverlap::None
             };
-            if let Some(rect) = placer.place(None, patience, &choices) {
+            if let Some(rect) = placer.place(None, max_overlap, &choices) {
                 canvas.text(&class, Anchor::Start, (rect.0, rect.3 - 3.0), &p.name);
             }
         }
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn every_point_is_told_and_drawn() {
+    fn every_point_is_listed_and_drawn() {
         let f = figure().log();
         assert_eq!(f.rows().len(), 3);
         assert_eq!(f.rows()[1], ["R2 W1", "11\u{202f}ms", "2%"]);
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_to_show_is_said() {
+    fn empty_plot_shows_a_placeholder() {
         let none = Scatter::new(About::new("x", "t", "d"), ("a", ""), ("b", "")).point("gone", (f64::NAN, 1.0));
         assert!(none.rows().is_empty());
         assert!(none.log().draw(320.0).0.contains("no data yet"));

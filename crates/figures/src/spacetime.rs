@@ -1,22 +1,22 @@
-//! Messages between parts over time.
+//! Space–time (Lamport) diagrams of messages between components.
 
 mod draw;
+mod labelling;
 mod plane;
-mod writing;
 
 use crate::canvas::About;
 use crate::{Svg, moment};
 
-/// What a part is while a span on its lane lasts. Each has a pattern of its own; the label says it too.
+/// A component's state during an interval. Each state has its own pattern.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Span {
-    /// Leads: a tinted band with an unbroken edge.
+    /// Leader: a tinted band with a solid outline.
     Leads,
-    /// Stands still, and will go on as if nothing had been: upright strokes.
+    /// Paused: hatched across the lane.
     Stopped,
-    /// Is down: crossed strokes with a broken edge.
+    /// Down: cross-hatched with a dashed outline.
     Down,
-    /// Anything else that lasts: a plain band.
+    /// Any other state: a plain band.
     Other,
 }
 
@@ -49,7 +49,7 @@ struct Mark {
 }
 
 #[derive(Clone, Debug)]
-struct Stretch {
+struct LaneSpan {
     lane: usize,
     from: f64,
     to: f64,
@@ -57,12 +57,11 @@ struct Stretch {
     label: String,
 }
 
-/// A space–time diagram: a lane for each part, and the messages between them as slanted arrows. A lost message is
-/// broken and ends in a cross.
+/// A diagram with a lane per component and an arrow per message. A lost message is dashed and ends in a cross.
 ///
-/// Time runs downwards below 560 px, so that a phone shows it at full length, and to the right from there. Every mark
-/// and span is labelled where there is room at all; messages are labelled as far as it can be seen which label belongs to
-/// which, and a line below says how many are. [`SpaceTime::rows`] has everything that is drawn, for a table beside.
+/// Time runs downwards below 560 px, and to the right otherwise. Marks and spans are labelled wherever they fit.
+/// Messages are labelled only where unambiguous, and a note gives the count. [`SpaceTime::rows`] provides the
+/// accessible table.
 ///
 /// ```
 /// use figures::{About, SpaceTime, Span};
@@ -83,11 +82,11 @@ pub struct SpaceTime {
     window: Option<(f64, f64)>,
     messages: Vec<Message>,
     marks: Vec<Mark>,
-    spans: Vec<Stretch>,
+    spans: Vec<LaneSpan>,
 }
 
 impl SpaceTime {
-    /// A diagram with the names of its lanes; methods name a lane by its place among them, from 0.
+    /// Creates a diagram with named lanes, which other methods refer to by zero-based index.
     ///
     /// # Panics
     /// When there is no lane.
@@ -103,7 +102,7 @@ impl SpaceTime {
         }
     }
 
-    /// Shows this much time, in seconds; everything that was added, unless set. What reaches beyond is cut off there.
+    /// Clips the figure to this interval in seconds. By default it fits the data.
     pub fn window(mut self, from_s: f64, to_s: f64) -> Self {
         self.window = (from_s.is_finite() && to_s.is_finite() && to_s > from_s).then_some((from_s, to_s));
         self
@@ -142,8 +141,7 @@ impl SpaceTime {
         self
     }
 
-    /// Says what a lane is from one moment to another. Where spans overlap, what keeps a part from working is drawn over
-    /// what it believes to be.
+    /// Adds a state interval to a lane. Failures are drawn on top of roles where they overlap.
     ///
     /// # Panics
     /// When there is no such lane.
@@ -151,7 +149,7 @@ impl SpaceTime {
         let lane = self.known(lane);
         if from_s.is_finite() && to_s > from_s {
             self.spans
-                .push(Stretch { lane, from: from_s, to: to_s, what, label: label.into() });
+                .push(LaneSpan { lane, from: from_s, to: to_s, what, label: label.into() });
         }
         self
     }
@@ -161,10 +159,10 @@ impl SpaceTime {
         lane
     }
 
-    /// The heads of the columns of [`SpaceTime::rows`].
+    /// Column headers of the accessible table.
     pub const HEAD: [&str; 3] = ["time (s)", "location", "event"];
 
-    /// What the window shows, in order of time: when, on which lane or between which, and what.
+    /// The visible entries as (time, location, event), in chronological order.
     pub fn rows(&self) -> Vec<[String; 3]> {
         let (from, to) = self.shown();
         let mut rows: Vec<(f64, [String; 3])> = Vec::new();
@@ -250,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_are_in_order_of_time_and_say_everything_in_the_window() {
+    fn rows_list_the_window_chronologically() {
         let figure = figure()
             .window(1.0, 5.0)
             .mark(0, 4.0, "last")
@@ -344,7 +342,7 @@ mod tests {
     }
 
     #[test]
-    fn what_reaches_beyond_the_window_is_cut_at_its_edge() {
+    fn messages_are_clipped_to_the_window() {
         let svg = figure()
             .window(0.0, 4.0)
             .message(0, 3.0, 1, Some(5.0), "late")
@@ -384,12 +382,12 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "has no lane 2")]
-    fn an_unknown_lane_is_refused() {
+    fn unknown_lane_panics() {
         let _ = figure().mark(2, 1.0, "nowhere");
     }
 
     #[test]
-    fn many_messages_are_labelled_in_part_and_the_figure_says_so() {
+    fn crowded_diagram_reports_how_many_messages_are_labelled() {
         let many = (0..80).fold(figure().window(0.0, 10.0), |f, i| {
             let at = f64::from(i) / 8.0;
             f.message(

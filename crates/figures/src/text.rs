@@ -1,4 +1,4 @@
-//! How wide a label is, so that labels can be kept apart without a browser.
+//! Measures, wraps and truncates text from a table of glyph widths, so that layout needs no browser.
 
 /// Advance widths of the printable ASCII characters in the interface face, in thousandths of the font size.
 /// Digits have their tabular width, since figures use tabular digits.
@@ -10,7 +10,7 @@ const ASCII: [u16; 95] = [
     333, 426, 662,
 ];
 
-/// Width in pixels. A reserve of 4 % covers system faces that stand in for ours.
+/// Width in pixels, with a 4% allowance for fallback fonts.
 pub(crate) fn width(text: &str, size: f64) -> f64 {
     let units: u32 = text.chars().map(|c| u32::from(advance(c))).sum();
     f64::from(units) / 1000.0 * size * 1.04
@@ -32,28 +32,28 @@ fn advance(c: char) -> u16 {
     }
 }
 
-/// Breaks a text into lines that are at most `room` pixels wide; a single longer word stays whole.
-pub(crate) fn wrap(text: &str, room: f64, measure: impl Fn(&str) -> f64) -> Vec<String> {
+/// Breaks a text into lines that are at most `max_width` pixels wide; a single longer word stays whole.
+pub(crate) fn wrap(text: &str, max_width: f64, measure: impl Fn(&str) -> f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ').filter(|w| !w.is_empty()) {
         let longer = lines.last().map(|line| format!("{line} {word}"));
         match (lines.last_mut(), longer) {
-            (Some(line), Some(longer)) if measure(&longer) <= room => *line = longer,
+            (Some(line), Some(longer)) if measure(&longer) <= max_width => *line = longer,
             _ => lines.push(word.to_string()),
         }
     }
     lines
 }
 
-/// A text that is at most `room` pixels wide: what is too much is left out at its end, with an ellipsis.
-pub(crate) fn clip(text: &str, room: f64, measure: impl Fn(&str) -> f64) -> String {
-    if measure(text) <= room {
+/// Truncates text with an ellipsis to fit `max_width` pixels.
+pub(crate) fn clip(text: &str, max_width: f64, measure: impl Fn(&str) -> f64) -> String {
+    if measure(text) <= max_width {
         return text.to_string();
     }
     let mut kept: String = text.to_string();
     while kept.pop().is_some() {
         let short = format!("{}…", kept.trim_end());
-        if measure(&short) <= room {
+        if measure(&short) <= max_width {
             return short;
         }
     }
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn wrapping_keeps_every_word_and_the_room() {
+    fn wrapping_keeps_every_word_and_fits_the_width() {
         let text = "keeps the first answer of each pair";
         let lines = wrap(text, 80.0, |t| width(t, 12.0));
         assert_eq!(lines.join(" "), text);

@@ -1,4 +1,4 @@
-//! One to three lines over time, with a shaded interval.
+//! Line charts of up to three time series, with an optional shaded interval and limit.
 
 use crate::canvas::{About, Anchor, Canvas, fit};
 use crate::curves::{self, Curve, SERIES};
@@ -7,14 +7,14 @@ use crate::labels::{Rect, crossing, overlap};
 use crate::scale::{Scale, nice_end, round_down, round_up};
 use crate::{Svg, short, text};
 
-/// One to three quantities over time: what a storm does, and how long it takes to recover.
+/// A chart of one quantity over time, for up to three series.
 #[derive(Clone, Debug)]
 pub struct TimeSeries {
     about: About,
     quantity: String,
     unit: String,
     across: String,
-    /// Seconds of the run for one on the axis; none where the axis is not the run's time.
+    /// Simulated seconds per axis unit, or `None` if the axis is not simulated time.
     second: Option<f64>,
     lines: Vec<(String, Vec<(f64, f64)>)>,
     shade: Option<(f64, f64, String)>,
@@ -24,7 +24,7 @@ pub struct TimeSeries {
 }
 
 impl TimeSeries {
-    /// A figure of a quantity with its unit (`"p99 of answers"`, `"ms"`), over time in seconds.
+    /// Creates a chart of a quantity and unit, such as `"p99 latency"` and `"ms"`, against seconds.
     pub fn new(about: About, quantity: impl Into<String>, unit: impl Into<String>) -> Self {
         TimeSeries {
             about,
@@ -40,10 +40,10 @@ impl TimeSeries {
         }
     }
 
-    /// Adds a line: a name and points (time, value) in order of time. A value that is not finite leaves a gap out.
+    /// Adds a named series of (time, value) points in time order. Non-finite points are dropped.
     ///
     /// # Panics
-    /// When there are three already: a fourth has no colour and no dash.
+    /// If there are already three series, since only three styles are available.
     pub fn line(mut self, name: impl Into<String>, points: impl IntoIterator<Item = (f64, f64)>) -> Self {
         assert!(
             self.lines.len() < SERIES.len(),
@@ -75,19 +75,19 @@ impl TimeSeries {
         self
     }
 
-    /// Names what runs along the axis, with its unit: `time, s` unless set.
+    /// Sets the title of an x axis that is not simulated time. The default is `time (s)`.
     pub fn across(mut self, title: impl Into<String>) -> Self {
         self.across = title.into();
         self.second = None;
         self
     }
 
-    /// The same, for hours of the run from its begin on.
+    /// Sets the title of an x axis in simulated hours.
     pub fn hours(self, title: impl Into<String>) -> Self {
         TimeSeries { second: Some(3_600.0), ..self.across(title) }
     }
 
-    /// The same, for minutes.
+    /// Sets the title of an x axis in simulated minutes.
     pub fn minutes(self, title: impl Into<String>) -> Self {
         TimeSeries { second: Some(60.0), ..self.across(title) }
     }
@@ -126,13 +126,13 @@ impl TimeSeries {
         (lo, nice_end(most * 1.04, 4.0))
     }
 
-    /// The heads of the columns of [`TimeSeries::rows`].
+    /// Column headers of the accessible table.
     pub fn head(&self) -> Vec<String> {
         let names = self.lines.iter().map(|(name, _)| format!("{name}: {}", self.quantity));
         std::iter::once(self.across.clone()).chain(names).collect()
     }
 
-    /// Every moment at which a line has a value, with the values there; a line without one there has an empty cell.
+    /// One row per time point, with an empty cell for each series that has no value there.
     pub fn rows(&self) -> Vec<Vec<String>> {
         let mut moments: Vec<f64> = self.lines.iter().flat_map(|l| &l.1).map(|p| p.0).collect();
         moments.sort_by(f64::total_cmp);
@@ -155,7 +155,7 @@ impl TimeSeries {
         let (lo, hi) = self.value_range();
         let (top, bottom) = (40.0, 40.0 + plot);
         let y = Scale::new(self.log, lo, hi, bottom, top);
-        let ticks = y.ticks_up(if self.log { 24.0 } else { 34.0 });
+        let ticks = y.vertical_ticks(if self.log { 24.0 } else { 34.0 });
         let left = 8.0 + ticks.iter().map(|t| text::width(&t.label, 11.0)).fold(18.0, f64::max);
         let right = width - 14.0;
         let times = || self.lines.iter().flat_map(|l| &l.1).map(|p| p.0);

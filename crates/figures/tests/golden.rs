@@ -1,7 +1,7 @@
-//! Each kind of figure is compared with the drawing in `tests/golden/` at a wide and a narrow width.
+//! Golden-file tests: compares each kind of figure with `tests/golden/` at two widths.
 //!
-//! After a wanted change, look at the gallery (`cargo run -p figures --example gallery > gallery.html`), then write the
-//! files anew with `FIGURES_RENEW=1 cargo test -p figures --test golden`.
+//! After an intended change, review `cargo run -p figures --example gallery > gallery.html`, then update the files with
+//! `FIGURES_RENEW=1 cargo test -p figures --test golden`.
 
 mod samples;
 

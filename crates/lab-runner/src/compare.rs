@@ -1,13 +1,13 @@
-//! Does one result beat another, whatever the seed? What a sentence that compares rests on.
+//! Checks an inequality between two lab results across many seeds, to verify comparisons made in the book.
 
 use crate::{finish, read};
 use design_schema::page::Compared;
 use designs::lab::{Lab, Picture};
 
-/// Runs that a comparison has to hold on, each with a seed of its own.
+/// Number of seeds per comparison.
 const RUNS: u64 = 20;
 
-/// `p50_hedge < p50_wait storm_factor=2`, and after `with` what is turned for the second result alone.
+/// Evaluates `p50_hedge < p50_wait storm_factor=2`. Settings after `with` apply only to the second result.
 pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<Compared, String> {
     let [one, sign @ ("<" | ">"), other, knobs @ ..] = words else {
         return Err("write RESULT < RESULT [NAME=VALUE …] [with NAME=VALUE …]".into());
@@ -17,7 +17,7 @@ pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<
         None => (knobs, &[][..]),
     };
     let turned = |second: &[&str]| {
-        // What is turned for one alone counts more than what is turned for both.
+        // Settings for the second result override the shared ones.
         let named = |word: &&&str| !second.iter().any(|own| own.split('=').next() == word.split('=').next());
         read(
             lab,
@@ -57,18 +57,18 @@ mod tests {
     }
 
     #[test]
-    fn a_comparison_is_tried_on_many_seeds() {
+    fn comparison_runs_on_many_seeds() {
         let few = "leaves=20 queries_per_second=20";
         let all = |words: &str| compared(&format!("{words} {few}")).unwrap();
         assert_eq!(all("p99_hedge < p99_wait"), Compared { runs: 20, held: 20 });
         assert_eq!(all("p99_hedge > p99_wait").held, 0);
-        // The same result of two runs: without a second request, and with them.
+        // Compare the same result with and without hedging.
         let own = compared(&format!("extra > extra {few} with hedge_budget=0")).unwrap();
         assert_eq!(own.held, 20);
     }
 
     #[test]
-    fn what_cannot_be_compared_is_named() {
+    fn invalid_comparisons_give_descriptive_errors() {
         for (words, says) in [
             ("p99_hedge", "write RESULT < RESULT"),
             ("p99_hedge = p99_wait", "write RESULT < RESULT"),

@@ -1,29 +1,31 @@
-//! Runs a design's simulation and tells the result in words, as one JSON document on standard output.
+//! Runs a design's simulation and prints the result as JSON, using the types in [`design_schema`].
 //!
 //! ```text
-//! simulate lab NN [NAME=VALUE …]          the lab, its knobs, and which of them are turned   (design_schema::lab::Lab)
-//! simulate run NN SEED [NAME=VALUE …]     a complete run of the lab                          (design_schema::lab::Run)
-//! simulate truths NN                      what it gives for each question, former ones too   (design_schema::lab::Truth, a list)
-//! simulate form NN                        the lab before it runs                             (design_schema::page::Form)
-//! simulate facts NN                       what the design's pages quote                      (design_schema::page::Fact, a list)
-//! simulate shown NN [NAME=VALUE …]        the results of the lab's run with the first seed    (design_schema::page::Fact, a list)
-//! simulate compare NN ONE < OTHER [NAME=VALUE …] [with NAME=VALUE …]   on how many seeds that holds       (design_schema::page::Compared)
-//! simulate figure NN NAME WIDTH …         a drawing for each width, in CSS pixels            (design_schema::page::Figure, a list)
-//! simulate sweep NN SEEDS [NAME=VALUES …] [--shard I/N]   the lab's results over seeds and settings, as CSV
+//! lab NN [NAME=VALUE …]                         knobs, scenarios and overrides              lab::Lab
+//! run NN SEED [NAME=VALUE …]                    one complete run                            lab::Run
+//! truths NN                                     answers to current and former questions     [lab::Truth]
+//! form NN                                       the lab's form                              page::Form
+//! facts NN                                      the facts that the chapter quotes           [page::Fact]
+//! shown NN [NAME=VALUE …]                       results with the default seed               [page::Fact]
+//! along NN RESULT,… [NAME=VALUES …]             selected results of several runs            rows of numbers
+//! compare NN A < B [NAME=VALUE …] [with …]      how many seeds satisfy the inequality       page::Compared
+//! figure NN NAME WIDTH …                        a design's figure at each CSS pixel width   [page::Figure]
+//! drawn NN NAME WIDE NARROW [NAME=VALUE …]      a lab run's figure at two widths            [page::Figure]
+//! sweep NN SEEDS [NAME=VALUES …] [--shard I/N]  results over seeds and settings             CSV
 //! ```
 //!
-//! `cargo learn` asks the first three and shows what they say, `cargo book` the next five and keeps the answers; the last is for who
-//! designs or doubts a lab. It is a program of its own, so that who starts with the exercises, or reads the book, waits for the compiler
-//! when a simulation is wanted and not before. See `docs/decisions/0008-learn-without-the-simulator.md`.
+//! `cargo learn` uses the first three commands. `cargo book` uses the rest, except `sweep`, and caches the results.
+//! This is a separate binary so that the designs are compiled only when a simulation is needed; see
+//! `docs/decisions/0008-learn-without-the-simulator.md`.
 
 mod compare;
+mod describe;
 mod page;
 #[cfg(test)]
-mod random;
+mod proptests;
 mod sweep;
-mod words;
 
-use design_schema::lab as told;
+use design_schema::lab as schema;
 use design_schema::manifest::{Manifest, Question, ever};
 use designs::Design;
 use designs::lab::{Lab, Picture, Run, read_knobs};
@@ -31,16 +33,16 @@ use serde::Serialize;
 use std::io::Write as _;
 use std::process::ExitCode;
 
-/// Simulated events in one go; the result does not depend on it.
+/// Events per batch. This does not affect the result.
 const EVENTS: u64 = 1_000_000;
-/// Width that a picture is drawn for; only its words and numbers are told.
+/// Rendering width. Only the picture's text and numbers are output.
 const WIDTH: f64 = 720.0;
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let words: Vec<&str> = arguments.iter().map(String::as_str).collect();
     match answer(&words) {
-        // A reader who closed the pipe has seen enough.
+        // Exit quietly on a broken pipe.
         Ok(text) => match writeln!(std::io::stdout(), "{text}") {
             Ok(()) => ExitCode::SUCCESS,
             Err(_) => ExitCode::from(1),
@@ -52,7 +54,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// What is asked for, as JSON or CSV.
+/// Runs a command and returns its JSON or CSV output.
 fn answer(words: &[&str]) -> Result<String, String> {
     match words {
         ["lab", name, knobs @ ..] => json(&lab(design(name)?.0.lab, knobs)),
@@ -89,7 +91,7 @@ fn design(name: &str) -> Result<(&'static Design, Manifest), String> {
     designs::find(name).ok_or_else(|| format!("no design {name:?} in DESIGNS (crates/designs/src/lib.rs)"))
 }
 
-/// `name=value` words as one value a knob.
+/// Parses `name=value` arguments into a value for every knob.
 fn read(lab: &dyn Lab, knobs: &[&str]) -> Result<Vec<f64>, String> {
     let pair = |text: &&str| match text.split_once('=') {
         Some((name, value)) => Ok((name.to_owned(), value.to_owned())),
@@ -99,19 +101,19 @@ fn read(lab: &dyn Lab, knobs: &[&str]) -> Result<Vec<f64>, String> {
     read_knobs(lab, pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())))
 }
 
-fn lab(lab: &dyn Lab, knobs: &[&str]) -> told::Lab {
-    told::Lab {
+fn lab(lab: &dyn Lab, knobs: &[&str]) -> schema::Lab {
+    schema::Lab {
         title: lab.title().into(),
         setup: lab.setup().into(),
-        knobs: lab.knobs().iter().map(words::knob).collect(),
-        scenes: words::scenes(lab),
-        turned: read(lab, knobs).map(|values| words::turned(lab, &values)),
+        knobs: lab.knobs().iter().map(describe::knob).collect(),
+        scenes: describe::scenes(lab),
+        turned: read(lab, knobs).map(|values| describe::turned(lab, &values)),
     }
 }
 
-fn run(lab: &dyn Lab, knobs: &[&str], seed: u64) -> Result<told::Run, String> {
+fn run(lab: &dyn Lab, knobs: &[&str], seed: u64) -> Result<schema::Run, String> {
     let picture = finish(&mut *lab.start(&read(lab, knobs)?, seed));
-    Ok(told::Run {
+    Ok(schema::Run {
         summary: picture.summary,
         facts: picture.facts.iter().map(|f| [f.label.clone(), f.text()]).collect(),
         table: picture.table,
@@ -124,10 +126,10 @@ fn finish(run: &mut dyn Run) -> Picture {
     run.picture(WIDTH)
 }
 
-fn truths(design: &Design, manifest: &Manifest) -> Vec<told::Truth> {
+fn truths(design: &Design, manifest: &Manifest) -> Vec<schema::Truth> {
     let questions: Vec<&Question> = ever(&manifest.questions).collect();
     let of = questions.iter().zip(design.truths(&questions));
-    of.map(|(question, value)| told::Truth { id: question.id.clone(), value: value.to_string() })
+    of.map(|(question, value)| schema::Truth { id: question.id.clone(), value: value.to_string() })
         .collect()
 }
 
@@ -136,32 +138,32 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_run_is_told_as_the_lab_gives_it() {
+    fn run_output_matches_the_lab() {
         let text = answer(&["run", "02", "3", "leaves=20", "hedge_after=20"]).unwrap();
-        let told: told::Run = serde_json::from_str(&text).unwrap();
+        let schema: schema::Run = serde_json::from_str(&text).unwrap();
         let lab = design("02").unwrap().0.lab;
         let mut run = lab.start(&read(lab, &["leaves=20", "hedge_after=20"]).unwrap(), 3);
         while run.advance(12_345) {}
         let picture = run.picture(300.0);
-        assert_eq!((&told.summary, &told.table), (&picture.summary, &picture.table));
+        assert_eq!((&schema.summary, &schema.table), (&picture.summary, &picture.table));
         let facts: Vec<[String; 2]> = picture.facts.iter().map(|f| [f.label.clone(), f.text()]).collect();
-        assert_eq!(told.facts, facts);
+        assert_eq!(schema.facts, facts);
     }
 
     #[test]
     #[ignore = "a slow proof: .ci/run runs it"]
-    fn every_truth_arrives_whole() {
+    fn truths_keep_full_precision() {
         let text = answer(&["truths", "02"]).unwrap();
-        let told: Vec<told::Truth> = serde_json::from_str(&text).unwrap();
+        let schema: Vec<schema::Truth> = serde_json::from_str(&text).unwrap();
         let (design, manifest) = design("02").unwrap();
-        let values: Vec<f64> = told.iter().map(|t| t.value.parse().unwrap()).collect();
+        let values: Vec<f64> = schema.iter().map(|t| t.value.parse().unwrap()).collect();
         let questions: Vec<&Question> = ever(&manifest.questions).collect();
         assert_eq!(values, design.truths(&questions));
-        assert!(told.iter().zip(&questions).all(|(t, q)| t.id == q.id));
+        assert!(schema.iter().zip(&questions).all(|(t, q)| t.id == q.id));
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
+    fn invalid_arguments_give_descriptive_errors() {
         for (words, says) in [
             (&[][..], "truths NN"),
             (&["truths", "00"], "no design \"00\""),
@@ -173,7 +175,7 @@ mod tests {
             assert!(why.contains(says), "{words:?}: {why}");
         }
         let text = answer(&["lab", "02", "nope=1"]).unwrap();
-        let lab: told::Lab = serde_json::from_str(&text).unwrap();
+        let lab: schema::Lab = serde_json::from_str(&text).unwrap();
         assert!(lab.turned.unwrap_err().contains("nope"));
     }
 }

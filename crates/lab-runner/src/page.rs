@@ -1,17 +1,17 @@
-//! What the book's pages ask: see [`design_schema::page`].
+//! The commands used by the book build; see [`design_schema::page`].
 
 use crate::compare::value;
 use crate::{design, finish, json, read};
-use design_schema::page::{Fact, Figure, Form, Knob, Shelf};
+use design_schema::page::{Fact, Figure, Form, Knob, KnobPlacement};
 use designs::Design;
 use designs::lab::{self, KnobKind, Lab, SEED};
 
-/// The answer to a page's question; `None` if this is none.
+/// Runs a book command, or returns `None` if the arguments don't match one.
 pub(super) fn answer(words: &[&str]) -> Option<Result<String, String>> {
     Some(match words {
         ["form", name] => design(name).and_then(|(design, _)| json(&form(design.lab))),
         ["facts", name] => design(name).and_then(|(design, _)| json(&facts(design))),
-        ["shown", name, knobs @ ..] => design(name).and_then(|(design, _)| json(&told(shown(design.lab, knobs)?))),
+        ["shown", name, knobs @ ..] => design(name).and_then(|(design, _)| json(&to_schema(shown(design.lab, knobs)?))),
         ["compare", name, words @ ..] => {
             design(name).and_then(|(design, _)| json(&crate::compare::compare(design.lab, words)?))
         }
@@ -29,12 +29,12 @@ pub(super) fn answer(words: &[&str]) -> Option<Result<String, String>> {
     })
 }
 
-/// The results of a complete run, with the seed that every lab opens with.
+/// The results of a complete run with the default seed.
 fn shown(lab: &dyn Lab, knobs: &[&str]) -> Result<Vec<lab::Fact>, String> {
     Ok(finish(&mut *lab.start(&read(lab, knobs)?, SEED)).facts)
 }
 
-/// Results of several runs, a row for each run: `takes=1,5,10 against=in-turn` are three. A result that has no end is `None`.
+/// One row of results per run: `takes=1,5,10 against=in-turn` makes three runs. Non-finite results are `None`.
 fn along(lab: &'static (dyn Lab + Sync), results: &str, knobs: &[&str]) -> Result<Vec<Vec<Option<f64>>>, String> {
     let values: Vec<(&str, Vec<&str>)> = knobs
         .iter()
@@ -62,7 +62,7 @@ fn along(lab: &'static (dyn Lab + Sync), results: &str, knobs: &[&str]) -> Resul
     sim::sweep(&runs, row).into_iter().collect()
 }
 
-/// A figure that a run of the lab shows, for two widths.
+/// Renders one of a lab run's figures at two widths.
 fn drawn(lab: &dyn Lab, name: &str, widths: [&str; 2], knobs: &[&str]) -> Result<Vec<Figure>, String> {
     let mut run = lab.start(&read(lab, knobs)?, SEED);
     finish(&mut *run);
@@ -83,7 +83,7 @@ fn pixels(width: &str) -> Result<f64, String> {
     pixels.ok_or_else(|| format!("{width:?} is not a valid width in CSS pixels"))
 }
 
-/// Drawings of a figure often rest on the same runs, which a design computes once a process.
+/// Renders a named figure. Designs memoise the underlying runs, so further widths are cheap.
 fn draw(design: &Design, name: &str, width: &str) -> Result<Figure, String> {
     let pixels = pixels(width)?;
     let drawing = (design.figure)(name, pixels).ok_or_else(|| {
@@ -93,7 +93,7 @@ fn draw(design: &Design, name: &str, width: &str) -> Result<Figure, String> {
     Ok(Figure { svg: drawing.draw(pixels).0, head: drawing.head(), rows: drawing.rows() })
 }
 
-fn told(facts: Vec<lab::Fact>) -> Vec<Fact> {
+fn to_schema(facts: Vec<lab::Fact>) -> Vec<Fact> {
     let fact = |f: lab::Fact| Fact {
         text: f.text(),
         key: f.key,
@@ -105,9 +105,9 @@ fn told(facts: Vec<lab::Fact>) -> Vec<Fact> {
     facts.into_iter().map(fact).collect()
 }
 
-/// What the chapter's text calls by name; what a run of the lab gives names that run.
+/// The named facts that a chapter quotes, with the lab settings that reproduce them where available.
 fn facts(design: &Design) -> Vec<Fact> {
-    let mut facts = told((design.facts)());
+    let mut facts = to_schema((design.facts)());
     for answer in design.lab.answers() {
         let knobs: Vec<String> = answer
             .knobs
@@ -124,9 +124,9 @@ fn facts(design: &Design) -> Vec<Fact> {
 fn form(lab: &dyn Lab) -> Form {
     let (map, front) = (lab.map(), lab.front());
     let shelf = |name: &str| match name {
-        _ if front.rules.contains(&name) => Shelf::Rule,
-        _ if front.knobs.contains(&name) => Shelf::Front,
-        _ => Shelf::Back,
+        _ if front.rules.contains(&name) => KnobPlacement::Rule,
+        _ if front.knobs.contains(&name) => KnobPlacement::Front,
+        _ => KnobPlacement::Back,
     };
     let knob = |k: &lab::Knob| Knob {
         name: k.name.into(),
@@ -148,7 +148,7 @@ fn form(lab: &dyn Lab) -> Form {
         knobs: lab.knobs().iter().map(knob).collect(),
         map: [map.across, map.down, map.result].map(Into::into),
         result: [front.result, front.figure].map(Into::into),
-        scenes: crate::words::scenes(lab),
+        scenes: crate::describe::scenes(lab),
     }
 }
 
@@ -157,13 +157,13 @@ mod tests {
     use super::*;
     use designs::lab::facts_of;
 
-    fn asked<T: serde::de::DeserializeOwned>(words: &[&str]) -> T {
+    fn query<T: serde::de::DeserializeOwned>(words: &[&str]) -> T {
         serde_json::from_str(&answer(words).unwrap().unwrap()).unwrap()
     }
 
     #[test]
-    fn a_number_arrives_whole() {
-        let run: Vec<Fact> = asked(&["shown", "02", "leaves=20", "hedge_after=20"]);
+    fn facts_keep_full_precision() {
+        let run: Vec<Fact> = query(&["shown", "02", "leaves=20", "hedge_after=20"]);
         let lab = design("02").unwrap().0.lab;
         let computed = facts_of(lab, &[("leaves", "20"), ("hedge_after", "20")]);
         assert_eq!(run.len(), computed.len());
@@ -175,25 +175,25 @@ mod tests {
 
     #[test]
     fn a_form_has_every_knob_and_a_figure_its_width() {
-        let form: Form = asked(&["form", "02"]);
+        let form: Form = query(&["form", "02"]);
         assert_eq!(form.knobs.len(), design("02").unwrap().0.lab.knobs().len());
         assert!(form.knobs.iter().any(|k| k.name == form.map[0]));
-        let [wide, narrow]: [Figure; 2] = asked(&["figure", "07", "order", "720", "340"]);
+        let [wide, narrow]: [Figure; 2] = query(&["figure", "07", "order", "720", "340"]);
         assert!(wide.svg.starts_with("<svg") && wide.svg != narrow.svg && !wide.rows.is_empty());
     }
 
     #[test]
     fn a_sweep_has_the_results_of_its_runs_and_a_picture_its_table() {
-        let rows: Vec<Vec<Option<f64>>> = asked(&["along", "02", "p99_wait,extra", "leaves=10,20", "slots=4"]);
-        let run: Vec<Fact> = asked(&["shown", "02", "leaves=20", "slots=4"]);
+        let rows: Vec<Vec<Option<f64>>> = query(&["along", "02", "p99_wait,extra", "leaves=10,20", "slots=4"]);
+        let run: Vec<Fact> = query(&["shown", "02", "leaves=20", "slots=4"]);
         let of = |key: &str| run.iter().find(|fact| fact.key == key).map(|fact| fact.value);
         assert_eq!((rows.len(), &rows[1]), (2, &vec![of("p99_wait"), of("extra")]));
-        let [wide, narrow]: [Figure; 2] = asked(&["drawn", "02", "times", "720", "340", "leaves=20"]);
+        let [wide, narrow]: [Figure; 2] = query(&["drawn", "02", "times", "720", "340", "leaves=20"]);
         assert!(wide.svg != narrow.svg && !wide.rows.is_empty());
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
+    fn invalid_arguments_give_descriptive_errors() {
         for (words, says) in [
             (&["facts", "00"][..], "no design \"00\""),
             (&["shown", "02", "leafs=3"], "leafs"),

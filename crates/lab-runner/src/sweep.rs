@@ -1,26 +1,26 @@
-//! A lab over many seeds and settings, as a table for a spreadsheet.
+//! Runs a parameter sweep over the Cartesian product of settings and seeds, and outputs CSV.
 
 use crate::{design, finish};
 use designs::lab::{Fact, Knob, Lab, read_knobs};
 use std::fmt::Write as _;
 use std::io::{IsTerminal as _, Write as _};
 
-/// Runs that one call computes at most.
-const MOST: usize = 1_000_000;
+/// Maximum runs per sweep.
+const MAX_RUNS: usize = 1_000_000;
 
-/// What is asked for: `NN SEEDS [NAME=VALUES …] [--shard I/N]`.
+/// Parsed arguments: `NN SEEDS [NAME=VALUES …] [--shard I/N]`.
 pub(crate) struct Sweep<'a> {
     lab: &'static (dyn Lab + Sync),
-    /// The knobs named, each with what was typed for it.
+    /// The names of the swept knobs.
     names: Vec<&'a str>,
-    /// Every setting of the knobs named with every seed; only those of the shard.
+    /// This shard's combinations of settings and seeds.
     cases: Vec<Case>,
 }
 
 /// One run.
 #[derive(Clone, Debug, PartialEq)]
 struct Case {
-    /// The values of the knobs named, as typed.
+    /// The swept knobs' values, as typed.
     named: Vec<String>,
     /// The values of all knobs.
     values: Vec<f64>,
@@ -41,12 +41,12 @@ impl<'a> Sweep<'a> {
             _ => return Err(format!("{seeds:?} is not a valid number of seeds")),
         };
         let lab = design(name)?.0.lab;
-        // Before they are written down: there may be more of them than memory.
-        let few = |settings: usize| match settings.saturating_mul(seeds as usize) {
-            0..=MOST => Ok(()),
-            _ => Err(format!("more than {MOST} runs; use fewer seeds or values")),
+        // Check before expanding the product, which might not fit in memory.
+        let check_size = |settings: usize| match settings.saturating_mul(seeds as usize) {
+            0..=MAX_RUNS => Ok(()),
+            _ => Err(format!("more than {MAX_RUNS} runs; use fewer seeds or values")),
         };
-        few(1)?;
+        check_size(1)?;
         let mut names = Vec::new();
         let mut settings = vec![Vec::new()];
         for knob in knobs {
@@ -56,7 +56,7 @@ impl<'a> Sweep<'a> {
                 ));
             };
             let values = read_values(lab.knobs(), name, values);
-            few(settings.len().saturating_mul(values.len()))?;
+            check_size(settings.len().saturating_mul(values.len()))?;
             names.push(name);
             let with = |setting: &Vec<String>| {
                 let more = |value: &String| setting.iter().chain([value]).cloned().collect();
@@ -70,19 +70,19 @@ impl<'a> Sweep<'a> {
             let values = read_knobs(lab, pairs)?;
             cases.extend((1..=seeds).map(|seed| Case { named: named.clone(), values: values.clone(), seed }));
         }
-        // Neighbours, so that the shards' tables one after the other are the whole.
+        // Shards are contiguous, so concatenating their rows gives the full table.
         let (part, of) = shard;
         let range = cases.len() * (part - 1) / of..cases.len() * part / of;
         Ok(Sweep { lab, names, cases: cases.drain(range).collect() })
     }
 
-    /// Runs them all, on so many threads at most. One line a run: the knobs named, the seed, and each result of the lab in its unit.
+    /// Runs every case on at most `threads` threads. Each CSV row has the swept knobs, the seed and the results.
     pub(crate) fn table(&self, threads: usize) -> String {
         let run = |case: &Case| -> Vec<Fact> { finish(&mut *self.lab.start(&case.values, case.seed)).facts };
         let shown = std::io::stderr().is_terminal();
         let progress = |done| {
             if shown {
-                bar(done, self.cases.len());
+                draw_progress(done, self.cases.len());
             }
         };
         let results = sim::sweep_on(threads, &self.cases, run, progress);
@@ -110,7 +110,7 @@ impl<'a> Sweep<'a> {
     }
 }
 
-/// `2/4` as which one and of how many.
+/// Parses `2/4` into the shard number and shard count.
 fn read_shard(text: &str) -> Result<(usize, usize), String> {
     let parts = text.split_once('/').map(|(part, of)| (part.parse(), of.parse()));
     match parts {
@@ -121,17 +121,17 @@ fn read_shard(text: &str) -> Result<(usize, usize), String> {
     }
 }
 
-/// `5,10,20` as it is; `5..20` as every value of the knob from the first to the last. Whether they fit the knob is seen later.
+/// Expands a list (`5,10,20`) or an inclusive range (`5..20`). Values are validated later.
 fn read_values(knobs: &[Knob], name: &str, text: &str) -> Vec<String> {
     let ends = text.split_once("..").map(|(first, last)| (first.parse(), last.parse()));
     let (Some((Ok(first), Ok(last))), Some(knob)) = (ends, knobs.iter().find(|knob| knob.name == name)) else {
         return text.split(',').map(str::to_owned).collect();
     };
     let (first, last): (f64, f64) = (first, last);
-    // One step more than the knob has leads out of its range, and is refused as all beyond it would be.
+    // One out-of-range step is enough to trigger the validation error.
     let most = (knob.max - knob.min) / knob.step + 1.0;
     let steps = ((last - first) / knob.step + 1e-6).clamp(0.0, most) as usize;
-    // Through the knob's own grid, so that 0.1 three times is 0.3.
+    // Snap to the knob's grid to remove floating-point error.
     (0..=steps)
         .map(|n| first + n as f64 * knob.step)
         .map(|value| {
@@ -145,10 +145,10 @@ fn read_values(knobs: &[Knob], name: &str, text: &str) -> Vec<String> {
         .collect()
 }
 
-/// Draws over the line: how many of the runs are done.
-fn bar(done: usize, all: usize) {
+/// Redraws the progress bar.
+fn draw_progress(done: usize, all: usize) {
     const WIDTH: usize = 40;
-    // One write, so that lines of several threads do not mix; and no more than the eye can see.
+    // Throttle updates, and use a single write so that threads don't interleave.
     if done == all || done.is_multiple_of(all / 500 + 1) {
         let full = WIDTH * done / all;
         let end = if done == all { "\n" } else { "" };
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     #[ignore = "a slow proof: .ci/run runs it"]
-    fn a_sweep_is_the_same_on_every_number_of_threads_and_in_shards() {
+    fn output_is_independent_of_threads_and_sharding() {
         let whole = table(&WORDS, 1);
         assert_eq!(table(&WORDS, 5), whole);
         let shards = (1..=3).map(|part| {
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_has_its_settings_its_seed_and_what_the_lab_shows() {
+    fn row_contains_settings_seed_and_results() {
         let table = table(&["02", "3", "leaves=20"], 2);
         let rows: Vec<Vec<&str>> = table.lines().map(|line| line.split(',').collect()).collect();
         assert_eq!((rows.len(), &rows[0][..2]), (4, &["leaves", "seed"][..]));
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
+    fn invalid_arguments_give_descriptive_errors() {
         for (words, says) in [
             (&["02"][..], "a design and a number of seeds"),
             (&["02", "0"], "not a valid number of seeds"),

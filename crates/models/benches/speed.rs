@@ -1,8 +1,7 @@
-//! How long does a calculator take to answer? It does so on every move of a slider, and the ledger asks each many times.
+//! Benchmarks the calculators, which run on every slider movement and many times in the ledger.
 //!
-//! `cargo bench -p models` calls each model with its defaults and with each input at its ends, and prints the slowest calls: in
-//! microseconds, and as a multiple of Little's law, the plainest of them, in the same round. A formula that sums or searches is slow at some
-//! end of its inputs first.
+//! `cargo bench -p models` calls each model with its defaults and with each input at its limits, where sums and
+//! searches are slowest. It prints the slowest calls in microseconds and relative to Little's law, the cheapest model.
 
 use models::{MODELS, Model, find};
 use std::hint::black_box;
@@ -11,7 +10,7 @@ use std::time::{Duration, Instant};
 /// How many of the slowest are printed.
 const SHOWN: usize = 8;
 
-/// The defaults, and each input at its smallest and at its largest with the others as they are by default; then all of them at one end.
+/// The defaults, each input at its minimum and maximum in turn, and all inputs at each limit.
 fn settings(model: &Model) -> Vec<Vec<f64>> {
     let defaults: Vec<f64> = model.inputs.iter().map(|i| i.default).collect();
     let mut all = vec![defaults.clone()];
@@ -27,7 +26,7 @@ fn settings(model: &Model) -> Vec<Vec<f64>> {
     all
 }
 
-/// Nanoseconds that a call takes: the fastest of some rounds, each long enough for the clock. Other programs only make it slower.
+/// Nanoseconds per call. Takes the best of several rounds, because interference only adds time.
 fn cost(model: &Model, values: &[f64], round: Duration) -> f64 {
     let mut calls = 1_u32;
     let mut best = f64::MAX;
@@ -47,7 +46,7 @@ fn cost(model: &Model, values: &[f64], round: Duration) -> f64 {
 }
 
 fn main() {
-    // Cargo adds `--bench` under `cargo bench` and nothing under `cargo test --benches`, which only wants to know that it works.
+    // Cargo passes `--bench` only under `cargo bench`; `cargo test --benches` gets a smoke test.
     let measuring = std::env::args().any(|flag| flag == "--bench");
     let round = if measuring {
         Duration::from_micros(500)

@@ -1,41 +1,41 @@
-//! Availability: what shares of time compose to, and what they are in minutes.
+//! Availability: downtime, MTBF and MTTR, serial and parallel composition, and error budgets.
 
 mod budget;
-mod unlike;
+mod heterogeneous;
 
 pub use budget::{BURN_RATE, burn_rate};
-pub use unlike::{UNLIKE, all_down};
+pub use heterogeneous::{UNLIKE, all_down};
 
 use crate::{Model, count, exactly, out, real};
 
-/// Share of time that something works that runs for `between` hours from one repair to the next failure, on average, and
-/// is repaired in `repair` hours.
+/// Availability from the mean uptime `between` failures and the mean time to `repair`, both in hours.
 ///
-/// Source: arithmetic; published in AWS's Well-Architected Framework, Reliability pillar (99.97 % for 150 days and 1 hour).
-pub fn of_repair(between: f64, repair: f64) -> f64 {
+/// Source: arithmetic; published in AWS's Well-Architected Framework, Reliability pillar (99.97 % for 150 days and 1
+/// hour).
+pub fn from_mtbf(between: f64, repair: f64) -> f64 {
     between / (between + repair)
 }
 
-/// Share of time that something is down which needs itself, down for a share `own`, and `n` others, each down for a
-/// share `each`, independently.
+/// Unavailability of a service with unavailability `own` and `n` independent hard dependencies with unavailability
+/// `each`.
 ///
 /// Source: arithmetic; published by Netflix with Hystrix, 2012 (99.7 % for thirty at 99.99 %).
 pub fn series_down(own: f64, each: f64, n: u32) -> f64 {
     if n == 0 {
         return own;
     }
-    // In logarithms, so that shares far below one in a million keep their digits.
+    // Logarithms preserve precision for very small probabilities.
     -libm::expm1(libm::log1p(-own) + f64::from(n) * libm::log1p(-each))
 }
 
-/// Share of time that all of `n` copies are down, each for a share `each`, independently.
+/// Probability that all `n` independent replicas are down, given unavailability `each`.
 ///
 /// Source: arithmetic.
 pub fn parallel_down(each: f64, n: u32) -> f64 {
     libm::pow(each, f64::from(n))
 }
 
-/// How many dependencies, each down for a share `each`, add up to a target of `target` down.
+/// How many dependencies with unavailability `each` use up an unavailability `target`.
 ///
 /// Source: Treynor et al., *The Calculus of Service Availability*, 2017: shares of down time add up.
 pub fn dependencies_that_fit(target: f64, each: f64) -> f64 {
@@ -86,9 +86,9 @@ pub static REPAIR: Model = Model {
         let [days, repair] = exactly(values)?;
         let hours = days * 24.0;
         Ok(vec![
-            of_repair(hours, repair) * 100.0,
-            of_repair(hours, repair / 2.0) * 100.0,
-            of_repair(hours * 2.0, repair) * 100.0,
+            from_mtbf(hours, repair) * 100.0,
+            from_mtbf(hours, repair / 2.0) * 100.0,
+            from_mtbf(hours * 2.0, repair) * 100.0,
         ])
     },
 };
@@ -143,8 +143,8 @@ pub static PARALLEL: Model = Model {
         out("year", "Downtime per 365-day year", "s", 2),
     ],
     run: |values| {
-        let [copies, each] = exactly(values)?;
-        let down = parallel_down(1.0 - each / 100.0, copies as u32);
+        let [replicas, each] = exactly(values)?;
+        let down = parallel_down(1.0 - each / 100.0, replicas as u32);
         Ok(vec![(1.0 - down) * 100.0, down * 365.0 * 24.0 * 3600.0])
     },
 };
@@ -189,6 +189,12 @@ pub static DEPENDENCIES: Model = Model {
         ])
     },
 };
+
+/// Former name of [`from_mtbf`].
+#[deprecated(note = "renamed to `from_mtbf`")]
+pub fn of_repair(between: f64, repair: f64) -> f64 {
+    from_mtbf(between, repair)
+}
 
 #[cfg(test)]
 mod tests;

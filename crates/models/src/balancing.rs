@@ -1,17 +1,17 @@
-//! Balancing and placement: which server a request reaches, what a signal rewards, and where keys lie.
+//! Load balancing and placement: power of two choices, least connections, ejection and consistent hashing.
 //!
-//! *Open* requests of a server are those that were sent to it and are not answered. All formulas are for a steady state.
+//! All formulas assume a steady state.
 
 mod placement;
 mod ring;
 
-pub use placement::{HASHED, SHUFFLE_SHARDS, fullest, shards_hit};
+pub use placement::{HASHED, SHUFFLE_SHARDS, max_load_excess, shards_hit};
 pub use ring::{RING, RING_LARGEST, largest_share, ring_shares};
 
 use crate::{Model, count, exactly, out, real};
 
-/// Mean time in the system, in mean services, when each arrival goes to the shortest of `choices` queues that are drawn at
-/// random out of very many: one server a queue, Poisson arrivals, exponential service, utilisation `load`.
+/// Mean latency, in service times, when each request joins the shortest of `choices` random queues. This is the
+/// supermarket model: many single-server queues, Poisson arrivals, exponential service and utilisation `load`.
 ///
 /// Source: Mitzenmacher, *The power of two choices in randomized load balancing*, IEEE TPDS 2001, theorems 1 and 5.
 pub fn d_choices_time(load: f64, choices: u32) -> f64 {
@@ -31,20 +31,20 @@ pub fn d_choices_time(load: f64, choices: u32) -> f64 {
     time
 }
 
-/// Share of the traffic that one of `servers` draws when all are kept at equally many open requests: it replies after
-/// `odd` seconds, the others after `usual`.
+/// An outlier's share of traffic when all `servers` have equally many requests in flight. Its latency is `odd` seconds,
+/// and the others' is `usual`.
 ///
-/// Source: Little's law: open = rate × time, so equal open requests mean rates in proportion to 1 ÷ time.
-pub fn equal_open_share(servers: u32, usual: f64, odd: f64) -> f64 {
+/// Source: Little's law: at equal concurrency, rates are inversely proportional to latency.
+pub fn least_connections_share(servers: u32, usual: f64, odd: f64) -> f64 {
     let own = 1.0 / odd;
     own / (own + (f64::from(servers) - 1.0) / usual)
 }
 
-/// Share of the traffic that a server without open requests draws, when the one with the fewest out of `drawn` different ones
-/// gets the request; each of the others has open requests with chance `busy`, and a tie is drawn by lot.
+/// An idle server's share of traffic when each request goes to the least loaded of `drawn` distinct servers. Each other
+/// server has requests in flight with probability `busy`, and ties are broken at random.
 ///
-/// Source: arithmetic: it is drawn with chance drawn ÷ servers, and among equals each wins alike.
-pub fn drawn_share(servers: u32, drawn: u32, busy: f64) -> f64 {
+/// Source: arithmetic: it is sampled with probability drawn ÷ servers, and tied servers are equally likely to win.
+pub fn idle_server_share(servers: u32, drawn: u32, busy: f64) -> f64 {
     let mut sum = 0.0;
     let mut power = 1.0;
     for _ in 0..drawn {
@@ -54,21 +54,20 @@ pub fn drawn_share(servers: u32, drawn: u32, busy: f64) -> f64 {
     sum / f64::from(servers)
 }
 
-/// Load on the servers that are left when `out` of `servers` get no traffic; `load` is that of all.
+/// Utilisation of the remaining servers after ejecting `out` of `servers` at utilisation `load`.
 pub fn load_on_the_rest(servers: u32, out: u32, load: f64) -> f64 {
     load * f64::from(servers) / f64::from(servers - out)
 }
 
-/// Most by which the shares of two backends differ, relative to the smaller, when a table of `entries` is divided between
-/// `backends` so that no two have counts further apart than one.
+/// Maximum difference between two backends' shares, relative to the smaller, when a lookup table's `entries` are
+/// divided as evenly as possible.
 ///
 /// Source: Eisenbud et al., *Maglev*, NSDI 2016, sections 3.4 and 5.3 (the rule M > 100 × N).
 pub fn table_difference(backends: u32, entries: u32) -> f64 {
     1.0 / f64::from(entries / backends)
 }
 
-/// Share of keys that another node holds after one of `nodes` has left: with hash modulo the number of nodes, and with
-/// consistent hashing.
+/// The fraction of keys that move when one of `nodes` leaves: with modulo hashing, and with consistent hashing.
 ///
 /// Source: arithmetic: modulo n and modulo n − 1 agree for one in n keys; a ring moves the keys of the node that left.
 pub fn moved_keys(nodes: u32) -> [f64; 2] {
@@ -106,7 +105,7 @@ pub static D_CHOICES: Model = Model {
     },
 };
 
-/// [`equal_open_share`] as a calculator.
+/// [`least_connections_share`] as a calculator.
 pub static EQUAL_OPEN: Model = Model {
     id: "balancing.equal_open",
     title: "How much traffic does an outlier server attract under least connections, when every server has many requests in flight?",
@@ -140,12 +139,12 @@ pub static EQUAL_OPEN: Model = Model {
     ],
     run: |values| {
         let [servers, usual, odd] = exactly(values)?;
-        let share = equal_open_share(servers as u32, usual, odd);
+        let share = least_connections_share(servers as u32, usual, odd);
         Ok(vec![100.0 * share, 100.0 / servers])
     },
 };
 
-/// [`drawn_share`] as a calculator.
+/// [`idle_server_share`] as a calculator.
 pub static DRAWN: Model = Model {
     id: "balancing.drawn",
     title: "How much traffic does a server with no requests in flight attract?",
@@ -171,12 +170,12 @@ pub static DRAWN: Model = Model {
         if drawn > servers {
             return Err("the sample size must not exceed the number of servers".into());
         }
-        let share = drawn_share(servers as u32, drawn as u32, busy / 100.0);
+        let share = idle_server_share(servers as u32, drawn as u32, busy / 100.0);
         Ok(vec![100.0 * share, 100.0 * drawn / servers])
     },
 };
 
-/// [`load_on_the_rest`] as a calculator, with what users get.
+/// [`load_on_the_rest`] as a calculator, with the success rate.
 pub static WITHOUT_SOME: Model = Model {
     id: "balancing.without_some",
     title: "Should failing servers stay in rotation or be ejected?",
@@ -214,7 +213,7 @@ pub static WITHOUT_SOME: Model = Model {
             return Err("no healthy server is left; reduce the number of failing servers".into());
         }
         let rest = load_on_the_rest(servers as u32, failing as u32, load);
-        // The largest number below n (1 − ρ), at which the others are full. A hair less, since 20 × 0.6 is not exactly 12.
+        // The rest saturate at n (1 − ρ), so take the largest integer below it. The epsilon absorbs rounding error.
         let most = ((servers * (1.0 - load / 100.0) - 1e-9).ceil() - 1.0).max(0.0);
         Ok(vec![100.0 * (1.0 - failing / servers), rest, most])
     },
@@ -262,6 +261,24 @@ pub static MOVED: Model = Model {
     },
 };
 
+/// Former name of [`least_connections_share`].
+#[deprecated(note = "renamed to `least_connections_share`")]
+pub fn equal_open_share(servers: u32, usual: f64, odd: f64) -> f64 {
+    least_connections_share(servers, usual, odd)
+}
+
+/// Former name of [`idle_server_share`].
+#[deprecated(note = "renamed to `idle_server_share`")]
+pub fn drawn_share(servers: u32, drawn: u32, busy: f64) -> f64 {
+    idle_server_share(servers, drawn, busy)
+}
+
+/// Former name of [`max_load_excess`].
+#[deprecated(note = "renamed to `max_load_excess`")]
+pub fn fullest(backends: f64, keys: f64) -> f64 {
+    max_load_excess(backends, keys)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -277,19 +294,19 @@ mod tests {
 
     #[test]
     fn equal_times_are_equal_shares() {
-        assert!((equal_open_share(20, 0.1, 0.1) - 0.05).abs() < 1e-12);
-        assert!((equal_open_share(2, 0.1, 0.01) - 10.0 / 11.0).abs() < 1e-12);
+        assert!((least_connections_share(20, 0.1, 0.1) - 0.05).abs() < 1e-12);
+        assert!((least_connections_share(2, 0.1, 0.01) - 10.0 / 11.0).abs() < 1e-12);
     }
 
     #[test]
-    fn a_drawn_server_has_at_least_its_share_and_at_most_all_draws() {
-        assert!((drawn_share(20, 2, 1.0) - 0.1).abs() < 1e-12);
-        assert!((drawn_share(20, 2, 0.0) - 0.05).abs() < 1e-12);
-        assert!((drawn_share(20, 3, 0.5) - 1.75 / 20.0).abs() < 1e-12);
+    fn idle_server_share_is_between_even_share_and_sampling_probability() {
+        assert!((idle_server_share(20, 2, 1.0) - 0.1).abs() < 1e-12);
+        assert!((idle_server_share(20, 2, 0.0) - 0.05).abs() < 1e-12);
+        assert!((idle_server_share(20, 3, 0.5) - 1.75 / 20.0).abs() < 1e-12);
     }
 
     #[test]
-    fn with_eight_of_twenty_left_out_at_sixty_percent_the_others_are_full() {
+    fn ejecting_eight_of_twenty_at_sixty_percent_saturates_the_rest() {
         assert_eq!(WITHOUT_SOME.call(&[20.0, 8.0, 60.0]).unwrap(), [60.0, 100.0, 7.0]);
         assert_eq!(WITHOUT_SOME.call(&[10.0, 1.0, 100.0]).unwrap()[2], 0.0);
     }

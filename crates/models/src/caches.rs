@@ -1,4 +1,4 @@
-//! Caches: what is behind one sees the misses.
+//! Caches: how hit rate and cold starts affect backend load.
 
 mod break_even;
 
@@ -6,7 +6,7 @@ pub use break_even::{BREAK_EVEN, break_even};
 
 use crate::{Model, exactly, out, real};
 
-/// Requests a second that pass a cache.
+/// Cache misses per second.
 ///
 /// Source: arithmetic.
 pub fn misses(requests: f64, hits: f64) -> f64 {
@@ -70,18 +70,17 @@ pub static SPARE: Model = Model {
     },
 };
 
-/// Reads a second that pass a cache which lacks a share `cold` of what it answers when it is warm.
+/// Misses per second when a fraction `cold` of the warm content is missing.
 ///
 /// Source: arithmetic.
 pub fn misses_when_cold(requests: f64, hits: f64, cold: f64) -> f64 {
     misses(requests, hits * (1.0 - cold))
 }
 
-/// Seconds until a cold cache lacks `1/e` of what it lacked, when the back end answers all that passes and every answer is kept: the
-/// warm content over the requests that it answers.
+/// The warm-up time constant: seconds until the missing content falls to `1/e`, if every miss succeeds and is cached.
 ///
 /// Source: arithmetic.
-pub fn warming(content: f64, requests: f64, hits: f64) -> f64 {
+pub fn warm_up_time(content: f64, requests: f64, hits: f64) -> f64 {
     content / (requests * hits)
 }
 
@@ -124,16 +123,27 @@ pub static REFILL: Model = Model {
         }
         let h = hits / 100.0;
         let (warm, behind) = (misses(requests, h), misses_when_cold(requests, h, cold / 100.0));
-        Ok(vec![warm, behind, behind / warm, warming(content * 1e6, requests, h)])
+        Ok(vec![
+            warm,
+            behind,
+            behind / warm,
+            warm_up_time(content * 1e6, requests, h),
+        ])
     },
 };
+
+/// Former name of [`warm_up_time`].
+#[deprecated(note = "renamed to `warm_up_time`")]
+pub fn warming(content: f64, requests: f64, hits: f64) -> f64 {
+    warm_up_time(content, requests, hits)
+}
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn a_third_of_a_cache_is_four_times_the_misses() {
+    fn losing_a_third_of_the_cache_quadruples_misses() {
         let out = REFILL.call(&[300_000.0, 90.0, 100.0 / 3.0, 40.0]).unwrap();
         assert!(
             (out[0] - 30_000.0).abs() < 1e-6 && (out[2] - 4.0).abs() < 1e-9,
@@ -144,17 +154,17 @@ mod tests {
     }
 
     #[test]
-    fn ten_points_of_ninety_double_what_is_behind() {
+    fn hit_rate_falling_from_ninety_to_eighty_doubles_backend_load() {
         assert_eq!(MISSES.call(&[20_000.0, 90.0, 80.0]).unwrap()[2], 2.0);
         assert_eq!(MISSES.call(&[1_000.0, 50.0, 40.0]).unwrap(), [500.0, 600.0, 1.2]);
         assert!(MISSES.call(&[1.0, 100.0, 90.0]).is_err());
     }
 
     #[test]
-    fn the_least_hit_rate_fills_what_is_allowed() {
+    fn minimum_hit_rate_reaches_the_utilisation_limit() {
         assert_eq!(SPARE.call(&[90.0, 35.0, 70.0]).unwrap(), [80.0, 10.0]);
         assert_eq!(SPARE.call(&[50.0, 10.0, 70.0]).unwrap()[0], 0.0);
-        // Busier than allowed already: the hit rate must rise.
+        // Utilisation is already above the limit, so the hit rate must rise.
         assert!(SPARE.call(&[90.0, 80.0, 70.0]).unwrap()[1] < 0.0);
     }
 }

@@ -1,46 +1,45 @@
-//! Changes and their blast radius: what is exposed and for how long, what a small part can show, and how long a whole
-//! fleet takes to start.
+//! Rollouts: blast radius, canary sensitivity, and recovery from a thundering herd of restarts.
 //!
-//! A *fleet-minute* is the whole fleet failing for one minute; a *fleet-hour* of exposure is the whole fleet having a change for
-//! an hour.
+//! A *fleet-minute* is the whole fleet failing for one minute; a *fleet-hour* of exposure is the whole fleet having a
+//! change for an hour.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Share of all requests that fail when a share `part` of them fails with `changed` and the others with `usual`.
+/// The overall error rate when a fraction `part` of requests has error rate `changed` and the rest have `usual`.
 ///
 /// Source: Beyer et al. (eds), *The Site Reliability Workbook*, 2018, chapter 16 (1 % for 20 % in a part of 5 %).
 pub fn mixture(usual: f64, changed: f64, part: f64) -> f64 {
     usual * (1.0 - part) + changed * part
 }
 
-/// Harm in fleet-minutes: a share `exposed` of the fleet fails a share `failing` of its requests, from the first failure
-/// until it is noticed and then taken back, each in minutes.
+/// Harm in fleet-minutes when a fraction `exposed` of the fleet has error rate `failing` until detection and rollback,
+/// both in minutes.
 ///
-/// Source: arithmetic; that harm goes with the share exposed is said in *The Site Reliability Workbook*, chapter 16.
-pub fn harm(exposed: f64, failing: f64, notice: f64, take_back: f64) -> f64 {
-    exposed * failing * (notice + take_back)
+/// Source: arithmetic; *The Site Reliability Workbook*, chapter 16, states that harm is proportional to exposure.
+pub fn harm(exposed: f64, failing: f64, detection: f64, rollback: f64) -> f64 {
+    exposed * failing * (detection + rollback)
 }
 
-/// Chance that something happens at least once that is expected to happen `mean` times, at random and independently.
+/// Probability of at least one event in a Poisson process with `mean` expected events.
 ///
 /// Source: arithmetic, the Poisson distribution.
 pub fn at_least_once(mean: f64) -> f64 {
     -libm::expm1(-mean)
 }
 
-/// Rounds in which `machines` come back that all ask in the same instant, when `rate` of them are served per second and each waits
-/// for `patience` seconds. What is left of a round must be worked off before the next.
+/// Rounds needed to start `machines` that all call at the same instant, given `rate` startups per second and a
+/// `timeout` in seconds. Each round's backlog must drain before the next.
 ///
 /// Source: arithmetic.
 ///
 /// # Errors
-/// When a round brings nobody back.
-pub fn rounds(machines: f64, rate: f64, patience: f64) -> Result<f64, String> {
-    let served = rate * patience;
+/// If no machine is served within the timeout.
+pub fn rounds(machines: f64, rate: f64, timeout: f64) -> Result<f64, String> {
+    let served = rate * timeout;
     if served < 1.0 {
         return Err("no machine is served before its timeout, however many rounds there are".into());
     }
-    // A hair's breadth of rounding does not cost a round.
+    // The epsilon absorbs floating-point error at exact integers.
     Ok(libm::ceil(machines / served - 1e-9).max(1.0))
 }
 
@@ -112,8 +111,8 @@ pub static HARM: Model = Model {
         ),
     ],
     run: |values| {
-        let [exposed, failing, notice, take_back] = exactly(values)?;
-        let of = |share: f64| harm(share, failing / 100.0, notice, take_back);
+        let [exposed, failing, detection, rollback] = exactly(values)?;
+        let of = |share: f64| harm(share, failing / 100.0, detection, rollback);
         Ok(vec![of(exposed / 100.0), of(1.0)])
     },
 };
@@ -176,14 +175,14 @@ pub static IN_STEP: Model = Model {
         out("drain", "Time to process one round from the whole fleet", "s", 0),
     ],
     run: |values| {
-        let [machines, rate, patience, period] = exactly(values)?;
+        let [machines, rate, timeout, period] = exactly(values)?;
         let drain = machines / rate;
         if drain > period {
             return Err(format!(
                 "one round of startup requests takes {drain:.0} s, but the next begins after {period:.0} s; this model requires each round to drain before the next"
             ));
         }
-        let rounds = rounds(machines, rate, patience)?;
+        let rounds = rounds(machines, rate, timeout)?;
         Ok(vec![rounds, rounds * period / 60.0, drain / 60.0, drain])
     },
 };
@@ -227,14 +226,14 @@ mod tests {
     }
 
     #[test]
-    fn chances_do_not_add_up() {
+    fn probability_of_at_least_one_event() {
         assert!((at_least_once(2.0) - 0.864_664_7).abs() < 1e-6);
         assert_eq!(at_least_once(0.0), 0.0);
         assert!((at_least_once(1e-9) / 1e-9 - 1.0).abs() < 1e-6);
     }
 
     #[test]
-    fn a_round_serves_what_it_can_while_machines_wait() {
+    fn each_round_serves_rate_times_timeout() {
         assert_eq!(rounds(600.0, 10.0, 20.0), Ok(3.0));
         assert_eq!(rounds(601.0, 10.0, 20.0), Ok(4.0));
         assert_eq!(rounds(1.0, 10.0, 20.0), Ok(1.0));
@@ -242,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn rounds_that_run_into_each_other_are_refused() {
+    fn overlapping_rounds_are_rejected() {
         assert!(
             IN_STEP
                 .call(&[3_000.0, 10.0, 20.0, 240.0])

@@ -1,26 +1,26 @@
-//! From blocks to the whole: what parts promise, and what follows for what is made of them.
+//! Derives a system's availability, latency percentiles and cost from those of its components.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Share of time that at least `k` of `n` are up, each up for a share `each`, independently of the others.
+/// Probability that at least `k` of `n` independent components are up, given availability `each`.
 ///
 /// Source: arithmetic (the binomial distribution).
 pub fn at_least(k: u32, n: u32, each: f64) -> f64 {
-    crate::chance::tails(f64::from(n), f64::from(k), each).0
+    crate::binomial::tails(f64::from(n), f64::from(k), each).0
 }
 
-/// Which quantile of the misses is the quantile `q` of all, when a share `hits` is faster than any miss; none when `q` lies among the
-/// hits.
+/// The quantile of miss latency that corresponds to the overall quantile `q`, or `None` if `q` falls among the hits.
+/// Assumes that every hit is faster than any miss.
 ///
 /// Source: arithmetic.
 pub fn quantile_of_misses(q: f64, hits: f64) -> Option<f64> {
     (q > hits).then(|| 1.0 - (1.0 - q) / (1.0 - hits))
 }
 
-/// Share of requests that go through `n` steps in a row, each of an exponential time with mean 1, in longer than `time`.
+/// Probability that `n` sequential exponential steps with mean 1 take longer than `time`.
 ///
 /// Source: arithmetic (the Erlang distribution).
-pub fn later_than(n: u32, time: f64) -> f64 {
+pub fn erlang_survival(n: u32, time: f64) -> f64 {
     let (mut term, mut sum) = (1.0, 1.0);
     for k in 1..n {
         term *= time / f64::from(k);
@@ -29,18 +29,19 @@ pub fn later_than(n: u32, time: f64) -> f64 {
     (libm::exp(-time) * sum).min(1.0)
 }
 
-/// The quantile `q` of the time through `n` steps in a row, each of an exponential time with mean 1.
+/// The `q` quantile of the total latency of `n` sequential exponential steps with mean 1.
 ///
 /// # Errors
 /// When the tail has no such quantile.
 pub fn steps_quantile(n: u32, q: f64) -> Result<f64, String> {
-    crate::tails::time_of(1.0 - q, |t| later_than(n, t))
+    crate::tails::time_of(1.0 - q, |t| erlang_survival(n, t))
 }
 
-/// Price of a month's traffic between places: GB out, GB that cross a border that is charged at each end, and the two prices.
+/// Monthly costs of internet egress and cross-zone traffic, from volumes in GB and prices. Cross-zone traffic is
+/// charged at both ends.
 ///
 /// Source: arithmetic.
-pub fn moved(out: f64, out_price: f64, crossing: f64, end_price: f64) -> (f64, f64) {
+pub fn transfer_cost(out: f64, out_price: f64, crossing: f64, end_price: f64) -> (f64, f64) {
     (out * out_price, crossing * end_price * 2.0)
 }
 
@@ -80,10 +81,10 @@ pub static SHARED: Model = Model {
                 "cannot require {k} of {n} replicas; reduce the number required"
             ));
         }
-        // The time that it is down is added up, not what is left of 100 %: many nines keep their digits.
-        let (copies, too_few) = crate::chance::tails(n, k, each / 100.0);
+        // Sum unavailabilities instead of subtracting from 100%, to keep precision at many nines.
+        let (replicas, too_few) = crate::binomial::tails(n, k, each / 100.0);
         let down = too_few * shared / 100.0 + (100.0 - shared) / 100.0;
-        Ok(vec![copies * 100.0, copies * shared, down * 43_200.0])
+        Ok(vec![replicas * 100.0, replicas * shared, down * 43_200.0])
     },
 };
 
@@ -191,8 +192,8 @@ pub static TASKS: Model = Model {
         out("machines", "Machines", "", 0),
     ],
     run: |values| {
-        let [rate, copies, round, per_machine] = exactly(values)?;
-        let tasks = rate * copies * round / 1e3;
+        let [rate, replicas, round, per_machine] = exactly(values)?;
+        let tasks = rate * replicas * round / 1e3;
         Ok(vec![1e3 / round, tasks, libm::ceil(tasks / per_machine - 1e-9)])
     },
 };
@@ -215,8 +216,8 @@ pub static KEPT: Model = Model {
         out("machines", "Machines needed", "", 0),
     ],
     run: |values| {
-        let [rate, size, days, copies, machine] = exactly(values)?;
-        let bytes = rate * size * days * 86_400.0 * copies;
+        let [rate, size, days, replicas, machine] = exactly(values)?;
+        let bytes = rate * size * days * 86_400.0 * replicas;
         Ok(vec![bytes / 1e12, libm::ceil(bytes / (machine * 1e9) - 1e-9)])
     },
 };
@@ -276,19 +277,28 @@ pub static MOVED: Model = Model {
         ),
     ],
     run: |values| {
-        let [out, out_price, zones, end, copies, kept] = exactly(values)?;
-        let (a, b) = moved(out, out_price, zones, end);
-        Ok(vec![a, b, out_price / (copies * kept) * 30.0])
+        let [out, out_price, zones, end, replicas, kept] = exactly(values)?;
+        let (a, b) = transfer_cost(out, out_price, zones, end);
+        Ok(vec![a, b, out_price / (replicas * kept) * 30.0])
     },
 };
+
+/// Former name of [`erlang_survival`].
+#[deprecated(note = "renamed to `erlang_survival`")]
+pub fn later_than(n: u32, time: f64) -> f64 {
+    erlang_survival(n, time)
+}
+
+/// Former name of [`transfer_cost`].
+#[deprecated(note = "renamed to `transfer_cost`")]
+pub fn moved(out: f64, out_price: f64, crossing: f64, end_price: f64) -> (f64, f64) {
+    transfer_cost(out, out_price, crossing, end_price)
+}
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-    }
+    use crate::testing::near;
 
     #[test]
     fn two_of_three_by_hand() {
@@ -306,16 +316,16 @@ mod tests {
     }
 
     #[test]
-    fn what_is_shared_bounds_what_copies_promise() {
-        for copies in 1..6 {
-            let out = SHARED.call(&[f64::from(copies), 1.0, 99.0, 99.9]).unwrap();
+    fn shared_dependency_bounds_availability() {
+        for replicas in 1..6 {
+            let out = SHARED.call(&[f64::from(replicas), 1.0, 99.0, 99.9]).unwrap();
             assert!(out[1] <= 99.9 && out[0] >= out[1]);
         }
         assert!(SHARED.call(&[2.0, 3.0, 99.0, 100.0]).unwrap_err().contains("3 of 2"));
     }
 
     #[test]
-    fn the_p99_of_the_whole_lies_among_the_misses() {
+    fn overall_p99_falls_among_the_misses() {
         near(quantile_of_misses(0.99, 0.9).unwrap(), 0.9, 1e-12);
         near(quantile_of_misses(0.99, 0.0).unwrap(), 0.99, 1e-12);
         assert_eq!(quantile_of_misses(0.99, 0.995), None);
@@ -346,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn a_border_is_paid_at_both_ends() {
+    fn cross_zone_traffic_is_charged_at_both_ends() {
         let out = MOVED.call(&[100.0, 0.09, 100.0, 0.01, 3.0, 0.08]).unwrap();
         near(out[0], 9.0, 1e-12);
         near(out[1], 2.0, 1e-12);

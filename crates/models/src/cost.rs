@@ -1,4 +1,4 @@
-//! Machines and money.
+//! Capacity planning and cost: machine counts, spare capacity and cost of ownership.
 
 mod elastic;
 mod interest;
@@ -8,26 +8,25 @@ pub use interest::{INTEREST, payment};
 
 use crate::{Model, count, exactly, out, real};
 
-/// The least whole number of machines that is not below a need; a hair's breadth of rounding does not buy a machine.
-fn whole(need: f64) -> f64 {
+/// Rounds up to whole machines, ignoring floating-point error.
+fn round_up(need: f64) -> f64 {
     libm::ceil(need - 1e-9 - need * 1e-12)
 }
 
-/// Slots that are busy on average, and machines to keep them at or below a share of their time.
+/// Machines needed to keep worker utilisation at or below `target`.
 ///
 /// Source: arithmetic, by Little's law.
 ///
 /// # Errors
-/// When a machine has no slot, or the share is zero.
+/// If `slots` or `target` is zero.
 pub fn machines(per_second: f64, seconds_of_a_slot: f64, slots: f64, target: f64) -> Result<f64, String> {
     if slots * target <= 0.0 {
         return Err("machines with no usable capacity cannot carry any load".into());
     }
-    Ok(whole(per_second * seconds_of_a_slot / (slots * target)))
+    Ok(round_up(per_second * seconds_of_a_slot / (slots * target)))
 }
 
-/// Machines in all, in `groups` of equal size, so that the groups that are left when `lost` of them are gone hold at
-/// least `needed` machines.
+/// Total machines in equal failure domains such that `needed` remain after `lost` of `groups` fail.
 ///
 /// # Errors
 /// When no group is left.
@@ -37,20 +36,20 @@ pub fn with_spare(needed: f64, groups: u32, lost: u32) -> Result<f64, String> {
             "with {lost} of {groups} groups lost, nothing is left to carry the load"
         ));
     }
-    Ok(whole(needed / f64::from(groups - lost)) * f64::from(groups))
+    Ok(round_up(needed / f64::from(groups - lost)) * f64::from(groups))
 }
 
-/// Machines that extra work adds: how many more are needed to stay at or below the `allowed` share of busy time, when
-/// `machines` are busy for a share `busy` and the work grows by a share `extra`.
+/// Additional machines needed to stay within utilisation `allowed` when `machines` run at utilisation `busy` and the
+/// work grows by a fraction `extra`.
 ///
 /// # Errors
-/// When the allowed share is zero.
+/// If `allowed` is zero.
 pub fn added_by_extra_work(machines: f64, busy: f64, extra: f64, allowed: f64) -> Result<f64, String> {
     if allowed <= 0.0 {
         return Err("machines with no usable capacity cannot carry any load".into());
     }
-    let before = whole(machines * busy / allowed).max(machines);
-    Ok(whole(machines * busy * (1.0 + extra) / allowed).max(before) - before)
+    let before = round_up(machines * busy / allowed).max(machines);
+    Ok(round_up(machines * busy * (1.0 + extra) / allowed).max(before) - before)
 }
 
 /// `cost.machines`
@@ -163,10 +162,10 @@ pub static DUPLICATE_WORK: Model = Model {
     },
 };
 
-/// What owning something costs in a month: its price over its life, without interest, and its energy.
+/// Monthly hardware cost (straight-line, without interest) and energy cost.
 ///
 /// Source: arithmetic; Barroso, Dean & Hölzle, *Web Search for a Planet*, 2003, do it for a rack.
-pub fn owning(price: f64, months: f64, energy: f64, energy_price: f64) -> (f64, f64) {
+pub fn ownership_cost(price: f64, months: f64, energy: f64, energy_price: f64) -> (f64, f64) {
     (price / months, energy * energy_price)
 }
 
@@ -195,12 +194,18 @@ pub static OWNING: Model = Model {
     ],
     run: |values| {
         let [price, months, energy, energy_price] = exactly(values)?;
-        let (capital, power) = owning(price, months, energy, energy_price);
+        let (capital, power) = ownership_cost(price, months, energy, energy_price);
         let all = capital + power;
         let share = if all > 0.0 { power / all * 100.0 } else { 0.0 };
         Ok(vec![capital, power, share])
     },
 };
+
+/// Former name of [`ownership_cost`].
+#[deprecated(note = "renamed to `ownership_cost`")]
+pub fn owning(price: f64, months: f64, energy: f64, energy_price: f64) -> (f64, f64) {
+    ownership_cost(price, months, energy, energy_price)
+}
 
 #[cfg(test)]
 mod tests {
@@ -208,15 +213,16 @@ mod tests {
 
     #[test]
     fn machines_by_hand() {
-        // 6,000 a second × 0.03 s = 180 busy slots; 16 slots at 60 % carry 9.6: 18.75, so 19; 10 in each of 3 groups.
+        // 6,000/s × 0.03 s = 180 busy workers. At 16 × 60% per machine that needs 19 machines, so 10 in each of 3
+        // groups.
         let out = MACHINES.call(&[6000.0, 30.0, 16.0, 60.0, 3.0, 1.0]).unwrap();
         assert_eq!(out[..3], [180.0, 19.0, 30.0]);
         assert!((out[3] - 37.5).abs() < 1e-9 && (out[4] - 56.25).abs() < 1e-9, "{out:?}");
     }
 
     #[test]
-    fn rounding_buys_no_machine() {
-        // Exactly 11 and 7 machines on paper; binary fractions give a hair more, which must not be rounded up.
+    fn rounding_error_does_not_add_a_machine() {
+        // The exact results are 11 and 7, but floating point gives slightly more.
         assert_eq!(machines(330.0, 0.01, 1.0, 0.3).unwrap(), 11.0);
         assert_eq!(machines(4.2, 1.0, 2.0, 0.3).unwrap(), 7.0);
         assert_eq!(machines(0.0, 3.0, 10.0, 0.3).unwrap(), 0.0);
@@ -224,12 +230,12 @@ mod tests {
     }
 
     #[test]
-    fn spare_is_the_least_that_survives_the_loss() {
+    fn spare_capacity_is_minimal() {
         for needed in 1..60 {
             for groups in 1..8u32 {
                 for lost in 0..groups {
                     let all = with_spare(f64::from(needed), groups, lost).unwrap();
-                    // By trying: the least group size whose remaining groups hold what is needed.
+                    // Find the smallest sufficient group size by brute force.
                     let size = (1..).find(|s| s * (groups - lost) >= needed).expect("some size");
                     assert_eq!(all, f64::from(size * groups), "{needed} in {groups} less {lost}");
                 }
@@ -255,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn extra_work_within_the_spare_costs_no_machine() {
+    fn extra_work_within_headroom_is_free() {
         // 55 % busy and 5 % more is 57.75 %: still below 60 %.
         let out = DUPLICATE_WORK.call(&[120.0, 55.0, 5.0, 60.0, 250.0]).unwrap();
         assert!((out[0] - 57.75).abs() < 1e-9);
@@ -263,13 +269,13 @@ mod tests {
     }
 
     #[test]
-    fn extra_work_beyond_the_spare_costs_machines() {
+    fn extra_work_beyond_headroom_adds_machines() {
         // 120 × 0.55 × 1.15 / 0.6 = 126.5: seven more.
         let out = DUPLICATE_WORK.call(&[120.0, 55.0, 15.0, 60.0, 250.0]).unwrap();
         assert_eq!(out[1..3], [7.0, 1750.0]);
         // At the limit already, f·N machines: 10 % of 120.
         assert_eq!(added_by_extra_work(120.0, 0.6, 0.1, 0.6).unwrap(), 12.0);
-        // What was missing before is not the extra work's fault: 132 needed, then 145.2.
+        // An existing shortfall is not attributed to the extra work: 132 needed before, 145.2 after.
         assert_eq!(added_by_extra_work(120.0, 0.66, 0.1, 0.6).unwrap(), 14.0);
     }
 

@@ -1,24 +1,24 @@
-//! Durability: how often disks fail, and how often so many parts are gone at once that data is lost.
+//! Durability: disk failure rates and the probability of data loss under replication and erasure coding.
 //!
 //! Everything here assumes that failures are independent of each other, unless a function says otherwise.
 
 mod chain;
 mod codes;
-mod sets;
+mod copysets;
 
 pub use chain::{CHAIN, Chain};
 pub use codes::{LOCAL_CODE, LocalCode};
-pub use sets::{COPYSETS, set_lost};
+pub use copysets::{COPYSETS, copyset_loss_probability};
 
-use crate::chance::tails;
+use crate::binomial::tails;
 use crate::{Model, count, exactly, out, real};
 
 const HOURS_A_YEAR: f64 = 8_760.0;
-const MILLION_MILLION: f64 = 1e12;
+const TRILLION: f64 = 1e12;
 
-/// Chance that an object is lost within one period, and within a year. It has `parts`, of which more than `may_fail` must be gone in
-/// the same period; a part fails `failures` times a year, and at the end of each of the `periods` of a year all that failed are
-/// replaced.
+/// Probability of losing an object per period and per year. It is lost if more than `may_fail` of its `parts` shards
+/// fail in one period. Each shard has annual failure rate `failures`, and failed shards are replaced at the end of each
+/// of the year's `periods`.
 ///
 /// Source: Backblaze, *erasure-coding-durability*, 2018 (7.354 × 10⁻¹² for 17 + 3 parts).
 pub fn lost_in_periods(parts: u32, may_fail: u32, failures: f64, periods: f64) -> (f64, f64) {
@@ -68,7 +68,7 @@ pub static PERIODS: Model = Model {
             return Err("the probability of loss is too small to represent".into());
         }
         let nines = libm::floor(-libm::log10(year) + 1e-9);
-        Ok(vec![period * MILLION_MILLION, year * MILLION_MILLION, nines.max(0.0)])
+        Ok(vec![period * TRILLION, year * TRILLION, nines.max(0.0)])
     },
 };
 
@@ -127,16 +127,19 @@ pub static OBJECTS: Model = Model {
     },
 };
 
+/// Former name of [`copyset_loss_probability`].
+#[deprecated(note = "renamed to `copyset_loss_probability`")]
+pub fn set_lost(nodes: f64, replicas: f64, lost: f64) -> f64 {
+    copyset_loss_probability(nodes, replicas, lost)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-    }
+    use crate::testing::near;
 
     #[test]
-    fn the_published_table_comes_out() {
+    fn matches_the_published_table() {
         let (period, year) = lost_in_periods(20, 3, 0.004_05, 365.0 / 6.5);
         near(period, 1.310e-13, 5e-4);
         near(year, 7.354e-12, 5e-4);
@@ -144,14 +147,14 @@ mod tests {
     }
 
     #[test]
-    fn one_part_without_spare_is_a_disk() {
+    fn one_shard_without_parity_matches_a_single_disk() {
         let (_, year) = lost_in_periods(1, 0, 0.02, 100.0);
         near(year, -libm::expm1(-0.02), 1e-9);
         near(MEAN_LIFE.call(&[438_000.0, 1.0]).unwrap()[1] / 100.0, year, 1e-9);
     }
 
     #[test]
-    fn each_spare_part_and_each_quicker_repair_loses_less() {
+    fn more_parity_and_faster_repair_reduce_loss() {
         let mut before = 1.0;
         for spare in 0..8 {
             let (_, now) = lost_in_periods(10 + spare, spare, 0.05, 73.0);

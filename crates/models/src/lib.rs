@@ -1,7 +1,7 @@
-//! Closed forms behind the building blocks, as one registry.
+//! A registry of closed-form models of queueing, availability, replication, cost and more.
 //!
-//! Each [`Model`] is declared once; the calculator in the page, the docs and the ledger's way to call it come from that
-//! declaration. The functions behind it are public too, in plain units (seconds, shares of one).
+//! Each [`Model`] is declared once and drives the book's calculator, its documentation and the ledger. The underlying
+//! functions are public too, and use base units (seconds, fractions).
 //!
 //! ```
 //! let model = models::find("tails.any_slow").unwrap();
@@ -12,8 +12,8 @@
 
 pub mod availability;
 pub mod balancing;
+mod binomial;
 pub mod caches;
-mod chance;
 pub mod change;
 pub mod composition;
 pub mod cost;
@@ -26,6 +26,8 @@ pub mod scaling;
 pub mod sketches;
 pub mod storage;
 pub mod tails;
+#[cfg(test)]
+mod testing;
 pub mod time;
 
 use serde::Serialize;
@@ -37,7 +39,7 @@ pub struct Input {
     pub name: &'static str,
     /// Symbol in the formula, as TeX.
     pub symbol: &'static str,
-    /// What a person reads.
+    /// The display label.
     pub label: &'static str,
     /// Unit as the input is typed (`ms`, `%`, `per second`); empty for a count.
     pub unit: &'static str,
@@ -47,11 +49,11 @@ pub struct Input {
     pub max: f64,
     /// Default, in `unit`.
     pub default: f64,
-    /// Is it a whole number?
+    /// Whether it must be an integer.
     pub whole: bool,
 }
 
-/// An input without a symbol, as a simulated experiment has them: there is no formula to show.
+/// Declares an input without a TeX symbol, for simulated experiments.
 pub const fn input(
     name: &'static str,
     label: &'static str,
@@ -62,7 +64,7 @@ pub const fn input(
     Input { name, symbol: "", label, unit, min, max, default, whole }
 }
 
-/// An output in one line.
+/// Declares an output.
 pub const fn output(name: &'static str, label: &'static str, unit: &'static str, digits: usize) -> Output {
     Output { name, label, unit, digits }
 }
@@ -72,7 +74,7 @@ pub const fn output(name: &'static str, label: &'static str, unit: &'static str,
 pub struct Output {
     /// Key, `snake_case`.
     pub name: &'static str,
-    /// What a person reads.
+    /// The display label.
     pub label: &'static str,
     /// Unit of the printed value.
     pub unit: &'static str,
@@ -85,26 +87,26 @@ pub struct Output {
 pub struct Model {
     /// Stable id: `tails.any_slow`.
     pub id: &'static str,
-    /// What it answers, in words.
+    /// The question that it answers.
     pub title: &'static str,
     /// The formula in TeX, with the inputs' symbols.
     pub tex: &'static str,
-    /// Key in `sources.toml`, and place: where the formula is from.
+    /// The formula's source: a key in `sources.toml` and a page or section.
     pub source: &'static str,
     /// The inputs, in the order that [`Model::run`] takes them.
     pub inputs: &'static [Input],
     /// The outputs, in the order that [`Model::run`] gives them.
     pub outputs: &'static [Output],
-    /// Values in the inputs' units to values in the outputs' units. An input outside the formula's reach gives an error in words.
+    /// Computes the outputs in their declared units, or explains why the inputs are outside the formula's domain.
     #[serde(skip)]
     pub run: fn(&[f64]) -> Result<Vec<f64>, String>,
 }
 
 impl Model {
-    /// Checks that there is one value an input, finite, in its range, and whole where it must be; then computes.
+    /// Validates the number, range and integrality of the inputs, then runs the model.
     ///
     /// # Errors
-    /// Names the input that is missing or outside its range, or says why the formula does not reach that far.
+    /// If an input is missing, invalid or outside the formula's domain.
     pub fn call(&self, values: &[f64]) -> Result<Vec<f64>, String> {
         if values.len() != self.inputs.len() {
             return Err(format!(
@@ -229,19 +231,19 @@ pub static MODELS: &[&Model] = &[
     &sketches::DOUBLING_BINS,
 ];
 
-/// The model of an id.
+/// Looks up a model by id.
 pub fn find(id: &str) -> Option<&'static Model> {
     MODELS.iter().copied().find(|m| m.id == id)
 }
 
-/// The values as an array of the length that a model's function expects.
+/// Converts the inputs to a fixed-size array, checking their number.
 pub fn exactly<const N: usize>(values: &[f64]) -> Result<[f64; N], String> {
     values
         .try_into()
         .map_err(|_| format!("expected {N} values, got {}", values.len()))
 }
 
-/// An input that may be any number of its range.
+/// Declares a real-valued input.
 const fn real(
     name: &'static str,
     symbol: &'static str,
@@ -252,7 +254,7 @@ const fn real(
     Input { name, symbol, label, unit, min, max, default, whole: false }
 }
 
-/// An input that counts something.
+/// Declares an integer input.
 const fn count(
     name: &'static str,
     symbol: &'static str,
@@ -262,7 +264,7 @@ const fn count(
     Input { name, symbol, label, unit: "", min, max, default, whole: true }
 }
 
-/// An output.
+/// Declares an output.
 const fn out(name: &'static str, label: &'static str, unit: &'static str, digits: usize) -> Output {
     Output { name, label, unit, digits }
 }
@@ -304,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn texts_are_there_and_tex_is_plain() {
+    fn metadata_is_present_and_tex_is_safe_in_markdown() {
         for m in MODELS {
             assert!(
                 !m.title.is_empty() && !m.tex.is_empty() && !m.source.is_empty(),
@@ -372,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn wrong_values_are_refused_by_name() {
+    fn errors_name_the_invalid_input() {
         let m = find("tails.any_slow").expect("it exists");
         assert!(m.call(&[1.0]).unwrap_err().contains("2 values, not 1"));
         assert!(m.call(&[101.0, 5.0]).unwrap_err().starts_with(m.inputs[0].label));

@@ -1,7 +1,7 @@
-//! Overload: how many tries one request turns into, which load a service can come back from, and when a backlog is gone.
+//! Overload: retry amplification, retry budgets, throttling, backlogs and metastability.
 //!
-//! A *try* is one call that is sent; the first try and its retries belong to one *request*. Rates are means, counted in
-//! and counted out: they say where a system ends up, not how it sways on the way.
+//! A *request* consists of a first *attempt* and any retries. These are fluid models of mean rates: they predict where
+//! a system settles, not its fluctuations.
 
 mod catch_up;
 mod growth;
@@ -11,39 +11,37 @@ pub use growth::{RETRY_GROWTH, retry_growth};
 
 use crate::{Model, count, exactly, out, real};
 
-/// Tries at the lowest layer for one request that keeps failing there, when each of `layers` layers makes up to
-/// `tries_each` tries of the layer below.
+/// Attempts at the bottom layer for one persistently failing request, if each of `layers` makes `tries_each` attempts.
 ///
 /// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (64 for three layers of four tries).
 pub fn amplification(layers: u32, tries_each: u32) -> f64 {
     libm::pow(f64::from(tries_each), f64::from(layers))
 }
 
-/// Mean number of tries of one request, when each try fails with chance `fails`, whatever happened before, and up to
-/// `retries` follow the first.
+/// Mean attempts per request with up to `retries` retries, if attempts fail independently with probability `fails`.
 ///
 /// Source: arithmetic, a geometric sum.
-pub fn expected_tries(fails: f64, retries: u32) -> f64 {
+pub fn expected_attempts(fails: f64, retries: u32) -> f64 {
     let tries = f64::from(retries) + 1.0;
     if fails >= 1.0 {
         return tries;
     }
-    // log1p and expm1 keep the digits where almost every try fails.
+    // `log1p` and `expm1` preserve precision when almost every attempt fails.
     libm::expm1(tries * libm::log1p(fails - 1.0)) / (fails - 1.0)
 }
 
-/// Share of requests whose tries all fail, under the assumption of [`expected_tries`].
+/// The fraction of requests whose attempts all fail, under the assumptions of [`expected_attempts`].
 pub fn all_fail(fails: f64, retries: u32) -> f64 {
     libm::pow(fails, f64::from(retries) + 1.0)
 }
 
-/// Seconds until a backlog is gone: `backlog` calls are waiting, `capacity` of them can be done per second, and each of
-/// `arrivals` requests per second adds `tries` calls for as long as the backlog lasts.
+/// Seconds to drain `backlog` calls at `capacity` per second, while `arrivals` requests per second each add `tries`
+/// calls.
 ///
-/// Source: arithmetic: what comes in is taken from what goes out.
+/// Source: arithmetic: backlog divided by spare capacity.
 ///
 /// # Errors
-/// When as much comes in as can be done, or more: the backlog never drains.
+/// If load is at or above capacity, so the backlog never drains.
 pub fn drain_time(backlog: f64, capacity: f64, arrivals: f64, tries: f64) -> Result<f64, String> {
     let comes = arrivals * tries;
     if comes >= capacity {
@@ -54,8 +52,8 @@ pub fn drain_time(backlog: f64, capacity: f64, arrivals: f64, tries: f64) -> Res
     Ok(backlog / (capacity - comes))
 }
 
-/// Requests per second below which a service of `capacity` tries per second works its way out again, even when every
-/// request makes all of its `tries`.
+/// The request rate below which a service with `capacity` attempts per second recovers, even if every request makes
+/// `tries` attempts.
 ///
 /// Source: Bronson et al., *Metastable Failures in Distributed Systems*, HotOS 2021, section 2.1 (150/s for 300/s and
 /// one retry).
@@ -63,57 +61,57 @@ pub fn stable_load(capacity: f64, tries: f64) -> f64 {
     capacity / tries
 }
 
-/// The most calls that may wait in one queue, so that the last of them is answered before its caller gives up after
-/// `timeout` seconds: `capacity` calls are done per second in order of arrival, each `service` seconds long.
+/// The longest FIFO queue whose last call completes within `timeout` seconds, given `capacity` calls per second and
+/// `service` seconds per call.
 ///
 /// Source: arithmetic, by Little's law.
 ///
 /// # Errors
-/// When the work alone takes as long as the time-out.
+/// If the service time is at least the timeout.
 pub fn useful_queue(timeout: f64, capacity: f64, service: f64) -> Result<f64, String> {
     if service >= timeout {
         return Err(
             "the service time is at least as long as the timeout, so every call times out even without a queue".into(),
         );
     }
-    // A hair's breadth of rounding does not cost a place.
+    // The epsilon absorbs floating-point error at exact integers.
     Ok(libm::floor(capacity * (timeout - service) + 1e-9))
 }
 
-/// What retries under a budget do, per request.
+/// The per-request outcome under a retry budget.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Budgeted {
-    /// Mean number of tries.
+    /// Mean number of attempts.
     pub tries: f64,
-    /// Share of requests that succeed.
+    /// The success rate.
     pub succeed: f64,
 }
 
-/// Tries and successes per request, when each try fails with chance `fails`, a request makes up to `tries` tries, and
-/// retries are at most the share `budget` of the first tries; what the budget refuses is given up.
+/// Models up to `tries` attempts that each fail with probability `fails`, with retries limited to a fraction `budget`
+/// of first attempts. A request that is denied a retry fails.
 ///
 /// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 21 (3 tries: nearly 3 times the load; with
 /// a budget of 10 %, 1.1 times).
 pub fn budgeted(fails: f64, tries: u32, budget: f64) -> Budgeted {
-    let wanted = expected_tries(fails, tries.saturating_sub(1));
+    let wanted = expected_attempts(fails, tries.saturating_sub(1));
     let made = wanted.min(1.0 + budget);
-    // Every try that is made succeeds with the same chance, and at most one of a request does.
+    // Every attempt is equally likely to succeed, and at most one per request does.
     Budgeted { tries: made, succeed: made * (1.0 - fails) }
 }
 
-/// What becomes of calls whose clients throttle themselves, each per second.
+/// Calls per second under client-side throttling, by outcome.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Throttled {
     /// Calls that reach the service.
     pub sent: f64,
-    /// Calls that the service refuses.
+    /// Calls rejected by the service.
     pub refused: f64,
-    /// Calls that their own client refuses.
+    /// Calls rejected by the client.
     pub held_back: f64,
 }
 
-/// Adaptive throttling in its steady state: a client refuses a call with chance (asked − `k` × accepted) / asked, so it
-/// sends `k` times what the service accepts.
+/// Steady-state adaptive throttling. The client rejects calls with probability (requests − `k` × accepts) / requests,
+/// so it sends `k` times what the service accepts.
 ///
 /// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 21.
 pub fn throttled(offered: f64, capacity: f64, k: f64) -> Throttled {
@@ -122,16 +120,15 @@ pub fn throttled(offered: f64, capacity: f64, k: f64) -> Throttled {
     Throttled { sent, refused: sent - accepted, held_back: offered - sent }
 }
 
-/// Slots that calls would hold on average, when a share `hangs` of them holds its slot until `deadline` seconds are
-/// over, and the others for `service` seconds.
+/// Mean workers needed when a fraction `hangs` of calls takes `deadline` seconds and the rest take `service` seconds.
 ///
 /// Source: Little's law; Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (5,095 for 1,000 slots).
 pub fn slots_held(per_second: f64, service: f64, hangs: f64, deadline: f64) -> f64 {
     per_second * (hangs * deadline + (1.0 - hangs) * service)
 }
 
-/// The longest pause in seconds before retry number `retry` (1 is the first): doubled each time, up to a cap.
-pub fn longest_pause(base: f64, cap: f64, retry: u32) -> f64 {
+/// Capped exponential backoff in seconds before retry number `retry`, counting from 1.
+pub fn max_backoff(base: f64, cap: f64, retry: u32) -> f64 {
     cap.min(base * libm::exp2(f64::from(retry.saturating_sub(1))))
 }
 
@@ -188,7 +185,7 @@ pub static TRIES: Model = Model {
     run: |values| {
         let [percent, retries] = exactly(values)?;
         let (fails, retries) = (percent / 100.0, retries as u32);
-        let tries = expected_tries(fails, retries);
+        let tries = expected_attempts(fails, retries);
         Ok(vec![tries, (tries - 1.0) * 100.0, all_fail(fails, retries) * 100.0])
     },
 };
@@ -319,7 +316,7 @@ pub static BUDGET_GROWTH: Model = Model {
         let (fails, tries, budget) = (percent / 100.0, tries as u32, budget / 100.0);
         let free = budgeted(fails, tries, f64::INFINITY);
         let with = budgeted(fails, tries, budget);
-        // A share b of all tries is b / (1 − b) of the first ones.
+        // A fraction b of all attempts is b / (1 − b) of first attempts.
         let of_first = if budget < 1.0 {
             budget / (1.0 - budget)
         } else {
@@ -450,16 +447,28 @@ pub static BACKOFF: Model = Model {
     ],
     run: |values| {
         let [base, cap, retries, timeout] = exactly(values)?;
-        let pauses: f64 = (1..=retries as u32).map(|k| longest_pause(base, cap, k)).sum();
+        let pauses: f64 = (1..=retries as u32).map(|k| max_backoff(base, cap, k)).sum();
         let trying = (retries + 1.0) * timeout;
         let last = if retries > 0.0 {
-            longest_pause(base, cap, retries as u32)
+            max_backoff(base, cap, retries as u32)
         } else {
             0.0
         };
         Ok(vec![(trying + pauses) / 1e3, (trying + pauses / 2.0) / 1e3, last / 1e3])
     },
 };
+
+/// Former name of [`expected_attempts`].
+#[deprecated(note = "renamed to `expected_attempts`")]
+pub fn expected_tries(fails: f64, retries: u32) -> f64 {
+    expected_attempts(fails, retries)
+}
+
+/// Former name of [`max_backoff`].
+#[deprecated(note = "renamed to `max_backoff`")]
+pub fn longest_pause(base: f64, cap: f64, retry: u32) -> f64 {
+    max_backoff(base, cap, retry)
+}
 
 #[cfg(test)]
 mod tests;

@@ -1,4 +1,4 @@
-//! Queues: how many requests are inside, how busy a server is, how long one waits.
+//! Queueing theory: Little's law, M/M/1, M/G/1, M/M/c and the Erlang formulas.
 //!
 //! All formulas but Little's law hold for a steady state with random (Poisson) arrivals.
 
@@ -8,7 +8,7 @@ pub use loss::ERLANG_B;
 
 use crate::{Model, count, exactly, out, real};
 
-/// Why a queue has no steady state at this load.
+/// The error message for an unstable queue.
 fn overloaded(utilisation: f64) -> String {
     let percent = utilisation * 100.0;
     format!("utilisation would be {percent:.1}%; at 100% or more, the queue grows without bound")
@@ -26,7 +26,7 @@ pub fn littles_law(per_second: f64, seconds_inside: f64) -> f64 {
 /// Source: Kleinrock, *Queueing Systems* vol. 1, 1975, chapter 3.
 ///
 /// # Errors
-/// When the server would be busy for all of its time or more.
+/// If utilisation is 100% or more.
 pub fn mm1_wait(per_second: f64, service_seconds: f64) -> Result<f64, String> {
     mg1_wait(per_second, service_seconds, 1.0)
 }
@@ -37,7 +37,7 @@ pub fn mm1_wait(per_second: f64, service_seconds: f64) -> Result<f64, String> {
 /// Source: the Pollaczek–Khinchine formula; Kleinrock, *Queueing Systems* vol. 1, 1975, chapter 5.
 ///
 /// # Errors
-/// When the server would be busy for all of its time or more.
+/// If utilisation is 100% or more.
 pub fn mg1_wait(per_second: f64, service_seconds: f64, squared_variation: f64) -> Result<f64, String> {
     let busy = per_second * service_seconds;
     if busy >= 1.0 {
@@ -46,11 +46,10 @@ pub fn mg1_wait(per_second: f64, service_seconds: f64, squared_variation: f64) -
     Ok(busy / (1.0 - busy) * (1.0 + squared_variation) / 2.0 * service_seconds)
 }
 
-/// Share of arrivals that a system of `servers` without a queue turns away (Erlang B), for an offered load in erlangs:
-/// arrivals per second times seconds of service.
+/// Erlang B: the blocking probability of `servers` without a queue, at an offered load in erlangs (arrival rate ×
+/// service time).
 ///
-/// Computed by the recursion over the number of servers, in which every value lies between 0 and 1: no factorial, no
-/// power, exact to rounding for any number of servers.
+/// Uses the recurrence over the number of servers, which stays within [0, 1] and is numerically stable at any size.
 pub fn erlang_b(servers: u32, offered: f64) -> f64 {
     (1..=servers).fold(1.0, |blocked, k| offered * blocked / (f64::from(k) + offered * blocked))
 }
@@ -60,7 +59,7 @@ pub fn erlang_b(servers: u32, offered: f64) -> f64 {
 /// Source: A. K. Erlang, 1917; Harchol-Balter, *Performance Modeling and Design of Computer Systems*, 2013, chapter 14.
 ///
 /// # Errors
-/// When the servers would be busy for all of their time or more, or there is no server.
+/// If utilisation is 100% or more, or there are no servers.
 pub fn erlang_c(servers: u32, offered: f64) -> Result<f64, String> {
     if servers == 0 {
         return Err("without a server, no request is ever served".into());
@@ -82,7 +81,7 @@ pub fn mmc_wait(servers: u32, per_second: f64, service_seconds: f64) -> Result<f
     Ok(erlang_c(servers, offered)? * service_seconds / (f64::from(servers) - offered))
 }
 
-/// Seconds of waiting within which a share of all requests start their service in M/M/c; 0 if that share never waits.
+/// The `share` quantile of queueing delay in M/M/c, in seconds; 0 if that fraction of requests never waits.
 ///
 /// # Errors
 /// As [`erlang_c`].
@@ -132,7 +131,7 @@ pub static MM1: Model = Model {
     run: |values| {
         let [rate, ms] = exactly(values)?;
         let wait = mm1_wait(rate, ms / 1e3)? * 1e3;
-        // The time from arrival to answer is exponential again.
+        // Total latency is also exponential.
         Ok(vec![rate * ms / 10.0, wait, wait + ms, (wait + ms) * libm::log(100.0)])
     },
 };
@@ -202,29 +201,9 @@ pub static MG1: Model = Model {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::testing::{Uniform, near};
 
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs().max(1e-300), "{a} is not {b}");
-    }
-
-    /// Uniform numbers, the same on every machine.
-    struct Uniform(u64);
-
-    impl Uniform {
-        fn next(&mut self) -> f64 {
-            self.0 = self
-                .0
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            ((self.0 >> 11) as f64 + 0.5) / (1u64 << 53) as f64
-        }
-
-        fn exponential(&mut self, mean: f64) -> f64 {
-            -mean * libm::log(self.next())
-        }
-    }
-
-    /// Mean wait and share that waits of a million customers, served in order of arrival by the first free of c servers.
+    /// Simulates a million FIFO requests on c servers. Returns the mean wait and the fraction that wait.
     fn served(c: usize, per_second: f64, mut service: impl FnMut(&mut Uniform) -> f64) -> (f64, f64) {
         let mut u = Uniform(41);
         let mut free_at = vec![0.0; c];
@@ -263,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn full_servers_are_refused_in_words() {
+    fn saturation_is_an_error() {
         for refused in [
             MM1.call(&[100.0, 10.0]),
             MG1.call(&[200.0, 10.0, 1.0]),
@@ -313,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn one_slot_is_mm1() {
+    fn one_worker_is_mm1() {
         for rate in [1.0, 40.0, 99.0] {
             near(mmc_wait(1, rate, 0.01).unwrap(), mm1_wait(rate, 0.01).unwrap(), 1e-12);
             near(erlang_c(1, rate * 0.01).unwrap(), rate * 0.01, 1e-12);
@@ -321,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn erlang_c_is_stable_for_ten_thousand_slots() {
+    fn erlang_c_is_stable_for_ten_thousand_workers() {
         let mut before = 0.0;
         for busy in [0.0, 0.3, 0.9, 0.97, 0.99, 0.999, 0.999_999] {
             let waits = erlang_c(10_000, busy * 10_000.0).unwrap();
@@ -364,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn the_wait_quantile_has_its_share_behind_it() {
+    fn wait_quantile_inverts_the_survival_function() {
         let (c, rate, service) = (4, 280.0, 0.01);
         let waits = erlang_c(c, 2.8).unwrap();
         let t = mmc_wait_quantile(c, rate, service, 0.99).unwrap();
@@ -373,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn queues_served_one_by_one_agree() {
+    fn formulas_match_simulation() {
         let (wait, _) = served(1, 70.0, |u| u.exponential(0.01));
         near(wait, mm1_wait(70.0, 0.01).unwrap(), 0.02);
         // One service in ten takes 55 ms, the others 5 ms: mean 10 ms, variance 225 ms², C² = 2.25.

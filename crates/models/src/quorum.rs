@@ -1,42 +1,41 @@
-//! Quorums: which answers overlap, how old a read may be, how long the k-th answer takes, and what may be lost.
+//! Quorums: overlap, probabilistically bounded staleness, order statistics of latency, and zone failures.
 
-use crate::chance::{choose, tails};
+use crate::binomial::{choose, tails};
 use crate::{Model, count, exactly, out, real};
 
-/// Chance that `read` of `copies` answers, drawn at random, have none of the `written` copies among them.
+/// Probability that a random read quorum of size `read` includes none of the `written` replicas.
 ///
 /// Source: Bailis et al., *Probabilistically Bounded Staleness*, 2012, section 2: C(N − W, R) ÷ C(N, R).
-pub fn misses(copies: u32, read: u32, written: u32) -> f64 {
+pub fn misses(replicas: u32, read: u32, written: u32) -> f64 {
     let ways = |n: u32| choose(f64::from(n), f64::from(read));
-    ways(copies.saturating_sub(written)) / ways(copies)
+    ways(replicas.saturating_sub(written)) / ways(replicas)
 }
 
-/// Chance that a read shows none of the last `versions` versions, each of which stands at `write` random copies.
+/// Probability that a read misses the last `versions` versions, each stored on `write` random replicas.
 ///
-/// Source: Bailis et al., 2012, section 3.1: the chance above to the power of k. Writes that go on spreading make it smaller.
-pub fn k_stale(copies: u32, read: u32, write: u32, versions: u32) -> f64 {
-    libm::pow(misses(copies, read, write), f64::from(versions))
+/// Source: Bailis et al., 2012, section 3.1: [`misses`] to the power of k. Continued write propagation reduces it.
+pub fn k_stale(replicas: u32, read: u32, write: u32, versions: u32) -> f64 {
+    libm::pow(misses(replicas, read, write), f64::from(versions))
 }
 
-/// Chance that at least `needed` of `copies` answers are there, when each is with chance `each`, independently.
+/// Probability that at least `needed` of `replicas` respond, if each does so independently with probability `each`.
 ///
 /// Source: arithmetic, the tail of a binomial distribution.
-pub fn answered(copies: u32, needed: u32, each: f64) -> f64 {
-    tails(f64::from(copies), f64::from(needed), each).0
+pub fn quorum_probability(replicas: u32, needed: u32, each: f64) -> f64 {
+    tails(f64::from(replicas), f64::from(needed), each).0
 }
 
-/// Mean time of the `needed`-th of `copies` answers, in means of one answer, when these are exponentially distributed.
+/// Mean time until `needed` of `replicas` have responded, in units of one exponential response's mean.
 ///
 /// Source: Rényi's formula for exponential order statistics: the sum of 1 ÷ i from copies − needed + 1 to copies.
-pub fn mean_of_kth(copies: u32, needed: u32) -> f64 {
-    (copies - needed + 1..=copies).map(|i| 1.0 / f64::from(i)).sum()
+pub fn mean_of_kth(replicas: u32, needed: u32) -> f64 {
+    (replicas - needed + 1..=replicas).map(|i| 1.0 / f64::from(i)).sum()
 }
 
-/// How many of `zones` may be lost, whichever they are, so that `needed` of `copies` are left. Copies are spread evenly: no
-/// zone has two more than another.
-pub fn zones_to_lose(copies: u32, needed: u32, zones: u32) -> u32 {
-    let in_zone = |z: u32| copies / zones + u32::from(z < copies % zones);
-    let mut left = copies;
+/// Worst-case zone failures tolerated while `needed` replicas remain, with replicas spread as evenly as possible.
+pub fn zones_to_lose(replicas: u32, needed: u32, zones: u32) -> u32 {
+    let in_zone = |z: u32| replicas / zones + u32::from(z < replicas % zones);
+    let mut left = replicas;
     let mut lost = 0;
     while lost < zones {
         left -= in_zone(lost);
@@ -48,8 +47,8 @@ pub fn zones_to_lose(copies: u32, needed: u32, zones: u32) -> u32 {
     lost
 }
 
-fn within(copies: f64, needed: &[f64]) -> Result<(), String> {
-    if needed.iter().any(|n| *n > copies) {
+fn within(replicas: f64, needed: &[f64]) -> Result<(), String> {
+    if needed.iter().any(|n| *n > replicas) {
         return Err("a quorum cannot be larger than the number of replicas".into());
     }
     Ok(())
@@ -71,10 +70,10 @@ pub static OVERLAP: Model = Model {
         out("shared", "Minimum overlap in replicas", "", 0),
     ],
     run: |values| {
-        let [copies, read, write] = exactly(values)?;
-        within(copies, &[read, write])?;
-        let missed = misses(copies as u32, read as u32, write as u32);
-        Ok(vec![100.0 * missed, (read + write - copies).max(0.0)])
+        let [replicas, read, write] = exactly(values)?;
+        within(replicas, &[read, write])?;
+        let missed = misses(replicas as u32, read as u32, write as u32);
+        Ok(vec![100.0 * missed, (read + write - replicas).max(0.0)])
     },
 };
 
@@ -95,9 +94,9 @@ pub static K_STALE: Model = Model {
         out("fresh", "Reads that return one of the last k versions", "%", 2),
     ],
     run: |values| {
-        let [copies, read, write, versions] = exactly(values)?;
-        within(copies, &[read, write])?;
-        let stale = k_stale(copies as u32, read as u32, write as u32, versions as u32);
+        let [replicas, read, write, versions] = exactly(values)?;
+        within(replicas, &[read, write])?;
+        let stale = k_stale(replicas as u32, read as u32, write as u32, versions as u32);
         Ok(vec![100.0 * stale, 100.0 * (1.0 - stale)])
     },
 };
@@ -130,12 +129,12 @@ pub static KTH_ANSWER: Model = Model {
         ),
     ],
     run: |values| {
-        let [copies, needed, each, mean] = exactly(values)?;
-        within(copies, &[needed])?;
-        let (copies, needed) = (copies as u32, needed as u32);
+        let [replicas, needed, each, mean] = exactly(values)?;
+        within(replicas, &[needed])?;
+        let (replicas, needed) = (replicas as u32, needed as u32);
         Ok(vec![
-            100.0 * answered(copies, needed, each / 100.0),
-            mean * mean_of_kth(copies, needed),
+            100.0 * quorum_probability(replicas, needed, each / 100.0),
+            mean * mean_of_kth(replicas, needed),
         ])
     },
 };
@@ -156,12 +155,18 @@ pub static ZONES: Model = Model {
         out("copies_lost", "Replica failures tolerated", "", 0),
     ],
     run: |values| {
-        let [copies, needed, zones] = exactly(values)?;
-        within(copies, &[needed])?;
-        let lost = zones_to_lose(copies as u32, needed as u32, zones as u32);
-        Ok(vec![f64::from(lost), copies - needed])
+        let [replicas, needed, zones] = exactly(values)?;
+        within(replicas, &[needed])?;
+        let lost = zones_to_lose(replicas as u32, needed as u32, zones as u32);
+        Ok(vec![f64::from(lost), replicas - needed])
     },
 };
+
+/// Former name of [`quorum_probability`].
+#[deprecated(note = "renamed to `quorum_probability`")]
+pub fn answered(replicas: u32, needed: u32, each: f64) -> f64 {
+    quorum_probability(replicas, needed, each)
+}
 
 #[cfg(test)]
 mod tests {
@@ -178,23 +183,23 @@ mod tests {
     }
 
     #[test]
-    fn published_k_staleness_comes_out() {
+    fn matches_published_k_staleness() {
         assert!((1.0 - k_stale(3, 1, 1, 2) - 0.5556).abs() < 1e-4);
         assert!((1.0 - k_stale(3, 1, 1, 3) - 0.7037).abs() < 1e-4);
         assert!((1.0 - k_stale(3, 1, 2, 2) - 0.8889).abs() < 1e-4);
     }
 
     #[test]
-    fn the_first_and_the_last_answer_are_the_known_ends() {
-        assert!((answered(3, 1, 0.9) - 0.999).abs() < 1e-12);
-        assert!((answered(3, 3, 0.9) - 0.729).abs() < 1e-12);
-        assert!((answered(3, 2, 0.9) - 0.972).abs() < 1e-12);
+    fn first_and_last_response_match_closed_forms() {
+        assert!((quorum_probability(3, 1, 0.9) - 0.999).abs() < 1e-12);
+        assert!((quorum_probability(3, 3, 0.9) - 0.729).abs() < 1e-12);
+        assert!((quorum_probability(3, 2, 0.9) - 0.972).abs() < 1e-12);
         assert!((mean_of_kth(3, 1) - 1.0 / 3.0).abs() < 1e-12);
         assert!((mean_of_kth(3, 3) - 11.0 / 6.0).abs() < 1e-12);
     }
 
     #[test]
-    fn zones_hold_copies_evenly() {
+    fn zone_failures_tolerated() {
         assert_eq!(zones_to_lose(3, 2, 3), 1);
         assert_eq!(zones_to_lose(3, 3, 3), 0);
         assert_eq!(zones_to_lose(3, 1, 3), 2);
@@ -205,12 +210,12 @@ mod tests {
     }
 
     #[test]
-    fn the_formula_for_a_zones_copies_is_the_even_spread() {
-        for (copies, zones) in [(5_u32, 3_u32), (7, 3), (3, 2), (4, 4), (2, 5)] {
+    fn displayed_formula_spreads_replicas_evenly() {
+        for (replicas, zones) in [(5_u32, 3_u32), (7, 3), (3, 2), (4, 4), (2, 5)] {
             for j in 1..=zones {
-                let by_formula = (copies + 1).saturating_sub(j).div_ceil(zones);
-                let even = copies / zones + u32::from(j - 1 < copies % zones);
-                assert_eq!(by_formula, even, "{copies} {zones} {j}");
+                let by_formula = (replicas + 1).saturating_sub(j).div_ceil(zones);
+                let even = replicas / zones + u32::from(j - 1 < replicas % zones);
+                assert_eq!(by_formula, even, "{replicas} {zones} {j}");
             }
         }
     }

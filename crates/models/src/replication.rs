@@ -1,39 +1,38 @@
-//! Replication and failover: who may decide, when a silence counts as a death, what exists on one side only, how long
-//! nobody can write, and how long the copies take to be equal again.
+//! Replication and failover: majorities, failure detection, lost writes, write downtime and catch-up time.
 
 use crate::{Model, count, exactly, out, real};
 
 mod distance;
 mod failover;
+mod gossip;
 mod members;
-mod rumour;
 
 pub use distance::{DISTANCE, LIGHT, LIGHT_KM_PER_S, SERIAL_COMMITS, great_circle_km, round_trip, serial_commits};
 pub use failover::{CATCH_UP, Failover, OUTAGE, RESTORE, Restore, STRANDED, catch_up, restore};
-pub use members::{COPIES, PROBING, probed};
-pub use rumour::{RUMOUR, all_know};
+pub use gossip::{RUMOUR, gossip_rounds};
+pub use members::{COPIES, PROBING, probe_probability};
 
 /// The smallest number of nodes that is more than half of `nodes`: any two such groups share a node.
 pub fn majority(nodes: u32) -> u32 {
     nodes / 2 + 1
 }
 
-/// How many of `nodes` may be gone while the others are still a majority.
+/// Node failures that still leave a majority.
 ///
 /// Source: arithmetic; published for 3 nodes (one) and 5 (two) in Orchestrator's documentation, `raft.md`.
 pub fn tolerated(nodes: u32) -> u32 {
     nodes.saturating_sub(majority(nodes))
 }
 
-/// Share of time without a majority, when each of `nodes` is down for a share `down` of it, independently.
+/// Probability of having no majority, if `nodes` fail independently with unavailability `down`.
 ///
 /// Source: arithmetic, the tail of a binomial distribution.
 pub fn no_majority(nodes: u32, down: f64) -> f64 {
-    crate::chance::tails(f64::from(nodes), f64::from(tolerated(nodes)) + 1.0, down).0
+    crate::binomial::tails(f64::from(nodes), f64::from(tolerated(nodes)) + 1.0, down).0
 }
 
-/// Seconds of silence at which an accrual detector suspects a node at threshold `phi`, when heartbeats come at random
-/// (exponential) intervals of a mean of `interval` seconds.
+/// Seconds without a heartbeat until a φ accrual detector reaches threshold `phi`, for exponential heartbeat intervals
+/// with mean `interval` seconds.
 ///
 /// Source: Hayashibara et al., *The φ Accrual Failure Detector*, SRDS 2004: φ = −log₁₀ of the chance that the next
 /// heartbeat comes still later. The exponential intervals are Cassandra's simplification.
@@ -109,6 +108,18 @@ pub static PHI: Model = Model {
         ])
     },
 };
+
+/// Former name of [`gossip_rounds`].
+#[deprecated(note = "renamed to `gossip_rounds`")]
+pub fn all_know(members: f64) -> f64 {
+    gossip_rounds(members)
+}
+
+/// Former name of [`probe_probability`].
+#[deprecated(note = "renamed to `probe_probability`")]
+pub fn probed(members: f64) -> f64 {
+    probe_probability(members)
+}
 
 #[cfg(test)]
 mod tests;

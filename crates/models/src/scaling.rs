@@ -1,9 +1,9 @@
-//! Scaling: what more load or more machines bring, when some of the work cannot be shared.
+//! Amdahl's law and the Universal Scalability Law.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Throughput at `load` users or processors, from that of one: a share `contention` of the work is done one at a time, and each pair of
-/// them costs a share `coherency` to agree. Without the second it is Amdahl's law.
+/// Throughput with `load` users or CPUs, given the throughput of `one`, a serial fraction `contention` and a pairwise
+/// `coherency` cost. With no coherency cost, this is Amdahl's law.
 ///
 /// Source: Gunther, *Guerrilla Capacity Planning*, 2007, chapter 4; Amdahl, 1967.
 pub fn throughput(one: f64, load: f64, contention: f64, coherency: f64) -> f64 {
@@ -96,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_alone_is_the_throughput_of_one() {
+    fn throughput_edge_cases() {
         assert_eq!(throughput(7.0, 1.0, 0.3, 0.01), 7.0);
         assert_eq!(throughput(7.0, 12.0, 0.0, 0.0), 84.0);
         assert_eq!(throughput(7.0, 12.0, 1.0, 0.0), 7.0);

@@ -1,16 +1,16 @@
-//! Sketches: sets, counts and distributions in a few kilobytes, and the error that pays for it.
+//! Size and error of sketches: Bloom filters, HyperLogLog and log-linear histograms.
 
 use crate::{Model, count, exactly, out, real};
 use std::f64::consts::{LN_2, LN_10};
 
-/// Bits of a Bloom filter for each element, so that a share `wrong` of what is not in it is said to be: with the best number of hashes.
+/// Bloom filter bits per element for false positive rate `wrong`, with the optimal number of hash functions.
 ///
 /// Source: Bonomi et al., *An Improved Construction for Counting Bloom Filters*, 2006, introduction.
 pub fn bloom_bits(wrong: f64) -> f64 {
     -libm::log(wrong) / (LN_2 * LN_2)
 }
 
-/// Standard error of a count of different elements from `registers`, as a share of the count.
+/// The relative standard error of HyperLogLog with this many registers.
 ///
 /// Source: Flajolet et al., *HyperLogLog*, 2007, abstract: about 1.04 ÷ √m.
 pub fn distinct_error(registers: f64) -> f64 {
@@ -92,8 +92,8 @@ pub static DECADE_BINS: Model = Model {
     },
 };
 
-/// Counters of a histogram whose bins double in width, for whole values up to `highest`, so that each keeps `digits` decimal digits; and
-/// the width of a bin as a share of its values, at most.
+/// The number of counters and maximum relative bin width of an HDR histogram for integers up to `highest`, with
+/// `digits` significant digits.
 ///
 /// Source: Tene, *HdrHistogram*, section Footprint estimation.
 pub fn doubling_bins(highest: f64, digits: u32) -> (f64, f64) {
@@ -161,7 +161,7 @@ mod tests {
         let out = DECADE_BINS.call(&[90.0, 256.0]).unwrap();
         assert_eq!(out[0], 46_081.0);
         assert!((out[1] - 100.0 / 21.0).abs() < 1e-9);
-        // Equal bins waste: the fewest have the same error everywhere.
+        // Equal-width bins are wasteful; optimal bins all have the same relative error.
         assert!(out[2] * 3.0 < 90.0 * 256.0);
     }
 

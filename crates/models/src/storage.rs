@@ -1,42 +1,42 @@
-//! Stores of many objects: what fills a disk, and how many bytes and losses a byte of data comes with.
+//! Object store sizing: disks for space, IOPS and memory, replication overhead and loss rates.
 
-mod moving;
+mod transfer;
 
-pub use moving::{COPYING, FETCHES, copying, fetch};
+pub use transfer::{COPYING, FETCHES, copy_time, fetch};
 
 use crate::{Model, count, exactly, out, real};
 
-/// Disks that the bytes of `objects` need.
+/// Disks needed for storage space.
 ///
 /// Source: arithmetic.
 ///
 /// # Errors
-/// When a disk holds nothing.
-pub fn disks_for_space(objects: f64, bytes: f64, copies: f64, disk_bytes: f64) -> Result<f64, String> {
-    divided(objects * bytes * copies, disk_bytes)
+/// If space is needed but a disk provides none.
+pub fn disks_for_space(objects: f64, bytes: f64, replicas: f64, disk_bytes: f64) -> Result<f64, String> {
+    divided(objects * bytes * replicas, disk_bytes)
 }
 
-/// Disks that the operations of `reads` a second need, when a disk may be busy for the share `busy` of its time.
+/// Disks needed to serve `reads` per second at maximum utilisation `busy`.
 ///
 /// Source: arithmetic, by Little's law.
 ///
 /// # Errors
-/// When a disk may do nothing.
+/// If IOPS are needed but a disk provides none.
 pub fn disks_for_operations(reads: f64, per_read: f64, disk_operations: f64, busy: f64) -> Result<f64, String> {
     divided(reads * per_read, disk_operations * busy)
 }
 
-/// Disks whose share of memory holds the index of every copy.
+/// Disks needed for their accompanying memory to hold the index of every replica.
 ///
 /// Source: arithmetic.
 ///
 /// # Errors
 /// When a disk comes with no memory.
-pub fn disks_for_memory(objects: f64, copies: f64, index_bytes: f64, memory_bytes: f64) -> Result<f64, String> {
-    divided(objects * copies * index_bytes, memory_bytes)
+pub fn disks_for_memory(objects: f64, replicas: f64, index_bytes: f64, memory_bytes: f64) -> Result<f64, String> {
+    divided(objects * replicas * index_bytes, memory_bytes)
 }
 
-/// A need over what one disk has; no need is no disk.
+/// Divides demand by per-disk capacity. Zero demand needs no disks.
 fn divided(need: f64, of_one: f64) -> Result<f64, String> {
     match (need > 0.0, of_one > 0.0) {
         (false, _) => Ok(0.0),
@@ -45,27 +45,26 @@ fn divided(need: f64, of_one: f64) -> Result<f64, String> {
     }
 }
 
-/// Bytes on disks for each byte of data: copies, each on a group of disks with redundancy of its own.
+/// Bytes stored per byte of data, when each replica is also protected by parity.
 ///
 /// Source: arithmetic.
-pub fn effective_copies(copies: f64, data: f64, parity: f64) -> f64 {
-    copies * (data + parity) / data
+pub fn effective_replication_factor(replicas: f64, data: f64, parity: f64) -> f64 {
+    replicas * (data + parity) / data
 }
 
-/// Losses a year of an object with `copies` copies on machines that fail `failures` times a year each and are copied anew within
-/// `repair_years`: copies · λ^copies · τ^(copies−1), good while λτ is far below one and machines fail independently. Each lost
-/// machine is copied anew in its own τ, whatever else is gone; where one is repaired after the other, (copies−1)! times as many are lost.
+/// The annual loss rate of an object with n `replicas`, annual machine failure rate λ and repair time τ: n · λ^n ·
+/// τ^(n−1). Assumes independent failures, λτ ≪ 1 and parallel repairs. Sequential repairs multiply it by (n−1)!.
 ///
-/// Source: arithmetic; all are gone for the share (λτ)^copies of the time, and such a time ends at the rate copies ÷ τ.
-pub fn losses_a_year(copies: u32, failures: f64, repair_years: f64) -> f64 {
-    (1..copies).fold(f64::from(copies) * failures, |rate, _| rate * failures * repair_years)
+/// Source: arithmetic; all replicas are down for a fraction (λτ)^n of the time, and such periods end at rate n ÷ τ.
+pub fn losses_a_year(replicas: u32, failures: f64, repair_years: f64) -> f64 {
+    (1..replicas).fold(f64::from(replicas) * failures, |rate, _| rate * failures * repair_years)
 }
 
 /// `storage.needs`
 pub static NEEDS: Model = Model {
     id: "storage.needs",
     title: "Which determines the number of disks: space, IOPS or memory?",
-    // The general law alone: which quantity belongs to which need is what an exercise asks.
+    // Show only the general formula, because the specific ones are an exercise's answer.
     tex: r"D = \max_r \frac{\text{demand for resource } r}{\text{capacity of one disk for } r} \qquad \text{from } n,\ b,\ c,\ \lambda,\ k,\ B,\ \mu,\ \rho,\ i,\ M",
     source: "arithmetic",
     inputs: &[
@@ -103,7 +102,7 @@ pub static NEEDS: Model = Model {
         let [
             objects,
             size,
-            copies,
+            replicas,
             reads,
             per_read,
             disk,
@@ -113,9 +112,9 @@ pub static NEEDS: Model = Model {
             memory,
         ] = exactly(values)?;
         let objects = objects * 1e6;
-        let space = disks_for_space(objects, size * 1e3, copies, disk * 1e12)?;
+        let space = disks_for_space(objects, size * 1e3, replicas, disk * 1e12)?;
         let work = disks_for_operations(reads, per_read, operations, busy / 100.0)?;
-        let held = disks_for_memory(objects, copies, index, memory * 1e9)?;
+        let held = disks_for_memory(objects, replicas, index, memory * 1e9)?;
         let most = libm::ceil(space.max(work).max(held) - 1e-9);
         let full = if most > 0.0 { space / most * 100.0 } else { 0.0 };
         Ok(vec![space, work, held, most, full])
@@ -173,8 +172,8 @@ pub static EFFECTIVE_COPIES: Model = Model {
         out("may_fail", "Failures tolerated per group", "", 0),
     ],
     run: |values| {
-        let [copies, data, parity] = exactly(values)?;
-        Ok(vec![effective_copies(copies, data, parity), parity])
+        let [replicas, data, parity] = exactly(values)?;
+        Ok(vec![effective_replication_factor(replicas, data, parity), parity])
     },
 };
 
@@ -212,8 +211,8 @@ pub static LOSSES: Model = Model {
         out("years", "Mean years between losses", "", 0),
     ],
     run: |values| {
-        let [copies, failures, repair, volumes] = exactly(values)?;
-        let losses = volumes * losses_a_year(copies as u32, failures / 100.0, repair / 8_760.0);
+        let [replicas, failures, repair, volumes] = exactly(values)?;
+        let losses = volumes * losses_a_year(replicas as u32, failures / 100.0, repair / 8_760.0);
         if losses <= 0.0 {
             return Err(
                 "no data is lost if machines never fail or are re-replicated instantly, so the time between losses is undefined".into(),
@@ -223,12 +222,24 @@ pub static LOSSES: Model = Model {
     },
 };
 
+/// Former name of [`effective_replication_factor`].
+#[deprecated(note = "renamed to `effective_replication_factor`")]
+pub fn effective_copies(replicas: f64, data: f64, parity: f64) -> f64 {
+    effective_replication_factor(replicas, data, parity)
+}
+
+/// Former name of [`copy_time`].
+#[deprecated(note = "renamed to `copy_time`")]
+pub fn copying(amount: f64, streams: f64, speed: f64) -> f64 {
+    copy_time(amount, streams, speed)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn the_largest_of_three_needs_is_what_must_be_bought() {
+    fn bottleneck_resource_determines_the_disk_count() {
         let out = NEEDS
             .call(&[450.0, 80.0, 3.0, 4_200.0, 1.0, 3.0, 100.0, 70.0, 10.0, 4.0])
             .unwrap();
@@ -236,24 +247,24 @@ mod tests {
         assert!((out[1] - 60.0).abs() < 1e-9);
         assert!((out[2] - 3.375).abs() < 1e-9);
         assert_eq!((out[3], out[4]), (60.0, 60.0));
-        // Nothing to keep and nothing to read needs nothing, even of disks that have none of it.
+        // Zero demand needs no disks, even if they have zero capacity.
         assert_eq!(disks_for_memory(0.0, 3.0, 10.0, 0.0), Ok(0.0));
         assert!(disks_for_operations(1.0, 1.0, 100.0, 0.0).is_err());
     }
 
     #[test]
-    fn copies_and_parity_multiply() {
+    fn replication_and_parity_overheads_multiply() {
         assert!((EFFECTIVE_COPIES.call(&[3.0, 10.0, 2.0]).unwrap()[0] - 3.6).abs() < 1e-12);
         assert_eq!(EFFECTIVE_COPIES.call(&[1.0, 6.0, 0.0]).unwrap(), [1.0, 0.0]);
     }
 
     #[test]
-    fn a_terabyte_of_a_larger_disk_gives_less() {
+    fn iops_per_terabyte() {
         assert_eq!(DENSITY.call(&[80.0, 4.0, 1_000.0, 3.0, 100.0]).unwrap(), [20.0, 30.0]);
     }
 
     #[test]
-    fn losses_agree_with_the_chain_of_states() {
+    fn loss_rate_matches_the_markov_model() {
         // Two copies: the published mean time to data loss of a mirrored pair, MTTF² ÷ (2 MTTR).
         let (failures, repair) = (0.04, 1.0 / 365.0);
         let pair = 1.0 / losses_a_year(2, failures, repair);

@@ -1,49 +1,46 @@
-//! Tails: what one slow part in many does to the whole, and what a second try does to the tail.
+//! Tail latency: amplification under fan-out, and the effect of hedged requests.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Share of requests that meet at least one slow answer, when each asks `n` parts and each part is slow with chance
-/// `slow`, independently of the others.
+/// Probability that at least one of `n` independent servers is slow, if each is slow with probability `slow`.
 ///
 /// Source: Dean & Barroso, *The Tail at Scale*, 2013 (63 % for 1 % of 100, 18 % for 1 in 10,000 of 2,000).
 pub fn any_slow(slow: f64, n: u32) -> f64 {
-    // log1p and expm1 keep the digits of chances far below one in a million.
+    // `log1p` and `expm1` preserve precision for very small probabilities.
     -libm::expm1(f64::from(n) * libm::log1p(-slow))
 }
 
-/// The quantile of one part that becomes the `share`-quantile of the slowest of `n` independent parts, as a share.
+/// The per-server quantile that corresponds to the `share` quantile of the slowest of `n` independent servers.
 ///
 /// Source: arithmetic, from the same independence as [`any_slow`].
 pub fn leaf_quantile(share: f64, n: u32) -> f64 {
     libm::exp(libm::log(share) / f64::from(n.max(1)))
 }
 
-/// Share of one part's answers that may be later, so that the slowest of `n` parts is in time with chance `share`:
-/// 1 − [`leaf_quantile`], with all its digits.
+/// The fraction of each server's responses that may be late: 1 − [`leaf_quantile`], at full precision.
 pub fn leaf_late(share: f64, n: u32) -> f64 {
     -libm::expm1(libm::log(share) / f64::from(n.max(1)))
 }
 
-/// The tail of one part's answer time: which share is later than a time.
+/// The survival function of one server's latency.
 ///
-/// Both kinds are drawn through two known points, and are used beyond them; earlier than the first point they go on
-/// until they reach 1.
+/// Both forms are fitted through two points, extrapolated in both directions and capped at 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Tail {
-    /// A power law: ten times the time, 10^−`alpha` of the share.
+    /// A power law: 10× the latency is 10^−`alpha` times as likely to be exceeded.
     Power {
         /// A time in ms.
         at: f64,
-        /// The share later than it.
+        /// The probability of exceeding it.
         later: f64,
         /// The exponent.
         alpha: f64,
     },
-    /// An exponential: each further ms takes the same part of the share.
+    /// An exponential tail.
     Exponential {
         /// A time in ms.
         at: f64,
-        /// The share later than it.
+        /// The probability of exceeding it.
         later: f64,
         /// The rate, per ms.
         rate: f64,
@@ -51,7 +48,7 @@ pub enum Tail {
 }
 
 impl Tail {
-    /// The power law through two points (ms, share later than that).
+    /// Fits a power law through two (ms, probability of exceeding it) points.
     ///
     /// # Errors
     /// When the second point is not both later and rarer than the first.
@@ -61,7 +58,7 @@ impl Tail {
         Ok(Tail::Power { at: first.0, later: first.1, alpha })
     }
 
-    /// The exponential through two points (ms, share later than that).
+    /// Fits an exponential through two (ms, probability of exceeding it) points.
     ///
     /// # Errors
     /// When the second point is not both later and rarer than the first.
@@ -70,7 +67,7 @@ impl Tail {
         Ok(Tail::Exponential { at: first.0, later: first.1, rate: libm::log(ratio) / (second.0 - first.0) })
     }
 
-    /// The share later than a time in ms.
+    /// The probability that latency exceeds `ms`.
     pub fn later(&self, ms: f64) -> f64 {
         if ms <= 0.0 {
             return 1.0;
@@ -82,8 +79,7 @@ impl Tail {
         share.min(1.0)
     }
 
-    /// The share later than a time in ms when a second, independent part is asked after `delay` ms without an answer,
-    /// and the first answer counts.
+    /// The probability that latency exceeds `ms` when a hedged request goes to an independent server after `delay` ms.
     pub fn hedged_later(&self, delay: f64, ms: f64) -> f64 {
         self.later(ms) * self.later(ms - delay)
     }
@@ -102,7 +98,7 @@ fn fall(first: (f64, f64), second: (f64, f64)) -> Result<f64, String> {
     Ok(first.1 / second.1)
 }
 
-/// The time in ms that a falling curve of shares passes `share` at, by bisection.
+/// Inverts a survival function by bisection, returning the time in ms at which it reaches `share`.
 ///
 /// # Errors
 /// When that would take more than 10^15 ms: such a tail has no useful quantile.
@@ -263,22 +259,7 @@ pub static HEDGED: Model = Model {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-    }
-
-    struct Uniform(u64);
-
-    impl Uniform {
-        fn next(&mut self) -> f64 {
-            self.0 = self
-                .0
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            ((self.0 >> 11) as f64 + 0.5) / (1u64 << 53) as f64
-        }
-    }
+    use crate::testing::{Uniform, near};
 
     #[test]
     fn any_slow_gives_the_published_shares() {
@@ -288,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn any_slow_keeps_its_limits() {
+    fn any_slow_edge_cases() {
         assert_eq!(any_slow(0.0, 1000), 0.0);
         assert_eq!(any_slow(1.0, 3), 1.0);
         near(any_slow(0.3, 1), 0.3, 1e-15);
@@ -303,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn any_slow_agrees_with_counting() {
+    fn any_slow_matches_simulation() {
         let mut u = Uniform(3);
         let hits = (0..100_000)
             .filter(|_| (0..40).fold(false, |any, _| (u.next() < 0.02) | any))
@@ -333,8 +314,8 @@ mod tests {
 
     #[test]
     fn hedging_gives_the_ledgers_benchmark() {
-        // 2 % of the reads later than 10 ms; the slowest of 1,000 at 1,800 ms at p99.9; second try after 10 ms.
-        // Published with it: 74 ms for 2 % more requests. The model, which assumes independence, gives 53.4 ms.
+        // 2% of reads exceed 10 ms, the p99.9 of the slowest of 1,000 is 1,800 ms, and the hedge delay is 10 ms. The
+        // published result is 74 ms for 2% more requests. The model assumes independence and gives 53.4 ms.
         let out = HEDGED.call(&[10.0, 2.0, 1800.0, 1e-4, 10.0, 1000.0, 99.9]).unwrap();
         near(out[0], 1.9071, 1e-4);
         near(out[1], 1800.0, 1e-3);
@@ -345,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hedge_after_everything_changes_nothing_and_at_once_squares_the_tail() {
+    fn late_hedge_has_no_effect_and_immediate_hedge_squares_the_tail() {
         let tail = Tail::power((10.0, 0.02), (1800.0, 1e-6)).unwrap();
         let plain = time_of(1e-4, |t| tail.later(t)).unwrap();
         near(time_of(1e-4, |t| tail.hedged_later(1e6, t)).unwrap(), plain, 1e-9);
@@ -383,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn points_in_the_wrong_order_are_refused() {
+    fn misordered_points_are_rejected() {
         let call = |t2: f64, s2: f64| HEDGED.call(&[20.0, 4.0, t2, s2, 25.0, 30.0, 99.0]);
         assert!(call(20.0, 0.05).unwrap_err().contains("greater than the first"));
         assert!(call(400.0, 4.0).unwrap_err().contains("smaller than the share"));
@@ -391,7 +372,7 @@ mod tests {
     }
 
     #[test]
-    fn the_slowest_of_twenty_agrees_with_drawing_it() {
+    fn slowest_of_twenty_matches_simulation() {
         let tail = Tail::power((10.0, 0.2), (100.0, 0.01)).unwrap();
         let Tail::Power { at, later, alpha } = tail else {
             panic!("a power law")

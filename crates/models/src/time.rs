@@ -1,4 +1,4 @@
-//! Time: how far clocks may be apart, and what a promise that ends by itself is worth under that.
+//! Clock drift and uncertainty, and the safety margin and renewal cost of leases.
 //!
 //! A clock that is *slow by* a share ρ shows 1 − ρ seconds for each true one; one that is *fast by* ρ shows 1 + ρ.
 
@@ -8,23 +8,22 @@ pub use span::{BETWEEN, OUTLASTED, hours_between};
 
 use crate::{Model, count, exactly, out, real};
 
-/// True seconds between the end of a holder's time and the beginning of its successor's; negative when both may act.
+/// True seconds between a lease holder stopping and its successor starting; negative if they can overlap.
 ///
-/// The holder stops `holds` seconds after it last heard that it may go on, by a clock that is slow by at most `slow`. The
-/// successor begins `waits` seconds after it last agreed to that, by a clock that is fast by at most `fast`. `late` is by
-/// how many true seconds the holder's last act may come later still: because its count began later than the
-/// successor's, or because its last message is under way; where both can be, their sum.
+/// The holder stops `holds` seconds after receiving its last renewal, on a clock that is slow by at most `slow`. The
+/// successor starts `waits` seconds after granting that renewal, on a clock that is fast by at most `fast`. `late`
+/// bounds, in true seconds, the delay in starting the holder's timer plus the latency of its last message.
 ///
 /// Source: arithmetic; the bound on clock rates as in Burrows, *The Chubby lock service*, 2006, section 2.8.
 pub fn lease_margin(holds: f64, waits: f64, slow: f64, fast: f64, late: f64) -> f64 {
     waits / (1.0 + fast) - late - holds / (1.0 - slow)
 }
 
-/// The longest time in seconds that a holder may go on by its own clock, so that [`lease_margin`] is not negative.
+/// The longest lease, in seconds on the holder's clock, for which [`lease_margin`] is non-negative.
 ///
 /// # Errors
 /// When the delay alone takes the whole wait.
-pub fn longest_fence(waits: f64, slow: f64, fast: f64, late: f64) -> Result<f64, String> {
+pub fn max_lease_duration(waits: f64, slow: f64, fast: f64, late: f64) -> Result<f64, String> {
     let longest = (waits / (1.0 + fast) - late) * (1.0 - slow);
     if longest <= 0.0 {
         return Err(
@@ -35,16 +34,15 @@ pub fn longest_fence(waits: f64, slow: f64, fast: f64, late: f64) -> Result<f64,
     Ok(longest)
 }
 
-/// How far a clock may be from true time in seconds, `since` seconds after it was set to within `at_best` seconds, when
-/// its rate is wrong by at most the share `drift`.
+/// Maximum clock error in seconds, `since` seconds after synchronising to within `at_best`, at a fractional `drift`
+/// rate.
 ///
 /// Source: Corbett et al., *Spanner*, 2012, section 3 (1 to 7 ms for 30 s at 200 µs/s).
 pub fn uncertainty(at_best: f64, since: f64, drift: f64) -> f64 {
     at_best + drift * since
 }
 
-/// Renewals per second of one lease that is asked for again when it is needed: `uses` needs a second at random times,
-/// each renewal lasts `term` seconds.
+/// Renewals per second of an on-demand lease that lasts `term` seconds, with Poisson `uses` per second.
 ///
 /// Source: Gray & Cheriton, *Leases*, 1989, section 3: relative to no lease, 1 / (1 + `uses` × `term`).
 pub fn renewals(uses: f64, term: f64) -> f64 {
@@ -157,7 +155,7 @@ pub static LONGEST_FENCE: Model = Model {
     ],
     run: |values| {
         let [waits, slow, fast, late] = exactly(values)?;
-        let longest = longest_fence(waits, slow / 1e6, fast / 1e6, late)?;
+        let longest = max_lease_duration(waits, slow / 1e6, fast / 1e6, late)?;
         Ok(vec![longest, (1.0 - longest / waits) * 100.0])
     },
 };
@@ -227,6 +225,12 @@ pub static LEASE_TRAFFIC: Model = Model {
         ])
     },
 };
+
+/// Former name of [`max_lease_duration`].
+#[deprecated(note = "renamed to `max_lease_duration`")]
+pub fn longest_fence(waits: f64, slow: f64, fast: f64, late: f64) -> Result<f64, String> {
+    max_lease_duration(waits, slow, fast, late)
+}
 
 #[cfg(test)]
 mod tests;

@@ -1,9 +1,9 @@
-//! Every calculator once, worked by hand with small numbers: what the page prints, in the units that it prints. A formula's own
-//! tests stand beside it; these hold what only the calculator does: per cent, milliseconds, minutes, and which value goes where.
+//! A worked example for every calculator, in display units. Unit tests cover the formulas; these cover unit conversion
+//! and the order of inputs and outputs.
 
 use std::f64::consts::{E, LN_2, LN_10, PI};
 
-/// Light in vacuum, in km a ms.
+/// The speed of light in km/ms.
 const LIGHT: f64 = 299.792_458;
 
 /// Minutes of a year.
@@ -14,16 +14,16 @@ type Example = (&'static str, Vec<f64>, Vec<f64>);
 
 fn examples() -> Vec<Example> {
     let ln = f64::ln;
-    // Two answers in a row that each take 10 ms on average are later than 20 ms with chance e⁻² (1 + 2).
+    // Two sequential steps with a mean of 10 ms exceed 20 ms with probability e⁻² (1 + 2).
     let late = 3.0 * (-2.0_f64).exp();
-    // What happens a hundredth of a time on average happens at least once with this chance.
+    // Probability of at least one event when 0.01 are expected.
     let fails = 1.0 - (-0.01_f64).exp();
-    // With 10 % one at a time and 5 % for each pair, most is done here: √(0.9 ÷ 0.05).
+    // With 10% contention and 5% coherency cost, throughput peaks at √(0.9 ÷ 0.05).
     let most = 18.0_f64.sqrt();
     // Of a load of one half, each next term is the square of the one before times a quarter.
     let several = 1.0 + 1.0 / 4.0 + 1.0 / 64.0 + 1.0 / 16_384.0 + 0.5_f64.powi(30);
     let of_three = 1.0 + 1.0 / 8.0 + 1.0 / 4_096.0 + 0.5_f64.powi(39);
-    // 99 of 100 draws from a normal distribution lie within so many of its deviations.
+    // The z-score of a central 99% interval.
     let within: f64 = 2.575_829_303_548_901;
     vec![
         ("queueing.littles_law", vec![1_200.0, 25.0], vec![30.0]),
@@ -32,7 +32,7 @@ fn examples() -> Vec<Example> {
             vec![70.0, 10.0],
             vec![70.0, 70.0 / 3.0, 100.0 / 3.0, 100.0 / 3.0 * ln(100.0)],
         ),
-        // Two slots, 1.2 of them busy: chances of 0, 1 and more inside are as 1, 1.2 and 0.72 ÷ 0.4.
+        // Two workers at 1.2 erlangs: the weights of 0, 1 and more requests are 1, 1.2 and 0.72 ÷ 0.4.
         (
             "queueing.mmc",
             vec![120.0, 10.0, 2.0],
@@ -43,7 +43,7 @@ fn examples() -> Vec<Example> {
             vec![70.0, 10.0, 4.0],
             vec![70.0, 175.0 / 3.0, 205.0 / 3.0, 2.5],
         ),
-        // Without a place to wait, the chances of 0, 1 and 2 inside are as 1, 1.2 and 0.72.
+        // Without a queue, the weights of 0, 1 and 2 requests are 1, 1.2 and 0.72.
         (
             "queueing.erlang_b",
             vec![120.0, 10.0, 2.0],
@@ -51,7 +51,7 @@ fn examples() -> Vec<Example> {
         ),
         ("tails.any_slow", vec![10.0, 2.0], vec![19.0]),
         ("tails.leaf_quantile", vec![81.0, 2.0], vec![90.0, 100_000.0]),
-        // Later than t ms comes 1 in t. With a second try after 15 ms, one in a hundred is later than 20: 20 × 5.
+        // P(T > t) = 1/t. Hedging after 15 ms gives P(T > 20) = 1 ÷ (20 × 5).
         (
             "tails.hedged",
             vec![10.0, 10.0, 100.0, 1.0, 15.0, 1.0, 99.0],
@@ -62,13 +62,13 @@ fn examples() -> Vec<Example> {
             vec![6_000.0, 30.0, 16.0, 60.0, 3.0, 1.0],
             vec![180.0, 19.0, 30.0, 37.5, 56.25],
         ),
-        // Twenty machines to the last slot, and not one more.
+        // An exact fit of twenty machines.
         (
             "cost.machines",
             vec![6_000.0, 32.0, 16.0, 60.0, 3.0, 1.0],
             vec![192.0, 20.0, 30.0, 40.0, 60.0],
         ),
-        // A million of them, and not one more for a hair's breadth.
+        // An exact fit of a million machines, despite rounding error.
         (
             "cost.machines",
             vec![1e9, 9.6, 16.0, 60.0, 1.0, 0.0],
@@ -120,13 +120,13 @@ fn examples() -> Vec<Example> {
             vec![200.0, 350.0, 50.0, 2.0, 30.0],
             vec![227.15, 17.5, 20_000.0 / 227.15, (200.0 - 17.15) / 7.0],
         ),
-        // Without those that hang, all slots would just do.
+        // The workers would be exactly sufficient without hung calls.
         (
             "overload.held_slots",
             vec![200.0, 4_000.0, 50.0, 2.0, 30.0],
             vec![2_596.0, 200.0, 20_000.0 / 2_596.0, 0.05],
         ),
-        // Pauses of 80, 160, 300 and 300 ms.
+        // Backoffs of 80, 160, 300 and 300 ms.
         ("overload.backoff", vec![80.0, 300.0, 4.0, 300.0], vec![2.34, 1.92, 0.3]),
         (
             "overload.retry_growth",
@@ -155,7 +155,7 @@ fn examples() -> Vec<Example> {
             vec![90.0, 900.0, 600.0],
             vec![3_240_000.0, 180.0, 2.0],
         ),
-        // An hour and a half to load, seven and a half behind, and twice as quick as what arrives.
+        // Loading takes 1.5 h and leaves it 7.5 h behind, with spare capacity of twice the write rate.
         (
             "replication.restore",
             vec![810.0, 150.0, 6.0, 900.0, 300.0],
@@ -234,13 +234,13 @@ fn examples() -> Vec<Example> {
             vec![99.8, 28.0, 3.0, 2.0],
             vec![10.08, 2.016, 2.4192, 80.64],
         ),
-        // Two parts, one is enough; a tenth of a year is a period.
+        // One data shard and one parity shard, with ten periods per year.
         (
             "durability.periods",
             vec![1.0, 1.0, 10.0, 36.5],
             vec![1e12 * fails * fails, 1e12 * (1.0 - (1.0 - fails * fails).powi(10)), 3.0],
         ),
-        // One part, kept for a year: lost with one chance in a thousand.
+        // One shard with a 0.1% probability of loss per year.
         (
             "durability.periods",
             vec![1.0, 0.0, -100.0 * ln(0.999), 365.0],
@@ -325,7 +325,7 @@ fn examples() -> Vec<Example> {
             vec![20.0, 125.0],
         ),
         ("storage.effective_copies", vec![3.0, 10.0, 2.0], vec![3.6, 2.0]),
-        // A tenth of the machines a year, copied anew in a tenth of a year: 5 × 2 × 0.1² × 0.1.
+        // A 10% annual failure rate and 0.1 years to repair: 5 × 2 × 0.1² × 0.1.
         ("storage.losses", vec![2.0, 10.0, 876.0, 5.0], vec![0.01, 100.0]),
         ("storage.copying", vec![2_000.0, 25.0, 20.0], vec![200.0 / 3.0, 500.0]),
         (
@@ -376,7 +376,7 @@ fn examples() -> Vec<Example> {
         ),
         // The larger piece of a ring that is cut twice is three quarters of it.
         ("balancing.ring_largest", vec![2.0, 1.0], vec![1.5, 75.0]),
-        // Two backends with a key each on average: half of how far two such numbers lie apart, (I₀(2) + I₁(2)) ÷ e².
+        // Half the mean absolute difference of two Poisson(1) counts: (I₀(2) + I₁(2)) ÷ e².
         (
             "balancing.hashed",
             vec![2.0, 2.0],
@@ -397,7 +397,7 @@ fn examples() -> Vec<Example> {
             vec![500.0, 6.0, 10.0, 300.0],
             vec![9.0, 45.0, 25.0 / 18.0, 250.0 / 3.0],
         ),
-        // One is served in each round; and a round that is just worked off before the next.
+        // Boundary cases: one machine per round, and a round that drains just in time.
         (
             "change.in_step",
             vec![3.0, 0.1, 10.0, 300.0],
@@ -431,7 +431,7 @@ fn examples() -> Vec<Example> {
 }
 
 #[test]
-fn every_calculator_prints_what_comes_out_by_hand() {
+fn every_calculator_matches_its_worked_example() {
     let examples = examples();
     for model in models::MODELS {
         assert!(
@@ -455,7 +455,7 @@ fn every_calculator_prints_what_comes_out_by_hand() {
 }
 
 #[test]
-fn what_no_formula_answers_is_refused_in_words() {
+fn inputs_outside_the_domain_give_descriptive_errors() {
     for (id, inputs, why) in [
         (
             "balancing.drawn",

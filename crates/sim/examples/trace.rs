@@ -1,8 +1,8 @@
-//! Prints the trace of a run in which a client asks a server that is slow for a while, then down.
+//! Prints the trace of a client calling a server that first slows down and then goes down.
 //!
 //! `cargo run -p sim --example trace`
 
-use sim::fault::{Fault, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget};
 use sim::{Cx, Dist, Id, Node, Schedule, Sim, TimerId, ms, us};
 
 const SERVER: Id = 0;
@@ -12,42 +12,42 @@ const CLIENT: Id = 1;
 const GIVE_UP: u64 = 1;
 const WORK_DONE: u64 = 2;
 
-/// The server works 4 ms on each question. The client asks again as soon as it has an answer, or after 10 ms without one.
+/// The server takes 4 ms per request. The client sends the next request on a response or a 10 ms timeout.
 #[derive(Default)]
-struct Party {
+struct Peer {
     waiting: Option<TimerId>,
 }
 
 #[derive(Clone)]
 enum Msg {
-    Question,
-    Answer,
+    Request,
+    Response,
 }
 
-impl Party {
-    fn ask(&mut self, cx: &mut Cx<'_, Msg>) {
-        cx.send(SERVER, Msg::Question);
+impl Peer {
+    fn request(&mut self, cx: &mut Cx<'_, Msg>) {
+        cx.send(SERVER, Msg::Request);
         self.waiting = Some(cx.set_timer(ms(10), GIVE_UP));
     }
 }
 
-impl Node for Party {
+impl Node for Peer {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {
         if cx.me() == CLIENT {
-            self.ask(cx);
+            self.request(cx);
         }
     }
 
     fn message(&mut self, _from: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
         match msg {
-            Msg::Question => {
+            Msg::Request => {
                 let work = cx.stretch(ms(4));
                 cx.note(|| format!("starts to work for {work}"));
                 cx.set_timer(work, WORK_DONE);
             }
-            Msg::Answer => {
+            Msg::Response => {
                 let in_time = self.waiting.take();
                 cx.note(|| {
                     if in_time.is_some() {
@@ -58,7 +58,7 @@ impl Node for Party {
                 });
                 if let Some(timer) = in_time {
                     cx.cancel(timer);
-                    self.ask(cx);
+                    self.request(cx);
                 }
             }
         }
@@ -66,22 +66,22 @@ impl Node for Party {
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Msg>) {
         if tag == WORK_DONE {
-            cx.send(CLIENT, Msg::Answer);
+            cx.send(CLIENT, Msg::Response);
         } else {
             cx.note(|| "gives up and asks again");
-            self.ask(cx);
+            self.request(cx);
         }
     }
 }
 
 fn main() {
     let mut sim = Sim::new(1, Dist::Uniform(us(200), us(300)));
-    sim.add(Party::default());
-    sim.add(Party::default());
-    let server = |what, from, lasting| Fault { who: Who::One(SERVER), what, from, lasting };
+    sim.add(Peer::default());
+    sim.add(Peer::default());
+    let server = |what, from, lasting| Fault { who: FaultTarget::One(SERVER), what, from, lasting };
     sim.faults(Schedule(vec![
-        server(What::Slow { factor: 1.5 }, ms(5), ms(10)),
-        server(What::Down, ms(20), ms(15)),
+        server(FaultKind::Slow { factor: 1.5 }, ms(5), ms(10)),
+        server(FaultKind::Down, ms(20), ms(15)),
     ]));
     sim.trace(true);
     sim.run_until(ms(50));

@@ -1,12 +1,12 @@
-//! What a node's own clock reads.
+//! Per-node clocks with a fixed offset and linear drift.
 
 use crate::Time;
 use serde::{Deserialize, Serialize};
 
-/// A node's clock: how far it was ahead as the run began, and how much faster or slower than true time it runs.
+/// A node's local clock: its initial offset from true time and its drift rate.
 ///
-/// It reads `ahead` at the start of the run and gains 1 + `drift_ppm` / 10⁶ seconds in each second. Only differences between nodes
-/// count, so a clock that is behind is one that the others are ahead of.
+/// It starts at `ahead` and advances by 1 + `drift_ppm` / 10⁶ seconds per second. Only differences between nodes
+/// matter, so model a clock that is behind by setting the others ahead.
 ///
 /// ```
 /// use sim::{Clock, ms, secs, us};
@@ -17,20 +17,20 @@ use serde::{Deserialize, Serialize};
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Clock {
-    /// What it reads at the start of the run.
+    /// The reading at the start of the run.
     pub ahead: Time,
     /// Microseconds gained in each second (parts per million); below 0 the clock runs slow.
     pub drift_ppm: f64,
 }
 
-/// Rates are counted in whole 10⁻¹² parts, so that readings are exact integers and never step back.
+/// Fixed-point scale for rates, which keeps readings exact and monotonic.
 const ONE: u128 = 1_000_000_000_000;
 
 impl Clock {
     /// Nanoseconds that the clock gains in 10¹² ns.
     ///
     /// # Panics
-    /// When it would stand still, run backwards or race.
+    /// If the clock would stop, run backwards or run more than a million times too fast.
     pub(crate) fn rate(self) -> u128 {
         let rate = libm::round(1e12 + self.drift_ppm * 1e6);
         assert!(
@@ -41,7 +41,7 @@ impl Clock {
         rate as u128
     }
 
-    /// What the clock reads `now` after the start of the run, rounded down to whole nanoseconds.
+    /// Returns the reading at true time `now`, rounded down to a nanosecond.
     ///
     /// # Panics
     /// When the clock would not run forwards (a drift of −10⁶ parts per million or less), or a million times too fast.
@@ -69,7 +69,7 @@ mod tests {
     use crate::{Stream, ms, ns, secs};
 
     #[test]
-    fn a_timer_is_due_at_the_first_reading_that_is_late_enough() {
+    fn timer_is_due_at_the_earliest_sufficient_reading() {
         let mut draw = Stream::new(1, 0);
         for drift_ppm in [-999_000.0, -300.5, -0.000_001, 0.0, 0.25, 200.0, 500_000.0, 3e6] {
             let clock = Clock { ahead: ms(3), drift_ppm };
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_never_steps_back() {
+    fn clock_is_monotonic() {
         for drift_ppm in [-900_000.0, -0.1, 0.1, 1e6] {
             let clock = Clock { ahead: Time::ZERO, drift_ppm };
             let far = secs(3_600 * 24 * 365); // beyond what a float holds to the nanosecond
@@ -94,14 +94,14 @@ mod tests {
     }
 
     #[test]
-    fn never_stays_never() {
+    fn infinite_timer_never_becomes_due() {
         for drift_ppm in [0.0, 50.0, -50.0] {
             assert_eq!(Clock { ahead: ms(1), drift_ppm }.due(secs(1), Time::MAX), Time::MAX);
         }
     }
 
     #[test]
-    fn clocks_that_do_not_run_forwards_are_refused() {
+    fn invalid_drift_panics() {
         let refused = |drift_ppm| std::panic::catch_unwind(|| Clock { ahead: Time::ZERO, drift_ppm }.rate()).is_err();
         assert!(refused(-1e6) && refused(-2e6) && refused(f64::NAN) && refused(f64::INFINITY) && refused(1e13));
         assert!(!refused(-999_999.0) && !refused(0.0) && !refused(1e12 - 1e7));

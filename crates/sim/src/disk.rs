@@ -1,10 +1,10 @@
-//! A log on a disk that forgets what was not synced.
+//! An append-only log with fsync semantics: a crash loses unsynced records.
 
-/// A log that a node owns. What is written lies in memory first and survives a crash only once a sync is done.
+/// A node's log. Writes are buffered and become durable only when a sync completes.
 ///
-/// It keeps the records; how long a sync takes is the owner's business, as a rule a timer's. So a node calls [`Disk::sync_begin`], sets a timer for
-/// the disk's latency, and calls [`Disk::sync_done`] as it fires. In [`Node::crash`](crate::Node::crash) it calls [`Disk::crash`];
-/// the timer is gone then, and with it the sync.
+/// The owner models sync latency: it calls [`Disk::sync_begin`], sets a timer, and calls [`Disk::sync_done`] when the
+/// timer fires. It calls [`Disk::crash`] from [`Node::crash`](crate::Node::crash); the crash cancels the timer, so the
+/// sync never completes.
 ///
 /// ```
 /// use sim::Disk;
@@ -18,10 +18,10 @@
 /// assert_eq!(disk.all(), ["a"]);
 /// ```
 ///
-/// A node that acknowledges a write only when it would survive:
+/// A node that acknowledges a write only once it is durable:
 ///
 /// ```
-/// use sim::fault::{Fault, What, Who};
+/// use sim::fault::{Fault, FaultKind, FaultTarget};
 /// use sim::{Cx, Disk, Dist, Id, Node, Schedule, Sim, ms, us};
 ///
 /// struct Store { disk: Disk<u64>, acknowledged: u64, lost: Vec<u64> }
@@ -48,12 +48,13 @@
 ///         self.lost = self.disk.crash();
 ///     }
 ///
-///     fn restart(&mut self, _: &mut Cx<'_, u64>) {} // reads its log and goes on
+///     fn restart(&mut self, _: &mut Cx<'_, u64>) {} // resumes from its log
 /// }
 ///
 /// let mut sim = Sim::new(1, Dist::Constant(ms(1)));
 /// sim.add(Store { disk: Disk::new(), acknowledged: 0, lost: vec![] });
-/// sim.faults(Schedule(vec![Fault { who: Who::One(0), what: What::Crash, from: us(3_500), lasting: us(1) }]));
+/// let fault = Fault { who: FaultTarget::One(0), what: FaultKind::Crash, from: us(3_500), lasting: us(1) };
+/// sim.faults(Schedule(vec![fault]));
 /// sim.run_until(ms(20));
 /// let store = sim.node(0);
 /// assert_eq!((store.disk.all(), store.acknowledged), (&[7][..], 1));
@@ -62,9 +63,9 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk<T> {
     records: Vec<T>,
-    /// So many of them survive a crash.
+    /// Number of durable records.
     synced: usize,
-    /// The furthest that a sync has begun to reach since the last crash.
+    /// Most records covered by any sync started since the last crash.
     begun: usize,
 }
 
@@ -80,7 +81,7 @@ impl<T> Disk<T> {
         Disk { records: Vec::new(), synced: 0, begun: 0 }
     }
 
-    /// Appends a record, unsynced as yet; its position, counted from 0.
+    /// Appends an unsynced record and returns its index.
     pub fn write(&mut self, record: T) -> u64 {
         self.records.push(record);
         self.records.len() as u64 - 1
@@ -91,20 +92,19 @@ impl<T> Disk<T> {
         self.records.len() - self.synced
     }
 
-    /// Begins a sync of everything written so far. Hand the result to [`Disk::sync_done`] when the disk is done: it is the number of records that are
-    /// safe then, those at the positions below it.
+    /// Starts syncing everything written so far. Returns the number of records covered, to pass to [`Disk::sync_done`].
     ///
-    /// Several syncs may be under way at a time, and end in any order.
+    /// Syncs may overlap and complete in any order.
     #[must_use = "the sync is done when this number is handed back"]
     pub fn sync_begin(&mut self) -> u64 {
         self.begun = self.records.len();
         self.begun as u64
     }
 
-    /// A sync is done: the records that it covers survive a crash.
+    /// Completes a sync, making its records durable.
     ///
     /// # Panics
-    /// When no sync since the last crash has reached so far.
+    /// If no sync started since the last crash covers that many records.
     pub fn sync_done(&mut self, sync: u64) {
         assert!(
             sync <= self.begun as u64,
@@ -114,7 +114,7 @@ impl<T> Disk<T> {
         self.synced = self.synced.max(sync as usize);
     }
 
-    /// The records that survive a crash, from the first on.
+    /// The durable records.
     pub fn synced(&self) -> &[T] {
         &self.records[..self.synced]
     }
@@ -124,7 +124,7 @@ impl<T> Disk<T> {
         &self.records
     }
 
-    /// Loses what was not synced and gives it back: a node forgets it, a judge counts it.
+    /// Discards the unsynced records and returns them, so that callers can count lost writes.
     pub fn crash(&mut self) -> Vec<T> {
         self.begun = self.synced;
         self.records.split_off(self.synced)
@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn positions_go_on_after_a_crash_where_the_log_ends() {
+    fn indices_resume_from_the_durable_end_after_a_crash() {
         let mut disk = Disk::new();
         assert_eq!((disk.write(1), disk.write(2)), (0, 1));
         let sync = disk.sync_begin();
@@ -157,7 +157,7 @@ mod tests {
         disk.write('c');
         disk.sync_done(second);
         assert_eq!((disk.synced(), disk.pending()), (&['a', 'b'][..], 1));
-        disk.sync_done(first); // nothing becomes unsafe again
+        disk.sync_done(first); // durability never regresses
         assert_eq!(disk.synced(), ['a', 'b']);
     }
 
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "a sync of 2 records is done, but none of more than 0 has begun since the last crash")]
-    fn a_sync_of_an_earlier_life_is_a_mistake() {
+    fn completing_a_sync_from_before_a_crash_panics() {
         let mut disk = Disk::new();
         disk.write(1);
         disk.write(2);

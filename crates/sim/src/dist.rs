@@ -1,12 +1,12 @@
-//! Distributions of spans of time.
+//! Distributions of durations, sampled by inverse transform.
 
 use crate::rng::exponential_at;
 use crate::{Quantiles, Stream, Time, normal};
 
-/// How long something takes.
+/// A distribution of durations.
 ///
-/// Every draw but a constant's uses one number of the stream, through the inverse of the distribution function. So two runs
-/// that differ in a parameter alone stay comparable draw by draw.
+/// Every sample except a constant consumes exactly one random number, so runs that differ only in a parameter stay
+/// comparable sample by sample (common random numbers).
 ///
 /// ```
 /// use sim::{ms, Dist, Stream};
@@ -17,16 +17,16 @@ use crate::{Quantiles, Stream, Time, normal};
 /// ```
 #[derive(Clone, Debug, PartialEq)]
 pub enum Dist {
-    /// Always the same span; draws nothing.
+    /// A fixed duration; consumes no random number.
     Constant(Time),
-    /// Uniform from the first span (included) to the second (excluded).
+    /// Uniform over a half-open range.
     Uniform(Time, Time),
     /// Exponential: memoryless, `survival(t) = e^(−t/mean)`.
     Exponential {
         /// The mean; the standard deviation is the same.
         mean: Time,
     },
-    /// Log-normal: the logarithm of the span is normal.
+    /// Log-normal: the logarithm of the duration is normally distributed.
     LogNormal {
         /// The median.
         median: Time,
@@ -35,33 +35,33 @@ pub enum Dist {
     },
     /// Pareto: a power-law tail, `survival(t) = (least/t)^alpha`.
     Pareto {
-        /// The shortest span.
+        /// The minimum duration.
         least: Time,
         /// Exponent of the tail (no unit); the mean is infinite up to 1, the variance up to 2.
         alpha: f64,
     },
-    /// Measured quantiles with straight lines between.
+    /// Measured quantiles, linearly interpolated.
     Empirical(Quantiles),
-    /// One distribution with a chance, and another otherwise: how measured latencies are often fitted.
+    /// A mixture of two distributions, a common fit for measured latencies.
     Mixture {
-        /// Chance of the first (no unit, 0 to 1).
+        /// Probability of sampling `first`.
         share: f64,
-        /// Drawn with that chance.
+        /// Sampled with probability `share`.
         first: Box<Dist>,
-        /// Drawn otherwise.
+        /// Sampled otherwise.
         second: Box<Dist>,
     },
-    /// A distribution, and a fixed span more: a distance on top of what it takes nearby.
+    /// A distribution shifted by a constant, such as a propagation delay.
     Later {
-        /// The span that is added to every draw.
+        /// The offset added to every sample.
         by: Time,
-        /// What it is added to.
+        /// The underlying distribution.
         than: Box<Dist>,
     },
 }
 
 impl Dist {
-    /// One draw.
+    /// Draws one sample.
     #[inline]
     pub fn sample(&self, stream: &mut Stream) -> Time {
         match self {
@@ -69,7 +69,7 @@ impl Dist {
             Dist::Uniform(lo, hi) => crate::ns(stream.below(lo.as_ns(), hi.as_ns())),
             Dist::Exponential { mean } => stream.exponential(*mean),
             Dist::Mixture { share, first, second } => {
-                // What is left of the number, once it has chosen, is uniform again.
+                // Rescaling the number that chose the branch makes it uniform again.
                 let u = stream.unit();
                 if u < *share {
                     first.at(u / share)
@@ -82,7 +82,7 @@ impl Dist {
         }
     }
 
-    /// The span that a share `u` of the draws does not exceed (the inverse of the distribution function), for `u` in [0, 1].
+    /// The quantile function (inverse CDF), for `u` in [0, 1].
     pub fn at(&self, u: f64) -> Time {
         let u = if u.is_nan() { 0.0 } else { u.clamp(0.0, 1.0) };
         match self {
@@ -97,7 +97,7 @@ impl Dist {
         }
     }
 
-    /// The span that a share `u` of the draws does not exceed, when it lies between two spans: found by halving.
+    /// Finds the `u` quantile between two bounds by bisection.
     fn between(&self, u: f64, one: Time, other: Time) -> Time {
         let (mut lo, mut hi) = (one.min(other).as_ns(), one.max(other).as_ns());
         while lo < hi {
@@ -111,14 +111,14 @@ impl Dist {
         crate::ns(lo)
     }
 
-    /// Share of the draws longer than `t`.
+    /// The probability that a sample exceeds `t`.
     pub fn survival(&self, t: Time) -> f64 {
         let ns = |t: &Time| t.as_ns() as f64;
         match self {
             Dist::Constant(c) => f64::from(*c > t),
             Dist::Uniform(lo, hi) if t < *lo || hi <= lo => f64::from(*lo > t),
             Dist::Uniform(lo, hi) => (ns(hi) - ns(&t)).max(0.0) / (ns(hi) - ns(lo)),
-            // Without any spread, all draws are one span.
+            // Degenerate cases with zero variance.
             Dist::Exponential { mean: Time::ZERO } => 0.0,
             Dist::LogNormal { median, sigma } if *sigma == 0.0 || *median == Time::ZERO => f64::from(*median > t),
             Dist::Exponential { mean } => libm::exp(-ns(&t) / ns(mean)),
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_exceed_a_time_as_often_as_survival_says() {
+    fn samples_match_the_survival_function() {
         for d in all() {
             let mut s = Stream::new(12, 0);
             let draws: Vec<Time> = (0..200_000).map(|_| d.sample(&mut s)).collect();
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn no_spread_is_a_constant() {
+    fn zero_variance_gives_a_constant() {
         let flat = [
             (Dist::Exponential { mean: Time::ZERO }, Time::ZERO),
             (Dist::LogNormal { median: ms(3), sigma: 0.0 }, ms(3)),

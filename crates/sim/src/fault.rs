@@ -1,22 +1,22 @@
-//! Faults as data: who, what, from when, for how long.
+//! Declarative fault schedules for fault injection.
 //!
-//! A [`Schedule`] is written by hand, or [generated](Schedule::generate) from a seed. With the feature `serde` it is saved and loaded again
-//! as data. One under which something goes wrong is [shrunk](shrink()) to the few faults that it takes.
+//! A [`Schedule`] can be written out, [generated](Schedule::generate) from a seed, and serialised. A schedule that
+//! triggers a failure can be [shrunk](shrink()) to a minimal one.
 
 mod generate;
 mod shrink;
 
-pub use generate::{Generator, Kind};
-pub use shrink::{TRIES, shrink};
+pub use generate::{FaultTemplate, Generator};
+pub use shrink::{MAX_SHRINK_RUNS, shrink};
 
 use crate::{Id, Time};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Which nodes a fault strikes.
+/// The nodes that a fault affects.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Who {
+pub enum FaultTarget {
     /// Every node.
     All,
     /// One node.
@@ -25,131 +25,135 @@ pub enum Who {
     Some(Vec<Id>),
 }
 
-impl Who {
-    /// Is this node struck?
+impl FaultTarget {
+    /// Whether `node` is a target.
     pub fn includes(&self, node: Id) -> bool {
         match self {
-            Who::All => true,
-            Who::One(one) => *one == node,
-            Who::Some(several) => several.contains(&node),
+            FaultTarget::All => true,
+            FaultTarget::One(one) => *one == node,
+            FaultTarget::Some(several) => several.contains(&node),
         }
     }
 }
 
-/// What a fault does to a node while it is in force.
+/// The effect of a fault while it is active.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum What {
-    /// Work takes longer: [`Cx::slowdown`](crate::Cx::slowdown) is multiplied by the factor. Faults in force together multiply.
+pub enum FaultKind {
+    /// Multiplies [`Cx::slowdown`](crate::Cx::slowdown) by a factor. Overlapping slowdowns multiply.
     Slow {
         /// How many times longer work takes; 1 is no change.
         factor: f64,
     },
-    /// The node stands still. What arrives meanwhile vanishes, and it sends nothing. Its memory survives:
-    /// timers that fall due meanwhile fire, in their order, at the moment it is back.
+    /// The node halts: incoming messages are dropped and it sends nothing. Its memory survives, and overdue timers fire
+    /// in order when it recovers.
     Down,
-    /// The node stands still as for [`Down`](What::Down), and loses its memory and every timer it has set: [`Node::crash`](crate::Node::crash) is
-    /// called as the fault begins. When nothing keeps it down any more, [`Node::restart`](crate::Node::restart) is.
-    /// A message that is on its way meanwhile and arrives later is received.
+    /// Like [`Down`](FaultKind::Down), but the node also loses its memory and timers.
+    /// [`Node::crash`](crate::Node::crash) is called at the start, and [`Node::restart`](crate::Node::restart) once no
+    /// fault halts the node. In-flight messages that arrive after the restart are delivered.
     Crash,
-    /// What the nodes struck send to these is lost, if it is sent while the cut is in force; what is under way still arrives. One direction only: see
-    /// [`partition`] for both. A node always reaches itself.
+    /// A one-way network partition; see [`partition`] for both directions. Messages sent while it is active are
+    /// dropped. Messages already in flight and loopback messages still arrive.
     Cut {
-        /// Whom they cannot reach.
-        to: Who,
+        /// The unreachable receivers.
+        to: FaultTarget,
     },
-    /// The process is frozen, as by a long garbage collection or a moved virtual machine. Messages and timers wait and reach it, in their
-    /// order, at the moment it goes on. Its clock runs on meanwhile, and it cannot tell that it stood still.
+    /// The process freezes, as in a GC pause or VM migration. Messages and timers are held and delivered in order when
+    /// it resumes. Its clock keeps running, and it is not notified.
     Pause,
-    /// The node's [clock](crate::Cx::clock) steps forward, and back as the fault ends. A timer that is set stays where it is.
+    /// The node's [clock](crate::Cx::clock) jumps forward until the fault ends. Pending timers are unaffected.
     ClockAhead {
-        /// By how much more it reads.
+        /// The size of the jump.
         by: Time,
     },
-    /// The node's [clock](crate::Cx::clock) steps back, and forward again as the fault ends. It never reads less than zero.
-    /// A timer that is set stays where it is.
+    /// The node's [clock](crate::Cx::clock) jumps back, saturating at zero, until the fault ends. Pending timers are
+    /// unaffected.
     ClockBehind {
-        /// By how much less it reads.
+        /// The size of the jump.
         by: Time,
     },
-    /// A [crash](What::Crash) that costs the disk too: [`Node::lose_disk`](crate::Node::lose_disk) is called after [`Node::crash`](crate::Node::crash).
+    /// A [crash](FaultKind::Crash) that also wipes the disk: [`Node::lose_disk`](crate::Node::lose_disk) is called
+    /// after [`Node::crash`](crate::Node::crash).
     DiskLoss,
-    /// Of what the nodes struck send to these, some messages are lost by chance.
+    /// Messages from the targets are dropped at random.
     Loss {
         /// The receivers.
-        to: Who,
-        /// Chance of each message to be lost (no unit, 0 to 1).
+        to: FaultTarget,
+        /// Probability of dropping each message.
         share: f64,
     },
-    /// Of what the nodes struck send to these, some messages arrive twice by chance. The copy has a latency of its own, so it may come first.
+    /// Messages from the targets are duplicated at random. The duplicate has its own latency and may arrive first.
     Duplicate {
         /// The receivers.
-        to: Who,
-        /// Chance of each message to be doubled (no unit, 0 to 1).
+        to: FaultTarget,
+        /// Probability of duplicating each message.
         share: f64,
     },
-    /// What the nodes struck send to these takes longer. With a jitter above the gaps between them, messages overtake each other.
+    /// Messages from the targets are delayed. Jitter larger than the gap between messages reorders them.
     Delay {
         /// The receivers.
-        to: Who,
+        to: FaultTarget,
         /// Added to each message's latency.
         by: Time,
-        /// At most so much is added besides, each amount equally likely.
+        /// Upper bound of an additional, uniformly distributed delay.
         jitter: Time,
     },
 }
 
-impl What {
-    /// Does the node lose its memory?
+impl FaultKind {
+    /// Whether the node loses its memory.
     pub(crate) fn crashes(&self) -> bool {
-        matches!(self, What::Crash | What::DiskLoss)
+        matches!(self, FaultKind::Crash | FaultKind::DiskLoss)
     }
 
-    /// Whom the messages were for that the fault strikes; nobody, if it strikes no messages.
-    pub(crate) fn receivers(&mut self) -> Option<&mut Who> {
+    /// The receivers of a network fault, or `None` for a node fault.
+    pub(crate) fn receivers(&mut self) -> Option<&mut FaultTarget> {
         match self {
-            What::Cut { to } | What::Loss { to, .. } | What::Duplicate { to, .. } | What::Delay { to, .. } => Some(to),
+            FaultKind::Cut { to }
+            | FaultKind::Loss { to, .. }
+            | FaultKind::Duplicate { to, .. }
+            | FaultKind::Delay { to, .. } => Some(to),
             _ => None,
         }
     }
 
-    /// Does it strike messages on their way, rather than nodes?
-    pub(crate) fn is_of_the_network(&self) -> bool {
+    /// Whether the fault affects messages rather than nodes.
+    pub(crate) fn is_network_fault(&self) -> bool {
         matches!(
             self,
-            What::Cut { .. } | What::Loss { .. } | What::Duplicate { .. } | What::Delay { .. }
+            FaultKind::Cut { .. } | FaultKind::Loss { .. } | FaultKind::Duplicate { .. } | FaultKind::Delay { .. }
         )
     }
 }
 
-/// One fault: what strikes whom, from when, and for how long.
+/// A fault: its target, kind, start time and duration.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Fault {
-    /// The nodes struck.
-    pub who: Who,
+    /// The affected nodes.
+    pub who: FaultTarget,
     /// The effect.
-    pub what: What,
-    /// When it begins.
+    pub what: FaultKind,
+    /// The start time.
     pub from: Time,
-    /// For how long it stays in force; [`Time::MAX`] for good.
+    /// The duration; [`Time::MAX`] is permanent.
     pub lasting: Time,
 }
 
 impl Fault {
-    /// The moment at which the fault is no longer in force.
+    /// The time at which the fault ends.
     pub fn end(&self) -> Time {
         self.from + self.lasting
     }
 
     /// # Panics
-    /// When the fault makes no sense.
+    /// If a factor or probability is out of range.
     pub(crate) fn check(&self) {
         match self.what {
-            What::Slow { factor } => assert!(
+            FaultKind::Slow { factor } => assert!(
                 factor > 0.0 && factor.is_finite(),
                 "a node cannot be slowed down by a factor of {factor}"
             ),
-            What::Loss { share, .. } | What::Duplicate { share, .. } => {
+            FaultKind::Loss { share, .. } | FaultKind::Duplicate { share, .. } => {
                 assert!((0.0..=1.0).contains(&share), "{share} is no chance between 0 and 1");
             }
             _ => {}
@@ -157,28 +161,29 @@ impl Fault {
     }
 }
 
-/// A partition: two [cuts](What::Cut), so that neither group reaches the other.
+/// Builds a symmetric network partition from two one-way [`Cut`](FaultKind::Cut) faults.
 ///
 /// ```
-/// use sim::fault::{Schedule, Who, partition};
+/// use sim::fault::{Schedule, FaultTarget, partition};
 /// use sim::secs;
-/// let east = Who::Some(vec![0, 1, 2]);
-/// let west = Who::Some(vec![3, 4]);
+/// let east = FaultTarget::Some(vec![0, 1, 2]);
+/// let west = FaultTarget::Some(vec![3, 4]);
 /// let schedule = Schedule(partition(east, west, secs(60), secs(43)).to_vec());
 /// assert_eq!(schedule.0[1].end(), secs(103));
 /// ```
-pub fn partition(a: Who, b: Who, from: Time, lasting: Time) -> [Fault; 2] {
-    let there = Fault { who: a.clone(), what: What::Cut { to: b.clone() }, from, lasting };
-    let back = Fault { who: b, what: What::Cut { to: a }, from, lasting };
+pub fn partition(a: FaultTarget, b: FaultTarget, from: Time, lasting: Time) -> [Fault; 2] {
+    let there = Fault { who: a.clone(), what: FaultKind::Cut { to: b.clone() }, from, lasting };
+    let back = Fault { who: b, what: FaultKind::Cut { to: a }, from, lasting };
     [there, back]
 }
 
 /// The faults of a run. They may overlap.
 ///
 /// ```
-/// use sim::fault::{Fault, Schedule, What, Who};
+/// use sim::fault::{Fault, Schedule, FaultKind, FaultTarget};
 /// use sim::secs;
-/// let storm = Fault { who: Who::All, what: What::Slow { factor: 3.0 }, from: secs(10), lasting: secs(5) };
+/// let what = FaultKind::Slow { factor: 3.0 };
+/// let storm = Fault { who: FaultTarget::All, what, from: secs(10), lasting: secs(5) };
 /// assert_eq!(storm.end(), secs(15));
 /// let schedule = Schedule(vec![storm]);
 /// ```
@@ -187,19 +192,19 @@ pub fn partition(a: Who, b: Who, from: Time, lasting: Time) -> [Fault; 2] {
 pub struct Schedule(pub Vec<Fault>);
 
 impl Schedule {
-    /// The moment at which the last of the faults is over.
+    /// The time at which the last fault ends.
     pub fn end(&self) -> Time {
         self.0.iter().map(Fault::end).max().unwrap_or_default()
     }
 }
 
 /// `every node`, `node 3`, `nodes 1, 2`.
-impl fmt::Display for Who {
+impl fmt::Display for FaultTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Who::All => f.write_str("every node"),
-            Who::One(id) => write!(f, "node {id}"),
-            Who::Some(ids) => {
+            FaultTarget::All => f.write_str("every node"),
+            FaultTarget::One(id) => write!(f, "node {id}"),
+            FaultTarget::Some(ids) => {
                 f.write_str(if ids.len() == 1 { "node" } else { "nodes" })?;
                 let mut mark = " ";
                 for id in ids {
@@ -221,32 +226,51 @@ impl fmt::Display for Fault {
             lasting => write!(f, "for {lasting}: ")?,
         }
         match &self.what {
-            What::Slow { factor } => write!(f, "{} slower by a factor of {factor}", self.who),
-            What::Down => write!(f, "{} down", self.who),
-            What::Crash => write!(f, "{} crashed", self.who),
-            What::Cut { to } => write!(f, "{} cut off from sending to {to}", self.who),
-            What::Pause => write!(f, "{} paused", self.who),
-            What::ClockAhead { by } => write!(f, "{} with a clock ahead by {by}", self.who),
-            What::ClockBehind { by } => write!(f, "{} with a clock behind by {by}", self.who),
-            What::DiskLoss => write!(f, "{} crashed without a disk left", self.who),
-            What::Loss { to, share } => write!(f, "{} to {to}: each message lost with a chance of {share}", self.who),
-            What::Duplicate { to, share } => {
+            FaultKind::Slow { factor } => write!(f, "{} slower by a factor of {factor}", self.who),
+            FaultKind::Down => write!(f, "{} down", self.who),
+            FaultKind::Crash => write!(f, "{} crashed", self.who),
+            FaultKind::Cut { to } => write!(f, "{} cut off from sending to {to}", self.who),
+            FaultKind::Pause => write!(f, "{} paused", self.who),
+            FaultKind::ClockAhead { by } => write!(f, "{} with a clock ahead by {by}", self.who),
+            FaultKind::ClockBehind { by } => write!(f, "{} with a clock behind by {by}", self.who),
+            FaultKind::DiskLoss => write!(f, "{} crashed without a disk left", self.who),
+            FaultKind::Loss { to, share } => {
+                write!(f, "{} to {to}: each message lost with a chance of {share}", self.who)
+            }
+            FaultKind::Duplicate { to, share } => {
                 write!(f, "{} to {to}: each message doubled with a chance of {share}", self.who)
             }
-            What::Delay { to, by, jitter: Time::ZERO } => write!(f, "{} to {to}: messages later by {by}", self.who),
-            What::Delay { to, by, jitter } => {
+            FaultKind::Delay { to, by, jitter: Time::ZERO } => {
+                write!(f, "{} to {to}: messages later by {by}", self.who)
+            }
+            FaultKind::Delay { to, by, jitter } => {
                 write!(f, "{} to {to}: messages later by {by} to {}", self.who, *by + *jitter)
             }
         }
     }
 }
 
-/// One line a fault.
+/// One line per fault.
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.iter().try_for_each(|fault| writeln!(f, "{fault}"))
     }
 }
+
+// The enums are re-exported because `use What::*` does not work through a type alias.
+/// Former name of [`FaultKind`].
+#[deprecated(note = "renamed to `FaultKind`")]
+pub use FaultKind as What;
+/// Former name of [`FaultTarget`].
+#[deprecated(note = "renamed to `FaultTarget`")]
+pub use FaultTarget as Who;
+/// Former name of [`FaultTemplate`].
+#[deprecated(note = "renamed to `FaultTemplate`")]
+pub use FaultTemplate as Kind;
+
+/// Former name of [`MAX_SHRINK_RUNS`].
+#[deprecated(note = "renamed to `MAX_SHRINK_RUNS`")]
+pub const TRIES: usize = MAX_SHRINK_RUNS;
 
 #[cfg(test)]
 mod tests {
@@ -254,27 +278,39 @@ mod tests {
     use crate::{ms, secs};
 
     #[test]
-    fn a_schedule_reads_as_text() {
+    fn schedule_display() {
         let fault = |who, what, lasting| Fault { who, what, from: secs(5), lasting };
         let schedule = Schedule(vec![
-            fault(Who::All, What::Slow { factor: 2.5 }, ms(1_500)),
-            fault(Who::One(3), What::Crash, Time::MAX),
-            fault(Who::Some(vec![1]), What::Down, secs(1)),
-            fault(Who::Some(vec![0, 1]), What::Cut { to: Who::One(2) }, secs(43)),
-            fault(Who::One(1), What::Pause, secs(15)),
-            fault(Who::One(1), What::ClockAhead { by: ms(250) }, secs(1)),
-            fault(Who::One(1), What::ClockBehind { by: ms(250) }, secs(1)),
-            fault(Who::One(1), What::DiskLoss, secs(1)),
-            fault(Who::One(1), What::Loss { to: Who::All, share: 0.1 }, secs(1)),
-            fault(Who::All, What::Duplicate { to: Who::One(1), share: 0.05 }, secs(1)),
+            fault(FaultTarget::All, FaultKind::Slow { factor: 2.5 }, ms(1_500)),
+            fault(FaultTarget::One(3), FaultKind::Crash, Time::MAX),
+            fault(FaultTarget::Some(vec![1]), FaultKind::Down, secs(1)),
             fault(
-                Who::One(1),
-                What::Delay { to: Who::One(2), by: ms(5), jitter: Time::ZERO },
+                FaultTarget::Some(vec![0, 1]),
+                FaultKind::Cut { to: FaultTarget::One(2) },
+                secs(43),
+            ),
+            fault(FaultTarget::One(1), FaultKind::Pause, secs(15)),
+            fault(FaultTarget::One(1), FaultKind::ClockAhead { by: ms(250) }, secs(1)),
+            fault(FaultTarget::One(1), FaultKind::ClockBehind { by: ms(250) }, secs(1)),
+            fault(FaultTarget::One(1), FaultKind::DiskLoss, secs(1)),
+            fault(
+                FaultTarget::One(1),
+                FaultKind::Loss { to: FaultTarget::All, share: 0.1 },
                 secs(1),
             ),
             fault(
-                Who::One(1),
-                What::Delay { to: Who::One(2), by: ms(5), jitter: ms(20) },
+                FaultTarget::All,
+                FaultKind::Duplicate { to: FaultTarget::One(1), share: 0.05 },
+                secs(1),
+            ),
+            fault(
+                FaultTarget::One(1),
+                FaultKind::Delay { to: FaultTarget::One(2), by: ms(5), jitter: Time::ZERO },
+                secs(1),
+            ),
+            fault(
+                FaultTarget::One(1),
+                FaultKind::Delay { to: FaultTarget::One(2), by: ms(5), jitter: ms(20) },
                 secs(1),
             ),
         ]);

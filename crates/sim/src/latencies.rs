@@ -1,12 +1,12 @@
-//! Measured spans of time, as a histogram.
+//! Latency histograms, backed by HdrHistogram.
 
 use crate::{Time, us};
 use hdrhistogram::Histogram;
 
-/// The longest span that is told apart, in microseconds: one hour.
-const MOST_US: u64 = 3_600_000_000;
+/// The largest recordable value in microseconds: one hour.
+const MAX_US: u64 = 3_600_000_000;
 
-/// A histogram of spans: three significant digits, whole microseconds, up to one hour (longer counts as one hour).
+/// A latency histogram with three significant digits and microsecond resolution. Values are clamped to one hour.
 ///
 /// ```
 /// use sim::{ms, Latencies};
@@ -20,11 +20,11 @@ const MOST_US: u64 = 3_600_000_000;
 #[derive(Clone, Debug)]
 pub struct Latencies {
     histogram: Histogram<u64>,
-    /// Exact sum, in nanoseconds: the mean does not suffer from the histogram's resolution.
+    /// The exact sum in nanoseconds, so that bucketing does not affect the mean.
     sum: u128,
     /// Exact extremes, in microseconds.
-    least: u64,
-    most: u64,
+    min_us: u64,
+    max_us: u64,
 }
 
 impl Default for Latencies {
@@ -34,36 +34,35 @@ impl Default for Latencies {
 }
 
 impl Latencies {
-    /// Without any span.
+    /// Creates an empty histogram.
     pub fn new() -> Self {
-        // It grows with the largest span recorded: 16 kB for a few milliseconds, 200 kB for an hour.
+        // It grows with the largest value: 16 kB for a few milliseconds, 200 kB for an hour.
         let histogram = Histogram::new(3).expect("three digits are within the histogram's limits");
-        Latencies { histogram, sum: 0, least: u64::MAX, most: 0 }
+        Latencies { histogram, sum: 0, min_us: u64::MAX, max_us: 0 }
     }
 
-    /// Adds one span.
+    /// Records one latency.
     #[inline]
     pub fn record(&mut self, span: Time) {
-        let us = ((span.as_ns().saturating_add(500)) / 1_000).min(MOST_US);
+        let us = ((span.as_ns().saturating_add(500)) / 1_000).min(MAX_US);
         self.histogram.record(us).expect("the histogram grows up to one hour");
         self.sum += u128::from(span.as_ns());
-        self.least = self.least.min(us);
-        self.most = self.most.max(us);
+        self.min_us = self.min_us.min(us);
+        self.max_us = self.max_us.max(us);
     }
 
-    /// The span that a share `q` of all recorded ones does not exceed: `quantile(0.99)` is the 99th percentile. It is the upper edge of the
-    /// histogram's cell, so up to 0.1 % high. Zero when nothing was recorded.
+    /// Returns the `q` quantile (0.99 for p99), or zero if empty. It is a bucket's upper edge, so up to 0.1% too high.
     pub fn quantile(&self, q: f64) -> Time {
-        // The histogram answers with the upper end of the cell, which can lie beyond everything recorded.
-        us(self.histogram.value_at_quantile(q).min(self.most))
+        // The bucket's upper edge can exceed the largest recorded value.
+        us(self.histogram.value_at_quantile(q).min(self.max_us))
     }
 
-    /// Number of spans recorded.
+    /// Number of samples.
     pub fn len(&self) -> u64 {
         self.histogram.len()
     }
 
-    /// Was nothing recorded?
+    /// Whether there are no samples.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -74,23 +73,23 @@ impl Latencies {
         Time::from_ns_u128(mean)
     }
 
-    /// Adds all spans of another histogram.
+    /// Adds all samples from another histogram.
     pub fn merge(&mut self, other: &Latencies) {
         self.histogram
             .add(&other.histogram)
             .expect("the histogram grows up to one hour");
         self.sum += other.sum;
-        self.least = self.least.min(other.least);
-        self.most = self.most.max(other.most);
+        self.min_us = self.min_us.min(other.min_us);
+        self.max_us = self.max_us.max(other.max_us);
     }
 
-    /// Share of the spans longer than `span`, to the histogram's resolution; 0 when nothing was recorded.
+    /// The fraction of samples above `span`, at bucket resolution; 0 if empty.
     pub fn share_above(&self, span: Time) -> f64 {
         share(self.count_above(span), self.len())
     }
 
     fn count_above(&self, span: Time) -> u64 {
-        let cut = self.histogram.highest_equivalent(span.as_us().min(MOST_US));
+        let cut = self.histogram.highest_equivalent(span.as_us().min(MAX_US));
         self.cells()
             .rev()
             .take_while(|(edge, _)| *edge > cut)
@@ -98,18 +97,21 @@ impl Latencies {
             .sum()
     }
 
-    /// The distribution function at up to `points` spans, evenly apart in logarithm from the least to the largest recorded: pairs of a span
-    /// and the share that does not exceed it. Shares rise to 1. Empty when nothing was recorded.
+    /// Returns up to `points` (latency, cumulative fraction) pairs, log-spaced from the minimum to the maximum. The
+    /// last fraction is 1. An empty histogram gives no points.
     pub fn cdf(&self, points: usize) -> Vec<(Time, f64)> {
         if self.is_empty() || points == 0 {
             return Vec::new();
         }
-        let (low, high) = (libm::log(self.least.max(1) as f64), libm::log(self.most.max(1) as f64));
+        let (low, high) = (
+            libm::log(self.min_us.max(1) as f64),
+            libm::log(self.max_us.max(1) as f64),
+        );
         let mut cells = self.cells().peekable();
         let (mut below, mut last, mut out) = (0, None, Vec::with_capacity(points));
         for i in 1..=points {
             let at = if i == points {
-                self.most
+                self.max_us
             } else {
                 libm::exp(low + (high - low) * i as f64 / points as f64) as u64
             };
@@ -126,12 +128,12 @@ impl Latencies {
         out
     }
 
-    /// The cells that hold at least one span: pairs of a cell's upper edge and its number of spans, shortest first.
+    /// The non-empty buckets as (upper edge, count), in ascending order.
     pub fn buckets(&self) -> impl Iterator<Item = (Time, u64)> + '_ {
         self.cells().map(|(edge, n)| (us(edge), n))
     }
 
-    /// Non-empty cells: upper edge in microseconds, count.
+    /// The non-empty buckets as (upper edge in microseconds, count).
     fn cells(&self) -> impl DoubleEndedIterator<Item = (u64, u64)> + '_ {
         let cells: Vec<(u64, u64)> = self
             .histogram
@@ -199,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn merging_is_recording_both() {
+    fn merge_equals_recording_both_sets() {
         let ((mut a, mut all), (b, more)) = (exponential(3, 1_000), exponential(4, 2_000));
         a.merge(&b);
         all.extend(more);
@@ -224,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_recorded() {
+    fn empty_histogram() {
         let l = Latencies::default();
         assert!(l.is_empty() && l.cdf(10).is_empty());
         assert_eq!(
@@ -234,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn the_ends_of_the_range() {
+    fn extreme_values_are_clamped() {
         let mut l = Latencies::new();
         l.record(Time::ZERO);
         l.record(Time::MAX);

@@ -1,52 +1,52 @@
-//! The discrete-event engine under every design: time, events, nodes, servers, faults, random numbers, traces.
+//! A deterministic discrete-event simulator for distributed systems, with fault injection and tracing.
 //!
-//! # The parts
+//! # Overview
 //!
-//! A [`Sim`] holds nodes of one type, a network and the events to come. It takes the next event in order of time, lets the node it concerns
-//! react, and goes on. A [`Node`] is plain data with three entry points: start, message, timer; and two more for those who crash: crash, restart.
-//! It acts only through the [`Cx`] that it is handed: send, set or cancel a timer, read its clock, draw a random number.
+//! A [`Sim`] owns nodes of one type, a network and an event queue, and dispatches events in time order. A [`Node`] is a
+//! state machine with handlers for start, message, timer, crash and restart. All its effects go through a [`Cx`]:
+//! sending messages, setting and cancelling timers, reading its clock and drawing random numbers.
 //!
-//! | part | what it is |
+//! | Item | Purpose |
 //! |---|---|
-//! | [`Time`] | an instant or a span, in whole nanoseconds; made by [`ns`], [`us`], [`ms`], [`secs`] |
+//! | [`Time`] | an instant or duration in integer nanoseconds; see [`ns`], [`us`], [`ms`], [`secs`] |
 //! | [`Stream`] | random numbers, one independent stream for each node, one for the network and one for each link |
-//! | [`Dist`], [`Quantiles`] | how long things take: named distributions, or measured quantiles |
-//! | [`Sim::link`], [`Sim::links`] | latencies of single links and between groups, where they differ from the network's |
-//! | [`Sim::bandwidth`] | ways that many bytes take their time to get through |
-//! | [`Station`] | a server: slots, a bounded queue, a discipline, priorities, deadlines |
-//! | [`Disk`] | a log whose unsynced records a crash loses |
-//! | [`Clock`] | a node's own clock: how far ahead it is, how fast it runs |
-//! | [`Schedule`] | faults as data: who is slow, down, frozen, crashed or cut off, whose messages are lost or late, from when, for how long; written, [generated](Schedule::generate), saved, [shrunk](fault::shrink()) |
-//! | [`Properties`] | what must hold always, in the end, or once |
-//! | [`Latencies`] | a histogram of spans: quantiles, means, distribution functions |
-//! | [`parts`] | what systems are made of: arrivals, requests in flight, clients that retry, pools, caches, counts |
-//! | [`sweep()`] | many runs side by side, on all cores |
-//! | [`Trace`] | what happened, in order, and the [way of each message](Trace::messages) |
+//! | [`Dist`], [`Quantiles`] | parametric and empirical distributions of durations |
+//! | [`Sim::link`], [`Sim::links`] | per-link latency overrides |
+//! | [`Sim::bandwidth`] | shared channels with limited bandwidth |
+//! | [`Station`] | a server with workers, a bounded queue, priorities and deadlines |
+//! | [`Disk`] | a log that loses unsynced records in a crash |
+//! | [`Clock`] | a local clock with offset and drift |
+//! | [`Schedule`] | faults as data, which can be [generated](Schedule::generate) and [shrunk](fault::shrink()) |
+//! | [`Properties`] | safety, liveness and coverage assertions |
+//! | [`Latencies`] | a latency histogram |
+//! | [`parts`] | reusable components: arrivals, retrying clients, pools, caches, metrics |
+//! | [`sweep()`] | parallel runs on all cores |
+//! | [`Trace`] | an ordered event log, including [each message's delivery](Trace::messages) |
 //!
-//! # A protocol of two nodes
+//! # A two-node protocol
 //!
-//! One node pings the other until it has ten answers. It waits 5 ms for each and then tries again. The other node
-//! is down for the first 12 ms.
+//! A client pings a server until it has ten acks, retrying after a 5 ms timeout. The server is down for the first 12
+//! ms.
 //!
 //! ```
-//! use sim::fault::{Fault, Schedule, What, Who};
+//! use sim::fault::{Fault, Schedule, FaultKind, FaultTarget};
 //! use sim::{Cx, Dist, Id, Node, Sim, Time, TimerId, ms, secs, us};
 //!
 //! #[derive(Clone, Copy)]
 //! enum Msg { Ping(u64), Ack(u64) }
 //!
-//! /// Both roles in one type. The answering role has no state.
+//! /// Both roles in one type. The server is stateless.
 //! enum Peer {
-//!     Asker { other: Id, sent: u64, acked: u64, time_out: Option<TimerId> },
-//!     Answerer,
+//!     Client { other: Id, sent: u64, acked: u64, timeout: Option<TimerId> },
+//!     Server,
 //! }
 //!
 //! impl Peer {
 //!     fn ping(&mut self, cx: &mut Cx<'_, Msg>) {
-//!         if let Peer::Asker { other, sent, time_out, .. } = self {
+//!         if let Peer::Client { other, sent, timeout, .. } = self {
 //!             *sent += 1;
 //!             cx.send(*other, Msg::Ping(*sent));
-//!             *time_out = Some(cx.set_timer(ms(5), 0));
+//!             *timeout = Some(cx.set_timer(ms(5), 0));
 //!         }
 //!     }
 //! }
@@ -60,15 +60,15 @@
 //!
 //!     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
 //!         match (self, msg) {
-//!             (Peer::Answerer, Msg::Ping(n)) => cx.send(from, Msg::Ack(n)),
-//!             (me @ Peer::Asker { .. }, Msg::Ack(n)) => {
-//!                 let Peer::Asker { sent, acked, time_out, .. } = me else { unreachable!() };
-//!                 if n != *sent { return } // an answer to an earlier try
-//!                 time_out.take().into_iter().for_each(|timer| cx.cancel(timer));
+//!             (Peer::Server, Msg::Ping(n)) => cx.send(from, Msg::Ack(n)),
+//!             (me @ Peer::Client { .. }, Msg::Ack(n)) => {
+//!                 let Peer::Client { sent, acked, timeout, .. } = me else { unreachable!() };
+//!                 if n != *sent { return } // an ack for an earlier attempt
+//!                 timeout.take().into_iter().for_each(|timer| cx.cancel(timer));
 //!                 *acked += 1;
 //!                 if *acked == 10 { cx.stop() } else { me.ping(cx) }
 //!             }
-//!             _ => unreachable!("nobody pings the asker, nobody answers the answerer"),
+//!             _ => unreachable!("only servers get pings, and only clients get acks"),
 //!         }
 //!     }
 //!
@@ -78,22 +78,22 @@
 //! }
 //!
 //! let mut sim = Sim::new(7, Dist::Uniform(us(200), us(400))); // seed, one-way latency
-//! let asker = sim.add(Peer::Asker { other: 1, sent: 0, acked: 0, time_out: None });
-//! sim.add(Peer::Answerer);
-//! let outage = Fault { who: Who::One(1), what: What::Down, from: Time::ZERO, lasting: ms(12) };
+//! let client = sim.add(Peer::Client { other: 1, sent: 0, acked: 0, timeout: None });
+//! sim.add(Peer::Server);
+//! let outage = Fault { who: FaultTarget::One(1), what: FaultKind::Down, from: Time::ZERO, lasting: ms(12) };
 //! sim.faults(Schedule(vec![outage]));
 //!
 //! sim.run_until(secs(1));
 //!
-//! let Peer::Asker { sent, acked, .. } = *sim.node(asker) else { unreachable!() };
+//! let Peer::Client { sent, acked, .. } = *sim.node(client) else { unreachable!() };
 //! assert_eq!((sent, acked), (13, 10)); // pings at 0, 5 and 10 ms were lost
 //! assert!(sim.now() > ms(15) && sim.now() < ms(24)); // ten round trips after the ping at 15 ms
 //! ```
 //!
 //! # A queue
 //!
-//! Customers arrive at random (7.2 a second) at a counter with eight clerks who need 1 s on average. Erlang's C formula gives
-//! the mean wait.
+//! Customers arrive at random (7.2 a second) at a counter with eight clerks who need 1 s on average. Erlang's C formula
+//! gives the mean wait.
 //!
 //! ```
 //! use sim::{Arrival, Cx, Discipline, Dist, Id, Latencies, Node, Sim, Station, Time, secs};
@@ -101,7 +101,7 @@
 //! const ARRIVE: u64 = 0;
 //! const DONE: u64 = 1;
 //!
-//! struct Counter { station: Station<Time>, to_come: u64, waits: Latencies }
+//! struct Counter { station: Station<Time>, remaining: u64, waits: Latencies }
 //!
 //! impl Counter {
 //!     fn serve(&mut self, since: Time, cx: &mut Cx<'_, ()>) {
@@ -123,8 +123,8 @@
 //!
 //!     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, ()>) {
 //!         if tag == ARRIVE {
-//!             self.to_come -= 1;
-//!             if self.to_come > 0 { self.start(cx) }
+//!             self.remaining -= 1;
+//!             if self.remaining > 0 { self.start(cx) }
 //!             match self.station.arrive(cx.now()) {
 //!                 Arrival::Start(since) => self.serve(since, cx),
 //!                 Arrival::Queued => {}
@@ -139,7 +139,7 @@
 //! let customers = 100_000;
 //! let mut sim = Sim::new(1, Dist::Constant(Time::ZERO)); // no messages, so no latency
 //! let station = Station::new(8, usize::MAX, Discipline::Fifo);
-//! sim.add(Counter { station, to_come: customers, waits: Latencies::new() });
+//! sim.add(Counter { station, remaining: customers, waits: Latencies::new() });
 //! sim.run_until(Time::MAX);
 //!
 //! // Erlang C for 8 servers, load 0.9: 70 % have to wait, 1.25 s on average, so 0.877 s over all.
@@ -147,35 +147,35 @@
 //! let blocked = (1..=8).fold(1.0, |b, n| 7.2 * b / (n as f64 + 7.2 * b));
 //! let waiting = blocked / (1.0 - load * (1.0 - blocked));
 //! let mean = waiting / (servers * (1.0 - load));
-//! // The mean of 10⁵ waits, which follow each other closely, has a standard error of 0.08 s.
+//! // The mean of 10⁵ autocorrelated waits has a standard error of 0.08 s.
 //! assert!((sim.node(0).waits.mean().as_secs() - mean).abs() < 0.24);
 //! ```
 //!
-//! # What goes wrong, and where it is decided
+//! # Faults
 //!
-//! | fault | what it does | when it is decided |
+//! | [`FaultKind`](fault::FaultKind) | Effect | Applied |
 //! |---|---|---|
-//! | [`Slow`](fault::What::Slow) | work takes longer, where the node [stretches](Cx::stretch) it | as the node asks |
-//! | [`Down`](fault::What::Down) | the node stands still: messages vanish, its timers wait | as a message arrives, as a timer falls due |
-//! | [`Crash`](fault::What::Crash) | the same, and memory and timers are gone | as the fault begins; back as it ends |
-//! | [`DiskLoss`](fault::What::DiskLoss) | the same, and the disk is gone too | as the fault begins |
-//! | [`Pause`](fault::What::Pause) | the process is frozen: messages and timers wait for it, its clock goes on | as they fall due |
-//! | [`ClockAhead`](fault::What::ClockAhead), [`ClockBehind`](fault::What::ClockBehind) | a clock steps, there and back | as the fault begins and ends |
-//! | [`Cut`](fault::What::Cut) | messages from some to others are lost, one way | as a message is sent |
-//! | [`Loss`](fault::What::Loss), [`Duplicate`](fault::What::Duplicate), [`Delay`](fault::What::Delay) | messages are lost by chance, arrive twice, are late and overtake each other | as a message is sent |
+//! | `Slow` | work takes longer | when the node calls [`Cx::stretch`] |
+//! | `Down` | messages are dropped and timers are held | on delivery |
+//! | `Crash` | like `Down`, but memory and timers are lost | at the start; restarts at the end |
+//! | `DiskLoss` | like `Crash`, and the disk is wiped | at the start |
+//! | `Pause` | messages and timers are held while the clock runs | on delivery |
+//! | `ClockAhead`, `ClockBehind` | the clock jumps, then jumps back | at the start and end |
+//! | `Cut` | a one-way network partition | on send |
+//! | `Loss`, `Duplicate`, `Delay` | messages are dropped, duplicated, or delayed and reordered | on send |
 //!
-//! The usual way through them: a [`Generator`](fault::Generator) makes a schedule from each of many seeds, [`Properties`] say what a run must show,
-//! [`shrink`](fault::shrink()) finds the few faults that break it, and the seed with those faults replays the same run.
-//! A node loses only what its [`crash`](Node::crash) drops; what is meant to survive lies on a [`Disk`].
+//! In a typical test, a [`Generator`](fault::Generator) produces a schedule for each seed, [`Properties`] check each
+//! run, and [`shrink`](fault::shrink()) minimises a failing schedule. The seed and schedule then reproduce the failure.
+//! A node loses only the state that its [`crash`](Node::crash) handler drops; durable state belongs on a [`Disk`].
 //!
-//! A node that looks at its clock before each write stops when its lease ends at 10 s, even if it was frozen meanwhile. A late message
-//! and a clock that steps back break the promise:
+//! This node checks its clock before each write and stops when its lease expires at 10 s, even after a pause. A delayed
+//! message or a backward clock jump breaks that guarantee:
 //!
 //! ```
-//! use sim::fault::{Fault, Schedule, What, Who};
+//! use sim::fault::{Fault, Schedule, FaultKind, FaultTarget};
 //! use sim::{Cx, Dist, Id, Node, Sim, Time, ms, secs};
 //!
-//! /// Holds a lease until 10 s, looks at its clock every second, and sends a write to the store while the lease is good.
+//! /// Writes to the store every second until its lease expires at 10 s.
 //! #[derive(Default)]
 //! struct Party { writes: Vec<Time> }
 //!
@@ -193,32 +193,33 @@
 //! let last_write = |what| {
 //!     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
 //!     (0..2).for_each(|_| _ = sim.add(Party::default()));
-//!     sim.faults(Schedule(vec![Fault { who: Who::One(0), what, from: ms(8_500), lasting: secs(15) }]));
+//!     sim.faults(Schedule(vec![Fault { who: FaultTarget::One(0), what, from: ms(8_500), lasting: secs(15) }]));
 //!     sim.run_until(secs(60));
 //!     *sim.node(1).writes.last().unwrap()
 //! };
-//! assert_eq!(last_write(What::Pause), ms(8_001)); // it looked again as it went on
-//! assert_eq!(last_write(What::Delay { to: Who::One(1), by: secs(4), jitter: Time::ZERO }), ms(13_001)); // on its way for too long
-//! assert_eq!(last_write(What::ClockBehind { by: secs(5) }), ms(14_001)); // it believed its clock
+//! assert_eq!(last_write(FaultKind::Pause), ms(8_001)); // it checked the clock after resuming
+//! let delay = FaultKind::Delay { to: FaultTarget::One(1), by: secs(4), jitter: Time::ZERO };
+//! assert_eq!(last_write(delay), ms(13_001)); // the write was in flight when the lease expired
+//! assert_eq!(last_write(FaultKind::ClockBehind { by: secs(5) }), ms(14_001)); // it trusted its clock
 //! ```
 //!
-//! # Why a run is the same everywhere
+//! # Determinism
 //!
-//! Time is a whole number. Events of one instant happen in the order in which they were scheduled. Each node and each link of its own latency
-//! draws from its own stream, made from the seed and its number. Logarithms and powers come from the `libm` crate rather than the platform. Nothing looks
-//! at a clock or depends on the order of a hash table. The hashes in [`selfcheck`] show it.
+//! Time is an integer, and simultaneous events run in scheduling order. Each node and each overridden link has its own
+//! random stream, derived from the seed and its id. Logarithms and powers come from `libm` rather than the platform.
+//! Nothing reads the wall clock or depends on hash order. The hashes in [`selfcheck`] verify this.
 
 mod clock;
+mod deprecated;
 mod disk;
 mod dist;
 mod engine;
 pub mod fault;
 pub mod latencies;
-mod levels;
-mod look;
 mod network;
 mod node;
 mod normal;
+mod occupancy;
 pub mod parts;
 pub mod properties;
 mod quantiles;
@@ -227,7 +228,8 @@ mod rng;
 pub mod selfcheck;
 mod state;
 pub mod station;
-// A page's module has one thread.
+mod view;
+// The WebAssembly build is single-threaded.
 #[cfg(not(target_family = "wasm"))]
 mod sweep;
 pub mod time;
@@ -240,9 +242,8 @@ pub use dist::Dist;
 pub use engine::Sim;
 pub use fault::{Fault, Schedule};
 pub use latencies::Latencies;
-pub use levels::Level;
-pub use look::{Health, Look, Vain};
 pub use node::{Cx, Node};
+pub use occupancy::Occupancy;
 pub use properties::Properties;
 pub use quantiles::Quantiles;
 pub use rng::Stream;
@@ -252,6 +253,19 @@ pub use sweep::{sweep, sweep_on};
 pub use time::{Time, ms, ns, secs, us};
 pub use timers::TimerId;
 pub use trace::{Note, Trace};
+pub use view::{DeliveryFailure, Health, NodeView};
 
-/// Number of a node in its simulation, counted from 0 in the order of [`Sim::add`].
+/// A node's index, assigned from 0 by [`Sim::add`].
 pub type Id = u32;
+
+/// Former name of [`DeliveryFailure`].
+#[deprecated(note = "renamed to `DeliveryFailure`")]
+pub use DeliveryFailure as Vain;
+
+/// Former name of [`NodeView`].
+#[deprecated(note = "renamed to `NodeView`")]
+pub type Look = NodeView;
+
+/// Former name of [`Occupancy`].
+#[deprecated(note = "renamed to `Occupancy`")]
+pub type Level = Occupancy;

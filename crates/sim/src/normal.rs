@@ -1,4 +1,4 @@
-//! The normal distribution's inverse.
+//! The standard normal quantile function (Wichura's AS 241) and survival function.
 
 /// The standard normal quantile of `u` in (0, 1): algorithm AS 241, PPND16 (Wichura 1988, Applied Statistics 37:477),
 /// with a relative error of about 10⁻¹⁶. The ends give ±∞.
@@ -79,7 +79,7 @@ const NEAR: Ratio = [
     ],
 ];
 
-/// Beyond.
+/// For tails below e⁻²⁵.
 #[allow(clippy::excessive_precision)]
 const FAR: Ratio = [
     [

@@ -1,34 +1,35 @@
-//! What simulated systems are made of: small parts that nodes own, each with one job.
+//! Reusable components for building simulated nodes.
 //!
-//! | part | what it is |
+//! | Item | Purpose |
 //! |---|---|
-//! | [`Arrivals`] | when requests come: at random, at one rate or at rates that follow a day |
-//! | [`InFlight`] | requests that wait for an answer, found again by a [`Key`] |
-//! | [`Client`] | a caller with time-outs, retries within a budget, and hedged requests |
-//! | [`Pool`] | a [`Station`](crate::Station) that remembers the job in each slot |
-//! | [`Cache`] | a cache that is known by its hit rate, and that fills read by read |
-//! | [`Window`] | counts over the last seconds |
-//! | [`Phases`] | stretches of a run that are measured apart |
-//! | [`Merge`], [`merge!`](crate::merge), [`slice_at`], [`slices_between`], [`ratio`] | counts slice by slice of time, and over several runs |
+//! | [`Arrivals`] | Poisson arrivals at a constant or time-varying rate |
+//! | [`InFlight`] | in-flight requests, looked up by [`Key`] |
+//! | [`Client`] | timeouts, budgeted retries and hedged requests |
+//! | [`Pool`] | a [`Station`](crate::Station) that tracks each worker's job |
+//! | [`Cache`] | a hit-rate model of a cache that warms up on misses |
+//! | [`Window`] | sliding-window counters |
+//! | [`Phases`] | periods of a run that are measured separately |
+//! | [`Merge`], [`merge!`](crate::merge), [`slice_at`], [`slices_between`], [`ratio`] | metrics over time and runs |
 //! | [`nodes!`](crate::nodes) | an enum of several kinds of nodes |
 //!
-//! A part has no node of its own: its owner hands it the [`Cx`](crate::Cx), a stream of random numbers or the time, and does what it answers. Its
-//! settings are plain data.
+//! Components are not nodes. The owning node passes in its [`Cx`](crate::Cx), a random stream or the time, and acts on
+//! the result. Their settings are plain data.
 //!
 //! # A service and its callers
 //!
-//! 70 requests a second at a service that can finish 100. It is frozen for three seconds. Callers wait 500 ms and try up to three times, which keeps the service busy
-//! with tries that nobody waits for any more, unless retries have a budget.
+//! A service with capacity for 100 requests/s receives 70 and pauses for three seconds. Callers make up to three
+//! attempts with a 500 ms timeout. Without a retry budget, the service stays saturated with attempts that have already
+//! timed out.
 //!
 //! ```
-//! use sim::fault::{Fault, Schedule, What, Who};
-//! use sim::parts::{Arrivals, Capacity, Client, Key, Next, Patience, Pool, ratio};
+//! use sim::fault::{Fault, Schedule, FaultKind, FaultTarget};
+//! use sim::parts::{Arrivals, Capacity, Client, Key, Next, RetryPolicy, Pool, ratio};
 //! use sim::{Arrival, Cx, Discipline, Dist, Id, Node, Sim, Time, ms, secs};
 //!
 //! #[derive(Clone, Copy)]
-//! enum Msg { Ask(Key), Answer(Key) }
+//! enum Msg { Request(Key), Response(Key) }
 //!
-//! struct Callers { arrivals: Arrivals, client: Client<()>, asked: u64, answered: u64, sent: u64 }
+//! struct Callers { arrivals: Arrivals, client: Client<()>, requests: u64, answered: u64, sent: u64 }
 //! struct Service { pool: Pool<(Id, Key)> }
 //!
 //! sim::nodes! { enum Part: Msg { Callers, Service } }
@@ -38,7 +39,7 @@
 //! impl Callers {
 //!     fn send(&mut self, key: Key, cx: &mut Cx<'_, Msg>) {
 //!         self.sent += 1;
-//!         cx.send(1, Msg::Ask(key));
+//!         cx.send(1, Msg::Request(key));
 //!     }
 //! }
 //!
@@ -49,13 +50,13 @@
 //!         if let Some(gap) = self.arrivals.next(now, cx.rng()) { cx.set_timer(gap, ARRIVE); }
 //!     }
 //!     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
-//!         let Msg::Answer(key) = msg else { return };
+//!         let Msg::Response(key) = msg else { return };
 //!         self.answered += u64::from(self.client.answered(key, cx).is_some());
 //!     }
 //!     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Msg>) {
 //!         if tag == ARRIVE {
-//!             self.asked += 1;
-//!             let key = self.client.ask((), cx);
+//!             self.requests += 1;
+//!             let key = self.client.begin((), cx);
 //!             self.send(key, cx);
 //!             self.start(cx);
 //!         } else if let Next::Send(key) = self.client.timer(tag, cx) {
@@ -74,27 +75,28 @@
 //! impl Node for Service {
 //!     type Msg = Msg;
 //!     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
-//!         let Msg::Ask(key) = msg else { return };
+//!         let Msg::Request(key) = msg else { return };
 //!         if let Arrival::Start(job) = self.pool.arrive((from, key)) { self.serve(job, cx) }
 //!     }
 //!     fn timer(&mut self, slot: u64, cx: &mut Cx<'_, Msg>) {
 //!         let ((from, key), next) = self.pool.finish(slot);
-//!         cx.send(from, Msg::Answer(key));
+//!         cx.send(from, Msg::Response(key));
 //!         if let Some(job) = next { self.serve(job, cx) }
 //!     }
 //! }
 //!
 //! let run = |budget: f64| {
 //!     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
-//!     let patience = Patience { tries: 3, pause: ms(100), budget, ..Patience::once(ms(500)) };
+//!     let policy = RetryPolicy { tries: 3, pause: ms(100), budget, ..RetryPolicy::once(ms(500)) };
 //!     let arrivals = Arrivals::Steady { per_s: 70.0, until: secs(60) };
-//!     sim.add(Part::from(Callers { arrivals, client: Client::new(patience), asked: 0, answered: 0, sent: 0 }));
+//!     sim.add(Part::from(Callers { arrivals, client: Client::new(policy), requests: 0, answered: 0, sent: 0 }));
 //!     let capacity = Capacity { slots: 8, queue: usize::MAX, discipline: Discipline::Fifo };
 //!     sim.add(Part::from(Service { pool: Pool::new(capacity) }));
-//!     sim.faults(Schedule(vec![Fault { who: Who::One(1), what: What::Pause, from: secs(10), lasting: secs(3) }]));
+//!     let fault = Fault { who: FaultTarget::One(1), what: FaultKind::Pause, from: secs(10), lasting: secs(3) };
+//!     sim.faults(Schedule(vec![fault]));
 //!     sim.run_until(Time::MAX);
 //!     let callers = sim.only::<Callers>();
-//!     (ratio(callers.answered, callers.asked), ratio(callers.sent, callers.asked))
+//!     (ratio(callers.answered, callers.requests), ratio(callers.sent, callers.requests))
 //! };
 //! let [storm, calm] = [2.0, 0.1].map(run); // retries for each request, at most
 //! assert!(storm.0 < 0.5 && storm.1 > 2.0, "{storm:?}");
@@ -113,13 +115,17 @@ mod window;
 
 pub use arrivals::{Arrivals, Rate};
 pub use cache::Cache;
-pub use client::{Client, Next, Patience};
+pub use client::{Client, Next, RetryPolicy};
 pub use in_flight::{InFlight, Key};
 pub use measure::{Merge, place, ratio, slice_at, slices_between};
 pub use nodes::Kind;
 pub use phases::Phases;
 pub use pool::{Capacity, Pool};
 pub use window::Window;
+
+/// Former name of [`RetryPolicy`].
+#[deprecated(note = "renamed to `RetryPolicy`")]
+pub type Patience = RetryPolicy;
 
 #[cfg(test)]
 mod tests {
@@ -133,10 +139,10 @@ mod tests {
             pool,
             Capacity { slots: 8, queue: usize::MAX, discipline: Discipline::Fifo }
         );
-        let patience = r#"{"time_out": 1000000000, "tries": 1, "pause": 0, "budget": 0}"#;
+        let policy = r#"{"time_out": 1000000000, "tries": 1, "pause": 0, "budget": 0}"#;
         assert_eq!(
-            serde_json::from_str::<Patience>(patience).unwrap(),
-            Patience::once(secs(1))
+            serde_json::from_str::<RetryPolicy>(policy).unwrap(),
+            RetryPolicy::once(secs(1))
         );
         let arrivals = r#"{"varying": [{"per_s": 2, "until": 1000000000}]}"#;
         let rate = Rate { per_s: 2.0, until: secs(1) };

@@ -1,42 +1,42 @@
-//! What a run must, must in the end, or must sometimes show.
+//! Safety, liveness and coverage assertions over runs: always, eventually and sometimes.
 
 use crate::Time;
 use std::fmt;
 
-/// What is asked of a property.
+/// When a property must be true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It holds whenever it is looked at: safety.
+    /// Safety: true at every observation.
     Always,
-    /// It holds when it is last looked at, whatever happened before: the system recovers.
+    /// Liveness: true at the last observation, so the system has recovered.
     Eventually,
-    /// It holds at least once: the run showed what it was meant to show. Without such a property, a run in which nothing happens passes.
+    /// Coverage: true at least once. This stops a run in which nothing happens from passing vacuously.
     Sometimes,
 }
 
-/// One property and what became of it.
+/// A property and a summary of its observations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Property {
-    /// What is asked of it.
+    /// When it must be true.
     pub kind: Kind,
-    /// Its name, which says what holds.
+    /// A description of the condition.
     pub name: String,
-    /// How often it was looked at.
+    /// Number of observations.
     pub looks: u64,
-    /// How often it did not hold.
+    /// Number of observations at which it was false.
     pub misses: u64,
-    /// The first time when it did not hold.
+    /// When it was first false.
     pub first_miss: Option<Time>,
-    /// The first time when it held.
+    /// When it was first true.
     pub first_hold: Option<Time>,
-    /// Since when it has been as it was at the last look: held, or not.
+    /// When it took on its latest value.
     pub since: Time,
-    /// Did it hold at the last look?
+    /// Its latest value.
     pub at_last: bool,
 }
 
 impl Property {
-    /// Is it as asked?
+    /// Whether the property is satisfied.
     pub fn holds(&self) -> bool {
         match self.kind {
             Kind::Always => self.misses == 0,
@@ -45,8 +45,8 @@ impl Property {
         }
     }
 
-    /// When it was first violated: for [`Always`](Kind::Always) the first miss, for [`Eventually`](Kind::Eventually) the moment since when it has been
-    /// missing for good, for [`Sometimes`](Kind::Sometimes) the first look, none of which found it. Nothing if it [holds](Property::holds).
+    /// The time of the violation, if any: the first false observation for [`Always`](Kind::Always) and
+    /// [`Sometimes`](Kind::Sometimes), or the start of the final false period for [`Eventually`](Kind::Eventually).
     pub fn violated_at(&self) -> Option<Time> {
         match self.kind {
             _ if self.holds() => None,
@@ -55,7 +55,7 @@ impl Property {
         }
     }
 
-    fn look(&mut self, holds: bool, at: Time) {
+    fn observe(&mut self, holds: bool, at: Time) {
         if self.looks == 0 || holds != self.at_last {
             (self.since, self.at_last) = (at, holds);
         }
@@ -92,7 +92,7 @@ impl fmt::Display for Property {
 
 /// Named properties of one run, or of many.
 ///
-/// Whoever watches a run, between its events or in a node, says at each look whether a property holds. A property exists from its first look on.
+/// Record observations between events or from inside a node. The first observation registers a property.
 ///
 /// ```
 /// use sim::properties::Properties;
@@ -115,43 +115,43 @@ impl fmt::Display for Property {
 pub struct Properties(Vec<Property>);
 
 impl Properties {
-    /// None as yet.
+    /// Creates an empty set.
     pub const fn new() -> Self {
         Properties(Vec::new())
     }
 
-    /// Looks at a property that must hold at every look.
+    /// Observes a property that must always be true.
     pub fn always(&mut self, name: &str, holds: bool, at: Time) {
-        self.look(Kind::Always, name, holds, at);
+        self.observe(Kind::Always, name, holds, at);
     }
 
-    /// Looks at a property that must hold at the last look.
+    /// Observes a property that must be true at its last observation.
     pub fn eventually(&mut self, name: &str, holds: bool, at: Time) {
-        self.look(Kind::Eventually, name, holds, at);
+        self.observe(Kind::Eventually, name, holds, at);
     }
 
-    /// Looks at a property that must hold at one look at least.
+    /// Observes a property that must be true at least once.
     pub fn sometimes(&mut self, name: &str, holds: bool, at: Time) {
-        self.look(Kind::Sometimes, name, holds, at);
+        self.observe(Kind::Sometimes, name, holds, at);
     }
 
-    /// The properties, in the order in which they were first looked at.
+    /// The properties, in order of first observation.
     pub fn results(&self) -> &[Property] {
         &self.0
     }
 
-    /// Those that are not as asked.
+    /// The properties that are not satisfied.
     pub fn violated(&self) -> impl Iterator<Item = &Property> {
         self.0.iter().filter(|property| !property.holds())
     }
 
-    /// Are all of them as asked?
+    /// Whether every property is satisfied.
     pub fn hold(&self) -> bool {
         self.violated().next().is_none()
     }
 
-    /// Takes in another run's: `always` and `eventually` must hold in each run, `sometimes` in one run at least. Times are those of the first run that
-    /// has one; for an `eventually`, of the first run that violates it.
+    /// Merges another run: `always` and `eventually` must hold in every run, and `sometimes` in at least one. Times
+    /// come from the first run that has one, or for `eventually`, the first that violates it.
     pub fn merge(&mut self, other: &Properties) {
         for theirs in &other.0 {
             let Some(ours) = self.find(theirs.kind, &theirs.name) else {
@@ -172,9 +172,9 @@ impl Properties {
         self.0.iter_mut().find(|p| p.kind == kind && p.name == name)
     }
 
-    fn look(&mut self, kind: Kind, name: &str, holds: bool, at: Time) {
+    fn observe(&mut self, kind: Kind, name: &str, holds: bool, at: Time) {
         if let Some(property) = self.find(kind, name) {
-            return property.look(holds, at);
+            return property.observe(holds, at);
         }
         let mut new = Property {
             kind,
@@ -186,7 +186,7 @@ impl Properties {
             since: at,
             at_last: holds,
         };
-        new.look(holds, at);
+        new.observe(holds, at);
         self.0.push(new);
     }
 }
@@ -196,8 +196,8 @@ mod tests {
     use super::*;
     use crate::secs;
 
-    /// Looks once a second from 1 s on, at all three kinds.
-    fn looked(at: &[bool]) -> Properties {
+    /// Observes all three kinds once per second, starting at 1 s.
+    fn observed(at: &[bool]) -> Properties {
         let mut p = Properties::new();
         for (second, holds) in (1..).zip(at) {
             p.always("a", *holds, secs(second));
@@ -213,43 +213,43 @@ mod tests {
     }
 
     #[test]
-    fn the_three_kinds_ask_for_different_things() {
+    fn each_kind_detects_its_own_violations() {
         let (t, f) = (true, false);
-        assert_eq!(violated_at(&looked(&[t, t, t])), [None, None, None]);
-        assert_eq!(violated_at(&looked(&[t, f, t])), [Some(secs(2)), None, None]);
+        assert_eq!(violated_at(&observed(&[t, t, t])), [None, None, None]);
+        assert_eq!(violated_at(&observed(&[t, f, t])), [Some(secs(2)), None, None]);
         assert_eq!(
-            violated_at(&looked(&[f, t, f, f])),
+            violated_at(&observed(&[f, t, f, f])),
             [Some(secs(1)), Some(secs(3)), None]
         );
         assert_eq!(
-            violated_at(&looked(&[f, f])),
+            violated_at(&observed(&[f, f])),
             [Some(secs(1)), Some(secs(1)), Some(secs(1))]
         );
-        assert!(looked(&[]).hold() && looked(&[t]).hold() && !looked(&[t, f]).hold());
+        assert!(observed(&[]).hold() && observed(&[t]).hold() && !observed(&[t, f]).hold());
     }
 
     #[test]
-    fn many_runs_are_one_campaign() {
+    fn merges_runs() {
         let (t, f) = (true, false);
-        let mut all = looked(&[t, t]);
-        all.merge(&looked(&[t, f, t]));
+        let mut all = observed(&[t, t]);
+        all.merge(&observed(&[t, f, t]));
         assert_eq!(violated_at(&all), [Some(secs(2)), None, None]);
-        all.merge(&looked(&[f, f, f]));
-        all.merge(&looked(&[t, t, t, t]));
+        all.merge(&observed(&[f, f, f]));
+        all.merge(&observed(&[t, t, t, t]));
         assert_eq!(violated_at(&all), [Some(secs(2)), Some(secs(1)), None]);
         assert_eq!(all.results()[0].looks, 12);
         assert_eq!(all.results()[2].first_hold, Some(secs(1)));
         assert_eq!(all.results()[0].misses, 4);
 
-        // A campaign in which nobody ever saw it.
-        let mut never = looked(&[f]);
-        never.merge(&looked(&[f, f]));
+        // A property that is false in every run.
+        let mut never = observed(&[f]);
+        never.merge(&observed(&[f, f]));
         assert_eq!(never.results()[2].violated_at(), Some(secs(1)));
         let mut at_last = never.clone();
-        at_last.merge(&looked(&[f, f, f, t]));
+        at_last.merge(&observed(&[f, f, f, t]));
         assert!(at_last.results()[2].holds());
         assert_eq!(at_last.results()[2].first_hold, Some(secs(4)));
-        // One that a run does not look at is taken as it is.
+        // A property observed in only one run is copied unchanged.
         let mut other = Properties::new();
         other.always("b", false, secs(9));
         never.merge(&other);
@@ -257,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn one_name_may_be_asked_in_several_ways() {
+    fn different_kinds_can_share_a_name() {
         let mut p = Properties::new();
         p.always("quorum", true, secs(1));
         p.sometimes("quorum", false, secs(1));
@@ -266,8 +266,14 @@ mod tests {
     }
 
     #[test]
-    fn results_read_as_sentences() {
-        let text = |at: &[bool]| looked(at).results().iter().map(Property::to_string).collect::<Vec<_>>();
+    fn property_display() {
+        let text = |at: &[bool]| {
+            observed(at)
+                .results()
+                .iter()
+                .map(Property::to_string)
+                .collect::<Vec<_>>()
+        };
         assert_eq!(
             text(&[false, true]),
             [

@@ -1,11 +1,11 @@
-//! A distribution given by its quantiles.
+//! Empirical distributions: a piecewise-linear inverse CDF with a guide table for fast sampling.
 
 use crate::Time;
 
-/// Cells of the guide table: the draw's first eight bits say where the search for its segment begins.
+/// Size of the guide table. A sample's top eight bits select the segment at which the search starts.
 const CELLS: usize = 256;
 
-/// A distribution given by some of its quantiles, with straight lines between them.
+/// A distribution that interpolates linearly between given quantiles.
 ///
 /// That is how measured latencies are published: the median, the 90th percentile, and so on.
 ///
@@ -25,25 +25,25 @@ pub struct Quantiles {
     guide: Vec<u32>,
 }
 
-/// One straight piece of the inverse distribution function.
+/// One linear segment of the inverse CDF.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Piece {
-    /// Shares at its two ends.
+    /// Cumulative probabilities at the two ends.
     from: f64,
     to: f64,
     /// Time at `from`, in nanoseconds.
     start: f64,
-    /// Nanoseconds for a share of 1.
+    /// Nanoseconds per unit of probability.
     slope: f64,
 }
 
 impl Quantiles {
-    /// From pairs of a share and the time that this share does not exceed. The first share is 0 (the least time), the last is 1.
+    /// Builds a distribution from (cumulative probability, time) pairs, starting at probability 0 and ending at 1.
     ///
-    /// Two neighbours with the same time put all of the share between them on that time.
+    /// Adjacent pairs with the same time form a point mass.
     ///
     /// # Errors
-    /// Names the pair that breaks a rule: shares must rise from 0 to 1, times must not fall.
+    /// If probabilities don't rise from 0 to 1, or times decrease. The message names the pair.
     pub fn new(table: &[(f64, Time)]) -> Result<Self, String> {
         let [first, .., last] = table else {
             return Err(format!(
@@ -88,7 +88,7 @@ impl Quantiles {
         Ok(Quantiles { pieces, most: last.1, guide })
     }
 
-    /// The time that a share `u` of the draws does not exceed; `u` outside [0, 1] is moved to the nearer end.
+    /// The quantile function. `u` is clamped to [0, 1].
     #[inline]
     pub fn at(&self, u: f64) -> Time {
         if u >= 1.0 {
@@ -103,7 +103,7 @@ impl Quantiles {
         Time::from_ns_f64(p.start + (u - p.from) * p.slope)
     }
 
-    /// Share of the draws longer than `t`.
+    /// The probability that a sample exceeds `t`.
     pub fn survival(&self, t: Time) -> f64 {
         let ns = t.as_ns() as f64;
         let below = self
@@ -122,7 +122,7 @@ impl Quantiles {
         1.0 - below
     }
 
-    /// The mean: each piece contributes its share times its middle.
+    /// The mean: the sum of segment midpoints weighted by probability.
     pub fn mean(&self) -> Time {
         let sum = self
             .pieces
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn gives_back_its_table_and_straight_lines_between() {
+    fn interpolates_linearly_between_table_entries() {
         let q = leaf();
         assert_eq!(q.at(0.0), ms(4));
         assert_eq!(q.at(-1.0), ms(4));
@@ -185,14 +185,14 @@ mod tests {
     }
 
     #[test]
-    fn at_never_falls() {
+    fn quantiles_are_monotonic() {
         let q = leaf();
         let all: Vec<Time> = (0..=100_000).map(|i| q.at(f64::from(i) / 100_000.0)).collect();
         assert!(all.is_sorted());
     }
 
     #[test]
-    fn mean_is_that_of_its_draws() {
+    fn mean_matches_samples() {
         let q = leaf();
         // By hand, over the thirteen points: 13.9975 ms.
         let by_hand = 0.25 * (6.0 + 9.0 + 11.5)
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_tables_are_refused_in_words() {
+    fn invalid_tables_give_descriptive_errors() {
         let says = |table: &[(f64, Time)], part: &str| {
             let err = Quantiles::new(table).unwrap_err();
             assert!(err.contains(part), "{err}");

@@ -1,9 +1,9 @@
-//! Pending events in order of time.
+//! The event queue: a hierarchical timing wheel with a small sorted buffer for the next events.
 
 use crate::timers::Timers;
 use crate::{Id, Time};
 
-/// A pending event. Without a message it is a timer, or (for [`NOBODY`]) a fault.
+/// A pending event. Without a message it is a timer, or (for [`NO_NODE`]) a fault.
 #[derive(Clone, Debug)]
 pub(crate) struct Pending<M> {
     pub(crate) at: Time,
@@ -15,43 +15,43 @@ pub(crate) struct Pending<M> {
     pub(crate) msg: Option<M>,
 }
 
-/// The receiver of events that concern no single node.
-pub(crate) const NOBODY: Id = Id::MAX;
+/// The receiver of fault edges, which are not addressed to a node.
+pub(crate) const NO_NODE: Id = Id::MAX;
 
-/// Sequence numbers below belong to the edges of faults.
+/// Lower sequence numbers are reserved for fault edges.
 const AFTER_FAULTS: u64 = 3 << 32;
 
-/// What happens at the edges of faults, in its order within an instant.
+/// Fault transitions, in the order they are processed within an instant.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Edge {
     /// The fault of this index begins.
     Begins,
     /// The fault of this index ends.
     Ends,
-    /// This node goes on. Last, so that it meets no fault that is over in the same instant.
+    /// A node resumes. This comes last, so the node never sees a fault that ends at the same instant.
     Wakes,
 }
 
 impl Edge {
-    /// Is it this one that stands in the queue under a sequence number?
+    /// Whether `seq` encodes this kind of edge.
     pub(crate) fn is(self, seq: u64) -> bool {
         seq >> 32 == self as u64
     }
 }
 
-/// Bits of a [`Key`] that name the event's place; those above them hold its sequence number.
-const PLACE_BITS: u32 = 24;
+/// Low bits of a [`Key`] that hold the slab index. The sequence number is above them.
+const INDEX_BITS: u32 = 24;
 /// Events that can be pending at a time: 16.8 million.
-const MOST_PENDING: usize = 1 << PLACE_BITS;
+const MAX_PENDING: usize = 1 << INDEX_BITS;
 /// The first sequence number that no longer fits: a run of 10¹² events.
-const SEQ_END: u64 = 1 << (64 - PLACE_BITS);
+const SEQ_END: u64 = 1 << (64 - INDEX_BITS);
 
-/// Time (64 bits), sequence number (40) and place (24) of an event as one number: two subtractions compare it, without a branch.
+/// Packs time (64 bits), sequence number (40) and slab index (24) for branch-free comparison.
 type Key = u128;
 
 #[inline]
-fn key(at: Time, seq: u64, place: u32) -> Key {
-    (Key::from(at.as_ns()) << 64) | Key::from((seq << PLACE_BITS) | u64::from(place))
+fn key(at: Time, seq: u64, index: u32) -> Key {
+    (Key::from(at.as_ns()) << 64) | Key::from((seq << INDEX_BITS) | u64::from(index))
 }
 
 #[inline]
@@ -60,54 +60,55 @@ fn at(key: Key) -> Time {
 }
 
 #[inline]
-fn place(key: Key) -> u32 {
-    key as u32 & (MOST_PENDING as u32 - 1)
+fn index(key: Key) -> u32 {
+    key as u32 & (MAX_PENDING as u32 - 1)
 }
 
-/// Ends a list of places.
+/// Terminates a linked list of slab indices.
 const NONE: u32 = u32::MAX;
 
-/// An event in its place, which does not move.
+/// An event in the slab, where it stays until it is popped.
 #[derive(Clone, Debug)]
 struct Event<M> {
     at: Time,
     seq: u64,
     to: Id,
     word: u32,
-    /// The place of the next event of its slot; of a free place, the next free one.
+    /// The next event in the same wheel slot, or the next entry in the free list.
     next: u32,
     msg: Option<M>,
 }
 
-/// Bits of time that one level of the wheel tells apart.
+/// Bits of time resolved by each wheel level.
 const DIGIT: u32 = 6;
 const SLOTS: usize = 1 << DIGIT;
 const LEVELS: usize = u64::BITS.div_ceil(DIGIT) as usize;
 
-/// A slot with more events than this is spread over the next lower level rather than sorted.
-const FEW: usize = 24;
-/// With more events than this, the later half of those that are sorted goes back into the wheel.
-const MANY: usize = 64;
+/// A slot with more events than this cascades to a lower level instead of being sorted.
+const MAX_SORT: usize = 24;
+/// When the sorted buffer exceeds this size, its later half spills back into the wheel.
+const MAX_DUE: usize = 64;
 
-/// The pending events: the next few sorted, all others in a wheel by the highest digit in which their time differs from `base`.
+/// Pending events. The next few are sorted; the rest are in the wheel, at the level of the highest digit in which their
+/// time differs from `base`.
 ///
-/// Why so: `docs/decisions/0003-event-engine.md`.
+/// See `docs/decisions/0003-event-engine.md` for the rationale.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue<M> {
     /// The next events, the latest first.
     due: Vec<Key>,
-    /// Whatever comes before it belongs into `due`, and all in the wheel comes after.
+    /// Keys below this go into `due`, and the rest into the wheel.
     fence: Key,
     /// Nothing in the wheel is earlier. Events on a level have all higher digits in common with it.
     base: u64,
-    /// By level and digit, the place of the first event; the others follow in a list, in no order.
+    /// Heads of unordered linked lists, by level and digit.
     slots: Box<[[u32; SLOTS]; LEVELS]>,
-    /// For each level, which of its slots have events.
+    /// Bitmap of non-empty slots for each level.
     filled: [u64; LEVELS],
-    /// Which levels have events.
+    /// Bitmap of non-empty levels.
     levels: u32,
     events: Vec<Event<M>>,
-    /// The first free place.
+    /// Head of the free list.
     free: u32,
     seq: u64,
 }
@@ -127,7 +128,7 @@ impl<M> Queue<M> {
         }
     }
 
-    /// Schedules an event; the number it got, which no other has.
+    /// Schedules an event and returns its unique sequence number.
     ///
     /// # Panics
     /// When 16.8 million events are pending, or a run has scheduled 10¹².
@@ -138,29 +139,29 @@ impl<M> Queue<M> {
         self.seq
     }
 
-    /// A number for something that never becomes an event.
+    /// Allocates a sequence number without an event, for tracing a lost message.
     pub(crate) fn number(&mut self) -> u64 {
         self.seq += 1;
         self.seq
     }
 
-    /// Disarms every timer of these nodes; their events are skipped when they surface.
+    /// Disarms every timer of the matching nodes. Their events are skipped when popped.
     pub(crate) fn disarm(&self, timers: &mut Timers, of: impl Fn(Id) -> bool) {
-        // A free place has the receiver `NOBODY`.
+        // Free entries have the receiver `NO_NODE`.
         let events = self
             .events
             .iter()
-            .filter(|e| e.msg.is_none() && e.to != NOBODY && of(e.to));
+            .filter(|e| e.msg.is_none() && e.to != NO_NODE && of(e.to));
         events.for_each(|timer| timers.disarm(timer.word));
     }
 
-    /// Schedules an edge of a fault, ahead of all else in its instant.
+    /// Schedules a fault edge ahead of all other events at that instant.
     pub(crate) fn push_edge(&mut self, at: Time, edge: Edge, of: u32) {
         let seq = ((edge as u64) << 32) | u64::from(of);
-        self.insert(at, seq, NOBODY, of, None);
+        self.insert(at, seq, NO_NODE, of, None);
     }
 
-    /// Is nothing left to happen?
+    /// Whether the queue is empty.
     pub(crate) fn is_over(&self) -> bool {
         self.due.is_empty() && self.levels == 0
     }
@@ -171,21 +172,21 @@ impl<M> Queue<M> {
         if at == Time::MAX {
             return; // never
         }
-        let place = self.free;
-        let key = if let Some(event) = self.events.get_mut(place as usize) {
+        let index = self.free;
+        let key = if let Some(event) = self.events.get_mut(index as usize) {
             self.free = event.next;
             *event = Event { at, seq, to, word, next: NONE, msg };
-            key(at, seq, place)
+            key(at, seq, index)
         } else {
-            let place = self.events.len();
-            assert!(place < MOST_PENDING, "at most 16.8 million events pending at a time");
+            let index = self.events.len();
+            assert!(index < MAX_PENDING, "at most 16.8 million events pending at a time");
             self.events.push(Event { at, seq, to, word, next: NONE, msg });
-            key(at, seq, place as u32)
+            key(at, seq, index as u32)
         };
         if key < self.fence {
             self.insert_due(key);
         } else {
-            self.shelve(key);
+            self.insert_wheel(key);
         }
     }
 
@@ -200,30 +201,30 @@ impl<M> Queue<M> {
             return None;
         }
         self.due.pop();
-        let event = &mut self.events[place(next) as usize];
-        event.next = std::mem::replace(&mut self.free, place(next));
-        let to = std::mem::replace(&mut event.to, NOBODY);
+        let event = &mut self.events[index(next) as usize];
+        event.next = std::mem::replace(&mut self.free, index(next));
+        let to = std::mem::replace(&mut event.to, NO_NODE);
         Some(Pending { at: event.at, seq: event.seq, to, word: event.word, msg: event.msg.take() })
     }
 
     /// Puts an event into the wheel.
     #[inline]
-    fn shelve(&mut self, key: Key) {
+    fn insert_wheel(&mut self, key: Key) {
         let at = at(key).as_ns();
         debug_assert!(at >= self.base);
         let level = (((at ^ self.base) | 1).ilog2() / DIGIT) as usize;
         let slot = (at >> (DIGIT * level as u32)) as usize % SLOTS;
-        let first = std::mem::replace(&mut self.slots[level][slot], place(key));
-        self.events[place(key) as usize].next = first;
+        let first = std::mem::replace(&mut self.slots[level][slot], index(key));
+        self.events[index(key) as usize].next = first;
         self.filled[level] |= 1 << slot;
         self.levels |= 1 << level;
     }
 
-    /// Puts an event among the next ones.
+    /// Inserts an event into the sorted buffer.
     fn insert_due(&mut self, key: Key) {
         self.due.push(key);
         sink(&mut self.due);
-        if self.due.len() > MANY {
+        if self.due.len() > MAX_DUE {
             self.spill();
         }
     }
@@ -245,39 +246,40 @@ impl<M> Queue<M> {
             self.levels ^= u32::from(*filled == 0) << level;
             let first = std::mem::replace(&mut self.slots[level as usize][slot as usize], NONE);
             self.raise(start);
-            let rest = self.collect(first, FEW);
+            let rest = self.collect(first, MAX_SORT);
             if rest == NONE {
                 (2..=self.due.len()).for_each(|n| sink(&mut self.due[..n]));
                 self.fence = self.due[0];
                 return;
             }
-            // As a rule a few show that they differ in the next digit, and so that is where they are spread.
+            // A small sample usually shows that the times differ in the next digit, which avoids a full scan.
             let next_digit = DIGIT * level.saturating_sub(1);
-            if self.apart(first, FEW) >> next_digit == 0 {
-                let apart = self.apart(first, usize::MAX);
-                if apart == 0 {
-                    // All of one instant. They lie in the order of scheduling or against it, which this sort finds out at once.
+            if self.differing_bits(first, MAX_SORT) >> next_digit == 0 {
+                let differing_bits = self.differing_bits(first, usize::MAX);
+                if differing_bits == 0 {
+                    // All events are simultaneous. They are in scheduling order or its reverse, so sorting takes linear
+                    // time.
                     self.collect(rest, usize::MAX);
                     self.due.sort_unstable_by(|a, b| b.cmp(a));
                     self.fence = self.due[0];
                     return;
                 }
-                let below = (apart.ilog2() / DIGIT + 1) * DIGIT;
+                let below = (differing_bits.ilog2() / DIGIT + 1) * DIGIT;
                 self.raise(at(self.due[0]).as_ns() >> below << below);
             }
             self.due.clear();
-            self.shelve_list(first);
+            self.insert_wheel_list(first);
         }
     }
 
-    /// Nothing in the wheel is earlier than this.
+    /// Advances the wheel's lower bound.
     #[inline]
     fn raise(&mut self, base: u64) {
         self.base = base;
         self.fence = key(crate::ns(base), 0, 0);
     }
 
-    /// Copies the keys of a list into `due`, unsorted, until that has so many; the rest of the list.
+    /// Appends a list's keys to `due`, unsorted, until it has `most`. Returns the rest of the list.
     #[inline]
     fn collect(&mut self, mut next: u32, most: usize) -> u32 {
         while next != NONE && self.due.len() < most {
@@ -288,26 +290,26 @@ impl<M> Queue<M> {
         next
     }
 
-    /// The bits in which the times of the first so many events of a list differ.
-    fn apart(&self, mut next: u32, most: usize) -> u64 {
+    /// Returns a mask of the time bits that differ among a list's first `most` events.
+    fn differing_bits(&self, mut next: u32, most: usize) -> u64 {
         let first = self.events[next as usize].at.as_ns();
-        let mut apart = 0;
+        let mut differing_bits = 0;
         for _ in 0..most {
             let Some(event) = self.events.get(next as usize) else {
                 break;
             };
-            apart |= event.at.as_ns() ^ first;
+            differing_bits |= event.at.as_ns() ^ first;
             next = event.next;
         }
-        apart
+        differing_bits
     }
 
     /// Puts a list of events into the wheel.
-    fn shelve_list(&mut self, mut next: u32) {
+    fn insert_wheel_list(&mut self, mut next: u32) {
         while let Some(event) = self.events.get(next as usize) {
             let key = key(event.at, event.seq, next);
             next = event.next;
-            self.shelve(key);
+            self.insert_wheel(key);
         }
     }
 
@@ -318,19 +320,19 @@ impl<M> Queue<M> {
         self.fence = self.due[half - 1];
         let earliest = at(self.fence).as_ns();
         if earliest < self.base {
-            // The run was halted before its next event, and more came in between.
+            // The run was suspended and earlier events were added, so rebase the wheel.
             let slots = std::mem::replace(&mut *self.slots, [[NONE; SLOTS]; LEVELS]);
             (self.filled, self.levels, self.base) = ([0; LEVELS], 0, earliest);
-            slots.iter().flatten().for_each(|first| self.shelve_list(*first));
+            slots.iter().flatten().for_each(|first| self.insert_wheel_list(*first));
         }
         for n in 0..half {
-            self.shelve(self.due[n]);
+            self.insert_wheel(self.due[n]);
         }
         self.due.drain(..half);
     }
 }
 
-/// Moves the last of these keys, of which the others are sorted, to its place: the latest first.
+/// One step of insertion sort: moves the last key into position, in descending order.
 #[inline]
 fn sink(keys: &mut [Key]) {
     let [.., key] = *keys else { return };
@@ -348,13 +350,13 @@ mod tests {
     use crate::{Stream, ns};
     use std::collections::BTreeMap;
 
-    /// Pushes and pops in random order against an ordered map of (time, number). Spans are below 2 to the power of `bits` nanoseconds.
+    /// Differential test against a `BTreeMap`, with random pushes and pops and delays below 2^`bits` ns.
     fn compare(seed: u64, bits: u64, burst: u64) {
         let mut random = Stream::new(seed, bits);
         let (mut queue, mut expected) = (Queue::new(), BTreeMap::new());
         let mut now = 0;
         for step in 0..600 {
-            // Spans of every size, and some of them alike; more pushes than pops, then fewer.
+            // Delays of every magnitude, including ties.
             let span = |random: &mut Stream| random.below(0, 1 << random.clone().below(1, bits));
             match random.below(0, 9) {
                 0 => {
@@ -379,7 +381,7 @@ mod tests {
                         let (Some(p), Some((key, word))) = (popped, next) else {
                             break;
                         };
-                        assert_eq!(p.msg.is_none(), p.to == NOBODY);
+                        assert_eq!(p.msg.is_none(), p.to == NO_NODE);
                         assert!(p.msg.is_none_or(|msg| msg == word));
                         expected.remove(&key);
                         now = key.0;
@@ -391,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn events_leave_in_order_of_time_and_then_of_number() {
+    fn events_pop_in_time_then_sequence_order() {
         for seed in 0..20 {
             for bits in [2, 5, 12, 30, 58] {
                 compare(seed, bits, 3);
@@ -401,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_due_at_the_end_of_time_never_happens() {
+    fn events_at_time_max_never_fire() {
         let mut queue = Queue::new();
         queue.push(Time::MAX, 1, 7, Some(7));
         assert!(queue.is_over());

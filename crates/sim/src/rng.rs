@@ -1,4 +1,4 @@
-//! Random numbers: one independent stream for each entity.
+//! Deterministic random numbers: one PCG stream per entity, seeded with SplitMix64.
 
 use crate::Time;
 use rand::Rng as _;
@@ -6,11 +6,11 @@ use rand_pcg::Pcg64Mcg;
 
 /// One stream of random numbers (PCG, 128-bit multiplicative state, 64-bit output).
 ///
-/// A stream belongs to one entity: a node, the network, a generator of load. An entity that draws more, or one
-/// that is added, changes no other stream. So two policies compared under one seed meet the same luck.
+/// Each entity (a node, the network, a load generator) has its own stream, so extra draws or new entities don't affect
+/// the others. Two policies run with the same seed therefore see common random numbers.
 ///
-/// The engine gives the entities from 0 up to nodes, by their id, and an odd large number to the network. For streams of your own,
-/// count from `1 << 32` up or from `u64::MAX` down.
+/// The engine uses node ids as entity ids, and large constants for the network. For your own streams, count up from
+/// `1 << 32` or down from `u64::MAX`.
 ///
 /// ```
 /// use sim::Stream;
@@ -56,7 +56,7 @@ impl Stream {
         self.unit() < p
     }
 
-    /// An exponentially distributed span with the given mean: the gaps of a Poisson stream of arrivals.
+    /// Draws an exponential duration, such as an inter-arrival time of a Poisson process.
     #[inline]
     pub fn exponential(&mut self, mean: Time) -> Time {
         exponential_at(mean, self.unit())
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn below_stays_in_range_and_is_even() {
+    fn below_is_uniform_within_its_range() {
         let mut s = Stream::new(3, 0);
         let mut seen = [0_u32; 7];
         for _ in 0..70_000 {
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn chance_has_exact_ends() {
+    fn probabilities_zero_and_one_are_exact() {
         let mut s = Stream::new(4, 0);
         assert!((0..10_000).all(|_| !s.chance(0.0) && s.chance(1.0)));
         let hits = (0..100_000).filter(|_| s.chance(0.1)).count();
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn the_generator_is_the_documented_one() {
+    fn generator_output_is_pinned() {
         // A change here changes every published run.
         let mut s = Stream::new(1, 0);
         let drawn: Vec<u64> = (0..3).map(|_| s.below(0, 1_000_000)).collect();

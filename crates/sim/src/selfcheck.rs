@@ -1,19 +1,19 @@
-//! Does this build compute the very same run as every other?
+//! Golden hashes of reference runs, for checking determinism across builds and platforms.
 
-use crate::fault::{Fault, Generator, Kind, Schedule, What, Who};
+use crate::fault::{Fault, FaultKind, FaultTarget, FaultTemplate, Generator, Schedule};
 use crate::{Clock, Cx, Disk, Dist, Id, Latencies, Node, Quantiles, Sim, Time, TimerId, ms, secs};
 
 const PEERS: Id = 24;
 const TICK: u64 = 0;
-const TIME_OUT: u64 = 1;
+const TIMEOUT: u64 = 1;
 
-/// A peer that pings another at random, and times the answer.
+/// Pings random peers and records round-trip times.
 #[derive(Clone, Debug)]
 struct Peer {
     gap: Dist,
     ping: u64,
-    asked: Time,
-    time_out: Option<TimerId>,
+    sent_at: Time,
+    timeout: Option<TimerId>,
     took: Latencies,
 }
 
@@ -35,26 +35,26 @@ impl Node for Peer {
         match msg {
             Msg::Ping(ping) => cx.send(from, Msg::Ack(ping)),
             Msg::Ack(ping) if ping == self.ping => {
-                if let Some(timer) = self.time_out.take() {
+                if let Some(timer) = self.timeout.take() {
                     cx.cancel(timer);
                 }
-                self.took.record(cx.now() - self.asked);
+                self.took.record(cx.now() - self.sent_at);
             }
             Msg::Ack(late) => cx.note(|| format!("late answer to {late}")),
         }
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Msg>) {
-        if tag == TIME_OUT {
-            self.time_out = None;
+        if tag == TIMEOUT {
+            self.timeout = None;
             cx.note(|| self.ping);
             return;
         }
         self.ping += 1;
-        self.asked = cx.now();
+        self.sent_at = cx.now();
         let other = (cx.me() + 1 + cx.rng().below(0, u64::from(PEERS) - 1) as Id) % PEERS;
         cx.send(other, Msg::Ping(self.ping));
-        if let Some(earlier) = self.time_out.replace(cx.set_timer(cx.stretch(ms(8)), TIME_OUT)) {
+        if let Some(earlier) = self.timeout.replace(cx.set_timer(cx.stretch(ms(8)), TIMEOUT)) {
             cx.cancel(earlier);
         }
         let gap = self.gap.sample(cx.rng());
@@ -62,10 +62,10 @@ impl Node for Peer {
     }
 }
 
-/// A hash over every event of a small gossip run: 24 peers, every kind of distribution, time-outs, slow and dead nodes, 3 simulated seconds.
+/// Hashes a 3 s gossip run with 24 peers, six distributions, timeouts, slowdowns and an outage.
 ///
-/// The hash of a seed is the same in every build on every platform. The test suite holds its value for seed 1 natively, and the
-/// same value can be checked in the browser. It changes only when the engine's algorithm does, and then every recorded run changes too.
+/// The hash is identical on every platform. The native tests pin it for seed 1, and the browser can check the same
+/// value. If it changes, every recorded run changes too.
 pub fn trace_hash(seed: u64) -> u64 {
     let mut sim = Sim::new(seed, Dist::Exponential { mean: ms(1) });
     let measured = Quantiles::new(&[(0.0, ms(5)), (0.5, ms(20)), (0.99, ms(80)), (1.0, ms(400))]);
@@ -78,17 +78,22 @@ pub fn trace_hash(seed: u64) -> u64 {
         Dist::Empirical(measured.expect("the table is a fixed one, and in order")),
     ];
     for gap in gaps.iter().cycle().take(PEERS as usize) {
-        sim.add(Peer { gap: gap.clone(), ping: 0, asked: Time::ZERO, time_out: None, took: Latencies::new() });
+        sim.add(Peer { gap: gap.clone(), ping: 0, sent_at: Time::ZERO, timeout: None, took: Latencies::new() });
     }
     sim.faults(Schedule(vec![
-        Fault { who: Who::One(3), what: What::Down, from: ms(500), lasting: ms(700) },
+        Fault { who: FaultTarget::One(3), what: FaultKind::Down, from: ms(500), lasting: ms(700) },
         Fault {
-            who: Who::Some(vec![4, 5]),
-            what: What::Slow { factor: 2.5 },
+            who: FaultTarget::Some(vec![4, 5]),
+            what: FaultKind::Slow { factor: 2.5 },
             from: ms(800),
             lasting: ms(900),
         },
-        Fault { who: Who::All, what: What::Slow { factor: 1.1 }, from: ms(1_000), lasting: ms(200) },
+        Fault {
+            who: FaultTarget::All,
+            what: FaultKind::Slow { factor: 1.1 },
+            from: ms(1_000),
+            lasting: ms(200),
+        },
     ]));
     sim.trace(true);
     sim.run_until(secs(3));
@@ -104,16 +109,16 @@ fn mix(hash: u64, word: u64) -> u64 {
     hash ^ (hash >> 32)
 }
 
-const KEEPERS: Id = 6;
+const REPLICAS: Id = 6;
 
-/// A keeper of a log, which passes on to a random other what it has synced.
+/// A log replica that forwards its last synced record to a random peer.
 #[derive(Clone, Debug, Default)]
-struct Keeper {
+struct Replica {
     disk: Disk<u64>,
     lost: u64,
 }
 
-impl Node for Keeper {
+impl Node for Replica {
     type Msg = u64;
 
     fn start(&mut self, cx: &mut Cx<'_, u64>) {
@@ -134,7 +139,7 @@ impl Node for Keeper {
             return;
         }
         self.disk.sync_done(tag);
-        let other = (cx.me() + 1 + cx.rng().below(0, u64::from(KEEPERS) - 1) as Id) % KEEPERS;
+        let other = (cx.me() + 1 + cx.rng().below(0, u64::from(REPLICAS) - 1) as Id) % REPLICAS;
         let last = self.disk.synced().last().copied().unwrap_or_default();
         cx.send_bytes(other, last, 40_000);
     }
@@ -149,41 +154,41 @@ impl Node for Keeper {
     }
 }
 
-/// A hash over a run with everything that [`trace_hash`] leaves out: links, partitions, crashes, disks, clocks, in a generated schedule, 5 simulated
-/// seconds.
+/// Hashes a 5 s run that covers links, partitions, crashes, disks and clocks under a generated schedule.
 ///
-/// It is held by a test in the same way, and may be checked in the browser in the same way.
+/// It is pinned in the same way as [`trace_hash`].
 pub fn fault_hash(seed: u64) -> u64 {
     let kinds = vec![
-        Kind::Slow { most: 5.0 },
-        Kind::Down,
-        Kind::Crash,
-        Kind::Cut,
-        Kind::Partition,
+        FaultTemplate::Slow { most: 5.0 },
+        FaultTemplate::Down,
+        FaultTemplate::Crash,
+        FaultTemplate::Cut,
+        FaultTemplate::Partition,
     ];
-    keep(&mut keepers(seed), seed, kinds)
+    run_with_faults(&mut replicas(seed), seed, kinds)
 }
 
-/// As [`fault_hash`], with messages lost, doubled and out of order, pauses, steps of clocks, lost disks, and a way of limited bandwidth.
-pub fn trouble_hash(seed: u64) -> u64 {
+/// Like [`fault_hash`], but covers message loss, duplication, reordering, pauses, clock jumps, disk loss and limited
+/// bandwidth.
+pub fn extended_fault_hash(seed: u64) -> u64 {
     let kinds = vec![
-        Kind::Pause,
-        Kind::ClockStep { most: ms(500) },
-        Kind::DiskLoss,
-        Kind::Loss { most: 0.3 },
-        Kind::Duplicate { most: 0.3 },
-        Kind::Reorder { most: ms(60) },
+        FaultTemplate::Pause,
+        FaultTemplate::ClockStep { most: ms(500) },
+        FaultTemplate::DiskLoss,
+        FaultTemplate::Loss { most: 0.3 },
+        FaultTemplate::Duplicate { most: 0.3 },
+        FaultTemplate::Reorder { most: ms(60) },
     ];
-    let mut sim = keepers(seed);
-    sim.bandwidth(Who::Some(vec![0, 1]), Who::All, 4_000_000);
-    keep(&mut sim, seed, kinds)
+    let mut sim = replicas(seed);
+    sim.bandwidth(FaultTarget::Some(vec![0, 1]), FaultTarget::All, 4_000_000);
+    run_with_faults(&mut sim, seed, kinds)
 }
 
-/// Keepers in two places, with clocks that differ.
-fn keepers(seed: u64) -> Sim<Keeper> {
+/// Replicas at two sites, with skewed clocks.
+fn replicas(seed: u64) -> Sim<Replica> {
     let mut sim = Sim::new(seed, Dist::Exponential { mean: ms(1) });
-    for id in 0..KEEPERS {
-        sim.add(Keeper::default());
+    for id in 0..REPLICAS {
+        sim.add(Replica::default());
         let drift_ppm = (f64::from(id) - 2.5) * 130.7;
         sim.set_clock(id, Clock { ahead: ms(3) * u64::from(id), drift_ppm });
     }
@@ -191,10 +196,10 @@ fn keepers(seed: u64) -> Sim<Keeper> {
     sim
 }
 
-/// Runs them under random faults of these kinds; a hash of what happened and what is left.
-fn keep(sim: &mut Sim<Keeper>, seed: u64, kinds: Vec<Kind>) -> u64 {
+/// Runs under generated faults, and hashes the trace and final state.
+fn run_with_faults(sim: &mut Sim<Replica>, seed: u64, kinds: Vec<FaultTemplate>) -> u64 {
     let generator = Generator {
-        nodes: (0..KEEPERS).collect(),
+        nodes: (0..REPLICAS).collect(),
         kinds,
         strikes: 25,
         from: ms(200),
@@ -214,4 +219,10 @@ fn keep(sim: &mut Sim<Keeper>, seed: u64, kinds: Vec<Kind>) -> u64 {
         .iter()
         .map(|k| k.disk.synced().iter().fold(k.lost, |h, record| mix(h, *record)));
     arrivals.chain(kept).fold(trace.hash(), mix)
+}
+
+/// Former name of [`extended_fault_hash`].
+#[deprecated(note = "renamed to `extended_fault_hash`")]
+pub fn trouble_hash(seed: u64) -> u64 {
+    extended_fault_hash(seed)
 }

@@ -1,47 +1,47 @@
-//! What the engine keeps apart from the nodes.
+//! Engine state that node handlers can mutate: the queue, timers, network, clocks and trace.
 
-use crate::network::{Fate, Network};
+use crate::network::{Delivery, Network};
 use crate::queue::{Pending, Queue};
 use crate::timers::{TimerId, Timers};
 use crate::trace::{Kind, Trace};
-use crate::{Clock, Dist, Id, Stream, Time, Vain, levels};
+use crate::{Clock, DeliveryFailure, Dist, Id, Stream, Time, occupancy};
 
-/// What the engine keeps for one node.
+/// The engine's bookkeeping for one node.
 #[derive(Clone, Debug)]
-pub(crate) struct Seat<M> {
+pub(crate) struct NodeState<M> {
     pub(crate) rng: Stream,
-    /// Product of the slow faults in force; exactly 1 when there is none.
+    /// Product of the active slowdown factors; exactly 1 if there are none.
     pub(crate) slowdown: f64,
-    /// Down or paused: nothing reaches it now.
-    pub(crate) still: bool,
-    /// Messages that reach it vanish; while it is only paused, they wait.
+    /// Down or paused, so no events are delivered.
+    pub(crate) halted: bool,
+    /// Incoming messages are dropped. A node that is only paused has them held instead.
     pub(crate) down: bool,
     pub(crate) started: bool,
-    /// It has crashed and not restarted yet.
+    /// Crashed and not yet restarted.
     pub(crate) crashed: bool,
-    /// What fell due while the node stood still and is not lost, in order.
+    /// Events deferred while the node is halted, in order.
     pub(crate) held: Vec<Pending<M>>,
 }
 
-/// A node's clock, and how far faults have moved it.
+/// A node's clock and the offsets that faults have added.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Face {
+pub(crate) struct ClockState {
     pub(crate) clock: Clock,
     pub(crate) ahead: Time,
     pub(crate) behind: Time,
 }
 
-/// Everything but the nodes, so that a node can act on it while it is borrowed.
+/// All state except the nodes, split out so that it can be borrowed alongside a node.
 #[derive(Clone, Debug)]
 pub(crate) struct Core<M> {
     pub(crate) now: Time,
     pub(crate) queue: Queue<M>,
     pub(crate) timers: Timers,
-    pub(crate) seats: Vec<Seat<M>>,
+    pub(crate) node_states: Vec<NodeState<M>>,
     seed: u64,
     pub(crate) network: Network,
-    /// By node; one beyond the end has a true clock.
-    faces: Vec<Face>,
+    /// Indexed by node. Nodes without an entry read true time.
+    clocks: Vec<ClockState>,
     pub(crate) stopped: bool,
     pub(crate) trace: Option<Trace>,
 }
@@ -52,21 +52,21 @@ impl<M> Core<M> {
             now: Time::ZERO,
             queue: Queue::new(),
             timers: Timers::default(),
-            seats: Vec::new(),
+            node_states: Vec::new(),
             seed,
             network: Network::new(seed, latency),
-            faces: Vec::new(),
+            clocks: Vec::new(),
             stopped: false,
             trace: None,
         }
     }
 
-    /// A place for one more node, with its own stream.
-    pub(crate) fn seat(&mut self, id: Id) {
-        self.seats.push(Seat {
+    /// Adds the state and random stream for a new node.
+    pub(crate) fn add_node(&mut self, id: Id) {
+        self.node_states.push(NodeState {
             rng: Stream::new(self.seed, id.into()),
             slowdown: 1.0,
-            still: false,
+            halted: false,
             down: false,
             started: false,
             crashed: false,
@@ -88,45 +88,52 @@ impl<M> Core<M> {
         }
     }
 
-    /// A node has done what it had to: whatever changed in its stations meanwhile is written down.
+    /// Traces the station changes made by the handler that just ran.
     #[inline]
-    pub(crate) fn settle(&mut self, node: Id) {
+    pub(crate) fn record_occupancy(&mut self, node: Id) {
         if let Some(trace) = &mut self.trace {
-            levels::take(self.now, node, &mut trace.levels);
+            occupancy::take(self.now, node, &mut trace.occupancy);
         }
     }
 
-    /// The record of the message that arrives now, and whether it is an error; nothing without a trace.
+    /// If tracing, clears the late flag and returns the arriving message's record index and whether it is an error.
     #[inline]
-    pub(crate) fn watched(&self, is_error: impl Fn() -> bool) -> Option<(usize, bool)> {
+    pub(crate) fn begin_delivery(&self, is_error: impl Fn() -> bool) -> Option<(usize, bool)> {
         let record = self.trace.as_ref()?.len() - 1;
-        levels::was_late();
+        occupancy::take_late();
         Some((record, is_error()))
     }
 
-    /// A message has been taken in. Was it an error, or too late?
+    /// Records whether the message just handled was late or an error.
     #[cold]
-    pub(crate) fn taken(&mut self, record: usize, error: bool) {
-        let late = levels::was_late();
+    pub(crate) fn end_delivery(&mut self, record: usize, error: bool) {
+        let late = occupancy::take_late();
         if let Some(trace) = self.trace.as_mut().filter(|_| error || late) {
-            trace.vain.push((record, if late { Vain::Late } else { Vain::Error }));
+            trace.delivery_failures.push((
+                record,
+                if late {
+                    DeliveryFailure::Late
+                } else {
+                    DeliveryFailure::Error
+                },
+            ));
         }
     }
 
-    /// A message has reached a node that stands still: it waits or vanishes.
+    /// Holds a message for a paused node, or drops it if the node is down.
     #[cold]
-    pub(crate) fn miss(&mut self, message: Pending<M>) {
-        let seat = &mut self.seats[message.to as usize];
-        if seat.down {
+    pub(crate) fn hold_or_drop(&mut self, message: Pending<M>) {
+        let state = &mut self.node_states[message.to as usize];
+        if state.down {
             self.record_message(message.to, Kind::Vanished, message.word, message.seq);
         } else {
-            seat.held.push(message);
+            state.held.push(message);
         }
     }
 
-    /// What was held for a node happens now, in its order.
+    /// Requeues a node's held events at the current time, in order.
     pub(crate) fn release(&mut self, id: Id) {
-        for held in std::mem::take(&mut self.seats[id as usize].held) {
+        for held in std::mem::take(&mut self.node_states[id as usize].held) {
             let is_message = held.msg.is_some();
             let number = self.queue.push(self.now, id, held.word, held.msg);
             if let Some(trace) = self.trace.as_mut().filter(|_| is_message) {
@@ -135,9 +142,9 @@ impl<M> Core<M> {
         }
     }
 
-    /// What was held for a node is lost.
-    pub(crate) fn forget(&mut self, id: Id) {
-        for held in std::mem::take(&mut self.seats[id as usize].held) {
+    /// Discards a node's held events.
+    pub(crate) fn drop_held(&mut self, id: Id) {
+        for held in std::mem::take(&mut self.node_states[id as usize].held) {
             if held.msg.is_some() {
                 self.record_message(id, Kind::Vanished, held.word, held.seq);
             } else {
@@ -153,53 +160,53 @@ impl<M> Core<M> {
         id
     }
 
-    /// What this node's clock reads.
+    /// Reads a node's local clock.
     #[inline]
     pub(crate) fn reading(&self, node: Id) -> Time {
-        match self.faces.get(node as usize) {
-            Some(face) => face.clock.read(self.now) + face.ahead - face.behind,
+        match self.clocks.get(node as usize) {
+            Some(clock_state) => clock_state.clock.read(self.now) + clock_state.ahead - clock_state.behind,
             None => self.now,
         }
     }
 
     #[inline]
     pub(crate) fn clock(&self, node: Id) -> Clock {
-        self.faces
+        self.clocks
             .get(node as usize)
-            .map_or_else(Clock::default, |face| face.clock)
+            .map_or_else(Clock::default, |clock_state| clock_state.clock)
     }
 
-    /// How far faults have moved a node's clock, ahead and behind.
+    /// The forward and backward clock offsets caused by faults.
     pub(crate) fn steps(&self, node: Id) -> (Time, Time) {
-        let face = self.faces.get(node as usize);
-        face.map_or_else(Default::default, |face| (face.ahead, face.behind))
+        let clock_state = self.clocks.get(node as usize);
+        clock_state.map_or_else(Default::default, |clock_state| (clock_state.ahead, clock_state.behind))
     }
 
-    /// A node's clock, to change it.
-    pub(crate) fn face(&mut self, node: Id) -> &mut Face {
-        let faces = &mut self.faces;
-        faces.resize(faces.len().max(node as usize + 1), Face::default());
-        &mut faces[node as usize]
+    /// Returns a node's clock state, creating it if necessary.
+    pub(crate) fn clock_state(&mut self, node: Id) -> &mut ClockState {
+        let clocks = &mut self.clocks;
+        clocks.resize(clocks.len().max(node as usize + 1), ClockState::default());
+        &mut clocks[node as usize]
     }
 }
 
 impl<M: Clone> Core<M> {
-    /// Sends a message where some link, line or fault may have a say in it. `wait` passes before it sets out.
+    /// Sends a message after `wait`, applying link overrides and network faults.
     #[inline(never)]
-    pub(crate) fn send_by_rules(&mut self, from: Id, to: Id, msg: M, wait: Time) {
-        let Fate { latency, lost, again } = self.network.fate(from, to);
-        let set_out = self.now + wait;
+    pub(crate) fn send_slow_path(&mut self, from: Id, to: Id, msg: M, wait: Time) {
+        let Delivery { latency, lost, duplicate } = self.network.delivery(from, to);
+        let departure = self.now + wait;
         if lost {
             let number = self.queue.number();
             self.record_message(from, Kind::Sent, to, number);
             self.record_message(from, Kind::Lost, to, number);
             return;
         }
-        let copy = again.map(|latency| (latency, msg.clone()));
-        let number = self.queue.push(set_out + latency, to, from, Some(msg));
+        let copy = duplicate.map(|latency| (latency, msg.clone()));
+        let number = self.queue.push(departure + latency, to, from, Some(msg));
         self.record_message(from, Kind::Sent, to, number);
         if let Some((latency, msg)) = copy {
-            let number = self.queue.push(set_out + latency, to, from, Some(msg));
+            let number = self.queue.push(departure + latency, to, from, Some(msg));
             self.record_message(from, Kind::Doubled, to, number);
         }
     }

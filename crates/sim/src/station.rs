@@ -1,6 +1,6 @@
-//! A server with a few slots and a bounded queue.
+//! A multi-server queueing station with a bounded FIFO or LIFO queue and non-preemptive priorities.
 
-use crate::levels::Number;
+use crate::occupancy::StationId;
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
@@ -10,25 +10,25 @@ use std::collections::VecDeque;
 pub enum Discipline {
     /// First come, first served.
     Fifo,
-    /// Last come, first served: under overload some jobs stay fast and the others wait for very long.
+    /// Last come, first served. Under overload, some jobs stay fast and the rest starve.
     Lifo,
 }
 
-/// What became of a job that arrived.
+/// The outcome of submitting a job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[must_use = "a job that starts must be served, and a rejected one answered"]
 pub enum Arrival<J> {
-    /// A slot was free and is now taken: serve the job, then call [`Station::leave`].
+    /// A worker took the job. Serve it, then call [`Station::leave`].
     Start(J),
-    /// Every slot is busy: the job waits in the station.
+    /// Every worker is busy, so the job was queued.
     Queued,
-    /// The queue is full: here is the job back.
+    /// The queue is full, so the job is returned.
     Rejected(J),
 }
 
-/// A server with `slots` places to work at and a queue of at most `bound` waiting jobs.
+/// A server with `slots` workers and a queue of at most `bound` jobs.
 ///
-/// It keeps the count; when a job is done is the owner's business, usually a timer's.
+/// It only tracks occupancy. The owner decides when a job completes, usually with a timer.
 ///
 /// ```
 /// use sim::station::{Arrival, Discipline, Station};
@@ -47,16 +47,16 @@ pub struct Station<J> {
     discipline: Discipline,
     busy: usize,
     queue: VecDeque<J>,
-    /// Those that go before all in `queue`, by priority from 1 on; none where nobody ever had one.
+    /// Queues for priority 1 and above, allocated on first use and served before `queue`.
     urgent: Vec<VecDeque<J>>,
-    number: Number,
+    id: StationId,
 }
 
 impl<J> Station<J> {
     /// An idle station. A `bound` of 0 makes it a pure loss system, `usize::MAX` leaves the queue unbounded.
     ///
     /// # Panics
-    /// Without slots.
+    /// If `slots` is zero.
     pub fn new(slots: usize, bound: usize, discipline: Discipline) -> Self {
         assert!(slots > 0, "a station needs at least one slot");
         Station {
@@ -66,11 +66,11 @@ impl<J> Station<J> {
             busy: 0,
             queue: VecDeque::new(),
             urgent: Vec::new(),
-            number: Number::next(),
+            id: StationId::next(),
         }
     }
 
-    /// A job arrives.
+    /// Submits a job at priority 0.
     #[inline]
     pub fn arrive(&mut self, job: J) -> Arrival<J> {
         let arrival = if self.busy < self.slots {
@@ -82,12 +82,12 @@ impl<J> Station<J> {
         } else {
             return Arrival::Rejected(job);
         };
-        self.tell();
+        self.report();
         arrival
     }
 
-    /// A job arrives that is served before every waiting one of lower priority; [`Station::arrive`] is priority 0. Those of one priority are served by the
-    /// station's discipline. No job in service is interrupted, and a full queue rejects whoever comes.
+    /// Submits a job ahead of all queued jobs of lower priority. Equal priorities follow the station's discipline.
+    /// There is no preemption, and a full queue rejects jobs of any priority.
     ///
     /// ```
     /// use sim::station::{Arrival, Discipline, Station};
@@ -105,12 +105,12 @@ impl<J> Station<J> {
         let classes = self.urgent.len().max(priority.into());
         self.urgent.resize_with(classes, VecDeque::new);
         self.urgent[usize::from(priority) - 1].push_back(job);
-        self.tell();
+        self.report();
         Arrival::Queued
     }
 
-    /// As [`Station::leave`], but waiting jobs for which `in_time` does not hold are dropped on the way to the next: nobody waits for their result any more.
-    /// `in_time` is asked about each job whose turn it is, so it can count those dropped.
+    /// Like [`Station::leave`], but drops expired jobs until `in_time` accepts one. The predicate sees every dequeued
+    /// job, so it can count the drops.
     ///
     /// ```
     /// use sim::station::{Discipline, Station};
@@ -125,7 +125,7 @@ impl<J> Station<J> {
     /// ```
     ///
     /// # Panics
-    /// When no slot is busy.
+    /// If no worker is busy.
     pub fn leave_in_time(&mut self, mut in_time: impl FnMut(&J) -> bool) -> Option<J> {
         loop {
             let next = self.leave()?;
@@ -135,10 +135,10 @@ impl<J> Station<J> {
         }
     }
 
-    /// A job in service is done (or given up). Its slot goes to the next waiting job, which is returned to be served.
+    /// Completes or abandons a job in service, and returns the next queued job for that worker.
     ///
     /// # Panics
-    /// When no slot is busy.
+    /// If no worker is busy.
     #[inline]
     pub fn leave(&mut self) -> Option<J> {
         assert!(self.busy > 0, "a job left a station with no slot busy");
@@ -151,35 +151,35 @@ impl<J> Station<J> {
         if next.is_none() {
             self.busy -= 1;
         }
-        self.tell();
+        self.report();
         next
     }
 
-    /// Takes the first waiting job for which `is_it` holds out of the queue: by rising priority, and in each by order of arrival. Looks at each
-    /// waiting job at most once.
-    pub fn withdraw(&mut self, mut is_it: impl FnMut(&J) -> bool) -> Option<J> {
+    /// Removes the first matching queued job, searching by ascending priority and then arrival order. Visits each job
+    /// at most once.
+    pub fn withdraw(&mut self, mut matches: impl FnMut(&J) -> bool) -> Option<J> {
         let taken = std::iter::once(&mut self.queue)
             .chain(&mut self.urgent)
             .find_map(|class| {
-                let place = class.iter().position(&mut is_it)?;
+                let place = class.iter().position(&mut matches)?;
                 class.remove(place)
             });
-        self.tell();
+        self.report();
         taken
     }
 
-    /// Whoever watches the run learns how full it is.
+    /// Reports occupancy to the trace.
     #[inline]
-    fn tell(&self) {
-        self.number.tell(self.busy, self.waiting());
+    fn report(&self) {
+        self.id.report(self.busy, self.waiting());
     }
 
-    /// Slots in use.
+    /// Number of busy workers.
     pub fn busy(&self) -> usize {
         self.busy
     }
 
-    /// Jobs waiting.
+    /// Number of queued jobs.
     #[inline]
     pub fn waiting(&self) -> usize {
         self.queue.len() + self.urgent.iter().map(VecDeque::len).sum::<usize>()
@@ -219,7 +219,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_in_the_queue_opens_when_one_leaves() {
+    fn departure_frees_queue_space() {
         let mut s = full(Discipline::Fifo);
         assert_eq!(s.leave(), Some(3));
         assert_eq!(s.arrive(7), Arrival::Queued);
@@ -249,11 +249,11 @@ mod tests {
         assert_eq!(s.withdraw(|j| *j == 8), Some(8));
         assert_eq!(drain(&mut s), [10, 4]);
         s.leave();
-        assert_eq!(s.arrive_with(3, 11), Arrival::Start(11)); // a free slot is a free slot
+        assert_eq!(s.arrive_with(3, 11), Arrival::Start(11)); // an idle worker ignores priority
     }
 
     #[test]
-    fn when_all_are_late_a_slot_is_free() {
+    fn worker_becomes_idle_when_all_queued_jobs_have_expired() {
         let mut s = full(Discipline::Fifo);
         let mut dropped = Vec::new();
         let next = s.leave_in_time(|j| {
@@ -275,7 +275,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "no slot busy")]
-    fn leaving_an_idle_station_is_a_mistake() {
+    fn leaving_an_idle_station_panics() {
         Station::<u32>::new(1, 1, Discipline::Fifo).leave();
     }
 }

@@ -1,17 +1,17 @@
-//! Many runs side by side: seeds, settings, schedules of faults.
+//! An order-preserving parallel map for sweeps over seeds, settings and fault schedules.
 
 use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-/// Runs `work` for each case, several at a time on all cores. The results stand in the order of the cases and do not depend on the number of cores.
+/// Runs `work` for each case on all cores. Results are in input order, regardless of the number of cores.
 ///
 /// ```
-/// use sim::fault::{Generator, Kind, Schedule};
+/// use sim::fault::{Generator, FaultTemplate, Schedule};
 /// use sim::{Dist, secs};
 /// let storm = Generator {
 ///     nodes: (0..5).collect(),
-///     kinds: vec![Kind::Crash],
+///     kinds: vec![FaultTemplate::Crash],
 ///     strikes: 3,
 ///     from: secs(0),
 ///     until: secs(60),
@@ -25,7 +25,7 @@ use std::thread;
 /// ```
 ///
 /// # Panics
-/// When `work` does.
+/// If `work` panics.
 pub fn sweep<C: Sync, R: Send>(cases: &[C], work: impl Fn(&C) -> R + Sync) -> Vec<R> {
     sweep_on(
         thread::available_parallelism().map_or(1, usize::from),
@@ -35,10 +35,10 @@ pub fn sweep<C: Sync, R: Send>(cases: &[C], work: impl Fn(&C) -> R + Sync) -> Ve
     )
 }
 
-/// As [`sweep`], on so many threads at most. `progress` is told how many cases are done, each time that one more is.
+/// Like [`sweep`], with at most `threads` threads. Calls `progress` with the number of completed cases after each one.
 ///
 /// # Panics
-/// When `work` or `progress` does.
+/// If `work` or `progress` panics.
 pub fn sweep_on<C: Sync, R: Send>(
     threads: usize,
     cases: &[C],
@@ -46,7 +46,7 @@ pub fn sweep_on<C: Sync, R: Send>(
     progress: impl Fn(usize) + Sync,
 ) -> Vec<R> {
     let (next, done) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    // Whoever is free takes the next case: some take longer than others.
+    // Cases vary in cost, so threads claim them one at a time.
     let some = || {
         let mut results = Vec::new();
         while let Some((place, case)) = take(cases, &next) {
@@ -68,7 +68,7 @@ pub fn sweep_on<C: Sync, R: Send>(
     all.into_iter().map(|(_, result)| result).collect()
 }
 
-/// The next case that nobody has taken.
+/// Claims the next case.
 fn take<'a, C>(cases: &'a [C], next: &AtomicUsize) -> Option<(usize, &'a C)> {
     let place = next.fetch_add(1, Ordering::Relaxed);
     Some((place, cases.get(place)?))
@@ -103,7 +103,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "case 3 went wrong")]
-    fn a_panic_is_passed_on() {
+    fn panics_propagate() {
         sweep(&[1, 2, 3, 4], |case| assert_ne!(*case, 3, "case 3 went wrong"));
     }
 }

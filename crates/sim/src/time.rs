@@ -1,13 +1,13 @@
-//! Simulated time: whole nanoseconds.
+//! Simulated time as integer nanoseconds with saturating arithmetic.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::{Add, AddAssign, Div, Mul, Sub, SubAssign};
 
-/// An instant (counted from the start of the run) or a span, in whole nanoseconds.
+/// An instant (measured from the start of the run) or a duration, in nanoseconds.
 ///
-/// Integers make a run the same on every machine. The range is 584 years; sums stop at [`Time::MAX`]
-/// and differences at [`Time::ZERO`] instead of wrapping round.
+/// Integers keep runs identical across machines. The range is 584 years, and arithmetic saturates at [`Time::ZERO`] and
+/// [`Time::MAX`].
 ///
 /// ```
 /// use sim::{ms, us, Time};
@@ -40,23 +40,23 @@ pub const fn secs(n: u64) -> Time {
 }
 
 impl Time {
-    /// The start of a run; an empty span.
+    /// The start of a run, or a zero duration.
     pub const ZERO: Time = Time(0);
     /// Later than everything: as an instant it means "never".
     pub const MAX: Time = Time(u64::MAX);
 
-    /// From milliseconds with a fraction, rounded to the nearest nanosecond. Negative and not-a-number give zero.
+    /// Converts from fractional milliseconds, rounding to a nanosecond. Negative values and NaN become zero.
     pub fn from_ms_f64(ms: f64) -> Time {
         Time::from_ns_f64(ms * 1e6)
     }
 
-    /// From nanoseconds with a fraction, rounded to nearest; too large gives [`Time::MAX`].
+    /// Converts from fractional nanoseconds, rounding and saturating.
     #[inline]
     pub(crate) fn from_ns_f64(ns: f64) -> Time {
         Time((ns + 0.5) as u64) // `as` saturates at both ends and turns not-a-number into 0
     }
 
-    /// From nanoseconds in a wide integer; too large gives [`Time::MAX`].
+    /// Converts from nanoseconds, saturating at [`Time::MAX`].
     pub(crate) fn from_ns_u128(ns: u128) -> Time {
         u64::try_from(ns).map_or(Time::MAX, Time)
     }
@@ -73,19 +73,19 @@ impl Time {
         self.0 / 1_000
     }
 
-    /// Milliseconds with their fraction.
+    /// Fractional milliseconds.
     #[inline]
     pub fn as_ms(self) -> f64 {
         self.0 as f64 / 1e6
     }
 
-    /// Seconds with their fraction.
+    /// Fractional seconds.
     #[inline]
     pub fn as_secs(self) -> f64 {
         self.0 as f64 / 1e9
     }
 
-    /// The span times a factor, rounded to the nearest nanosecond. Exact for a factor of 1.
+    /// Multiplies by `factor`, rounding to a nanosecond. Exact for a factor of 1.
     #[inline]
     pub fn scale(self, factor: f64) -> Time {
         if factor == 1.0 {
@@ -171,7 +171,7 @@ impl fmt::Display for Time {
     }
 }
 
-/// Exact, in milliseconds whatever the size, so that two times in a failed test compare at a glance: `0.25 ms`, `1310 ms`.
+/// Always exact and in milliseconds, so that failed assertions are easy to compare: `0.25 ms`, `1310 ms`.
 impl fmt::Debug for Time {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (whole, part) = (self.0 / 1_000_000, self.0 % 1_000_000);
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn sums_stop_at_the_ends() {
+    fn arithmetic_saturates() {
         assert_eq!(Time::MAX + ns(1), Time::MAX);
         assert_eq!(Time::ZERO - ns(1), Time::ZERO);
         assert_eq!(secs(u64::MAX), Time::MAX);
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn reads_well() {
+    fn display_and_debug_formats() {
         for (t, text) in [
             (Time::ZERO, "0 ms"),
             (ns(7), "7 ns"),

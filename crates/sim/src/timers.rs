@@ -1,6 +1,6 @@
-//! The set timers, apart from their events.
+//! A generational slab of timers with lazy, constant-time cancellation.
 
-/// Names one setting of one timer. Cancelling it after it has fired does nothing.
+/// A handle to a timer. Cancelling it after it has fired does nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TimerId {
     slot: u32,
@@ -10,12 +10,12 @@ pub struct TimerId {
 #[derive(Clone, Debug)]
 struct Slot {
     tag: u64,
-    /// How many timers have used this slot and gone; a [`TimerId`] of an earlier one does not match.
+    /// Incremented when the slot is freed, which invalidates earlier [`TimerId`]s.
     generation: u32,
     armed: bool,
 }
 
-/// The set timers. A slot stays taken until its event leaves the queue, cancelled or not; so the event needs only the slot's number.
+/// Pending timers. A slot stays allocated until its event is popped, even if cancelled, so events need only the index.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Timers {
     slots: Vec<Slot>,
@@ -44,18 +44,18 @@ impl Timers {
         }
     }
 
-    /// As [`Timers::cancel`], by the slot.
+    /// Cancels a timer by slot index.
     pub(crate) fn disarm(&mut self, slot: u32) {
         self.slots[slot as usize].armed = false;
     }
 
-    /// Is the timer in this slot still to fire?
+    /// Whether the timer will still fire.
     #[inline]
     pub(crate) fn armed(&self, slot: u32) -> bool {
         self.slots[slot as usize].armed
     }
 
-    /// Frees the slot of an event that has left the queue; its tag, unless it was cancelled.
+    /// Frees a popped timer's slot and returns its tag, unless it was cancelled.
     #[inline]
     pub(crate) fn take(&mut self, slot: u32) -> Option<u64> {
         let s = &mut self.slots[slot as usize];

@@ -1,24 +1,24 @@
-//! What happened in a run, in order.
+//! An ordered event log of a run, for debugging, playback and determinism hashes.
 
 mod rows;
 
-use crate::levels::Level;
-use crate::{Id, Time, Vain};
+use crate::occupancy::Occupancy;
+use crate::{DeliveryFailure, Id, Time};
 use rows::{Row, Rows};
 use std::collections::BTreeMap;
 use std::fmt;
 
 /// The record of a run, from [`Sim::take_trace`](crate::Sim::take_trace).
 ///
-/// Displayed, it is one line a record: `1.5 ms  node 3  received from 2`.
+/// `Display` prints one line per record, with its time, node and event.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Trace {
     rows: Rows,
     texts: Vec<String>,
-    /// Messages that waited for a paused node and reach it under a new number, with the one they were sent under.
+    /// (New, original) sequence numbers of messages requeued after a pause.
     renumbered: Vec<(u32, u32)>,
-    pub(crate) levels: Vec<Level>,
-    pub(crate) vain: Vec<(usize, Vain)>,
+    pub(crate) occupancy: Vec<Occupancy>,
+    pub(crate) delivery_failures: Vec<(usize, DeliveryFailure)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,7 +33,7 @@ pub(crate) enum Kind {
     Slow,
     Number,
     Text,
-    // The place of a kind is part of a trace's hash: new ones come last.
+    // Discriminants are part of the trace hash, so add new variants at the end.
     Lost,
     Crashed,
     Doubled,
@@ -44,7 +44,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// By their place.
+    /// Indexed by discriminant.
     const ALL: [Kind; 16] = [
         Kind::Sent,
         Kind::Received,
@@ -64,7 +64,7 @@ impl Kind {
         Kind::Clock,
     ];
 
-    /// Does the row carry a message's number?
+    /// Whether the row includes a message id.
     #[inline]
     fn numbered(self) -> bool {
         matches!(
@@ -74,20 +74,20 @@ impl Kind {
     }
 }
 
-/// One thing that happened.
+/// One traced event.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Record<'a> {
-    /// When.
+    /// The time of the event.
     pub at: Time,
-    /// At which node.
+    /// The node at which it happened.
     pub node: Id,
-    /// What.
+    /// The event.
     pub what: Event<'a>,
-    /// For a message its number: the same where it is sent and where it ends. See [`Trace::messages`].
+    /// The message id, which pairs a send with its outcome. See [`Trace::messages`].
     pub message: Option<u32>,
 }
 
-/// The way of one message, from [`Trace::messages`].
+/// One message and its outcome, from [`Trace::messages`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Message {
     /// Its sender.
@@ -96,38 +96,38 @@ pub struct Message {
     pub to: Id,
     /// When it was sent.
     pub sent_at: Time,
-    /// When it was received; never, if it was lost or was still under way at the end of the trace.
+    /// When it was received, or `None` if it was lost or is still in flight.
     pub received_at: Option<Time>,
-    /// The network lost it, or its receiver was down as it arrived.
+    /// Whether the network dropped it or its receiver was down.
     pub lost: bool,
 }
 
-/// What happened at a node.
+/// An event at a node.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Event<'a> {
-    /// It sent a message.
+    /// The node sent a message.
     Sent {
-        /// To this node.
+        /// The receiver.
         to: Id,
     },
-    /// A message reached it.
+    /// The node received a message.
     Received {
-        /// From this node.
+        /// The sender.
         from: Id,
     },
-    /// The network made a second copy of the message that it just sent. The copy has a number of its own.
+    /// The network duplicated the message just sent. The duplicate has its own id.
     Doubled {
-        /// To this node.
+        /// The receiver.
         to: Id,
     },
-    /// The message that it just sent is lost: a cut is in force, or a loss by chance.
+    /// The message just sent was dropped by a partition or random loss.
     Lost {
-        /// To this node.
+        /// The receiver.
         to: Id,
     },
-    /// A message reached it while it was down, and vanished.
+    /// An incoming message was dropped because the node was down.
     Vanished {
-        /// From this node.
+        /// The sender.
         from: Id,
     },
     /// A timer fired.
@@ -135,40 +135,40 @@ pub enum Event<'a> {
         /// The tag it was set with.
         tag: u64,
     },
-    /// It went down.
+    /// The node went down.
     Down,
-    /// It lost its memory and its timers; it went down at the same moment, if it was not down before.
+    /// The node lost its memory and timers, and went down if it wasn't already.
     Crashed,
-    /// It came back up.
+    /// The node came back up.
     Up,
-    /// Its process was frozen.
+    /// The process paused.
     Paused,
-    /// Its process went on; what waited for it follows.
+    /// The process resumed. Its held events follow.
     Resumed,
-    /// It lost its disk.
+    /// The disk was wiped.
     DiskLost,
-    /// Its clock stepped.
+    /// The clock jumped.
     Clock {
-        /// What it reads now.
+        /// The new reading.
         reading: Time,
     },
-    /// Its slowdown changed.
+    /// The slowdown factor changed.
     Slow {
         /// The slowdown from now on; 1 is full speed.
         slowdown: f64,
     },
-    /// It noted a number.
+    /// The node logged a number.
     Number(u64),
-    /// It noted a text.
+    /// The node logged a string.
     Text(&'a str),
 }
 
-/// What [`Cx::note`](crate::Cx::note) writes into the trace: a number or a text.
+/// A value logged with [`Cx::note`](crate::Cx::note).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// A number; costs 8 bytes up to 65,535, and 24 above.
     Number(u64),
-    /// A text.
+    /// A string.
     Text(String),
 }
 
@@ -196,7 +196,7 @@ impl Trace {
         self.rows.push(Row { at, node, kind, value, number: 0 });
     }
 
-    /// Only the lower half of the number is kept: enough to tell apart the messages under way at one time.
+    /// Records a message event. The low 32 bits of its sequence number are enough to distinguish in-flight messages.
     #[inline]
     pub(crate) fn message(&mut self, at: Time, node: Id, kind: Kind, other: Id, number: u64) {
         let mut number = number as u32;
@@ -206,7 +206,7 @@ impl Trace {
         self.rows.push(Row { at, node, kind, value: other.into(), number });
     }
 
-    /// A message that has waited gets a new number in the queue; here it keeps the one it was sent under.
+    /// Maps a requeued message's new sequence number to its original id.
     #[cold]
     pub(crate) fn renumber(&mut self, number: u64, before: u64) {
         let first = self.first_number(before as u32);
@@ -229,7 +229,7 @@ impl Trace {
         }
     }
 
-    /// How full the nodes' stations were, each time that one changed. They follow from the rest of the run, and are no records of their own.
+    /// Every change in station occupancy. These are derived data and don't count as records.
     ///
     /// ```
     /// # use sim::{Arrival, Cx, Discipline, Dist, Id, Node, Sim, Station, Time, ms};
@@ -244,16 +244,16 @@ impl Trace {
     /// sim.add(Desk(Station::new(1, 9, Discipline::Fifo)));
     /// sim.trace(true);
     /// sim.run_until(Time::MAX);
-    /// let levels: Vec<_> = sim.take_trace().levels().iter().map(|l| (l.at, l.busy, l.waiting)).collect();
-    /// assert_eq!(levels, [(ms(1), 1, 0), (ms(2), 1, 1), (ms(3), 1, 2)]);
+    /// let occupancy: Vec<_> = sim.take_trace().occupancy().iter().map(|l| (l.at, l.busy, l.waiting)).collect();
+    /// assert_eq!(occupancy, [(ms(1), 1, 0), (ms(2), 1, 1), (ms(3), 1, 2)]);
     /// ```
-    pub fn levels(&self) -> &[Level] {
-        &self.levels
+    pub fn occupancy(&self) -> &[Occupancy] {
+        &self.occupancy
     }
 
-    /// Messages that arrived and brought nothing good: the number of the record of their arrival, counted from 0, and what became of them.
-    pub fn vain(&self) -> &[(usize, Vain)] {
-        &self.vain
+    /// Delivered messages that were late or errors, each with the index of its arrival record.
+    pub fn delivery_failures(&self) -> &[(usize, DeliveryFailure)] {
+        &self.delivery_failures
     }
 
     /// Number of records.
@@ -261,7 +261,7 @@ impl Trace {
         self.rows.len()
     }
 
-    /// Is there no record?
+    /// Whether there are no records.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -292,7 +292,7 @@ impl Trace {
         })
     }
 
-    /// The messages sent, in the order of sending, each with its arrival; a doubled one stands there twice.
+    /// All messages in send order, with their outcomes. A duplicated message appears twice.
     ///
     /// ```
     /// # use sim::{Cx, Dist, Id, Node, Sim, Time, ms};
@@ -312,15 +312,15 @@ impl Trace {
     /// ```
     pub fn messages(&self) -> Vec<Message> {
         let mut messages: Vec<Message> = Vec::new();
-        // By number, the place in `messages` of those under way. Numbers rise, but they may wrap round in a very long run.
-        let mut under_way: BTreeMap<u32, usize> = BTreeMap::new();
+        // Maps in-flight message ids to indices in `messages`. Ids may wrap in a very long run.
+        let mut in_flight: BTreeMap<u32, usize> = BTreeMap::new();
         for row in self.rows.iter().filter(|row| row.kind.numbered()) {
             if matches!(row.kind, Kind::Sent | Kind::Doubled) {
-                under_way.insert(row.number, messages.len());
+                in_flight.insert(row.number, messages.len());
                 let (from, to) = (row.node, row.value as Id);
                 messages.push(Message { from, to, sent_at: row.at, received_at: None, lost: false });
-            } else if let Some(place) = under_way.remove(&row.number) {
-                // One sent before the trace began is not there.
+            } else if let Some(place) = in_flight.remove(&row.number) {
+                // Messages sent before tracing began have no entry.
                 messages[place].received_at = (row.kind == Kind::Received).then_some(row.at);
                 messages[place].lost = row.kind != Kind::Received;
             }
@@ -328,13 +328,12 @@ impl Trace {
         messages
     }
 
-    /// A number that changes when anything in the trace does: same hash, same run. FNV-1a over 64-bit words;
-    /// the same on every platform.
+    /// A platform-independent fingerprint of the trace: FNV-1a over 64-bit words.
     pub fn hash(&self) -> u64 {
         let mix = |h: u64, word: u64| (h ^ word).wrapping_mul(0x0000_0100_0000_01b3);
         // Multiplication carries upwards only, so each row's result is folded down again.
         let rows = self.rows.iter().fold(0xcbf2_9ce4_8422_2325, |h, r| {
-            // Messages' numbers stay out: they follow from the rest of the run, and published hashes are older than they.
+            // Message ids are excluded: they are derived data, and would change the published hashes.
             let h = mix(
                 mix(mix(h, r.at.as_ns()), u64::from(r.node) << 8 | r.kind as u64),
                 r.value,

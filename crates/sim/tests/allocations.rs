@@ -1,7 +1,7 @@
-//! Once a run has warmed up, an event costs no allocation.
+//! Uses a counting allocator to check that events don't allocate after warm-up.
 #![allow(unsafe_code)] // counting allocations takes a global allocator, and that trait is unsafe
 
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::{Arrival, Clock, Cx, Discipline, Dist, Id, Node, Sim, Station, Time, TimerId, ms};
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
@@ -13,7 +13,8 @@ thread_local! {
     static ALLOCATIONS: Cell<u64> = const { Cell::new(0) };
 }
 
-// SAFETY: every call goes to the system's allocator unchanged; the counter is a plain thread-local number and allocates nothing.
+// SAFETY: every call goes to the system's allocator unchanged; the counter is a plain thread-local number and allocates
+// nothing.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         ALLOCATIONS.with(|n| n.set(n.get() + 1));
@@ -28,7 +29,7 @@ unsafe impl GlobalAlloc for Counting {
 #[global_allocator]
 static ALLOCATOR: Counting = Counting;
 
-/// Sends each message on to a random node, serves it in a station there, and keeps a time-out that it cancels.
+/// Serves each message, forwards it to a random node and resets a timeout.
 struct Hop {
     station: Station<Id>,
     time_out: Option<TimerId>,
@@ -75,27 +76,27 @@ fn events_of_a_warm_run_do_not_allocate() {
     let mut sim = Sim::new(1, Dist::Exponential { mean: ms(1) });
     for _ in 0..50 {
         let mut station = Station::new(1, 50, Discipline::Fifo);
-        // Fill the queue once, so that its memory is there.
+        // Fill the queue once to preallocate it.
         while !matches!(station.arrive(0), Arrival::Rejected(_)) {}
         while station.busy() > 0 {
             station.leave();
         }
         sim.add(Hop { station, time_out: None });
     }
-    // Links, a cut that loses nothing of theirs, and clocks that drift.
+    // Exercise the slow paths: links, an unrelated partition and drifting clocks.
     let (east, west): (Vec<Id>, Vec<Id>) = (0..50).partition(|id| *id < 25);
     sim.links(&east, &west, Dist::Uniform(ms(2), ms(5)));
-    // No loss or copy happens, so that the number of messages stays as it is.
-    let everyone = |what| Fault { who: Who::All, what, from: Time::ZERO, lasting: Time::MAX };
-    let cut = Fault { who: Who::One(50), ..everyone(What::Cut { to: Who::All }) };
+    // Zero probabilities keep the number of messages constant.
+    let everyone = |what| Fault { who: FaultTarget::All, what, from: Time::ZERO, lasting: Time::MAX };
+    let cut = Fault { who: FaultTarget::One(50), ..everyone(FaultKind::Cut { to: FaultTarget::All }) };
     sim.faults(Schedule(vec![
         cut,
-        everyone(What::Loss { to: Who::All, share: 0.0 }),
-        everyone(What::Duplicate { to: Who::All, share: 0.0 }),
-        everyone(What::Delay { to: Who::All, by: ms(1), jitter: ms(1) }),
-        everyone(What::ClockAhead { by: ms(7) }),
+        everyone(FaultKind::Loss { to: FaultTarget::All, share: 0.0 }),
+        everyone(FaultKind::Duplicate { to: FaultTarget::All, share: 0.0 }),
+        everyone(FaultKind::Delay { to: FaultTarget::All, by: ms(1), jitter: ms(1) }),
+        everyone(FaultKind::ClockAhead { by: ms(7) }),
     ]));
-    sim.bandwidth(Who::One(3), Who::All, 10_000_000);
+    sim.bandwidth(FaultTarget::One(3), FaultTarget::All, 10_000_000);
     west.iter()
         .for_each(|id| sim.set_clock(*id, Clock { ahead: ms(4), drift_ppm: 150.0 }));
     sim.run_events(100_000);

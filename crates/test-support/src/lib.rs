@@ -1,4 +1,4 @@
-//! How properties are tried over random input: in the tests of every crate in the same way.
+//! The shared `proptest` configuration, which makes property tests deterministic in every crate.
 //!
 //! ```
 //! use proptest::prelude::*;
@@ -14,8 +14,8 @@
 
 use proptest::test_runner::{Config, RngSeed};
 
-/// As many cases, the same each time, and nothing written into the tree. The environment variable `ROUNDS=1000` tries a thousand times as
-/// many; what is no whole number in it counts as one.
+/// Runs `cases` cases with a fixed seed and no regression files. The `ROUNDS` environment variable multiplies the
+/// count, and is ignored unless it is an integer.
 pub fn cases(cases: u32) -> Config {
     let rounds = std::env::var("ROUNDS").ok().and_then(|r| r.parse().ok()).unwrap_or(1);
     Config {

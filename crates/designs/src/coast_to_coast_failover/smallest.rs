@@ -5,7 +5,7 @@
 
 use super::system::{BEGIN, Setup, Trouble, Way, Wrong};
 use super::words::seconds;
-use sim::fault::{Fault, Schedule, What, Who, shrink};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, shrink};
 use sim::secs;
 use std::cell::Cell;
 
@@ -15,7 +15,7 @@ pub(super) fn least(setup: &Setup, most: u32, goes_wrong: impl Fn(&Setup) -> boo
     // One fault a cut, so that it is made smaller in both directions at once, counted from the moment at which trouble may begin.
     let strike = |cut: &Trouble| {
         let (from, lasting) = (cut.from - BEGIN, cut.lasting);
-        Fault { who: Who::One(0), what: What::Down, from, lasting }
+        Fault { who: FaultTarget::One(0), what: FaultKind::Down, from, lasting }
     };
     let with = |strikes: &Schedule| {
         // What is shorter than a tick is nobody's business.

@@ -131,7 +131,7 @@ pub fn some_drawn(f: SomeDrawn) -> Formula {
             (wins, &ALWAYS_WINS),
             (wins / (1.0 + idle), &MEAN_IDLE),
         ];
-        let should = 100.0 * balancing::drawn_share(servers, some, busy / 100.0);
+        let should = 100.0 * balancing::idle_server_share(servers, some, busy / 100.0);
         Case { gives: move || f(servers, some, Percent(busy)).0, should, within: 0.02, wrong }
     };
     let simulated = measured(0.6, 8, Fault::FAST, FewestOfSome { drawn: 2 });
@@ -159,7 +159,7 @@ pub fn equally_open(f: EquallyOpen) -> Formula {
             (100.0 * o / (o + others * u), &BY_TIME),
             (100.0 * u / (u + o), &FORGETS_OTHERS),
         ];
-        let should = 100.0 * balancing::equal_open_share(servers, u, o);
+        let should = 100.0 * balancing::least_connections_share(servers, u, o);
         Case { gives: move || f(servers, ms(usual), ms(odd)).0, should, within: 0.02, wrong }
     };
     let at = |load: f64, fault: Fault| measured(load, 8, fault, FewestOpen::new(Ties::Random));

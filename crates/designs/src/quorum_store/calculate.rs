@@ -112,9 +112,15 @@ pub(super) fn drawn(copies: u32, read: u32, write: u32, versions: u32) -> f64 {
 pub fn answered(f: Answered) -> Formula {
     let case = |k: u32, n: u32, each: f64| {
         let p = each / 100.0;
-        let should = 100.0 * quorum::answered(n, k, p);
+        let should = 100.0 * quorum::quorum_probability(n, k, p);
         let these = 100.0 * libm::pow(p, f64::from(k));
-        let exactly = should - 100.0 * if k < n { quorum::answered(n, k + 1, p) } else { 0.0 };
+        let exactly = should
+            - 100.0
+                * if k < n {
+                    quorum::quorum_probability(n, k + 1, p)
+                } else {
+                    0.0
+                };
         let wrong = [(these, &THESE_ANSWERS), (exactly, &EXACTLY_SO_MANY)];
         Case { gives: move || f(n, k, percent(each)).0, should, within: 0.005, wrong }
     };

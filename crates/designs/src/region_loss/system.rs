@@ -8,7 +8,7 @@ use super::policy::{Answer, Order, Seen};
 use crate::run::Run;
 use judge::Percent;
 use sim::parts::place;
-use sim::{Cx, Dist, Health, Id, Look, Node, Sim, Time, secs};
+use sim::{Cx, Dist, Health, Id, Node, NodeView, Sim, Time, secs};
 
 /// For so long a user waits for an answer, in seconds.
 const PATIENCE: f64 = 2.0;
@@ -271,7 +271,7 @@ impl Node for Regions {
     }
 
     /// Each region with how busy it is.
-    fn look(&self, _: Time) -> Look {
+    fn look(&self, _: Time) -> NodeView {
         let health = if self.queue > PATIENCE {
             Health::Failing
         } else {
@@ -279,7 +279,7 @@ impl Node for Regions {
         };
         let mut members = vec![((100.0 * self.busy) as usize, health); self.system.regions as usize];
         members[0] = (0, Health::Silent);
-        Look { kind: "region", doing: "points of utilisation", members, ..Look::of::<Self>() }
+        NodeView { kind: "region", doing: "points of utilisation", members, ..NodeView::of::<Self>() }
     }
 }
 

@@ -85,14 +85,14 @@ pub fn tries_at_the_bottom(f: TriesAtTheBottom) -> Formula {
 pub fn mean_tries(f: MeanTries) -> Formula {
     let case = |failing: f64, most: u32| {
         let p = failing / 100.0;
-        let should = overload::expected_tries(p, most - 1);
+        let should = overload::expected_attempts(p, most - 1);
         let wrong = [
             (1.0 + p * f64::from(most - 1), &ALL_TRIES_USED),
             (1.0 / (1.0 - p), &ENDLESS_TRIES),
-            (overload::expected_tries(p, most), &RETRIES_ARE_TRIES),
+            (overload::expected_attempts(p, most), &RETRIES_ARE_TRIES),
             (
                 most.checked_sub(2)
-                    .map_or(0.0, |retries| overload::expected_tries(p, retries)),
+                    .map_or(0.0, |retries| overload::expected_attempts(p, retries)),
                 &RETRIES_ARE_TRIES,
             ),
         ];

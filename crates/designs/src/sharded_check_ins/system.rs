@@ -5,7 +5,7 @@
 use super::growth::{Choice, Course, Key, Service};
 use crate::run::Run;
 use sim::parts::{Arrivals, place, ratio};
-use sim::{Cx, Dist, Health, Id, Latencies, Look, Node, Sim, Stream, Time, ms, secs};
+use sim::{Cx, Dist, Health, Id, Latencies, Node, NodeView, Sim, Stream, Time, ms, secs};
 
 /// Of each day so much of its peak is simulated.
 pub const DAY: Time = secs(4);
@@ -145,11 +145,11 @@ impl Node for Shards {
     }
 
     /// Each shard with the gigabytes that it has in use.
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let health = |full| if full { Health::Slow } else { Health::Well };
         let shards = self.course.at(day(now)).iter();
         let members = shards.map(|s| (s.used as usize, health(self.service.missing(s) > 0.0)));
-        Look { kind: "shard", doing: "GB in use", members: members.collect(), ..Look::of::<Self>() }
+        NodeView { kind: "shard", doing: "GB in use", members: members.collect(), ..NodeView::of::<Self>() }
     }
 }
 

@@ -71,7 +71,7 @@ fn every_request_ends_in_one_way() {
 fn equal_open_requests_are_shares_in_proportion_to_one_over_the_time() {
     // Errors that take half the time of an answer, at a load that keeps many open.
     let t = run(&failing(0.9, ms(49)), &mut fewest, 1);
-    let formula = models::balancing::equal_open_share(20, 0.101, 0.050);
+    let formula = models::balancing::least_connections_share(20, 0.101, 0.050);
     assert!((t.share(0) / formula - 1.0).abs() < 0.12, "{} {formula}", t.share(0));
 }
 

@@ -1,4 +1,4 @@
-//! Arrows: where they run and how they are drawn.
+//! Routes and draws straight and elbow connectors between boxes.
 
 use super::{Architecture, Tone};
 use crate::canvas::{Anchor, Canvas, joined};
@@ -60,14 +60,14 @@ impl Arrow {
         self
     }
 
-    /// With a head at both ends: a request and its answer.
+    /// Adds a head at both ends, for a request and its response.
     pub fn both(mut self) -> Self {
         self.both = true;
         self
     }
 
-    /// In words: where it leads, and what is said of it.
-    pub(super) fn told(&self, to: &str) -> String {
+    /// Describes the destination and label for the accessible table.
+    pub(super) fn describe(&self, to: &str) -> String {
         let label = self.label.as_str();
         match (label.is_empty(), self.dashed) {
             (true, false) => to.to_owned(),
@@ -87,19 +87,19 @@ impl Arrow {
         self
     }
 
-    /// Moved sideways by some pixels, so that two arrows between the same boxes stand apart.
+    /// Offsets the arrow sideways, to separate parallel arrows.
     pub fn shift(mut self, pixels: f64) -> Self {
         self.shift = pixels;
         self
     }
 
-    /// Sets what it stands for.
+    /// Sets the semantic colour.
     pub fn tone(mut self, tone: Tone) -> Self {
         self.tone = tone;
         self
     }
 
-    /// Sets the sides at which it starts and ends; without, the nearer sides are taken.
+    /// Sets the start and end sides. The default is the facing sides.
     pub fn sides(mut self, from: Side, to: Side) -> Self {
         self.sides = (Some(from), Some(to));
         self
@@ -140,7 +140,7 @@ impl Architecture {
             _ => (Side::Top, Side::Bottom),
         };
         let (start, end) = (port(a, from, arrow.shift), port(b, to, arrow.shift));
-        // A hair's breadth between the tip and the box keeps both edges clear.
+        // Leave a small gap between the tip and the box.
         let end = outward(end, to, 1.5);
         let start = if arrow.both { outward(start, from, 1.5) } else { start };
         let across = |side| matches!(side, Side::Left | Side::Right);

@@ -2,14 +2,14 @@
 
 use crate::scale::Scale;
 
-/// A bucket of a histogram: how many answers took longer than `from` and at most `to`.
+/// A histogram bucket for latencies in (`from`, `to`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Bucket {
     /// Lower end, in the figure's unit.
     pub from: f64,
     /// Upper end, in the figure's unit.
     pub to: f64,
-    /// Answers in it.
+    /// Number of responses.
     pub count: f64,
 }
 
@@ -23,8 +23,8 @@ pub struct Series {
 }
 
 impl Series {
-    /// A name and points (time, share of answers not later than it, 0 to 1), in order of time. Points that are not
-    /// finite are left out. No points at all means that there are no responses yet.
+    /// Creates a series from CDF points: (latency, cumulative fraction). Non-finite points are dropped. No points means
+    /// no responses yet.
     pub fn new(name: impl Into<String>, points: impl IntoIterator<Item = (f64, f64)>) -> Self {
         let mut points: Vec<(f64, f64)> = points
             .into_iter()
@@ -54,7 +54,7 @@ impl Series {
         self
     }
 
-    /// Is there nothing to draw?
+    /// Whether there is no data.
     pub(super) fn is_empty(&self) -> bool {
         self.points.is_empty() && self.buckets.is_empty()
     }
@@ -70,7 +70,7 @@ impl Series {
             .collect()
     }
 
-    /// The time by which a share of the answers is there.
+    /// The `share` quantile, linearly interpolated.
     pub(super) fn time_of(&self, share: f64) -> Option<f64> {
         let i = self.points.iter().position(|p| p.1 >= share - 1e-12)?;
         let (x1, s1) = self.points[i];
@@ -84,7 +84,7 @@ impl Series {
         })
     }
 
-    /// Columns in pixels on an axis: left end, right end, share of the answers.
+    /// Histogram columns as (left pixel, right pixel, fraction of responses).
     ///
     /// Buckets that are wide enough to see are drawn as they are; fine ones, and points, are put into `bins`.
     pub(super) fn columns(&self, x: &Scale, bins: &[f64]) -> Vec<(f64, f64, f64)> {
@@ -125,7 +125,7 @@ impl Series {
                     column.2 += share * (b.min(column.1) - a.max(column.0)).max(0.0) / (b - a);
                 }
             } else if let Some(column) = columns.iter_mut().find(|c| (a + b) / 2.0 <= c.1 + 0.3) {
-                // A bin holds its right end: answers cut at a deadline stand left of its line.
+                // Bins include their upper edge, so timed-out requests appear to the left of the deadline.
                 column.2 += share;
             }
         }
@@ -134,7 +134,7 @@ impl Series {
 
     /// Smallest and largest time.
     pub(super) fn ends(&self) -> Option<(f64, f64)> {
-        // One answer in two thousand may lie left of the axis: a logarithmic axis would else begin at a stray first one.
+        // Ignore the fastest 0.05%, so that one outlier doesn't stretch a logarithmic axis.
         let early = self.points.iter().position(|p| p.1 > 0.0005);
         let first = early.map(|i| self.points[i.saturating_sub(usize::from(self.points[i].1 > 0.01))].0);
         let first = first.or(self.points.first().map(|p| p.0));
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn points_become_columns_that_hold_all_answers() {
+    fn columns_preserve_total_probability() {
         let series = Series::new("s", [(0.0, 0.0), (200.0, 0.5), (1000.0, 1.0)]);
         assert_eq!(
             shares(&series.columns(&axis(), &BINS)),
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_cut_at_a_bins_right_end_stand_left_of_it() {
+    fn bins_include_their_upper_edge() {
         let cut = Series::new("s", [(0.0, 0.0), (500.0, 0.0), (500.0, 1.0)]);
         assert_eq!(shares(&cut.columns(&axis(), &BINS))[4], 1.0);
         let fine = cut.buckets([
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn wide_buckets_are_drawn_as_they_are_and_cut_at_the_frame() {
+    fn wide_buckets_are_kept_and_clipped() {
         let series = Series::new("s", []).buckets([
             Bucket { from: 0.0, to: 400.0, count: 1.0 },
             Bucket { from: 900.0, to: 1100.0, count: 2.0 },

@@ -8,7 +8,7 @@ use crate::scale::Scale;
 use crate::{number, short, text};
 
 impl Distribution {
-    /// The strips between two pixels from `top` down; gives where they end.
+    /// Draws the histograms and returns their bottom edge.
     pub(super) fn strips(
         &self,
         canvas: &mut Canvas,
@@ -41,7 +41,7 @@ impl Distribution {
         let step = if right - left < 400.0 { 6.0 } else { 8.0 };
         let bins = bins(left, right, step, self.deadline.as_ref().map_or(left, |d| x.at(d.1)));
         let columns: Vec<Vec<(f64, f64, f64)>> = self.series.iter().map(|s| s.columns(&x, &bins)).collect();
-        // Height is share by width, on one scale for both strips: equal areas are equal numbers of answers.
+        // Height is density on a shared scale, so equal areas are equal fractions of responses.
         let density = |column: &(f64, f64, f64)| column.2 / (column.1 - column.0).max(step / 2.0);
         let peak = columns.iter().flatten().map(density).fold(0.0, f64::max);
         for (i, series) in self.series.iter().enumerate() {
@@ -49,7 +49,7 @@ impl Distribution {
             let base = from + strip;
             let class = SERIES[i.min(1)];
             for column in columns[i].iter().filter(|column| column.2 > 0.0) {
-                // What is there at all is visible: at least one pixel high, and two wide.
+                // Keep non-empty columns at least 1 px high and 2 px wide.
                 let high = (density(column) / peak * plot).max(1.0);
                 let wide = (column.1 - column.0 - 1.0).max(2.0);
                 let middle = (column.0 + column.1) / 2.0;
@@ -95,7 +95,7 @@ impl Distribution {
         y
     }
 
-    /// The percentile labels of a series and their places between two pixels; equal values share one label.
+    /// Lays out a series' percentile labels. Equal values share a label.
     fn marks(&self, series: &Series, x: &Scale, (lo, hi): (f64, f64)) -> Marks {
         let (_, end) = x.ends();
         let mut labels: Vec<(String, String, f64)> = Vec::new();
@@ -108,9 +108,9 @@ impl Distribution {
                 _ => labels.push((name, value, x.at(time))),
             }
         }
-        let wishes: Vec<f64> = labels.iter().map(|l| l.2).collect();
+        let targets: Vec<f64> = labels.iter().map(|l| l.2).collect();
         let place = |widths: Vec<f64>, gap: f64, lines: usize, values: bool| {
-            let places = spread(&wishes, &widths, gap, lo, hi)?;
+            let places = spread(&targets, &widths, gap, lo, hi)?;
             let labels = labels
                 .iter()
                 .zip(places.into_iter().zip(widths))
@@ -133,7 +133,7 @@ impl Distribution {
         place(one_line, 12.0, 1, true)
             .or_else(|| place(two_lines, 10.0, 2, true))
             .or_else(|| place(names, 6.0, 1, false))
-            // Not even the names fit: the markers stand alone, and the table beside the figure has the values.
+            // If even the names don't fit, omit them. The table still has the values.
             .unwrap_or(Marks { lines: 1, labels: Vec::new() })
     }
 
@@ -171,12 +171,12 @@ struct Mark {
     width: f64,
 }
 
-/// Draws percentile markers from the columns' foot to `upper` and leads from there to the labels below `top`.
+/// Draws percentile markers, their labels and the leader lines between them.
 fn draw_marks(canvas: &mut Canvas, marks: &Marks, (top, upper): (f64, f64), base: f64, dashed: bool) {
     let class = if dashed { "f-mark f-dashed" } else { "f-mark" };
     for mark in &marks.labels {
         canvas.line(class, (mark.at, upper), (mark.at, base));
-        // The lead ends at the nearest point of its label, so that it is as short and as steep as can be.
+        // End the leader line at the nearest point of its label.
         let half = (mark.width / 2.0 - 5.0).max(0.0);
         let end = mark.at.min(mark.middle + half).max(mark.middle - half);
         canvas.line("f-lead", (end, top + 4.0 + 14.0 * marks.lines as f64), (mark.at, upper));

@@ -1,15 +1,15 @@
-//! How intervals are drawn.
+//! Lays out and renders an interval plot.
 
-use super::{Intervals, Row, amount, stands_before};
+use super::{Intervals, Row, amount, is_prefix_unit};
 use crate::canvas::{Anchor, Canvas, fit};
 use crate::distribution::axis_labels;
 use crate::scale::Scale;
 use crate::{Svg, text};
 
-/// Rows up to which there is room to breathe.
+/// Maximum rows before switching to the compact layout.
 const FEW: usize = 24;
 
-/// Measures of the rows: how far apart, how thick, and how far the label's baseline lies below a row's middle.
+/// Row spacing, bar thickness and label baseline offset.
 struct Pitch {
     apart: f64,
     thick: f64,
@@ -39,8 +39,8 @@ pub(super) fn draw(figure: &Intervals, width: f64) -> Svg {
 
     let mut canvas = Canvas::new(&figure.about, width, 0.0);
     let with_unit = x.ticks(&figure.unit, width);
-    // Where the unit does not go with each tick it stands below the axis.
-    let apart = stands_before(&figure.unit) || with_unit.len() < 2;
+    // If the ticks can't carry the unit, put it below the axis.
+    let apart = is_prefix_unit(&figure.unit) || with_unit.len() < 2;
     let ticks = if apart { x.ticks("", width) } else { with_unit };
     for tick in &ticks {
         canvas.line("f-grid", (x.at(tick.value), top), (x.at(tick.value), bottom));
@@ -70,7 +70,7 @@ pub(super) fn draw(figure: &Intervals, width: f64) -> Svg {
     }
     if apart && !figure.unit.is_empty() {
         // Below the legend where both do not fit in a line.
-        let unit = if stands_before(&figure.unit) {
+        let unit = if is_prefix_unit(&figure.unit) {
             format!("{} …", figure.unit)
         } else {
             figure.unit.clone()
@@ -93,7 +93,7 @@ fn interval(canvas: &mut Canvas, figure: &Intervals, row: &Row, x: &Scale, y: f6
     let truth = figure.truth.as_ref().map(|t| t.1);
     let held = truth.is_none_or(|t| t >= row.low && t <= row.high);
     let class = if held { "f-bar f-a" } else { "f-bar f-b" };
-    // The smallest interval is still seen.
+    // Keep tiny intervals visible.
     let wide = (to - from).max(3.0);
     let begin = (from + to - wide) / 2.0;
     let seen = row.high >= low && row.low <= high;
@@ -121,7 +121,7 @@ fn interval(canvas: &mut Canvas, figure: &Intervals, row: &Row, x: &Scale, y: f6
     }
 }
 
-/// What dot and cross mean, in a line below the axis.
+/// Draws the hit and miss legend.
 fn legend(canvas: &mut Canvas, left: f64, top: f64) -> f64 {
     let y = top + 12.0;
     let (held, missed) = ("hit", "miss");
@@ -145,7 +145,7 @@ fn cross(canvas: &mut Canvas, x: f64, y: f64) {
     canvas.line("f-cross", (x - r, y + r), (x + r, y - r));
 }
 
-/// No more of a label than could ever be shown: clipping a very long one takes its time.
+/// Caps a label's length before clipping, which takes quadratic time.
 fn head(label: &str) -> String {
     label.chars().take(300).collect()
 }

@@ -1,4 +1,4 @@
-//! The drawing of a timeline.
+//! Lays out and renders a swimlane timeline.
 
 use super::{Bar, Lanes};
 use crate::architecture::Tone;
@@ -14,16 +14,16 @@ const BELOW: f64 = 4.0;
 const BETWEEN: f64 = 12.0;
 /// Height of a row of labels.
 const ROW: f64 = 16.0;
-/// What a lane's name may take at the left.
+/// Maximum width of a lane name in the left margin.
 const NAME: f64 = 130.0;
 
-/// A lane with all that stands on it, in pixels.
+/// The layout of one lane, in pixels.
 struct Track<'a> {
     name: &'a str,
     top: f64,
     /// Where the bars begin.
     first: f64,
-    /// Bars with the row they stand in.
+    /// Bars and their row indices.
     bars: Vec<(&'a Bar, usize)>,
     outside: Vec<Outside>,
     bottom: f64,
@@ -55,7 +55,7 @@ pub(super) fn draw(figure: &Lanes, width: f64) -> Svg {
     let x = Scale::new(false, from, to, left, right);
     let mut canvas = Canvas::new(&figure.about, width, 0.0);
 
-    // Above the lanes: moments.
+    // Event labels go above the lanes.
     let moments: Vec<(f64, String)> = figure
         .events
         .iter()
@@ -144,24 +144,24 @@ fn track<'a>(figure: &'a Lanes, lane: usize, x: &Scale, top: f64, beside: bool) 
         rowed.push((bar, row));
     }
     let bars_end = first + ends.len().max(1) as f64 * (BAR + BELOW) - BELOW;
-    // Equal bars need their label once when there is no room inside.
-    let told = |bar: &Bar| {
+    // Identical bars need only one label.
+    let labelled = |bar: &Bar| {
         let alike = |(o, _): &&(&Bar, usize)| (o.tone, &o.label) == (bar.tone, &bar.label);
         rowed.iter().filter(alike).any(|(o, _)| fits(o, x))
     };
-    let mut wishes: Vec<Outside> = Vec::new();
+    let mut targets: Vec<Outside> = Vec::new();
     let mut written: Vec<(Tone, &str)> = Vec::new();
     for (bar, row) in &rowed {
-        if bar.label.is_empty() || fits(bar, x) || told(bar) || written.contains(&(bar.tone, bar.label.as_str())) {
+        if bar.label.is_empty() || fits(bar, x) || labelled(bar) || written.contains(&(bar.tone, bar.label.as_str())) {
             continue;
         }
         written.push((bar.tone, &bar.label));
         let (a, b) = (x.at(bar.from), x.at(bar.to));
         let under = (((a + b) / 2.0), first + *row as f64 * (BAR + BELOW) + BAR);
         let text = text::clip(&bar.label, room(x), plain);
-        wishes.push(Outside { text, middle: under.0, row: 0, under });
+        targets.push(Outside { text, middle: under.0, row: 0, under });
     }
-    let (outside, rows) = outside(wishes, x);
+    let (outside, rows) = outside(targets, x);
     let bottom = bars_end + if rows > 0 { 4.0 + ROW * rows as f64 } else { 0.0 };
     Track { name: &figure.lanes[lane], top, first, bars: rowed, outside, bottom }
 }
@@ -171,7 +171,7 @@ fn room(x: &Scale) -> f64 {
     x.at(hi) - x.at(lo)
 }
 
-/// Has a bar room for its label?
+/// Whether the label fits inside the bar.
 fn fits(bar: &Bar, x: &Scale) -> bool {
     plain(&bar.label) + 12.0 <= x.at(bar.to) - x.at(bar.from)
 }
@@ -183,9 +183,9 @@ fn outside(mut labels: Vec<Outside>, x: &Scale) -> (Vec<Outside>, usize) {
     'more: for rows in 1..=labels.len() {
         for row in 0..rows {
             let mine = || (row..labels.len()).step_by(rows);
-            let wishes: Vec<f64> = mine().map(|i| labels[i].under.0).collect();
+            let targets: Vec<f64> = mine().map(|i| labels[i].under.0).collect();
             let wide: Vec<f64> = mine().map(|i| plain(&labels[i].text)).collect();
-            let Some(middles) = spread(&wishes, &wide, 10.0, lo, hi) else {
+            let Some(middles) = spread(&targets, &wide, 10.0, lo, hi) else {
                 continue 'more;
             };
             for (i, middle) in (row..labels.len()).step_by(rows).zip(middles) {
@@ -241,7 +241,7 @@ fn names_and_labels(canvas: &mut Canvas, track: &Track<'_>, x: &Scale, (left, be
     }
 }
 
-/// Names the hatched stretches below the lanes; gives where the axis's labels may begin.
+/// Labels the hatched intervals and returns the y coordinate for the axis.
 fn shade_names(canvas: &mut Canvas, shades: &[(f64, f64, &str)], (lo, hi): (f64, f64), bottom: f64) -> f64 {
     let mut rows: Vec<Vec<(f64, f64)>> = Vec::new();
     for (a, b, label) in shades.iter().filter(|s| !s.2.is_empty()) {

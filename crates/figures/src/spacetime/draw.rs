@@ -1,19 +1,19 @@
-//! The drawing of a space–time diagram.
+//! Renders the lanes, spans and messages of a space–time diagram.
 
 use super::plane::Plane;
-use super::{Message, SpaceTime, Span, writing};
+use super::{Message, SpaceTime, Span, labelling};
 use crate::canvas::{Anchor, Canvas, Strokes, fit, joined};
 use crate::labels::Rect;
-use crate::placer::{Patience, Placer};
+use crate::placer::{MaxOverlap, Placer};
 use crate::{Svg, text};
 
 /// Half the thickness of a band on a lane.
 const BAND: f64 = 6.0;
-/// Above so many messages, lines are thinner and equal labels keep a distance.
+/// With more messages than this, lines are thinner and repeated labels are spaced out.
 const MANY: usize = 24;
-/// The distance between equal labels then, in pixels.
+/// Minimum distance between repeated labels in a crowded diagram, in pixels.
 const APART: f64 = 80.0;
-/// How far before its aim a lost message ends, in lanes: between two, so that no lane seems to have received it.
+/// How far short of its receiver a lost message ends, in lanes. It is fractional so that no lane appears to receive it.
 const SHORT_OF: f64 = 0.42;
 
 /// A message in pixels.
@@ -46,16 +46,16 @@ pub(super) fn draw(figure: &SpaceTime, width: f64) -> Svg {
         placer.take((x - 5.0, y - 5.0, x + 5.0, y + 5.0));
     }
     for mark in marks().filter(|m| !m.label.is_empty()) {
-        writing::mark(&mut canvas, &mut placer, &plane, mark);
+        labelling::mark(&mut canvas, &mut placer, &plane, mark);
     }
     for (i, band) in bands {
         if !figure.spans[i].label.is_empty() {
-            writing::span(&mut canvas, &mut placer, &plane, &figure.spans[i], band);
+            labelling::span(&mut canvas, &mut placer, &plane, &figure.spans[i], band);
         }
     }
     if let Some(note) = labels(&mut canvas, &mut placer, &plane, &strokes) {
         let words = text::wrap(&note, width - 70.0, |t| text::width(t, 11.0));
-        // On a wide page the note stands left of the axis's title.
+        // On a wide page, put the note to the left of the axis title.
         let mut y = if plane.down { below + 8.0 } else { below - 6.0 };
         for line in words {
             canvas.text(
@@ -78,7 +78,7 @@ fn spans(canvas: &mut Canvas, placer: &mut Placer, figure: &SpaceTime, plane: &P
     let mut order: Vec<usize> = (0..figure.spans.len())
         .filter(|i| figure.spans[*i].to > from && figure.spans[*i].from < to)
         .collect();
-    // What a part believes to be lies below what it is.
+    // Draw failures on top of roles.
     order.sort_by_key(|i| match figure.spans[*i].what {
         Span::Leads => 0,
         Span::Other => 1,
@@ -119,9 +119,8 @@ fn spans(canvas: &mut Canvas, placer: &mut Placer, figure: &SpaceTime, plane: &P
     bands
 }
 
-/// How long a message would have taken: as the middle one between the same lanes, or of all, or a thirtieth of the window
-/// if none arrives.
-fn usual_time(figure: &SpaceTime, lost: &Message) -> f64 {
+/// Estimates a lost message's latency: the median on its link, or else overall, or else 1/30 of the window.
+fn typical_latency(figure: &SpaceTime, lost: &Message) -> f64 {
     let middle = |like: fn(&Message, &Message) -> bool| {
         let alike = figure.messages.iter().filter(|m| like(m, lost));
         let mut times: Vec<f64> = alike.filter_map(|m| Some(m.received? - m.sent)).collect();
@@ -141,7 +140,7 @@ fn messages<'a>(canvas: &mut Canvas, placer: &mut Placer, figure: &'a SpaceTime,
     for message in &figure.messages {
         let end = message
             .received
-            .unwrap_or_else(|| message.sent + usual_time(figure, message));
+            .unwrap_or_else(|| message.sent + typical_latency(figure, message));
         let Some((mut line, inside)) = plane.line((message.from, message.sent), (message.to, end)) else {
             continue;
         };
@@ -189,7 +188,7 @@ fn messages<'a>(canvas: &mut Canvas, placer: &mut Placer, figure: &'a SpaceTime,
 /// Labels the messages; gives a note when some have none.
 fn labels(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, strokes: &[Stroke<'_>]) -> Option<String> {
     let named: Vec<&Stroke<'_>> = strokes.iter().filter(|s| !s.message.label.is_empty()).collect();
-    // Each kind once, lost ones, then all others.
+    // Label the first of each kind, then lost messages, then the rest.
     let mut order: Vec<(u8, usize)> = Vec::new();
     for (i, s) in named.iter().enumerate() {
         let kind = |m: &Message| (m.label.clone(), m.received.is_none());
@@ -222,13 +221,17 @@ fn labels(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, strokes: &[St
             last if last + 1 == plane.lanes.len() => Some(1.0),
             _ => None,
         };
-        // The cross says it too: where the word has no room, the label does without.
-        let told = format!("{label} (lost)");
-        let tries = if lost { vec![told.as_str(), label] } else { vec![label] };
-        let rect = tries.into_iter().find_map(|label| {
-            let patience = if crowded { Patience::None } else { Patience::One };
-            let wish = writing::Wish { label, lost, line: s.line, number: s.number, patience, outward };
-            writing::message(canvas, placer, &wish)
+        // Drop the suffix if it doesn't fit, since the cross also shows the loss.
+        let with_suffix = format!("{label} (lost)");
+        let candidates = if lost {
+            vec![with_suffix.as_str(), label]
+        } else {
+            vec![label]
+        };
+        let rect = candidates.into_iter().find_map(|label| {
+            let max_overlap = if crowded { MaxOverlap::None } else { MaxOverlap::One };
+            let request = labelling::LabelRequest { label, lost, line: s.line, number: s.number, max_overlap, outward };
+            labelling::message(canvas, placer, &request)
         });
         written.extend(rect.map(|r| (label, r)));
     }

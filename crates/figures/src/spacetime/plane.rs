@@ -1,16 +1,16 @@
-//! Where a lane and a moment are in the drawing, whichever way time runs.
+//! Maps (lane, time) to pixels in either orientation, and draws the axes.
 
 use super::SpaceTime;
 use crate::canvas::{Anchor, Canvas};
 use crate::scale::{Scale, Tick};
 use crate::{distribution, text};
 
-/// Widths from which time runs to the right.
+/// Minimum width for a horizontal time axis.
 const ACROSS: f64 = 560.0;
-/// What a lane's name may take at the left.
+/// Maximum width of a lane name in the left margin.
 const NAME: f64 = 130.0;
 
-/// The plane of lanes and time.
+/// The diagram's coordinate system.
 pub(super) struct Plane {
     pub(super) down: bool,
     /// The lanes' coordinates across time.
@@ -21,7 +21,7 @@ pub(super) struct Plane {
     window: (f64, f64),
     ticks: Vec<Tick>,
     scale: Scale,
-    /// Seconds or milliseconds, and how many of them a second has.
+    /// The axis unit and the number of units per second.
     unit: (&'static str, f64),
     width: f64,
 }
@@ -41,7 +41,7 @@ impl Plane {
         if down {
             let things = figure.messages.len() + figure.marks.len() + figure.spans.len();
             let long = (120.0 + 17.0 * things as f64).clamp(260.0, 900.0);
-            let ticks = Scale::new(false, lo, hi, 0.0, long).ticks_up(52.0);
+            let ticks = Scale::new(false, lo, hi, 0.0, long).vertical_ticks(52.0);
             let (left, right) = columns(figure, &ticks, width);
             let step = if n > 1 { (right - left) / (n - 1) as f64 } else { 0.0 };
             let lanes: Vec<f64> = (0..n)
@@ -99,7 +99,7 @@ impl Plane {
         if self.down { y } else { x }
     }
 
-    /// The line between two lanes and moments, as far as the window shows it, and whether its end is in there.
+    /// Clips a message's line to the window, and returns whether its end is visible.
     pub(super) fn line(&self, a: (usize, f64), b: (usize, f64)) -> Option<([(f64, f64); 2], bool)> {
         let (from, to) = self.window;
         if b.1 < from || a.1 > to {
@@ -113,18 +113,18 @@ impl Plane {
         Some(([begin, if inside { q } else { on(share(to)) }], inside))
     }
 
-    /// Lanes between which messages may be seen: the drawing's frame for labels.
+    /// The area available for labels.
     pub(super) fn frame(&self) -> (f64, f64, f64, f64) {
         let (first, last) = (self.lanes[0], self.lanes[self.lanes.len() - 1]);
         if self.down {
-            let ticks = self.tick_room();
+            let ticks = self.tick_label_width();
             (ticks, self.start - 4.0, self.width, self.end + 12.0)
         } else {
             (self.start - 4.0, first - 40.0, self.width, last + 30.0)
         }
     }
 
-    fn tick_room(&self) -> f64 {
+    fn tick_label_width(&self) -> f64 {
         self.ticks
             .iter()
             .map(|t| text::width(&t.label, 11.0))
@@ -136,7 +136,7 @@ impl Plane {
     pub(super) fn draw(&self, canvas: &mut Canvas, figure: &SpaceTime) -> f64 {
         let title = format!("time ({})", self.unit.0);
         if self.down {
-            let (left, right) = (self.tick_room() + 4.0, self.width - 2.0);
+            let (left, right) = (self.tick_label_width() + 4.0, self.width - 2.0);
             canvas.text("f-minor", Anchor::Start, (0.0, self.start - 20.0), &title);
             for tick in &self.ticks {
                 let y = self.scale.at(tick.value);
@@ -169,7 +169,7 @@ impl Plane {
         below + 18.0
     }
 
-    /// Every name whole: its words below one another where they need it, and names in turn higher where words are still too wide.
+    /// Draws lane names without truncation, wrapping and staggering them as needed.
     fn names_above(&self, canvas: &mut Canvas, figure: &SpaceTime) {
         let names = Names::new(figure, self.width, &self.lanes);
         for (i, lines) in names.lines.iter().enumerate() {
@@ -196,9 +196,9 @@ struct Names {
     lanes: Vec<f64>,
     width: f64,
     lines: Vec<Vec<String>>,
-    /// Lines of the name that has most.
+    /// The most lines in any name.
     tallest: usize,
-    /// Does every other name stand above its neighbours?
+    /// Whether alternate names are raised.
     two: bool,
 }
 

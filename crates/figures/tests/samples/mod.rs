@@ -1,9 +1,9 @@
-//! One sample of each kind of figure, and the awkward cases: what the golden files and the gallery draw.
+//! Sample figures and edge cases, shared by the golden tests and the gallery.
 
 mod timelines;
 
 use figures::{
-    About, Architecture, Arrow, Axis, Bars, Bucket, Distribution, Heatmap, Intervals, Place, Scatter, Series, Side,
+    About, Architecture, Arrow, Axis, Bars, Bucket, Distribution, GridArea, Heatmap, Intervals, Scatter, Series, Side,
     Svg, TimeSeries, Tone, View,
 };
 
@@ -71,7 +71,7 @@ fn architecture(width: f64) -> Svg {
     let narrow = width < 480.0;
     let place = |wide: (f64, f64), phone: (f64, f64)| {
         let (column, row) = if narrow { phone } else { wide };
-        Place::at(column, row)
+        GridArea::at(column, row)
     };
     let plan = if narrow {
         Architecture::new(about("architecture"), 2.0, 5.0).gaps(56.0, 26.0)
@@ -109,7 +109,7 @@ fn architecture(width: f64) -> Svg {
     let plan = if narrow {
         plan
     } else {
-        plan.note("⋮", Place::at(2.0, 2.0))
+        plan.note("⋮", GridArea::at(2.0, 2.0))
     };
     if width >= 300.0 {
         assert_eq!(plan.faults(width), Vec::<String>::new());
@@ -117,7 +117,7 @@ fn architecture(width: f64) -> Svg {
     plan.draw(width)
 }
 
-/// A share that rises like a body of quick answers with a heavy tail behind it.
+/// A CDF with a fast body and a heavy tail.
 fn shares(body: f64, tail: f64, most: f64) -> Vec<(f64, f64)> {
     (0..=200)
         .map(|i| {
@@ -192,7 +192,7 @@ fn timeseries(width: f64) -> Svg {
         .draw(width)
 }
 
-/// A steady offer, what an overloaded server still answers, and what of it somebody still waits for.
+/// Offered load, throughput and goodput during an overload.
 fn three_lines(width: f64) -> Svg {
     let line = |calm: f64, storm: f64, after: f64| {
         (0..=300).map(move |t| {
@@ -231,7 +231,7 @@ fn intervals(id: &str) -> Intervals {
         .row("someone with a long name", 600.0, 1000.0)
 }
 
-/// Sixty shares, which stand close; the range cuts some off.
+/// Sixty percentages in the compact layout, some clipped by the range.
 fn many_intervals(width: f64) -> Svg {
     (0..60)
         .fold(Intervals::new(about("intervals-many"), "%").linear(), |f, i| {
@@ -243,7 +243,7 @@ fn many_intervals(width: f64) -> Svg {
         .draw(width)
 }
 
-/// A result that grows with both settings, over more than twenty times, with two cells that never came.
+/// Values that span more than 20×, with two missing cells.
 fn heatmap(width: f64) -> Svg {
     let ticks = |values: &[u32], unit: &str| values.iter().map(|v| format!("{v}{unit}")).collect::<Vec<_>>();
     let (leaves, waits) = ([1, 30, 70, 100, 130, 170, 200], [0, 18, 60, 250, 1000]);

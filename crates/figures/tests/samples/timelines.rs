@@ -1,9 +1,9 @@
-//! Samples of the figures that show what happened when.
+//! Sample space–time diagrams and swimlane timelines.
 
 use super::about;
 use figures::{Lanes, SpaceTime, Span, Svg, Tone};
 
-/// A leader stands still for longer than its lease; another takes over, and the first one's write is refused.
+/// A leader pauses beyond its lease, another takes over, and a fencing token rejects the stale write.
 pub(super) fn takeover(width: f64) -> Svg {
     let pings = (0..6).fold(
         SpaceTime::new(about("spacetime"), &["East", "lease store", "West", "disk"]),
@@ -57,7 +57,7 @@ pub(super) fn heartbeats(width: f64) -> Svg {
     figure.draw(width)
 }
 
-/// Two coasts and the link between them, with a stretch in which both wrote.
+/// Two sites and their link, with a period of split brain.
 pub(super) fn split(width: f64) -> Svg {
     Lanes::new(about("lanes"))
         .range(0.0, 200.0)

@@ -1,9 +1,8 @@
-//! What a target leaves for failures, and how fast it is spent.
+//! SLO error budgets and burn rates.
 
 use crate::{Model, exactly, out, real};
 
-/// How many times faster than evenly a budget is spent when a share `spent` of it goes within `window`, out of a `period` in the same
-/// unit.
+/// The burn rate that consumes a fraction `spent` of the error budget within `window`. `period` is in the same unit.
 ///
 /// Source: Beyer et al. (eds), *The Site Reliability Workbook*, 2018, chapter 5 (14.4 for 2 % in one hour of 30 days).
 pub fn burn_rate(spent: f64, window: f64, period: f64) -> f64 {
@@ -55,7 +54,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_published_rates_come_out() {
+    fn matches_published_burn_rates() {
         let at = |spent, window| BURN_RATE.call(&[99.9, 30.0, spent, window]).unwrap();
         for (spent, window, rate) in [(2.0, 1.0, 14.4), (5.0, 6.0, 6.0), (10.0, 72.0, 1.0)] {
             assert!((at(spent, window)[0] - rate).abs() < 1e-12, "{spent} % in {window} h");
@@ -65,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn the_whole_budget_in_the_whole_period_is_spent_evenly() {
+    fn spending_the_budget_over_the_full_period_is_burn_rate_one() {
         let out = BURN_RATE.call(&[99.5, 7.0, 100.0, 168.0]).unwrap();
         assert!((out[0] - 1.0).abs() < 1e-12 && (out[1] - 0.5).abs() < 1e-9);
         assert!((out[2] - out[3]).abs() < 1e-9);

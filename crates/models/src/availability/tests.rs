@@ -1,8 +1,7 @@
-use super::*;
+//! Checks the availability models against published values and independent calculations.
 
-fn near(a: f64, b: f64, relative: f64) {
-    assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-}
+use super::*;
+use crate::testing::near;
 
 #[test]
 fn nines_are_the_published_times() {
@@ -18,7 +17,7 @@ fn nines_are_the_published_times() {
 }
 
 #[test]
-fn repair_counts_as_much_as_failures() {
+fn halving_mttr_equals_doubling_mtbf() {
     // Published: 150 days between failures and an hour of repair are 99.97 %.
     let out = REPAIR.call(&[150.0, 1.0]).unwrap();
     assert_eq!((out[0] * 100.0).round(), 9997.0);
@@ -31,7 +30,7 @@ fn repair_counts_as_much_as_failures() {
 fn thirty_dependencies_are_the_published_two_hours() {
     let out = SERIES.call(&[100.0, 30.0, 99.99]).unwrap();
     assert_eq!((out[0] * 10.0).round(), 997.0);
-    // Three million of a thousand million.
+    // Three million per billion.
     near(out[1] * 1000.0, 3e6, 0.01);
     assert!(out[2] > 2.0 && out[2] < 2.2);
     // Two at 99.99 % under a service of 99.99 %: 99.97 %.
@@ -39,7 +38,7 @@ fn thirty_dependencies_are_the_published_two_hours() {
 }
 
 #[test]
-fn series_keep_their_limits() {
+fn series_edge_cases() {
     near(series_down(1e-12, 1e-12, 9), 1e-11, 1e-9);
     assert_eq!(series_down(0.25, 0.5, 0), 0.25);
     assert_eq!(SERIES.call(&[0.0, 3.0, 99.0]).unwrap(), [0.0, 1e6, 720.0]);
@@ -55,7 +54,7 @@ fn series_keep_their_limits() {
 }
 
 #[test]
-fn two_copies_are_the_published_six_nines() {
+fn two_replicas_give_the_published_six_nines() {
     let out = PARALLEL.call(&[2.0, 99.9]).unwrap();
     near(out[0], 99.9999, 1e-9);
     near(out[1], 31.536, 1e-6);
@@ -68,7 +67,7 @@ fn ten_dependencies_of_one_nine_more_use_up_the_target() {
     let out = DEPENDENCIES.call(&[99.99, 99.999]).unwrap();
     near(out[0], 10.0, 1e-6);
     near(out[1], 52.56 * 0.9, 1e-6);
-    // A dependency that promises as little as the service leaves nothing for the service.
+    // A dependency with the same SLO as the service consumes its whole error budget.
     let out = DEPENDENCIES.call(&[99.9, 99.9]).unwrap();
     assert_eq!(out, [1.0, 0.0]);
 }

@@ -1,10 +1,10 @@
-//! Who shares which servers, and how even the shares are when a hash decides.
+//! Shuffle sharding, and the imbalance of hashed placement (balls into bins).
 
-use crate::chance::choose;
+use crate::binomial::choose;
 use crate::{Model, count, exactly, out};
 
-/// Shares of the customers who lose all of their servers, and at least one, when `down` of `servers` are down and each customer has
-/// `shard` of them, drawn at random.
+/// The fractions of customers who lose all their servers and at least one, when `down` of `servers` fail and each
+/// customer has `shard` random servers.
 ///
 /// Source: MacCárthaigh, *Workload isolation using shuffle-sharding*, 2019 (28 shards of 2 out of 8); hypergeometric.
 pub fn shards_hit(servers: f64, shard: f64, down: f64) -> (f64, f64) {
@@ -12,14 +12,13 @@ pub fn shards_hit(servers: f64, shard: f64, down: f64) -> (f64, f64) {
     (choose(down, shard) / all, 1.0 - choose(servers - down, shard) / all)
 }
 
-/// By how much the fullest of `backends` is expected to be above the mean, as a share of it, when each of `keys` is hashed by itself. Good
-/// from a few keys for each backend.
+/// The expected excess of the fullest backend over the mean, as a fraction, when keys are hashed independently.
+/// Accurate from a few keys per backend upwards.
 ///
-/// Source: arithmetic: the largest of as many independent Poisson counts. That each key has one backend only makes up for its chance of
-/// having another.
-pub fn fullest(backends: f64, keys: f64) -> f64 {
+/// Source: arithmetic: the maximum of independent Poisson counts, which approximate the multinomial.
+pub fn max_load_excess(backends: f64, keys: f64) -> f64 {
     let mean = keys / backends;
-    // Ten standard deviations below the mean nobody is the fullest; so far above it there is nobody.
+    // Terms more than ten standard deviations from the mean are negligible.
     let spread = 10.0 * libm::sqrt(mean) + 10.0;
     let mut k = libm::floor((mean - spread).max(0.0));
     let mut chance = libm::exp(k * libm::log(mean) - mean - libm::lgamma(k + 1.0));
@@ -94,7 +93,7 @@ pub static HASHED: Model = Model {
         }
         Ok(vec![
             100.0 * libm::sqrt((backends - 1.0) / keys),
-            100.0 * fullest(backends, keys),
+            100.0 * max_load_excess(backends, keys),
         ])
     },
 };
@@ -102,10 +101,7 @@ pub static HASHED: Model = Model {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs().max(1e-9), "{a} is not {b}");
-    }
+    use crate::testing::near;
 
     #[test]
     fn one_bad_customer_of_eight_servers() {
@@ -122,12 +118,12 @@ mod tests {
     }
 
     #[test]
-    fn one_backend_has_everything_and_two_are_half_the_normal_difference_apart() {
-        assert!(fullest(1.0, 1e6).abs() < 1e-6);
+    fn max_load_matches_closed_forms_for_one_and_two_backends() {
+        assert!(max_load_excess(1.0, 1e6).abs() < 1e-6);
         // The larger of two counts exceeds the mean by their difference's mean ÷ 2: √(M ÷ (2π)).
         let keys = 1e6;
         near(
-            fullest(2.0, keys) * keys / 2.0,
+            max_load_excess(2.0, keys) * keys / 2.0,
             libm::sqrt(keys / std::f64::consts::TAU),
             0.01,
         );

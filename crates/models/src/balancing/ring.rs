@@ -1,13 +1,13 @@
-//! How even a ring is on which each server stands at several random places.
+//! Load imbalance on a consistent hash ring with virtual nodes.
 //!
-//! A server's share is the sum of as many exponential gaps as it has places, as a part of all gaps.
+//! A server's share is a normalised sum of exponential gaps, one per virtual node, and the sum is gamma-distributed.
 
 use crate::{Model, count, exactly, out};
 
-/// The bounds between which 99 of 100 servers' shares of a ring lie, relative to the mean, when each stands on it at `points` random places
-/// among very many: 5 of 1,000 are below the one, and 5 above the other.
+/// The 0.5th and 99.5th percentiles of a server's share of a large ring, relative to the mean, with `points` virtual
+/// nodes per server.
 ///
-/// Source: the quantiles of a sum of exponential gaps; from 30 places on in Wilson & Hilferty's approximation, 1931.
+/// Source: gamma quantiles, using the Wilson–Hilferty approximation (1931) for 30 or more virtual nodes.
 pub fn ring_shares(points: f64) -> (f64, f64) {
     if points < 30.0 {
         return (quantile(points, 0.005), quantile(points, 0.995));
@@ -21,9 +21,9 @@ pub fn ring_shares(points: f64) -> (f64, f64) {
     (at(-Z), at(Z))
 }
 
-/// What a `share` of all sums of so many gaps are below, relative to their mean.
+/// The `share` quantile of a sum of `gaps` exponentials, relative to its mean.
 fn quantile(gaps: f64, share: f64) -> f64 {
-    // The sum is above x if fewer than so many gaps end before x.
+    // The sum exceeds x if fewer than `gaps` Poisson events occur before x.
     let below = |x: f64| {
         let (mut term, mut above, mut k) = (libm::exp(-x), 0.0, 0.0);
         while k < gaps {
@@ -45,9 +45,10 @@ fn quantile(gaps: f64, share: f64) -> f64 {
     low / gaps
 }
 
-/// The largest of the servers' shares of a ring, on average, relative to the mean.
+/// The expected largest share of the ring, relative to the mean.
 ///
-/// Source: the mean of the largest of as many sums of exponential gaps, which is exact; with one place each it is 1 + 1/2 + … + 1/n.
+/// Source: the expected maximum of gamma variables, which is exact. With one virtual node each, it is 1 + 1/2 + … +
+/// 1/n.
 pub fn largest_share(servers: f64, points: f64) -> f64 {
     // Beyond these bounds there is less than one server in 10¹³.
     let rare = libm::log(servers) + 30.0;
@@ -60,7 +61,7 @@ pub fn largest_share(servers: f64, points: f64) -> f64 {
     let above = |below: f64| 1.0 - libm::pow(below.min(1.0), servers);
     let (mut below, mut largest, mut begin) = (0.0, from, density(from));
     for i in 0..STEPS {
-        // Simpson's rule, for the share that is below and for what is above it.
+        // Integrate both the CDF and the maximum's survival function with Simpson's rule.
         let x = from + f64::from(i) * step;
         let (middle, end) = (density(x + step / 2.0), density(x + step));
         let half_way = below + step / 24.0 * (5.0 * begin + 8.0 * middle - end);
@@ -124,13 +125,10 @@ pub static RING_LARGEST: Model = Model {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-    }
+    use crate::testing::near;
 
     #[test]
-    fn more_places_are_more_even() {
+    fn more_virtual_nodes_reduce_imbalance() {
         let mut before = f64::INFINITY;
         for points in [1.0, 2.0, 5.0, 20.0, 29.0, 30.0, 100.0, 1e3, 1e6] {
             let (least, most) = ring_shares(points);
@@ -140,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn one_place_is_one_gap() {
+    fn one_virtual_node_gives_an_exponential_share() {
         let (least, most) = ring_shares(1.0);
         near(least, -libm::log(0.995), 1e-9);
         near(most, -libm::log(0.005), 1e-9);
@@ -156,9 +154,9 @@ mod tests {
         near(largest_share(1.0, 1e6), 1.0, 1e-6);
     }
 
-    /// Rings laid out with a random generator outside this crate, 4,000 to 100,000 of each.
+    /// Reference values are from an independent simulation of 4,000 to 100,000 rings per case.
     #[test]
-    fn the_largest_share_is_that_of_rings_laid_out() {
+    fn largest_share_matches_simulation() {
         for (servers, points, laid_out) in [(10.0, 5.0, 1.7898), (20.0, 100.0, 1.1963), (100.0, 100.0, 1.2696)] {
             near(largest_share(servers, points), laid_out, 2e-3);
         }

@@ -1,9 +1,9 @@
-//! When memory is cheaper than to read again.
+//! The five-minute rule: when caching a page is cheaper than reading it again.
 
 use crate::{Model, exactly, out, real};
 
-/// Seconds between two uses of a page at which keeping it in memory costs as much as reading it each time: a disk of `disk` dollars does
-/// `reads` a second, and a megabyte of `memory` dollars holds `pages`.
+/// The access interval in seconds at which caching a page costs the same as rereading it. A disk costs `disk` dollars
+/// and serves `reads` per second; a megabyte costs `memory` dollars and holds `pages`.
 ///
 /// Source: Gray & Graefe, *The Five-Minute Rule Ten Years Later*, 1997, equation 1.
 pub fn break_even(pages: f64, reads: f64, disk: f64, memory: f64) -> f64 {

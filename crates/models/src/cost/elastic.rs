@@ -1,4 +1,4 @@
-//! Machines that are rented by the hour, against machines that are there at the peak and all day.
+//! Compares elastic, pay-per-hour capacity with provisioning for peak load.
 
 use crate::{Model, exactly, out, real};
 
@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_even_load_allows_nothing() {
+    fn constant_load_justifies_no_premium() {
         assert_eq!(ELASTIC.call(&[300.0, 300.0]).unwrap(), [7_200.0, 7_200.0, 1.0]);
         assert!(ELASTIC.call(&[1.0, 2.0]).is_err());
     }

@@ -1,18 +1,18 @@
-//! What is owned, when the money for it costs interest.
+//! Amortises hardware cost with interest, using the annuity formula.
 
-use super::owning;
+use super::ownership_cost;
 use crate::{Model, exactly, out, real};
 
-/// The equal payments, one at the end of each month, that pay off a price with `interest` a year over its life: the price divided by the
-/// months where there is no interest.
+/// The end-of-month payment that repays `price` over `months` at an annual `interest` rate.
 ///
-/// Source: the formula of an annuity; Hamilton, *Cost of Power in Large-Scale Data Centers*, 2008, takes 5 % a year over 3 years.
+/// Source: the formula of an annuity; Hamilton, *Cost of Power in Large-Scale Data Centers*, 2008, takes 5 % a year
+/// over 3 years.
 pub fn payment(price: f64, months: f64, interest: f64) -> f64 {
     let month = interest / 12.0;
     if month == 0.0 {
         return price / months;
     }
-    // For a small interest 1 − (1 + r)^−m would lose its digits.
+    // Computing 1 − (1 + r)^−m directly would lose precision for small rates.
     price * month / -libm::expm1(-months * libm::log1p(month))
 }
 
@@ -43,7 +43,7 @@ pub static INTEREST: Model = Model {
     ],
     run: |values| {
         let [price, months, interest, energy, energy_price] = exactly(values)?;
-        let (without, power) = owning(price, months, energy, energy_price);
+        let (without, power) = ownership_cost(price, months, energy, energy_price);
         let capital = payment(price, months, interest / 100.0);
         let all = capital + power;
         let share = if all > 0.0 { power / all * 100.0 } else { 0.0 };
@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_payments_leave_nothing_to_pay() {
+    fn payments_repay_the_balance() {
         for (months, interest) in [(36, 0.05), (120, 0.12), (1, 0.3), (48, 1e-9)] {
             let paid = payment(2_000.0, f64::from(months), interest);
             let left = (0..months).fold(2_000.0, |owed, _| owed * (1.0 + interest / 12.0) - paid);
@@ -67,8 +67,8 @@ mod tests {
     #[test]
     fn without_interest_it_is_the_price_over_its_life() {
         let with = INTEREST.call(&[278_000.0, 36.0, 0.0, 10_000.0, 0.15]).unwrap();
-        let owning = super::super::OWNING.call(&[278_000.0, 36.0, 10_000.0, 0.15]).unwrap();
-        assert_eq!([with[0], with[2], with[3]], owning[..]);
+        let ownership_cost = super::super::OWNING.call(&[278_000.0, 36.0, 10_000.0, 0.15]).unwrap();
+        assert_eq!([with[0], with[2], with[3]], ownership_cost[..]);
         assert_eq!(with[1], 0.0);
     }
 }

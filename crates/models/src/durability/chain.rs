@@ -1,28 +1,29 @@
-//! The mean time until data is lost, as a chain of states in which one part more is gone.
+//! Mean time to data loss (MTTDL) from a birth–death Markov chain.
 
 use crate::{Model, count, exactly, out, real};
 
-/// A group of parts that are lost one by one and repaired one by one. Times in any one unit.
+/// A redundancy group whose members fail and are repaired one at a time. All times use the same unit.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Chain {
-    /// Parts of the group.
+    /// Number of replicas or shards.
     pub parts: u32,
-    /// How many of them may be gone without a loss; fewer than there are.
+    /// Failures tolerated; less than `parts`.
     pub may_fail: u32,
-    /// Mean time until one part fails.
+    /// Mean time to failure of one member.
     pub life: f64,
-    /// Mean time to repair while one is gone.
+    /// Mean time to repair with one member down.
     pub first_repair: f64,
-    /// Mean time to repair one of several.
+    /// Mean time per repair with several members down.
     pub later_repair: f64,
 }
 
 impl Chain {
-    /// Mean time until more parts are gone than may be.
+    /// Mean time until more than `may_fail` members are down.
     ///
-    /// Source: the birth–death process of Patterson, Gibson & Katz, *RAID*, 1988, and of Huang et al., 2012, section 3.1.
+    /// Source: the birth–death process of Patterson, Gibson & Katz, *RAID*, 1988, and of Huang et al., 2012, section
+    /// 3.1.
     pub fn mean_time_to_loss(&self) -> f64 {
-        // From each state to the next: its own stay, and for each repair before that, the way back. No difference, so no lost digit.
+        // Sum the first-passage times between successive states. There is no subtraction, so no cancellation error.
         let (mut way, mut sum) = (0.0, 0.0);
         for gone in 0..=self.may_fail {
             let next = self.life / f64::from(self.parts - gone);
@@ -95,10 +96,7 @@ pub static CHAIN: Model = Model {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-    }
+    use crate::testing::near;
 
     #[test]
     fn a_mirrored_pair_is_the_known_formula() {
@@ -113,21 +111,21 @@ mod tests {
     }
 
     #[test]
-    fn without_spare_parts_the_first_failure_is_the_loss() {
+    fn without_redundancy_the_first_failure_loses_data() {
         let alone = Chain { parts: 10, may_fail: 0, life: 5.0, first_repair: 1.0, later_repair: 1.0 };
         near(alone.mean_time_to_loss(), 0.5, 1e-12);
     }
 
     #[test]
-    fn it_agrees_with_the_shortest_way_where_failures_are_rare() {
-        // Two that are gone are repaired side by side, so the first of them is back in half of the time.
+    fn matches_the_approximation_for_rare_failures() {
+        // Two failures are repaired in parallel, so the first repair takes half as long.
         let chain = Chain { parts: 3, may_fail: 2, life: 25.0, first_repair: 1e-3, later_repair: 0.5e-3 };
         let rate = crate::storage::losses_a_year(3, 0.04, 1e-3);
         near(chain.mean_time_to_loss(), 1.0 / rate, 1e-3);
     }
 
     #[test]
-    fn the_longest_time_is_still_a_number() {
+    fn extreme_inputs_stay_finite() {
         assert!(CHAIN.call(&[21.0, 20.0, 1e6, 1e-6, 1e-6, 1.0]).unwrap()[0].is_finite());
         assert!(
             CHAIN

@@ -1,10 +1,10 @@
-//! Codes with parities of their own for groups of blocks: what they weigh, what a repair reads, and which losses they survive.
+//! Local reconstruction codes (LRC): storage overhead, repair cost and recoverable failure patterns.
 
-use crate::chance::choose;
+use crate::binomial::choose;
 use crate::{Model, count, exactly, out};
 
-/// `data` blocks in `groups` of equal size, each with one parity of its own, and `global` parities over all. Without groups it is a
-/// Reed–Solomon code.
+/// `data` blocks in `groups` of equal size, each with one parity of its own, and `global` parities over all. Without
+/// groups it is a Reed–Solomon code.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LocalCode {
     /// Blocks of data.
@@ -26,11 +26,12 @@ impl LocalCode {
         self.data.checked_div(self.groups).unwrap_or(self.data)
     }
 
-    /// Share of all ways to lose `lost` blocks from which any code of this shape can recover, counted one shape after the other.
+    /// The fraction of patterns of `lost` blocks that are recoverable in principle, counted by dynamic programming.
     ///
-    /// A group repairs one loss by its own parity; what is left over must not be more than the global parities that are left.
+    /// Each group repairs one loss locally. The remaining losses must not outnumber the surviving global parities.
     ///
-    /// Source: Huang et al., *Erasure Coding in Windows Azure Storage*, 2012, section 2.2 (86 % of four losses for 6 + 2 + 2).
+    /// Source: Huang et al., *Erasure Coding in Windows Azure Storage*, 2012, section 2.2 (86 % of four losses for 6 +
+    /// 2 + 2).
     pub fn survived(&self, lost: u32) -> f64 {
         let size = |n: u32| n as usize;
         // ways[l][o]: ways to lose l blocks so that o of them are left over.
@@ -108,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_pattern_one_by_one_gives_the_same_share() {
+    fn matches_exhaustive_enumeration() {
         let code = LocalCode { data: 6, groups: 2, global: 2 };
         // Blocks 0–3 and 4–7 are the groups, each with its parity; 8 and 9 are global.
         for lost in 0..=10u32 {

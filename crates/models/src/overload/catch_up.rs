@@ -1,9 +1,9 @@
-//! What a queue's consumers must be able to do to make good an outage in time.
+//! The consumer throughput needed to clear an outage's backlog by a deadline.
 
 use crate::{Model, exactly, out, real};
 
-/// Messages a second that must be done after an `outage` so that its backlog is gone within `time`, in the same unit, while `arrivals` a
-/// second go on coming.
+/// Messages per second needed to clear the backlog from an `outage` within `time` (in the same unit), while `arrivals`
+/// per second continue.
 ///
 /// Source: arithmetic; Yanacek, *Avoiding insurmountable queue backlogs*, 2019 (twice the rate for an hour in an hour).
 pub fn catch_up_rate(arrivals: f64, outage: f64, time: f64) -> f64 {
@@ -53,7 +53,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_drains_as_fast_as_the_backlogs_own_formula_says() {
+    fn agrees_with_drain_time() {
         let rate = catch_up_rate(1_000.0, 30.0, 60.0);
         assert_eq!(rate, 1_500.0);
         assert_eq!(

@@ -1,13 +1,14 @@
-//! How retries pile up above a service that refuses what is too much.
+//! Growth of unlimited retries against a service that sheds excess load.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Retries and all tries per second, `rounds` rounds after the load first exceeded the capacity, when each try that is
-/// refused comes again in the next round.
+/// Retries and total attempts per second after `rounds` rounds of overload, if every rejected attempt is retried in the
+/// next round.
 ///
-/// In every round the same amount is too much, so the retries grow by it each time: they never come to rest.
+/// Each round adds the same excess, so retries grow linearly without bound.
 ///
-/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (10,100 a second for 10,000: 100, 200, 300 …).
+/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (10,100 a second for 10,000: 100, 200,
+/// 300 …).
 pub fn retry_growth(load: f64, capacity: f64, rounds: u32) -> (f64, f64) {
     let retries = (load - capacity).max(0.0) * f64::from(rounds);
     (retries, load + retries)
@@ -52,7 +53,7 @@ mod tests {
     }
 
     #[test]
-    fn they_agree_with_counting_round_by_round() {
+    fn matches_round_by_round_simulation() {
         let (load, capacity) = (2350.0, 2000.0);
         let mut again: f64 = 0.0;
         for round in 1..200 {
@@ -62,14 +63,14 @@ mod tests {
     }
 
     #[test]
-    fn below_the_capacity_nothing_comes_again() {
+    fn no_retries_below_capacity() {
         assert_eq!(retry_growth(1999.0, 2000.0, 50), (0.0, 1999.0));
         assert_eq!(RETRY_GROWTH.call(&[2000.0, 2000.0, 9.0]).unwrap(), [0.0, 2000.0, 0.0]);
         assert_eq!(RETRY_GROWTH.call(&[0.0, 2000.0, 9.0]).unwrap(), [0.0, 0.0, 0.0]);
     }
 
     #[test]
-    fn what_is_refused_tends_to_everything_above_the_capacity() {
+    fn all_load_above_capacity_is_rejected() {
         let refused = |k: f64| RETRY_GROWTH.call(&[1100.0, 1000.0, k]).unwrap()[2];
         assert!((refused(0.0) - 100.0 / 11.0).abs() < 1e-9);
         assert!((refused(9.0) - 50.0).abs() < 1e-9);

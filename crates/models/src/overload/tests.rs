@@ -1,21 +1,7 @@
+//! Checks the overload models against published values and independent calculations.
+
 use super::*;
-
-fn near(a: f64, b: f64, relative: f64) {
-    assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-}
-
-/// Uniform numbers, the same on every machine.
-struct Uniform(u64);
-
-impl Uniform {
-    fn next(&mut self) -> f64 {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        ((self.0 >> 11) as f64 + 0.5) / (1u64 << 53) as f64
-    }
-}
+use crate::testing::{Uniform, near};
 
 #[test]
 fn layers_multiply_as_published() {
@@ -29,15 +15,15 @@ fn layers_multiply_as_published() {
 }
 
 #[test]
-fn tries_have_their_limits() {
-    assert_eq!(expected_tries(0.0, 5), 1.0);
-    assert_eq!(expected_tries(1.0, 5), 6.0);
-    assert_eq!(expected_tries(0.7, 0), 1.0);
-    near(expected_tries(0.5, 2), 1.75, 1e-14);
-    // With retries without end, 1 / (1 − p).
-    near(expected_tries(0.2, 60), 1.25, 1e-14);
-    // So near to certain failure that p^(r+1) and 1 − p lose their digits: still nearly all of the tries.
-    near(expected_tries(1.0 - 1e-14, 9), 10.0, 1e-12);
+fn expected_attempts_edge_cases() {
+    assert_eq!(expected_attempts(0.0, 5), 1.0);
+    assert_eq!(expected_attempts(1.0, 5), 6.0);
+    assert_eq!(expected_attempts(0.7, 0), 1.0);
+    near(expected_attempts(0.5, 2), 1.75, 1e-14);
+    // Unlimited retries give 1 / (1 − p).
+    near(expected_attempts(0.2, 60), 1.25, 1e-14);
+    // The naive formula would lose precision this close to certain failure.
+    near(expected_attempts(1.0 - 1e-14, 9), 10.0, 1e-12);
     assert_eq!(all_fail(0.1, 0), 0.1);
     near(all_fail(0.1, 2), 0.001, 1e-12);
     near(TRIES.call(&[50.0, 2.0]).unwrap()[1], 75.0, 1e-12);
@@ -45,18 +31,18 @@ fn tries_have_their_limits() {
 }
 
 #[test]
-fn tries_grow_with_failures_and_with_retries() {
+fn attempts_grow_with_failure_rate_and_retries() {
     let mut before = 0.0;
     for percent in 0..=100 {
-        let now = expected_tries(f64::from(percent) / 100.0, 3);
+        let now = expected_attempts(f64::from(percent) / 100.0, 3);
         assert!(now > before);
-        assert!(percent == 0 || expected_tries(f64::from(percent) / 100.0, 4) > now);
+        assert!(percent == 0 || expected_attempts(f64::from(percent) / 100.0, 4) > now);
         before = now;
     }
 }
 
 #[test]
-fn tries_agree_with_counting() {
+fn attempts_match_simulation() {
     let mut u = Uniform(5);
     let (mut made, mut failed) = (0u32, 0u32);
     const REQUESTS: u32 = 200_000;
@@ -72,7 +58,7 @@ fn tries_agree_with_counting() {
             }
         }
     }
-    near(f64::from(made) / f64::from(REQUESTS), expected_tries(0.4, 3), 0.01);
+    near(f64::from(made) / f64::from(REQUESTS), expected_attempts(0.4, 3), 0.01);
     near(f64::from(failed) / f64::from(REQUESTS), all_fail(0.4, 3), 0.03);
 }
 
@@ -82,14 +68,14 @@ fn a_backlog_drains_at_the_rate_of_the_spare_capacity() {
     let out = DRAIN.call(&[6e5, 500.0, 400.0, 1.0]).unwrap();
     near(out[0], 100.0 * 60.0, 1e-12);
     near(out[2], 20.0 * 60.0, 1e-12);
-    // What is done is what waited and what came: nothing else.
+    // Conservation: calls processed equal the backlog plus arrivals.
     near(out[1], 6e5 + 400.0 * out[0], 1e-12);
     assert_eq!(drain_time(0.0, 10.0, 9.0, 1.0).unwrap(), 0.0);
     near(drain_time(100.0, 10.0, 0.0, 7.0).unwrap(), 10.0, 1e-12);
 }
 
 #[test]
-fn a_backlog_that_never_drains_is_refused_in_words() {
+fn backlog_that_never_drains_is_an_error() {
     for (arrivals, tries) in [(1000.0, 1.0), (500.0, 2.0), (400.0, 3.0)] {
         let why = DRAIN.call(&[5.0, 1000.0, arrivals, tries]).unwrap_err();
         assert!(why.ends_with("the backlog never drains"), "{why}");
@@ -98,7 +84,7 @@ fn a_backlog_that_never_drains_is_refused_in_words() {
 }
 
 #[test]
-fn draining_slows_down_towards_never() {
+fn drain_time_diverges_near_capacity() {
     let mut before = 0.0;
     for tries in [1.0, 1.2, 1.5, 1.9, 1.99, 1.999] {
         let now = drain_time(1000.0, 1000.0, 500.0, tries).unwrap();
@@ -130,17 +116,17 @@ fn the_stable_load_is_where_draining_ends() {
 }
 
 #[test]
-fn the_last_useful_place_is_answered_in_time() {
+fn last_call_in_a_useful_queue_meets_the_timeout() {
     let out = USEFUL_QUEUE.call(&[1000.0, 50.0, 100.0]).unwrap();
     assert_eq!(out[0], 45.0);
     near(out[1], 900.0, 1e-12);
-    // By stepping through: one call done each 1/µ seconds. Place q is answered after q/µ + S, the next one too late.
+    // Position q completes after q/µ + S, and the next position is too late.
     for (timeout, capacity, service) in [(0.8, 250.0, 0.06), (2.0, 7.0, 0.3), (0.05, 990.0, 0.0)] {
         let q = useful_queue(timeout, capacity, service).unwrap();
         assert!(q / capacity + service <= timeout + 1e-9);
         assert!((q + 1.0) / capacity + service > timeout);
     }
-    // A binary fraction a hair below 3 does not cost a place.
+    // Floating point gives slightly less than 3, which must not round down.
     assert_eq!(useful_queue(0.4, 10.0, 0.1).unwrap(), 3.0);
     assert!(
         useful_queue(0.1, 50.0, 0.1)
@@ -160,7 +146,7 @@ fn budgets_give_the_published_growth() {
 }
 
 #[test]
-fn a_budget_costs_nothing_until_it_binds() {
+fn budget_has_no_effect_until_exhausted() {
     let rare = BUDGET_GROWTH.call(&[5.0, 3.0, 10.0]).unwrap();
     assert_eq!(rare[0], rare[1]);
     assert_eq!(rare[3], rare[4]);
@@ -168,7 +154,7 @@ fn a_budget_costs_nothing_until_it_binds() {
     let often = BUDGET_GROWTH.call(&[40.0, 3.0, 10.0]).unwrap();
     assert!(often[1] < often[0] && often[4] < often[3]);
     near(often[4], 66.0, 1e-12);
-    // A budget of nothing is one try; a share of 100 % of all tries is no budget.
+    // A zero budget allows one attempt; a budget of 100% of all attempts is unlimited.
     assert_eq!(budgeted(0.3, 5, 0.0).tries, 1.0);
     assert_eq!(BUDGET_GROWTH.call(&[100.0, 5.0, 100.0]).unwrap()[2], 5.0);
 }
@@ -202,7 +188,7 @@ fn budgets_agree_with_a_token_bucket() {
 
 #[test]
 fn throttled_clients_send_k_times_what_is_accepted() {
-    // Published with K = 2: one refused by the service for each one accepted.
+    // Published for K = 2: the service rejects one call for each that it accepts.
     let out = CLIENT_THROTTLE.call(&[50_000.0, 1000.0, 2.0]).unwrap();
     assert_eq!(out, [2000.0, 1000.0, 48_000.0, 1.0]);
     near(CLIENT_THROTTLE.call(&[50_000.0, 1000.0, 1.1]).unwrap()[3], 0.1, 1e-9);
@@ -215,7 +201,7 @@ fn throttled_clients_send_k_times_what_is_accepted() {
 }
 
 #[test]
-fn throttled_clients_agree_with_counting() {
+fn throttling_matches_simulation() {
     // The published rule over a window of the last 1,000 calls, one client, a service that accepts 100 in each 1,000.
     let mut u = Uniform(23);
     let k = 2.0;
@@ -240,19 +226,19 @@ fn throttled_clients_agree_with_counting() {
 }
 
 #[test]
-fn five_in_a_hundred_that_hang_take_four_fifths() {
+fn five_percent_hung_calls_block_four_fifths_of_traffic() {
     // 1,000 threads, 1,000 calls a second at 100 ms; 5 % hang until a deadline of 100 s: 19.6 % are served.
     let out = HELD_SLOTS.call(&[1000.0, 1000.0, 100.0, 5.0, 100.0]).unwrap();
     near(out[0], 5095.0, 1e-12);
     near(out[1], 100.0, 1e-12);
     assert_eq!((out[2] * 10.0).round(), 196.0);
-    // At the longest time-out that it names, exactly all slots are wanted.
+    // The longest reported timeout needs exactly all the workers.
     near(slots_held(1000.0, 0.1, 0.05, out[3]), 1000.0, 1e-12);
     assert_eq!(HELD_SLOTS.call(&[1000.0, 1000.0, 100.0, 5.0, 10.0]).unwrap()[2], 100.0);
 }
 
 #[test]
-fn slots_that_no_time_out_can_save_are_refused_in_words() {
+fn held_slots_is_an_error_when_the_timeout_is_irrelevant() {
     assert!(
         HELD_SLOTS
             .call(&[99.0, 1000.0, 100.0, 5.0, 1.0])
@@ -268,10 +254,10 @@ fn slots_that_no_time_out_can_save_are_refused_in_words() {
 }
 
 #[test]
-fn pauses_double_up_to_the_cap() {
-    let pauses: Vec<f64> = (1..=6).map(|k| longest_pause(0.05, 1.0, k)).collect();
+fn backoff_doubles_up_to_the_cap() {
+    let pauses: Vec<f64> = (1..=6).map(|k| max_backoff(0.05, 1.0, k)).collect();
     assert_eq!(pauses, [0.05, 0.1, 0.2, 0.4, 0.8, 1.0]);
-    // Three tries of 1 s with pauses of 50 and 100 ms between them.
+    // Three 1 s attempts, with backoffs of 50 and 100 ms.
     let out = BACKOFF.call(&[50.0, 20_000.0, 2.0, 1000.0]).unwrap();
     near(out[0], 3.15, 1e-12);
     near(out[1], 3.075, 1e-12);

@@ -1,4 +1,4 @@
-//! Slots without a queue: who finds none free goes away.
+//! The Erlang B loss system: requests are rejected when every worker is busy.
 
 use super::erlang_b;
 use crate::{Model, count, exactly, out, real};
@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_recursion_is_the_printed_sum() {
+    fn recurrence_matches_the_textbook_sum() {
         for (slots, offered) in [(1_u32, 0.5), (4, 2.8), (30, 25.0), (60, 90.0)] {
             // (a^c / c!) ÷ Σ a^k / k!
             let mut term = 1.0;

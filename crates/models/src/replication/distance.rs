@@ -1,21 +1,21 @@
-//! What distance costs.
+//! Propagation delay over distance, and the limit it places on serial commits.
 
 use super::{Model, count, exactly, out, real};
 
 /// The speed of light in vacuum, in km per second; exact by the definition of the metre.
 pub const LIGHT_KM_PER_S: f64 = 299_792.458;
 
-/// The least round trip in seconds over `km` one way, at a share `speed` of the speed of light in vacuum.
+/// The minimum round-trip time in seconds over `km` each way, at a fraction `speed` of the speed of light.
 ///
-/// Source: physics; published by Bailis et al., *Highly Available Transactions*, 2013 (106.7 ms between Singapore and São Paulo).
+/// Source: physics; published by Bailis et al., *Highly Available Transactions*, 2013 (106.7 ms between Singapore and
+/// São Paulo).
 pub fn round_trip(km: f64, speed: f64) -> f64 {
     2.0 * km / (LIGHT_KM_PER_S * speed)
 }
 
-/// The shortest way over the ground in km between two places, given as (latitude, longitude) in degrees, on a sphere of
-/// the Earth's mean radius.
+/// The great-circle distance in km between two (latitude, longitude) points in degrees, using the Earth's mean radius.
 ///
-/// Source: the haversine formula. The Earth is no sphere: up to half a per cent off.
+/// Source: the haversine formula. Assuming a sphere introduces up to 0.5% error.
 pub fn great_circle_km(from: (f64, f64), to: (f64, f64)) -> f64 {
     const EARTH_RADIUS_KM: f64 = 6371.0;
     let square = |x: f64| x * x;
@@ -25,8 +25,8 @@ pub fn great_circle_km(from: (f64, f64), to: (f64, f64)) -> f64 {
     2.0 * EARTH_RADIUS_KM * libm::asin(libm::sqrt(h.min(1.0)))
 }
 
-/// Writes per second when each waits for the one before: `batch` of them go together, in `streams` that do not wait for
-/// each other, and an agreement takes `seconds`.
+/// Writes per second for `streams` independent streams that each commit `batch` writes per consensus round of
+/// `seconds`.
 ///
 /// Source: arithmetic; published by Ananthanarayanan et al., *Photon*, 2013 (10 a second at 100 ms).
 pub fn serial_commits(seconds: f64, batch: f64, streams: f64) -> f64 {

@@ -1,41 +1,40 @@
-//! A primary that copies asynchronously, a cut between its site and the others, and what follows.
+//! Failover with asynchronous replication: stranded writes, split brain, downtime and recovery.
 
 use super::{Model, exactly, out, real};
 
-/// A cut between the site of the primary and the site of its replica, and when each side acts. Times in seconds from the
-/// beginning of the cut, by true time.
+/// A network partition between a primary and its replica. Times are true seconds since the partition began.
 ///
-/// The model: callers reach the primary of their own side and no other while the cut lasts; the replica is promoted if
-/// the cut still lasts at `promote`; the old primary takes no writes from `fence` on; when the cut ends, everybody
-/// follows the newest primary at once.
+/// During the partition, clients reach only their own side. The replica is promoted at `promote` if the partition is
+/// still active, and the old primary stops accepting writes at `fence`. When the partition heals, all clients
+/// immediately follow the newest primary.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Failover {
     /// Writes per second, at both sites together.
     pub rate: f64,
-    /// Share of them that comes from the side of the old primary.
+    /// The fraction of writes from the old primary's side.
     pub near: f64,
-    /// How far the replica is behind, in seconds.
+    /// Replication lag in seconds.
     pub lag: f64,
-    /// How long the cut lasts.
+    /// The duration of the partition.
     pub cut: f64,
-    /// When the old primary stops; longer than the cut, or infinite, if it does not.
+    /// When the old primary fences itself. Any value above `cut` means never.
     pub fence: f64,
     /// When the replica is promoted.
     pub promote: f64,
 }
 
 impl Failover {
-    /// Is the replica promoted before the cut ends?
+    /// Whether the replica is promoted before the partition heals.
     pub fn promotes(&self) -> bool {
         self.promote < self.cut
     }
 
-    /// Acknowledged writes that the replica had not received when the cut began, and which a promotion leaves behind.
+    /// Acknowledged writes stranded because they had not been replicated when the partition began.
     pub fn in_flight(&self) -> f64 {
         if self.promotes() { self.rate * self.lag } else { 0.0 }
     }
 
-    /// Acknowledged writes that the old primary took alone during the cut, and which a promotion leaves behind.
+    /// Acknowledged writes stranded because the old primary accepted them during the partition.
     pub fn taken_alone(&self) -> f64 {
         if self.promotes() {
             self.rate * self.near * self.fence.min(self.cut)
@@ -49,7 +48,7 @@ impl Failover {
         self.in_flight() + self.taken_alone()
     }
 
-    /// Seconds in which both sides took writes.
+    /// Seconds of split brain, in which both sides accept writes.
     pub fn both(&self) -> f64 {
         if self.promotes() {
             (self.fence.min(self.cut) - self.promote).max(0.0)
@@ -63,20 +62,20 @@ impl Failover {
         ((self.cut - self.fence).max(0.0), self.promote.min(self.cut))
     }
 
-    /// Seconds without writes, weighted by who writes: the writes that could not be taken, divided by the rate.
+    /// Write downtime in seconds, weighted by each side's traffic.
     pub fn weighted(&self) -> f64 {
         let (near, far) = self.without();
         self.near * near + (1.0 - self.near) * far
     }
 }
 
-/// Seconds until a copy that is `behind` writes behind is level, when it applies `apply` writes per second and
-/// `arrivals` more are made.
+/// Seconds for a replica to clear a backlog of `behind` writes, applying `apply` per second while `arrivals` per second
+/// continue.
 ///
 /// Source: arithmetic, as `overload.drain`.
 ///
 /// # Errors
-/// When it applies no more than arrive: it never gets level.
+/// If writes arrive at least as fast as they are applied.
 pub fn catch_up(behind: f64, apply: f64, arrivals: f64) -> Result<f64, String> {
     if arrivals >= apply {
         return Err(format!(
@@ -86,7 +85,7 @@ pub fn catch_up(behind: f64, apply: f64, arrivals: f64) -> Result<f64, String> {
     Ok(behind / (apply - arrivals))
 }
 
-/// How a copy is rebuilt from a backup.
+/// The stages of rebuilding a replica from a backup.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Restore {
     /// Seconds until the backup is loaded.
@@ -97,8 +96,7 @@ pub struct Restore {
     pub catch_up: f64,
 }
 
-/// Rebuilds a copy of `gigabytes` that loads at `megabytes_per_second` from a backup `age` seconds old; then it applies
-/// `apply` writes per second while `arrivals` are made.
+/// Models restoring `gigabytes` from a backup that is `age` seconds old, followed by [`catch_up`].
 ///
 /// Source: arithmetic.
 ///

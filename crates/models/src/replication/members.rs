@@ -1,11 +1,11 @@
-//! Many members: when one of them notices that another is gone, and how many copies it takes to lose some.
+//! Cluster membership: SWIM failure detection time, and replica counts for fault tolerance.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Chance that a member that has failed is probed within one period, when each of the others probes one member, drawn at random.
+/// Probability that a failed member is probed in one period, if every other member probes one random peer.
 ///
 /// Source: Das, Gupta & Motivala, *SWIM*, 2002, section 3: 1 − (1 − 1/(n − 1))^(n − 1), which nears 1 − 1/e.
-pub fn probed(members: f64) -> f64 {
+pub fn probe_probability(members: f64) -> f64 {
     let others = members - 1.0;
     -libm::expm1(others * libm::log1p(-1.0 / others))
 }
@@ -33,7 +33,7 @@ pub static PROBING: Model = Model {
     ],
     run: |values| {
         let [members, period] = exactly(values)?;
-        let each = probed(members);
+        let each = probe_probability(members);
         Ok(vec![1.0 / each, period / each, 100.0 * each])
     },
 };
@@ -65,20 +65,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_members_notice_at_once_and_many_in_the_published_time() {
+    fn detection_time_matches_the_limits_for_small_and_large_clusters() {
         assert_eq!(PROBING.call(&[2.0, 1.0]).unwrap()[0], 1.0);
         let e = std::f64::consts::E;
         assert!((PROBING.call(&[1e9, 1.0]).unwrap()[0] - e / (e - 1.0)).abs() < 1e-6);
         let mut before = 1.1;
         for members in 2..300 {
-            let now = probed(f64::from(members));
+            let now = probe_probability(f64::from(members));
             assert!(now < before && now > 1.0 - 1.0 / e, "{members}");
             before = now;
         }
     }
 
     #[test]
-    fn a_majority_of_its_copies_is_left() {
+    fn replica_count_tolerates_the_requested_failures() {
         for failures in 0..20 {
             let copies = COPIES.call(&[f64::from(failures)]).unwrap()[0];
             assert_eq!(super::super::tolerated(copies as u32), failures);

@@ -1,14 +1,13 @@
-use super::*;
+//! Checks the replication models against published values and independent calculations.
 
-fn near(a: f64, b: f64, relative: f64) {
-    assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-}
+use super::*;
+use crate::testing::near;
 
 #[test]
 fn three_nodes_survive_one_and_five_survive_two() {
     assert_eq!((majority(3), tolerated(3)), (2, 1));
     assert_eq!((majority(5), tolerated(5)), (3, 2));
-    // A fourth node makes the majority larger and no loss more bearable.
+    // A fourth node enlarges the majority without tolerating more failures.
     assert_eq!((majority(4), tolerated(4)), (3, 1));
     assert_eq!((majority(1), tolerated(1)), (1, 0));
     for n in 1..100 {
@@ -18,7 +17,7 @@ fn three_nodes_survive_one_and_five_survive_two() {
 }
 
 #[test]
-fn an_even_node_makes_it_worse() {
+fn even_cluster_size_reduces_availability() {
     // Each down for 1 % of the time: 3, 4 and 5 nodes are without a majority for 157, 311 and 5 minutes a year.
     let minutes = |n: f64| MAJORITY.call(&[n, 1.0]).unwrap()[2].round();
     assert_eq!([minutes(3.0), minutes(4.0), minutes(5.0)], [157.0, 311.0, 5.0]);
@@ -45,13 +44,13 @@ fn no_majority_agrees_with_counting_every_case() {
 }
 
 #[test]
-fn phi_gives_the_published_mistakes_and_silence() {
+fn phi_matches_published_false_positives_and_detection_time() {
     for (phi, in_a_million) in [(1.0, 100_000.0), (2.0, 10_000.0), (3.0, 1000.0)] {
         near(PHI.call(&[phi, 1.0]).unwrap()[1], in_a_million, 1e-12);
     }
     // Cassandra's threshold of 8 with gossip each second: about 18 s.
     near(phi_silence(8.0, 1.0), 18.4207, 1e-5);
-    // The chance of a silence that long is the mistake that φ says.
+    // The probability of a gap that long is the false positive rate that φ specifies.
     near(libm::exp(-phi_silence(5.0, 3.0) / 3.0), 1e-5, 1e-9);
     near(PHI.call(&[3.0, 3.6]).unwrap()[2], 1.0, 1e-12);
 }
@@ -72,7 +71,7 @@ fn light_takes_its_published_time() {
 }
 
 #[test]
-fn distances_over_the_ground() {
+fn great_circle_distances() {
     let quarter = std::f64::consts::FRAC_PI_2 * 6371.0;
     near(great_circle_km((0.0, 0.0), (90.0, 0.0)), quarter, 1e-12);
     near(great_circle_km((0.0, -135.0), (0.0, 135.0)), quarter, 1e-12);
@@ -83,19 +82,19 @@ fn distances_over_the_ground() {
 }
 
 #[test]
-fn writes_that_wait_for_each_other() {
+fn serial_commit_throughput() {
     // Ten a second at 100 ms, whatever the number of replicas.
     near(serial_commits(0.1, 1.0, 1.0), 10.0, 1e-12);
     near(SERIAL_COMMITS.call(&[100.0, 20.0, 3.0]).unwrap()[0], 600.0, 1e-12);
 }
 
-/// A cut of a minute; the primary's side has three quarters of 400 writes a second.
+/// A one-minute partition, with 75% of 400 writes/s on the primary's side.
 const CUT: Failover = Failover { rate: 400.0, near: 0.75, lag: 0.5, cut: 60.0, fence: 20.0, promote: 30.0 };
 
 #[test]
-fn stranded_writes_are_lag_and_what_came_after() {
+fn stranded_writes_include_lag_and_writes_before_fencing() {
     near(CUT.stranded(), 400.0 * 0.5 + 300.0 * 20.0, 1e-12);
-    // Without a fence they grow with the cut; with one they do not.
+    // They grow with the partition's duration only without fencing.
     let unfenced = |cut| Failover { cut, fence: f64::INFINITY, ..CUT };
     near(unfenced(60.0).stranded(), 200.0 + 300.0 * 60.0, 1e-12);
     near(
@@ -117,13 +116,13 @@ fn a_failover_by_hand() {
     // Near: 40 − 12 = 28 s down; far: 10 s. A quarter of the one and three quarters of the other.
     let out = OUTAGE.call(&[25.0, 40.0, 12.0, 10.0]).unwrap();
     assert_eq!(out, [28.0, 10.0, 14.5, 10.0]);
-    // A cut that ends before anybody acts: the near side notices nothing.
+    // If the partition heals before either side acts, the near side is unaffected.
     assert_eq!(OUTAGE.call(&[25.0, 8.0, 12.0, 10.0]).unwrap(), [0.0, 8.0, 6.0, 10.0]);
 }
 
 #[test]
-fn a_failover_agrees_with_going_through_it() {
-    // A second is a thousand steps; each side takes its writes or does not.
+fn failover_matches_simulation() {
+    // Step through the partition one millisecond at a time.
     for now in [
         CUT,
         Failover { fence: 45.0, ..CUT },
@@ -158,15 +157,15 @@ fn a_failover_agrees_with_going_through_it() {
 }
 
 #[test]
-fn a_fence_before_the_promotion_keeps_histories_apart_in_time() {
+fn fencing_before_promotion_prevents_split_brain() {
     assert_eq!(CUT.both(), 0.0);
     assert_eq!(Failover { fence: 45.0, ..CUT }.both(), 15.0);
     assert_eq!(Failover { fence: f64::INFINITY, ..CUT }.both(), 30.0);
 }
 
 #[test]
-fn a_copy_gets_level_at_the_rate_of_its_spare() {
-    // An hour behind; half as many writes again as are made: two hours.
+fn replica_catches_up_at_its_spare_rate() {
+    // One hour behind at 1.5× the write rate takes two hours.
     let out = CATCH_UP.call(&[60.0, 900.0, 600.0]).unwrap();
     assert_eq!(out, [2_160_000.0, 120.0, 2.0]);
     assert_eq!(CATCH_UP.call(&[60.0, 900.0, 0.0]).unwrap(), [0.0, 0.0, 0.0]);
@@ -185,13 +184,13 @@ fn a_copy_gets_level_at_the_rate_of_its_spare() {
 }
 
 #[test]
-fn a_restored_copy_has_two_times_to_wait() {
+fn restore_time_is_load_plus_catch_up() {
     // 360 GB at 100 MB/s: an hour. The backup is 3 h old: 4 h of 200 writes a second, applied at 1,000: another hour.
     let out = RESTORE.call(&[360.0, 100.0, 3.0, 1000.0, 200.0]).unwrap();
     for (value, expected) in out.iter().zip([1.0, 2_880_000.0, 1.0, 2.0]) {
         near(*value, expected, 1e-12);
     }
-    // By then it is level: what was applied is what was made since the backup.
+    // Once caught up, it has applied every write since the backup.
     let now = restore(50.0, 20.0, 600.0, 70.0, 40.0).unwrap();
     near(70.0 * now.catch_up, 40.0 * (600.0 + now.load + now.catch_up), 1e-12);
     assert!(restore(50.0, 20.0, 600.0, 40.0, 40.0).is_err());

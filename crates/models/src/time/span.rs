@@ -1,4 +1,4 @@
-//! Lengths of incidents, from the times that reports give.
+//! Incident durations from the timestamps in postmortems.
 
 use crate::{Model, count, exactly, out, real};
 
@@ -72,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn without_the_midnight_it_would_end_before_it_began() {
+    fn end_before_start_is_an_error() {
         assert!(hours_between(23.0, 1.0, 0).unwrap_err().contains("midnight"));
         assert_eq!(hours_between(23.0, 1.0, 1), Ok(2.0));
         assert_eq!(hours_between(7.0, 7.0, 0), Ok(0.0));

@@ -1,14 +1,13 @@
-use super::*;
+//! Checks the time models against published values and independent calculations.
 
-fn near(a: f64, b: f64, relative: f64) {
-    assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-}
+use super::*;
+use crate::testing::near;
 
 #[test]
 fn perfect_clocks_leave_the_difference() {
     assert_eq!(lease_margin(20.0, 30.0, 0.0, 0.0, 0.0), 10.0);
     assert_eq!(lease_margin(20.0, 30.0, 0.0, 0.0, 4.0), 6.0);
-    assert_eq!(longest_fence(30.0, 0.0, 0.0, 4.0).unwrap(), 26.0);
+    assert_eq!(max_lease_duration(30.0, 0.0, 0.0, 4.0).unwrap(), 26.0);
 }
 
 #[test]
@@ -25,12 +24,12 @@ fn drift_eats_the_margin() {
 }
 
 #[test]
-fn the_longest_fence_has_no_margin_left() {
+fn maximum_lease_has_zero_margin() {
     for waits in [1.0, 12.0, 600.0] {
         for slow in [0.0, 200e-6, 0.05] {
             for fast in [0.0, 100e-6, 0.3] {
                 for late in [0.0, 0.2] {
-                    let longest = longest_fence(waits, slow, fast, late).unwrap();
+                    let longest = max_lease_duration(waits, slow, fast, late).unwrap();
                     assert!(lease_margin(longest, waits, slow, fast, late).abs() < 1e-9 * waits);
                     assert!(lease_margin(longest * 1.001, waits, slow, fast, late) < 0.0);
                     assert!(longest <= waits);
@@ -41,10 +40,10 @@ fn the_longest_fence_has_no_margin_left() {
 }
 
 #[test]
-fn two_clocks_stepped_through_never_overlap() {
-    // The holder's clock at its slowest, the successor's at its fastest, the holder told last: step through true time.
+fn simulated_holders_never_overlap() {
+    // Step through the worst case: slowest holder, fastest successor and maximum delay.
     let (waits, slow, fast, late) = (12.0, 0.03, 0.02, 0.25);
-    let holds = longest_fence(waits, slow, fast, late).unwrap();
+    let holds = max_lease_duration(waits, slow, fast, late).unwrap();
     let mut acting = [0u32; 3];
     for i in 0..20_000 {
         let t = f64::from(i) * 1e-3;
@@ -52,7 +51,7 @@ fn two_clocks_stepped_through_never_overlap() {
         let successor = t * (1.0 + fast) >= waits;
         acting[usize::from(holder) + usize::from(successor)] += 1;
     }
-    // Not a millisecond with two, and no more than a step or two with none: it is the longest.
+    // No overlap, and a gap of at most two steps, so the bound is tight.
     assert_eq!(acting[2], 0);
     assert!(acting[0] <= 2, "{acting:?}");
 }
@@ -83,11 +82,11 @@ fn uncertainty_gives_the_published_sawtooth() {
 
 #[test]
 fn ten_seconds_cut_the_traffic_to_a_tenth() {
-    // 0.864 reads a second; a term of 10 s leaves about 10 % of the traffic.
+    // At 0.864 reads/s, a 10 s lease leaves about 10% of the traffic.
     near(LEASE_TRAFFIC.call(&[1.0, 1.0, 0.864, 10.0]).unwrap()[1], 10.3734, 1e-5);
     assert_eq!(renewals(3.0, 0.0), 3.0);
     assert_eq!(renewals(0.0, 9.0), 0.0);
-    // What is needed all the time is renewed once a term.
+    // A lease in constant use is renewed once per lease duration.
     near(renewals(1e9, 12.0), 1.0 / 12.0, 1e-9);
     // 3,000 processes that all look each other up, for 60 s each time: 150,000 a second.
     near(
@@ -98,7 +97,7 @@ fn ten_seconds_cut_the_traffic_to_a_tenth() {
 }
 
 #[test]
-fn longer_terms_cost_less_traffic_and_block_longer() {
+fn longer_leases_reduce_traffic_and_block_longer() {
     let mut before = LEASE_TRAFFIC.call(&[10.0, 1.0, 0.5, 0.0]).unwrap();
     for term in [1.0, 5.0, 60.0, 3600.0] {
         let now = LEASE_TRAFFIC.call(&[10.0, 1.0, 0.5, term]).unwrap();
@@ -108,8 +107,8 @@ fn longer_terms_cost_less_traffic_and_block_longer() {
 }
 
 #[test]
-fn renewals_agree_with_stepping_through() {
-    // Needs at random times, two in three seconds on average; a renewal lasts 4 s.
+fn renewals_match_simulation() {
+    // Poisson uses every 1.5 s on average, with a 4 s lease.
     let mut state = 29u64;
     let mut uniform = || {
         state = state

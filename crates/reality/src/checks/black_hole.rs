@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 use designs::front_door::policy::{Choice, Policy, View};
 use designs::front_door::rules::{FewestOfSome, InTurn};
 use designs::front_door::system::{Fault, System, SystemRun};
-use models::balancing::equal_open_share;
+use models::balancing::least_connections_share;
 use sim::{Stream, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::fs;
@@ -218,7 +218,7 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
             false => Box::new(FewestOfSome { drawn: 2 }),
         }
     };
-    let formula = 100.0 * equal_open_share(BACKENDS as u32, get(setting, "work_ms"), get(setting, "broken_ms"));
+    let formula = 100.0 * least_connections_share(BACKENDS as u32, get(setting, "work_ms"), get(setting, "broken_ms"));
     vec![
         // A request more or less at the ends of the count.
         expects(

@@ -1,4 +1,4 @@
-//! The same work without an engine: one heap, one stream of random numbers, one `match`. No nodes, no trace, no faults.
+//! Baseline for the benchmark: the same scenarios on a binary heap and a `match`, without nodes, traces or faults.
 
 use super::Done;
 use sim::Stream;
@@ -50,7 +50,7 @@ impl<K> Queue<K> {
     }
 }
 
-/// Exponential draw with the platform's own logarithm: fastest, but not the same everywhere.
+/// Draws an exponential with the platform's logarithm, which is faster than `libm` but not portable.
 fn exponential(stream: &mut Stream, mean: f64) -> u64 {
     (-mean * (1.0 - stream.unit()).ln()) as u64
 }

@@ -1,19 +1,20 @@
-//! How fast is the engine, beside a bare loop over a binary heap that does the same work without an engine?
+//! Benchmarks the engine against a bare event loop over a binary heap.
 //!
-//! `cargo bench -p sim` runs three scenarios, the engines in turn, several rounds, and prints the median ratio to the bare loop.
-//! Ratios of neighbouring runs are steadier than times on a busy machine. The bare loop is what one would write first, not a limit.
+//! `cargo bench -p sim` interleaves the implementations over several rounds and prints the median ratio to the bare
+//! loop, because ratios of adjacent runs are more stable than timings on a busy machine. The bare loop is a naive
+//! baseline, not an upper bound.
 //!
 //! | scenario | what | one event is |
 //! |---|---|---|
 //! | ring | 64 nodes pass on 64 tokens, each hop 1 to 2,000 µs | a message received |
 //! | queue | M/M/8 queue at 90 % load, service 10 ms on average | an arrival or a completion |
-//! | gossip | 1,000 nodes, each pings a random other every 200 ms; 1 ms one-way latency, 1 % loss, a 100 ms time-out that the answer cancels | a message received, a ping's tick, a time-out |
+//! | gossip | 1,000 nodes ping a peer every 200 ms; 1 ms latency, 1% loss, 100 ms timeout | a message or a timer |
 //!
-//! `cargo bench -p sim -- pending` runs the ring with more and more tokens, so with more and more events pending at a time.
-//! `cargo bench -p sim -- many` runs the gossip with 10,000 nodes for a minute, and says how long it took and how much memory.
-//! `cargo bench -p sim -- ring sim 1000000` runs one engine (`bare`, `sim`, `traced`) once on one scenario, to a size (tokens' hops,
-//! customers, simulated seconds). For instructions per event, which no other program on the machine disturbs, run it under callgrind at two
-//! sizes and divide the difference of instructions by that of events:
+//! `cargo bench -p sim -- pending` varies the number of pending events in the ring. `cargo bench -p sim -- many`
+//! reports time and memory for a minute of gossip between 10,000 nodes. `cargo bench -p sim -- ring sim 1000000` runs
+//! one scenario on one implementation (`bare`, `sim`, `traced`) at one size (hops, customers or simulated seconds). For
+//! instructions per event, which is independent of machine load, run it under callgrind at two sizes and divide the
+//! differences:
 //!
 //! ```text
 //! cargo bench -p sim --no-run                # prints the path of the executable, here $speed
@@ -26,15 +27,15 @@ mod ours;
 
 use std::time::Instant;
 
-/// What a run reports about itself.
+/// The result of one run.
 struct Done {
-    /// Events of the model, the same for every engine: never an engine's internal steps.
+    /// Model events, excluding internal steps, so the count is comparable between implementations.
     events: u64,
     /// A value that is known from theory.
     check: Check,
 }
 
-/// A result beside what theory says about it.
+/// A measured value and its theoretical expectation.
 struct Check {
     what: &'static str,
     got: f64,
@@ -70,7 +71,7 @@ fn ring(engine: &str, hops: u64, tokens: u64) -> Done {
     }
 }
 
-/// The cost of an event by the number of those pending.
+/// Measures the cost per event as the number of pending events grows.
 fn pending() {
     println!("| pending events | bare loop, ns an event | engine, ns an event | speed, × bare |\n|---|---|---|---|");
     for tokens in [128, 1_024, 10_240, 102_400] {
@@ -86,7 +87,7 @@ fn pending() {
     }
 }
 
-/// 10,000 gossiping nodes for a minute of their time.
+/// Simulates 10,000 gossiping nodes for one minute.
 fn many() {
     let begun = Instant::now();
     let done = ours::gossip(60, 10_000, false);
@@ -101,7 +102,7 @@ fn many() {
         "10,000 nodes, 60 simulated seconds: {} events in {took:.1} s",
         done.events
     );
-    // Linux says how much memory the process has used at most.
+    // Peak resident memory, on Linux only.
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
     println!("largest memory: {}", peak.map_or("not known on this system", str::trim));
@@ -143,7 +144,7 @@ fn compare(scenario: &str, size: u64, rounds: usize) {
     );
 }
 
-/// For each engine its median speed, and the median over rounds of its speed over the bare loop's in the same round.
+/// Returns each implementation's median speed and its median per-round ratio to the bare loop.
 fn speeds_of(speeds: &[Vec<f64>]) -> Vec<(f64, f64)> {
     let ratios = |of: &[f64]| of.iter().zip(&speeds[0]).map(|(ours, bare)| ours / bare).collect();
     speeds
@@ -153,7 +154,7 @@ fn speeds_of(speeds: &[Vec<f64>]) -> Vec<(f64, f64)> {
 }
 
 fn main() {
-    // Cargo adds `--bench` under `cargo bench` and nothing under `cargo test --benches`, which only wants to know that it works.
+    // Cargo passes `--bench` only under `cargo bench`; `cargo test --benches` gets a smoke test.
     let (flags, words): (Vec<String>, Vec<String>) = std::env::args().skip(1).partition(|word| word.starts_with("--"));
     let measuring = flags.iter().any(|flag| flag == "--bench");
     match words.as_slice() {

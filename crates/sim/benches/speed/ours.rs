@@ -1,28 +1,29 @@
-//! The three scenarios as a protocol's author writes them.
+//! The three benchmark scenarios, written against the public API.
 
 use super::{Check, Done};
 use sim::{Arrival, Cx, Discipline, Dist, Id, Node, Sim, Station, Time, TimerId, ms, ns, secs, us};
 
 /// Mean time of one hop: uniform over 1 to 2,000 µs, so 1,000.5 µs with a standard deviation of 577 µs.
 pub(crate) fn mean_hop(end_ns: u64, hops: u64, tokens: u64) -> Check {
-    let error = 577.0 / (hops as f64).sqrt() + 2.0; // and those under way at the end
+    let error = 577.0 / (hops as f64).sqrt() + 2.0; // plus tokens in flight at the end
     let got = tokens as f64 * end_ns as f64 / hops as f64 / 1e3;
     Check { what: "mean hop, µs", got, want: 1_000.5, error }
 }
 
-/// Mean wait of the M/M/8 queue, by Erlang C. Waits are strongly correlated at 90 % load: the standard error was measured over many runs.
+/// Mean wait of the M/M/8 queue, by Erlang C. Waits are strongly correlated at 90 % load: the standard error was
+/// measured over many runs.
 pub(crate) fn mean_wait(sum_ns: u64, customers: u64) -> Check {
     let error = 250.0 / (customers as f64).sqrt();
     Check { what: "mean wait, ms", got: sum_ns as f64 / customers as f64 / 1e6, want: 8.769, error }
 }
 
-/// A ping times out when it or its answer is lost (1 − 0.99² = 1.99 %).
+/// A ping times out if it or its ack is lost (1 − 0.99² = 1.99%).
 pub(crate) fn share_lost(lost: u64, pings: u64) -> Check {
     let error = (1.99_f64 * 98.01 / pings as f64).sqrt();
     Check { what: "lost, %", got: 100.0 * lost as f64 / pings as f64, want: 1.99, error }
 }
 
-/// Passes on every token; begins with this many.
+/// Starts with this many tokens and forwards every token it receives.
 struct Ring(u64);
 
 impl Node for Ring {
@@ -47,7 +48,7 @@ pub(crate) fn ring(hops: u64, tokens: u64, trace: bool) -> Done {
 
 struct Desk {
     station: Station<Time>,
-    to_come: u64,
+    remaining: u64,
     waited: u64,
 }
 
@@ -73,8 +74,8 @@ impl Node for Desk {
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, ()>) {
         if tag == Self::ARRIVE {
-            self.to_come -= 1;
-            if self.to_come > 0 {
+            self.remaining -= 1;
+            if self.remaining > 0 {
                 self.start(cx);
             }
             if let Arrival::Start(_) = self.station.arrive(cx.now()) {
@@ -89,7 +90,7 @@ impl Node for Desk {
 
 pub(crate) fn queue(customers: u64, trace: bool) -> Done {
     let mut sim = Sim::new(2, Dist::Constant(Time::ZERO));
-    sim.add(Desk { station: Station::new(8, usize::MAX, Discipline::Fifo), to_come: customers, waited: 0 });
+    sim.add(Desk { station: Station::new(8, usize::MAX, Discipline::Fifo), remaining: customers, waited: 0 });
     sim.trace(trace);
     sim.run_until(Time::MAX);
     Done { events: sim.events(), check: mean_wait(sim.node(0).waited, customers) }
@@ -110,9 +111,9 @@ struct Peer {
 
 impl Peer {
     const TICK: u64 = 0;
-    const TIME_OUT: u64 = 1;
+    const TIMEOUT: u64 = 1;
 
-    /// Over a line that loses 1 %.
+    /// Sends with 1% loss.
     fn send(to: Id, msg: Gossip, cx: &mut Cx<'_, Gossip>) {
         if !cx.rng().chance(0.01) {
             cx.send(to, msg);
@@ -142,7 +143,7 @@ impl Node for Peer {
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Gossip>) {
-        if tag == Self::TIME_OUT {
+        if tag == Self::TIMEOUT {
             self.lost += 1;
             self.time_out = None;
             return;
@@ -150,7 +151,7 @@ impl Node for Peer {
         let other = cx.rng().below(0, self.others) as Id;
         self.pings += 1;
         Self::send(other + Id::from(other >= cx.me()), Gossip::Ping(self.pings), cx);
-        self.time_out = Some(cx.set_timer(ms(100), Self::TIME_OUT));
+        self.time_out = Some(cx.set_timer(ms(100), Self::TIMEOUT));
         cx.set_timer(ms(200), Self::TICK);
     }
 }

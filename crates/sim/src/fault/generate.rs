@@ -1,81 +1,81 @@
-//! Random schedules of faults.
+//! Generates seeded random fault schedules.
 
-use super::{Fault, Schedule, What, Who, partition};
+use super::{Fault, FaultKind, FaultTarget, Schedule, partition};
 use crate::{Dist, Id, Stream, Time, ms};
 
-/// What a random schedule is made of: see [`Schedule::generate`].
+/// Parameters for [`Schedule::generate`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Generator {
-    /// The nodes that may be struck.
+    /// The candidate targets.
     pub nodes: Vec<Id>,
-    /// What may happen. Each entry is as likely as every other, so one that stands twice happens twice as often.
-    pub kinds: Vec<Kind>,
-    /// How many times something happens.
+    /// Templates to choose from uniformly. Repeat an entry to give it more weight.
+    pub kinds: Vec<FaultTemplate>,
+    /// Number of incidents.
     pub strikes: u32,
-    /// Nothing happens before.
+    /// The earliest start time.
     pub from: Time,
-    /// All is over by then, so that a run that goes on can show whether the system recovers.
+    /// All faults end by this time, so that the rest of the run can test recovery.
     pub until: Time,
-    /// For how long a strike stays in force, if `until` does not end it earlier.
+    /// The duration of each incident, truncated at `until`.
     pub lasting: Dist,
 }
 
-/// One kind of strike.
+/// A kind of incident whose targets and severity the generator chooses at random.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Kind {
-    /// One node is slower by a factor between 1 and this, each equally likely.
+pub enum FaultTemplate {
+    /// One node slows down by a factor drawn uniformly from 1 to `most`.
     Slow {
         /// The largest factor.
         most: f64,
     },
-    /// One node stands still.
+    /// One node goes down.
     Down,
     /// One node crashes.
     Crash,
-    /// The nodes fall into two groups of random sizes, and one does not reach the other. The way back stays open.
+    /// A one-way partition between two random groups.
     Cut,
-    /// The nodes fall into two groups of random sizes, and neither reaches the other: two faults.
+    /// A symmetric partition between two random groups, made of two faults.
     Partition,
-    /// One node is frozen.
+    /// One node pauses.
     Pause,
-    /// One node's clock steps, forward or back, by at most this; each amount is equally likely.
+    /// One node's clock jumps forward or back by a uniformly drawn amount.
     ClockStep {
         /// The largest step.
         most: Time,
     },
     /// One node crashes and loses its disk.
     DiskLoss,
-    /// Messages between the nodes are lost by chance.
+    /// Messages between the nodes are dropped at random.
     Loss {
-        /// The largest chance (no unit, 0 to 1); each up to it is equally likely.
+        /// Upper bound of the probability, which is drawn uniformly.
         most: f64,
     },
-    /// Messages between the nodes arrive twice by chance.
+    /// Messages between the nodes are duplicated at random.
     Duplicate {
-        /// The largest chance (no unit, 0 to 1); each up to it is equally likely.
+        /// Upper bound of the probability, which is drawn uniformly.
         most: f64,
     },
-    /// Messages between the nodes are late by random spans, and so overtake each other.
+    /// Messages between the nodes are reordered by random delays.
     Reorder {
-        /// The longest span that is added to a latency; in one strike the longest is anything up to it.
+        /// Upper bound of the jitter, which is drawn for each incident.
         most: Time,
     },
 }
 
-/// The streams of strikes are those of other seeds, so that a schedule and a run with the same seed have nothing in common.
-const STRIKES: u64 = u64::from_be_bytes(*b"strikes.");
+/// Salts the seed, so that a schedule is independent of a run with the same seed.
+const SEED_SALT: u64 = u64::from_be_bytes(*b"strikes.");
 
 impl Schedule {
-    /// A random schedule, in order of time. One seed gives one schedule, on every platform.
+    /// Generates a schedule sorted by start time. A seed gives the same schedule on every platform.
     ///
-    /// Each strike has its own stream of random numbers: with one strike more, the others stay as they are.
+    /// Each incident has its own random stream, so adding one leaves the others unchanged.
     ///
     /// ```
-    /// use sim::fault::{Generator, Kind, Schedule};
+    /// use sim::fault::{Generator, FaultTemplate, Schedule};
     /// use sim::{Dist, secs};
     /// let storm = Generator {
     ///     nodes: (0..5).collect(),
-    ///     kinds: vec![Kind::Crash, Kind::Crash, Kind::Partition],
+    ///     kinds: vec![FaultTemplate::Crash, FaultTemplate::Crash, FaultTemplate::Partition],
     ///     strikes: 6,
     ///     from: secs(10),
     ///     until: secs(60),
@@ -87,10 +87,11 @@ impl Schedule {
     /// ```
     ///
     /// # Panics
-    /// When there is nothing to choose from: no kind, no node (for a cut, fewer than two), no time between `from` and `until`; or when a factor
-    /// is below 1.
+    /// If there are no templates, no nodes (fewer than two for a partition), or no time between `from` and `until`, or
+    /// if a factor is below 1.
     pub fn generate(seed: u64, generator: &Generator) -> Schedule {
-        let strikes = (0..generator.strikes).flat_map(|n| generator.strike(&mut Stream::new(seed ^ STRIKES, n.into())));
+        let strikes =
+            (0..generator.strikes).flat_map(|n| generator.incident(&mut Stream::new(seed ^ SEED_SALT, n.into())));
         let mut faults: Vec<Fault> = strikes.collect();
         faults.sort_by_key(|fault| fault.from);
         Schedule(faults)
@@ -98,7 +99,7 @@ impl Schedule {
 }
 
 impl Generator {
-    fn strike(&self, luck: &mut Stream) -> Vec<Fault> {
+    fn incident(&self, rng: &mut Stream) -> Vec<Fault> {
         assert!(
             self.from < self.until,
             "no time is left between {} and {}",
@@ -106,92 +107,92 @@ impl Generator {
             self.until
         );
         assert!(!self.kinds.is_empty(), "a schedule is made of some kind of fault");
-        let kind = self.kinds[luck.below(0, self.kinds.len() as u64) as usize];
-        let from = crate::ns(luck.below(self.from.as_ns(), self.until.as_ns()));
-        let lasting = self.lasting.sample(luck).min(self.until - from);
-        let one = |what, luck: &mut Stream| {
+        let kind = self.kinds[rng.below(0, self.kinds.len() as u64) as usize];
+        let from = crate::ns(rng.below(self.from.as_ns(), self.until.as_ns()));
+        let lasting = self.lasting.sample(rng).min(self.until - from);
+        let one = |what, rng: &mut Stream| {
             assert!(!self.nodes.is_empty(), "a fault strikes some node");
-            let node = self.nodes[luck.below(0, self.nodes.len() as u64) as usize];
-            vec![Fault { who: Who::One(node), what, from, lasting }]
+            let node = self.nodes[rng.below(0, self.nodes.len() as u64) as usize];
+            vec![Fault { who: FaultTarget::One(node), what, from, lasting }]
         };
         match kind {
-            Kind::Slow { most } => {
+            FaultTemplate::Slow { most } => {
                 assert!(
                     most >= 1.0 && most.is_finite(),
                     "a factor of {most} makes no node slower"
                 );
-                // In hundredths: a schedule is read by people, too.
-                let factor = 1.0 + libm::floor((most - 1.0) * luck.unit() * 100.0) / 100.0;
-                one(What::Slow { factor }, luck)
+                // Round to hundredths for readability.
+                let factor = 1.0 + libm::floor((most - 1.0) * rng.unit() * 100.0) / 100.0;
+                one(FaultKind::Slow { factor }, rng)
             }
-            Kind::Down => one(What::Down, luck),
-            Kind::Crash => one(What::Crash, luck),
-            Kind::Cut => {
-                let (who, to) = self.split(luck);
-                vec![Fault { who, what: What::Cut { to }, from, lasting }]
+            FaultTemplate::Down => one(FaultKind::Down, rng),
+            FaultTemplate::Crash => one(FaultKind::Crash, rng),
+            FaultTemplate::Cut => {
+                let (who, to) = self.split(rng);
+                vec![Fault { who, what: FaultKind::Cut { to }, from, lasting }]
             }
-            Kind::Partition => {
-                let (a, b) = self.split(luck);
+            FaultTemplate::Partition => {
+                let (a, b) = self.split(rng);
                 partition(a, b, from, lasting).to_vec()
             }
-            Kind::Pause => one(What::Pause, luck),
-            Kind::ClockStep { most } => {
-                let (forward, by) = (luck.chance(0.5), Self::span(most, luck));
+            FaultTemplate::Pause => one(FaultKind::Pause, rng),
+            FaultTemplate::ClockStep { most } => {
+                let (forward, by) = (rng.chance(0.5), Self::span(most, rng));
                 let what = if forward {
-                    What::ClockAhead { by }
+                    FaultKind::ClockAhead { by }
                 } else {
-                    What::ClockBehind { by }
+                    FaultKind::ClockBehind { by }
                 };
-                one(what, luck)
+                one(what, rng)
             }
-            Kind::DiskLoss => one(What::DiskLoss, luck),
-            Kind::Loss { most } => {
-                let share = Self::share(most, luck);
-                self.between_all(|to| What::Loss { to, share }, from, lasting)
+            FaultTemplate::DiskLoss => one(FaultKind::DiskLoss, rng),
+            FaultTemplate::Loss { most } => {
+                let share = Self::share(most, rng);
+                self.between_all(|to| FaultKind::Loss { to, share }, from, lasting)
             }
-            Kind::Duplicate { most } => {
-                let share = Self::share(most, luck);
-                self.between_all(|to| What::Duplicate { to, share }, from, lasting)
+            FaultTemplate::Duplicate { most } => {
+                let share = Self::share(most, rng);
+                self.between_all(|to| FaultKind::Duplicate { to, share }, from, lasting)
             }
-            Kind::Reorder { most } => {
-                let jitter = Self::span(most, luck);
-                self.between_all(|to| What::Delay { to, by: Time::ZERO, jitter }, from, lasting)
+            FaultTemplate::Reorder { most } => {
+                let jitter = Self::span(most, rng);
+                self.between_all(|to| FaultKind::Delay { to, by: Time::ZERO, jitter }, from, lasting)
             }
         }
     }
 
-    /// A chance up to `most`, in thousandths: a schedule is read by people, too.
-    fn share(most: f64, luck: &mut Stream) -> f64 {
+    /// Draws a probability up to `most`, rounded to thousandths for readability.
+    fn share(most: f64, rng: &mut Stream) -> f64 {
         assert!((0.0..=1.0).contains(&most), "{most} is no chance between 0 and 1");
-        libm::ceil(most * luck.unit() * 1_000.0) / 1_000.0
+        libm::ceil(most * rng.unit() * 1_000.0) / 1_000.0
     }
 
-    /// A span up to `most`, in whole milliseconds where it has some.
-    fn span(most: Time, luck: &mut Stream) -> Time {
+    /// Draws a duration up to `most`, in whole milliseconds if `most` is at least 1 ms.
+    fn span(most: Time, rng: &mut Stream) -> Time {
         let unit = if most >= ms(1) { ms(1).as_ns() } else { 1 };
-        crate::ns(luck.below(0, most.as_ns() / unit) * unit + unit)
+        crate::ns(rng.below(0, most.as_ns() / unit) * unit + unit)
     }
 
-    /// What strikes every message from one of the nodes to another.
-    fn between_all(&self, what: impl FnOnce(Who) -> What, from: Time, lasting: Time) -> Vec<Fault> {
+    /// Builds a network fault that covers every pair of nodes.
+    fn between_all(&self, what: impl FnOnce(FaultTarget) -> FaultKind, from: Time, lasting: Time) -> Vec<Fault> {
         assert!(!self.nodes.is_empty(), "a fault strikes some node");
-        let nodes = Who::Some(self.nodes.clone());
+        let nodes = FaultTarget::Some(self.nodes.clone());
         vec![Fault { who: nodes.clone(), what: what(nodes), from, lasting }]
     }
 
-    /// The nodes in two groups, neither of them empty; every size of the first is as likely as every other.
-    fn split(&self, luck: &mut Stream) -> (Who, Who) {
+    /// Splits the nodes into two non-empty groups with a partial Fisher–Yates shuffle. The size is drawn uniformly.
+    fn split(&self, rng: &mut Stream) -> (FaultTarget, FaultTarget) {
         assert!(self.nodes.len() > 1, "a cut needs two nodes at least");
         let mut nodes = self.nodes.clone();
-        let size = luck.below(1, nodes.len() as u64) as usize;
+        let size = rng.below(1, nodes.len() as u64) as usize;
         for place in 0..size {
-            let other = luck.below(place as u64, nodes.len() as u64) as usize;
+            let other = rng.below(place as u64, nodes.len() as u64) as usize;
             nodes.swap(place, other);
         }
         let mut rest = nodes.split_off(size);
         nodes.sort_unstable();
         rest.sort_unstable();
-        (Who::Some(nodes), Who::Some(rest))
+        (FaultTarget::Some(nodes), FaultTarget::Some(rest))
     }
 }
 
@@ -200,19 +201,19 @@ mod tests {
     use super::*;
     use crate::secs;
 
-    fn generator(kinds: Vec<Kind>, strikes: u32) -> Generator {
+    fn generator(kinds: Vec<FaultTemplate>, strikes: u32) -> Generator {
         let lasting = Dist::Exponential { mean: secs(8) };
         Generator { nodes: vec![2, 3, 5, 7], kinds, strikes, from: secs(10), until: secs(40), lasting }
     }
 
     #[test]
-    fn every_fault_keeps_to_its_window_and_its_nodes() {
+    fn faults_stay_within_the_window_and_node_set() {
         let all = vec![
-            Kind::Slow { most: 4.0 },
-            Kind::Down,
-            Kind::Crash,
-            Kind::Cut,
-            Kind::Partition,
+            FaultTemplate::Slow { most: 4.0 },
+            FaultTemplate::Down,
+            FaultTemplate::Crash,
+            FaultTemplate::Cut,
+            FaultTemplate::Partition,
         ];
         let schedule = Schedule::generate(3, &generator(all, 500));
         assert!(schedule.0.is_sorted_by_key(|fault| fault.from));
@@ -221,13 +222,13 @@ mod tests {
             assert!(fault.from >= secs(10) && fault.from < secs(40) && fault.end() <= secs(40));
             assert!([0, 1, 4, 6, 8].iter().all(|id| !fault.who.includes(*id)));
             let place = match &fault.what {
-                What::Slow { factor } => {
+                FaultKind::Slow { factor } => {
                     assert!((1.0..=4.0).contains(factor), "{factor}");
                     0
                 }
-                What::Down => 1,
-                What::Crash => 2,
-                What::Cut { to } => {
+                FaultKind::Down => 1,
+                FaultKind::Crash => 2,
+                FaultKind::Cut { to } => {
                     let sides = [2, 3, 5, 7].map(|id| (fault.who.includes(id), to.includes(id)));
                     assert!(sides.iter().all(|(a, b)| a != b), "{fault:?}");
                     assert!(sides.iter().any(|s| s.0) && sides.iter().any(|s| s.1), "{fault:?}");
@@ -237,7 +238,7 @@ mod tests {
             };
             seen[place] += 1;
         }
-        // Of 500 strikes about 100 of each kind (standard error 9), and a partition is two cuts.
+        // Expect 100 incidents of each kind (standard error 9); a partition counts as two `Cut` faults.
         assert!(
             seen[..3].iter().all(|n| (60..140).contains(n)) && (230..370).contains(&seen[3]),
             "{seen:?}"
@@ -245,31 +246,31 @@ mod tests {
     }
 
     #[test]
-    fn messages_clocks_and_disks_are_struck_within_their_bounds() {
+    fn network_clock_and_disk_faults_stay_within_bounds() {
         let kinds = vec![
-            Kind::Pause,
-            Kind::ClockStep { most: secs(2) },
-            Kind::DiskLoss,
-            Kind::Loss { most: 0.2 },
-            Kind::Duplicate { most: 0.1 },
-            Kind::Reorder { most: ms(80) },
+            FaultTemplate::Pause,
+            FaultTemplate::ClockStep { most: secs(2) },
+            FaultTemplate::DiskLoss,
+            FaultTemplate::Loss { most: 0.2 },
+            FaultTemplate::Duplicate { most: 0.1 },
+            FaultTemplate::Reorder { most: ms(80) },
         ];
         let schedule = Schedule::generate(5, &generator(kinds, 600));
-        let all = Who::Some(vec![2, 3, 5, 7]);
+        let all = FaultTarget::Some(vec![2, 3, 5, 7]);
         let (mut seen, mut forward) = ([0; 6], 0);
         for fault in &schedule.0 {
             fault.check();
-            let struck_between = |to: &Who| fault.who == all && *to == all;
+            let struck_between = |to: &FaultTarget| fault.who == all && *to == all;
             let place = match &fault.what {
-                What::Pause => 0,
-                What::ClockAhead { by } | What::ClockBehind { by } if *by > Time::ZERO && *by <= secs(2) => {
-                    forward += i32::from(matches!(fault.what, What::ClockAhead { .. }));
+                FaultKind::Pause => 0,
+                FaultKind::ClockAhead { by } | FaultKind::ClockBehind { by } if *by > Time::ZERO && *by <= secs(2) => {
+                    forward += i32::from(matches!(fault.what, FaultKind::ClockAhead { .. }));
                     1
                 }
-                What::DiskLoss => 2,
-                What::Loss { to, share } if struck_between(to) && *share <= 0.2 => 3,
-                What::Duplicate { to, share } if struck_between(to) && *share <= 0.1 => 4,
-                What::Delay { to, by: Time::ZERO, jitter } if struck_between(to) && *jitter <= ms(80) => 5,
+                FaultKind::DiskLoss => 2,
+                FaultKind::Loss { to, share } if struck_between(to) && *share <= 0.2 => 3,
+                FaultKind::Duplicate { to, share } if struck_between(to) && *share <= 0.1 => 4,
+                FaultKind::Delay { to, by: Time::ZERO, jitter } if struck_between(to) && *jitter <= ms(80) => 5,
                 other => panic!("{other:?}"),
             };
             seen[place] += 1;
@@ -280,11 +281,11 @@ mod tests {
     }
 
     #[test]
-    fn a_group_has_each_size_and_each_node_equally_often() {
-        let schedule = Schedule::generate(4, &generator(vec![Kind::Cut], 3_000));
+    fn partition_sizes_and_members_are_uniform() {
+        let schedule = Schedule::generate(4, &generator(vec![FaultTemplate::Cut], 3_000));
         let (mut sizes, mut nodes) = ([0_u32; 5], [0_u32; 8]);
         for fault in &schedule.0 {
-            let Who::Some(group) = &fault.who else {
+            let FaultTarget::Some(group) = &fault.who else {
                 panic!("{fault:?}")
             };
             sizes[group.len()] += 1;
@@ -299,24 +300,24 @@ mod tests {
     }
 
     #[test]
-    fn one_strike_more_leaves_the_others_as_they_are() {
-        let few = Schedule::generate(9, &generator(vec![Kind::Crash, Kind::Partition], 5));
-        let more = Schedule::generate(9, &generator(vec![Kind::Crash, Kind::Partition], 6));
+    fn adding_an_incident_leaves_the_others_unchanged() {
+        let few = Schedule::generate(9, &generator(vec![FaultTemplate::Crash, FaultTemplate::Partition], 5));
+        let more = Schedule::generate(9, &generator(vec![FaultTemplate::Crash, FaultTemplate::Partition], 6));
         assert!(more.0.len() > few.0.len());
         assert!(few.0.iter().all(|fault| more.0.contains(fault)));
         assert_ne!(
             few,
-            Schedule::generate(10, &generator(vec![Kind::Crash, Kind::Partition], 5))
+            Schedule::generate(10, &generator(vec![FaultTemplate::Crash, FaultTemplate::Partition], 5))
         );
         // A change here changes every published schedule.
-        let known = Schedule::generate(1, &generator(vec![Kind::Crash], 1));
+        let known = Schedule::generate(1, &generator(vec![FaultTemplate::Crash], 1));
         assert_eq!(known.to_string(), "from 27.46 s for 1.726 s: node 3 crashed\n");
     }
 
     #[test]
     #[should_panic(expected = "a cut needs two nodes at least")]
-    fn one_node_cannot_be_cut_in_two() {
-        let mut lonely = generator(vec![Kind::Cut], 1);
+    fn partitioning_a_single_node_panics() {
+        let mut lonely = generator(vec![FaultTemplate::Cut], 1);
         lonely.nodes = vec![1];
         Schedule::generate(1, &lonely);
     }

@@ -1,38 +1,40 @@
-//! The smallest schedule that still does it.
+//! Shrinks a failing fault schedule to a minimal one, by delta debugging and bisection.
 
-use super::{Schedule, What, Who};
+use super::{FaultKind, FaultTarget, Schedule};
 use crate::{Time, ms};
 
-/// How often [`shrink`] asks at most whether a schedule fails.
-pub const TRIES: usize = 500;
+/// The maximum number of times [`shrink`] calls its predicate.
+pub const MAX_SHRINK_RUNS: usize = 500;
 
-/// A time that is known this well is not searched any further.
-const FINEST: Time = ms(1);
+/// Bisection stops at this resolution.
+const RESOLUTION: Time = ms(1);
 
-/// Makes a schedule that fails as small as it can: it drops faults, strikes fewer nodes, shortens what is left, weakens steps of
-/// clocks and delays, and moves all earlier, in this order and again until nothing helps, and keeps each step after which `fails` is still true. Lengths and moments are found to within
-/// a sixteenth, or 1 ms.
+/// Shrinks a failing schedule. Each pass drops faults, removes targets, shortens durations, reduces clock jumps and
+/// delays, and moves faults earlier, keeping every change for which `fails` is still true. Passes repeat until nothing
+/// changes. Times are accurate to a sixteenth or 1 ms.
 ///
-/// `fails` runs the simulation with the schedule, best under one fixed seed, and says whether that one thing goes wrong. It is
-/// asked at most [`TRIES`] times. The same answers give the same result. A schedule that does not fail comes back as it is.
+/// `fails` should run the simulation with a fixed seed and test for one specific failure. It is called at most
+/// [`MAX_SHRINK_RUNS`] times, and the search is deterministic. A schedule that does not fail is returned unchanged.
 ///
 /// ```
-/// use sim::fault::{Fault, Schedule, What, Who, shrink};
+/// use sim::fault::{Fault, Schedule, FaultKind, FaultTarget, shrink};
 /// use sim::secs;
-/// let crash = |node, from, lasting| Fault { who: Who::One(node), what: What::Crash, from: secs(from), lasting: secs(lasting) };
+/// let crash = |node, from, lasting| {
+///     Fault { who: FaultTarget::One(node), what: FaultKind::Crash, from: secs(from), lasting: secs(lasting) }
+/// };
 /// let found = Schedule(vec![crash(4, 3, 60), crash(1, 20, 11), crash(2, 25, 30), crash(1, 50, 9)]);
-/// // Say that it goes wrong when nodes 1 and 2 are down together.
+/// // Suppose the system fails when nodes 1 and 2 are down at the same time.
 /// let fails = |s: &Schedule| {
-///     let spans = |node| s.0.iter().filter(move |f| f.who == Who::One(node));
+///     let spans = |node| s.0.iter().filter(move |f| f.who == FaultTarget::One(node));
 ///     spans(1).any(|a| spans(2).any(|b| a.from < b.end() && b.from < a.end()))
 /// };
-/// let least = shrink(&found, fails);
-/// assert_eq!(least.0.len(), 2);
-/// assert!(fails(&least) && least.end() < secs(1));
+/// let minimal = shrink(&found, fails);
+/// assert_eq!(minimal.0.len(), 2);
+/// assert!(fails(&minimal) && minimal.end() < secs(1));
 /// ```
 pub fn shrink(schedule: &Schedule, fails: impl FnMut(&Schedule) -> bool) -> Schedule {
-    let mut search = Search { best: schedule.clone(), fails, tries: TRIES };
-    search.tries -= 1;
+    let mut search = Search { best: schedule.clone(), fails, runs_left: MAX_SHRINK_RUNS };
+    search.runs_left -= 1;
     if !(search.fails)(schedule) {
         return search.best;
     }
@@ -40,8 +42,8 @@ pub fn shrink(schedule: &Schedule, fails: impl FnMut(&Schedule) -> bool) -> Sche
         let before = search.best.clone();
         search.drop_faults();
         for index in 0..search.best.0.len() {
-            search.strike_fewer(index, |fault| Some(&mut fault.who));
-            search.strike_fewer(index, |fault| fault.what.receivers());
+            search.drop_targets(index, |fault| Some(&mut fault.who));
+            search.drop_targets(index, |fault| fault.what.receivers());
         }
         for index in 0..search.best.0.len() {
             let lasting = search.best.0[index].lasting;
@@ -49,26 +51,26 @@ pub fn shrink(schedule: &Schedule, fails: impl FnMut(&Schedule) -> bool) -> Sche
         }
         search.weaken();
         search.move_earlier();
-        if search.best == before || search.tries == 0 {
+        if search.best == before || search.runs_left == 0 {
             return search.best;
         }
     }
 }
 
 struct Search<F> {
-    /// The smallest so far; it fails.
+    /// The smallest failing schedule so far.
     best: Schedule,
     fails: F,
-    tries: usize,
+    runs_left: usize,
 }
 
 impl<F: FnMut(&Schedule) -> bool> Search<F> {
     /// Takes the candidate if it still fails.
     fn accept(&mut self, candidate: Schedule) -> bool {
-        if self.tries == 0 || candidate == self.best {
+        if self.runs_left == 0 || candidate == self.best {
             return false;
         }
-        self.tries -= 1;
+        self.runs_left -= 1;
         let smaller = (self.fails)(&candidate);
         if smaller {
             self.best = candidate;
@@ -76,7 +78,7 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
         smaller
     }
 
-    /// Half of the faults at a time, then a quarter, down to one.
+    /// Tries removing chunks of faults, halving the chunk size down to one.
     fn drop_faults(&mut self) {
         let mut chunk = self.best.0.len();
         while chunk > 0 {
@@ -92,12 +94,12 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
         }
     }
 
-    /// Leaves out one node after the other of a list, as long as one is left.
-    fn strike_fewer(&mut self, index: usize, list: fn(&mut super::Fault) -> Option<&mut Who>) {
+    /// Tries removing each node from a target list, keeping at least one.
+    fn drop_targets(&mut self, index: usize, list: fn(&mut super::Fault) -> Option<&mut FaultTarget>) {
         let mut place = 0;
         loop {
             let mut candidate = self.best.clone();
-            let Some(Who::Some(nodes)) = list(&mut candidate.0[index]) else {
+            let Some(FaultTarget::Some(nodes)) = list(&mut candidate.0[index]) else {
                 return;
             };
             if nodes.len() < 2 || place >= nodes.len() {
@@ -110,7 +112,7 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
         }
     }
 
-    /// Smaller steps of clocks and shorter delays.
+    /// Reduces clock jumps and delays.
     fn weaken(&mut self) {
         for index in 0..self.best.0.len() {
             for which in 0.. {
@@ -125,7 +127,7 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
         }
     }
 
-    /// Moves each fault with all that begin no sooner, so that their order and their gaps stay, and then each on its own.
+    /// Moves each fault earlier, first together with all later faults to preserve their spacing, then alone.
     fn move_earlier(&mut self) {
         for index in 0..self.best.0.len() {
             let before = self.best.clone();
@@ -142,7 +144,7 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
         }
     }
 
-    /// Brings a time as close to zero as it goes, to within a sixteenth or [`FINEST`].
+    /// Minimises a time by bisection, to within a sixteenth or [`RESOLUTION`].
     fn reduce(&mut self, mut enough: Time, set: impl Fn(&mut Schedule, Time)) {
         let mut accept = |t| {
             let mut candidate = self.best.clone();
@@ -153,7 +155,7 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
             return;
         }
         let mut too_little = Time::ZERO;
-        while enough - too_little > (enough / 16).max(FINEST) {
+        while enough - too_little > (enough / 16).max(RESOLUTION) {
             let between = middle(too_little, enough);
             if accept(between) {
                 enough = between;
@@ -164,17 +166,17 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
     }
 }
 
-/// The spans that say how strong a fault is.
-fn spans(what: &mut What) -> impl Iterator<Item = &mut Time> {
+/// The durations that determine a fault's severity.
+fn spans(what: &mut FaultKind) -> impl Iterator<Item = &mut Time> {
     let (one, other) = match what {
-        What::ClockAhead { by } | What::ClockBehind { by } => (Some(by), None),
-        What::Delay { by, jitter, .. } => (Some(by), Some(jitter)),
+        FaultKind::ClockAhead { by } | FaultKind::ClockBehind { by } => (Some(by), None),
+        FaultKind::Delay { by, jitter, .. } => (Some(by), Some(jitter)),
         _ => (None, None),
     };
     one.into_iter().chain(other)
 }
 
-/// A round number near the middle, so that what is found reads well.
+/// Returns a round number near the midpoint, for readable results.
 fn middle(low: Time, high: Time) -> Time {
     let width = (high - low).as_ns();
     let unit = 10_u64.pow((width / 4).max(1).ilog10());
@@ -184,11 +186,16 @@ fn middle(low: Time, high: Time) -> Time {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::fault::{Fault, Generator, Kind};
+    use crate::fault::{Fault, FaultTemplate, Generator};
     use crate::{Dist, ns, secs};
 
     fn storm(seed: u64) -> Schedule {
-        let kinds = vec![Kind::Down, Kind::Crash, Kind::Slow { most: 3.0 }, Kind::Cut];
+        let kinds = vec![
+            FaultTemplate::Down,
+            FaultTemplate::Crash,
+            FaultTemplate::Slow { most: 3.0 },
+            FaultTemplate::Cut,
+        ];
         let lasting = Dist::Uniform(secs(5), secs(50));
         Schedule::generate(
             seed,
@@ -197,159 +204,182 @@ mod tests {
     }
 
     #[test]
-    fn one_fault_that_matters_is_found_with_its_length() {
-        // Wrong as soon as node 3 is away for 7 s in one piece.
+    fn finds_the_one_relevant_fault_and_its_duration() {
+        // Fails if node 3 is down for 7 s continuously.
         let fails = |s: &Schedule| {
-            s.0.iter()
-                .any(|f| f.who == Who::One(3) && matches!(f.what, What::Down | What::Crash) && f.lasting >= secs(7))
+            s.0.iter().any(|f| {
+                f.who == FaultTarget::One(3)
+                    && matches!(f.what, FaultKind::Down | FaultKind::Crash)
+                    && f.lasting >= secs(7)
+            })
         };
         let mut shrunk = 0;
         for found in (0..20).map(storm).filter(|s| fails(s)) {
-            let least = shrink(&found, fails);
-            assert_eq!(least.0.len(), 1, "{least:?}");
-            assert!(fails(&least));
-            assert_eq!(least.0[0].from, Time::ZERO);
-            assert!(least.0[0].lasting <= secs(7) + secs(7) / 15, "{least:?}");
+            let minimal = shrink(&found, fails);
+            assert_eq!(minimal.0.len(), 1, "{minimal:?}");
+            assert!(fails(&minimal));
+            assert_eq!(minimal.0[0].from, Time::ZERO);
+            assert!(minimal.0[0].lasting <= secs(7) + secs(7) / 15, "{minimal:?}");
             shrunk += 1;
         }
         assert!(shrunk > 10, "{shrunk}");
     }
 
     #[test]
-    fn two_faults_that_must_meet_move_together() {
+    fn overlapping_faults_move_together() {
         let fails = |s: &Schedule| {
             let [a, b] = &s.0[..] else { return false };
             b.from > a.from + secs(2) && b.from < a.end()
         };
-        let fault = |from, lasting| Fault { who: Who::All, what: What::Down, from: secs(from), lasting: secs(lasting) };
-        let least = shrink(&Schedule(vec![fault(100, 60), fault(140, 10)]), fails);
-        let [a, b] = &least.0[..] else { panic!("{least:?}") };
+        let fault = |from, lasting| Fault {
+            who: FaultTarget::All,
+            what: FaultKind::Down,
+            from: secs(from),
+            lasting: secs(lasting),
+        };
+        let minimal = shrink(&Schedule(vec![fault(100, 60), fault(140, 10)]), fails);
+        let [a, b] = &minimal.0[..] else { panic!("{minimal:?}") };
         assert_eq!((a.from, b.lasting), (Time::ZERO, Time::ZERO));
-        assert!(b.from < secs(2) + ms(130) && a.lasting < secs(2) + ms(300), "{least:?}");
+        assert!(
+            b.from < secs(2) + ms(130) && a.lasting < secs(2) + ms(300),
+            "{minimal:?}"
+        );
     }
 
     #[test]
-    fn those_that_must_stay_together_move_away_from_the_rest() {
-        // The second and the third belong together, and keep away from the first.
+    fn dependent_faults_move_as_a_group() {
+        // The second and third faults must be close to each other and far from the first.
         let fails = |s: &Schedule| {
             let [a, b, c] = &s.0[..] else { return false };
             b.from >= a.from + secs(50) && c.from > b.from && c.from < b.from + secs(6)
         };
-        let fault = |from| Fault { who: Who::All, what: What::Down, from: secs(from), lasting: secs(1) };
-        let least = shrink(&Schedule(vec![fault(10), fault(200), fault(205)]), fails);
-        assert_eq!(least.0[0].from, Time::ZERO);
-        assert!(fails(&least) && least.0[1].from < secs(54), "{least}");
+        let fault = |from| Fault { who: FaultTarget::All, what: FaultKind::Down, from: secs(from), lasting: secs(1) };
+        let minimal = shrink(&Schedule(vec![fault(10), fault(200), fault(205)]), fails);
+        assert_eq!(minimal.0[0].from, Time::ZERO);
+        assert!(fails(&minimal) && minimal.0[1].from < secs(54), "{minimal}");
     }
 
     #[test]
-    fn groups_become_as_small_as_they_go() {
-        let who = Who::Some(vec![0, 1, 2, 3]);
-        let cut = Fault { who, what: What::Cut { to: Who::Some(vec![4, 5, 6]) }, from: secs(5), lasting: Time::MAX };
-        // Wrong when nodes 1 and 3 do not reach node 6 at 100 s.
+    fn minimises_target_groups() {
+        let who = FaultTarget::Some(vec![0, 1, 2, 3]);
+        let cut = Fault {
+            who,
+            what: FaultKind::Cut { to: FaultTarget::Some(vec![4, 5, 6]) },
+            from: secs(5),
+            lasting: Time::MAX,
+        };
+        // Fails if nodes 1 and 3 cannot reach node 6 at 100 s.
         let fails = |s: &Schedule| {
-            let Some(Fault { who, what: What::Cut { to }, from, .. }) = s.0.first() else {
+            let Some(Fault { who, what: FaultKind::Cut { to }, from, .. }) = s.0.first() else {
                 return false;
             };
-            let in_force = *from <= secs(100) && s.0[0].end() > secs(100);
-            in_force && who.includes(1) && who.includes(3) && to.includes(6)
+            let active = *from <= secs(100) && s.0[0].end() > secs(100);
+            active && who.includes(1) && who.includes(3) && to.includes(6)
         };
-        let least = shrink(&Schedule(vec![cut]), fails).0.remove(0);
+        let minimal = shrink(&Schedule(vec![cut]), fails).0.remove(0);
         assert_eq!(
-            (&least.who, &least.what),
-            (&Who::Some(vec![1, 3]), &What::Cut { to: Who::Some(vec![6]) })
+            (&minimal.who, &minimal.what),
+            (
+                &FaultTarget::Some(vec![1, 3]),
+                &FaultKind::Cut { to: FaultTarget::Some(vec![6]) }
+            )
         );
         // It is shortened until it ends just after 100 s, and then it cannot move.
-        assert!(least.end() > secs(100) && least.end() < secs(108), "{least:?}");
+        assert!(minimal.end() > secs(100) && minimal.end() < secs(108), "{minimal:?}");
     }
 
     #[test]
-    fn steps_and_delays_become_as_small_as_they_go() {
-        let fault = |what| Fault { who: Who::Some(vec![1, 2]), what, from: Time::ZERO, lasting: secs(9) };
-        let delay = |by, jitter| What::Delay { to: Who::Some(vec![3, 4]), by, jitter };
+    fn minimises_clock_jumps_and_delays() {
+        let fault = |what| Fault { who: FaultTarget::Some(vec![1, 2]), what, from: Time::ZERO, lasting: secs(9) };
+        let delay = |by, jitter| FaultKind::Delay { to: FaultTarget::Some(vec![3, 4]), by, jitter };
         let found = Schedule(vec![
-            fault(What::ClockAhead { by: secs(70) }),
+            fault(FaultKind::ClockAhead { by: secs(70) }),
             fault(delay(secs(30), secs(5))),
         ]);
-        // Wrong when the clock is ahead by 10 s, and messages to node 4 are late by 2 s at least.
+        // Fails if the clock is at least 10 s ahead and messages to node 4 are delayed by at least 2 s.
         let fails = |s: &Schedule| {
             let clock =
                 s.0.iter()
-                    .any(|f| matches!(f.what, What::ClockAhead { by } if by >= secs(10)));
-            let late = |f: &Fault| matches!(&f.what, What::Delay { to, by, .. } if to.includes(4) && *by >= secs(2));
+                    .any(|f| matches!(f.what, FaultKind::ClockAhead { by } if by >= secs(10)));
+            let late =
+                |f: &Fault| matches!(&f.what, FaultKind::Delay { to, by, .. } if to.includes(4) && *by >= secs(2));
             clock && s.0.iter().any(late)
         };
-        let least = shrink(&found, fails);
-        let [clock, late] = &least.0[..] else { panic!("{least}") };
-        let (What::ClockAhead { by: ahead }, What::Delay { to, by, jitter }) = (&clock.what, &late.what) else {
-            panic!("{least}")
+        let minimal = shrink(&found, fails);
+        let [clock, late] = &minimal.0[..] else {
+            panic!("{minimal}")
         };
-        assert!(*ahead >= secs(10) && *ahead < secs(11), "{least}");
-        assert!(*by >= secs(2) && *by < ms(2_200), "{least}");
-        assert_eq!((to, *jitter), (&Who::Some(vec![4]), Time::ZERO));
+        let (FaultKind::ClockAhead { by: ahead }, FaultKind::Delay { to, by, jitter }) = (&clock.what, &late.what)
+        else {
+            panic!("{minimal}")
+        };
+        assert!(*ahead >= secs(10) && *ahead < secs(11), "{minimal}");
+        assert!(*by >= secs(2) && *by < ms(2_200), "{minimal}");
+        assert_eq!((to, *jitter), (&FaultTarget::Some(vec![4]), Time::ZERO));
     }
 
     #[test]
-    fn it_asks_a_bounded_number_of_times_and_the_same_each_time() {
+    fn search_is_bounded_and_deterministic() {
         let run = || {
-            let mut asked = Vec::new();
-            // A moody failure that depends on everything.
-            let least = shrink(&storm(5), |s| {
-                asked.push(s.clone());
+            let mut calls = Vec::new();
+            // A chaotic predicate that depends on every fault.
+            let minimal = shrink(&storm(5), |s| {
+                calls.push(s.clone());
                 let sum =
                     s.0.iter()
                         .map(|f| f.from.as_ns() ^ f.lasting.as_ns())
                         .fold(7, |h: u64, x| (h ^ x).wrapping_mul(0x0000_0100_0000_01b3));
-                asked.len() == 1 || (sum >> 40) % 3 == 0 && s.0.len() > 5
+                calls.len() == 1 || (sum >> 40) % 3 == 0 && s.0.len() > 5
             });
-            (least, asked)
+            (minimal, calls)
         };
-        let (least, asked) = run();
-        assert!(asked.len() <= TRIES, "{}", asked.len());
-        assert!(asked.len() > 40, "{}", asked.len());
-        assert!(least.0.len() < 40);
-        assert_eq!(run(), (least, asked));
+        let (minimal, calls) = run();
+        assert!(calls.len() <= MAX_SHRINK_RUNS, "{}", calls.len());
+        assert!(calls.len() > 40, "{}", calls.len());
+        assert!(minimal.0.len() < 40);
+        assert_eq!(run(), (minimal, calls));
     }
 
     #[test]
-    fn it_gives_up_after_its_tries_with_the_smallest_so_far() {
-        let one = |n| Fault { who: Who::One(n), what: What::Down, from: secs(9), lasting: secs(9) };
-        // All but the first 300 are needed: more faults to ask about, one by one, than there are tries.
+    fn returns_the_best_schedule_when_the_budget_runs_out() {
+        let one = |n| Fault { who: FaultTarget::One(n), what: FaultKind::Down, from: secs(9), lasting: secs(9) };
+        // All but the first 300 faults are needed, so testing each one would exceed the budget.
         let found = Schedule((0..1_000).map(one).collect());
-        let fails = |s: &Schedule| (300..1_000).all(|n| s.0.iter().any(|f| f.who == Who::One(n)));
-        let mut asked = 0;
-        let least = shrink(&found, |s| {
-            asked += 1;
+        let fails = |s: &Schedule| (300..1_000).all(|n| s.0.iter().any(|f| f.who == FaultTarget::One(n)));
+        let mut calls = 0;
+        let minimal = shrink(&found, |s| {
+            calls += 1;
             fails(s)
         });
-        assert_eq!(asked, TRIES);
-        assert!(fails(&least) && least.0.len() < 800, "{}", least.0.len());
+        assert_eq!(calls, MAX_SHRINK_RUNS);
+        assert!(fails(&minimal) && minimal.0.len() < 800, "{}", minimal.0.len());
     }
 
     #[test]
-    fn it_never_asks_about_what_it_has() {
-        let only = Fault { who: Who::One(1), what: What::Crash, from: Time::ZERO, lasting: Time::ZERO };
-        let mut asked = Vec::new();
+    fn never_retests_the_current_schedule() {
+        let only = Fault { who: FaultTarget::One(1), what: FaultKind::Crash, from: Time::ZERO, lasting: Time::ZERO };
+        let mut calls = Vec::new();
         let found = Schedule(vec![only]);
         shrink(&found, |s| {
-            asked.push(s.0.len());
+            calls.push(s.0.len());
             s.0.len() == 1
         });
-        // It has nothing but to drop it, in two rounds at most.
-        assert!(asked == [1, 0] || asked == [1, 0, 0], "{asked:?}");
+        // The only possible change is to drop the fault, in at most two passes.
+        assert!(calls == [1, 0] || calls == [1, 0, 0], "{calls:?}");
     }
 
     #[test]
-    fn what_does_not_fail_is_left_alone() {
-        let mut asked = 0;
+    fn passing_schedule_is_unchanged() {
+        let mut calls = 0;
         let same = shrink(&storm(1), |_| {
-            asked += 1;
+            calls += 1;
             false
         });
-        assert_eq!((same, asked), (storm(1), 1));
+        assert_eq!((same, calls), (storm(1), 1));
     }
 
     #[test]
-    fn what_always_fails_shrinks_to_nothing() {
+    fn unconditional_failure_shrinks_to_an_empty_schedule() {
         assert_eq!(shrink(&storm(1), |_| true), Schedule(vec![]));
     }
 

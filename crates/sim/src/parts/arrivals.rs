@@ -1,18 +1,18 @@
-//! When requests come.
+//! Poisson arrival processes with constant or piecewise-constant rates.
 
 use crate::{Cx, Stream, Time, ns, secs};
 use serde::{Deserialize, Serialize};
 
-/// A rate, and until when it holds.
+/// One segment of a piecewise-constant arrival rate.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Rate {
-    /// Arrivals a second.
+    /// Arrivals per second.
     pub per_s: f64,
-    /// The next one's rate holds from here on.
+    /// The end of the segment (exclusive).
     pub until: Time,
 }
 
-/// Arrivals at random moments, independent of each other: a Poisson process.
+/// A Poisson arrival process.
 ///
 /// A day at a shop: 2 visitors a second by day, 8 in the evening, and then it closes.
 ///
@@ -33,19 +33,19 @@ pub struct Rate {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Arrivals {
-    /// At one rate.
+    /// A constant rate.
     Steady {
-        /// Arrivals a second.
+        /// Arrivals per second.
         per_s: f64,
-        /// None comes from here on.
+        /// The time at which arrivals stop.
         until: Time,
     },
-    /// At rates that follow each other, as over a day. None comes after the last.
+    /// Consecutive rate segments. Arrivals stop after the last one.
     Varying(Vec<Rate>),
 }
 
 impl Arrivals {
-    /// How long it takes from now to the next arrival; nothing when there is none. One draw, whatever comes of it.
+    /// Returns the time until the next arrival, if any. Always consumes exactly one random number.
     pub fn next(&self, now: Time, stream: &mut Stream) -> Option<Time> {
         match self {
             Arrivals::Steady { per_s, until } => {
@@ -53,7 +53,7 @@ impl Arrivals {
                 (now + gap < *until).then_some(gap)
             }
             Arrivals::Varying(rates) => {
-                // What is left of a gap when a rate ends is stretched to the next one.
+                // Time rescaling: carry the rest of a unit exponential into the next segment.
                 let (mut at, mut left) = (now, stream.exponential(secs(1)).as_secs());
                 for rate in rates.iter().filter(|rate| now < rate.until) {
                     let here = (rate.until - at).as_secs() * rate.per_s;

@@ -1,13 +1,12 @@
-//! A cache that is known by its hit rate.
+//! A statistical cache model that tracks hit rate and warm-up.
 
 use serde::{Deserialize, Serialize};
 
-/// A cache that is known by its hit rate, and not by what is in it.
+/// A cache modelled by its hit rate rather than its contents.
 ///
-/// When it is warm it has all hot answers, and answers its share of the reads. What it lacks it gets back read by read: each read of a hot answer that it
-/// lacks goes to the store, and brings that answer back.
+/// A warm cache contains every hot entry. Each miss on a hot entry goes to the backing store and restores that entry.
 ///
-/// A cache of 3,000 answers, restarted empty. The store, used to one read in ten, has to answer all at first:
+/// A cache of 3,000 entries restarts cold. The store normally sees 10% of reads, but at first gets them all:
 ///
 /// ```
 /// use sim::Stream;
@@ -31,38 +30,38 @@ use serde::{Deserialize, Serialize};
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Cache {
-    /// Share of the reads that it answers when it is warm, 0 to 1.
+    /// Hit rate when warm, from 0 to 1.
     pub hits: f64,
-    /// Hot answers: those that it has when it is warm.
+    /// Number of entries when warm.
     pub hot: f64,
-    /// Hot answers that it lacks.
+    /// Number of hot entries currently missing.
     #[serde(default)]
     pub lacks: f64,
 }
 
 impl Cache {
-    /// A cache that has every hot answer.
+    /// Creates a fully warm cache.
     pub const fn warm(hits: f64, hot: f64) -> Cache {
         Cache { hits, hot, lacks: 0.0 }
     }
 
-    /// Share of the hot answers that it lacks.
+    /// The fraction of hot entries that are missing.
     fn cold(&self) -> f64 {
         if self.hot > 0.0 { self.lacks / self.hot } else { 0.0 }
     }
 
-    /// Share of the reads that it answers now.
+    /// The current hit rate.
     pub fn hit_rate(&self) -> f64 {
         self.hits * (1.0 - self.cold())
     }
 
-    /// Share of the reads that it does not answer and that [bring back](Cache::fill) a hot answer.
+    /// The fraction of misses that [restore](Cache::fill) a hot entry.
     pub fn fills(&self) -> f64 {
         let cold = self.cold();
         self.hits * cold / (1.0 - self.hits * (1.0 - cold)).max(1e-9)
     }
 
-    /// The store has answered a read, and a hot answer is back.
+    /// Restores one hot entry.
     pub fn fill(&mut self) {
         self.lacks = (self.lacks - 1.0).max(0.0);
     }

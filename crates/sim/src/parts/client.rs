@@ -1,50 +1,51 @@
-//! A caller that does not wait for ever.
+//! A client with timeouts, exponential backoff, a token-bucket retry budget and hedged requests.
 
 use super::{InFlight, Key};
 use crate::{Cx, Time, TimerId};
 use serde::{Deserialize, Serialize};
 
-/// How long a client waits, and what it does then.
+/// A client's timeout, retry and hedging settings.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Patience {
-    /// How long it waits for the answer to a try.
+pub struct RetryPolicy {
+    /// Timeout per attempt.
     pub time_out: Time,
-    /// Tries of one request, the first included.
+    /// Maximum attempts per request, including the first.
     pub tries: u32,
-    /// The pause before the first retry is random and at most this long; it doubles with each further one (exponential backoff with full jitter).
+    /// Base delay for exponential backoff with full jitter: the maximum before the first retry, doubled for each later
+    /// one.
     pub pause: Time,
-    /// Retries and hedged requests together, as a share of the requests. What is not used is saved, up to ten.
+    /// Retry tokens earned per request. Each retry or hedged request costs one, and the bucket holds ten.
     pub budget: f64,
-    /// Without an answer for so long, a try is sent a second time, and the first answer to either counts (a hedged request).
+    /// The delay before sending a hedged request. The first response wins.
     pub hedge_after: Option<Time>,
 }
 
-/// Retries that a client can have saved. It begins with all of them, since its first requests may fail too.
-const SAVED: f64 = 10.0;
+/// Capacity of the token bucket. It starts full, because the first requests may fail too.
+const MAX_TOKENS: f64 = 10.0;
 
-impl Patience {
-    /// One try.
-    pub const fn once(time_out: Time) -> Patience {
-        Patience { time_out, tries: 1, pause: Time::ZERO, budget: 0.0, hedge_after: None }
+impl RetryPolicy {
+    /// A single attempt, without retries or hedging.
+    pub const fn once(time_out: Time) -> RetryPolicy {
+        RetryPolicy { time_out, tries: 1, pause: Time::ZERO, budget: 0.0, hedge_after: None }
     }
 }
 
-/// What is to be done for a request.
+/// The action that the client's owner must take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[must_use = "a try that is not sent is never answered"]
+#[must_use = "the owner must send the attempt"]
 pub enum Next<R> {
-    /// Send it, under this key.
+    /// Send the request with this key.
     Send(Key),
-    /// Nothing now: it is answered, or its next try is planned.
+    /// Do nothing: the request is complete, in flight or backing off.
     Wait,
-    /// It has failed for good.
+    /// The request has failed permanently.
     GiveUp(R),
 }
 
-/// Kinds of the client's timers. They leave the tags below 1 << 63 to its owner.
-const TIME_OUT: u16 = 1 << 15;
-const RETRY: u16 = TIME_OUT + 1;
-const HEDGE: u16 = TIME_OUT + 2;
+/// Timer kinds. Tags below `1 << 63` remain free for the owner.
+const TIMEOUT: u16 = 1 << 15;
+const RETRY: u16 = TIMEOUT + 1;
+const HEDGE: u16 = TIMEOUT + 2;
 
 #[derive(Clone, Debug)]
 struct Call<R> {
@@ -54,27 +55,28 @@ struct Call<R> {
     hedge: Option<TimerId>,
 }
 
-/// The requests of one caller, with time-outs, retries within a budget, and hedged requests.
+/// Tracks a caller's requests and applies its [`RetryPolicy`].
 ///
-/// It decides when a request is sent; its owner sends it, and hands it every timer whose tag is `1 << 63` or more.
+/// The client decides when to send. Its owner does the sending, and forwards every timer whose tag is at least
+/// `1 << 63`.
 ///
-/// One answer in twenty takes 50 ms, the others 1 ms. Who asks again after 5 ms seldom waits for longer than 6:
+/// Here 5% of responses take 50 ms and the rest 1 ms. Hedging after 5 ms reduces p99 latency to 6 ms:
 ///
 /// ```
-/// use sim::parts::{Client, Key, Next, Patience};
+/// use sim::parts::{Client, Key, Next, RetryPolicy};
 /// use sim::{Cx, Dist, Id, Latencies, Node, Sim, Time, ms, secs};
 ///
-/// /// Makes one request after the other. What it sends comes back to it as the answer.
+/// /// Makes sequential requests to itself; each message doubles as its own response.
 /// struct Caller { client: Client<Time>, left: u32, times: Latencies }
 ///
 /// impl Node for Caller {
 ///     type Msg = Key;
 ///     fn start(&mut self, cx: &mut Cx<'_, Key>) {
-///         let key = self.client.ask(cx.now(), cx);
+///         let key = self.client.begin(cx.now(), cx);
 ///         cx.send(cx.me(), key);
 ///     }
 ///     fn message(&mut self, _: Id, key: Key, cx: &mut Cx<'_, Key>) {
-///         let Some(began) = self.client.answered(key, cx) else { return }; // the other copy was faster
+///         let Some(began) = self.client.answered(key, cx) else { return }; // the other attempt won
 ///         self.times.record(cx.now() - began);
 ///         self.left -= 1;
 ///         if self.left > 0 { self.start(cx) }
@@ -87,8 +89,8 @@ struct Call<R> {
 /// let p99 = |hedge_after| {
 ///     let [fast, slow] = [ms(1), ms(50)].map(|t| Box::new(Dist::Constant(t)));
 ///     let mut sim = Sim::new(1, Dist::Mixture { share: 0.95, first: fast, second: slow });
-///     let patience = Patience { budget: 0.1, hedge_after, ..Patience::once(secs(1)) };
-///     sim.add(Caller { client: Client::new(patience), left: 10_000, times: Latencies::new() });
+///     let policy = RetryPolicy { budget: 0.1, hedge_after, ..RetryPolicy::once(secs(1)) };
+///     sim.add(Caller { client: Client::new(policy), left: 10_000, times: Latencies::new() });
 ///     sim.run_until(Time::MAX);
 ///     sim.node(0).times.quantile(0.99).as_ms().round()
 /// };
@@ -96,60 +98,60 @@ struct Call<R> {
 /// ```
 #[derive(Clone, Debug)]
 pub struct Client<R> {
-    patience: Patience,
-    saved: f64,
+    policy: RetryPolicy,
+    tokens: f64,
     calls: InFlight<Call<R>>,
 }
 
 impl<R> Client<R> {
-    /// A client without requests.
-    pub fn new(patience: Patience) -> Client<R> {
-        Client { patience, saved: SAVED, calls: InFlight::default() }
+    /// Creates an idle client.
+    pub fn new(policy: RetryPolicy) -> Client<R> {
+        Client { policy, tokens: MAX_TOKENS, calls: InFlight::default() }
     }
 
-    /// The requests that are under way.
+    /// Number of requests in flight.
     pub fn waiting(&self) -> usize {
         self.calls.len()
     }
 
-    /// A request begins: send it, under this key.
-    pub fn ask<M>(&mut self, request: R, cx: &mut Cx<'_, M>) -> Key {
-        self.saved = SAVED.min(self.saved + self.patience.budget);
+    /// Starts a request. The owner must send it with the returned key.
+    pub fn begin<M>(&mut self, request: R, cx: &mut Cx<'_, M>) -> Key {
+        self.tokens = MAX_TOKENS.min(self.tokens + self.policy.budget);
         let key = self.calls.open(Call { request, tries: 0, time_out: None, hedge: None });
         self.sent(key, cx);
         key
     }
 
-    /// An answer came: the request, unless it was answered before, or the answer is to a try that has timed out.
+    /// Handles a response. Returns the request, unless it was already complete or this attempt timed out.
     pub fn answered<M>(&mut self, key: Key, cx: &mut Cx<'_, M>) -> Option<R> {
         let mut call = self.calls.close(key)?;
-        call.waits_no_more(cx);
+        call.cancel_timers(cx);
         Some(call.request)
     }
 
-    /// An error came; to the client it is the same as a time-out.
+    /// Handles an error response in the same way as a timeout.
     pub fn failed<M>(&mut self, key: Key, cx: &mut Cx<'_, M>) -> Next<R> {
         let Some(call) = self.calls.get_mut(key) else {
             return Next::Wait;
         };
-        call.waits_no_more(cx);
+        call.cancel_timers(cx);
         let tries = call.tries;
-        if tries >= self.patience.tries || !self.spend() {
+        if tries >= self.policy.tries || !self.spend() {
             return self
                 .calls
                 .close(key)
                 .map_or(Next::Wait, |call| Next::GiveUp(call.request));
         }
-        let most = self.patience.pause * (1 << (tries - 1).min(30));
+        let most = self.policy.pause * (1 << (tries - 1).min(30));
         let pause = most.scale(cx.rng().unit());
         cx.set_timer(pause, self.calls.renew(key).tag(RETRY));
         Next::Wait
     }
 
-    /// One of its timers fired.
+    /// Handles one of the client's timers.
     pub fn timer<M>(&mut self, tag: u64, cx: &mut Cx<'_, M>) -> Next<R> {
         match Key::of(tag) {
-            (TIME_OUT, key) => self.failed(key, cx),
+            (TIMEOUT, key) => self.failed(key, cx),
             (RETRY, key) => {
                 self.sent(key, cx);
                 Next::Send(key)
@@ -162,23 +164,20 @@ impl<R> Client<R> {
     fn sent<M>(&mut self, key: Key, cx: &mut Cx<'_, M>) {
         let call = &mut self.calls[key];
         call.tries += 1;
-        call.time_out = Some(cx.set_timer(self.patience.time_out, key.tag(TIME_OUT)));
-        call.hedge = self
-            .patience
-            .hedge_after
-            .map(|after| cx.set_timer(after, key.tag(HEDGE)));
+        call.time_out = Some(cx.set_timer(self.policy.time_out, key.tag(TIMEOUT)));
+        call.hedge = self.policy.hedge_after.map(|after| cx.set_timer(after, key.tag(HEDGE)));
     }
 
-    /// Takes one retry out of the budget, if there is one.
+    /// Takes a retry token if one is available.
     fn spend(&mut self) -> bool {
-        let can = self.saved >= 1.0;
-        self.saved -= f64::from(can);
+        let can = self.tokens >= 1.0;
+        self.tokens -= f64::from(can);
         can
     }
 }
 
 impl<R> Call<R> {
-    fn waits_no_more<M>(&mut self, cx: &mut Cx<'_, M>) {
+    fn cancel_timers<M>(&mut self, cx: &mut Cx<'_, M>) {
         [self.time_out.take(), self.hedge.take()]
             .into_iter()
             .flatten()
@@ -191,7 +190,7 @@ mod tests {
     use super::*;
     use crate::{Dist, Id, Node, Sim, ms, secs};
 
-    /// Makes a request every second. The answer to what it sends comes back after 20 ms.
+    /// Makes one request per second, with a latency of 20 ms.
     struct Caller {
         client: Client<u32>,
         asked: u32,
@@ -217,7 +216,7 @@ mod tests {
         type Msg = Key;
 
         fn start(&mut self, cx: &mut Cx<'_, Key>) {
-            let key = self.client.ask(self.asked, cx);
+            let key = self.client.begin(self.asked, cx);
             self.asked += 1;
             self.does(Next::Send(key), cx);
             cx.set_timer(secs(1), 0);
@@ -237,33 +236,33 @@ mod tests {
     }
 
     /// Twenty requests.
-    fn run(patience: Patience) -> Sim<Caller> {
+    fn run(policy: RetryPolicy) -> Sim<Caller> {
         let mut sim = Sim::new(1, Dist::Constant(ms(20)));
-        let client = Client::new(patience);
+        let client = Client::new(policy);
         sim.add(Caller { client, asked: 0, sent: 0, answered: Vec::new(), failed: Vec::new() });
         sim.run_until(ms(19_900));
         sim
     }
 
     #[test]
-    fn an_answer_to_a_try_that_has_timed_out_is_too_late() {
-        let patience = Patience { tries: 3, pause: ms(10), budget: 2.0, ..Patience::once(ms(15)) };
-        let run = run(patience);
+    fn response_after_the_timeout_is_ignored() {
+        let policy = RetryPolicy { tries: 3, pause: ms(10), budget: 2.0, ..RetryPolicy::once(ms(15)) };
+        let run = run(policy);
         let caller = run.node(0);
         assert_eq!((caller.sent, caller.answered.len(), caller.failed.len()), (60, 0, 20));
     }
 
     #[test]
-    fn retries_end_with_the_budget() {
-        // Ten are saved, and twenty requests bring two more; what is saved beyond ten is lost, here that of the first.
-        let patience = Patience { tries: 9, budget: 0.125, ..Patience::once(ms(15)) };
-        assert_eq!(run(patience).node(0).sent, 20 + 12);
+    fn retries_stop_when_the_budget_is_exhausted() {
+        // The bucket starts with ten tokens and earns two more. The first request's deposit overflows.
+        let policy = RetryPolicy { tries: 9, budget: 0.125, ..RetryPolicy::once(ms(15)) };
+        assert_eq!(run(policy).node(0).sent, 20 + 12);
     }
 
     #[test]
-    fn the_first_of_two_answers_counts() {
-        let patience = Patience { budget: 1.0, hedge_after: Some(ms(5)), ..Patience::once(ms(50)) };
-        let run = run(patience);
+    fn first_response_to_a_hedged_request_wins() {
+        let policy = RetryPolicy { budget: 1.0, hedge_after: Some(ms(5)), ..RetryPolicy::once(ms(50)) };
+        let run = run(policy);
         let caller = run.node(0);
         assert_eq!((caller.sent, caller.failed.len()), (40, 0));
         assert_eq!(caller.answered, (0..20).collect::<Vec<u32>>());

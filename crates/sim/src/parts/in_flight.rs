@@ -1,42 +1,42 @@
-//! Requests that wait for an answer.
+//! Tracks in-flight requests in a generational arena.
 
-use crate::levels;
+use crate::occupancy;
 use std::ops::{Index, IndexMut};
 
-/// Bits of a slot's number, and of a generation, in the tag of a timer.
+/// Width of the slot and generation fields in a timer tag.
 const BITS: u32 = 24;
 const MASK: u32 = (1 << BITS) - 1;
 
-/// Names one request of an [`InFlight`]: small enough to travel in a message, or in the tag of a timer.
+/// Identifies a request in an [`InFlight`]. It fits in a message or timer tag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Key {
     slot: u32,
-    /// How often the slot had been used before: a key of an earlier request names nothing.
+    /// Incremented when the slot is reused, which invalidates earlier keys.
     generation: u32,
 }
 
 impl Key {
-    /// The tag of a timer of this `kind` for this request.
+    /// Packs this key and a timer `kind` into a tag.
     #[inline]
     pub fn tag(self, kind: u16) -> u64 {
         u64::from(kind) << (2 * BITS) | u64::from(self.generation) << BITS | u64::from(self.slot)
     }
 
-    /// The kind and the request of a timer, from its tag. A timer without a request has the tag of [`Key::NONE`].
+    /// Unpacks a timer tag into its kind and key.
     #[inline]
     pub fn of(tag: u64) -> (u16, Key) {
         let key = Key { slot: tag as u32 & MASK, generation: (tag >> BITS) as u32 & MASK };
         ((tag >> (2 * BITS)) as u16, key)
     }
 
-    /// Names no request: for the tags of timers that belong to none.
+    /// A key that matches no request, for timers that are unrelated to one.
     pub const NONE: Key = Key { slot: 0, generation: 0 };
 }
 
-/// Requests that wait for an answer, or for something else to happen to them.
+/// A table of in-flight requests.
 ///
-/// Their places are used again. So a run of 10⁸ requests needs room for those that wait at the same time, and an answer that comes too late, to a place
-/// that another request has by then, is recognised by its key.
+/// Slots are reused, so memory grows with concurrency rather than with the total number of requests. A late response is
+/// recognised by its stale key.
 ///
 /// ```
 /// use sim::parts::InFlight;
@@ -44,7 +44,7 @@ impl Key {
 /// let first = calls.open("read a photo");
 /// assert_eq!(calls.close(first), Some("read a photo")); // it timed out
 /// let second = calls.open("read another");
-/// assert_eq!(calls.close(first), None); // its answer comes after all
+/// assert_eq!(calls.close(first), None); // a late response
 /// assert_eq!(calls.close(second), Some("read another"));
 /// ```
 #[derive(Clone, Debug)]
@@ -60,10 +60,10 @@ impl<R> Default for InFlight<R> {
 }
 
 impl<R> InFlight<R> {
-    /// A request begins.
+    /// Inserts a request and returns its key.
     ///
     /// # Panics
-    /// With 16.8 million requests at a time; the engine can hold no more timers than that either.
+    /// If more than 2²⁴ requests are in flight, which is also the engine's limit on pending events.
     #[inline]
     pub fn open(&mut self, request: R) -> Key {
         let slot = self.free.pop().unwrap_or_else(|| {
@@ -75,31 +75,31 @@ impl<R> InFlight<R> {
         self.renumber(slot)
     }
 
-    /// A request is over; nothing when it was already.
+    /// Removes a request, or returns `None` if the key is stale.
     #[inline]
     pub fn close(&mut self, key: Key) -> Option<R> {
         let Some(request) = self.get_slot(key).and_then(Option::take) else {
-            levels::came_late();
+            occupancy::mark_late();
             return None;
         };
         self.free.push(key.slot);
         Some(request)
     }
 
-    /// How many are under way.
+    /// Number of requests in flight.
     pub fn len(&self) -> usize {
         self.slots.len() - self.free.len()
     }
 
-    /// Is none under way?
+    /// Whether no requests are in flight.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Gives a request a new key, as for its next try: answers to the old key are too late from now on.
+    /// Issues a new key for a retry, so that responses to earlier attempts are ignored.
     ///
     /// # Panics
-    /// When the request is over.
+    /// If the key is stale.
     #[inline]
     pub fn renew(&mut self, key: Key) -> Key {
         assert!(self.get_mut(key).is_some(), "the request is over");
@@ -108,17 +108,17 @@ impl<R> InFlight<R> {
 
     fn renumber(&mut self, slot: u32) -> Key {
         let generation = &mut self.slots[slot as usize].0;
-        // From 1 on, so that `Key::NONE` names nothing.
+        // Generations start at 1, so `Key::NONE` never matches.
         *generation = *generation % MASK + 1;
         Key { slot, generation: *generation }
     }
 
-    /// A request, unless it is over.
+    /// Returns a request, or `None` if the key is stale.
     #[inline]
     pub fn get_mut(&mut self, key: Key) -> Option<&mut R> {
         let request = self.get_slot(key).and_then(Option::as_mut);
         if request.is_none() {
-            levels::came_late();
+            occupancy::mark_late();
         }
         request
     }
@@ -130,7 +130,7 @@ impl<R> InFlight<R> {
     }
 }
 
-/// For whoever knows that the request is not over.
+/// Panics if the key is stale.
 impl<R> Index<Key> for InFlight<R> {
     type Output = R;
 
@@ -156,14 +156,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tag_has_its_kind_and_its_request() {
+    fn tag_round_trips() {
         let key = Key { slot: MASK, generation: MASK - 1 };
         assert_eq!(Key::of(key.tag(0xfffe)), (0xfffe, key));
         assert_eq!(Key::of(Key::NONE.tag(3)), (3, Key::NONE));
     }
 
     #[test]
-    fn no_other_request_has_the_key_of_a_renewed_one() {
+    fn renewed_keys_stay_unique() {
         let mut calls = InFlight::default();
         assert_eq!(calls.close(Key::NONE), None);
         let first = calls.open(1);

@@ -1,15 +1,15 @@
-//! Counts slice by slice of time, and over several runs.
+//! Aggregates metrics into time buckets and across runs.
 
 use crate::{Latencies, Properties, Time};
 
-/// What can be added up over parts of a run, or over runs. [`merge!`](crate::merge) writes it for a struct.
+/// Metrics that can be combined across periods or runs. [`merge!`](crate::merge) implements it for a struct.
 pub trait Merge {
-    /// Adds another's counts.
+    /// Adds `other` to these metrics.
     fn merge(&mut self, other: &Self);
 }
 
-/// Writes [`Merge`](crate::parts::Merge), and a method `merge` that needs no import, for a struct of counts. It names every field; of those after
-/// `largest` the largest is kept.
+/// Implements [`Merge`](crate::parts::Merge) and an inherent `merge` method for a struct. List every field: those after
+/// `largest` keep their maximum, and the rest are summed.
 ///
 /// ```
 /// use sim::{Latencies, ms};
@@ -29,9 +29,9 @@ pub trait Merge {
 macro_rules! merge {
     ($Counts:ident { $($sum:ident),* $(; largest $($largest:ident),+)? }) => {
         impl $Counts {
-            /// Adds another's counts.
+            /// Adds `other` to these metrics.
             pub fn merge(&mut self, other: &Self) {
-                // A field that is not named here does not compile.
+                // Exhaustive destructuring makes a forgotten field a compile error.
                 let Self { $($sum,)* $($($largest,)+)? } = other;
                 $($crate::parts::Merge::merge(&mut self.$sum, $sum);)*
                 $($(if *$largest > self.$largest { self.$largest = *$largest; })+)?
@@ -77,7 +77,7 @@ impl<T: Merge, const N: usize> Merge for [T; N] {
     }
 }
 
-/// Element by element; the longer one's rest is kept.
+/// Merges element-wise, extending to the longer length.
 impl<T: Merge + Default> Merge for Vec<T> {
     fn merge(&mut self, other: &Self) {
         if self.len() < other.len() {
@@ -87,7 +87,7 @@ impl<T: Merge + Default> Merge for Vec<T> {
     }
 }
 
-/// What is counted in the slice of time, `each` long, to which a moment belongs. There are as many slices as were asked for.
+/// Returns the time bucket of width `each` that contains `at`, growing the vector as needed.
 ///
 /// ```
 /// use sim::parts::{ratio, slice_at, slices_between};
@@ -105,7 +105,7 @@ pub fn slice_at<T: Default>(slices: &mut Vec<T>, each: Time, at: Time) -> &mut T
     place(slices, (at.as_ns() / each.as_ns()) as usize)
 }
 
-/// The `n`th place of a list, counted from 0. The list grows when it is too short.
+/// Returns element `n`, growing the vector with defaults as needed.
 #[inline]
 pub fn place<T: Default>(list: &mut Vec<T>, n: usize) -> &mut T {
     if list.len() <= n {
@@ -114,13 +114,13 @@ pub fn place<T: Default>(list: &mut Vec<T>, n: usize) -> &mut T {
     &mut list[n]
 }
 
-/// The slices from the one of a moment (included) to the one of another (excluded), as far as there are any.
+/// Returns the existing buckets from the one containing `from` up to, but excluding, the one containing `to`.
 pub fn slices_between<T>(slices: &[T], each: Time, from: Time, to: Time) -> &[T] {
     let [from, to] = [from, to].map(|t| slices.len().min((t.as_ns() / each.as_ns()) as usize));
     &slices[from.min(to)..to]
 }
 
-/// A part of a whole; 0 when there is no whole.
+/// Returns `part / whole`, or 0 if `whole` is zero.
 pub fn ratio(part: u64, whole: u64) -> f64 {
     if whole == 0 { 0.0 } else { part as f64 / whole as f64 }
 }

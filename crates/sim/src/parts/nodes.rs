@@ -1,16 +1,16 @@
-//! Several kinds of nodes in one run.
+//! Combines several node types in one simulation through enum dispatch.
 
 use crate::{Node, Sim};
 
-/// A type of nodes of which some are a `K`. [`nodes!`](crate::nodes) writes it.
+/// Downcasts a node enum to `K`. Implemented by [`nodes!`](crate::nodes).
 pub trait Kind<K> {
     /// The node, if it is of this kind.
     fn get(&self) -> Option<&K>;
 }
 
-/// An enum of nodes of several kinds, each a [`Node`] of its own: what happens to one is handed on to it.
+/// Declares an enum of node types that implements [`Node`] by forwarding to each variant.
 ///
-/// `into` makes such a node of any kind; [`Sim::each`] and [`Sim::only`] find those of one.
+/// Wrap a node with `into`, and find nodes by type with [`Sim::each`] and [`Sim::only`].
 ///
 /// ```
 /// use sim::{Cx, Dist, Id, Node, Sim, Time, ms};
@@ -31,7 +31,7 @@ pub trait Kind<K> {
 /// }
 ///
 /// sim::nodes! {
-///     /// Whoever is at the party.
+///     /// A guest or a host.
 ///     enum Party: () { Guest, Host }
 /// }
 ///
@@ -75,7 +75,7 @@ macro_rules! nodes {
         impl $crate::Node for $Nodes {
             type Msg = $Msg;
 
-            fn look(&self, now: $crate::Time) -> $crate::Look {
+            fn look(&self, now: $crate::Time) -> $crate::NodeView {
                 match self { $($Nodes::$Kind(node) => node.look(now),)+ }
             }
 
@@ -111,7 +111,7 @@ macro_rules! nodes {
 }
 
 impl<N: Node> Sim<N> {
-    /// The nodes of one kind, in the order of their numbers.
+    /// The nodes of type `K`, in id order.
     pub fn each<K: 'static>(&self) -> impl Iterator<Item = &K>
     where
         N: Kind<K>,
@@ -119,7 +119,7 @@ impl<N: Node> Sim<N> {
         self.nodes().iter().filter_map(Kind::get)
     }
 
-    /// The first node of one kind, where a run has one.
+    /// The first node of type `K`.
     ///
     /// # Panics
     /// When there is none.

@@ -1,10 +1,10 @@
-//! Stretches of a run that are measured apart.
+//! Splits a run into phases that are measured separately.
 
 use crate::Time;
 
-/// Stretches of a run that are measured apart, such as "before the fault" and "during it": each by its end, in order.
+/// The end times of consecutive phases, such as "before the fault" and "during the fault".
 ///
-/// A disk works for 300 ms on something that it began 100 ms before a phase ends:
+/// A 300 ms disk operation starts 100 ms before a phase ends:
 ///
 /// ```
 /// use sim::parts::Phases;
@@ -20,12 +20,12 @@ use crate::Time;
 pub struct Phases(pub Vec<Time>);
 
 impl Phases {
-    /// The phase of a moment, counted from 0; their number for what comes after the last.
+    /// The index of the phase containing `at`, or the number of phases if it is after the last.
     pub fn of(&self, at: Time) -> usize {
         self.0.iter().position(|end| at < *end).unwrap_or(self.0.len())
     }
 
-    /// Books a span of time to the phases in which it passes.
+    /// Calls `book` with each phase that an interval overlaps, and the length of the overlap.
     pub fn split(&self, from: Time, lasting: Time, mut book: impl FnMut(usize, Time)) {
         let (mut at, mut left) = (from, lasting);
         for (phase, end) in self.0.iter().enumerate() {

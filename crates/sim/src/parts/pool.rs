@@ -1,14 +1,14 @@
-//! A pool of slots with a queue.
+//! A worker pool with a queue.
 
 use crate::{Arrival, Discipline, Station};
 use serde::{Deserialize, Serialize};
 
-/// What a pool can do at once, and what happens to the rest.
+/// A pool's concurrency limit and queue settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Capacity {
-    /// Jobs that are served at once.
+    /// Number of workers.
     pub slots: usize,
-    /// Jobs that may wait; more are rejected. Left out in a file: as many as come.
+    /// Maximum queue length; further jobs are rejected. Unbounded if omitted when deserialising.
     #[serde(default = "unbounded")]
     pub queue: usize,
     /// Which waiting job is served next.
@@ -19,9 +19,9 @@ fn unbounded() -> usize {
     usize::MAX
 }
 
-/// A [`Station`] that remembers which job is in which slot: a thread pool, a disk, a machine that serves several requests at once.
+/// A [`Station`] that tracks each worker's job. It models a thread pool, a disk or a concurrent server.
 ///
-/// A job that starts is put into a slot, whose number is the tag for the timer of its end.
+/// Use the worker's index as the tag of the job's completion timer.
 ///
 /// ```
 /// use sim::parts::{Capacity, Pool};
@@ -43,23 +43,23 @@ impl<J> Pool<J> {
     /// An idle pool.
     ///
     /// # Panics
-    /// Without slots.
+    /// If `slots` is zero.
     pub fn new(capacity: Capacity) -> Pool<J> {
         let Capacity { slots, queue, discipline } = capacity;
         let serving = (0..slots).map(|_| None).collect();
         Pool { station: Station::new(slots, queue, discipline), serving }
     }
 
-    /// A job arrives; one that starts is to be [served](Pool::serve).
+    /// Submits a job. If it starts, pass it to [`Pool::serve`].
     #[inline]
     pub fn arrive(&mut self, job: J) -> Arrival<J> {
         self.station.arrive(job)
     }
 
-    /// Puts a job that starts into a free slot, and tells which.
+    /// Assigns a started job to a free worker and returns the worker's index.
     ///
     /// # Panics
-    /// When no slot is free, since the job did not start here.
+    /// If no worker is free, which means this pool did not start the job.
     #[inline]
     pub fn serve(&mut self, job: J) -> u64 {
         let free = self.serving.iter().position(Option::is_none);
@@ -68,18 +68,18 @@ impl<J> Pool<J> {
         free as u64
     }
 
-    /// The job of a slot is done: here it is, and the one that starts now and is to be [served](Pool::serve), if one waited.
+    /// Completes a worker's job. Returns it and the next queued job, which must be passed to [`Pool::serve`].
     ///
     /// # Panics
-    /// When there is no job in this slot.
+    /// If the worker is idle.
     #[inline]
     pub fn finish(&mut self, slot: u64) -> (J, Option<J>) {
         let done = self.serving[slot as usize].take().expect("a job is in this slot");
         (done, self.station.leave())
     }
 
-    /// Takes the first waiting job for which `is_it` holds out of the queue. One that is served stays.
-    pub fn withdraw(&mut self, is_it: impl FnMut(&J) -> bool) -> Option<J> {
-        self.station.withdraw(is_it)
+    /// Removes the first matching job from the queue. Jobs in service are unaffected.
+    pub fn withdraw(&mut self, matches: impl FnMut(&J) -> bool) -> Option<J> {
+        self.station.withdraw(matches)
     }
 }

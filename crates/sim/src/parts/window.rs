@@ -1,9 +1,9 @@
-//! Counts over the last seconds.
+//! Sliding-window counters in a ring buffer.
 
 use super::Merge;
 use crate::{Time, ns};
 
-/// Counts over the last so many seconds (a sliding window), forgotten a `PARTS`th of it at a time.
+/// Counts over a sliding window, which expires in `PARTS` equal buckets.
 ///
 /// Requests and errors of the last 10 s, as a circuit breaker sees them:
 ///
@@ -11,24 +11,24 @@ use crate::{Time, ns};
 /// use sim::parts::Window;
 /// use sim::secs;
 /// #[derive(Clone, Copy, Debug, Default, PartialEq)]
-/// struct Seen { requests: u32, errors: u32 }
-/// sim::merge!(Seen { requests, errors });
+/// struct Counts { requests: u32, errors: u32 }
+/// sim::merge!(Counts { requests, errors });
 ///
-/// let mut window: Window<Seen, 20> = Window::new(secs(10));
+/// let mut window: Window<Counts, 20> = Window::new(secs(10));
 /// for second in 0..30 {
-///     window.count(secs(second), |seen| seen.requests += 1);
+///     window.count(secs(second), |counts| counts.requests += 1);
 /// }
-/// window.count(secs(29), |seen| seen.errors += 1);
-/// assert_eq!(window.sum(secs(29)), Seen { requests: 10, errors: 1 });
-/// assert_eq!(window.sum(secs(34)), Seen { requests: 5, errors: 1 });
-/// assert_eq!(window.sum(secs(300)), Seen::default());
+/// window.count(secs(29), |counts| counts.errors += 1);
+/// assert_eq!(window.sum(secs(29)), Counts { requests: 10, errors: 1 });
+/// assert_eq!(window.sum(secs(34)), Counts { requests: 5, errors: 1 });
+/// assert_eq!(window.sum(secs(300)), Counts::default());
 /// ```
 #[derive(Clone, Debug)]
 pub struct Window<C, const PARTS: usize> {
     part: Time,
     parts: [C; PARTS],
     sum: C,
-    /// Number of the part that is being filled, counted from the start of the run.
+    /// Index of the current bucket since the start of the run.
     at: u64,
 }
 
@@ -39,7 +39,7 @@ impl<C: Merge + Copy + Default, const PARTS: usize> Window<C, PARTS> {
         Window { part, parts: [C::default(); PARTS], sum: C::default(), at: 0 }
     }
 
-    /// The counts up to now.
+    /// The totals for the window ending at `now`.
     #[inline]
     pub fn sum(&mut self, now: Time) -> C {
         let at = now.as_ns() / self.part.as_ns();
@@ -49,7 +49,7 @@ impl<C: Merge + Copy + Default, const PARTS: usize> Window<C, PARTS> {
         self.sum
     }
 
-    /// Changes the counts of this moment.
+    /// Updates the current bucket and the totals.
     #[inline]
     pub fn count(&mut self, now: Time, change: impl Fn(&mut C)) {
         self.sum(now);

@@ -1,31 +1,31 @@
-//! How a trace lies in memory: a few words a row, since a trace has millions of them.
+//! Compact trace storage, using delta-encoded timestamps and variable-width rows.
 
 use super::Kind;
 use crate::{Id, Time};
 
-/// One row, as it is read.
+/// A decoded row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Row {
     pub(super) at: Time,
     pub(super) node: Id,
     pub(super) kind: Kind,
     pub(super) value: u64,
-    /// Of a message, the lower half of its number; 0 for all else.
+    /// The message id, or 0 for other events.
     pub(super) number: u32,
 }
 
-/// Bits of a row's first word below the time since the row before: the kind, and whether the row is [`WIDE`].
+/// Low bits of the header word, which hold the kind and the [`WIDE`] flag. The time delta is above them.
 const HEAD_BITS: u32 = 7;
-/// A row whose numbers need all their bits.
+/// Flags a row stored at full width.
 const WIDE: u32 = 1 << 6;
-/// What a narrow row can say: 33 ms since the row before, and 16 bits for the node and for the value.
+/// Limits of a narrow row: a 33 ms time delta, and 16 bits each for the node and value.
 const GAP_END: u64 = 1 << (32 - HEAD_BITS);
 const SHORT_END: u64 = 1 << 16;
 
-/// The rows, one after the other. Most take two words, and those of messages three.
+/// Encoded rows. Most take two words, or three for messages.
 ///
-/// A narrow row is its head, then node and value in one word. A wide one is its head, then two words of time, one of the node and two of the
-/// value. The number of a message comes last in both.
+/// A narrow row is a header and one word for node and value. A wide row is a header, two words of time, one of node and
+/// two of value. In both, any message id comes last.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Rows {
     words: Vec<u32>,
@@ -36,7 +36,7 @@ pub(super) struct Rows {
 impl Rows {
     #[inline]
     pub(super) fn push(&mut self, row: Row) {
-        // A time before the last one's would wrap round to a gap that is too long, and be written in full.
+        // An out-of-order time wraps to a huge delta and is stored as a wide row.
         let gap = row.at.as_ns().wrapping_sub(self.last.as_ns());
         self.len += 1;
         self.last = row.at;
@@ -80,7 +80,7 @@ impl Rows {
     }
 }
 
-/// Reads the rows in their order.
+/// Decodes rows in order.
 #[derive(Clone, Debug)]
 pub(super) struct Reader<'a> {
     words: std::slice::Iter<'a, u32>,
@@ -131,10 +131,10 @@ mod tests {
     use crate::Stream;
 
     #[test]
-    fn what_is_written_is_read() {
-        let mut luck = Stream::new(1, 0);
-        // Numbers of every length, so that rows of both forms follow each other.
-        let mut number = |bits: u64| luck.below(0, 1 << luck.clone().below(1, bits));
+    fn rows_round_trip() {
+        let mut rng = Stream::new(1, 0);
+        // Values of every magnitude, to interleave narrow and wide rows.
+        let mut number = |bits: u64| rng.below(0, 1 << rng.clone().below(1, bits));
         let (mut rows, mut written) = (Rows::default(), Vec::new());
         let mut at = 0;
         for n in 0..20_000 {

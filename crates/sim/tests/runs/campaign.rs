@@ -1,25 +1,28 @@
-//! From a property through a search to the few faults that break it: generate, run, shrink, save, replay.
+//! End-to-end fault search on a flawed leader election: generate, run, shrink, save and replay.
 
-use sim::fault::{Generator, Kind, Schedule, What, Who, shrink};
+use sim::fault::{FaultKind, FaultTarget, FaultTemplate, Generator, Schedule, shrink};
 use sim::{Cx, Dist, Id, Node, Properties, Sim, Time, TimerId, ms, secs};
 
 const NODES: Id = 3;
 const BEAT: u64 = 0;
-const SILENCE: u64 = 1;
+const ELECTION: u64 = 1;
 
-/// Leads until it hears of a later term, and takes the lead after a second without a heartbeat: whether a majority hears it or not.
+/// Becomes leader after an election timeout, without a quorum, and steps down on seeing a later term.
 #[derive(Clone, Debug)]
 struct Member {
     term: u64,
     leads: bool,
-    silence: Option<TimerId>,
+    election_timer: Option<TimerId>,
 }
 
 impl Member {
     fn wait(&mut self, cx: &mut Cx<'_, u64>) {
-        self.silence.take().into_iter().for_each(|timer| cx.cancel(timer));
-        let patience = ms(1_000) + ms(300) * u64::from(cx.me());
-        self.silence = Some(cx.set_timer(patience, SILENCE));
+        self.election_timer
+            .take()
+            .into_iter()
+            .for_each(|timer| cx.cancel(timer));
+        let timeout = ms(1_000) + ms(300) * u64::from(cx.me());
+        self.election_timer = Some(cx.set_timer(timeout, ELECTION));
     }
 
     fn beat(&self, cx: &mut Cx<'_, u64>) {
@@ -44,7 +47,7 @@ impl Node for Member {
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, u64>) {
-        if tag == SILENCE {
+        if tag == ELECTION {
             (self.term, self.leads) = ((self.term / 10 + 1) * 10 + u64::from(cx.me()), true);
         }
         if self.leads {
@@ -53,13 +56,13 @@ impl Node for Member {
     }
 
     fn crash(&mut self) {
-        (self.leads, self.silence) = (false, None); // the term is kept on a disk
+        (self.leads, self.election_timer) = (false, None); // the term is kept on a disk
     }
 }
 
 fn run(seed: u64, schedule: &Schedule) -> Properties {
     let mut sim = Sim::new(seed, Dist::Exponential { mean: ms(2) });
-    (0..NODES).for_each(|_| _ = sim.add(Member { term: 0, leads: false, silence: None }));
+    (0..NODES).for_each(|_| _ = sim.add(Member { term: 0, leads: false, election_timer: None }));
     sim.faults(schedule.clone());
     let mut properties = Properties::new();
     let mut now = Time::ZERO;
@@ -74,13 +77,13 @@ fn run(seed: u64, schedule: &Schedule) -> Properties {
     properties
 }
 
-fn storm(kinds: Vec<Kind>) -> Generator {
+fn storm(kinds: Vec<FaultTemplate>) -> Generator {
     let lasting = Dist::Exponential { mean: secs(4) };
     Generator { nodes: (0..NODES).collect(), kinds, strikes: 6, from: secs(5), until: secs(40), lasting }
 }
 
 #[test]
-fn without_faults_all_is_well_and_nothing_is_shown() {
+fn fault_free_run_violates_only_coverage() {
     let calm = run(1, &Schedule::default());
     let violated: Vec<_> = calm.violated().map(|p| p.name.as_str()).collect();
     assert_eq!(violated, ["nobody leads although one has led"]);
@@ -90,7 +93,10 @@ fn without_faults_all_is_well_and_nothing_is_shown() {
 fn crashes_alone_never_make_two_leaders() {
     let mut all = Properties::new();
     for seed in 0..40 {
-        all.merge(&run(seed, &Schedule::generate(seed, &storm(vec![Kind::Crash]))));
+        all.merge(&run(
+            seed,
+            &Schedule::generate(seed, &storm(vec![FaultTemplate::Crash])),
+        ));
     }
     assert!(
         all.hold(),
@@ -100,8 +106,13 @@ fn crashes_alone_never_make_two_leaders() {
 }
 
 #[test]
-fn a_partition_makes_two_and_the_search_finds_the_least_that_does() {
-    let mixed = storm(vec![Kind::Crash, Kind::Slow { most: 4.0 }, Kind::Cut, Kind::Partition]);
+fn finds_and_shrinks_a_partition_that_causes_split_brain() {
+    let mixed = storm(vec![
+        FaultTemplate::Crash,
+        FaultTemplate::Slow { most: 4.0 },
+        FaultTemplate::Cut,
+        FaultTemplate::Partition,
+    ]);
     let two_lead = |seed, schedule: &Schedule| run(seed, schedule).results()[0].violated_at();
     let found = (0..40)
         .map(|seed| (seed, Schedule::generate(seed, &mixed)))
@@ -113,9 +124,9 @@ fn a_partition_makes_two_and_the_search_finds_the_least_that_does() {
         runs += 1;
         two_lead(seed, smaller).is_some()
     });
-    // One link, in one direction, is enough: from the leader to one other, for as long as that one's patience.
+    // It is enough to block one link from the leader for one follower's election timeout.
     let [cut] = &least.0[..] else { panic!("{least}") };
-    let (Who::Some(from), What::Cut { to: Who::Some(to) }) = (&cut.who, &cut.what) else {
+    let (FaultTarget::Some(from), FaultKind::Cut { to: FaultTarget::Some(to) }) = (&cut.who, &cut.what) else {
         panic!("{least}")
     };
     assert_eq!((from.as_slice(), to.len()), (&[0][..], 1), "{least}");
@@ -123,7 +134,7 @@ fn a_partition_makes_two_and_the_search_finds_the_least_that_does() {
     assert!(cut.from < secs(2), "{least}");
     assert!(runs < 200, "{runs}");
 
-    // Saved and loaded, it breaks the same run at the same moment.
+    // The deserialised schedule reproduces the failure at the same time.
     let saved = serde_json::to_string(&least).unwrap();
     let loaded: Schedule = serde_json::from_str(&saved).unwrap();
     assert_eq!(two_lead(seed, &loaded), two_lead(seed, &least));

@@ -1,4 +1,4 @@
-//! Clocks that are ahead and that drift.
+//! Tests clock offset and drift.
 
 use sim::{Clock, Cx, Dist, Id, Node, Sim, Time, ms, ns, secs, us};
 
@@ -34,7 +34,7 @@ fn watch(after: Time, clock: Option<Clock>) -> Vec<(u64, Time, Time)> {
 }
 
 #[test]
-fn without_a_word_every_clock_is_true() {
+fn clocks_default_to_true_time() {
     assert_eq!(
         watch(secs(10), None),
         [(0, secs(10), secs(10)), (1, secs(10), secs(10))]
@@ -42,7 +42,7 @@ fn without_a_word_every_clock_is_true() {
 }
 
 #[test]
-fn a_clock_that_is_ahead_reads_more_but_runs_as_fast() {
+fn offset_does_not_change_the_rate() {
     let ahead = Clock { ahead: ms(300), drift_ppm: 0.0 };
     let reading = secs(10) + ms(300);
     assert_eq!(
@@ -109,7 +109,7 @@ fn each_node_has_its_own_clock_in_whatever_order_they_are_set() {
 }
 
 #[test]
-fn a_clock_set_anew_steps_and_moves_no_timer() {
+fn resetting_a_clock_does_not_move_timers() {
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     sim.add(Watch { after: secs(10), at: vec![] });
     sim.set_clock(0, Clock { ahead: secs(1), drift_ppm: 0.0 });
@@ -121,14 +121,14 @@ fn a_clock_set_anew_steps_and_moves_no_timer() {
 }
 
 #[test]
-fn a_crash_leaves_the_clock_alone_and_a_clone_has_it_too() {
-    use sim::fault::{Fault, Schedule, What, Who};
+fn clock_survives_crash_and_clone() {
+    use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     sim.add(Watch { after: secs(8), at: vec![] });
     sim.set_clock(0, Clock { ahead: secs(3), drift_ppm: 1e6 });
     sim.faults(Schedule(vec![Fault {
-        who: Who::One(0),
-        what: What::Crash,
+        who: FaultTarget::One(0),
+        what: FaultKind::Crash,
         from: secs(1),
         lasting: secs(1),
     }]));
@@ -143,13 +143,13 @@ fn a_crash_leaves_the_clock_alone_and_a_clone_has_it_too() {
 
 #[test]
 #[should_panic(expected = "a clock cannot drift by -1000000 parts per million: it must run forwards")]
-fn a_clock_that_stands_still_is_refused() {
+fn stopped_clock_panics() {
     watch(secs(1), Some(Clock { ahead: Time::ZERO, drift_ppm: -1e6 }));
 }
 
 #[test]
 #[should_panic(expected = "there is no node 3")]
-fn a_clock_of_nobody_is_a_mistake() {
+fn setting_the_clock_of_an_unknown_node_panics() {
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     (0..3).for_each(|_| _ = sim.add(Watch::default()));
     sim.set_clock(3, Clock::default());

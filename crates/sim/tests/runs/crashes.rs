@@ -1,10 +1,10 @@
-//! Nodes that lose their memory.
+//! Tests crashes and restarts.
 
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::trace::Event;
 use sim::{Cx, Disk, Dist, Id, Node, Sim, Time, TimerId, ms, secs, us};
 
-/// Beats every 10 ms, counts, and keeps every second count on its disk.
+/// Writes a counter every 10 ms and syncs every second write.
 #[derive(Clone, Debug, Default)]
 struct Beat {
     in_memory: u64,
@@ -49,15 +49,15 @@ impl Node for Beat {
 
     fn restart(&mut self, cx: &mut Cx<'_, ()>) {
         self.calls.push(("restart", cx.now()));
-        // An id of the life before names no timer of this one.
+        // A timer id from before the crash must not match a new timer.
         self.earlier.into_iter().for_each(|timer| cx.cancel(timer));
         self.in_memory = *self.disk.all().last().unwrap_or(&0);
         cx.set_timer(ms(10), 0);
     }
 }
 
-fn fault(what: What, from: u64, lasting: u64) -> Fault {
-    Fault { who: Who::One(0), what, from: ms(from), lasting: ms(lasting) }
+fn fault(what: FaultKind, from: u64, lasting: u64) -> Fault {
+    Fault { who: FaultTarget::One(0), what, from: ms(from), lasting: ms(lasting) }
 }
 
 fn beat(faults: Vec<Fault>, end: Time) -> Sim<Beat> {
@@ -78,7 +78,7 @@ fn fired(sim: &mut Sim<Beat>) -> Vec<u64> {
 #[test]
 fn a_crash_loses_memory_timers_and_unsynced_writes() {
     // Beats at 10, 20, … 50 ms write 1 to 5; syncs are done at 23 and 43 ms; then nothing until 72 ms.
-    let mut sim = beat(vec![fault(What::Crash, 52, 20)], ms(95));
+    let mut sim = beat(vec![fault(FaultKind::Crash, 52, 20)], ms(95));
     assert_eq!(fired(&mut sim), [10, 20, 30, 40, 50, 82, 92]);
     let node = sim.node(0);
     assert_eq!(
@@ -93,7 +93,7 @@ fn a_crash_loses_memory_timers_and_unsynced_writes() {
 #[test]
 fn a_crash_in_the_middle_of_a_sync_loses_it() {
     // The sync that began at 40 ms would have been done at 43 ms, after the node is back.
-    let sim = beat(vec![fault(What::Crash, 41, 1)], ms(45));
+    let sim = beat(vec![fault(FaultKind::Crash, 41, 1)], ms(45));
     assert_eq!(
         (sim.node(0).lost.as_slice(), sim.node(0).disk.all()),
         (&[3, 4][..], &[1, 2][..])
@@ -101,9 +101,13 @@ fn a_crash_in_the_middle_of_a_sync_loses_it() {
 }
 
 #[test]
-fn a_crash_during_a_stop_takes_the_held_timers_too() {
-    // Down from 15 to 35 ms, so the beat of 20 ms is held; the crash at 25 ms takes it, and the node restarts only when nothing keeps it down.
-    let mut sim = beat(vec![fault(What::Down, 15, 20), fault(What::Crash, 25, 5)], ms(50));
+fn crash_while_down_drops_held_timers() {
+    // Down from 15 to 35 ms, so the beat of 20 ms is held; the crash at 25 ms takes it, and the node restarts only when
+    // nothing keeps it down.
+    let mut sim = beat(
+        vec![fault(FaultKind::Down, 15, 20), fault(FaultKind::Crash, 25, 5)],
+        ms(50),
+    );
     let trace = sim.take_trace();
     let rows: Vec<_> = trace.iter().map(|r| (r.at.as_us() / 1_000, r.what)).collect();
     let beat = Event::Fired { tag: 0 };
@@ -121,19 +125,22 @@ fn a_crash_during_a_stop_takes_the_held_timers_too() {
 }
 
 #[test]
-fn a_stop_that_outlasts_a_crash_holds_the_timers_of_the_new_life() {
+fn outage_after_restart_holds_new_timers() {
     // Crash from 15 to 20 ms; stopped from 25 to 40 ms: the beat of 30 ms fires at 40 ms.
-    let mut sim = beat(vec![fault(What::Crash, 15, 5), fault(What::Down, 25, 15)], ms(55));
+    let mut sim = beat(
+        vec![fault(FaultKind::Crash, 15, 5), fault(FaultKind::Down, 25, 15)],
+        ms(55),
+    );
     assert_eq!(fired(&mut sim), [10, 40, 50]);
 }
 
 #[test]
-fn overlapping_crashes_are_one_and_one_of_no_length_is_a_reboot() {
+fn overlapping_crashes_merge_and_an_instant_crash_reboots() {
     let sim = beat(
         vec![
-            fault(What::Crash, 15, 10),
-            fault(What::Crash, 20, 10),
-            fault(What::Crash, 30, 2),
+            fault(FaultKind::Crash, 15, 10),
+            fault(FaultKind::Crash, 20, 10),
+            fault(FaultKind::Crash, 30, 2),
         ],
         ms(90),
     );
@@ -141,14 +148,17 @@ fn overlapping_crashes_are_one_and_one_of_no_length_is_a_reboot() {
         sim.node(0).calls,
         [("start", Time::ZERO), ("crash", Time::MAX), ("restart", ms(32))]
     );
-    let mut sim = beat(vec![fault(What::Crash, 15, 0)], ms(40));
+    let mut sim = beat(vec![fault(FaultKind::Crash, 15, 0)], ms(40));
     assert_eq!(fired(&mut sim), [10, 25, 35]);
     assert_eq!(sim.node(0).lost, [1]);
 }
 
 #[test]
-fn a_node_that_has_not_started_has_nothing_to_lose() {
-    let sim = beat(vec![fault(What::Crash, 0, 5), fault(What::Crash, 30, 5)], ms(40));
+fn crash_before_start_only_delays_the_start() {
+    let sim = beat(
+        vec![fault(FaultKind::Crash, 0, 5), fault(FaultKind::Crash, 30, 5)],
+        ms(40),
+    );
     assert_eq!(
         sim.node(0).calls,
         [("start", ms(5)), ("crash", Time::MAX), ("restart", ms(35))]
@@ -156,7 +166,7 @@ fn a_node_that_has_not_started_has_nothing_to_lose() {
 }
 
 #[test]
-fn by_default_nothing_is_forgotten_and_the_node_starts_again() {
+fn default_handlers_keep_state_and_call_start_again() {
     #[derive(Default)]
     struct Plain(Vec<Time>);
     impl Node for Plain {
@@ -168,13 +178,13 @@ fn by_default_nothing_is_forgotten_and_the_node_starts_again() {
     }
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     sim.add(Plain::default());
-    sim.faults(Schedule(vec![fault(What::Crash, 4, 3)]));
+    sim.faults(Schedule(vec![fault(FaultKind::Crash, 4, 3)]));
     sim.run_until(Time::MAX);
     assert_eq!(sim.node(0).0, [Time::ZERO, ms(7)]);
 }
 
 #[test]
-fn messages_vanish_meanwhile_and_a_late_one_reaches_the_next_life() {
+fn messages_are_dropped_until_restart() {
     // Node 1 sends at 10, 20 and 25 ms, 4 ms on the way. Node 0 is crashed from 12 to 22 ms.
     enum Party {
         Listens(Beat),
@@ -208,7 +218,7 @@ fn messages_vanish_meanwhile_and_a_late_one_reaches_the_next_life() {
     let mut sim = Sim::new(1, Dist::Constant(ms(4)));
     sim.add(Party::Listens(Beat::default()));
     sim.add(Party::Sends);
-    sim.faults(Schedule(vec![fault(What::Crash, 12, 10)]));
+    sim.faults(Schedule(vec![fault(FaultKind::Crash, 12, 10)]));
     sim.run_until(ms(60));
     let Party::Listens(beat) = sim.node(0) else {
         unreachable!("node 0 listens")
@@ -217,12 +227,12 @@ fn messages_vanish_meanwhile_and_a_late_one_reaches_the_next_life() {
 }
 
 #[test]
-fn who_crashes_loses_timers_and_nobody_else() {
+fn crash_cancels_only_the_targets_timers() {
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     (0..4).for_each(|_| _ = sim.add(Beat::default()));
     sim.faults(Schedule(vec![Fault {
-        who: Who::Some(vec![1, 3]),
-        what: What::Crash,
+        who: FaultTarget::Some(vec![1, 3]),
+        what: FaultKind::Crash,
         from: ms(15),
         lasting: us(1),
     }]));
@@ -236,9 +246,9 @@ fn who_crashes_loses_timers_and_nobody_else() {
 fn crashes_leave_a_checkpoint_exact() {
     let faults = || {
         vec![
-            fault(What::Crash, 52, 20),
-            fault(What::Crash, 101, 7),
-            fault(What::Down, 130, 25),
+            fault(FaultKind::Crash, 52, 20),
+            fault(FaultKind::Crash, 101, 7),
+            fault(FaultKind::Down, 130, 25),
         ]
     };
     let mut whole = beat(faults(), secs(1));
@@ -261,7 +271,7 @@ fn crashes_leave_a_checkpoint_exact() {
 #[test]
 fn a_fault_that_was_over_before_it_was_added_ends_at_once() {
     let mut sim = beat(vec![], ms(25));
-    sim.faults(Schedule(vec![fault(What::Crash, 3, 4)]));
+    sim.faults(Schedule(vec![fault(FaultKind::Crash, 3, 4)]));
     sim.run_until(ms(40));
     assert_eq!(sim.node(0).calls.last(), Some(&("restart", ms(23)))); // the time of the latest event
     assert_eq!(fired(&mut sim), [10, 20, 33]);

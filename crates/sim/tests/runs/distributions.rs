@@ -1,9 +1,9 @@
-//! What distributions say of themselves at their edges.
+//! Tests edge cases of distributions.
 
 use sim::{Dist, Time, ms, ns, secs};
 
 #[test]
-fn up_to_its_least_value_every_draw_is_longer() {
+fn survival_is_one_below_the_minimum() {
     let between = Dist::Uniform(ms(2), ms(6));
     let longer = [ms(1), ms(2), ms(3), ms(6), ms(7)].map(|t| between.survival(t));
     assert_eq!(longer, [1.0, 1.0, 0.75, 0.0, 0.0]);

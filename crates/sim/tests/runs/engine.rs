@@ -1,9 +1,9 @@
-//! The engine's promises: repeatability and independent streams.
+//! Tests determinism and the independence of random streams.
 
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::{Cx, Dist, Id, Node, Sim, Time, TimerId, ms, secs, us};
 
-/// A gossiper: pings a random peer every 20 ms or so, and gives up on an answer after 3 ms.
+/// Pings a random peer about every 20 ms, with a 3 ms timeout.
 #[derive(Clone, Debug, Default)]
 struct Peer {
     peers: Id,
@@ -50,15 +50,20 @@ fn gossip(seed: u64, peers: Id) -> Sim<Peer> {
         sim.add(Peer { peers, ..Peer::default() });
     }
     sim.faults(Schedule(vec![
-        Fault { who: Who::One(1), what: What::Down, from: ms(300), lasting: ms(250) },
-        Fault { who: Who::All, what: What::Slow { factor: 2.0 }, from: ms(400), lasting: ms(50) },
+        Fault { who: FaultTarget::One(1), what: FaultKind::Down, from: ms(300), lasting: ms(250) },
+        Fault {
+            who: FaultTarget::All,
+            what: FaultKind::Slow { factor: 2.0 },
+            from: ms(400),
+            lasting: ms(50),
+        },
     ]));
     sim.trace(true);
     sim
 }
 
 #[test]
-fn one_seed_is_one_run() {
+fn same_seed_gives_the_same_run() {
     let run = |seed| {
         let mut sim = gossip(seed, 20);
         sim.run_until(secs(1));
@@ -105,7 +110,7 @@ fn a_clone_is_a_checkpoint() {
 }
 
 #[test]
-fn the_trace_changes_nothing_and_goes_on_after_it_is_taken() {
+fn tracing_does_not_affect_the_run_and_continues_after_take() {
     let mut silent = gossip(5, 10);
     silent.trace(false);
     silent.run_until(secs(1));
@@ -121,7 +126,7 @@ fn the_trace_changes_nothing_and_goes_on_after_it_is_taken() {
 }
 
 #[test]
-fn another_node_leaves_everyone_elses_luck_alone() {
+fn adding_a_node_does_not_affect_other_streams() {
     // Each node notes ten draws of its own stream.
     struct Lucky;
     impl Node for Lucky {
@@ -150,8 +155,8 @@ fn another_node_leaves_everyone_elses_luck_alone() {
 }
 
 #[test]
-fn a_draw_by_a_node_leaves_the_networks_luck_alone() {
-    // Node 0 sends ten messages; if it gambles in between, their latencies stay the same.
+fn node_draws_do_not_affect_the_network_stream() {
+    // Sends ten messages, optionally drawing random numbers in between.
     struct Sender {
         gambles: bool,
     }
@@ -181,11 +186,14 @@ fn a_draw_by_a_node_leaves_the_networks_luck_alone() {
 
 #[test]
 fn the_golden_run_is_unchanged() {
-    // If this fails, the engine computes other runs than before, or other ones on this platform than elsewhere.
+    // A failure means that the engine's behaviour changed or differs on this platform.
     assert_eq!(sim::selfcheck::trace_hash(1), 18_120_640_952_702_024_347);
     assert_ne!(sim::selfcheck::trace_hash(2), sim::selfcheck::trace_hash(1));
     assert_eq!(sim::selfcheck::fault_hash(1), 9_295_527_157_718_926_467);
     assert_ne!(sim::selfcheck::fault_hash(2), sim::selfcheck::fault_hash(1));
-    assert_eq!(sim::selfcheck::trouble_hash(1), 13_205_499_110_902_773_953);
-    assert_ne!(sim::selfcheck::trouble_hash(2), sim::selfcheck::trouble_hash(1));
+    assert_eq!(sim::selfcheck::extended_fault_hash(1), 13_205_499_110_902_773_953);
+    assert_ne!(
+        sim::selfcheck::extended_fault_hash(2),
+        sim::selfcheck::extended_fault_hash(1)
+    );
 }

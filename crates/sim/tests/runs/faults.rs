@@ -1,17 +1,18 @@
-//! Nodes that are down or slow.
+//! Tests outages and slowdowns.
 
 use crate::script::{Script, fired, run};
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::trace::Event;
 use sim::{Cx, Dist, Id, Node, Sim, Time, ms, secs, us};
 
-fn down(who: Who, from: Time, lasting: Time) -> Fault {
-    Fault { who, what: What::Down, from, lasting }
+fn down(who: FaultTarget, from: Time, lasting: Time) -> Fault {
+    Fault { who, what: FaultKind::Down, from, lasting }
 }
 
 #[test]
-fn a_node_that_is_down_gets_nothing_and_comes_back_with_its_timers() {
-    // Node 0 sends to node 1 at 4, 15 and 25 ms (1 ms on the way). Node 1 is down from 5 to 20 ms; its timers are due at 3, 12, 10 and 22 ms.
+fn down_node_drops_messages_and_keeps_timers() {
+    // Node 0 sends to node 1 at 4, 15 and 25 ms (1 ms on the way). Node 1 is down from 5 to 20 ms; its timers are due
+    // at 3, 12, 10 and 22 ms.
     let sender = Script {
         timers: vec![(ms(4), 4), (ms(15), 15), (ms(25), 25)],
         send_at: vec![(4, 1), (15, 1), (25, 1)],
@@ -20,7 +21,7 @@ fn a_node_that_is_down_gets_nothing_and_comes_back_with_its_timers() {
     let timers = vec![(ms(3), 3), (ms(12), 12), (ms(10), 10), (ms(22), 22)];
     let trace = run(
         vec![sender, Script { timers, ..Script::default() }],
-        vec![down(Who::One(1), ms(5), ms(15))],
+        vec![down(FaultTarget::One(1), ms(5), ms(15))],
     );
     let at_1: Vec<_> = trace
         .iter()
@@ -47,7 +48,7 @@ fn a_node_that_is_down_gets_nothing_and_comes_back_with_its_timers() {
 #[test]
 fn a_message_sent_before_the_sender_went_down_still_arrives() {
     let sender = Script { timers: vec![(ms(4), 4)], send_at: vec![(4, 1)], ..Script::default() };
-    let fault = Fault { who: Who::One(0), what: What::Down, from: ms(4) + us(1), lasting: Time::MAX };
+    let fault = Fault { who: FaultTarget::One(0), what: FaultKind::Down, from: ms(4) + us(1), lasting: Time::MAX };
     let trace = run(vec![sender, Script::default()], vec![fault]);
     assert!(
         trace
@@ -57,11 +58,11 @@ fn a_message_sent_before_the_sender_went_down_still_arrives() {
 }
 
 #[test]
-fn overlapping_outages_end_with_the_last_and_touching_ones_do_not_flicker() {
+fn overlapping_and_adjacent_outages_merge() {
     let faults = vec![
-        down(Who::One(0), ms(10), ms(10)),
-        down(Who::All, ms(15), ms(15)),
-        down(Who::Some(vec![0]), ms(30), ms(5)),
+        down(FaultTarget::One(0), ms(10), ms(10)),
+        down(FaultTarget::All, ms(15), ms(15)),
+        down(FaultTarget::Some(vec![0]), ms(30), ms(5)),
     ];
     let trace = run(vec![Script { timers: vec![(ms(12), 1)], ..Script::default() }], faults);
     let seen: Vec<_> = trace.iter().map(|r| (r.at, r.what)).collect();
@@ -80,7 +81,7 @@ fn a_held_timer_can_be_cancelled_after_the_outage() {
     // Timers 1 and 2 fall due while the node is down. When it is back, timer 1 fires first and cancels timer 2.
     let node = Script { timers: vec![(ms(5), 1), (ms(6), 2)], cancel_at: vec![(1, 1)], ..Script::default() };
     assert_eq!(
-        fired(&run(vec![node], vec![down(Who::All, ms(4), ms(6))])),
+        fired(&run(vec![node], vec![down(FaultTarget::All, ms(4), ms(6))])),
         [(ms(10), 1)]
     );
 }
@@ -88,7 +89,10 @@ fn a_held_timer_can_be_cancelled_after_the_outage() {
 #[test]
 fn a_node_that_is_down_at_the_start_starts_when_it_is_up() {
     let node = || Script { timers: vec![(ms(1), 7)], ..Script::default() };
-    let trace = run(vec![node(), node()], vec![down(Who::One(1), Time::ZERO, ms(50))]);
+    let trace = run(
+        vec![node(), node()],
+        vec![down(FaultTarget::One(1), Time::ZERO, ms(50))],
+    );
     assert_eq!(fired(&trace), [(ms(1), 7), (ms(51), 7)]);
 }
 
@@ -108,13 +112,13 @@ fn slow_faults_multiply_and_are_gone_exactly_afterwards() {
             }
         }
     }
-    let slow = |who, factor, from, lasting| Fault { who, what: What::Slow { factor }, from, lasting };
+    let slow = |who, factor, from, lasting| Fault { who, what: FaultKind::Slow { factor }, from, lasting };
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     sim.add(Worker(vec![]));
     sim.add(Worker(vec![]));
     sim.faults(Schedule(vec![
-        slow(Who::All, 3.0, ms(15), ms(30)),
-        slow(Who::One(1), 1.1, ms(25), ms(30)),
+        slow(FaultTarget::All, 3.0, ms(15), ms(30)),
+        slow(FaultTarget::One(1), 1.1, ms(25), ms(30)),
     ]));
     sim.run_until(Time::MAX);
     let factors = |id| sim.node(id).0.iter().map(|w| w.1).collect::<Vec<_>>();
@@ -126,13 +130,13 @@ fn slow_faults_multiply_and_are_gone_exactly_afterwards() {
 }
 
 #[test]
-fn faults_can_be_added_under_way_and_new_nodes_meet_those_in_force() {
+fn faults_added_mid_run_apply_to_new_nodes() {
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     let node = || Script { timers: vec![(ms(2), 5)], ..Script::default() };
     sim.add(node());
     sim.trace(true);
     sim.run_until(ms(10));
-    sim.faults(Schedule(vec![down(Who::All, Time::ZERO, ms(20))])); // lasts until 20 ms
+    sim.faults(Schedule(vec![down(FaultTarget::All, Time::ZERO, ms(20))])); // lasts until 20 ms
     sim.run_until(ms(12));
     assert_eq!(sim.add(node()), 1);
     sim.run_until(secs(1));
@@ -141,13 +145,13 @@ fn faults_can_be_added_under_way_and_new_nodes_meet_those_in_force() {
 
 #[test]
 #[should_panic(expected = "a node cannot be slowed down by a factor of 0")]
-fn a_factor_of_nothing_is_refused() {
-    let fault = Fault { who: Who::All, what: What::Slow { factor: 0.0 }, from: ms(1), lasting: ms(1) };
+fn zero_slowdown_factor_panics() {
+    let fault = Fault { who: FaultTarget::All, what: FaultKind::Slow { factor: 0.0 }, from: ms(1), lasting: ms(1) };
     run(vec![Script::default()], vec![fault]);
 }
 
 #[test]
-fn a_schedule_is_data() {
+fn schedule_deserialises() {
     let text = r#"[
         {"who": "all", "what": {"slow": {"factor": 3.0}}, "from": 5000000, "lasting": 1000000},
         {"who": {"one": 4}, "what": "down", "from": 0, "lasting": 7000000},
@@ -161,22 +165,32 @@ fn a_schedule_is_data() {
     ]"#;
     let schedule: Schedule = serde_json::from_str(text).unwrap();
     let expected = Schedule(vec![
-        Fault { who: Who::All, what: What::Slow { factor: 3.0 }, from: ms(5), lasting: ms(1) },
-        down(Who::One(4), Time::ZERO, ms(7)),
-        down(Who::Some(vec![1, 2]), Time::ZERO, ms(7)),
-        Fault { who: Who::One(2), what: What::Crash, from: ms(1), lasting: ms(7) },
-        Fault { who: Who::Some(vec![0]), what: What::Cut { to: Who::All }, from: ms(1), lasting: secs(43) },
-        Fault { who: Who::One(2), what: What::Pause, from: Time::ZERO, lasting: secs(15) },
-        Fault { who: Who::One(2), what: What::ClockBehind { by: ms(5) }, from: Time::ZERO, lasting: ms(1) },
+        Fault { who: FaultTarget::All, what: FaultKind::Slow { factor: 3.0 }, from: ms(5), lasting: ms(1) },
+        down(FaultTarget::One(4), Time::ZERO, ms(7)),
+        down(FaultTarget::Some(vec![1, 2]), Time::ZERO, ms(7)),
+        Fault { who: FaultTarget::One(2), what: FaultKind::Crash, from: ms(1), lasting: ms(7) },
         Fault {
-            who: Who::All,
-            what: What::Loss { to: Who::One(1), share: 0.1 },
+            who: FaultTarget::Some(vec![0]),
+            what: FaultKind::Cut { to: FaultTarget::All },
+            from: ms(1),
+            lasting: secs(43),
+        },
+        Fault { who: FaultTarget::One(2), what: FaultKind::Pause, from: Time::ZERO, lasting: secs(15) },
+        Fault {
+            who: FaultTarget::One(2),
+            what: FaultKind::ClockBehind { by: ms(5) },
             from: Time::ZERO,
             lasting: ms(1),
         },
         Fault {
-            who: Who::All,
-            what: What::Delay { to: Who::All, by: Time::ZERO, jitter: ms(7) },
+            who: FaultTarget::All,
+            what: FaultKind::Loss { to: FaultTarget::One(1), share: 0.1 },
+            from: Time::ZERO,
+            lasting: ms(1),
+        },
+        Fault {
+            who: FaultTarget::All,
+            what: FaultKind::Delay { to: FaultTarget::All, by: Time::ZERO, jitter: ms(7) },
             from: Time::ZERO,
             lasting: ms(1),
         },
@@ -209,10 +223,10 @@ fn calls(latency: Time, faults: Vec<Fault>) -> Vec<Option<Time>> {
 }
 
 #[test]
-fn a_node_that_comes_back_meets_no_fault_that_ends_in_the_same_instant() {
-    let fault = |what| Fault { who: Who::One(0), what, from: Time::ZERO, lasting: ms(20) };
-    let others = [What::Cut { to: Who::All }, What::Slow { factor: 3.0 }];
-    for still in [What::Down, What::Pause] {
+fn recovering_node_sees_no_fault_ending_at_the_same_instant() {
+    let fault = |what| Fault { who: FaultTarget::One(0), what, from: Time::ZERO, lasting: ms(20) };
+    let others = [FaultKind::Cut { to: FaultTarget::All }, FaultKind::Slow { factor: 3.0 }];
+    for still in [FaultKind::Down, FaultKind::Pause] {
         let faults = [still].into_iter().chain(others.clone()).map(fault);
         assert_eq!(calls(ms(1), faults.collect()), [Some(ms(1)), Some(ms(21))]);
     }
@@ -220,6 +234,6 @@ fn a_node_that_comes_back_meets_no_fault_that_ends_in_the_same_instant() {
 
 #[test]
 fn a_fault_that_is_over_as_the_run_starts_changes_nothing() {
-    let faults = vec![down(Who::All, Time::ZERO, Time::ZERO)];
+    let faults = vec![down(FaultTarget::All, Time::ZERO, Time::ZERO)];
     assert_eq!(calls(Time::ZERO, faults), [Some(Time::ZERO); 2]);
 }

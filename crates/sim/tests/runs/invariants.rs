@@ -1,14 +1,14 @@
-//! What holds in every run, whatever the nodes do and whatever goes wrong: tried over random networks and faults.
+//! Property tests of engine invariants over random networks and fault schedules.
 //!
-//! The same cases come each time; `ROUNDS=1000` tries a thousand times as many.
+//! Cases are seeded. Set `ROUNDS=1000` to run 1,000 times as many.
 
 use proptest::prelude::*;
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::{Arrival, Cx, Discipline, Dist, Id, Node, Sim, Station, Time, TimerId, secs, us};
 use std::ops::RangeInclusive;
 use test_support::cases;
 
-/// One message is known by its sender and its place in what that node sent.
+/// Identifies a message by its sender and send index.
 type Name = (Id, usize);
 
 #[derive(Clone, Debug, PartialEq)]
@@ -20,7 +20,7 @@ struct Timer {
     gone: bool,
 }
 
-/// Talks at random, and keeps a record of all that it does and hears. The record survives a crash: it is the test's.
+/// Acts at random and logs everything. The log belongs to the test, so it survives crashes.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Talker {
     nodes: Id,
@@ -39,7 +39,7 @@ impl Talker {
             cx.now()
         );
         self.latest = cx.now();
-        // An end to it: answers to answers would go on for ever.
+        // Cap the number of messages so that the run terminates.
         for _ in 0..cx.rng().below(0, 3) {
             if self.sent.len() < 12 {
                 let to = cx.rng().below(0, self.nodes.into()) as Id;
@@ -53,7 +53,7 @@ impl Talker {
         }
         for _ in 0..cx.rng().below(1, 3) {
             if self.timers.len() < 12 {
-                // On a coarse grid, so that much falls due in one instant.
+                // A coarse grid produces many simultaneous events.
                 let after = us(500) * cx.rng().below(0, 30);
                 let (due, tag) = (cx.now() + after, self.timers.len() as u64);
                 let id = match cx.rng().below(0, 2) {
@@ -113,31 +113,33 @@ impl Case {
             sim.link(from % self.nodes, to % self.nodes, latency.clone());
         }
         if let Some(bytes) = self.bandwidth {
-            sim.bandwidth(Who::One(0), Who::All, bytes);
+            sim.bandwidth(FaultTarget::One(0), FaultTarget::All, bytes);
         }
         sim.faults(Schedule(self.faults.clone()));
         sim.trace(true);
         sim
     }
 
-    /// How many times a message may be heard, by the faults in force as it was sent and those that may strike its receiver later.
+    /// The allowed number of deliveries, given the faults active at send time and later faults of the receiver.
     fn arrivals(&self, from: Id, to: Id, at: Time) -> RangeInclusive<usize> {
         let (mut least, mut most) = (1, 1);
         let (mut lost, mut perhaps) = (false, false);
         for fault in &self.faults {
             let now = fault.from <= at && at < fault.end();
-            let strikes = |whom: &Who| now && from != to && fault.who.includes(from) && whom.includes(to);
+            let strikes = |whom: &FaultTarget| now && from != to && fault.who.includes(from) && whom.includes(to);
             match &fault.what {
-                What::Cut { to } if strikes(to) => lost = true,
-                What::Loss { to, share } if strikes(to) => {
+                FaultKind::Cut { to } if strikes(to) => lost = true,
+                FaultKind::Loss { to, share } if strikes(to) => {
                     lost |= *share == 1.0;
                     perhaps |= *share > 0.0;
                 }
-                What::Duplicate { to, share } if strikes(to) => {
+                FaultKind::Duplicate { to, share } if strikes(to) => {
                     least = least.max(if *share == 1.0 { 2 } else { 1 });
                     most = most.max(if *share > 0.0 { 2 } else { 1 });
                 }
-                What::Down | What::Crash | What::DiskLoss => perhaps |= fault.who.includes(to) && at <= fault.end(),
+                FaultKind::Down | FaultKind::Crash | FaultKind::DiskLoss => {
+                    perhaps |= fault.who.includes(to) && at <= fault.end()
+                }
                 _ => {}
             }
         }
@@ -148,9 +150,14 @@ impl Case {
         }
     }
 
-    /// Can a timer of this node be late?
+    /// Whether a fault can delay this node's timers.
     fn stands_still(&self, node: Id) -> bool {
-        let still = |what: &What| matches!(what, What::Down | What::Crash | What::DiskLoss | What::Pause);
+        let still = |what: &FaultKind| {
+            matches!(
+                what,
+                FaultKind::Down | FaultKind::Crash | FaultKind::DiskLoss | FaultKind::Pause
+            )
+        };
         self.faults.iter().any(|f| f.who.includes(node) && still(&f.what))
     }
 }
@@ -164,11 +171,11 @@ fn dist() -> impl Strategy<Value = Dist> {
     ]
 }
 
-fn who() -> impl Strategy<Value = Who> {
+fn who() -> impl Strategy<Value = FaultTarget> {
     prop_oneof![
-        Just(Who::All),
-        (0..4_u32).prop_map(Who::One),
-        prop::collection::vec(0..4_u32, 0..3).prop_map(Who::Some),
+        Just(FaultTarget::All),
+        (0..4_u32).prop_map(FaultTarget::One),
+        prop::collection::vec(0..4_u32, 0..3).prop_map(FaultTarget::Some),
     ]
 }
 
@@ -176,17 +183,17 @@ fn fault() -> impl Strategy<Value = Fault> {
     let share = || prop::sample::select(vec![0.0, 0.3, 1.0]);
     let span = |most: u64| (0..most).prop_map(|n| us(500) * n);
     let what = prop_oneof![
-        1 => Just(What::Down),
-        1 => Just(What::Crash),
-        1 => Just(What::DiskLoss),
-        3 => Just(What::Pause),
-        1 => (1.0..5.0).prop_map(|factor| What::Slow { factor }),
-        1 => span(20).prop_map(|by| What::ClockAhead { by }),
-        1 => span(20).prop_map(|by| What::ClockBehind { by }),
-        1 => who().prop_map(|to| What::Cut { to }),
-        1 => (who(), share()).prop_map(|(to, share)| What::Loss { to, share }),
-        2 => (who(), share()).prop_map(|(to, share)| What::Duplicate { to, share }),
-        2 => (who(), span(10), span(10)).prop_map(|(to, by, jitter)| What::Delay { to, by, jitter }),
+        1 => Just(FaultKind::Down),
+        1 => Just(FaultKind::Crash),
+        1 => Just(FaultKind::DiskLoss),
+        3 => Just(FaultKind::Pause),
+        1 => (1.0..5.0).prop_map(|factor| FaultKind::Slow { factor }),
+        1 => span(20).prop_map(|by| FaultKind::ClockAhead { by }),
+        1 => span(20).prop_map(|by| FaultKind::ClockBehind { by }),
+        1 => who().prop_map(|to| FaultKind::Cut { to }),
+        1 => (who(), share()).prop_map(|(to, share)| FaultKind::Loss { to, share }),
+        2 => (who(), share()).prop_map(|(to, share)| FaultKind::Duplicate { to, share }),
+        2 => (who(), span(10), span(10)).prop_map(|(to, by, jitter)| FaultKind::Delay { to, by, jitter }),
     ];
     (who(), what, span(60), span(40)).prop_map(|(who, what, from, lasting)| Fault { who, what, from, lasting })
 }
@@ -204,7 +211,7 @@ proptest! {
     #![proptest_config(cases(300))]
 
     #[test]
-    fn nothing_is_lost_or_doubled_that_no_fault_asked_for(case in case()) {
+    fn only_faults_lose_or_duplicate_messages(case in case()) {
         let mut sim = case.start();
         prop_assert!(!sim.run_until(Time::MAX), "something is left to do");
         let trace = sim.take_trace();
@@ -230,7 +237,7 @@ proptest! {
                 prop_assert!(on_time, "node {from}: {timer:?}\n{trace}");
             }
         }
-        // Nobody heard what nobody sent, and the trace tells the same ways as the nodes.
+        // Every received message was sent, and the trace agrees with the nodes' logs.
         prop_assert_eq!(ways.len(), sim.nodes().iter().map(|n| n.heard.len()).sum::<usize>());
         let mut traced: Vec<_> =
             trace.messages().iter().filter_map(|m| Some((m.from, m.to, m.sent_at, m.received_at?))).collect();
@@ -249,7 +256,7 @@ proptest! {
         let mut halted = case.start();
         for (by_time, n) in halts {
             let _ = if by_time { halted.run_until(us(500) * n) } else { halted.run_events(n) };
-            // A clone is a checkpoint; what becomes of the original no longer matters to it.
+            // A clone must be independent of the original.
             let checkpoint = halted.clone();
             halted.run_events(n);
             halted = checkpoint;
@@ -271,7 +278,7 @@ struct Job {
 
 #[derive(Clone, Copy, Debug)]
 enum Step {
-    Arrive { priority: u8, patience: u64 },
+    Arrive { priority: u8, timeout: u64 },
     Leave,
     LeaveInTime,
     Withdraw(usize),
@@ -280,7 +287,7 @@ enum Step {
 fn step() -> impl Strategy<Value = Step> {
     let priority = prop_oneof![3 => Just(0), 2 => 1..4_u8, 1 => Just(255)];
     prop_oneof![
-        5 => (priority, 0..30_u64).prop_map(|(priority, patience)| Step::Arrive { priority, patience }),
+        5 => (priority, 0..30_u64).prop_map(|(priority, timeout)| Step::Arrive { priority, timeout }),
         2 => Just(Step::Leave),
         2 => Just(Step::LeaveInTime),
         1 => (0..60_usize).prop_map(Step::Withdraw),
@@ -290,7 +297,7 @@ fn step() -> impl Strategy<Value = Step> {
 proptest! {
     #![proptest_config(cases(300))]
 
-    /// Held against the plainest station there is: a list that is searched for whose turn it is.
+    /// Compares against a reference model that searches a plain list.
     #[test]
     fn every_request_at_a_station_is_accounted_for(
         slots in 1..4_usize,
@@ -304,8 +311,8 @@ proptest! {
         for (now, step) in steps.into_iter().enumerate() {
             let now = now as u64;
             match step {
-                Step::Arrive { priority, patience } => {
-                    let job = Job { number: arrived, priority, deadline: now + patience };
+                Step::Arrive { priority, timeout } => {
+                    let job = Job { number: arrived, priority, deadline: now + timeout };
                     arrived += 1;
                     let due = if busy < slots {
                         busy += 1;

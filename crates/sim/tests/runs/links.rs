@@ -1,7 +1,7 @@
-//! Latencies of single links, cuts, and the way of each message in the trace.
+//! Tests link latencies, partitions and message tracing.
 
 use crate::script::{Script, run};
-use sim::fault::{Fault, Schedule, What, Who, partition};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, partition};
 use sim::trace::{Event, Message};
 use sim::{Cx, Dist, Id, Node, Sim, Time, Trace, ms, secs};
 
@@ -31,8 +31,8 @@ fn chat(nodes: Id, set: impl FnOnce(&mut Sim<Chatty>)) -> Trace {
 }
 
 /// The latencies of the messages that were received, by sender and receiver.
-fn took(trace: &Trace, is_it: impl Fn(Id, Id) -> bool) -> Vec<(Time, Option<Time>)> {
-    let messages = trace.messages().into_iter().filter(|m| is_it(m.from, m.to));
+fn took(trace: &Trace, matches: impl Fn(Id, Id) -> bool) -> Vec<(Time, Option<Time>)> {
+    let messages = trace.messages().into_iter().filter(|m| matches(m.from, m.to));
     messages
         .map(|m| (m.sent_at, m.received_at.map(|at| at - m.sent_at)))
         .collect()
@@ -67,8 +67,8 @@ fn groups_are_linked_both_ways() {
 }
 
 #[test]
-fn a_link_draws_from_its_own_luck() {
-    // With or without other links, a link's latencies are the same; and with its draws it disturbs no other's.
+fn each_link_has_its_own_stream() {
+    // A link's samples are independent of other links.
     let linked = |pairs: &'static [(Id, Id)]| {
         chat(4, |sim| {
             pairs
@@ -89,7 +89,7 @@ fn a_link_draws_from_its_own_luck() {
 }
 
 #[test]
-fn a_link_can_change_under_way_and_goes_on_with_its_luck() {
+fn changing_a_link_keeps_its_stream() {
     let mut sim = Sim::new(4, Dist::Constant(ms(1)));
     (0..2).for_each(|_| _ = sim.add(Chatty { nodes: 2 }));
     sim.link(0, 1, Dist::Uniform(ms(2), ms(4)));
@@ -107,18 +107,18 @@ fn a_link_can_change_under_way_and_goes_on_with_its_luck() {
 
 #[test]
 #[should_panic(expected = "there is no node 3")]
-fn a_link_to_nobody_is_a_mistake() {
+fn linking_an_unknown_node_panics() {
     chat(3, |sim| sim.link(0, 3, Dist::Constant(ms(1))));
 }
 
-fn cut(who: Who, to: Who, from: Time, lasting: Time) -> Fault {
-    Fault { who, what: What::Cut { to }, from, lasting }
+fn cut(who: FaultTarget, to: FaultTarget, from: Time, lasting: Time) -> Fault {
+    Fault { who, what: FaultKind::Cut { to }, from, lasting }
 }
 
 #[test]
-fn a_cut_loses_what_is_sent_meanwhile_in_its_direction() {
+fn partition_drops_messages_in_one_direction() {
     // Each node sends at 0, 10, … 90 ms. The cut lasts from 20 ms on (included) until 50 ms (excluded).
-    let faults = vec![cut(Who::One(0), Who::All, ms(20), ms(30))];
+    let faults = vec![cut(FaultTarget::One(0), FaultTarget::All, ms(20), ms(30))];
     let trace = chat(3, |sim| sim.faults(Schedule(faults)));
     let lost: Vec<_> = trace.messages().into_iter().filter(|m| m.lost).collect();
     assert!(lost.iter().all(|m| m.from == 0 && m.to != 0 && m.received_at.is_none()));
@@ -137,9 +137,14 @@ fn a_cut_loses_what_is_sent_meanwhile_in_its_direction() {
 }
 
 #[test]
-fn a_cut_changes_the_latency_of_no_other_message() {
+fn partition_does_not_change_other_latencies() {
     let whole = chat(4, |_| {});
-    let parts = partition(Who::Some(vec![0, 1]), Who::Some(vec![2, 3]), ms(15), ms(40));
+    let parts = partition(
+        FaultTarget::Some(vec![0, 1]),
+        FaultTarget::Some(vec![2, 3]),
+        ms(15),
+        ms(40),
+    );
     let cut = chat(4, |sim| sim.faults(Schedule(parts.to_vec())));
     let mut lost = 0;
     for (a, b) in whole.messages().iter().zip(&cut.messages()) {
@@ -155,15 +160,15 @@ fn a_cut_changes_the_latency_of_no_other_message() {
 }
 
 #[test]
-fn what_is_under_way_as_a_cut_begins_arrives_and_overlapping_cuts_end_with_the_last() {
+fn partitions_spare_in_flight_messages_and_merge_when_overlapping() {
     let sender = || Script {
         timers: [5, 12, 24, 35].map(|t| (ms(t), t)).to_vec(),
         send_at: [5, 12, 24, 35].map(|t| (t, 1)).to_vec(),
         ..Script::default()
     };
     let faults = vec![
-        cut(Who::One(0), Who::One(1), ms(5) + sim::us(500), ms(10)),
-        cut(Who::All, Who::Some(vec![1, 2]), ms(12), ms(13)),
+        cut(FaultTarget::One(0), FaultTarget::One(1), ms(5) + sim::us(500), ms(10)),
+        cut(FaultTarget::All, FaultTarget::Some(vec![1, 2]), ms(12), ms(13)),
     ];
     let trace = run(vec![sender(), Script::default(), Script::default()], faults);
     let ends: Vec<_> = trace.messages().iter().map(|m| m.received_at).collect();
@@ -171,8 +176,8 @@ fn what_is_under_way_as_a_cut_begins_arrives_and_overlapping_cuts_end_with_the_l
 }
 
 #[test]
-fn links_stay_after_a_cut_is_over() {
-    let faults = vec![cut(Who::One(0), Who::One(1), ms(5), ms(10))];
+fn links_survive_a_partition() {
+    let faults = vec![cut(FaultTarget::One(0), FaultTarget::One(1), ms(5), ms(10))];
     let trace = chat(2, |sim| {
         sim.link(0, 1, Dist::Constant(ms(30)));
         sim.faults(Schedule(faults));
@@ -185,7 +190,7 @@ fn links_stay_after_a_cut_is_over() {
 
 #[test]
 fn the_trace_pairs_sent_with_received_whatever_their_order() {
-    // Three messages from node 0 to node 1, the later ones quicker; the second meets a node that is down, the fourth is still under way.
+    // Three messages overtake each other, and the second finds its receiver down. A fourth is still in flight.
     struct Racer;
     impl Node for Racer {
         type Msg = u64;
@@ -207,8 +212,8 @@ fn the_trace_pairs_sent_with_received_whatever_their_order() {
         sim.run_until(ms(n as u64));
     }
     sim.faults(Schedule(vec![Fault {
-        who: Who::One(1),
-        what: What::Down,
+        who: FaultTarget::One(1),
+        what: FaultKind::Down,
         from: ms(10),
         lasting: ms(2),
     }]));
@@ -230,8 +235,8 @@ fn the_trace_pairs_sent_with_received_whatever_their_order() {
             message(3, None, false)
         ]
     );
-    let numbers = |is_it: fn(&Event<'_>) -> bool| {
-        let rows = trace.iter().filter(|r| is_it(&r.what));
+    let numbers = |matches: fn(&Event<'_>) -> bool| {
+        let rows = trace.iter().filter(|r| matches(&r.what));
         rows.map(|r| r.message.unwrap()).collect::<Vec<_>>()
     };
     let sent = numbers(|e| matches!(e, Event::Sent { .. }));
@@ -242,18 +247,18 @@ fn the_trace_pairs_sent_with_received_whatever_their_order() {
             .all(|r| r.message.is_none() == matches!(r.what, Event::Fired { .. } | Event::Down | Event::Up))
     );
 
-    // The rest of the run knows nothing of the fourth message's sending.
+    // The next trace has no send record for the fourth message.
     sim.run_until(secs(1));
     let rest = sim.take_trace();
     assert_eq!((rest.len(), rest.messages()), (1, vec![]));
 }
 
 #[test]
-fn a_lost_message_reads_as_text() {
+fn lost_message_display() {
     let sender = Script { timers: vec![(ms(1), 4)], send_at: vec![(4, 1), (4, 0)], ..Script::default() };
     let trace = run(
         vec![sender, Script::default()],
-        vec![cut(Who::All, Who::All, ms(1), ms(1))],
+        vec![cut(FaultTarget::All, FaultTarget::All, ms(1), ms(1))],
     );
     assert_eq!(
         trace.to_string(),
@@ -266,7 +271,7 @@ fn a_lost_message_reads_as_text() {
 }
 
 #[test]
-fn every_seed_has_its_own_luck_on_a_link() {
+fn link_streams_differ_by_seed() {
     let took: Vec<_> = (0..64)
         .map(|seed| {
             let mut sim = Sim::new(seed, Dist::Constant(ms(1)));

@@ -1,19 +1,20 @@
-//! What holds in runs of the simulator. All in one program: each program of tests compiles the engine anew, for its own nodes.
+//! Integration tests, in one binary because each test binary compiles the generic engine again.
 
 mod campaign;
 mod clocks;
 mod crashes;
+mod deprecated;
 mod distributions;
 mod engine;
 mod faults;
 mod invariants;
 mod links;
+mod network_faults;
 mod parts;
 mod pauses;
+mod playback;
 mod queue;
 mod schedules;
 mod script;
 mod time;
 mod timers;
-mod troubles;
-mod watching;

@@ -1,4 +1,4 @@
-//! The kit of parts, by numbers that were worked out apart from it.
+//! Tests the reusable components against independently calculated values.
 
 use sim::parts::{
     Arrivals, Cache, Capacity, Merge, Phases, Pool, Rate, Window, place, ratio, slice_at, slices_between,
@@ -14,10 +14,10 @@ fn steady_arrivals_end_with_their_time() {
 }
 
 #[test]
-fn between_two_arrivals_lies_as_much_as_was_drawn() {
+fn integrated_rate_between_arrivals_equals_the_exponential_draw() {
     let rates = [(0.5, 2), (4.0, 5), (1.0, 9)].map(|(per_s, until)| Rate { per_s, until: secs(until) });
     let day = Arrivals::Varying(rates.to_vec());
-    // Arrivals that are expected from one moment to another.
+    // Expected arrivals in an interval.
     let expected = |from: f64, to: f64| {
         let begins = [0.0, 2.0, 5.0];
         let of = |(rate, begin): (&Rate, f64)| rate.per_s * (to.min(rate.until.as_secs()) - from.max(begin)).max(0.0);
@@ -43,10 +43,10 @@ fn between_two_arrivals_lies_as_much_as_was_drawn() {
     assert!(none > 0);
 }
 
-/// Counts who comes.
-struct Door(Arrivals, u32);
+/// Counts arrivals.
+struct Counter(Arrivals, u32);
 
-impl Node for Door {
+impl Node for Counter {
     type Msg = ();
 
     fn start(&mut self, cx: &mut Cx<'_, ()>) {
@@ -65,17 +65,17 @@ impl Node for Door {
 #[test]
 fn arrivals_come_until_they_end() {
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
-    sim.add(Door(Arrivals::Steady { per_s: 50.0, until: secs(10) }, 0));
+    sim.add(Counter(Arrivals::Steady { per_s: 50.0, until: secs(10) }, 0));
     sim.run_until(Time::MAX);
     assert!((400..600).contains(&sim.node(0).1), "{}", sim.node(0).1);
     assert!(sim.now() < secs(10));
 }
 
 #[test]
-fn a_cache_answers_its_share_of_what_it_has() {
+fn hit_rate_scales_with_cache_warmth() {
     let mut cache = Cache { lacks: 40.0, ..Cache::warm(0.9, 100.0) };
     assert!((cache.hit_rate() - 0.54).abs() < 1e-12);
-    // Of 100 reads 54 are answered; of the other 46, 36 are for hot answers that it lacks.
+    // Of 100 reads, 54 hit. Of the 46 misses, 36 are for hot entries.
     assert!((cache.fills() - 36.0 / 46.0).abs() < 1e-12);
     cache.fill();
     assert!((cache.lacks - 39.0).abs() < 1e-12);
@@ -86,7 +86,7 @@ fn a_cache_answers_its_share_of_what_it_has() {
 }
 
 #[test]
-fn a_span_is_booked_to_the_phases_in_which_it_passes() {
+fn interval_is_split_across_phases() {
     let phases = Phases(vec![secs(1), secs(3), secs(5)]);
     assert_eq!(
         [ms(999), secs(1), secs(4), secs(5)].map(|at| phases.of(at)),
@@ -105,7 +105,7 @@ fn a_span_is_booked_to_the_phases_in_which_it_passes() {
 }
 
 #[test]
-fn a_window_forgets_a_part_at_a_time() {
+fn window_expires_one_bucket_at_a_time() {
     let mut window: Window<u32, 5> = Window::new(secs(10));
     for second in 0..10 {
         window.count(secs(second), |n| *n += 1);
@@ -120,7 +120,7 @@ fn a_window_forgets_a_part_at_a_time() {
 }
 
 #[test]
-fn a_pool_knows_who_is_where() {
+fn pool_tracks_each_workers_job() {
     let mut pool = Pool::new(Capacity { slots: 2, queue: 2, discipline: Discipline::Fifo });
     let slots = ["a", "b"].map(|job| {
         assert_eq!(pool.arrive(job), Arrival::Start(job));
@@ -149,7 +149,7 @@ struct Totals {
 sim::merge!(Totals { requests, by_kind, by_second; largest longest });
 
 #[test]
-fn counts_add_up_and_the_largest_stays() {
+fn merge_sums_counts_and_keeps_maxima() {
     let run = |requests, by_second: &[f64], longest| Totals {
         requests,
         by_kind: [1, 2],
@@ -173,7 +173,7 @@ fn counts_add_up_and_the_largest_stays() {
 }
 
 #[test]
-fn slices_grow_with_what_is_counted() {
+fn time_buckets_grow_on_demand() {
     let mut slices: Vec<u32> = Vec::new();
     for at in [ms(100), ms(2_500), ms(2_900), ms(3_000)] {
         *slice_at(&mut slices, secs(1), at) += 1;

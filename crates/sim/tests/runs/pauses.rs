@@ -1,6 +1,6 @@
-//! Frozen processes, clocks that step, disks that are lost.
+//! Tests process pauses, clock jumps and disk loss.
 
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::trace::Event;
 use sim::{Clock, Cx, Disk, Dist, Id, Node, Sim, Time, ms, secs};
 
@@ -45,8 +45,8 @@ impl Node for Party {
     }
 }
 
-fn strike(what: What, from: u64, lasting: u64) -> Fault {
-    Fault { who: Who::One(0), what, from: ms(from), lasting: ms(lasting) }
+fn strike(what: FaultKind, from: u64, lasting: u64) -> Fault {
+    Fault { who: FaultTarget::One(0), what, from: ms(from), lasting: ms(lasting) }
 }
 
 fn run(faults: Vec<Fault>, until: Time) -> Sim<Party> {
@@ -59,14 +59,14 @@ fn run(faults: Vec<Fault>, until: Time) -> Sim<Party> {
 }
 
 #[test]
-fn a_frozen_process_gets_all_at_once_and_its_clock_went_on() {
+fn paused_process_gets_held_events_on_resume_and_its_clock_keeps_running() {
     let whole = run(vec![], ms(60));
-    let mut paused = run(vec![strike(What::Pause, 20, 15)], ms(60));
+    let mut paused = run(vec![strike(FaultKind::Pause, 20, 15)], ms(60));
     let messages = |sim: &Sim<Party>| -> Vec<Time> {
         let seen = sim.node(0).seen.iter().filter(|s| s.1 == "message");
         seen.map(|s| s.0).collect()
     };
-    // Every message arrives, no sooner than at 35 ms if it came meanwhile, and in the order in which it came.
+    // Every message arrives in order; those held by the pause arrive at 35 ms.
     let expected = messages(&whole)
         .into_iter()
         .map(|at| if (ms(20)..ms(35)).contains(&at) { ms(35) } else { at });
@@ -99,11 +99,11 @@ fn a_frozen_process_gets_all_at_once_and_its_clock_went_on() {
 }
 
 #[test]
-fn a_pause_behind_another_and_a_run_in_pieces_change_nothing() {
+fn consecutive_pauses_and_incremental_runs_give_the_same_result() {
     let split = vec![
-        strike(What::Pause, 20, 5),
-        strike(What::Pause, 25, 4),
-        strike(What::Pause, 27, 8),
+        strike(FaultKind::Pause, 20, 5),
+        strike(FaultKind::Pause, 25, 4),
+        strike(FaultKind::Pause, 27, 8),
     ];
     let mut whole = run(split.clone(), ms(60));
     let mut pieces = run(split, ms(1));
@@ -112,24 +112,27 @@ fn a_pause_behind_another_and_a_run_in_pieces_change_nothing() {
         pieces = pieces.clone();
     }
     assert_eq!(pieces.take_trace(), whole.take_trace());
-    let once = run(vec![strike(What::Pause, 20, 15)], ms(60));
+    let once = run(vec![strike(FaultKind::Pause, 20, 15)], ms(60));
     assert_eq!(once.node(0).seen, whole.node(0).seen);
 }
 
 #[test]
-fn who_is_down_as_well_gets_nothing_and_who_crashes_loses_what_waited() {
+fn outage_during_a_pause_drops_messages_and_crash_drops_held_events() {
     let count = |faults| run(faults, ms(60)).node(0).disk.all().len();
     let whole = count(vec![]);
-    assert_eq!(count(vec![strike(What::Pause, 20, 15)]), whole);
-    // Those of 10 ms vanish, whether the process is frozen beside or not.
-    let down = count(vec![strike(What::Down, 25, 10)]);
+    assert_eq!(count(vec![strike(FaultKind::Pause, 20, 15)]), whole);
+    // The outage drops 10 ms of messages, whether or not the process is also paused.
+    let down = count(vec![strike(FaultKind::Down, 25, 10)]);
     assert!((8..=12).contains(&(whole - down)), "{down} of {whole}");
     assert_eq!(
-        count(vec![strike(What::Pause, 20, 15), strike(What::Down, 25, 10)]),
+        count(vec![strike(FaultKind::Pause, 20, 15), strike(FaultKind::Down, 25, 10)]),
         down
     );
-    // A crash as the pause ends takes what had waited since 20 ms.
-    let mut crashed = run(vec![strike(What::Pause, 20, 15), strike(What::Crash, 34, 1)], ms(60));
+    // A crash at the end of the pause drops everything held since 20 ms.
+    let mut crashed = run(
+        vec![strike(FaultKind::Pause, 20, 15), strike(FaultKind::Crash, 34, 1)],
+        ms(60),
+    );
     assert!(whole - crashed.node(0).disk.all().len() >= 12);
     assert_eq!(crashed.node(0).lives, 2);
     let lost = crashed.take_trace().messages().into_iter().filter(|m| m.lost).count();
@@ -137,18 +140,18 @@ fn who_is_down_as_well_gets_nothing_and_who_crashes_loses_what_waited() {
 }
 
 #[test]
-fn who_is_frozen_at_the_start_starts_afterwards() {
-    let sim = run(vec![strike(What::Pause, 0, 10)], ms(12));
+fn initial_pause_delays_the_start() {
+    let sim = run(vec![strike(FaultKind::Pause, 0, 10)], ms(12));
     let ticks: Vec<Time> = sim.node(0).seen.iter().filter(|s| s.1 == "tick").map(|s| s.0).collect();
     assert_eq!(ticks, [ms(11), ms(12)]);
 }
 
 #[test]
-fn a_clock_steps_there_and_back_and_moves_no_timer() {
+fn clock_jump_reverts_and_does_not_move_timers() {
     let faults = vec![
-        strike(What::ClockAhead { by: secs(3) }, 10, 10),
-        strike(What::ClockBehind { by: ms(12) }, 15, 10),
-        strike(What::ClockBehind { by: secs(9) }, 40, 5),
+        strike(FaultKind::ClockAhead { by: secs(3) }, 10, 10),
+        strike(FaultKind::ClockBehind { by: ms(12) }, 15, 10),
+        strike(FaultKind::ClockBehind { by: secs(9) }, 40, 5),
     ];
     let mut sim = run(faults, ms(60));
     let ticks = sim.node(0).seen.iter().filter(|s| s.1 == "tick");
@@ -170,8 +173,8 @@ fn a_clock_steps_there_and_back_and_moves_no_timer() {
 }
 
 #[test]
-fn a_step_adds_to_a_clock_that_drifts_and_outlives_a_new_setting() {
-    let mut sim = run(vec![strike(What::ClockAhead { by: secs(1) }, 10, 20)], ms(5));
+fn clock_jump_adds_to_drift_and_survives_set_clock() {
+    let mut sim = run(vec![strike(FaultKind::ClockAhead { by: secs(1) }, 10, 20)], ms(5));
     sim.set_clock(0, Clock { ahead: ms(100), drift_ppm: 1e6 });
     sim.run_until(ms(12));
     assert_eq!(sim.node(0).seen.last().map(|s| (s.0, s.2)), Some((ms(12), ms(1_124))));
@@ -181,14 +184,17 @@ fn a_step_adds_to_a_clock_that_drifts_and_outlives_a_new_setting() {
 }
 
 #[test]
-fn a_lost_disk_is_lost_and_a_crash_alone_is_not() {
-    let kept = run(vec![strike(What::Crash, 30, 5)], ms(37));
-    let lost = run(vec![strike(What::DiskLoss, 30, 5)], ms(37));
+fn only_disk_loss_wipes_the_disk() {
+    let kept = run(vec![strike(FaultKind::Crash, 30, 5)], ms(37));
+    let lost = run(vec![strike(FaultKind::DiskLoss, 30, 5)], ms(37));
     assert!(kept.node(0).disk.all().len() > 25);
     assert!(lost.node(0).disk.all().len() < 6);
     assert_eq!((kept.node(0).lives, lost.node(0).lives), (2, 2));
     // The disk goes even if the node had crashed already.
-    let twice = run(vec![strike(What::Crash, 25, 10), strike(What::DiskLoss, 30, 5)], ms(37));
+    let twice = run(
+        vec![strike(FaultKind::Crash, 25, 10), strike(FaultKind::DiskLoss, 30, 5)],
+        ms(37),
+    );
     assert!(twice.node(0).disk.all().len() < 6);
     assert_eq!(twice.node(0).lives, 2);
 }

@@ -1,4 +1,4 @@
-//! A simulated M/M/8 queue against Erlang C.
+//! Validates a simulated M/M/8 queue against Erlang C.
 
 use sim::{Arrival, Cx, Discipline, Dist, Id, Latencies, Node, Sim, Station, Stream, Time, ms};
 
@@ -9,7 +9,7 @@ const CUSTOMERS: u64 = 1_000_000;
 /// Poisson arrivals, exponential service of 10 ms on average, eight servers, an unbounded queue.
 struct Desk {
     station: Station<Time>,
-    to_come: u64,
+    remaining: u64,
     waits: Latencies,
     waited: Time,
     had_to_wait: u64,
@@ -37,8 +37,8 @@ impl Node for Desk {
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, ()>) {
         if tag == Self::ARRIVE {
-            self.to_come -= 1;
-            if self.to_come > 0 {
+            self.remaining -= 1;
+            if self.remaining > 0 {
                 self.start(cx);
             }
             match self.station.arrive(cx.now()) {
@@ -67,13 +67,13 @@ fn erlang_c(servers: usize, rho: f64) -> f64 {
 fn mm8(seed: u64) -> Desk {
     let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
     let station = Station::new(SERVERS, usize::MAX, Discipline::Fifo);
-    sim.add(Desk { station, to_come: CUSTOMERS, waits: Latencies::new(), waited: Time::ZERO, had_to_wait: 0 });
+    sim.add(Desk { station, remaining: CUSTOMERS, waits: Latencies::new(), waited: Time::ZERO, had_to_wait: 0 });
     assert!(!sim.run_until(Time::MAX));
     assert_eq!(sim.events(), 2 * CUSTOMERS);
-    let Desk { station, to_come, waits, waited, had_to_wait } = sim.node_mut(0);
+    let Desk { station, remaining, waits, waited, had_to_wait } = sim.node_mut(0);
     Desk {
         station: station.clone(),
-        to_come: *to_come,
+        remaining: *remaining,
         waits: waits.clone(),
         waited: *waited,
         had_to_wait: *had_to_wait,
@@ -87,7 +87,7 @@ fn mean_wait_and_its_distribution_agree_with_erlang_c() {
     assert!((mean - 8.769).abs() < 0.001, "{mean} ms");
 
     let desk = mm8(1);
-    // Waits follow each other closely: the mean of 10⁶ has a standard error of about 0.25 ms.
+    // Waits are autocorrelated: the mean of 10⁶ has a standard error of about 0.25 ms.
     let got = desk.waited.as_ms() / CUSTOMERS as f64;
     assert!(
         (got - mean).abs() < 3.0 * 0.25,
@@ -101,7 +101,7 @@ fn mean_wait_and_its_distribution_agree_with_erlang_c() {
         (share - waiting).abs() < 0.01,
         "{share} had to wait, Erlang C says {waiting}"
     );
-    // Those who wait do so for an exponential time of 12.5 ms on average.
+    // Non-zero waits are exponential with a mean of 12.5 ms.
     for t in [ms(5), ms(20), ms(50)] {
         let want = waiting * (-t.as_ms() / 12.5).exp();
         let got = desk.waits.share_above(t);
@@ -130,7 +130,7 @@ fn a_seeded_stream_decides_everything() {
     let first = Stream::new(4, 0).exponential(ms(10).scale(1.0 / 7.2));
     let mut sim = Sim::new(4, Dist::Constant(Time::ZERO));
     let station = Station::new(SERVERS, usize::MAX, Discipline::Fifo);
-    sim.add(Desk { station, to_come: 10, waits: Latencies::new(), waited: Time::ZERO, had_to_wait: 0 });
+    sim.add(Desk { station, remaining: 10, waits: Latencies::new(), waited: Time::ZERO, had_to_wait: 0 });
     sim.run_events(1);
     assert_eq!(sim.now(), first);
 }

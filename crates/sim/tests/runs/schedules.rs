@@ -1,9 +1,9 @@
-//! Random schedules: each seed has its own, and what strikes is as strong as it may be, in numbers that people can read.
+//! Tests that generated schedules vary by seed and cover their severity ranges in round numbers.
 
-use sim::fault::{Generator, Kind, Schedule, What};
+use sim::fault::{FaultKind, FaultTemplate, Generator, Schedule};
 use sim::{Dist, Time, ms, secs, us};
 
-fn drawn(seed: u64, kind: Kind) -> Vec<What> {
+fn drawn(seed: u64, kind: FaultTemplate) -> Vec<FaultKind> {
     let generator = Generator {
         nodes: vec![0, 1, 2],
         kinds: vec![kind],
@@ -16,7 +16,7 @@ fn drawn(seed: u64, kind: Kind) -> Vec<What> {
     faults.into_iter().map(|fault| fault.what).collect()
 }
 
-/// Are these whole numbers, with the first and the last of their range among the nearest few?
+/// Checks that the values are integers and come close to both ends of their range.
 fn fill(numbers: impl Iterator<Item = f64>, from: f64, to: f64) {
     let mut numbers: Vec<f64> = numbers.collect();
     numbers.sort_by(f64::total_cmp);
@@ -28,8 +28,10 @@ fn fill(numbers: impl Iterator<Item = f64>, from: f64, to: f64) {
 }
 
 #[test]
-fn every_seed_has_its_own() {
-    let schedules: Vec<_> = (0..64).map(|seed| drawn(seed, Kind::Slow { most: 4.0 })).collect();
+fn schedules_differ_by_seed() {
+    let schedules: Vec<_> = (0..64)
+        .map(|seed| drawn(seed, FaultTemplate::Slow { most: 4.0 }))
+        .collect();
     for (i, one) in schedules.iter().enumerate() {
         assert!(
             !schedules[i + 1..].contains(one),
@@ -40,29 +42,35 @@ fn every_seed_has_its_own() {
 
 #[test]
 fn strengths_fill_their_ranges_in_round_numbers() {
-    let factors = drawn(1, Kind::Slow { most: 4.0 }).into_iter().map(|what| match what {
-        What::Slow { factor } => factor * 100.0,
-        other => panic!("{other:?}"),
-    });
-    fill(factors, 100.0, 400.0);
-    let shares = drawn(2, Kind::Loss { most: 0.2 }).into_iter().map(|what| match what {
-        What::Loss { share, .. } => share * 1_000.0,
-        other => panic!("{other:?}"),
-    });
-    fill(shares, 0.0, 200.0);
-    let steps = drawn(3, Kind::ClockStep { most: secs(2) })
+    let factors = drawn(1, FaultTemplate::Slow { most: 4.0 })
         .into_iter()
         .map(|what| match what {
-            What::ClockAhead { by } | What::ClockBehind { by } => in_ns(by) / 1e6,
+            FaultKind::Slow { factor } => factor * 100.0,
+            other => panic!("{other:?}"),
+        });
+    fill(factors, 100.0, 400.0);
+    let shares = drawn(2, FaultTemplate::Loss { most: 0.2 })
+        .into_iter()
+        .map(|what| match what {
+            FaultKind::Loss { share, .. } => share * 1_000.0,
+            other => panic!("{other:?}"),
+        });
+    fill(shares, 0.0, 200.0);
+    let steps = drawn(3, FaultTemplate::ClockStep { most: secs(2) })
+        .into_iter()
+        .map(|what| match what {
+            FaultKind::ClockAhead { by } | FaultKind::ClockBehind { by } => in_ns(by) / 1e6,
             other => panic!("{other:?}"),
         });
     fill(steps, 1.0, 2_000.0);
-    // Below a millisecond, nanoseconds are what is left.
+    // Below 1 ms, the resolution is 1 ns.
     let jitters = |most| {
-        drawn(4, Kind::Reorder { most }).into_iter().map(|what| match what {
-            What::Delay { jitter, .. } => in_ns(jitter),
-            other => panic!("{other:?}"),
-        })
+        drawn(4, FaultTemplate::Reorder { most })
+            .into_iter()
+            .map(|what| match what {
+                FaultKind::Delay { jitter, .. } => in_ns(jitter),
+                other => panic!("{other:?}"),
+            })
     };
     fill(jitters(us(500)), 1.0, 500_000.0);
     assert!(jitters(ms(1)).all(|ns| ns == 1e6));

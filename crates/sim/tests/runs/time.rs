@@ -1,9 +1,9 @@
-//! Sums of spans.
+//! Tests time arithmetic.
 
 use sim::{Time, ms, us};
 
 #[test]
-fn a_span_grows_and_shrinks_by_another() {
+fn add_assign_and_sub_assign() {
     let mut span = ms(5);
     span += us(250);
     assert_eq!(span, us(5_250));

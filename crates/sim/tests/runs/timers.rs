@@ -1,17 +1,17 @@
-//! Order of events, timers, the end of a run, the text of a trace.
+//! Tests event order, timers, termination and trace formatting.
 
 use crate::script::{Script, fired, run};
 use sim::{Cx, Dist, Id, Node, Sim, Time, ms, ns, secs, us};
 
 #[test]
-fn events_of_one_instant_happen_as_scheduled() {
+fn simultaneous_events_run_in_scheduling_order() {
     let timers = vec![(ms(5), 3), (ms(5), 1), (ms(2), 9), (ms(5), 2)];
     let trace = run(vec![Script { timers, ..Script::default() }], vec![]);
     assert_eq!(fired(&trace), [(ms(2), 9), (ms(5), 3), (ms(5), 1), (ms(5), 2)]);
 }
 
 #[test]
-fn a_cancelled_timer_does_not_fire_and_cancelling_twice_is_once() {
+fn cancellation_is_effective_and_idempotent() {
     let timers = vec![(ms(1), 1), (ms(2), 2), (ms(3), 3)];
     let trace = run(
         vec![Script { timers, cancel_at: vec![(1, 1), (1, 1)], ..Script::default() }],
@@ -22,7 +22,8 @@ fn a_cancelled_timer_does_not_fire_and_cancelling_twice_is_once() {
 
 #[test]
 fn cancelling_a_fired_timer_spares_the_next_user_of_its_slot() {
-    // Timer 100 fires at 1 ms; its slot is reused at once by timer 0, due at 11 ms. At 2 ms the id of timer 100 is cancelled.
+    // Timer 100 fires at 1 ms; its slot is reused at once by timer 0, due at 11 ms. At 2 ms the id of timer 100 is
+    // cancelled.
     let timers = vec![(ms(1), 100), (ms(2), 2)];
     let trace = run(
         vec![Script { timers, cancel_at: vec![(2, 0)], ..Script::default() }],
@@ -41,7 +42,7 @@ fn a_timer_at_the_end_of_time_never_fires() {
 }
 
 #[test]
-fn stop_ends_the_run_for_good() {
+fn stop_is_permanent() {
     let mut sim = Sim::new(1, Dist::Constant(ms(1)));
     sim.add(Script { timers: vec![(ms(1), 1), (ms(2), 2)], stop_at: Some(1), ..Script::default() });
     assert!(!sim.run_events(10));
@@ -63,7 +64,7 @@ fn run_events_says_when_nothing_is_left() {
 #[test]
 #[cfg(debug_assertions)]
 #[should_panic(expected = "node 0 sends to node 9, which does not exist")]
-fn a_message_to_nobody_is_a_mistake_in_words() {
+fn sending_to_an_unknown_node_panics() {
     run(
         vec![Script { timers: vec![(ms(1), 1)], send_at: vec![(1, 9)], ..Script::default() }],
         vec![],
@@ -71,7 +72,7 @@ fn a_message_to_nobody_is_a_mistake_in_words() {
 }
 
 #[test]
-fn a_trace_reads_as_text() {
+fn trace_display() {
     let sender = Script { timers: vec![(us(1_500), 4)], send_at: vec![(4, 1)], ..Script::default() };
     let trace = run(vec![sender, Script::default()], vec![]);
     assert_eq!(
@@ -93,8 +94,8 @@ impl Node for Once {
 }
 
 #[test]
-fn a_trace_tells_times_and_tags_of_every_length() {
-    // 2²⁵ ns after the record before, and from 2¹⁶ on, a record needs more room.
+fn trace_preserves_large_times_and_tags() {
+    // A time delta of 2²⁵ ns or a tag of 2¹⁶ needs a wide row.
     let (gap, long) = (1_u64 << 25, 1_u64 << 16);
     let timers = vec![
         (ns(gap - 1), long - 1),

@@ -4,7 +4,7 @@ use super::measure::{A_WHILE, SLICE, Totals};
 use super::{Message, Msg, System};
 use crate::backlogged_pipeline::policy::{Next, Policy, Seen, Waiting};
 use sim::parts::slice_at;
-use sim::{Cx, Health, Id, Look, Node, Time};
+use sim::{Cx, Health, Id, Node, NodeView, Time};
 use std::collections::VecDeque;
 
 /// The pipeline is the second participant, and the shops the first.
@@ -110,13 +110,13 @@ impl Node for Pipeline {
         self.begin(cx);
     }
 
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let health = if self.stands_still(now) {
             Health::Silent
         } else {
             Health::Well
         };
         let busy = self.workers.iter().flatten().count();
-        Look { busy, waiting: self.queue.len(), health, ..Look::of::<Pipeline>() }
+        NodeView { busy, waiting: self.queue.len(), health, ..NodeView::of::<Pipeline>() }
     }
 }

@@ -15,7 +15,7 @@ use super::sizing::{Choice, Fault, Proposal, SLOTS, World};
 use crate::run::Run;
 use measure::SLICE;
 use sim::parts::{Cache, Capacity, Phases, Pool, slice_at};
-use sim::{Cx, Discipline, Dist, Id, Look, Node, Sim, Stream, Time, ms, secs};
+use sim::{Cx, Discipline, Dist, Id, Node, NodeView, Sim, Stream, Time, ms, secs};
 use std::collections::VecDeque;
 
 /// A partition, what befalls it, and when.
@@ -257,8 +257,8 @@ impl Partition {
 impl Node for Partition {
     type Msg = ();
 
-    fn look(&self, _: Time) -> Look {
-        Look { kind: "machine", ..Look::of::<Self>() }
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { kind: "machine", ..NodeView::of::<Self>() }
     }
 
     fn start(&mut self, cx: &mut Cx<()>) {

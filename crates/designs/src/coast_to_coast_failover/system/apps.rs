@@ -2,7 +2,7 @@
 
 use super::{BEGIN, Msg, Setup, store_of};
 use crate::coast_to_coast_failover::policy::Site;
-use sim::{Cx, Id, Look, Node, Time, ms, secs};
+use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
 
 const SEND: u64 = 0;
 const END: u64 = 1;
@@ -63,8 +63,8 @@ impl Apps {
 impl Node for Apps {
     type Msg = Msg;
 
-    fn look(&self, _: Time) -> Look {
-        Look { name: self.coast, ..Look::of::<Apps>() }
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { name: self.coast, ..NodeView::of::<Apps>() }
     }
 
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {

@@ -5,7 +5,7 @@ use super::{
     WEST_STORE, store_of,
 };
 use crate::coast_to_coast_failover::policy::{Action, PAST, Policy, Seen, Site};
-use sim::{Cx, Id, Look, Node, Time, ms, secs};
+use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
 
 const TICK: u64 = 0;
 const BEAT: u64 = 1;
@@ -166,13 +166,13 @@ impl Orchestrator {
 impl Node for Orchestrator {
     type Msg = Msg;
 
-    fn look(&self, _: Time) -> Look {
+    fn look(&self, _: Time) -> NodeView {
         let name = match self.here {
             Site::East => "East",
             Site::Cloud => "Cloud",
             Site::West => "West",
         };
-        Look { name, ..Look::of::<Orchestrator>() }
+        NodeView { name, ..NodeView::of::<Orchestrator>() }
     }
 
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {

@@ -2,7 +2,7 @@
 
 use super::measure::Span;
 use super::{EAST_STORE, Entry, Msg, Setup, Status, WEST_STORE};
-use sim::{Cx, Disk, Id, Look, Node, Time, ms, secs};
+use sim::{Cx, Disk, Id, Node, NodeView, Time, ms, secs};
 
 const STREAM: u64 = 0;
 const COMMIT: u64 = 1;
@@ -254,12 +254,12 @@ impl Node for Store {
         self.frozen = 0;
     }
 
-    fn look(&self, _: Time) -> Look {
-        Look {
+    fn look(&self, _: Time) -> NodeView {
+        NodeView {
             name: self.coast,
             busy: usize::from(self.leads && self.frozen == 0),
             doing: "accepting writes",
-            ..Look::of::<Store>()
+            ..NodeView::of::<Store>()
         }
     }
 }

@@ -1,7 +1,7 @@
 //! What goes wrong, as the engine's faults.
 
 use super::{CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE};
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::{Id, Stream, Time, ms, secs};
 
 /// The direction in which a partition drops messages.
@@ -55,15 +55,15 @@ impl Trouble {
 
     /// The trouble as the engine's faults.
     pub(super) fn faults(&self) -> Schedule {
-        let some = |ids: &[Id]| Who::Some(ids.to_vec());
-        let out = (some(&EAST), What::Cut { to: some(&ELSEWHERE) });
-        let back = (some(&ELSEWHERE), What::Cut { to: some(&EAST) });
+        let some = |ids: &[Id]| FaultTarget::Some(ids.to_vec());
+        let out = (some(&EAST), FaultKind::Cut { to: some(&ELSEWHERE) });
+        let back = (some(&ELSEWHERE), FaultKind::Cut { to: some(&EAST) });
         let faults = match self.what {
             Wrong::Cut(Way::Both) => vec![out, back],
             Wrong::Cut(Way::FromEast) => vec![out],
             Wrong::Cut(Way::ToEast) => vec![back],
-            Wrong::Away => vec![(some(&[EAST_STORE, EAST_ORCHESTRATOR]), What::Down)],
-            Wrong::Crash => vec![(Who::One(EAST_STORE), What::Crash)],
+            Wrong::Away => vec![(some(&[EAST_STORE, EAST_ORCHESTRATOR]), FaultKind::Down)],
+            Wrong::Crash => vec![(FaultTarget::One(EAST_STORE), FaultKind::Crash)],
         };
         let Trouble { from, lasting, .. } = *self;
         let fault = |(who, what)| Fault { who, what, from, lasting };

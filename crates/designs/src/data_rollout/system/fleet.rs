@@ -7,7 +7,7 @@ use super::measure::{Minute, Outcome};
 use super::{Load, System, minutes};
 use crate::data_rollout::policy::{Group, Next, Policy, Seen};
 use judge::Percent;
-use sim::{Cx, Health, Id, Look, Node, Stream, Time, secs};
+use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, secs};
 
 /// What a machine does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -424,7 +424,7 @@ impl Node for Fleet {
     }
 
     /// Its machines: whether each has the change, and whether that does harm.
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let member = |(i, m): (usize, &Machine)| {
             let health = match m.state {
                 State::Up if m.new && self.fails(self.stage_of(i), System::region(i), now) > ILL => Health::Failing,
@@ -434,7 +434,7 @@ impl Node for Fleet {
             (usize::from(m.new), health)
         };
         let members = self.machines.iter().enumerate().map(member).collect();
-        Look { kind: "machine", doing: "with the change", members, ..Look::of::<Fleet>() }
+        NodeView { kind: "machine", doing: "with the change", members, ..NodeView::of::<Fleet>() }
     }
 }
 

@@ -15,7 +15,7 @@ pub use root::Root;
 use super::policy::Policy;
 use crate::run::Run;
 use crate::slices::Slice;
-use sim::fault::{Fault, Schedule, What, Who};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::parts::Phases;
 use sim::{Dist, Quantiles, Sim, Time, ms, us};
 
@@ -200,14 +200,14 @@ fn faults(cell: &Cell) -> Schedule {
             .map(|i| 1 + i)
             .collect();
         list.push(Fault {
-            who: Who::Some(who),
-            what: What::Slow { factor: storm.factor },
+            who: FaultTarget::Some(who),
+            what: FaultKind::Slow { factor: storm.factor },
             from: storm.from,
             lasting: storm.lasting,
         });
     }
-    let always = |what| Fault { who: Who::One(1), what, from: Time::ZERO, lasting: Time::MAX };
-    list.extend(cell.slow_machine.map(|factor| always(What::Slow { factor })));
-    list.extend(cell.machine_off.then(|| always(What::Down)));
+    let always = |what| Fault { who: FaultTarget::One(1), what, from: Time::ZERO, lasting: Time::MAX };
+    list.extend(cell.slow_machine.map(|factor| always(FaultKind::Slow { factor })));
+    list.extend(cell.machine_off.then(|| always(FaultKind::Down)));
     Schedule(list)
 }

@@ -5,7 +5,7 @@ use super::{Cell, Job, Key, Msg};
 use crate::fan_out_search::policy::{Action, Policy, Seen};
 use crate::slices::{SLICE, Slice};
 use sim::parts::{self, Arrivals, InFlight, Phases, Window, slice_at};
-use sim::{Cx, Id, Look, Node, Quantiles, Stream, Time, TimerId, ms, secs};
+use sim::{Cx, Id, Node, NodeView, Quantiles, Stream, Time, TimerId, ms, secs};
 
 /// How many times a policy is asked about one request before its answer is taken as "wait".
 const MOST_QUESTIONS: u8 = 50;
@@ -279,7 +279,7 @@ impl Node for Root {
         matches!(msg, Msg::Refused(_))
     }
 
-    fn look(&self, _: Time) -> Look {
-        Look { waiting: self.queries.len(), ..Look::of::<Root>() }
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { waiting: self.queries.len(), ..NodeView::of::<Root>() }
     }
 }

@@ -3,8 +3,8 @@
 use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::front_door::policy::{Choice, Counts, Policy, View};
-use sim::parts::{Arrivals, Client, Next, Patience, Window, slice_at};
-use sim::{Cx, Id, Look, Node, Stream, Time};
+use sim::parts::{Arrivals, Client, Next, RetryPolicy, Window, slice_at};
+use sim::{Cx, Id, Node, NodeView, Stream, Time};
 
 /// A request that was sent to a server.
 struct Request {
@@ -67,7 +67,7 @@ impl Door {
             arrivals: Arrivals::Steady { per_s: system.rate(), until: system.end },
             gaps: Stream::new(seed, u64::MAX),
             seed,
-            client: Client::new(Patience::once(system.time_out)),
+            client: Client::new(RetryPolicy::once(system.time_out)),
             arrived: 0,
             counts: vec![Counts::default(); servers],
             totals: Totals { runs: 1, sent: vec![0; servers], lost: vec![0; servers], ..Totals::default() },
@@ -129,7 +129,7 @@ impl Door {
         balancer.open[server] += 1;
         self.totals.sent[server] += u64::from(judged);
         let request = Request { began: now, balancer: number, server, judged };
-        let key = self.client.ask(request, cx);
+        let key = self.client.begin(request, cx);
         cx.send(1 + server as Id, Msg::Ask { key, work, luck });
     }
 
@@ -211,8 +211,8 @@ impl Node for Door {
         matches!(msg, Msg::Error(_))
     }
 
-    fn look(&self, _: Time) -> Look {
-        Look { kind: "load balancer", waiting: self.client.waiting(), ..Look::of::<Door>() }
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { kind: "load balancer", waiting: self.client.waiting(), ..NodeView::of::<Door>() }
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::{Msg, System};
 use sim::parts::{Capacity, InFlight, Key, Pool};
-use sim::{Arrival, Cx, Discipline, Health, Id, Look, Node, Time, ms};
+use sim::{Arrival, Cx, Discipline, Health, Id, Node, NodeView, Time, ms};
 
 #[derive(Clone, Copy, Debug)]
 struct Job {
@@ -95,7 +95,7 @@ impl Node for Server {
         }
     }
 
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let faults = self
             .system
             .faults
@@ -106,6 +106,6 @@ impl Node for Server {
             _ if fault.silent => Health::Silent,
             _ => Health::Failing,
         });
-        Look { health: health.max().unwrap_or_default(), ..Look::of::<Server>() }
+        NodeView { health: health.max().unwrap_or_default(), ..NodeView::of::<Server>() }
     }
 }

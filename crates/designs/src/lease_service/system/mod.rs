@@ -5,7 +5,7 @@ mod nodes;
 use super::policy::Answer;
 use crate::run::Run;
 use nodes::{FIRST, LockService, Part, SERVICE, STORE, Store, Worker};
-use sim::fault::{What, Who};
+use sim::fault::{FaultKind, FaultTarget};
 use sim::parts::ratio;
 use sim::{Clock, Dist, Fault, Schedule, Sim, Stream, Time, ms, secs, us};
 use std::cell::RefCell;
@@ -226,22 +226,32 @@ impl System {
 
     /// What the engine does to bring an incident about.
     fn faults(&self, &Incident { strikes: from, lasts, ends, .. }: &Incident) -> Vec<Fault> {
-        let fault = |who, what, lasting| Fault { who: Who::One(who), what, from, lasting };
-        let held = |by, lasting| fault(FIRST, What::Delay { to: Who::All, by, jitter: Time::ZERO }, lasting);
+        let fault = |who, what, lasting| Fault { who: FaultTarget::One(who), what, from, lasting };
+        let held = |by, lasting| {
+            fault(
+                FIRST,
+                FaultKind::Delay { to: FaultTarget::All, by, jitter: Time::ZERO },
+                lasting,
+            )
+        };
         match self.trouble {
             Trouble::Pause => {
-                let mut faults = vec![fault(FIRST, What::Pause, lasts)];
+                let mut faults = vec![fault(FIRST, FaultKind::Pause, lasts)];
                 faults.extend((self.delay > Time::ZERO).then(|| held(self.delay, lasts + self.delay)));
                 faults.extend(
                     self.clock_stops
-                        .then(|| fault(FIRST, What::ClockBehind { by: lasts }, ends - from)),
+                        .then(|| fault(FIRST, FaultKind::ClockBehind { by: lasts }, ends - from)),
                 );
                 faults
             }
             Trouble::Held => vec![held(lasts, lasts)],
-            Trouble::Cut => vec![fault(FIRST, What::Cut { to: Who::Some(vec![SERVICE, STORE]) }, lasts)],
-            Trouble::Crash => vec![fault(FIRST, What::Crash, lasts)],
-            Trouble::Away => vec![fault(SERVICE, What::Crash, lasts)],
+            Trouble::Cut => vec![fault(
+                FIRST,
+                FaultKind::Cut { to: FaultTarget::Some(vec![SERVICE, STORE]) },
+                lasts,
+            )],
+            Trouble::Crash => vec![fault(FIRST, FaultKind::Crash, lasts)],
+            Trouble::Away => vec![fault(SERVICE, FaultKind::Crash, lasts)],
         }
     }
 }

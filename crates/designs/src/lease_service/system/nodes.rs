@@ -2,7 +2,7 @@
 
 use super::super::policy::{Answer, Kind, Request, Seen};
 use super::{Late, ROUND, Record, System};
-use sim::{Cx, Id, Look, Node, Time, TimerId, ms};
+use sim::{Cx, Id, Node, NodeView, Time, TimerId, ms};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -161,9 +161,9 @@ impl Node for Worker {
         matches!(msg, Msg::Done(.., false))
     }
 
-    fn look(&self, _: Time) -> Look {
+    fn look(&self, _: Time) -> NodeView {
         let busy = usize::from(self.holds.is_some());
-        Look { name: self.name, doing: "believes that it holds the lease", busy, ..Look::of::<Self>() }
+        NodeView { name: self.name, doing: "believes that it holds the lease", busy, ..NodeView::of::<Self>() }
     }
 }
 

@@ -5,7 +5,7 @@ use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::look_aside_cache::policy::{OnError, OnMiss, Policy, Seen};
 use sim::parts::{Arrivals, InFlight, Key, slice_at};
-use sim::{Cx, Health, Id, Look, Node, Stream, Time, ms, secs};
+use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, ms, secs};
 
 /// A value, and what the cache has of it.
 #[derive(Clone, Debug, Default)]
@@ -270,7 +270,7 @@ impl Node for Caches {
     }
 
     /// Its nodes, each as full as it is of fresh copies.
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let mut members = vec![(0, Health::Well); self.system.nodes as usize];
         for (value, _) in self
             .values
@@ -280,6 +280,6 @@ impl Node for Caches {
         {
             members[self.node(value) as usize].0 += 1;
         }
-        Look { kind: "cache", doing: "cached", members, ..Look::of::<Caches>() }
+        NodeView { kind: "cache", doing: "cached", members, ..NodeView::of::<Caches>() }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Msg, System};
 use sim::parts::{Capacity, Key, Pool};
-use sim::{Arrival, Cx, Discipline, Health, Id, Look, Node, Time};
+use sim::{Arrival, Cx, Discipline, Health, Id, Node, NodeView, Time};
 
 /// The database.
 pub struct Database {
@@ -61,12 +61,12 @@ impl Node for Database {
         }
     }
 
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let health = if self.is_away(now) {
             Health::Failing
         } else {
             Health::Well
         };
-        Look { health, ..Look::of::<Database>() }
+        NodeView { health, ..NodeView::of::<Database>() }
     }
 }

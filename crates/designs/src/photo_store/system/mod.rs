@@ -13,7 +13,7 @@ use crate::run::Run;
 use crate::slices::{SLICE, Slice};
 use judge::Percent;
 use sim::parts::{Arrivals, Capacity, Phases, Pool, Rate, slice_at};
-use sim::{Arrival, Cx, Discipline, Dist, Id, Look, Node, Sim, Stream, Time};
+use sim::{Arrival, Cx, Discipline, Dist, Id, Node, NodeView, Sim, Stream, Time};
 
 /// Reads that may wait at one disk; a read that finds more is given up.
 const QUEUE: usize = 4_000;
@@ -175,8 +175,8 @@ impl Machines {
 impl Node for Machines {
     type Msg = ();
 
-    fn look(&self, _: Time) -> Look {
-        Look { kind: "disk", ..Look::of::<Self>() }
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { kind: "disk", ..NodeView::of::<Self>() }
     }
 
     fn start(&mut self, cx: &mut Cx<()>) {

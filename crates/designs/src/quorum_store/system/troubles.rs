@@ -1,7 +1,7 @@
 //! What goes wrong, as the engine's faults.
 
 use super::{Setup, ZONES, zone};
-use sim::fault::{Fault, Schedule, What, Who, partition};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, partition};
 use sim::{Id, Time};
 
 /// What can go wrong.
@@ -32,19 +32,22 @@ impl Trouble {
         let copies =
             |of: &dyn Fn(u32) -> bool| -> Vec<Id> { (0..setup.settings.copies).filter(|c| of(zone(*c))).collect() };
         let Trouble { what, from, lasting } = *self;
-        let fault = |who, what| Schedule(vec![Fault { who: Who::Some(who), what, from, lasting }]);
+        let fault = |who, what| Schedule(vec![Fault { who: FaultTarget::Some(who), what, from, lasting }]);
         match what {
-            Wrong::ZonesLost(zones) => fault(copies(&|z| z < zones), What::Down),
+            Wrong::ZonesLost(zones) => fault(copies(&|z| z < zones), FaultKind::Down),
             Wrong::WritesCut(zones) => {
-                let to = Who::Some(copies(&|z| z >= ZONES - zones.min(ZONES)));
-                fault((0..ZONES).map(|front| setup.writer(front)).collect(), What::Cut { to })
+                let to = FaultTarget::Some(copies(&|z| z >= ZONES - zones.min(ZONES)));
+                fault(
+                    (0..ZONES).map(|front| setup.writer(front)).collect(),
+                    FaultKind::Cut { to },
+                )
             }
             Wrong::Split => {
                 let side = |of: &dyn Fn(u32) -> bool| {
                     let fronts = (0..ZONES)
                         .filter(|f| of(*f))
                         .flat_map(|f| [setup.writer(f), setup.reader(f)]);
-                    Who::Some(copies(of).into_iter().chain(fronts).collect())
+                    FaultTarget::Some(copies(of).into_iter().chain(fronts).collect())
                 };
                 Schedule(partition(side(&|z| z == 0), side(&|z| z != 0), from, lasting).to_vec())
             }

@@ -3,7 +3,7 @@
 use super::super::policy::{Acks, Answer, Elect, Replica};
 use super::schedules::{Blow, What};
 use super::{FLUSH_EVERY, Fate, System, WRITES};
-use sim::{Cx, Health, Id, Latencies, Look, Node, Stream, Time, ms, secs};
+use sim::{Cx, Health, Id, Latencies, Node, NodeView, Stream, Time, ms, secs};
 use std::collections::VecDeque;
 
 /// So often the controller and the producer look at what is to be done.
@@ -360,13 +360,13 @@ impl Node for Partition {
     }
 
     /// Each broker with the hundreds of records that it has.
-    fn look(&self, _: Time) -> Look {
+    fn look(&self, _: Time) -> NodeView {
         let health = |b: &Broker| match b {
             b if !b.is_up() => Health::Silent,
             b if b.fault.is_some() || !b.in_sync => Health::Slow,
             _ => Health::Well,
         };
         let members = self.brokers.iter().map(|b| (b.log.len() / 100, health(b))).collect();
-        Look { kind: "broker", doing: "hundreds of records", members, ..Look::of::<Self>() }
+        NodeView { kind: "broker", doing: "hundreds of records", members, ..NodeView::of::<Self>() }
     }
 }

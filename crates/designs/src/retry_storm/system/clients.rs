@@ -4,7 +4,7 @@ use super::measure::{AT_ONCE, SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::retry_storm::policy::{Answer, Counts, Failure, Gate, Next, Policy, Seen};
 use sim::parts::{Arrivals, InFlight, Key, Window, slice_at};
-use sim::{Cx, Id, Look, Node, Stream, Time, TimerId, secs};
+use sim::{Cx, Id, Node, NodeView, Stream, Time, TimerId, secs};
 
 /// The most tries of one request, whatever its policy says.
 const MOST_TRIES: u32 = 10;
@@ -262,7 +262,7 @@ impl Node for Clients {
         matches!(msg, Msg::Back(_, Some(_)))
     }
 
-    fn look(&self, _: Time) -> Look {
-        Look { waiting: self.requests.len(), ..Look::of::<Clients>() }
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { waiting: self.requests.len(), ..NodeView::of::<Clients>() }
     }
 }

@@ -3,7 +3,7 @@
 use super::{Msg, System, Trouble};
 use crate::retry_storm::policy::Failure;
 use sim::parts::{Capacity, Key, Pool, slice_at};
-use sim::{Arrival, Cx, Discipline, Health, Id, Look, Node, Time, secs};
+use sim::{Arrival, Cx, Discipline, Health, Id, Node, NodeView, Time, secs};
 
 /// A try as a server sees it.
 #[derive(Clone, Copy, Debug)]
@@ -91,12 +91,12 @@ impl Node for Server {
         }
     }
 
-    fn look(&self, now: Time) -> Look {
+    fn look(&self, now: Time) -> NodeView {
         let health = match self.trouble {
             Some(t) if (t.from..t.end()).contains(&now) && t.speed == 0.0 => Health::Silent,
             Some(t) if (t.from..t.end()).contains(&now) => Health::Slow,
             _ => Health::Well,
         };
-        Look { health, ..Look::of::<Server>() }
+        NodeView { health, ..NodeView::of::<Server>() }
     }
 }

@@ -1,13 +1,13 @@
-//! News that members pass on to each other.
+//! Dissemination time of push gossip.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Periods until all of `members` know what one of them knew, on average, when each that knows tells one other in a period, drawn at
-/// random. Good to a fifteenth from 20 members on, and to a fiftieth from 100.
+/// Mean rounds to inform all `members`, if each informed member pushes to one random peer per round. Accurate to a
+/// fifteenth for 20 or more members, and to 2% for 100 or more.
 ///
-/// Source: Daknama, Panagiotou & Reisser, *Asymptotics for Push on the Complete Graph*, 2021: log₂ n + ln n and a constant, which is
-/// 1.18 in our simulation.
-pub fn all_know(members: f64) -> f64 {
+/// Source: Daknama, Panagiotou & Reisser, *Asymptotics for Push on the Complete Graph*, 2021: log₂ n + ln n and a
+/// constant, which is 1.18 in our simulation.
+pub fn gossip_rounds(members: f64) -> f64 {
     libm::log2(members) + libm::log(members) + 1.18
 }
 
@@ -33,7 +33,7 @@ pub static RUMOUR: Model = Model {
     ],
     run: |values| {
         let [members, period] = exactly(values)?;
-        let periods = all_know(members);
+        let periods = gossip_rounds(members);
         Ok(vec![periods, periods * period])
     },
 };
@@ -42,8 +42,8 @@ pub static RUMOUR: Model = Model {
 mod tests {
     use super::*;
 
-    /// Periods until all know, told one by one.
-    fn told(members: usize, next: &mut impl FnMut() -> u64) -> u32 {
+    /// Simulates push gossip and returns the number of rounds.
+    fn simulate(members: usize, next: &mut impl FnMut() -> u64) -> u32 {
         let mut knows = vec![false; members];
         knows[0] = true;
         let mut who = vec![0];
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn news_told_one_by_one_takes_as_long() {
+    fn formula_matches_simulation() {
         let mut state = 88_172_645_463_325_252_u64;
         let mut next = || {
             state ^= state << 13;
@@ -71,10 +71,10 @@ mod tests {
         };
         for (members, within) in [(20, 0.06), (100, 0.02), (1_000, 0.01)] {
             let runs = 200_000 / members;
-            let sum: u32 = (0..runs).map(|_| told(members, &mut next)).sum();
+            let sum: u32 = (0..runs).map(|_| simulate(members, &mut next)).sum();
             let mean = f64::from(sum) / runs as f64;
             assert!(
-                (all_know(members as f64) / mean - 1.0).abs() < within,
+                (gossip_rounds(members as f64) / mean - 1.0).abs() < within,
                 "{members}: {mean}"
             );
         }

@@ -1,12 +1,12 @@
-//! A knob and its values, as a person reads and types them.
+//! Formats knobs, their values and scenarios for the terminal.
 
-use design_schema::lab as told;
+use design_schema::lab as schema;
 use design_schema::page::Scene;
 use designs::lab::{Knob, KnobKind, Lab};
 
-/// A knob in words.
-pub(super) fn knob(k: &Knob) -> told::Knob {
-    told::Knob {
+/// Describes a knob.
+pub(super) fn knob(k: &Knob) -> schema::Knob {
+    schema::Knob {
         name: k.name.into(),
         assumed: k.kind == KnobKind::Assumption,
         range: range(k),
@@ -15,7 +15,7 @@ pub(super) fn knob(k: &Knob) -> told::Knob {
     }
 }
 
-/// The situations of a lab.
+/// Lists a lab's scenarios.
 pub(super) fn scenes(lab: &dyn Lab) -> Vec<Scene> {
     let scene = |s: &designs::lab::Scene| Scene {
         key: s.key(),
@@ -27,22 +27,27 @@ pub(super) fn scenes(lab: &dyn Lab) -> Vec<Scene> {
 }
 
 /// The knobs that differ from their default.
-pub(super) fn turned(lab: &dyn Lab, values: &[f64]) -> Vec<told::Turned> {
+pub(super) fn turned(lab: &dyn Lab, values: &[f64]) -> Vec<schema::Override> {
     lab.knobs()
         .iter()
         .zip(values.iter().copied())
         .filter(|(k, v)| k.snap(k.default) != *v)
-        .map(|(k, v)| told::Turned {
+        .map(|(k, v)| schema::Override {
             name: k.name.into(),
             value: plain(v),
-            words: format!("{} = {}   (default {})", k.label, worded(k, v), worded(k, k.default)),
+            words: format!(
+                "{} = {}   (default {})",
+                k.label,
+                display_value(k, v),
+                display_value(k, k.default)
+            ),
         })
         .collect()
 }
 
-/// A knob's default, and what it can be turned to: `18 ms; from 0 to 1000 ms`.
+/// Formats a knob's default and allowed values: `18 ms; from 0 to 1000 ms`.
 fn range(k: &Knob) -> String {
-    let default = worded(k, k.default);
+    let default = display_value(k, k.default);
     if let Some(choice) = choice(k) {
         let others: Vec<&str> = choice.into_iter().filter(|w| *w != default).collect();
         return format!("{default}; or {}", others.join(", "));
@@ -51,13 +56,13 @@ fn range(k: &Knob) -> String {
     format!("{default}; from {} to {to}", plain(k.min))
 }
 
-/// The words of a knob that has nothing but words.
+/// The options of a knob whose values are all named.
 fn choice(k: &Knob) -> Option<Vec<&'static str>> {
     let steps = ((k.max - k.min) / k.step).round() as usize + 1;
     (k.words.len() == steps).then(|| k.words.iter().map(|(_, w)| *w).collect())
 }
 
-/// Which values have a word of their own, as sentences, unless the range or the help says so already.
+/// Explains special values that the range and help text don't already cover.
 fn words(k: &Knob) -> String {
     if choice(k).is_some() {
         return String::new();
@@ -69,7 +74,7 @@ fn words(k: &Knob) -> String {
         .collect()
 }
 
-fn worded(k: &Knob, value: f64) -> String {
+fn display_value(k: &Knob, value: f64) -> String {
     match k.words.iter().find(|(v, _)| *v == value) {
         Some((_, word)) => (*word).to_owned(),
         None => with_unit(value, k.unit),
@@ -84,7 +89,7 @@ fn with_unit(value: f64, unit: &str) -> String {
     }
 }
 
-/// A knob's value without the noise of binary fractions (0.30000000000000004 is 0.3), as it can be typed again.
+/// Formats a value without floating-point noise, so that it can be typed back in.
 fn plain(value: f64) -> String {
     let text = format!("{value:.6}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
@@ -96,7 +101,7 @@ mod tests {
     use designs::lab::{Said, read_knobs};
 
     #[test]
-    fn every_lab_reads_what_it_prints() {
+    fn printed_values_parse_back() {
         for design in designs::DESIGNS {
             let lab: &dyn Lab = design.lab;
             let typed: Vec<String> = lab.knobs().iter().map(|k| plain(k.max)).collect();
@@ -108,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_knob_s_special_values_are_said_once() {
+    fn special_values_are_explained_once() {
         let knob = Knob {
             name: "limit",
             label: "limit",
@@ -135,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn no_lab_says_a_word_twice() {
+    fn no_lab_repeats_an_explanation() {
         for knob in designs::DESIGNS.iter().flat_map(|d| d.lab.knobs()) {
             let said = format!("{} {}{}", range(knob), knob.help, words(knob));
             for (_, word) in knob.words {

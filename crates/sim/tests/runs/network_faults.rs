@@ -1,6 +1,6 @@
-//! Messages lost by chance, doubled, late and out of order, and ways of limited bandwidth.
+//! Tests message loss, duplication, delay, reordering and bandwidth limits.
 
-use sim::fault::{Fault, Schedule, What, Who, shrink};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, shrink};
 use sim::trace::{Event, Message};
 use sim::{Cx, Dist, Id, Node, Sim, Time, Trace, ms, secs, us};
 
@@ -42,8 +42,8 @@ fn run(latency: Dist, faults: Vec<Fault>) -> Sim<Party> {
     sim
 }
 
-fn for_good(what: What) -> Fault {
-    Fault { who: Who::One(0), what, from: Time::ZERO, lasting: Time::MAX }
+fn for_good(what: FaultKind) -> Fault {
+    Fault { who: FaultTarget::One(0), what, from: Time::ZERO, lasting: Time::MAX }
 }
 
 fn latency() -> Dist {
@@ -51,9 +51,12 @@ fn latency() -> Dist {
 }
 
 #[test]
-fn a_loss_takes_its_share_and_shifts_no_other_message() {
+fn loss_matches_its_probability_and_leaves_other_messages_unchanged() {
     let whole = run(latency(), vec![]);
-    let lossy = run(latency(), vec![for_good(What::Loss { to: Who::One(2), share: 0.1 })]);
+    let lossy = run(
+        latency(),
+        vec![for_good(FaultKind::Loss { to: FaultTarget::One(2), share: 0.1 })],
+    );
     assert_eq!(lossy.node(1).got, whole.node(1).got);
     assert_eq!(lossy.node(3).got, whole.node(3).got);
     let (got, all) = (&lossy.node(2).got, &whole.node(2).got);
@@ -62,18 +65,26 @@ fn a_loss_takes_its_share_and_shifts_no_other_message() {
 }
 
 #[test]
-fn chances_of_nothing_and_of_all_are_exact() {
-    let share = |share| run(latency(), vec![for_good(What::Loss { to: Who::All, share })]);
+fn probabilities_zero_and_one_are_exact() {
+    let share = |share| {
+        run(
+            latency(),
+            vec![for_good(FaultKind::Loss { to: FaultTarget::All, share })],
+        )
+    };
     assert_eq!(share(0.0).node(1).got.len(), 10_000);
     assert_eq!(share(1.0).node(1).got.len(), 0);
 }
 
 #[test]
-fn a_doubled_message_arrives_twice_each_time_with_a_latency_of_its_own() {
+fn duplicate_has_its_own_latency() {
     let whole = run(latency(), vec![]);
     let mut double = run(
         latency(),
-        vec![for_good(What::Duplicate { to: Who::Some(vec![1]), share: 0.25 })],
+        vec![for_good(FaultKind::Duplicate {
+            to: FaultTarget::Some(vec![1]),
+            share: 0.25,
+        })],
     );
     assert_eq!(double.node(2).got, whole.node(2).got);
     let got = double.node(1).got.clone();
@@ -83,7 +94,7 @@ fn a_doubled_message_arrives_twice_each_time_with_a_latency_of_its_own() {
         "the first copies are as ever"
     );
 
-    // The trace knows both copies.
+    // The trace records both deliveries.
     let trace = double.take_trace();
     let copies = trace.iter().filter(|r| r.what == Event::Doubled { to: 1 }).count();
     assert_eq!(copies, got.len() - 10_000);
@@ -103,10 +114,10 @@ fn a_doubled_message_arrives_twice_each_time_with_a_latency_of_its_own() {
 fn a_delay_is_added_and_its_jitter_lets_messages_overtake() {
     let whole = run(latency(), vec![]);
     let delay = |by, jitter| {
-        let what = What::Delay { to: Who::One(1), by, jitter };
+        let what = FaultKind::Delay { to: FaultTarget::One(1), by, jitter };
         run(
             latency(),
-            vec![Fault { who: Who::All, what, from: ms(100), lasting: secs(1) }],
+            vec![Fault { who: FaultTarget::All, what, from: ms(100), lasting: secs(1) }],
         )
     };
     let late = delay(ms(20), Time::ZERO);
@@ -126,27 +137,27 @@ fn a_delay_is_added_and_its_jitter_lets_messages_overtake() {
 }
 
 #[test]
-fn the_one_delay_that_matters_is_found_with_its_size() {
-    // Wrong when message 50 reaches node 2 more than 30 ms after it was sent.
+fn shrinking_finds_the_relevant_delay_and_its_size() {
+    // Fails if message 50 takes more than 30 ms to reach node 2.
     let fails = |schedule: &Schedule| {
         let sim = run(Dist::Constant(ms(1)), schedule.0.clone());
         sim.node(2).got.iter().any(|(n, at)| *n == 50 && *at > ms(80))
     };
-    let everyone = Who::Some(vec![0, 1, 2, 3]);
-    let what = What::Delay { to: everyone.clone(), by: secs(2), jitter: ms(500) };
+    let everyone = FaultTarget::Some(vec![0, 1, 2, 3]);
+    let what = FaultKind::Delay { to: everyone.clone(), by: secs(2), jitter: ms(500) };
     let found = Schedule(vec![
         Fault { who: everyone, what, from: ms(10), lasting: secs(3) },
-        for_good(What::Duplicate { to: Who::All, share: 0.5 }),
+        for_good(FaultKind::Duplicate { to: FaultTarget::All, share: 0.5 }),
     ]);
     let least = shrink(&found, fails);
-    let [Fault { who, what: What::Delay { to, by, .. }, .. }] = &least.0[..] else {
+    let [Fault { who, what: FaultKind::Delay { to, by, .. }, .. }] = &least.0[..] else {
         panic!("{least}")
     };
-    assert_eq!((who, to), (&Who::Some(vec![0]), &Who::Some(vec![2])));
+    assert_eq!((who, to), (&FaultTarget::Some(vec![0]), &FaultTarget::Some(vec![2])));
     assert!(*by < ms(33), "{least}");
 }
 
-/// Sends what it is told at its start: to whom, after what time, how many bytes.
+/// Sends scripted messages: (receiver, delay, bytes).
 #[derive(Default)]
 struct Copy {
     sends: Vec<(Id, Time, u64)>,
@@ -181,8 +192,8 @@ fn copies(sends: [&[(Id, Time, u64)]; 4], set: impl FnOnce(&mut Sim<Copy>)) -> (
 }
 
 #[test]
-fn those_who_share_a_way_wait_for_each_other_and_an_idle_way_is_free_at_once() {
-    // 1 MB takes 10 ms. Nodes 0 and 1 share the way to 2 and 3.
+fn senders_queue_on_a_shared_channel() {
+    // 1 MB takes 10 ms. Nodes 0 and 1 share the channel to 2 and 3.
     let (got, trace) = copies(
         [
             &[(2, ms(0), 1_000_000), (2, ms(100), 1_000_000), (1, ms(0), 9_000_000)],
@@ -190,38 +201,45 @@ fn those_who_share_a_way_wait_for_each_other_and_an_idle_way_is_free_at_once() {
             &[(0, ms(0), 9_000_000)],
             &[],
         ],
-        |sim| sim.bandwidth(Who::Some(vec![0, 1]), Who::Some(vec![2, 3]), 100_000_000),
+        |sim| {
+            sim.bandwidth(
+                FaultTarget::Some(vec![0, 1]),
+                FaultTarget::Some(vec![2, 3]),
+                100_000_000,
+            )
+        },
     );
     assert_eq!(got[2], [ms(11), ms(111)]);
     assert_eq!(got[3], [ms(16)]); // behind the first, which leaves at 10 ms
-    assert_eq!((&got[0][..], &got[1][..]), (&[ms(1)][..], &[ms(1)][..])); // other ways
+    assert_eq!((&got[0][..], &got[1][..]), (&[ms(1)][..], &[ms(1)][..])); // other channels
     let sent: Vec<Message> = trace.messages().into_iter().filter(|m| m.to == 3).collect();
     assert_eq!(sent[0].sent_at, ms(4));
 }
 
 #[test]
-fn the_way_set_last_counts_and_keeps_its_line_when_it_is_set_anew() {
+fn most_recently_set_channel_applies() {
     let mega = 1_000_000;
     let both = [(1, ms(0), mega), (2, ms(0), mega), (1, ms(50), mega), (0, ms(0), mega)];
     let (got, _) = copies([&both, &[], &[], &[]], |sim| {
-        sim.bandwidth(Who::One(0), Who::All, 100 * mega);
-        sim.bandwidth(Who::One(0), Who::One(2), 1_000 * mega);
-        sim.run_until(ms(2)); // two messages are on their way
-        sim.bandwidth(Who::One(0), Who::All, 10 * mega);
+        sim.bandwidth(FaultTarget::One(0), FaultTarget::All, 100 * mega);
+        sim.bandwidth(FaultTarget::One(0), FaultTarget::One(2), 1_000 * mega);
+        sim.run_until(ms(2)); // two messages are in flight
+        sim.bandwidth(FaultTarget::One(0), FaultTarget::All, 10 * mega);
     });
-    // Before the change: 10 ms to node 1 and 1 ms to node 2. After it the way set anew covers both; it was free again at 10 ms.
+    // Before the change: 10 ms to node 1 and 1 ms to node 2. Afterwards the updated channel, idle since 10 ms, covers
+    // both.
     assert_eq!((&got[1][..], &got[2][..]), (&[ms(11), ms(151)][..], &[ms(2)][..]));
     assert_eq!(got[0], [ms(1)], "a node reaches itself at once");
 }
 
 #[test]
-fn a_way_that_is_set_anew_still_has_to_send_what_it_has() {
+fn updated_channel_keeps_its_backlog() {
     let (got, _) = copies(
         [&[(1, ms(0), 1_000_000), (1, ms(5), 1_000_000)], &[], &[], &[]],
         |sim| {
-            sim.bandwidth(Who::One(0), Who::All, 100_000_000);
+            sim.bandwidth(FaultTarget::One(0), FaultTarget::All, 100_000_000);
             sim.run_until(ms(2));
-            sim.bandwidth(Who::One(0), Who::All, 10_000_000);
+            sim.bandwidth(FaultTarget::One(0), FaultTarget::All, 10_000_000);
         },
     );
     // The first takes 10 ms. The second waits for it, and takes 100 ms.
@@ -229,23 +247,23 @@ fn a_way_that_is_set_anew_still_has_to_send_what_it_has() {
 }
 
 #[test]
-fn what_delays_a_message_delays_its_double() {
+fn delay_also_applies_to_duplicates() {
     let (got, _) = copies([&[(1, ms(0), 0)], &[], &[], &[]], |sim| {
         sim.faults(Schedule(vec![
-            for_good(What::Duplicate { to: Who::All, share: 1.0 }),
-            for_good(What::Delay { to: Who::All, by: ms(10), jitter: Time::ZERO }),
+            for_good(FaultKind::Duplicate { to: FaultTarget::All, share: 1.0 }),
+            for_good(FaultKind::Delay { to: FaultTarget::All, by: ms(10), jitter: Time::ZERO }),
         ]));
     });
     assert_eq!(got[1], [ms(11), ms(11)]);
 }
 
 #[test]
-fn what_is_lost_has_taken_its_time_all_the_same() {
+fn lost_messages_still_use_bandwidth() {
     let (got, _) = copies(
         [&[(1, ms(0), 1_000_000), (2, ms(1), 1_000_000)], &[], &[], &[]],
         |sim| {
-            sim.bandwidth(Who::All, Who::All, 100_000_000);
-            sim.faults(Schedule(vec![for_good(What::Cut { to: Who::One(1) })]));
+            sim.bandwidth(FaultTarget::All, FaultTarget::All, 100_000_000);
+            sim.faults(Schedule(vec![for_good(FaultKind::Cut { to: FaultTarget::One(1) })]));
         },
     );
     assert_eq!((got[1].len(), &got[2][..]), (0, &[ms(21)][..]));
@@ -253,12 +271,17 @@ fn what_is_lost_has_taken_its_time_all_the_same() {
 
 #[test]
 #[should_panic(expected = "1.5 is no chance between 0 and 1")]
-fn a_chance_above_one_is_refused() {
-    run(latency(), vec![for_good(What::Loss { to: Who::All, share: 1.5 })]);
+fn probability_above_one_panics() {
+    run(
+        latency(),
+        vec![for_good(FaultKind::Loss { to: FaultTarget::All, share: 1.5 })],
+    );
 }
 
 #[test]
 #[should_panic(expected = "a way without any bandwidth is a cut")]
-fn no_bandwidth_is_refused() {
-    copies([&[], &[], &[], &[]], |sim| sim.bandwidth(Who::All, Who::All, 0));
+fn zero_bandwidth_panics() {
+    copies([&[], &[], &[], &[]], |sim| {
+        sim.bandwidth(FaultTarget::All, FaultTarget::All, 0)
+    });
 }

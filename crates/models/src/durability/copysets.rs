@@ -1,13 +1,13 @@
-//! Many nodes gone at once: the groups of nodes that hold all copies of something.
+//! Data loss under correlated failures, in terms of copysets: node groups that hold all replicas of some data.
 
-use crate::chance::choose;
+use crate::binomial::choose;
 use crate::{Model, count, exactly, out, real};
 
-/// Chance that `copies` given nodes are all among the `lost` ones, drawn at random out of `nodes`.
+/// Probability that a given copyset is entirely among `lost` randomly chosen nodes.
 ///
 /// Source: Cidon et al., *Copysets*, 2013, section 2: C(lost, copies) ÷ C(nodes, copies).
-pub fn set_lost(nodes: f64, copies: f64, lost: f64) -> f64 {
-    choose(lost, copies) / choose(nodes, copies)
+pub fn copyset_loss_probability(nodes: f64, replicas: f64, lost: f64) -> f64 {
+    choose(lost, replicas) / choose(nodes, replicas)
 }
 
 /// `durability.copysets`
@@ -34,11 +34,11 @@ pub static COPYSETS: Model = Model {
         out("one", "Probability of losing a given copyset, per million", "", 4),
     ],
     run: |values| {
-        let [nodes, copies, lost, sets] = exactly(values)?;
-        if copies > nodes || lost > nodes {
+        let [nodes, replicas, lost, sets] = exactly(values)?;
+        if replicas > nodes || lost > nodes {
             return Err(format!("there are only {nodes} nodes"));
         }
-        let one = set_lost(nodes, copies, lost);
+        let one = copyset_loss_probability(nodes, replicas, lost);
         Ok(vec![
             -100.0 * libm::expm1(sets * libm::log1p(-one)),
             sets * one,
@@ -52,15 +52,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cluster_of_one_group_loses_it_with_all_its_nodes() {
+    fn single_copyset_is_lost_only_with_all_its_nodes() {
         assert_eq!(COPYSETS.call(&[3.0, 3.0, 3.0, 1.0]).unwrap()[0], 100.0);
         assert_eq!(COPYSETS.call(&[3.0, 3.0, 2.0, 1.0]).unwrap()[0], 0.0);
-        // One copy: the share of nodes that is gone.
+        // With one replica, it is the fraction of nodes lost.
         assert!((COPYSETS.call(&[100.0, 1.0, 7.0, 1.0]).unwrap()[0] - 7.0).abs() < 1e-12);
     }
 
     #[test]
-    fn fewer_groups_are_lost_less_often_and_as_much_at_a_time() {
+    fn fewer_copysets_make_loss_less_likely() {
         let at = |sets: f64| COPYSETS.call(&[5_000.0, 3.0, 50.0, sets]).unwrap();
         let (few, many) = (at(5_000.0 / 3.0), at(1e7));
         assert!(few[0] < 0.2 && many[0] > 99.9);

@@ -1,8 +1,8 @@
-//! Parts that stand in for each other and are not alike.
+//! Parallel availability of redundant components with different availabilities.
 
 use crate::{Model, exactly, out, real};
 
-/// Share of time that all parts are down at once, each for its own share, independently.
+/// Probability that all independent components are down, given the unavailability of each.
 ///
 /// Source: arithmetic.
 pub fn all_down(each: &[f64]) -> f64 {
@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equal_parts_are_copies() {
+    fn identical_components_match_the_replica_formula() {
         for n in 1..=4 {
             let down = super::super::parallel_down(0.03, n as u32);
             assert!((all_down(&[0.03; 4][..n]) - down).abs() < 1e-15);

@@ -1,6 +1,6 @@
-//! Settings as somebody may type them: taken, or refused in words.
+//! Property tests: any knob settings are either accepted or rejected with a descriptive error.
 //!
-//! The same cases come each time; `ROUNDS=1000` tries a thousand times as many.
+//! Cases are seeded. Set `ROUNDS=1000` to run 1,000 times as many.
 
 use super::*;
 use crate::sweep::Sweep;
@@ -16,7 +16,7 @@ fn value() -> impl Strategy<Value = String> {
     prop_oneof![4 => known.prop_map(String::from), 1 => any::<f64>().prop_map(|n| n.to_string()), 1 => "\\PC{0,4}"]
 }
 
-/// The place of a design in the registry, and settings for its lab: most of them name a knob that it has.
+/// A design index and settings for its lab, most of which name a real knob.
 fn typed() -> impl Strategy<Value = (usize, Vec<String>)> {
     let values = prop_oneof![
         3 => value(),
@@ -40,7 +40,7 @@ proptest! {
     #![proptest_config(cases(200))]
 
     #[test]
-    fn settings_are_taken_or_refused_in_words((place, words) in typed()) {
+    fn settings_parse_or_give_an_error((place, words) in typed()) {
         let design = designs::DESIGNS[place];
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         match read(design.lab, &words) {
@@ -55,7 +55,7 @@ proptest! {
     }
 
     #[test]
-    fn a_sweep_is_taken_or_refused_in_words(
+    fn sweep_arguments_parse_or_give_an_error(
         (place, words) in typed(),
         seeds in prop::sample::select(vec!["1", "3", "0", "-1", "18446744073709551615", "x"]),
         shard in prop::option::of(value()),

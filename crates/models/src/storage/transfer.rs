@@ -1,15 +1,15 @@
-//! How long it takes to fetch many objects, and to copy what was lost.
+//! Transfer times for small reads and re-replication.
 
 use crate::{Model, count, exactly, out, real};
 
-/// Seconds until an `amount` is copied by `streams` at once, each of the same `speed`.
+/// Seconds to copy `amount` over parallel `streams` of equal `speed`.
 ///
 /// Source: arithmetic.
-pub fn copying(amount: f64, streams: f64, speed: f64) -> f64 {
+pub fn copy_time(amount: f64, streams: f64, speed: f64) -> f64 {
     amount / (streams * speed)
 }
 
-/// Seconds to fetch one object: a seek, and its bytes.
+/// Seconds to fetch one object: seek time plus transfer time.
 ///
 /// Source: Dean, keynote at LADIS 2009.
 pub fn fetch(seek: f64, size: f64, speed: f64) -> f64 {
@@ -33,7 +33,7 @@ pub static COPYING: Model = Model {
     ],
     run: |values| {
         let [amount, streams, speed] = exactly(values)?;
-        Ok(vec![copying(amount * 1e3, streams, speed) / 60.0, streams * speed])
+        Ok(vec![copy_time(amount * 1e3, streams, speed) / 60.0, streams * speed])
     },
 };
 

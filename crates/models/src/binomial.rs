@@ -1,6 +1,6 @@
-//! Counting and chance, for the models that share them: exact to rounding for few, good to five digits for 10⁹.
+//! Binomial coefficients and tail probabilities: exact to rounding for small n, and to five digits for n = 10⁹.
 
-/// Ways to choose `k` of `n`, whole numbers both; infinite where no number is large enough.
+/// The binomial coefficient of integers `n` and `k`; infinite on overflow.
 pub(crate) fn choose(n: f64, k: f64) -> f64 {
     if k > n {
         return 0.0;
@@ -23,26 +23,25 @@ fn ln_choose(n: f64, k: f64) -> f64 {
     libm::lgamma(n + 1.0) - libm::lgamma(k + 1.0) - libm::lgamma(n - k + 1.0)
 }
 
-/// Chance that exactly `k` of `n` happen, each with chance `p`, independently of the others.
-fn exactly_so_many(n: f64, k: f64, p: f64) -> f64 {
+/// Probability of exactly `k` successes in `n` independent trials with probability `p`.
+fn pmf(n: f64, k: f64, p: f64) -> f64 {
     if n <= 500.0 {
         return choose(n, k) * libm::pow(p, k) * libm::pow(1.0 - p, n - k);
     }
     libm::exp(ln_choose(n, k) + k * libm::log(p) + (n - k) * libm::log1p(-p))
 }
 
-/// Chance that at least `k` of `n` happen, and the chance that fewer do. The smaller of the two has all its digits.
+/// Returns P(X ≥ `k`) and P(X < `k`). The smaller has full precision.
 ///
 /// Source: arithmetic, the tails of a binomial distribution.
 pub(crate) fn tails(n: f64, k: f64, p: f64) -> (f64, f64) {
     if k <= 0.0 {
         return (1.0, 0.0);
     }
-    // From the end that is nearer to the mean, away from it: each term is the one before times a ratio below 1. Where nothing can happen,
-    // or all must, the first term is 0, and so is the sum.
+    // Sum away from the mean, so that terms decrease. If `p` is 0 or 1, the first term and the sum are 0.
     let odds = p / (1.0 - p);
     if k > n * p {
-        let (mut term, mut i, mut sum) = (exactly_so_many(n, k, p), k, 0.0);
+        let (mut term, mut i, mut sum) = (pmf(n, k, p), k, 0.0);
         while i <= n && term > sum * 1e-17 {
             sum += term;
             term *= (n - i) / (i + 1.0) * odds;
@@ -50,7 +49,7 @@ pub(crate) fn tails(n: f64, k: f64, p: f64) -> (f64, f64) {
         }
         (sum.min(1.0), (1.0 - sum).max(0.0))
     } else {
-        let (mut term, mut i, mut sum) = (exactly_so_many(n, k - 1.0, p), k - 1.0, 0.0);
+        let (mut term, mut i, mut sum) = (pmf(n, k - 1.0, p), k - 1.0, 0.0);
         while i >= 0.0 && term > sum * 1e-17 {
             sum += term;
             term *= i / (n - i + 1.0) / odds;
@@ -63,13 +62,10 @@ pub(crate) fn tails(n: f64, k: f64, p: f64) -> (f64, f64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn near(a: f64, b: f64, relative: f64) {
-        assert!((a - b).abs() <= relative * b.abs(), "{a} is not {b}");
-    }
+    use crate::testing::near;
 
     #[test]
-    fn ways_to_choose_by_hand() {
+    fn known_binomial_coefficients() {
         assert_eq!(choose(8.0, 2.0), 28.0);
         assert_eq!((choose(5.0, 6.0), choose(5.0, 0.0), choose(5.0, 5.0)), (0.0, 1.0, 1.0));
         near(choose(2048.0, 4.0), 730_862_190_080.0, 1e-12);
@@ -79,7 +75,7 @@ mod tests {
     #[test]
     fn both_tails_agree_with_the_sum() {
         for (n, p) in [(1.0, 0.3), (7.0, 0.5), (30.0, 0.999), (200.0, 0.01)] {
-            let all: Vec<f64> = (0..=n as u32).map(|k| exactly_so_many(n, f64::from(k), p)).collect();
+            let all: Vec<f64> = (0..=n as u32).map(|k| pmf(n, f64::from(k), p)).collect();
             near(all.iter().sum(), 1.0, 1e-12);
             for k in 0..=n as usize {
                 let (at_least, fewer) = tails(n, k as f64, p);
@@ -90,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn what_must_be_and_what_cannot_be_are_exact() {
+    fn certain_and_impossible_events_are_exact() {
         for n in [7.0, 1_000.0] {
             for (k, p, at_least) in [
                 (1.0, 0.0, 0.0),
@@ -105,21 +101,21 @@ mod tests {
     }
 
     #[test]
-    fn tiny_chances_keep_their_digits() {
+    fn tiny_probabilities_keep_precision() {
         near(tails(3.0, 2.0, 1e-15).0, 3e-30, 1e-12);
         near(tails(1e9, 1.0, 1e-15).0, 1e-6, 1e-5);
         near(tails(1e9, 2.0, 1e-12).0, 5e-7, 1e-2);
     }
 
     #[test]
-    fn a_thousand_million_are_half_above_their_mean() {
+    fn a_billion_trials_split_evenly_around_the_mean() {
         let (above, below) = tails(1e9, 5e8, 0.5);
         near(above, 0.5, 1e-3);
         near(above + below, 1.0, 1e-12);
     }
 
     #[test]
-    fn more_of_them_needed_is_never_likelier() {
+    fn upper_tail_is_monotonic() {
         let mut before = 1.0;
         for k in 0..=600 {
             let (now, _) = tails(600.0, f64::from(k), 0.4);

@@ -1,9 +1,9 @@
-//! What a trace keeps for whoever watches a run: how full stations were, and which messages came in vain.
+//! Tests the playback data in a trace: station occupancy and delivery failures.
 
 use sim::parts::{InFlight, Key};
-use sim::{Cx, Discipline, Dist, Id, Node, Sim, Station, Time, Trace, Vain, ms};
+use sim::{Cx, DeliveryFailure, Discipline, Dist, Id, Node, Sim, Station, Time, Trace, ms};
 
-/// Takes a job each millisecond, and sends itself four answers: one in time, the same again, an error, and the two in one.
+/// Accepts a job every millisecond and sends itself four responses: timely, duplicate, error and late error.
 struct Desk {
     jobs: Station<()>,
     calls: InFlight<()>,
@@ -42,17 +42,25 @@ fn watched() -> Trace {
 }
 
 #[test]
-fn each_change_of_a_station_is_kept_with_its_moment() {
-    let levels: Vec<_> = watched().levels().iter().map(|l| (l.at, l.busy, l.waiting)).collect();
-    assert_eq!(levels, [(ms(1), 1, 0), (ms(2), 1, 1), (ms(3), 1, 2)]);
+fn occupancy_changes_are_timestamped() {
+    let occupancy: Vec<_> = watched()
+        .occupancy()
+        .iter()
+        .map(|l| (l.at, l.busy, l.waiting))
+        .collect();
+    assert_eq!(occupancy, [(ms(1), 1, 0), (ms(2), 1, 1), (ms(3), 1, 2)]);
 }
 
 #[test]
-fn an_answer_is_in_vain_when_it_is_late_or_an_error() {
+fn late_and_error_responses_are_delivery_failures() {
     let trace = watched();
     let last = trace.len() - 1;
     assert_eq!(
-        trace.vain(),
-        [(last - 2, Vain::Late), (last - 1, Vain::Error), (last, Vain::Late)]
+        trace.delivery_failures(),
+        [
+            (last - 2, DeliveryFailure::Late),
+            (last - 1, DeliveryFailure::Error),
+            (last, DeliveryFailure::Late)
+        ]
     );
 }

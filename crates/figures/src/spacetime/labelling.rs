@@ -1,10 +1,10 @@
-//! Labels of a space–time diagram: spans and marks first, then lost messages, then the others as far as there is room.
+//! Generates candidate positions and draws labels for the spans, marks and messages of a space–time diagram.
 
 use super::plane::Plane;
-use super::{Mark, Stretch};
+use super::{LaneSpan, Mark};
 use crate::canvas::{Anchor, Canvas, joined};
 use crate::labels::Rect;
-use crate::placer::{Patience, Placer};
+use crate::placer::{MaxOverlap, Placer};
 use crate::text;
 
 /// Height of a line of text.
@@ -23,10 +23,10 @@ impl Block {
         Block { lines, size }
     }
 
-    /// In one line, or in as many as a narrower room needs.
-    fn shapes(label: &str, room: f64, measure: fn(&str) -> f64) -> Vec<Block> {
+    /// The single-line layout, and a wrapped alternative if it differs.
+    fn shapes(label: &str, max_width: f64, measure: fn(&str) -> f64) -> Vec<Block> {
         let one = Block::new(vec![label.to_string()], measure);
-        let lines = text::wrap(label, room, measure);
+        let lines = text::wrap(label, max_width, measure);
         if lines.len() > 1 {
             vec![one, Block::new(lines, measure)]
         } else {
@@ -59,7 +59,7 @@ fn minor(t: &str) -> f64 {
 }
 
 /// Writes a span's label beside its band, near its beginning.
-pub(super) fn span(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, span: &Stretch, band: Rect) {
+pub(super) fn span(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, span: &LaneSpan, band: Rect) {
     for block in Block::shapes(&span.label, 96.0, strong) {
         let (w, h) = block.size;
         let mut choices = Vec::new();
@@ -79,7 +79,7 @@ pub(super) fn span(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, span
                 }
             }
         }
-        if let Some(rect) = placer.place(None, Patience::Any, &choices) {
+        if let Some(rect) = placer.place(None, MaxOverlap::Any, &choices) {
             let left = plane.down && rect.2 <= band.0;
             let anchor = if left { Anchor::End } else { Anchor::Start };
             block.write(canvas, &joined("f-strong", span.what.class()), rect, anchor);
@@ -88,7 +88,7 @@ pub(super) fn span(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, span
     }
 }
 
-/// Writes a mark's label around its dot, with a lead when it stands off.
+/// Labels a mark, with a leader line if the label is far from the dot.
 pub(super) fn mark(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, mark: &Mark) {
     let (x, y) = plane.at(mark.lane, mark.at);
     for block in Block::shapes(&mark.label, 96.0, plain) {
@@ -112,7 +112,7 @@ pub(super) fn mark(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, mark
                 choices.push((from(at, (w, h)), price + 1.2 * far));
             }
         }
-        if let Some(rect) = placer.place(None, Patience::Any, &choices) {
+        if let Some(rect) = placer.place(None, MaxOverlap::Any, &choices) {
             let near = (x.clamp(rect.0, rect.2), y.clamp(rect.1 + 2.0, rect.3 - 2.0));
             if libm::hypot(near.0 - x, near.1 - y) > 14.0 {
                 canvas.line("f-lead", (x, y), near);
@@ -124,30 +124,33 @@ pub(super) fn mark(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, mark
     }
 }
 
-/// A message that wants a label.
-pub(super) struct Wish<'a> {
+/// A message label to be placed.
+pub(super) struct LabelRequest<'a> {
     pub(super) label: &'a str,
     pub(super) lost: bool,
     pub(super) line: [(f64, f64); 2],
     /// The line's number in the placer.
     pub(super) number: usize,
-    pub(super) patience: Patience,
-    /// Where no message runs beyond the sender's lane: upwards (-1) or downwards (1).
+    pub(super) max_overlap: MaxOverlap,
+    /// The free side of an outermost sender's lane: above (-1) or below (1).
     pub(super) outward: Option<f64>,
 }
 
-/// Writes a message's label beside its line, in one line or more. `None` when there is no room where one could see whose
-/// it is.
-pub(super) fn message(canvas: &mut Canvas, placer: &mut Placer, wish: &Wish<'_>) -> Option<Rect> {
-    let class = if wish.lost { "f-minor f-fail" } else { "f-minor" };
-    let blocks = Block::shapes(wish.label, 64.0, minor);
+/// Labels a message, or returns `None` if there is no unambiguous position.
+pub(super) fn message(canvas: &mut Canvas, placer: &mut Placer, request: &LabelRequest<'_>) -> Option<Rect> {
+    let class = if request.lost { "f-minor f-fail" } else { "f-minor" };
+    let blocks = Block::shapes(request.label, 64.0, minor);
     for block in &blocks {
-        if let Some(rect) = placer.place(Some(wish.number), wish.patience, &beside(wish.line, block.size)) {
+        if let Some(rect) = placer.place(
+            Some(request.number),
+            request.max_overlap,
+            &beside(request.line, block.size),
+        ) {
             block.write(canvas, class, rect, Anchor::Middle);
             return Some(rect);
         }
     }
-    let (block, (x, y), side) = (&blocks[0], wish.line[0], wish.outward?);
+    let (block, (x, y), side) = (&blocks[0], request.line[0], request.outward?);
     let choices = [0.0, LINE].map(|far| {
         let middle = y + side * (10.0 + far + block.size.1 / 2.0);
         (
@@ -155,7 +158,7 @@ pub(super) fn message(canvas: &mut Canvas, placer: &mut Placer, wish: &Wish<'_>)
             far,
         )
     });
-    let rect = placer.place(Some(wish.number), wish.patience, &choices)?;
+    let rect = placer.place(Some(request.number), request.max_overlap, &choices)?;
     let near = if side < 0.0 { rect.3 - 2.0 } else { rect.1 + 2.0 };
     canvas.line("f-lead", (x, y), (x, near));
     block.write(canvas, class, rect, Anchor::Middle);

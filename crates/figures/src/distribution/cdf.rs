@@ -1,4 +1,4 @@
-//! The share of answers over time, as curves.
+//! Draws the CDF or CCDF panel of a latency distribution.
 
 use super::{Distribution, Series, View, axis_labels};
 use crate::canvas::{Anchor, Canvas};
@@ -8,7 +8,7 @@ use crate::scale::Scale;
 use crate::{short, text};
 
 impl Distribution {
-    /// The curves between two pixels from `top` down, with `plot` pixels for the curves; gives where they end.
+    /// Draws the curves in a plot area `plot` pixels high, and returns the panel's bottom edge.
     pub(super) fn curves(
         &self,
         canvas: &mut Canvas,
@@ -33,7 +33,7 @@ impl Distribution {
             .deadline
             .as_ref()
             .map(|(label, at)| (format!("{label} {}", short(*at, &self.unit)), x.at(*at)));
-        // The deadline's name stands beside the title, or below it when the page is too narrow.
+        // Put the deadline label beside the title, or below it on a narrow page.
         let named = deadline.as_ref().filter(|_| alone);
         let below = named.is_some_and(|(label, _)| title.2 + 8.0 + text::width_strong(label, 12.0) > right);
         let upper = top + if below { 50.0 } else { 32.0 };
@@ -41,12 +41,12 @@ impl Distribution {
         let (y, ticks) = match self.view {
             View::NotLater => {
                 let y = Scale::new(false, 0.0, 100.0, bottom, upper);
-                let ticks = y.ticks_up(30.0);
+                let ticks = y.vertical_ticks(30.0);
                 (y, ticks)
             }
             View::Later => {
                 let y = Scale::new(true, self.least_share() * 100.0, 100.0, bottom, upper);
-                let ticks = y.ticks_up(26.0);
+                let ticks = y.vertical_ticks(26.0);
                 (y, ticks)
             }
         };
@@ -83,7 +83,7 @@ impl Distribution {
             canvas.line("f-limit", (*at, line + 17.0), (*at, upper));
             taken.push((free, line, right, line + 15.0));
         }
-        // Names may stand above the frame: a curve that rises steeply leaves room for its name nowhere else.
+        // Allow labels above the frame, which may be the only free space for a steep curve.
         curves::draw(canvas, (left + 4.0, top, right, bottom - 3.0), &lines, &taken);
         for (i, series) in self.series.iter().enumerate() {
             for (p, time) in series.marks() {
@@ -117,7 +117,7 @@ impl Distribution {
         curves::thin(start.into_iter().chain(line).chain(end))
     }
 
-    /// The least share that the logarithmic view shows: the rarest that some series has, between 1 % and 0.01 %.
+    /// The floor of the CCDF axis: the smallest tail probability in the data, rounded to 1%, 0.1% or 0.01%.
     fn least_share(&self) -> f64 {
         let rarest = self
             .series
