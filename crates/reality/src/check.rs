@@ -1,82 +1,82 @@
-//! What a reality check is: one question, put to a model and to real servers, and the interval in which the model expects the answer.
+//! The definition of a reality check, and Monte Carlo prediction intervals to compare measurements against.
 
 use crate::machine::{Host, Program};
 use anyhow::Result;
 use std::collections::BTreeMap;
 
-/// What a run was set to, and what was found out about the machine before it: numbers by name, the unit in the name.
-pub(crate) type Setting = BTreeMap<String, f64>;
+/// Run parameters and calibration results. Each key includes its unit.
+pub(crate) type Settings = BTreeMap<String, f64>;
 
-/// Everything that was measured, value by value, by name.
+/// Raw measurements by name.
 pub(crate) type Samples = BTreeMap<String, Vec<f64>>;
 
 /// One reality check.
 pub(crate) struct Check {
-    /// As typed: `R1`.
+    /// The command-line id: `R1`.
     pub(crate) id: &'static str,
-    /// Its name in a list.
+    /// A short title.
     pub(crate) title: &'static str,
-    /// What is asked, in a sentence.
+    /// The question that the check answers.
     pub(crate) asks: &'static str,
     /// Its page in the book, below `src/`.
     pub(crate) page: &'static str,
-    /// The servers that it starts, each with the oldest version that will do.
+    /// Required servers and their minimum versions.
     pub(crate) needs: &'static [(&'static Program, &'static str)],
-    /// What is repeated.
+    /// A description of one trial.
     pub(crate) trial: &'static str,
-    /// How often, usually and with `--quick`.
+    /// The number of trials by default and with `--quick`.
     pub(crate) trials: (u32, u32),
-    /// Seconds that a run of so many trials takes, roughly.
+    /// Estimates the duration in seconds for a number of trials.
     pub(crate) seconds: fn(u32) -> f64,
-    /// The numbers that are compared.
-    pub(crate) questions: &'static [Question],
-    /// What the model takes for granted. Where the machine disagrees, one of these is wrong.
+    /// The metrics compared with the models.
+    pub(crate) metrics: &'static [Metric],
+    /// The model's assumptions, at least one of which is false if the measurements disagree.
     pub(crate) assumes: &'static [&'static str],
-    /// What a run cannot show, however well it agrees.
+    /// The limitations of the experiment.
     pub(crate) silent: &'static str,
-    /// Finds out what the model must know about this machine. `versions` holds the servers' versions.
-    pub(crate) calibrate: fn(&Host, &BTreeMap<String, String>, &mut Setting) -> Result<()>,
-    /// What the models expect under a setting: the same every time and everywhere.
-    pub(crate) expect: fn(&Setting) -> Vec<Expectation>,
-    /// Sees that all is well, brings the fault about, and measures.
-    pub(crate) measure: fn(&Host, &Setting) -> Result<Samples>,
+    /// Measures the machine-specific model parameters, given the server versions.
+    pub(crate) calibrate: fn(&Host, &BTreeMap<String, String>, &mut Settings) -> Result<()>,
+    /// Computes the models' predictions deterministically.
+    pub(crate) expect: fn(&Settings) -> Vec<Expectation>,
+    /// Verifies the steady state, injects the fault and measures the result.
+    pub(crate) measure: fn(&Host, &Settings) -> Result<Samples>,
 }
 
-/// A number that is compared.
-pub(crate) struct Question {
+/// A metric to compare with the models.
+pub(crate) struct Metric {
     /// Its name in a report.
     pub(crate) key: &'static str,
-    /// What it is.
+    /// A description of the metric.
     pub(crate) text: &'static str,
     /// Its unit.
     pub(crate) unit: &'static str,
-    /// Digits after the point.
+    /// Decimal places to display.
     pub(crate) digits: usize,
-    /// Does it decide? What does not is explored: too near an edge for any machine to be held to it.
+    /// Whether it affects the verdict. Metrics near a tipping point vary too much between machines.
     pub(crate) judged: bool,
-    /// The name of the values that it sums up, when there are several of its unit; otherwise empty.
+    /// The key of the samples that it summarises, or empty if there are none in the same unit.
     pub(crate) values: &'static str,
-    /// How it follows from what was measured.
+    /// Computes the metric from the samples.
     pub(crate) of: fn(&Samples) -> f64,
 }
 
-/// Where a model expects a number. The first model of a question is the one that the machine is held against.
+/// A model's prediction interval. The first model for each metric determines the verdict.
 #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 pub(crate) struct Expected {
-    /// The model: its name, a colon, and what it says. A figure has room for the name.
+    /// The model as `name: description`. Figures show only the name.
     pub(crate) model: String,
-    /// The least value that it allows.
+    /// The lower bound.
     pub(crate) low: f64,
-    /// The largest.
+    /// The upper bound.
     pub(crate) high: f64,
 }
 
-/// The key of a question, and where a model expects its number.
+/// A metric's key and a prediction for it.
 pub(crate) type Expectation = (&'static str, Expected);
 
-/// An interval of a model.
+/// Creates a prediction.
 pub(crate) fn expects(question: &'static str, model: &str, (low, high): (f64, f64)) -> Expectation {
-    // To six digits after the point: files are read by people.
+    // Round to six decimal places to keep reports readable.
     let rounded = |value: f64| (value * 1e6).round() / 1e6;
     (
         question,
@@ -85,18 +85,17 @@ pub(crate) fn expects(question: &'static str, model: &str, (low, high): (f64, f6
 }
 
 impl Expected {
-    /// Does the interval hold a number? To the rounding of a sum.
+    /// Whether the interval contains `value`, allowing for rounding error.
     pub(crate) fn holds(&self, value: f64) -> bool {
-        let grain = 1e-6 * (1.0 + value.abs());
-        self.low - grain <= value && value <= self.high + grain
+        let tolerance = 1e-6 * (1.0 + value.abs());
+        self.low - tolerance <= value && value <= self.high + tolerance
     }
 }
 
-/// Simulated runs that an interval is taken from: a real run lies outside by chance about once in 250.
+/// Simulated runs per interval. A real run falls outside their range by chance about once in 250.
 const RUNS: u64 = 500;
 
-/// Where a model expects some numbers: from the least to the largest of many simulated runs, each as long as the real one.
-/// `run` gets a seed.
+/// Returns the range of each metric over many seeds. `run` must simulate an experiment as long as the real one.
 pub(crate) fn intervals<const N: usize>(run: impl Fn(u64) -> [f64; N] + Sync) -> [(f64, f64); N] {
     let seeds: Vec<u64> = (1..=RUNS).collect();
     let mut ends = [(f64::INFINITY, f64::NEG_INFINITY); N];
@@ -108,8 +107,8 @@ pub(crate) fn intervals<const N: usize>(run: impl Fn(u64) -> [f64; N] + Sync) ->
     ends
 }
 
-/// An interval made wider by what a model leaves out, on both sides.
-pub(crate) fn wider((low, high): (f64, f64), by: f64) -> (f64, f64) {
+/// Widens an interval on both sides to allow for unmodelled effects.
+pub(crate) fn widen((low, high): (f64, f64), by: f64) -> (f64, f64) {
     ((low - by).max(0.0), high + by)
 }
 
@@ -118,7 +117,7 @@ pub(crate) fn mean(values: &[f64]) -> f64 {
     values.iter().sum::<f64>() / values.len().max(1) as f64
 }
 
-/// The value that a share of all does not exceed; of an empty list, not a number.
+/// The nearest-rank quantile, or NaN for an empty list.
 pub(crate) fn quantile(values: &[f64], share: f64) -> f64 {
     let mut sorted = values.to_vec();
     sorted.sort_by(f64::total_cmp);

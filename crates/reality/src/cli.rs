@@ -1,9 +1,9 @@
-//! The commands.
+//! Argument parsing and the `list`, `doctor` and `run` subcommands.
 
 use crate::check::Check;
 use crate::machine::{Machine, Network, Program, at_least, clean_up_after, find};
-use crate::run::{self, Ended, Wishes};
-use crate::{checks, words};
+use crate::run::{self, Options, Outcome};
+use crate::{checks, output};
 use anyhow::{Result, bail};
 use clap::{Parser, Subcommand};
 use std::path::PathBuf;
@@ -48,8 +48,8 @@ enum Command {
     Hold { words: Vec<String> },
 }
 
-/// Runs the command. Ends with 0 when every answer lay where a model expected it or its check was skipped, with 1 when one did not,
-/// with 2 when a check could not be run, with 3 when the machine was not fit to be asked.
+/// Exits with 0 if every check was in band or skipped, 1 if one was out of band, 2 on error, and 3 if the environment
+/// was unfit.
 pub(crate) fn main() -> ExitCode {
     match run(Cli::parse().command.unwrap_or(Command::List)) {
         Ok(code) => ExitCode::from(code),
@@ -67,13 +67,13 @@ fn run(command: Command) -> Result<u8> {
         Command::Run { checks, trials, quick, json } => {
             let checks = chosen(&checks)?;
             let network = Network::enter();
-            let wishes = Wishes { trials, quick, json };
+            let options = Options { trials, quick, json };
             let mut worst = 0;
             for check in checks {
-                worst = worst.max(match run::run(check, &wishes, network)? {
-                    Ended::InBand | Ended::Skipped => 0,
-                    Ended::OutOfBand => 1,
-                    Ended::Unfit => 3,
+                worst = worst.max(match run::run(check, &options, network)? {
+                    Outcome::InBand | Outcome::Skipped => 0,
+                    Outcome::OutOfBand => 1,
+                    Outcome::Unfit => 3,
                 });
             }
             return Ok(worst);
@@ -85,7 +85,7 @@ fn run(command: Command) -> Result<u8> {
     Ok(0)
 }
 
-/// The checks of some names; all for none.
+/// Resolves check ids, defaulting to the standard set.
 fn chosen(names: &[String]) -> Result<Vec<&'static Check>> {
     if names.is_empty() {
         return Ok(checks::ALL.to_vec());
@@ -94,7 +94,7 @@ fn chosen(names: &[String]) -> Result<Vec<&'static Check>> {
         Some(check) => Ok(check),
         None => bail!(
             "unknown check {name}; the available checks are {}",
-            words::list(checks::ALL.iter().map(|c| c.id))
+            output::list(checks::ALL.iter().map(|c| c.id))
         ),
     };
     names.iter().map(one).collect()
@@ -117,7 +117,7 @@ fn list() -> Result<()> {
         } else {
             println!(
                 "    requires {} (not found); run `cargo reality doctor` for details",
-                words::list(missing.iter().map(String::as_str))
+                output::list(missing.iter().map(String::as_str))
             );
         }
     }
@@ -137,7 +137,7 @@ fn doctor() -> Result<()> {
             None => println!("– {} was not found. {}.", program.name, program.get()),
             Some(found) => {
                 println!("✓ {} {}, {}", program.name, found.version, found.path.display());
-                if let Some(warning) = program.untried(&found.version) {
+                if let Some(warning) = program.untested_warning(&found.version) {
                     println!("  {warning}");
                 }
                 for check in each() {
@@ -158,8 +158,8 @@ fn doctor() -> Result<()> {
         "✓ Machine: {} {cores}; a 1 ms timer fires {:.2} ms late (p90); flushing a small write to disk takes {:.2} ms (median)",
         machine.cores, machine.late_ms, machine.sync_ms
     );
-    for doubt in machine.doubts() {
-        println!("! {doubt}");
+    for warning in machine.warnings() {
+        println!("! {warning}");
     }
     Ok(())
 }

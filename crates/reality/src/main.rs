@@ -1,7 +1,8 @@
-//! `cargo reality`: asks real servers on this machine what the labs ask their models.
+//! `cargo reality`: validates the labs' models by injecting faults into real servers on this machine.
 //!
-//! A check says where a model expects a number, lets the reader guess, starts servers, brings a fault about, measures, and compares.
-//! The models are those of the labs: `designs`, `models`, and the simulator. See `src/reality/` in the book.
+//! Each check computes prediction intervals, asks for the reader's estimate, starts servers, injects a fault and
+//! compares the measurements. It uses the same `designs`, `models` and `sim` code as the labs. See `src/reality/` in
+//! the book.
 
 #[cfg(unix)]
 mod check;
@@ -12,11 +13,11 @@ mod cli;
 #[cfg(unix)]
 mod machine;
 #[cfg(unix)]
+mod output;
+#[cfg(unix)]
 mod report;
 #[cfg(unix)]
 mod run;
-#[cfg(unix)]
-mod words;
 
 #[cfg(unix)]
 fn main() -> std::process::ExitCode {

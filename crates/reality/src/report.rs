@@ -1,63 +1,63 @@
-//! What a run found: everything that is needed to judge it again, and the judgement. The book shows such files as they are.
+//! The JSON report of a run, with enough data to recompute its verdict. The book renders these files.
 
-use crate::check::{Check, Expectation, Expected, Question, Samples, Setting};
+use crate::check::{Check, Expectation, Expected, Metric, Samples, Settings};
 use crate::machine::Machine;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// A report, as it is kept.
+/// A stored report.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Report {
-    /// The form of this file.
+    /// The file format version.
     pub(crate) schema: u32,
-    /// Which check.
+    /// The check's id.
     pub(crate) check: String,
     /// When it ended, in UTC.
     pub(crate) date: String,
-    /// Where.
+    /// The machine it ran on.
     pub(crate) machine: Machine,
     /// The servers' versions.
     pub(crate) versions: BTreeMap<String, String>,
-    /// What was repeated, `trials` times.
+    /// A description of one trial.
     pub(crate) trial: String,
-    /// What the models take for granted.
+    /// The model's assumptions, at least one of which is false if the measurements disagree.
     pub(crate) assumes: Vec<String>,
-    /// What a run cannot show.
+    /// The limitations of the experiment.
     pub(crate) silent: String,
-    /// What it was set to, and what was measured before it.
-    pub(crate) setting: Setting,
-    /// The numbers that were compared.
+    /// Run parameters and calibration results.
+    pub(crate) setting: Settings,
+    /// The metrics compared with the models.
     pub(crate) answers: Vec<Answer>,
-    /// Everything that was measured.
+    /// Raw measurements by name.
     pub(crate) samples: Samples,
 }
 
-/// One number: what was expected of it, and what it was.
+/// A metric's predictions and measured value.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Answer {
     /// The question's key.
     pub(crate) question: String,
-    /// What it is.
+    /// A description of the metric.
     pub(crate) text: String,
     /// Its unit.
     pub(crate) unit: String,
-    /// Digits after the point.
+    /// Decimal places to display.
     pub(crate) digits: usize,
-    /// Does it decide?
+    /// Whether it affects the verdict. Metrics near a tipping point vary too much between machines.
     pub(crate) judged: bool,
-    /// What the reader expected before anything was shown: from, to.
+    /// The reader's prediction interval.
     #[serde(skip_serializing_if = "Option::is_none", default)]
     pub(crate) yours: Option<(f64, f64)>,
-    /// Where the models expected it, the one that decides first.
+    /// The models' predictions. The first determines the verdict.
     pub(crate) models: Vec<Expected>,
-    /// What the machine answered.
+    /// The measured value.
     pub(crate) machine: f64,
-    /// The name of the values behind it among the samples, if there are several.
+    /// The key of the samples that it summarises, or empty if there are none in the same unit.
     pub(crate) values: String,
 }
 
 impl Answer {
-    /// Does it lie where the model that decides expected it?
+    /// Whether the measurement is within the first model's interval.
     pub(crate) fn holds(&self) -> bool {
         self.models.first().is_some_and(|model| model.holds(self.machine))
     }
@@ -66,17 +66,17 @@ impl Answer {
 /// How a check ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Verdict {
-    /// Every number that decides lies where the model expected it.
+    /// Every judged metric is within its prediction interval.
     InBand,
-    /// At least one does not.
+    /// At least one is outside it.
     OutOfBand,
 }
 
 impl Report {
-    /// The form of these files.
+    /// The file format version.
     pub(crate) const SCHEMA: u32 = 1;
 
-    /// What it comes to.
+    /// The overall verdict.
     pub(crate) fn verdict(&self) -> Verdict {
         match self.answers.iter().filter(|a| a.judged).all(Answer::holds) {
             true => Verdict::InBand,
@@ -85,9 +85,9 @@ impl Report {
     }
 }
 
-/// Holds what was measured against what was expected.
+/// Computes each metric and pairs it with its predictions.
 pub(crate) fn answers(check: &Check, expected: &[Expectation], samples: &Samples) -> Vec<Answer> {
-    let one = |q: &Question| Answer {
+    let one = |q: &Metric| Answer {
         question: q.key.into(),
         text: q.text.into(),
         unit: q.unit.into(),
@@ -99,11 +99,11 @@ pub(crate) fn answers(check: &Check, expected: &[Expectation], samples: &Samples
             .filter(|(key, _)| *key == q.key)
             .map(|(_, e)| e.clone())
             .collect(),
-        // A millionth says nothing, and makes a file hard to read.
+        // Round to six decimal places to keep reports readable.
         machine: ((q.of)(samples) * 1e6).round() / 1e6,
         values: q.values.into(),
     };
-    check.questions.iter().map(one).collect()
+    check.metrics.iter().map(one).collect()
 }
 
 #[cfg(test)]
@@ -112,10 +112,10 @@ mod tests {
     use crate::checks;
     use std::path::Path;
 
-    /// The reports that the book shows: the models must still say what they said then, and the judgement must still follow.
+    /// The current models must reproduce the predictions and verdicts in the book's reports.
     #[test]
     #[ignore = "a slow proof: .ci/run runs it"]
-    fn the_book_s_reports_come_out_again() {
+    fn reference_reports_are_reproducible() {
         for check in checks::ALL.iter().chain(checks::MORE) {
             let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("reference/{}.json", check.id));
             let text = std::fs::read_to_string(&file).unwrap_or_else(|e| panic!("{}: {e}", file.display()));

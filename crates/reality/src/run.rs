@@ -1,9 +1,9 @@
-//! One check from beginning to end: calibrate, guess, fault, measure, compare.
+//! Runs one check: calibrate, predict, inject the fault, measure and compare.
 
-use crate::check::{Check, Setting};
-use crate::machine::{Host, Machine, Network, Steady, Unfit, at_least, find};
+use crate::check::{Check, Settings};
+use crate::machine::{Host, Machine, Network, SuspendDetector, Unfit, at_least, find};
+use crate::output;
 use crate::report::{Report, Verdict, answers};
-use crate::words;
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,11 +14,11 @@ use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::thread;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-/// What the command asked for.
-pub(crate) struct Wishes {
-    /// How often the fault is brought about.
+/// Options of the `run` subcommand.
+pub(crate) struct Options {
+    /// The number of trials.
     pub(crate) trials: Option<u32>,
-    /// As few times as make sense.
+    /// Use the minimum useful number of trials.
     pub(crate) quick: bool,
     /// The report goes to standard output, all else to standard error.
     pub(crate) json: bool,
@@ -26,21 +26,21 @@ pub(crate) struct Wishes {
 
 /// How a check ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Ended {
-    /// Every answer lay where a model expected it.
+pub(crate) enum Outcome {
+    /// Every judged metric is within its prediction interval.
     InBand,
-    /// One did not.
+    /// At least one is outside it.
     OutOfBand,
     /// A server is missing, or too old.
     Skipped,
-    /// The machine is too busy, or something was not well before the fault.
+    /// The machine is too busy, or the system was unhealthy before the fault.
     Unfit,
 }
 
-/// Runs a check, and says what came out.
-pub(crate) fn run(check: &Check, wishes: &Wishes, network: Network) -> Result<Ended> {
+/// Runs a check and prints the result.
+pub(crate) fn run(check: &Check, options: &Options, network: Network) -> Result<Outcome> {
     let say = |text: &str| {
-        if wishes.json {
+        if options.json {
             eprintln!("{text}")
         } else {
             println!("{text}")
@@ -55,7 +55,7 @@ pub(crate) fn run(check: &Check, wishes: &Wishes, network: Network) -> Result<En
                 program.name,
                 program.get()
             ));
-            return Ok(Ended::Skipped);
+            return Ok(Outcome::Skipped);
         };
         if !at_least(&server.version, least) {
             say(&format!(
@@ -65,18 +65,18 @@ pub(crate) fn run(check: &Check, wishes: &Wishes, network: Network) -> Result<En
                 server.path.display(),
                 server.version
             ));
-            return Ok(Ended::Skipped);
+            return Ok(Outcome::Skipped);
         }
-        if let Some(warning) = program.untried(&server.version) {
+        if let Some(warning) = program.untested_warning(&server.version) {
             say(&format!("! {warning}"));
         }
         versions.insert(program.name.to_string(), server.version);
     }
-    let trials = wishes
+    let trials = options
         .trials
-        .unwrap_or(if wishes.quick { check.trials.1 } else { check.trials.0 });
-    say(&words::head(check, trials, &versions));
-    match compare(check, trials, versions, wishes, network, &say) {
+        .unwrap_or(if options.quick { check.trials.1 } else { check.trials.0 });
+    say(&output::head(check, trials, &versions));
+    match compare(check, trials, versions, options, network, &say) {
         Ok(ended) => Ok(ended),
         Err(error) => match error.downcast_ref::<Unfit>() {
             Some(why) => {
@@ -84,7 +84,7 @@ pub(crate) fn run(check: &Check, wishes: &Wishes, network: Network) -> Result<En
                     "ENVIRONMENT NOT FIT for {}: {why}. This is not evidence for or against the model. Try again, preferably on an idle machine.",
                     check.id
                 ));
-                Ok(Ended::Unfit)
+                Ok(Outcome::Unfit)
             }
             None => Err(error.context(format!("cannot run {}", check.id))),
         },
@@ -95,34 +95,34 @@ fn compare(
     check: &Check,
     trials: u32,
     versions: BTreeMap<String, String>,
-    wishes: &Wishes,
+    options: &Options,
     network: Network,
     say: &dyn Fn(&str),
-) -> Result<Ended> {
-    let steady = Steady::begin();
+) -> Result<Outcome> {
+    let suspend = SuspendDetector::begin();
     let machine = Machine::here(network);
-    for doubt in machine.doubts() {
-        say(&format!("! {doubt}"));
+    for warning in machine.warnings() {
+        say(&format!("! {warning}"));
     }
     let host = Host::new()?;
-    // Real runs differ. The seed only says which load this one had.
+    // The seed reproduces only the generated load; real runs still vary.
     let seed = SystemTime::now()
         .duration_since(UNIX_EPOCH)
         .unwrap_or_default()
         .as_secs()
         % 1_000_000;
-    let mut setting = Setting::from([("trials".into(), trials.into()), ("seed".into(), seed as f64)]);
+    let mut setting = Settings::from([("trials".into(), trials.into()), ("seed".into(), seed as f64)]);
     (check.calibrate)(&host, &versions, &mut setting)?;
-    // Fixed now, before anything is measured.
+    // Fix the predictions before measuring.
     let expected = (check.expect)(&setting);
-    let asked = !wishes.json && io::stdin().is_terminal();
+    let asked = !options.json && io::stdin().is_terminal();
     let predictions = if asked { predictions(check)? } else { BTreeMap::new() };
     say("· measuring");
-    let in_time = end_after(Duration::from_secs_f64(60.0 + 5.0 * (check.seconds)(trials)), check.id);
+    let guard = watchdog(Duration::from_secs_f64(60.0 + 5.0 * (check.seconds)(trials)), check.id);
     let samples = (check.measure)(&host, &setting)?;
-    drop(in_time);
+    drop(guard);
     drop(host);
-    steady.check()?;
+    suspend.check()?;
     let mut answers = answers(check, &expected, &samples);
     for answer in &mut answers {
         answer.yours = predictions.get(&answer.question).copied();
@@ -141,22 +141,22 @@ fn compare(
         answers,
         samples,
     };
-    let file = keep(&report)?;
-    if wishes.json {
+    let file = save(&report)?;
+    if options.json {
         println!("{}", serde_json::to_string_pretty(&report)?);
     }
-    say(&words::comparison(check, &report));
+    say(&output::comparison(check, &report));
     say(&format!("Full report: {}", file.display()));
     Ok(match report.verdict() {
-        Verdict::InBand => Ended::InBand,
-        Verdict::OutOfBand => Ended::OutOfBand,
+        Verdict::InBand => Outcome::InBand,
+        Verdict::OutOfBand => Outcome::OutOfBand,
     })
 }
 
-/// Ends this program when a check takes far longer than it should, unless what this gives is dropped before: a server that hangs must
-/// not hang its reader. The janitor notices the end, and cleans up.
-fn end_after(limit: Duration, id: &'static str) -> Sender<()> {
-    let (in_time, waits) = mpsc::channel();
+/// Exits the program unless the returned guard is dropped within `limit`, so that a hung server can't hang the command.
+/// The janitor then cleans up.
+fn watchdog(limit: Duration, id: &'static str) -> Sender<()> {
+    let (guard, waits) = mpsc::channel();
     thread::spawn(move || {
         if waits.recv_timeout(limit) == Err(RecvTimeoutError::Timeout) {
             eprintln!(
@@ -166,16 +166,16 @@ fn end_after(limit: Duration, id: &'static str) -> Sender<()> {
             process::exit(3);
         }
     });
-    in_time
+    guard
 }
 
-/// Asks the reader, before anything is shown.
+/// Prompts for the reader's predictions.
 fn predictions(check: &Check) -> Result<BTreeMap<String, (f64, f64)>> {
     println!(
         "First, make your predictions. For each quantity, enter an interval that you are 90% sure contains the result, such as 200..600, or press Enter to skip."
     );
     let mut all = BTreeMap::new();
-    for question in check.questions {
+    for question in check.metrics {
         loop {
             let unit = if question.unit.is_empty() {
                 String::new()
@@ -189,7 +189,7 @@ fn predictions(check: &Check) -> Result<BTreeMap<String, (f64, f64)>> {
             if line.trim().is_empty() {
                 break;
             }
-            match words::interval(&line) {
+            match output::interval(&line) {
                 Ok(interval) => {
                     all.insert(question.key.into(), interval);
                     break;
@@ -201,8 +201,8 @@ fn predictions(check: &Check) -> Result<BTreeMap<String, (f64, f64)>> {
     Ok(all)
 }
 
-/// Writes a report beside what cargo builds; gives its file.
-fn keep(report: &Report) -> Result<PathBuf> {
+/// Saves a report in the target directory and returns its path.
+fn save(report: &Report) -> Result<PathBuf> {
     let program = std::env::current_exe()?;
     let built = program
         .parent()

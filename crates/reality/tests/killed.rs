@@ -1,4 +1,4 @@
-//! However a check ends, nothing of it stays.
+//! Tests that a killed check leaves no processes or files behind.
 #![cfg(unix)]
 
 use rustix::process::{Pid, Signal, kill_process, test_kill_process_group};
@@ -7,11 +7,11 @@ use std::process::{Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Waits until something holds, for 20 s at most: a machine that compiles beside this is slow.
+/// Polls a condition for up to 20 s, which allows for a heavily loaded machine.
 fn within_time(holds: impl Fn() -> bool) -> bool {
-    let begun = Instant::now();
+    let started = Instant::now();
     while !holds() {
-        if begun.elapsed() > Duration::from_secs(20) {
+        if started.elapsed() > Duration::from_secs(20) {
             return false;
         }
         thread::sleep(Duration::from_millis(20));
@@ -19,7 +19,7 @@ fn within_time(holds: impl Fn() -> bool) -> bool {
     true
 }
 
-/// The process that cleans up after a folder.
+/// Finds the janitor process for a directory.
 fn janitor_of(folder: &Path) -> Option<Pid> {
     let all = Command::new("ps").args(["-eo", "pid=,args="]).output().ok()?;
     let all = String::from_utf8_lossy(&all.stdout).into_owned();
@@ -41,7 +41,7 @@ fn a_check_that_is_killed_leaves_neither_process_nor_file() {
             .spawn()
             .unwrap();
         let folder = std::env::temp_dir().join(format!("reality-{}", check.id()));
-        // Its server has begun when it has written to a file.
+        // A log file shows that the server has started.
         let works = || std::fs::read_dir(&folder).is_ok_and(|files| files.count() > 0);
         assert!(within_time(works), "the check did not start a server");
         let janitor = janitor_of(&folder).unwrap();

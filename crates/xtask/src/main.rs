@@ -21,7 +21,7 @@ use cli::{Cli, Task, VerifyArgs};
 use cli_support::term::{self, Term};
 use cli_support::{Outcome, files};
 use std::process::ExitCode;
-use verify::Wanted;
+use verify::Options;
 use workbook::steps::Catalogue;
 use workbook::workspace::Workspace;
 use workbook::{answers, backup, runner, steps, verdict, workspace};
@@ -81,7 +81,7 @@ fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
         .as_deref()
         .map(|d| session.catalogue.design(d))
         .transpose()?;
-    let wanted = Wanted {
+    let wanted = Options {
         pools: args.pools,
         only_limits: args.limits,
         texts: args.texts,

@@ -1,7 +1,7 @@
-//! R2: how much of the traffic goes to the one backend that fails at once.
+//! R2: measures how much traffic HAProxy sends to a backend that fails fast (a black hole).
 
 use super::servers::{HAPROXY, command, get, span};
-use crate::check::{Check, Expectation, Question, Samples, Setting, expects, intervals, quantile, wider};
+use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, quantile, widen};
 use crate::machine::{Host, Server, Unfit, at_least, free_port};
 use anyhow::{Context, Result};
 use designs::front_door::policy::{Choice, Policy, View};
@@ -20,7 +20,6 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The check.
 pub(super) static CHECK: Check = Check {
     id: "R2",
     title: "A broken backend behind HAProxy",
@@ -30,7 +29,7 @@ pub(super) static CHECK: Check = Check {
     trial: "3 s of traffic per algorithm in each trial",
     trials: (3, 1),
     seconds: |trials| 5.0 + 9.0 * f64::from(trials),
-    questions: &[
+    metrics: &[
         share("in_turn", "broken backend's share with round robin (roundrobin)", |s| {
             share_of(&s["in_turn"])
         }),
@@ -59,8 +58,8 @@ pub(super) static CHECK: Check = Check {
     measure,
 };
 
-const fn share(key: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Question {
-    Question { key, text, unit: "%", digits: 1, judged: true, values: "", of }
+const fn share(key: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Metric {
+    Metric { key, text, unit: "%", digits: 1, judged: true, values: "", of }
 }
 
 /// The first backend's requests as a share of all, in percent.
@@ -69,14 +68,14 @@ fn share_of(requests: &[f64]) -> f64 {
 }
 
 const BACKENDS: usize = 10;
-/// Each rule: its name here and in HAProxy's settings.
+/// Each algorithm's report key and HAProxy name.
 const RULES: [(&str, &str); 3] = [
     ("in_turn", "roundrobin"),
     ("fewest_open", "leastconn"),
     ("two_choices", "random(2)"),
 ];
 
-fn calibrate(host: &Host, versions: &BTreeMap<String, String>, setting: &mut Setting) -> Result<()> {
+fn calibrate(host: &Host, versions: &BTreeMap<String, String>, setting: &mut Settings) -> Result<()> {
     let version = versions.get(HAPROXY.name).map_or("", String::as_str);
     setting.extend([
         ("requests_per_s".into(), 200.0),
@@ -88,25 +87,25 @@ fn calibrate(host: &Host, versions: &BTreeMap<String, String>, setting: &mut Set
         ),
         ("equals_by_rate".into(), f64::from(u8::from(at_least(version, "3.4")))),
     ]);
-    // How long the proxy holds a request of the broken backend open decides how soon that one has the fewest again.
+    // The broken backend's latency determines how soon it has the fewest connections again.
     let backends = Backends::start(setting)?;
-    let door = Door::open(host, "calibration", "roundrobin", &backends.ports[..1])?;
+    let balancer = LoadBalancer::open(host, "calibration", "roundrobin", &backends.ports[..1])?;
     backends.broken.store(true, Ordering::Relaxed);
     let times: Vec<f64> = (0..100)
         .map(|_| {
-            let begun = Instant::now();
-            get_status(door.port).map(|_| begun.elapsed().as_secs_f64() * 1e3)
+            let started = Instant::now();
+            get_status(balancer.port).map(|_| started.elapsed().as_secs_f64() * 1e3)
         })
         .collect::<Result<_>>()?;
     setting.insert("broken_ms".into(), (quantile(&times, 0.5) * 100.0).round() / 100.0);
     Ok(())
 }
 
-/// As HAProxy's `leastconn`: among backends with equally few open requests the one whose number changed longest ago. Its backends
-/// stand in a tree sorted by that number, and one whose number changes is put behind its equals.
+/// Models HAProxy's `leastconn`, which breaks ties in favour of the backend whose connection count has been unchanged
+/// the longest. Backends are in a tree ordered by count, and a change reinserts one after its equals.
 ///
-/// Since HAProxy 3.2 the equals stand in several lists: a change puts a backend behind those of a list that is drawn, and the search
-/// begins at another that is drawn (`src/lb_fwlc.c`).
+/// Since HAProxy 3.2, tied backends are in several lists. A change appends to a random list, and each search starts at
+/// a random list (`src/lb_fwlc.c`).
 struct LongestUnchanged {
     lists: u64,
     seen: Vec<u32>,
@@ -155,11 +154,11 @@ impl Policy for LongestUnchanged {
     }
 }
 
-/// As HAProxy's `random(2)` since 3.4: the better of two that are drawn, which may be one and the same; of equals the one that got
-/// fewer requests in the last second (`src/backend.c`).
+/// Models `random(2)` since HAProxy 3.4: two choices with replacement, with ties broken by the lower request rate over
+/// the last second (`src/backend.c`).
 #[derive(Default)]
 struct LowerRate {
-    /// When each of the last second's requests came, and who got it.
+    /// The time and backend of each request in the last second.
     last_second: VecDeque<(Time, usize)>,
 }
 
@@ -183,10 +182,10 @@ impl Policy for LowerRate {
     }
 }
 
-fn expect(setting: &Setting) -> Vec<Expectation> {
+fn expect(setting: &Settings) -> Vec<Expectation> {
     let lasting = Time::from_ms_f64(1e3 * get(setting, "trials") * get(setting, "seconds"));
     let work = Time::from_ms_f64(get(setting, "work_ms"));
-    // So many slots that nobody ever waits for one.
+    // Enough workers that requests never queue.
     let slots = 100;
     let capacity = (BACKENDS * slots) as f64 / work.as_secs();
     let system = System {
@@ -208,10 +207,10 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
         });
         share
     };
-    // A report from before HAProxy 3.2 names neither.
-    let told = |name: &str| setting.get(name).copied().unwrap_or(0.0);
-    let lists = told("lists_of_equals").max(1.0) as u64;
-    let by_rate = told("equals_by_rate") > 0.0;
+    // Older reports have neither setting.
+    let optional = |name: &str| setting.get(name).copied().unwrap_or(0.0);
+    let lists = optional("lists_of_equals").max(1.0) as u64;
+    let by_rate = optional("equals_by_rate") > 0.0;
     let two_choices = || -> Box<dyn Policy> {
         match by_rate {
             true => Box::new(LowerRate::default()),
@@ -220,11 +219,11 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     };
     let formula = 100.0 * least_connections_share(BACKENDS as u32, get(setting, "work_ms"), get(setting, "broken_ms"));
     vec![
-        // A request more or less at the ends of the count.
+        // Allow for one request at either end of the measurement window.
         expects(
             "in_turn",
             "lab: the design's simulation",
-            wider(of(&|| Box::new(InTurn::default())), 0.3),
+            widen(of(&|| Box::new(InTurn::default())), 0.3),
         ),
         expects(
             "fewest_open",
@@ -240,31 +239,31 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     ]
 }
 
-/// Ten small web servers in this process. The first can be broken.
+/// Ten in-process HTTP servers. The first can be made to fail.
 struct Backends {
     ports: Vec<u16>,
     broken: Arc<AtomicBool>,
 }
 
 impl Backends {
-    fn start(setting: &Setting) -> Result<Backends> {
+    fn start(setting: &Settings) -> Result<Backends> {
         let broken = Arc::new(AtomicBool::new(false));
-        let luck = Arc::new(Mutex::new(Stream::new(setting.get("seed").map_or(0, |s| *s as u64), 2)));
+        let rng = Arc::new(Mutex::new(Stream::new(setting.get("seed").map_or(0, |s| *s as u64), 2)));
         let work = Time::from_ms_f64(get(setting, "work_ms"));
         let mut ports = Vec::new();
         for number in 0..BACKENDS {
             let listener = TcpListener::bind("127.0.0.1:0")?;
             ports.push(listener.local_addr()?.port());
-            let (broken, luck) = (Arc::clone(&broken), Arc::clone(&luck));
+            let (broken, rng) = (Arc::clone(&broken), Arc::clone(&rng));
             thread::spawn(move || {
                 for connection in listener.incoming().flatten() {
-                    let (broken, luck) = (Arc::clone(&broken), Arc::clone(&luck));
+                    let (broken, rng) = (Arc::clone(&broken), Arc::clone(&rng));
                     let answer = move || {
                         if number == 0 && broken.load(Ordering::Relaxed) {
                             thread::sleep(Duration::from_millis(1));
                             return "500 Internal Server Error";
                         }
-                        let work = luck.lock().map_or(work, |mut luck| luck.exponential(work));
+                        let work = rng.lock().map_or(work, |mut rng| rng.exponential(work));
                         thread::sleep(Duration::from_nanos(work.as_ns()));
                         "200 OK"
                     };
@@ -276,7 +275,7 @@ impl Backends {
     }
 }
 
-/// Answers the requests of one connection, one after the other.
+/// Serves one connection's requests sequentially.
 fn serve(connection: &TcpStream, answer: impl Fn() -> &'static str) -> Result<()> {
     connection.set_nodelay(true)?;
     for line in BufReader::new(connection).lines() {
@@ -289,7 +288,7 @@ fn serve(connection: &TcpStream, answer: impl Fn() -> &'static str) -> Result<()
     Ok(())
 }
 
-/// Asks a port for a page, over a new connection; gives the status.
+/// Sends a GET request on a new connection and returns the status code.
 fn get_status(port: u16) -> Result<u16> {
     let connection = TcpStream::connect(("127.0.0.1", port))?;
     connection.set_nodelay(true)?;
@@ -304,20 +303,20 @@ fn get_status(port: u16) -> Result<u16> {
         .context("the HTTP response has no status code")
 }
 
-/// HAProxy before some backends.
-struct Door {
+/// A running HAProxy instance.
+struct LoadBalancer {
     port: u16,
     control: PathBuf,
-    /// Ended with this.
+    /// Killed on drop.
     _proxy: Server,
 }
 
-impl Door {
-    /// Starts it with a rule, and waits until a request comes through.
-    fn open(host: &Host, name: &str, rule: &str, backends: &[u16]) -> Result<Door> {
+impl LoadBalancer {
+    /// Starts HAProxy with a balancing algorithm and waits until it forwards a request.
+    fn open(host: &Host, name: &str, rule: &str, backends: &[u16]) -> Result<LoadBalancer> {
         let port = free_port()?;
         let control = host.path(&format!("{name}.socket"));
-        // `random` draws a point on a ring, on which a server has some for each unit of its weight: with few points the shares are uneven.
+        // `random` samples a hash ring whose virtual nodes scale with weight, so low weights give uneven shares.
         let servers: String = backends
             .iter()
             .enumerate()
@@ -336,10 +335,10 @@ impl Door {
         )?;
         let mut proxy = host.start("haproxy", command(&HAPROXY)?.arg("-db").arg("-f").arg(&file))?;
         proxy.ready(|| get_status(port).is_ok())?;
-        Ok(Door { port, control, _proxy: proxy })
+        Ok(LoadBalancer { port, control, _proxy: proxy })
     }
 
-    /// Requests that each backend has had, as HAProxy itself counts them.
+    /// Requests per backend, from HAProxy's own statistics.
     fn requests(&self) -> Result<Vec<f64>> {
         let mut socket = UnixStream::connect(&self.control)?;
         socket.write_all(b"show stat\n")?;
@@ -357,15 +356,15 @@ impl Door {
     }
 }
 
-fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
+fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     let backends = Backends::start(setting)?;
     let mut samples = Samples::new();
     for (number, (name, rule)) in RULES.into_iter().enumerate() {
         backends.broken.store(false, Ordering::Relaxed);
-        let door = Door::open(host, name, rule, &backends.ports)?;
+        let balancer = LoadBalancer::open(host, name, rule, &backends.ports)?;
         let rate = get(setting, "requests_per_s");
-        let luck = Stream::new(get(setting, "seed") as u64, 10 + number as u64);
-        let (sent, good) = traffic(door.port, rate, Duration::from_secs(1), luck.clone());
+        let rng = Stream::new(get(setting, "seed") as u64, 10 + number as u64);
+        let (sent, good) = traffic(balancer.port, rate, Duration::from_secs(1), rng.clone());
         if (good as f64) < 0.97 * sent as f64 {
             return Err(Unfit(format!(
                 "{} of {sent} requests failed before the fault was injected",
@@ -374,26 +373,26 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
             .into());
         }
         backends.broken.store(true, Ordering::Relaxed);
-        let before = door.requests()?;
+        let before = balancer.requests()?;
         let lasting = span(setting, "seconds").mul_f64(get(setting, "trials"));
-        traffic(door.port, rate, lasting, luck);
-        let after = door.requests()?;
+        traffic(balancer.port, rate, lasting, rng);
+        let after = balancer.requests()?;
         samples.insert(name.into(), after.iter().zip(&before).map(|(a, b)| a - b).collect());
     }
     Ok(samples)
 }
 
-/// Sends requests at random moments, whether or not earlier ones are answered; gives how many, and how many succeeded.
-fn traffic(port: u16, rate: f64, lasting: Duration, mut luck: Stream) -> (u64, u64) {
-    let (begun, mut due, mut sent) = (Instant::now(), Duration::ZERO, 0);
+/// Generates open-loop Poisson load. Returns the numbers of requests sent and successful.
+fn traffic(port: u16, rate: f64, lasting: Duration, mut rng: Stream) -> (u64, u64) {
+    let (started, mut due, mut sent) = (Instant::now(), Duration::ZERO, 0);
     let good = AtomicU64::new(0);
     thread::scope(|scope| {
         loop {
-            due += Duration::from_nanos(luck.exponential(Time::from_ms_f64(1e3 / rate)).as_ns());
+            due += Duration::from_nanos(rng.exponential(Time::from_ms_f64(1e3 / rate)).as_ns());
             if due > lasting {
                 break;
             }
-            thread::sleep(due.saturating_sub(begun.elapsed()));
+            thread::sleep(due.saturating_sub(started.elapsed()));
             sent += 1;
             scope.spawn(|| {
                 let served = get_status(port).is_ok_and(|status| status == 200);
@@ -409,13 +408,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn since_3_4_the_busier_of_two_equals_gets_nothing_unless_it_is_drawn_twice() {
+    fn tie_goes_to_the_lower_rate_unless_one_backend_is_sampled_twice() {
         let now = sim::secs(5);
         let view = View { now, open: &[0, 0], counts: &[], check: &|_| true };
         let mut random = Stream::new(1, 0);
         let mut busier = 0;
         for _ in 0..1_000 {
-            // What is older than a second no longer counts.
+            // Requests older than a second are ignored.
             let mut policy = LowerRate { last_second: vec![(sim::secs(3), 1), (now, 0)].into() };
             busier += u32::from(policy.choose(&view, &mut random) == Choice::Server(0));
         }

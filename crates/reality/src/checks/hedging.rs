@@ -1,7 +1,7 @@
-//! R4: second requests against real slowness, once where the textbook's formula holds, and once where it does not.
+//! R4: measures hedged requests to Redis, with independent slowness and with head-of-line blocking.
 
 use super::servers::{REDIS, Redis, get, span};
-use crate::check::{Check, Expectation, Question, Samples, Setting, expects, intervals, quantile, wider};
+use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, quantile, widen};
 use crate::machine::{Host, Unfit};
 use anyhow::{Result, anyhow};
 use designs::fan_out_search::policy::Policy;
@@ -15,7 +15,6 @@ use std::sync::{Arc, Mutex, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The check.
 pub(super) static CHECK: Check = Check {
     id: "R4",
     title: "Hedged requests to Redis",
@@ -25,7 +24,7 @@ pub(super) static CHECK: Check = Check {
     trial: "8 s of queries per case in each trial",
     trials: (1, 1),
     seconds: |trials| 8.0 + 32.0 * f64::from(trials),
-    questions: &[
+    metrics: &[
         time(
             "alone_none",
             "alone_none_ms",
@@ -50,7 +49,7 @@ pub(super) static CHECK: Check = Check {
             "p99 latency with hedging, when a slow request blocks its server",
             |s| quantile(&s["queue_hedged_ms"], 0.99),
         ),
-        Question {
+        Metric {
             key: "queue_extra",
             text: "hedged requests per 100 original requests, when a slow request blocks its server",
             unit: "",
@@ -72,17 +71,17 @@ pub(super) static CHECK: Check = Check {
     measure,
 };
 
-const fn time(key: &'static str, values: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Question {
-    Question { key, text, unit: "ms", digits: 0, judged: true, values, of }
+const fn time(key: &'static str, values: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Metric {
+    Metric { key, text, unit: "ms", digits: 0, judged: true, values, of }
 }
 
-/// Parts of a query, each on two servers.
+/// Shards per query. Each has two replicas.
 const PARTS: u32 = 10;
 /// Share of requests that are slow, and how long these take, in ms.
 const SLOW: f64 = 0.01;
 const SLOW_MS: (f64, f64) = (100.0, 200.0);
 
-/// The four cases: name, does a slow request hold up its server, is there a second request?
+/// The cases as (name, whether a slow request blocks its server, whether to hedge).
 const CASES: [(&str, bool, bool); 4] = [
     ("alone_none", false, false),
     ("alone_hedged", false, true),
@@ -90,27 +89,27 @@ const CASES: [(&str, bool, bool); 4] = [
     ("queue_hedged", true, true),
 ];
 
-fn calibrate(host: &Host, _: &BTreeMap<String, String>, setting: &mut Setting) -> Result<()> {
+fn calibrate(host: &Host, _: &BTreeMap<String, String>, setting: &mut Settings) -> Result<()> {
     setting.extend([
         ("queries_per_s".into(), 100.0),
         ("hedge_after_ms".into(), 12.0),
         ("seconds".into(), 8.0),
     ]);
-    // What a request takes that is not slow.
+    // Measure the baseline latency.
     let redis = Redis::start(host, &[])?;
     let mut connection = redis.connect()?;
     let mut times = Vec::new();
     for _ in 0..200 {
-        let begun = Instant::now();
+        let started = Instant::now();
         redis::cmd("PING").exec(&mut connection)?;
-        times.push(begun.elapsed().as_secs_f64() * 1e3);
+        times.push(started.elapsed().as_secs_f64() * 1e3);
         thread::sleep(Duration::from_millis(1));
     }
     setting.insert("usual_ms".into(), (quantile(&times, 0.5) * 100.0).round() / 100.0);
     Ok(())
 }
 
-/// Times of one request, as shares and milliseconds.
+/// Service time quantiles as (probability, ms).
 fn work(usual: f64) -> Vec<(f64, f64)> {
     vec![
         (0.0, usual),
@@ -120,13 +119,13 @@ fn work(usual: f64) -> Vec<(f64, f64)> {
     ]
 }
 
-fn expect(setting: &Setting) -> Vec<Expectation> {
+fn expect(setting: &Settings) -> Vec<Expectation> {
     let (usual, after) = (get(setting, "usual_ms"), get(setting, "hedge_after_ms"));
     let end = Time::from_ms_f64(1e3 * get(setting, "seconds") * get(setting, "trials"));
-    let cell = |holds_up: bool| Cell {
+    let cell = |blocks: bool| Cell {
         leaves: PARTS,
-        // One thing at a time, as Redis; or room for all.
-        slots: if holds_up { 1 } else { 1_000 },
+        // Single-threaded like Redis, or effectively unlimited.
+        slots: if blocks { 1 } else { 1_000 },
         queue: usize::MAX,
         rate: get(setting, "queries_per_s"),
         work: work(usual),
@@ -136,8 +135,8 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
         phases: vec![end],
         ..Cell::default()
     };
-    let simulated = |holds_up: bool, hedged: bool| {
-        let cell = cell(holds_up);
+    let simulated = |blocks: bool, hedged: bool| {
+        let cell = cell(blocks);
         intervals(|seed| {
             let policy: Box<dyn Policy> = match hedged {
                 true => Box::new(HedgeAfter { after: Time::from_ms_f64(after), budget: percent(100.0) }),
@@ -147,7 +146,7 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
             [totals[0].users.quantile(0.99).as_ms(), 100.0 * totals[0].extra()]
         })
     };
-    // The formula: parts are independent of each other, and a second request of the first.
+    // The formula assumes that all requests, including hedges, are independent.
     let times: Vec<(f64, Time)> = work(usual)
         .into_iter()
         .map(|(share, ms)| (share, Time::from_ms_f64(ms)))
@@ -162,16 +161,16 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     };
     let slowest = |later: &dyn Fn(f64) -> f64| {
         let ms = tails::time_of(tails::leaf_late(0.99, PARTS), later).unwrap_or(f64::NAN);
-        // So few queries scatter by a tenth, and this machine adds a little.
+        // Allow 10% for sampling noise, plus local overhead.
         (0.9 * ms, 1.1 * ms + 3.0)
     };
     let mut all = Vec::new();
-    for (name, holds_up, hedged) in CASES {
-        let [time, extra] = simulated(holds_up, hedged);
+    for (name, blocks, hedged) in CASES {
+        let [time, extra] = simulated(blocks, hedged);
         all.push(expects(
             name,
             "lab: the design's simulation",
-            wider(time, 5.0 + 0.05 * time.1),
+            widen(time, 5.0 + 0.05 * time.1),
         ));
         let formula = match hedged {
             true => slowest(&|ms| later(ms) * later(ms - after)),
@@ -182,11 +181,11 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
             "formula: assumes that request latencies are independent",
             formula,
         ));
-        if holds_up && hedged {
+        if blocks && hedged {
             all.push(expects(
                 "queue_extra",
                 "lab: the design's simulation",
-                wider(extra, 1.0),
+                widen(extra, 1.0),
             ));
             all.push(expects(
                 "queue_extra",
@@ -198,34 +197,34 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     all
 }
 
-/// What a Redis server is told to do. A slow one sleeps: either all of it does, or only the one who asked is kept waiting.
+/// A request to Redis. A slow one blocks either the whole server or only its own connection.
 #[derive(Clone, Copy, Debug)]
 struct Job {
     query: usize,
     part: usize,
     slow: Option<f64>,
-    holds_up: bool,
+    blocks: bool,
 }
 
 impl Job {
-    fn ask(self, connection: &mut redis::Connection) -> redis::RedisResult<()> {
+    fn request(self, connection: &mut redis::Connection) -> redis::RedisResult<()> {
         match self.slow {
             None => redis::cmd("PING").exec(connection),
-            Some(ms) if self.holds_up => redis::cmd("DEBUG").arg("SLEEP").arg(ms / 1e3).exec(connection),
-            // Waits for a list that nobody fills.
+            Some(ms) if self.blocks => redis::cmd("DEBUG").arg("SLEEP").arg(ms / 1e3).exec(connection),
+            // Block on an empty list until the timeout.
             Some(ms) => redis::cmd("BLPOP").arg("nothing").arg(ms / 1e3).exec(connection),
         }
     }
 }
 
-/// Connections to one server: more than are ever busy at once.
+/// Connections per server, which exceeds peak concurrency.
 const CONNECTIONS: usize = 12;
 
-/// Servers with workers that ask them, and the answers as they come.
+/// The Redis servers, their client threads and a channel of responses.
 struct Fleet {
     jobs: Vec<mpsc::Sender<Job>>,
     answers: mpsc::Receiver<Job>,
-    /// Ended with the fleet.
+    /// Killed on drop.
     _servers: Vec<Redis>,
 }
 
@@ -234,7 +233,7 @@ impl Fleet {
         let (done, answers) = mpsc::channel();
         let (mut jobs, mut servers) = (Vec::new(), Vec::new());
         for _ in 0..2 * PARTS {
-            // It looks after those who wait 200 times a second, not 10.
+            // Check blocked clients 200 times per second instead of the default 10.
             let server = Redis::start(host, &["--enable-debug-command", "yes", "--hz", "200"])?;
             let (send, receive) = mpsc::channel::<Job>();
             let receive = Arc::new(Mutex::new(receive));
@@ -245,7 +244,7 @@ impl Fleet {
                     loop {
                         let next = receive.lock().ok().and_then(|jobs| jobs.recv().ok());
                         let Some(job) = next else { return };
-                        if job.ask(&mut connection).is_err() || done.send(job).is_err() {
+                        if job.request(&mut connection).is_err() || done.send(job).is_err() {
                             return;
                         }
                     }
@@ -258,33 +257,33 @@ impl Fleet {
     }
 }
 
-/// A query on its way.
+/// An in-flight query.
 struct Query {
-    begun: Instant,
+    started: Instant,
     answered: [bool; PARTS as usize],
     first: [usize; PARTS as usize],
     hedged: bool,
 }
 
-/// What a case came to.
+/// The measurements of one case.
 #[derive(Default)]
-struct Seen {
+struct Measurements {
     times: Vec<f64>,
     firsts: u32,
     seconds: u32,
 }
 
-fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
+fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     let fleet = Fleet::start(host)?;
     let mut samples = Samples::new();
-    for (number, (name, holds_up, hedged)) in CASES.into_iter().enumerate() {
-        let luck = Stream::new(get(setting, "seed") as u64, number as u64);
+    for (number, (name, blocks, hedged)) in CASES.into_iter().enumerate() {
+        let rng = Stream::new(get(setting, "seed") as u64, number as u64);
         let after = hedged.then(|| span(setting, "hedge_after_ms"));
-        let seen = run(&fleet, setting, holds_up, after, luck)?;
-        samples.insert(format!("{name}_ms"), seen.times);
-        samples.insert(format!("{name}_firsts"), vec![seen.firsts.into()]);
-        samples.insert(format!("{name}_seconds"), vec![seen.seconds.into()]);
-        // What is still slow must not reach into the next case.
+        let measured = run(&fleet, setting, blocks, after, rng)?;
+        samples.insert(format!("{name}_ms"), measured.times);
+        samples.insert(format!("{name}_firsts"), vec![measured.firsts.into()]);
+        samples.insert(format!("{name}_seconds"), vec![measured.seconds.into()]);
+        // Let slow requests drain before the next case.
         thread::sleep(Duration::from_millis(400));
         while fleet.answers.try_recv().is_ok() {}
     }
@@ -298,45 +297,53 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
     Ok(samples)
 }
 
-/// Queries at random moments, whether or not earlier ones are answered, until the last has all its answers.
-fn run(fleet: &Fleet, setting: &Setting, holds_up: bool, after: Option<Duration>, mut luck: Stream) -> Result<Seen> {
+/// Generates open-loop Poisson queries and waits for all of them to complete.
+fn run(
+    fleet: &Fleet,
+    setting: &Settings,
+    blocks: bool,
+    after: Option<Duration>,
+    mut rng: Stream,
+) -> Result<Measurements> {
     let gap = Time::from_ms_f64(1e3 / get(setting, "queries_per_s"));
     let lasting = span(setting, "seconds").mul_f64(get(setting, "trials"));
-    let mut next = || Duration::from_nanos(luck.exponential(gap).as_ns());
+    let mut next = || Duration::from_nanos(rng.exponential(gap).as_ns());
     let arrivals: Vec<Duration> = std::iter::repeat_with(&mut next)
         .scan(Duration::ZERO, |at, gap| {
             *at += gap;
             (*at < lasting).then_some(*at)
         })
         .collect();
-    let mut luck = luck.clone();
-    let mut ask = |query, part, server: usize| {
-        let slow = luck
+    let mut rng = rng.clone();
+    let mut request = |query, part, server: usize| {
+        let slow = rng
             .chance(SLOW)
-            .then(|| SLOW_MS.0 + luck.unit() * (SLOW_MS.1 - SLOW_MS.0));
+            .then(|| SLOW_MS.0 + rng.unit() * (SLOW_MS.1 - SLOW_MS.0));
         fleet.jobs[server]
-            .send(Job { query, part, slow, holds_up })
+            .send(Job { query, part, slow, blocks })
             .map_err(|_| anyhow!("lost the connections to a Redis server"))
     };
     let mut choose = Stream::new(get(setting, "seed") as u64, 99);
-    let begun = Instant::now();
-    let (mut queries, mut seen, mut oldest): (Vec<Query>, Seen, usize) = (Vec::new(), Seen::default(), 0);
-    while seen.times.len() < arrivals.len() {
-        // The next thing that is due without an answer: a query, or second requests.
-        let arrival = arrivals.get(queries.len()).map(|at| begun + *at);
-        let hedge = after.and_then(|after| queries.get(oldest).map(|q| q.begun + after));
+    let started = Instant::now();
+    let (mut queries, mut measured, mut oldest): (Vec<Query>, Measurements, usize) =
+        (Vec::new(), Measurements::default(), 0);
+    while measured.times.len() < arrivals.len() {
+        // Wake up for the next arrival or hedge, whichever is first.
+        let arrival = arrivals.get(queries.len()).map(|at| started + *at);
+        let hedge = after.and_then(|after| queries.get(oldest).map(|q| q.started + after));
         let due = [arrival, hedge].into_iter().flatten().min();
-        let patience = due.map_or(Duration::from_secs(5), |due| {
+        let timeout = due.map_or(Duration::from_secs(5), |due| {
             due.saturating_duration_since(Instant::now())
         });
-        match fleet.answers.recv_timeout(patience) {
+        match fleet.answers.recv_timeout(timeout) {
             Ok(job) => {
                 let query = &mut queries[job.query];
                 if !query.answered[job.part] {
                     query.answered[job.part] = true;
                     if query.answered.iter().all(|a| *a) {
-                        seen.times
-                            .push((query.begun.elapsed().as_secs_f64() * 1e4).round() / 10.0);
+                        measured
+                            .times
+                            .push((query.started.elapsed().as_secs_f64() * 1e4).round() / 10.0);
                     }
                 }
             }
@@ -352,14 +359,14 @@ fn run(fleet: &Fleet, setting: &Setting, holds_up: bool, after: Option<Duration>
         if arrival.is_some_and(|at| at <= now) {
             let first = std::array::from_fn(|part| 2 * part + choose.below(0, 2) as usize);
             for (part, server) in first.into_iter().enumerate() {
-                ask(queries.len(), part, server)?;
+                request(queries.len(), part, server)?;
             }
-            seen.firsts += PARTS;
-            queries.push(Query { begun: now, answered: [false; PARTS as usize], first, hedged: false });
+            measured.firsts += PARTS;
+            queries.push(Query { started: now, answered: [false; PARTS as usize], first, hedged: false });
         }
         while let Some(after) = after
             && let Some(query) = queries.get_mut(oldest)
-            && (query.begun + after <= now || query.hedged)
+            && (query.started + after <= now || query.hedged)
         {
             query.hedged = true;
             let late: Vec<(usize, usize)> = (0..PARTS as usize)
@@ -367,11 +374,11 @@ fn run(fleet: &Fleet, setting: &Setting, holds_up: bool, after: Option<Duration>
                 .map(|part| (part, query.first[part] ^ 1))
                 .collect();
             for (part, other) in late {
-                ask(oldest, part, other)?;
-                seen.seconds += 1;
+                request(oldest, part, other)?;
+                measured.seconds += 1;
             }
             oldest += 1;
         }
     }
-    Ok(seen)
+    Ok(measured)
 }

@@ -1,32 +1,32 @@
-//! The six checks.
+//! The registry of reality checks.
 
 mod black_hole;
 mod election;
-mod frozen_holder;
 mod hedging;
 mod lost_writes;
+mod paused_holder;
 mod retry_storm;
 mod servers;
 
-pub(crate) use frozen_holder::hold;
+pub(crate) use paused_holder::hold;
 pub(crate) use retry_storm::serve;
 
 use crate::check::Check;
 
-/// All of them, in their order.
+/// The checks that run by default, in order.
 pub(crate) static ALL: &[&Check] = &[
     &election::CHECK,
     &black_hole::CHECK,
     &lost_writes::CHECK,
     &hedging::CHECK,
-    &frozen_holder::CHECK,
+    &paused_holder::CHECK,
     &retry_storm::CHECK,
 ];
 
-/// Heavier forms of them, which run only when they are named.
+/// Slower variants that run only when named.
 pub(crate) static MORE: &[&Check] = &[&lost_writes::postgresql::CHECK];
 
-/// The check of a name, in any case.
+/// Looks up a check by id, ignoring case.
 pub(crate) fn find(name: &str) -> Option<&'static Check> {
     ALL.iter()
         .chain(MORE)

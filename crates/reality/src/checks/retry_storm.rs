@@ -1,7 +1,7 @@
-//! R6: does a server recover from a short outage when its clients retry?
+//! R6: tests whether client retries turn a short outage into a metastable failure.
 
 use super::servers::{get, span};
-use crate::check::{Check, Expectation, Question, Samples, Setting, expects, intervals, mean, wider};
+use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, mean, widen};
 use crate::machine::{Host, Unfit};
 use anyhow::{Context, Result, anyhow, bail};
 use designs::retry_storm::policy::Policy;
@@ -17,7 +17,6 @@ use std::sync::{Arc, Condvar, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The check.
 pub(super) static CHECK: Check = Check {
     id: "R6",
     title: "A retry storm",
@@ -27,11 +26,11 @@ pub(super) static CHECK: Check = Check {
     trial: "one outage per configuration in each trial",
     trials: (3, 1),
     seconds: |_| 26.0,
-    questions: &[
+    metrics: &[
         served("long_queue", "final success rate with an unbounded queue", true, |s| {
             mean(&s["long_queue_served"])
         }),
-        Question {
+        Metric {
             key: "tries",
             text: "final attempts per request with an unbounded queue",
             unit: "",
@@ -62,24 +61,24 @@ pub(super) static CHECK: Check = Check {
     measure,
 };
 
-const fn served(key: &'static str, text: &'static str, judged: bool, of: fn(&Samples) -> f64) -> Question {
-    Question { key, text, unit: "%", digits: 0, judged, values: "", of }
+const fn served(key: &'static str, text: &'static str, judged: bool, of: fn(&Samples) -> f64) -> Metric {
+    Metric { key, text, unit: "%", digits: 0, judged, values: "", of }
 }
 
-/// Requests that the server works on at once.
+/// The server's concurrency.
 const WORKERS: usize = 4;
-/// Tries of a request, the first included.
-const TRIES: u32 = 4;
-/// The last seconds of a run are looked at.
+/// Maximum attempts per request, including the first.
+const MAX_ATTEMPTS: u32 = 4;
+/// The measurement window at the end of a run, in seconds.
 const LAST: u64 = 5;
-/// The cases: name, requests that may wait, retries as a share of first tries.
+/// The cases as (name, queue limit, retry budget).
 const CASES: [(&str, usize, f64); 3] = [
     ("long_queue", usize::MAX, 1.0),
     ("short_queue", 10, 1.0),
     ("budget", usize::MAX, 0.1),
 ];
 
-fn calibrate(_: &Host, _: &BTreeMap<String, String>, setting: &mut Setting) -> Result<()> {
+fn calibrate(_: &Host, _: &BTreeMap<String, String>, setting: &mut Settings) -> Result<()> {
     setting.extend([
         ("requests_per_s".into(), 70.0),
         ("work_ms".into(), 40.0),
@@ -91,7 +90,7 @@ fn calibrate(_: &Host, _: &BTreeMap<String, String>, setting: &mut Setting) -> R
     Ok(())
 }
 
-fn expect(setting: &Setting) -> Vec<Expectation> {
+fn expect(setting: &Settings) -> Vec<Expectation> {
     let time = |name| Time::from_ms_f64(span(setting, name).as_secs_f64() * 1e3);
     let (end, trials) = (time("end_s"), get(setting, "trials") as u64);
     let of = |queue: usize, budget: f64| {
@@ -111,7 +110,7 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
             let runs: Vec<_> = (0..trials)
                 .map(|trial| {
                     let mut policy = || -> Box<dyn Policy> {
-                        Box::new(RetryUpTo { budget: percent(100.0 * budget), ..RetryUpTo::at_once(TRIES) })
+                        Box::new(RetryUpTo { budget: percent(100.0 * budget), ..RetryUpTo::at_once(MAX_ATTEMPTS) })
                     };
                     let totals = SystemRun::new(&system, &mut policy, 1_000 * seed + trial)
                         .finish()
@@ -128,7 +127,7 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     let [[long, tries], [short, _], [budget, _]] = CASES.map(|(_, queue, budget)| of(queue, budget));
     let most = |(low, high): (f64, f64)| (low, f64::min(high, 100.0));
     vec![
-        expects("long_queue", model, most(wider(long, 3.0))),
+        expects("long_queue", model, most(widen(long, 3.0))),
         expects(
             "long_queue",
             "intuition: the outage is over, so the service has recovered",
@@ -137,20 +136,20 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
         expects(
             "tries",
             model,
-            (0.95 * tries.0, f64::min(1.05 * tries.1, f64::from(TRIES))),
+            (0.95 * tries.0, f64::min(1.05 * tries.1, f64::from(MAX_ATTEMPTS))),
         ),
-        expects("short_queue", model, most(wider(short, 3.0))),
-        expects("budget", model, most(wider(budget, 3.0))),
+        expects("short_queue", model, most(widen(short, 3.0))),
+        expects("budget", model, most(widen(budget, 3.0))),
     ]
 }
 
-/// The server, in a process of its own so that it can stand still: says its port, then works until it is ended.
+/// The server, which runs as a subprocess so that it can be paused. It prints its port and serves until killed.
 pub(crate) fn serve(words: &[String]) -> Result<()> {
     let [queue, work, seed] = words else {
         bail!("expected three arguments: queue limit, mean service time in ms and seed");
     };
     let (most, work, seed): (usize, f64, u64) = (queue.parse()?, work.parse()?, seed.parse()?);
-    // The system's own queue of connections must never be the shorter one; the standard library's has 128 places.
+    // The listen backlog must not be the limiting queue, and the standard library's is only 128.
     let asked = socket(AddressFamily::INET, SocketType::STREAM, None)?;
     bind(&asked, &SocketAddrV4::new(Ipv4Addr::LOCALHOST, 0))?;
     listen(&asked, 4_096)?;
@@ -158,7 +157,7 @@ pub(crate) fn serve(words: &[String]) -> Result<()> {
     println!("{}", listener.local_addr()?.port());
     let waiting = Arc::new((Mutex::new(VecDeque::new()), Condvar::new()));
     for worker in 0..WORKERS {
-        let (waiting, mut luck) = (Arc::clone(&waiting), Stream::new(seed, worker as u64));
+        let (waiting, mut rng) = (Arc::clone(&waiting), Stream::new(seed, worker as u64));
         thread::spawn(move || {
             loop {
                 let (queue, came) = &*waiting;
@@ -166,8 +165,8 @@ pub(crate) fn serve(words: &[String]) -> Result<()> {
                 let Some(mut client): Option<TcpStream> = next.ok().and_then(|mut queue| queue.pop_front()) else {
                     return;
                 };
-                thread::sleep(Duration::from_nanos(luck.exponential(Time::from_ms_f64(work)).as_ns()));
-                // Nobody may wait for this any more.
+                thread::sleep(Duration::from_nanos(rng.exponential(Time::from_ms_f64(work)).as_ns()));
+                // The client may have timed out already.
                 let _ = client.write_all(b"k");
             }
         });
@@ -175,7 +174,7 @@ pub(crate) fn serve(words: &[String]) -> Result<()> {
     for client in listener.incoming().flatten() {
         let (queue, came) = &*waiting;
         let mut queue = queue.lock().map_err(|_| anyhow!("a worker thread panicked"))?;
-        // A connection that is closed at once is a refusal.
+        // Reject a request by closing its connection.
         if queue.len() < most {
             queue.push_back(client);
             came.notify_one();
@@ -184,15 +183,15 @@ pub(crate) fn serve(words: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// What became of a request.
-struct Ended {
-    /// When it was made, after the beginning.
+/// The outcome of a request.
+struct Outcome {
+    /// Its start time within the run.
     at: Duration,
     served: bool,
     tries: u32,
 }
 
-fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
+fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     let trials = get(setting, "trials") as u64;
     thread::scope(|scope| {
         let mut running = Vec::new();
@@ -206,7 +205,7 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
         for (name, trial) in running {
             let requests = trial.join().map_err(|_| anyhow!("a trial's thread panicked"))??;
             let from = span(setting, "end_s") - Duration::from_secs(LAST);
-            let last: Vec<&Ended> = requests.iter().filter(|r| r.at >= from).collect();
+            let last: Vec<&Outcome> = requests.iter().filter(|r| r.at >= from).collect();
             let share = |sum: u32| f64::from(sum) / last.len().max(1) as f64;
             let mut note = |what: &str, value: f64| samples.entry(format!("{name}_{what}")).or_default().push(value);
             note("served", 100.0 * share(last.iter().map(|r| u32::from(r.served)).sum()));
@@ -216,7 +215,7 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
     })
 }
 
-/// Retries that clients may still make: a share of the first tries, and one more.
+/// A retry budget: a fraction of first attempts, plus one.
 struct Budget {
     share: f64,
     firsts: u32,
@@ -231,11 +230,11 @@ impl Budget {
     }
 }
 
-/// Once: traffic, an outage, and traffic again; gives every request.
-fn outage(host: &Host, setting: &Setting, queue: usize, budget: f64, seed: u64) -> Result<Vec<Ended>> {
+/// Runs one trial with a mid-run outage and returns every request's outcome.
+fn outage(host: &Host, setting: &Settings, queue: usize, budget: f64, seed: u64) -> Result<Vec<Outcome>> {
     let work = get(setting, "work_ms").to_string();
-    let mut server = host.start_part(&["serve", &queue.to_string(), &work, &seed.to_string()])?;
-    let port: u16 = BufReader::new(server.voice().context("cannot open the server's standard output")?)
+    let mut server = host.start_subcommand(&["serve", &queue.to_string(), &work, &seed.to_string()])?;
+    let port: u16 = BufReader::new(server.stdout().context("cannot open the server's standard output")?)
         .lines()
         .next()
         .context("the server exited before reporting its port")??
@@ -243,37 +242,37 @@ fn outage(host: &Host, setting: &Setting, queue: usize, budget: f64, seed: u64) 
     let (from, end) = (span(setting, "outage_from_s"), span(setting, "end_s"));
     let back = from + span(setting, "outage_s");
     let gap = Time::from_ms_f64(1e3 / get(setting, "requests_per_s"));
-    let patience = span(setting, "time_out_ms");
-    let mut luck = Stream::new(seed, 99);
+    let timeout = span(setting, "time_out_ms");
+    let mut rng = Stream::new(seed, 99);
     let budget = Mutex::new(Budget { share: budget, firsts: 0, retries: 0 });
     let all = Mutex::new(Vec::new());
-    let begun = Instant::now();
+    let started = Instant::now();
     thread::scope(|scope| -> Result<()> {
         let faults = scope.spawn(|| -> Result<()> {
-            thread::sleep(from.saturating_sub(begun.elapsed()));
-            server.freeze()?;
-            thread::sleep(back.saturating_sub(begun.elapsed()));
-            server.thaw()
+            thread::sleep(from.saturating_sub(started.elapsed()));
+            server.pause()?;
+            thread::sleep(back.saturating_sub(started.elapsed()));
+            server.resume()
         });
         let mut at = Duration::ZERO;
         loop {
-            at += Duration::from_nanos(luck.exponential(gap).as_ns());
+            at += Duration::from_nanos(rng.exponential(gap).as_ns());
             if at >= end {
                 break;
             }
-            thread::sleep(at.saturating_sub(begun.elapsed()));
+            thread::sleep(at.saturating_sub(started.elapsed()));
             let (budget, all) = (&budget, &all);
             scope.spawn(move || {
                 if let Ok(mut budget) = budget.lock() {
                     budget.firsts += 1;
                 }
-                let (mut served, mut tries) = (attempt(port, patience), 1);
-                while !served && tries < TRIES && budget.lock().is_ok_and(|mut b| b.allows()) {
-                    served = attempt(port, patience);
+                let (mut served, mut tries) = (attempt(port, timeout), 1);
+                while !served && tries < MAX_ATTEMPTS && budget.lock().is_ok_and(|mut b| b.allows()) {
+                    served = attempt(port, timeout);
                     tries += 1;
                 }
                 if let Ok(mut all) = all.lock() {
-                    all.push(Ended { at, served, tries });
+                    all.push(Outcome { at, served, tries });
                 }
             });
         }
@@ -282,7 +281,7 @@ fn outage(host: &Host, setting: &Setting, queue: usize, budget: f64, seed: u64) 
             .map_err(|_| anyhow!("the thread that pauses the server panicked"))?
     })?;
     let all = all.into_inner().map_err(|_| anyhow!("a client thread panicked"))?;
-    let before = || all.iter().filter(|r| r.at + patience < from);
+    let before = || all.iter().filter(|r| r.at + timeout < from);
     let (made, well) = (before().count(), before().filter(|r| r.served).count());
     if well * 100 < made * 97 {
         return Err(Unfit(format!("{} of {made} requests failed before the outage", made - well)).into());
@@ -290,13 +289,13 @@ fn outage(host: &Host, setting: &Setting, queue: usize, budget: f64, seed: u64) 
     Ok(all)
 }
 
-/// One try, which ends after the client's time-out at the latest.
-fn attempt(port: u16, patience: Duration) -> bool {
-    let begun = Instant::now();
+/// Makes one attempt, bounded by the client's timeout.
+fn attempt(port: u16, timeout: Duration) -> bool {
+    let started = Instant::now();
     let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
-    let Ok(mut connection) = TcpStream::connect_timeout(&address, patience) else {
+    let Ok(mut connection) = TcpStream::connect_timeout(&address, timeout) else {
         return false;
     };
-    let left = patience.saturating_sub(begun.elapsed()).max(Duration::from_millis(1));
+    let left = timeout.saturating_sub(started.elapsed()).max(Duration::from_millis(1));
     connection.set_read_timeout(Some(left)).is_ok() && connection.read_exact(&mut [0]).is_ok()
 }

@@ -1,85 +1,82 @@
-//! The servers that more than one check starts, and how each is asked.
+//! Launchers and clients for etcd, HAProxy and Redis.
 
-use crate::check::Setting;
+use crate::check::Settings;
 use crate::machine::{Host, Program, Server, find, free_port};
 use anyhow::{Context, Result, anyhow};
 use serde_json::{Value, json};
 use std::process::Command;
 use std::time::Duration;
 
-/// etcd.
 pub(super) static ETCD: Program = Program {
     name: "etcd",
     file: "etcd",
     version: "--version",
-    tried: &["3.4"],
+    tested: &["3.4"],
     debian: "etcd-server",
     brew: "etcd",
 };
 
-/// HAProxy.
 pub(super) static HAPROXY: Program = Program {
     name: "HAProxy",
     file: "haproxy",
     version: "-v",
-    tried: &["2.6", "3.4"],
+    tested: &["2.6", "3.4"],
     debian: "haproxy",
     brew: "haproxy",
 };
 
-/// Redis.
 pub(super) static REDIS: Program = Program {
     name: "Redis",
     file: "redis-server",
     version: "--version",
-    tried: &["7.0"],
+    tested: &["7.0"],
     debian: "redis-server",
     brew: "redis",
 };
 
-/// The command of a server that was found before.
+/// Builds a command for an installed server.
 pub(super) fn command(program: &Program) -> Result<Command> {
     let found = find(program)
         .with_context(|| format!("{} can no longer be found; run `cargo reality doctor`", program.name))?;
     Ok(Command::new(found.path))
 }
 
-/// A number of a setting.
+/// Returns a numeric setting.
 ///
 /// # Panics
-/// When it has no such number: each check sets what it reads.
-pub(super) fn get(setting: &Setting, name: &str) -> f64 {
+/// If the check did not set it.
+pub(super) fn get(setting: &Settings, name: &str) -> f64 {
     *setting
         .get(name)
         .unwrap_or_else(|| panic!("the check's settings have no value for {name}"))
 }
 
-/// A time of a setting, whose name ends in `_ms` or `_s`.
-pub(super) fn span(setting: &Setting, name: &str) -> Duration {
+/// Returns a duration setting: milliseconds if its name ends in `_ms`, otherwise seconds.
+pub(super) fn span(setting: &Settings, name: &str) -> Duration {
     let seconds = if name.ends_with("_ms") { 1e-3 } else { 1.0 };
     Duration::from_secs_f64(get(setting, name) * seconds)
 }
 
-/// A member of an etcd cluster, or the only one.
+/// A client for one etcd member.
 #[derive(Debug)]
 pub(super) struct Etcd {
-    /// Where clients ask it.
+    /// The client port.
     pub(super) port: u16,
-    /// Where the other members do.
+    /// The peer port.
     pub(super) peers: u16,
     agent: ureq::Agent,
 }
 
 impl Etcd {
-    /// One that is not started, on ports of its own. A question to it fails after `patience`.
-    pub(super) fn new(patience: Duration) -> Result<Etcd> {
-        Ok(Etcd { peers: free_port()?, ..Etcd::at(free_port()?, patience) })
+    /// Allocates ports for a member that has not started yet. Requests fail after `timeout`.
+    pub(super) fn new(timeout: Duration) -> Result<Etcd> {
+        Ok(Etcd { peers: free_port()?, ..Etcd::at(free_port()?, timeout) })
     }
 
-    /// One that others started.
-    pub(super) fn at(port: u16, patience: Duration) -> Etcd {
+    /// Creates a client for a running member.
+    pub(super) fn at(port: u16, timeout: Duration) -> Etcd {
         let agent = ureq::Agent::config_builder()
-            .timeout_global(Some(patience))
+            .timeout_global(Some(timeout))
             .build()
             .into();
         Etcd { port, peers: 0, agent }
@@ -119,8 +116,8 @@ impl Etcd {
         Ok(command)
     }
 
-    /// Asks it something: etcd's interface in JSON.
-    pub(super) fn ask(&self, path: &str, question: &Value) -> Result<Value> {
+    /// Calls etcd's JSON API.
+    pub(super) fn request(&self, path: &str, question: &Value) -> Result<Value> {
         let url = format!("http://127.0.0.1:{}/v3/{path}", self.port);
         let answer = self
             .agent
@@ -128,19 +125,19 @@ impl Etcd {
             .send(question.to_string())?
             .body_mut()
             .read_to_string()?;
-        // A stream of answers stands one a line; the first is what was asked for.
+        // Streaming endpoints return one response per line; we need only the first.
         let first = answer.lines().next().unwrap_or_default();
         Ok(serde_json::from_str(first)?)
     }
 
-    /// Does it answer?
+    /// Whether the member responds.
     pub(super) fn answers(&self) -> bool {
-        self.ask("maintenance/status", &json!({})).is_ok()
+        self.request("maintenance/status", &json!({})).is_ok()
     }
 }
 
-/// A whole number, which etcd writes as text.
-pub(super) fn whole(value: &Value) -> Result<u64> {
+/// Parses an integer, which etcd encodes as a JSON string.
+pub(super) fn parse_u64(value: &Value) -> Result<u64> {
     let text = value
         .as_str()
         .ok_or_else(|| anyhow!("expected a number in etcd's response, but got {value}"))?;
@@ -150,14 +147,14 @@ pub(super) fn whole(value: &Value) -> Result<u64> {
 /// A Redis server.
 #[derive(Debug)]
 pub(super) struct Redis {
-    /// Where it is asked.
+    /// The client port.
     pub(super) port: u16,
-    /// Ended with this.
+    /// Killed on drop.
     _server: Server,
 }
 
 impl Redis {
-    /// Starts one that keeps everything in memory, with more options.
+    /// Starts a server without persistence, with extra command-line options.
     pub(super) fn start(host: &Host, options: &[&str]) -> Result<Redis> {
         let port = free_port()?;
         let mut command = command(&REDIS)?;

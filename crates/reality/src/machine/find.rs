@@ -1,4 +1,4 @@
-//! Which servers are here, and in which version.
+//! Locates server binaries and parses their versions.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -7,33 +7,33 @@ use std::process::Command;
 /// A server that a check starts.
 #[derive(Debug)]
 pub(crate) struct Program {
-    /// What it is called.
+    /// The display name.
     pub(crate) name: &'static str,
-    /// The program's file.
+    /// The executable's name.
     pub(crate) file: &'static str,
-    /// What makes it tell its version.
+    /// The flag that prints its version.
     pub(crate) version: &'static str,
-    /// Versions that the checks were tried with, to the first point or the second.
-    pub(crate) tried: &'static [&'static str],
+    /// Tested major or major.minor versions.
+    pub(crate) tested: &'static [&'static str],
     /// Debian's package.
     pub(crate) debian: &'static str,
-    /// Homebrew's.
+    /// The Homebrew formula.
     pub(crate) brew: &'static str,
 }
 
-/// A server as it is here.
+/// An installed server.
 #[derive(Clone, Debug)]
 pub(crate) struct Found {
-    /// Where.
+    /// The executable's path.
     pub(crate) path: PathBuf,
-    /// Its version: digits and points.
+    /// The dotted version number.
     pub(crate) version: String,
 }
 
-/// Folders that a user's path often lacks, and servers often lie in.
+/// Common server locations that are often missing from `PATH`.
 const MORE: [&str; 4] = ["/usr/sbin", "/usr/local/sbin", "/usr/local/bin", "/opt/homebrew/bin"];
 
-/// Folders with one for each version of PostgreSQL, which Debian and Homebrew keep off the path: `15`, `postgresql@17`.
+/// Where Debian and Homebrew keep versioned PostgreSQL directories, such as `15` or `postgresql@17`.
 const VERSIONS: [&str; 4] = [
     "/usr/lib/postgresql",
     "/opt/homebrew/opt",
@@ -41,7 +41,7 @@ const VERSIONS: [&str; 4] = [
     "/home/linuxbrew/.linuxbrew/opt",
 ];
 
-/// Looks for a server on the path, and where servers often lie.
+/// Searches `PATH` and the common locations for a server.
 pub(crate) fn find(program: &Program) -> Option<Found> {
     let path = env::var_os("PATH").unwrap_or_default();
     let folders = env::split_paths(&path)
@@ -53,14 +53,14 @@ pub(crate) fn find(program: &Program) -> Option<Found> {
     })
 }
 
-/// Where the programs of each version of PostgreSQL lie below a folder.
+/// Lists the PostgreSQL `bin` directories under `folder`, newest first.
 fn newest_first(folder: &Path) -> Vec<PathBuf> {
     let names = std::fs::read_dir(folder).into_iter().flatten().flatten();
     let mut found: Vec<(Vec<u32>, PathBuf)> = names
         .filter_map(|entry| {
             let name = entry.file_name().into_string().ok()?;
             let version = name.trim_start_matches("postgresql").trim_start_matches('@');
-            // `postgresql` alone is the one that Homebrew calls so.
+            // Homebrew also has an unversioned `postgresql`.
             let numbers = parts(version);
             (version.is_empty() || !numbers.is_empty()).then(|| (numbers, entry.path().join("bin")))
         })
@@ -69,7 +69,7 @@ fn newest_first(folder: &Path) -> Vec<PathBuf> {
     found.into_iter().rev().map(|(_, path)| path).collect()
 }
 
-/// The numbers of a version; none when it is not one.
+/// Splits a version into numbers; empty if it is invalid.
 fn parts(version: &str) -> Vec<u32> {
     version
         .split('.')
@@ -78,19 +78,19 @@ fn parts(version: &str) -> Vec<u32> {
         .unwrap_or_default()
 }
 
-/// Is a version at least another one?
+/// Whether `version` is at least `least`.
 pub(crate) fn at_least(version: &str, least: &str) -> bool {
     parts(version) >= parts(least)
 }
 
-/// The version that a program tells, or nothing when it does not run.
+/// Runs a program to get its version, or returns `None` if that fails.
 fn version(path: &Path, flag: &str) -> Option<String> {
-    let told = Command::new(path).arg(flag).output().ok()?;
-    let text = String::from_utf8_lossy(&told.stdout).into_owned() + &String::from_utf8_lossy(&told.stderr);
+    let output = Command::new(path).arg(flag).output().ok()?;
+    let text = String::from_utf8_lossy(&output.stdout).into_owned() + &String::from_utf8_lossy(&output.stderr);
     first_version(&text)
 }
 
-/// The first word of a text that begins with digits, a point and a digit; `v=7.0.15` counts.
+/// Extracts the first dotted number, as in `v=7.0.15`.
 fn first_version(text: &str) -> Option<String> {
     text.split(|c: char| !(c.is_ascii_digit() || c == '.'))
         .map(|word| word.trim_matches('.'))
@@ -99,7 +99,7 @@ fn first_version(text: &str) -> Option<String> {
 }
 
 impl Program {
-    /// The line that gets it.
+    /// Installation instructions.
     pub(crate) fn get(&self) -> String {
         format!(
             "On Debian or Ubuntu, run `sudo apt install {}`; on macOS, run `brew install {}`",
@@ -107,14 +107,14 @@ impl Program {
         )
     }
 
-    /// Was a version tried? Otherwise says so.
-    pub(crate) fn untried(&self, version: &str) -> Option<String> {
+    /// Returns a warning if this version is untested.
+    pub(crate) fn untested_warning(&self, version: &str) -> Option<String> {
         let same = |known: &str| version == known || version.starts_with(&format!("{known}."));
-        (!self.tried.iter().any(|known| same(known))).then(|| {
+        (!self.tested.iter().any(|known| same(known))).then(|| {
             format!(
                 "{} {version} has not been tested with these checks (tested: {}). They will still run, but if one fails, suspect the version first.",
                 self.name,
-                self.tried.join(" and ")
+                self.tested.join(" and ")
             )
         })
     }
@@ -128,7 +128,7 @@ mod tests {
         name: "etcd",
         file: "no-such-program",
         version: "--version",
-        tried: &["3.4"],
+        tested: &["3.4"],
         debian: "etcd-server",
         brew: "etcd",
     };
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_postgresql_comes_first_wherever_it_lies() {
+    fn newest_postgresql_comes_first() {
         let folder = env::temp_dir().join(format!("reality-versions-{}", std::process::id()));
         for name in [
             "9.6",
@@ -170,13 +170,13 @@ mod tests {
     }
 
     #[test]
-    fn a_server_that_is_not_here_is_not_found() {
+    fn missing_server_is_not_found() {
         assert!(find(&ETCD).is_none());
     }
 
     #[test]
-    fn a_version_is_tried_by_its_first_parts() {
-        assert_eq!(ETCD.untried("3.4.99"), None);
-        assert!(ETCD.untried("3.40.1").unwrap().contains("(tested: 3.4)."));
+    fn tested_versions_match_by_prefix() {
+        assert_eq!(ETCD.untested_warning("3.4.99"), None);
+        assert!(ETCD.untested_warning("3.40.1").unwrap().contains("(tested: 3.4)."));
     }
 }

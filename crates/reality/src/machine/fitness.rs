@@ -1,4 +1,4 @@
-//! Is this machine fit to be measured on?
+//! Checks that this machine is fit for measurement: timer accuracy, fsync latency and suspend detection.
 
 use super::{Network, Unfit};
 use crate::check::quantile;
@@ -13,25 +13,25 @@ use std::{env, thread};
 pub(crate) struct Machine {
     /// Operating system.
     pub(crate) system: String,
-    /// Processor.
+    /// CPU architecture.
     pub(crate) processor: String,
     /// Cores that this program may use.
     pub(crate) cores: usize,
-    /// Did the servers have a network of their own?
+    /// Whether the servers ran in a private network namespace.
     pub(crate) private_network: bool,
-    /// A sleep of 1 ms takes longer by this, nine times out of ten, in ms.
+    /// The p90 overshoot of a 1 ms sleep, in ms.
     pub(crate) late_ms: f64,
-    /// A small write reaches the disk below the folder for passing files after this, half of the times, in ms.
+    /// The median fsync latency in the temporary directory, in ms.
     pub(crate) sync_ms: f64,
 }
 
 impl Machine {
-    /// Looks at this one.
+    /// Measures the current machine.
     pub(crate) fn here(network: Network) -> Machine {
         let late = || {
-            let begun = Instant::now();
+            let started = Instant::now();
             thread::sleep(Duration::from_millis(1));
-            (begun.elapsed().as_secs_f64() - 1e-3) * 1e3
+            (started.elapsed().as_secs_f64() - 1e-3) * 1e3
         };
         let late: Vec<f64> = (0..100).map(|_| late()).collect();
         Machine {
@@ -44,8 +44,8 @@ impl Machine {
         }
     }
 
-    /// What may make answers differ on this machine, in words.
-    pub(crate) fn doubts(&self) -> Vec<String> {
+    /// Warnings about conditions that could skew the results.
+    pub(crate) fn warnings(&self) -> Vec<String> {
         let mut all = Vec::new();
         if self.cores < 2 {
             all.push("Only one core is available, so the load generator and the servers will compete for it.".into());
@@ -66,41 +66,41 @@ impl Machine {
     }
 }
 
-/// The usual time of a small write to the disk.
+/// Measures the median fsync latency of a small write.
 fn sync() -> std::io::Result<f64> {
     let path = env::temp_dir().join(format!("reality-sync-{}", std::process::id()));
     let mut file = File::create(&path)?;
     let mut one = || {
-        let begun = Instant::now();
+        let started = Instant::now();
         file.write_all(b"0123456789")?;
         file.sync_data()?;
-        Ok(begun.elapsed().as_secs_f64() * 1e3)
+        Ok(started.elapsed().as_secs_f64() * 1e3)
     };
     let times: std::io::Result<Vec<f64>> = (0..20).map(|_| one()).collect();
     fs::remove_file(&path)?;
     Ok(quantile(&times?, 0.5))
 }
 
-/// Two clocks, to notice a machine that slept during a check.
+/// Detects a suspend by comparing the wall clock with the monotonic clock.
 #[derive(Debug)]
-pub(crate) struct Steady {
-    begun: Instant,
+pub(crate) struct SuspendDetector {
+    started: Instant,
     wall: SystemTime,
 }
 
-impl Steady {
-    /// From now on.
-    pub(crate) fn begin() -> Steady {
-        Steady { begun: Instant::now(), wall: SystemTime::now() }
+impl SuspendDetector {
+    /// Records both clocks.
+    pub(crate) fn begin() -> SuspendDetector {
+        SuspendDetector { started: Instant::now(), wall: SystemTime::now() }
     }
 
-    /// Did both clocks go on alike?
+    /// Checks that both clocks advanced equally.
     ///
     /// # Errors
     /// When they differ by more than a second.
     pub(crate) fn check(&self) -> Result<(), Unfit> {
         let wall = self.wall.elapsed().unwrap_or_default().as_secs_f64();
-        let apart = wall - self.begun.elapsed().as_secs_f64();
+        let apart = wall - self.started.elapsed().as_secs_f64();
         if apart.abs() > 1.0 {
             return Err(Unfit(format!(
                 "the wall clock and the monotonic clock diverged by {apart:.0} s during the check; the machine may have been suspended"

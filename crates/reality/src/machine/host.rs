@@ -1,4 +1,4 @@
-//! Where the servers of one check live.
+//! Spawns a check's servers in a temporary directory and allocates their ports.
 
 use super::janitor::Janitor;
 use super::server::Server;
@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 
-/// A folder of its own, and a janitor who ends whatever was started and deletes the folder.
+/// A temporary directory and a process group, both cleaned up by a [`Janitor`].
 #[derive(Debug)]
 pub(crate) struct Host {
     janitor: Janitor,
@@ -18,7 +18,7 @@ pub(crate) struct Host {
 }
 
 impl Host {
-    /// An empty one.
+    /// Creates the directory and starts the janitor.
     pub(crate) fn new() -> Result<Host> {
         Ok(Host { janitor: Janitor::start()?, number: AtomicU32::new(0) })
     }
@@ -33,7 +33,7 @@ impl Host {
         self.janitor.folder()
     }
 
-    /// Starts a server; what it says goes to a file of its own.
+    /// Starts a server, with its output in a log file.
     pub(crate) fn start(&self, name: &str, command: &mut Command) -> Result<Server> {
         let log = self.log(name);
         let out = File::create(&log)?;
@@ -41,8 +41,8 @@ impl Host {
         self.spawn(name, command.stderr(out), log)
     }
 
-    /// Starts a part of this very program as a process of its own, whose lines can be read.
-    pub(crate) fn start_part(&self, words: &[&str]) -> Result<Server> {
+    /// Runs a hidden subcommand of this executable, with its standard output piped.
+    pub(crate) fn start_subcommand(&self, words: &[&str]) -> Result<Server> {
         let log = self.log(words[0]);
         let mut command = Command::new(std::env::current_exe()?);
         command.args(words).stdout(Stdio::piped()).stderr(File::create(&log)?);
@@ -64,14 +64,14 @@ impl Host {
     }
 }
 
-/// A port of the loopback that nobody uses now, and that was given to nobody else here.
+/// Returns an unused loopback port that this process has not handed out before.
 ///
-/// It lies below those that systems draw for connections (from 32768 on): one of these could take it before its server does.
+/// It is below the ephemeral range (32768 and up), so an outgoing connection can't take it before the server binds.
 pub(crate) fn free_port() -> Result<u16> {
     const FIRST: u32 = 20_000;
     const PORTS: u32 = 12_000;
     static GIVEN: AtomicU32 = AtomicU32::new(0);
-    // Several runs at once begin at different places.
+    // Offset by process id, so that concurrent runs rarely collide.
     let own = std::process::id().wrapping_mul(97);
     for _ in 0..PORTS {
         let next = own.wrapping_add(GIVEN.fetch_add(1, Ordering::Relaxed)) % PORTS;
@@ -90,10 +90,10 @@ mod tests {
     use std::thread;
 
     #[test]
-    fn no_port_is_given_to_two_who_ask_at_once() {
-        let ask = || (0..50).map(|_| free_port().unwrap()).collect::<Vec<u16>>();
+    fn concurrent_callers_get_distinct_ports() {
+        let request = || (0..50).map(|_| free_port().unwrap()).collect::<Vec<u16>>();
         let given: Vec<u16> = thread::scope(|scope| {
-            let asking: Vec<_> = (0..8).map(|_| scope.spawn(ask)).collect();
+            let asking: Vec<_> = (0..8).map(|_| scope.spawn(request)).collect();
             asking.into_iter().flat_map(|a| a.join().unwrap()).collect()
         });
         assert_eq!(given.iter().collect::<BTreeSet<_>>().len(), 400);

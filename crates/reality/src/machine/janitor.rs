@@ -1,7 +1,7 @@
-//! The janitor: a second process that ends what a check started and deletes its folder, however the check itself ends.
+//! A cleanup process that kills a check's servers and deletes its files, however the check exits.
 //!
-//! It leads a process group of which every server becomes a member as it is started. It reads from a pipe that only the check
-//! writes to; when the check ends, even by a signal that nothing can catch, the kernel closes the pipe. Then the janitor cleans up.
+//! The janitor leads the process group that every server joins, and blocks on a pipe from the check. The kernel closes
+//! that pipe when the check exits, even on SIGKILL, which triggers the cleanup.
 
 use anyhow::{Context, Result, bail};
 use std::env;
@@ -13,7 +13,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::Duration;
 
-/// The janitor as the check sees it. Dropping it cleans up, and returns when that is done.
+/// A handle to the janitor. Dropping it triggers the cleanup and waits for it.
 #[derive(Debug)]
 pub(crate) struct Janitor {
     process: Child,
@@ -21,7 +21,7 @@ pub(crate) struct Janitor {
 }
 
 impl Janitor {
-    /// Starts one, which makes the folder.
+    /// Starts the janitor, which creates the directory.
     pub(crate) fn start() -> Result<Janitor> {
         let folder = env::temp_dir().join(format!("reality-{}", std::process::id()));
         let mut process = Command::new(env::current_exe()?)
@@ -42,7 +42,7 @@ impl Janitor {
         Ok(Janitor { process, folder })
     }
 
-    /// The process group that it ends: a server started in it is ended with it.
+    /// The process group that it will kill.
     pub(crate) fn group(&self) -> i32 {
         self.process.id() as i32
     }
@@ -60,16 +60,16 @@ impl Drop for Janitor {
     }
 }
 
-/// Gives back the System V shared memory of a PostgreSQL server that was killed: the system keeps it until somebody asks, and macOS
-/// has 32 pieces for all programs together. Its number is the last one in line 7 of `postmaster.pid`.
-pub(crate) fn free_memory_of(data: &Path) {
-    let told = fs::read_to_string(data.join("postmaster.pid")).unwrap_or_default();
-    if let Some(id) = told.lines().nth(6).and_then(|line| line.split_whitespace().last()) {
+/// Removes the System V shared memory segment leaked by a killed PostgreSQL server; macOS allows only 32 in total. Its
+/// id is the last field on line 7 of `postmaster.pid`.
+pub(crate) fn free_shared_memory(data: &Path) {
+    let output = fs::read_to_string(data.join("postmaster.pid")).unwrap_or_default();
+    if let Some(id) = output.lines().nth(6).and_then(|line| line.split_whitespace().last()) {
         let _ = Command::new("ipcrm").args(["-m", id]).stderr(Stdio::null()).status();
     }
 }
 
-/// The janitor's own work, in its own process.
+/// The janitor's entry point.
 pub(crate) fn clean_up_after(folder: &Path) -> Result<()> {
     let mut out = io::stdout();
     if let Err(error) = fs::create_dir(folder) {
@@ -78,20 +78,20 @@ pub(crate) fn clean_up_after(folder: &Path) -> Result<()> {
     }
     writeln!(out, "ready")?;
     out.flush()?;
-    // Whatever is read, and whyever it ends: the check is over.
+    // EOF and read errors both mean that the check has exited.
     let _ = io::stdin().read_to_end(&mut Vec::new());
     let below = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten().map(|e| e.path());
     for data in below(folder).flat_map(|home| below(&home).collect::<Vec<_>>()) {
-        free_memory_of(&data);
+        free_shared_memory(&data);
     }
-    // A server may write a file while its folder goes. It cannot for long, for soon there is no folder to write to.
+    // Retry, because a running server may create files during the deletion.
     for _ in 0..100 {
         match fs::remove_dir_all(folder) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => thread::sleep(Duration::from_millis(2)),
             _ => break,
         }
     }
-    // The last act: this process is a member of the group itself.
+    // This must come last, because it also kills the janitor.
     rustix::process::kill_process_group(rustix::process::getpgrp(), rustix::process::Signal::KILL)?;
     Ok(())
 }
@@ -101,8 +101,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_killed_postgresql_leaves_in_memory_goes() {
-        // Without the tools for it, as in a small container, there is nothing to try it with.
+    fn frees_the_shared_memory_of_a_killed_postgresql() {
+        // Skip if the IPC tools are missing, as in a minimal container.
         let Ok(made) = Command::new("ipcmk").args(["-M", "64"]).output() else {
             return;
         };
@@ -117,12 +117,12 @@ mod tests {
         assert!(is_there(), "{said}");
         let data = env::temp_dir().join(format!("reality-memory-{}", std::process::id()));
         fs::create_dir(&data).unwrap();
-        let told = format!(
+        let output = format!(
             "1\n{}\n2\n5432\n\n127.0.0.1\n  5432001 {id:>9}\nready\n",
             data.display()
         );
-        fs::write(data.join("postmaster.pid"), told).unwrap();
-        free_memory_of(&data);
+        fs::write(data.join("postmaster.pid"), output).unwrap();
+        free_shared_memory(&data);
         fs::remove_dir_all(&data).unwrap();
         assert!(!is_there());
     }

@@ -1,24 +1,24 @@
-//! This machine: its servers, a network that is ours alone where that is possible, and the promise that nothing stays behind.
+//! The local test harness: server discovery, process control, network isolation, fault injection and cleanup.
 
 mod find;
 mod fitness;
 mod host;
 mod janitor;
 mod network;
+mod proxy;
 mod server;
-mod wire;
 
 pub(crate) use find::{Program, at_least, find};
-pub(crate) use fitness::{Machine, Steady};
+pub(crate) use fitness::{Machine, SuspendDetector};
 pub(crate) use host::{Host, free_port};
-pub(crate) use janitor::{clean_up_after, free_memory_of};
+pub(crate) use janitor::{clean_up_after, free_shared_memory};
 pub(crate) use network::Network;
+pub(crate) use proxy::Proxy;
 pub(crate) use server::Server;
-pub(crate) use wire::Wire;
 
 use std::fmt;
 
-/// The machine is not fit for a check: too busy, or something was not well before the fault. It says nothing about a model.
+/// The machine is too busy, or the system was unhealthy before the fault. This is not evidence about the model.
 #[derive(Debug)]
 pub(crate) struct Unfit(pub(crate) String);
 

@@ -1,23 +1,23 @@
-//! A network of our own, where the system allows one: then no port can clash, and nothing outside can reach the servers.
+//! Isolates checks in a Linux network namespace where possible, which prevents port conflicts and outside access.
 
 use std::env;
 use std::os::unix::process::CommandExt;
 use std::process::{Command, Stdio};
 
-/// Set in the program that runs within the private network.
+/// Set in the environment of the process inside the namespace.
 const INSIDE: &str = "DSR_REALITY_INSIDE";
 
 /// Which network the servers talk over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Network {
-    /// A loopback that only this check has; the kernel takes it away with the last process in it.
+    /// A private loopback interface, which disappears with its last process.
     Private,
     /// This machine's loopback, on free ports.
     Shared,
 }
 
 impl Network {
-    /// Goes into a private network: this program begins anew there. Returns where that is not possible, and when it is done.
+    /// Re-executes this program in a new namespace. Returns only if that is impossible or has already happened.
     pub(crate) fn enter() -> Network {
         if env::var_os(INSIDE).is_some() {
             return Network::Private;
@@ -28,7 +28,7 @@ impl Network {
         let Ok(program) = env::current_exe() else {
             return Network::Shared;
         };
-        // Returns only if it fails; the loopback of this machine does as well then.
+        // `exec` returns only on failure, in which case we use the shared loopback.
         let _ = Command::new("unshare")
             .args(flags)
             .args(["sh", "-c", r#"ip link set lo up && exec "$0" "$@""#])
@@ -39,9 +39,10 @@ impl Network {
         Network::Shared
     }
 
-    /// What `unshare` must be told to give a private network here, if it can.
+    /// Returns the `unshare` flags that work on this machine, if any.
     fn allowed() -> Option<&'static [&'static str]> {
-        // Shared memory that a killed server left goes with its namespace. Without root's rights the network needs a user namespace, in which this user keeps its name and gets the rights to set up `lo`.
+        // The IPC namespace releases leaked shared memory. A non-root user also needs a user namespace, which keeps the
+        // uid and allows configuring `lo`.
         let flags: &[&str] = match rustix::process::geteuid().is_root() {
             true => &["--net", "--ipc"],
             false => &["--user", "--map-current-user", "--keep-caps", "--net", "--ipc"],
@@ -56,7 +57,7 @@ impl Network {
         tried.is_ok_and(|status| status.success()).then_some(flags)
     }
 
-    /// For people.
+    /// A description for display.
     pub(crate) fn words(self) -> &'static str {
         match self {
             Network::Private => {
@@ -68,7 +69,7 @@ impl Network {
         }
     }
 
-    /// Is a private network possible here? For `doctor`, which needs none.
+    /// Reports which network is available without entering it.
     pub(crate) fn possible() -> Network {
         match Network::allowed() {
             Some(_) => Network::Private,

@@ -1,4 +1,4 @@
-//! A server that a check started, and may freeze, thaw and kill.
+//! Controls a server process with signals: pause, resume and kill.
 
 use super::Unfit;
 use anyhow::{Context, Result};
@@ -9,7 +9,7 @@ use std::process::{Child, ChildStdout};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// A process that is ended when it is dropped.
+/// A child process that is killed on drop.
 #[derive(Debug)]
 pub(crate) struct Server {
     pub(super) name: String,
@@ -18,20 +18,20 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// Waits until it answers.
+    /// Polls until the server responds.
     ///
     /// # Errors
-    /// When it ends or stays silent for 20 s; says what it wrote last.
+    /// If it exits or doesn't respond within 20 s. The error includes its last log line.
     pub(crate) fn ready(&mut self, answers: impl Fn() -> bool) -> Result<()> {
-        let begun = Instant::now();
+        let started = Instant::now();
         loop {
             let answered = answers();
-            // Whoever answers in its place is somebody else's.
+            // If our process has exited, the response came from another server.
             let ended = self.child.try_wait()?.is_some();
             if answered && !ended {
                 return Ok(());
             }
-            if ended || begun.elapsed() > Duration::from_secs(20) {
+            if ended || started.elapsed() > Duration::from_secs(20) {
                 let how = if ended {
                     "exited during startup"
                 } else {
@@ -52,17 +52,17 @@ impl Server {
         kill_process(pid, signal).with_context(|| format!("cannot send a signal to {}", self.name))
     }
 
-    /// Stops it in the middle of whatever it does, as a long pause of its machine would.
-    pub(crate) fn freeze(&self) -> Result<()> {
+    /// Sends SIGSTOP, to simulate a GC or VM pause.
+    pub(crate) fn pause(&self) -> Result<()> {
         self.signal(Signal::STOP)
     }
 
-    /// Lets it go on.
-    pub(crate) fn thaw(&self) -> Result<()> {
+    /// Sends SIGCONT.
+    pub(crate) fn resume(&self) -> Result<()> {
         self.signal(Signal::CONT)
     }
 
-    /// Ends it without a word, as the loss of its machine would.
+    /// Sends SIGKILL, to simulate a crash.
     pub(crate) fn kill(&mut self) -> Result<()> {
         self.child
             .kill()
@@ -71,15 +71,15 @@ impl Server {
         Ok(())
     }
 
-    /// What it says, if it was started to be listened to.
-    pub(crate) fn voice(&mut self) -> Option<ChildStdout> {
+    /// Takes the process's standard output, if it was piped.
+    pub(crate) fn stdout(&mut self) -> Option<ChildStdout> {
         self.child.stdout.take()
     }
 }
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // A frozen process dies of this signal too.
+        // SIGKILL also works on a stopped process.
         let _ = self.kill();
     }
 }

@@ -1,4 +1,4 @@
-//! The folders of exercise and solution: what must be there is, and nothing else.
+//! Checks exercise and solution directories for missing and stray files.
 
 use super::Problem;
 use crate::backup;
@@ -9,21 +9,21 @@ use design_schema::manifest::StepKind;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What systems put beside every file, and git ignores.
+/// Operating system metadata files, which git also ignores.
 const IGNORED: [&str; 2] = [".DS_Store", "Thumbs.db"];
 
-/// Missing files, strays, and tests that judge nothing.
-pub(super) fn check(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
-    let exercise = place.exercise(&entry.folder);
-    let solution = place.root.join("solutions").join(&entry.folder);
-    missing(place, entry, &exercise, &solution, out);
-    strays(place, entry, &exercise, &solution, out);
+/// Reports missing files, stray files and test files without tests.
+pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
+    let exercise = workspace.exercise(&entry.folder);
+    let solution = workspace.root.join("solutions").join(&entry.folder);
+    missing(workspace, entry, &exercise, &solution, out);
+    strays(workspace, entry, &exercise, &solution, out);
     for test in tests(entry) {
         let path = exercise.join(format!("tests/{test}.rs"));
         if fs::read_to_string(&path).is_ok_and(|t| tests_in_order(&t).is_empty()) {
             out.push(format!(
                 "{}: no #[test] found, so any answer would pass this step; add a test",
-                place.shown(&path)
+                workspace.shown(&path)
             ));
         }
     }
@@ -42,12 +42,12 @@ fn written(entry: &Entry) -> impl Iterator<Item = String> + '_ {
         .map(|(i, _)| entry.test(i))
 }
 
-fn missing(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
+fn missing(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
     let mut must = |path: &Path| {
         if !path.is_file() {
             out.push(format!(
                 "{} is missing; for an example, see another design or the output of `cargo learn new-design`",
-                place.shown(path)
+                workspace.shown(path)
             ));
         }
     };
@@ -66,8 +66,8 @@ fn missing(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, o
     }
 }
 
-/// Files that nothing reads: a step that was renamed, an answer in the wrong folder, what an editor left.
-fn strays(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
+/// Reports unused files, such as renamed steps, misplaced answers and editor backups.
+fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
     let tests = tests(entry);
     for (folder, is_solution) in [(exercise, false), (solution, true)] {
         let given = modules(folder);
@@ -87,7 +87,7 @@ fn strays(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, ou
             if !known {
                 out.push(format!(
                     "{}: nothing reads this file; the steps are {}. Remove it, or name it after a step. If it is a personal file, verify in a clean clone",
-                    place.shown(&path),
+                    workspace.shown(&path),
                     tests.join(", ")
                 ));
             }
@@ -95,7 +95,7 @@ fn strays(place: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, ou
     }
 }
 
-/// The modules that a folder's library names.
+/// The modules declared in a crate's `lib.rs`.
 fn modules(folder: &Path) -> Vec<String> {
     let text = fs::read_to_string(folder.join("src/lib.rs")).unwrap_or_default();
     text.lines()
@@ -110,7 +110,7 @@ fn modules(folder: &Path) -> Vec<String> {
 }
 
 fn in_exercise(name: &str, entry: &Entry, modules: &[String]) -> bool {
-    // The pristine copies have the same places as what a learner edits.
+    // `.starter/` mirrors the layout of the editable files.
     let (name, pristine) = match name.strip_prefix(".starter/") {
         Some(rest) => (rest, true),
         None => (name, false),
@@ -118,16 +118,16 @@ fn in_exercise(name: &str, entry: &Entry, modules: &[String]) -> bool {
     match name {
         "worksheet.toml" => true,
         "Cargo.toml" | "README.md" => !pristine,
-        // What `reset` and others kept of a learner's.
+        // Backups of the learner's files.
         _ if name.split_once('/').is_some_and(|(first, _)| first == backup::FOLDER) => !pristine,
         _ => is_source(name, modules) || (!pristine && is_one_of(name, "tests/", tests(entry))),
     }
 }
 
 fn in_solution(name: &str, entry: &Entry, modules: &[String]) -> bool {
-    let answer = |room: &str| {
+    let answer = |directory: &str| {
         let below = name
-            .strip_prefix(room)
+            .strip_prefix(directory)
             .and_then(|rest| rest.strip_suffix(".rs")?.split_once('/'));
         below.is_some_and(|(step, file)| !file.contains('/') && written(entry).any(|s| s == step))
     };
@@ -143,8 +143,8 @@ fn is_source(name: &str, modules: &[String]) -> bool {
     name == "src/lib.rs" || is_one_of(name, "src/", modules.iter().cloned())
 }
 
-fn is_one_of(name: &str, room: &str, stems: impl IntoIterator<Item = String>) -> bool {
-    let stem = name.strip_prefix(room).and_then(|rest| rest.strip_suffix(".rs"));
+fn is_one_of(name: &str, directory: &str, stems: impl IntoIterator<Item = String>) -> bool {
+    let stem = name.strip_prefix(directory).and_then(|rest| rest.strip_suffix(".rs"));
     stem.is_some_and(|stem| stems.into_iter().any(|s| s == stem))
 }
 
@@ -173,7 +173,7 @@ mod tests {
     use crate::steps::Catalogue;
 
     #[test]
-    fn every_file_has_a_reader() {
+    fn only_known_files_are_accepted() {
         let catalogue = Catalogue::load(&crate::workspace::here()).unwrap();
         let entry = &catalogue.entries[catalogue.design("02").unwrap()];
         let modules = ["step2_calculate".to_owned(), "step4_operate".to_owned()];

@@ -1,12 +1,12 @@
-//! Hints: a question, the idea, nearly the answer. Each says more than the one before, and only the last gives the answer away.
+//! Lints progressive hints: each must add something, and only the last may reveal the answer.
 
 use super::{Problem, rust_level};
 use std::collections::BTreeSet;
 
-/// Shortest line of code, without spaces, that counts as given away: shorter ones are everybody's.
-const SHORTEST: usize = 12;
+/// Minimum length, excluding whitespace, for a quoted line of code to count as a spoiler.
+const MIN_SPOILER_LENGTH: usize = 12;
 
-/// The three levels by themselves. `kind` names the step in the messages.
+/// Checks the structure of a step's three hints. `kind` names the step in messages.
 pub(super) fn levels(kind: &str, hints: &[String; 3]) -> Vec<Problem> {
     let mut out = Vec::new();
     let mut say = |i: usize, what: &str| out.push(format!("design.toml, step {kind}: hint {} {what}", i + 1));
@@ -30,9 +30,9 @@ pub(super) fn levels(kind: &str, hints: &[String; 3]) -> Vec<Problem> {
 
 const NAMES: [&str; 3] = ["a question", "the key idea", "most of the answer"];
 
-/// What the first two levels give away of the Rust that a learner writes. `known` is what the learner sees anyway: the starter,
-/// the tests, the task and the numbers that the brief gives.
-pub(super) fn gives_away(kind: &str, hints: &[String; 3], starter: &str, solution: &str, known: &str) -> Vec<Problem> {
+/// Finds solution code and constants in the first two hints. Numbers in `known` (the starter, tests, task and brief)
+/// are exempt.
+pub(super) fn spoilers(kind: &str, hints: &[String; 3], starter: &str, solution: &str, known: &str) -> Vec<Problem> {
     let lines: Vec<&str> = solution.lines().collect();
     let written: Vec<&str> = rust_level::written_code(starter, solution)
         .into_iter()
@@ -49,7 +49,7 @@ pub(super) fn gives_away(kind: &str, hints: &[String; 3], starter: &str, solutio
         let squeezed = plain(hint);
         let quoted = written
             .iter()
-            .find(|l| plain(l).len() >= SHORTEST && squeezed.contains(&plain(l)));
+            .find(|l| plain(l).len() >= MIN_SPOILER_LENGTH && squeezed.contains(&plain(l)));
         if let Some(line) = quoted {
             out.push(format!(
                 "design.toml, step {kind}: hint {} quotes `{}`, which the learner should write; save code for hint 3",
@@ -118,7 +118,7 @@ mod tests {
         let solution = "fn a(seen: &Seen) -> Action {\n    // 77 is only said\n    if seen.waited < ms(1_800) {\n        return Action::AskAgain(ms(25));\n    }\n}\n";
         let away = |first: &str, second: &str| {
             let hints = hints([first, second, "return Action::AskAgain(ms(25)); 1800"]);
-            gives_away("operate", &hints, starter, solution, "a limit of 25 ms")
+            spoilers("operate", &hints, starter, solution, "a limit of 25 ms")
         };
         assert_eq!(away("Which 77?", "After 25 ms, and 3 more."), Vec::<String>::new());
         let said = away("Is it 1,800 or 1800 ms?", "Return Action::AskAgain( ms(25) );");

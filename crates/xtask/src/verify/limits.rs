@@ -1,12 +1,12 @@
-//! The smallest difference from each limit that a verdict can tell, as the judge measures it when `DSR_LIMITS` is set.
+//! Generates `limits.md`: the minimum detectable margin at each limit, which the judge reports if `DSR_LIMITS` is set.
 //!
-//! Luck differs between answers, so the solution is asked, and for each limit the wrong answer that comes nearest to it.
+//! Noise varies between answers, so this measures the solution and the wrong answer closest to each limit.
 
-use super::Part;
-use super::generated::Sandbox;
+use super::CheckResult;
+use super::binaries::{BULK_PROFILE, TestBinaries};
 use super::margins::distance;
-use super::matrix::Wrong;
-use super::programs::{MANY, Programs};
+use super::matrix::WrongAnswer;
+use super::sandbox::Sandbox;
 use super::starters::{TESTS, solution};
 use crate::files;
 use crate::runner::Ran;
@@ -15,34 +15,34 @@ use crate::workspace::Workspace;
 use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// By test and objective: the limit, and the difference.
-type Told = BTreeMap<(String, String), (f64, f64)>;
+/// Maps (test, objective) to (limit, detectable margin).
+type Margins = BTreeMap<(String, String), (f64, f64)>;
 
-/// Asks for the differences, and writes them beside the solution.
-pub(super) fn check(place: &Workspace, entry: &Entry, made: &Sandbox) -> Result<Part> {
+/// Measures the margins and writes `limits.md` beside the solution.
+pub(super) fn check(workspace: &Workspace, entry: &Entry, sandbox: &Sandbox) -> Result<CheckResult> {
     let asked = [("DSR_LIMITS", "1".to_owned())];
-    let folder = place.root.join("solutions").join(&entry.folder);
-    let mut told = Told::new();
-    let (_, ours) = solution(place, entry, MANY)?;
-    let wrong = Programs::compile_as(MANY, &made.root, &made.wrong, Some(&made.target))?;
+    let folder = workspace.root.join("solutions").join(&entry.folder);
+    let mut by_limit = Margins::new();
+    let (_, ours) = solution(workspace, entry, BULK_PROFILE)?;
+    let wrong = TestBinaries::compile_as(BULK_PROFILE, &sandbox.root, &sandbox.wrong, Some(&sandbox.target))?;
     if let Some(error) = ours.errors.first().or(wrong.errors.first()) {
         return Ok(vec![error.clone()].into());
     }
-    // A task asks for no more than a verdict can see: a right answer keeps each limit by more than luck can take.
-    let untold = read(&whole(ours.run(TESTS, &folder, &[], &asked)?)?, &mut told);
-    let wrong_at = made.root.join("wrong");
-    for test in nearest(&made.answers, |filter| wrong.run("all", &wrong_at, &[filter], &[]))? {
+    // The solution must clear every limit by more than the noise.
+    let within_noise = read(&completed(ours.run(TESTS, &folder, &[], &asked)?)?, &mut by_limit);
+    let wrong_at = sandbox.root.join("wrong");
+    for test in nearest(&sandbox.answers, |filter| wrong.run("all", &wrong_at, &[filter], &[]))? {
         read(
-            &whole(wrong.run("all", &wrong_at, &["--exact", &test], &asked)?)?,
-            &mut told,
+            &completed(wrong.run("all", &wrong_at, &["--exact", &test], &asked)?)?,
+            &mut by_limit,
         );
     }
-    files::write_atomically(&folder.join("limits.md"), &page(entry, &told))?;
-    Ok(untold.into())
+    files::write_atomically(&folder.join("limits.md"), &page(entry, &by_limit))?;
+    Ok(within_noise.into())
 }
 
-/// A run that was given up has told less than there is, and the list would look better for it.
-fn whole(ran: Ran) -> Result<Ran> {
+/// Rejects a timed-out run, whose partial results would understate the noise.
+fn completed(ran: Ran) -> Result<Ran> {
     let given_up = ran.timed_out || ran.output.contains("the answer gives no result");
     ensure!(
         !given_up,
@@ -53,15 +53,15 @@ fn whole(ran: Ran) -> Result<Ran> {
 }
 
 /// For each limit, the test of the wrong answer that comes nearest to it.
-fn nearest(answers: &[Wrong], run: impl Fn(&str) -> Result<Ran>) -> Result<BTreeSet<String>> {
+fn nearest(answers: &[WrongAnswer], run: impl Fn(&str) -> Result<Ran>) -> Result<BTreeSet<String>> {
     let mut nearest: BTreeMap<(String, String), (f64, String)> = BTreeMap::new();
     for answer in answers {
         let module = answer.module();
         for verdict in run(&format!("{module}::"))?.verdicts {
             for measured in &verdict.measured {
                 let test = format!("{module}::{}::{}", answer.step, verdict.test);
-                let place = (verdict.test.clone(), measured.objective.clone());
-                let best = nearest.entry(place).or_insert((f64::INFINITY, String::new()));
+                let id = (verdict.test.clone(), measured.objective.clone());
+                let best = nearest.entry(id).or_insert((f64::INFINITY, String::new()));
                 if distance(measured) < best.0 {
                     *best = (distance(measured), test);
                 }
@@ -75,9 +75,9 @@ fn nearest(answers: &[Wrong], run: impl Fn(&str) -> Result<Ran>) -> Result<BTree
         .collect())
 }
 
-/// Takes in what a run tells of its limits: of several answers the one with the most luck counts. Gives those that luck decides for this answer.
-fn read(ran: &Ran, told: &mut Told) -> Vec<String> {
-    let mut untold = Vec::new();
+/// Merges a run's margins, keeping the largest for each limit. Reports limits that this answer is within noise of.
+fn read(ran: &Ran, by_limit: &mut Margins) -> Vec<String> {
+    let mut within_noise = Vec::new();
     for line in ran.output.lines().filter_map(|line| line.strip_prefix("told: ")) {
         let [test, objective, limit, value, least] = line.split(" | ").collect::<Vec<_>>()[..] else {
             continue;
@@ -87,23 +87,25 @@ fn read(ran: &Ran, told: &mut Told) -> Vec<String> {
             continue;
         };
         if (value - limit).abs() < least {
-            untold.push(format!(
+            within_noise.push(format!(
                 "{test}, {objective}: {value:.3} is within the noise margin ({least:.3}) of the limit {limit}; add runs or change the limit"
             ));
         }
-        let row = told.entry((test.into(), objective.into())).or_insert((limit, least));
+        let row = by_limit
+            .entry((test.into(), objective.into()))
+            .or_insert((limit, least));
         row.1 = row.1.max(least);
     }
-    untold
+    within_noise
 }
 
-fn page(entry: &Entry, told: &Told) -> String {
+fn page(entry: &Entry, by_limit: &Margins) -> String {
     let mut page = format!(
         "# {}: detectable margin at each limit\n\nGenerated by `cargo learn verify {} --limits`. Do not edit by hand.\n\nAn answer whose true value meets a limit by at least this margin passes on all 200 sets of seeds, and an answer that misses the limit by as much passes on none. Closer to the limit, random noise can decide the result, usually in the learner's favour.\n\n| Test | Objective | Limit | Detectable margin |\n|---|---|---|---|\n",
         entry.manifest.title,
         entry.number()
     );
-    for ((test, objective), (limit, least)) in told {
+    for ((test, objective), (limit, least)) in by_limit {
         let least = if *least == 0.0 {
             "any".into()
         } else {
@@ -114,7 +116,7 @@ fn page(entry: &Entry, told: &Told) -> String {
     page
 }
 
-/// Rounded up to two digits: what they prove.
+/// Rounds up to two significant digits.
 fn two_digits(x: f64) -> String {
     let digits = (1 - x.log10().floor() as i32).max(0) as usize;
     let unit = 10_f64.powi(x.log10().floor() as i32 - 1);
@@ -126,23 +128,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_several_answers_the_one_with_the_most_luck_counts() {
-        let mut told = Told::new();
+    fn noisiest_answer_determines_the_margin() {
+        let mut by_limit = Margins::new();
         for least in ["0.5", "2", "1"] {
             let output = format!("test x ...\ntold: t | cost (x) | 8 | 6.5 | {least}\n");
-            let untold = read(&Ran { output, ..Ran::default() }, &mut told);
-            // 6.5 keeps a limit of 8 by 1.5.
-            assert_eq!(untold.len(), usize::from(least == "2"));
+            let within_noise = read(&Ran { output, ..Ran::default() }, &mut by_limit);
+            // 6.5 is 1.5 below the limit of 8.
+            assert_eq!(within_noise.len(), usize::from(least == "2"));
         }
-        assert_eq!(told.into_values().collect::<Vec<_>>(), [(8.0, 2.0)]);
+        assert_eq!(by_limit.into_values().collect::<Vec<_>>(), [(8.0, 2.0)]);
     }
 
     #[test]
-    fn a_run_that_was_given_up_gives_no_list() {
+    fn timed_out_run_is_an_error() {
         let said = |output: &str| Ran { output: output.into(), ..Ran::default() };
-        assert!(whole(said("told: t | cost (x) | 8 | 6.5 | 1")).is_ok());
-        assert!(whole(said("the answer gives no result: Timeout(16)")).is_err());
-        assert!(whole(Ran { timed_out: true, ..Ran::default() }).is_err());
+        assert!(completed(said("told: t | cost (x) | 8 | 6.5 | 1")).is_ok());
+        assert!(completed(said("the answer gives no result: Timeout(16)")).is_err());
+        assert!(completed(Ran { timed_out: true, ..Ran::default() }).is_err());
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The manifests: `design.toml`, and the `Cargo.toml` of exercise and solution.
+//! Validates `design.toml` and the exercise's and solution's `Cargo.toml`.
 
 use super::{Problem, hints};
 use crate::files;
@@ -7,11 +7,11 @@ use crate::workspace::Workspace;
 use anyhow::Result;
 use std::collections::BTreeSet;
 
-/// Most minutes of the step that is done in the day.
+/// Maximum minutes for the in-class step.
 const DAY_STEP: u32 = 15;
 
-/// Everything about `design.toml`.
-pub(super) fn design(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+/// Validates `design.toml`.
+pub(super) fn design(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let m = &entry.manifest;
     for step in &m.steps {
         let kind = step.kind.word();
@@ -55,17 +55,17 @@ pub(super) fn design(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -
             m.as_of
         ));
     }
-    twice("given", m.given.iter().map(|g| g.key.as_str()), out);
-    twice("question", m.questions.iter().map(|q| q.id.as_str()), out);
+    duplicates("given", m.given.iter().map(|g| g.key.as_str()), out);
+    duplicates("question", m.questions.iter().map(|q| q.id.as_str()), out);
     for q in &m.questions {
         let of = format!("question {}, mechanism", q.id);
-        twice(&of, q.mechanisms.iter().map(|m| m.key.as_str()), out);
+        duplicates(&of, q.mechanisms.iter().map(|m| m.key.as_str()), out);
     }
-    references(place, entry, out)
+    references(workspace, entry, out)
 }
 
-/// Keys that occur twice.
-fn twice<'a>(what: &str, keys: impl Iterator<Item = &'a str>, out: &mut Vec<Problem>) {
+/// Reports duplicate keys.
+fn duplicates<'a>(what: &str, keys: impl Iterator<Item = &'a str>, out: &mut Vec<Problem>) {
     let mut seen = BTreeSet::new();
     for key in keys.filter(|key| !seen.insert(*key)) {
         out.push(format!("design.toml: {what} {key:?} is defined twice; rename one"));
@@ -78,52 +78,52 @@ fn is_month(text: &str) -> bool {
         .is_some_and(|(y, m)| number(y, 4).is_some() && number(m, 2).is_some_and(|m| (1..=12).contains(&m)))
 }
 
-/// What it names must be there: sources and building blocks.
-fn references(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+/// Checks that referenced sources, building blocks and designs exist.
+fn references(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let m = &entry.manifest;
-    let blocks = place.root.join("src/blocks");
-    // Those that `DSR_DESIGNS` leaves out too.
-    let designs = Catalogue::all_in(&place.root)?;
+    let blocks = workspace.root.join("src/blocks");
+    // Include designs that `DSR_DESIGNS` filters out.
+    let designs = Catalogue::all_in(&workspace.root)?;
     let pages = m.blocks.iter().map(|b| (b, "blocks", true));
     for (slug, list, only_blocks) in pages.chain(m.needs.iter().map(|n| (n, "needs", false))) {
         let is_design = || designs.entries.iter().any(|e| e.manifest.slug == *slug);
         if !blocks.join(format!("{slug}.md")).is_file() && (only_blocks || !is_design()) {
-            let page = place.shown(&blocks.join(format!("{slug}.md")));
+            let page = workspace.shown(&blocks.join(format!("{slug}.md")));
             out.push(format!(
                 "design.toml, {list}: {slug:?} has no page {page}; write the page, or remove the name"
             ));
         }
     }
-    let path = place.root.join("data/sources.toml");
+    let path = workspace.root.join("data/sources.toml");
     let text = files::read_if_there(&path)?.unwrap_or_default();
     match toml::from_str::<toml::Table>(&String::from_utf8_lossy(&text)) {
         Ok(known) => out.extend(m.sources.iter().filter(|s| !known.contains_key(*s)).map(|s| {
             format!(
                 "design.toml, sources: {} has no {s:?}; add it there, or correct the key",
-                place.shown(&path)
+                workspace.shown(&path)
             )
         })),
         Err(e) => out.push(format!(
             "{}: {}; fix this first, because the book build also reads the file",
-            place.shown(&path),
+            workspace.shown(&path),
             e.message()
         )),
     }
     Ok(())
 }
 
-/// The packages of exercise and solution: names, dependencies, and that the same tests judge both.
-pub(super) fn packages(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+/// Checks both packages' names and dependencies, and that they share the same tests.
+pub(super) fn packages(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let m = &entry.manifest;
-    for (room, name) in [
+    for (directory, name) in [
         ("exercises", m.slug.clone()),
         ("solutions", format!("{}-solution", m.slug)),
     ] {
-        let path = place.root.join(room).join(&entry.folder).join("Cargo.toml");
+        let path = workspace.root.join(directory).join(&entry.folder).join("Cargo.toml");
         let Some(bytes) = files::read_if_there(&path)? else {
-            continue; // said already
+            continue; // already reported
         };
-        let shown = place.shown(&path);
+        let shown = workspace.shown(&path);
         let table: toml::Table = match toml::from_str(&String::from_utf8_lossy(&bytes)) {
             Ok(table) => table,
             Err(e) => {
@@ -148,24 +148,24 @@ pub(super) fn packages(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>)
                 "{shown}: depends on {other:?}; remove it, because depending only on designs and judge keeps a learner's first build short"
             ));
         }
-        if room == "solutions" {
+        if directory == "solutions" {
             let library = m.slug.replace('-', "_");
             if of("lib", "name", &table) != library {
                 out.push(format!(
                     "{shown}: lib.name must be {library:?}, as in the exercise; change it so that the same tests run against both"
                 ));
             }
-            same_tests(place, entry, out)?;
+            same_tests(workspace, entry, out)?;
         }
     }
     Ok(())
 }
 
-/// The solution's one test program has the exercise's own tests.
-fn same_tests(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
-    let path = place.root.join("solutions").join(&entry.folder).join("steps.rs");
+/// Checks that the solution's test binary includes the exercise's test files.
+fn same_tests(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+    let path = workspace.root.join("solutions").join(&entry.folder).join("steps.rs");
     let Some(text) = files::read_if_there(&path)? else {
-        return Ok(()); // said already
+        return Ok(()); // already reported
     };
     let text = String::from_utf8_lossy(&text);
     for test in (0..entry.manifest.steps.len()).map(|i| entry.test(i)) {
@@ -177,7 +177,7 @@ fn same_tests(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Resul
         {
             out.push(format!(
                 "{}: missing the lines {source} and mod {test}; add them so that the solution runs the exercise's tests",
-                place.shown(&path)
+                workspace.shown(&path)
             ));
         }
     }
@@ -189,7 +189,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_month_is_a_year_and_a_month() {
+    fn month_must_be_yyyy_mm() {
         assert!(is_month("2013-02"));
         for bad in ["2013", "2013-13", "2013-2", "13-02", "2013-02-01", "", "abcd-ef"] {
             assert!(!is_month(bad), "{bad}");
@@ -197,9 +197,9 @@ mod tests {
     }
 
     #[test]
-    fn keys_that_occur_twice_are_named_once_each() {
+    fn duplicate_keys_are_reported() {
         let mut out = Vec::new();
-        twice("given", ["a", "b", "a"].into_iter(), &mut out);
+        duplicates("given", ["a", "b", "a"].into_iter(), &mut out);
         assert_eq!(out, ["design.toml: given \"a\" is defined twice; rename one"]);
     }
 }

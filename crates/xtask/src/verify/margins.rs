@@ -1,19 +1,19 @@
-//! How far every limit is from what was measured: a verdict must not hang on the last per cent.
+//! Checks that measured values are far enough from their limits for verdicts to be robust.
 
 use super::Problem;
 use judge::Verdict;
 use judge::verdict::Measured;
 use std::collections::BTreeMap;
 
-/// Least distance between a limit and a measured value, as a share of the limit.
-const LEAST: f64 = 0.2;
+/// The minimum margin, as a fraction of the limit.
+const MIN_MARGIN: f64 = 0.2;
 
-/// What one answer was measured at, by test and objective, over all pools.
+/// One answer's measurements by test and objective, across all seed sets.
 #[derive(Default)]
 pub(super) struct Margins(BTreeMap<(String, String), Vec<Measured>>);
 
 impl Margins {
-    /// Takes in what a verdict measured.
+    /// Records a verdict's measurements.
     pub(super) fn add(&mut self, verdict: &Verdict) {
         for m in &verdict.measured {
             let key = (verdict.test.clone(), m.objective.clone());
@@ -21,22 +21,22 @@ impl Margins {
         }
     }
 
-    /// The limits that are too near, for an answer of this name.
+    /// Reports insufficient margins for the named answer.
     pub(super) fn problems(&self, who: &str) -> Vec<Problem> {
-        let near = self.rows().filter(|(_, _, mean)| distance(mean) < LEAST);
+        let near = self.rows().filter(|(_, _, mean)| distance(mean) < MIN_MARGIN);
         near.map(|(test, objective, m)| {
             format!(
                 "{who}: {test}, {objective}: {:.2} is only {:.0}% from the limit {}; the margin must be at least {:.0}%, so change the limit or the answer",
                 m.value,
                 100.0 * distance(&m),
                 m.limit,
-                100.0 * LEAST
+                100.0 * MIN_MARGIN
             )
         })
         .collect()
     }
 
-    /// The smallest distance, in words.
+    /// Describes the smallest margin.
     pub(super) fn nearest(&self) -> Option<String> {
         let (test, objective, m) = self.rows().min_by(|a, b| distance(&a.2).total_cmp(&distance(&b.2)))?;
         Some(format!(
@@ -47,7 +47,7 @@ impl Margins {
         ))
     }
 
-    /// Test, objective, and the mean over the pools.
+    /// Yields (test, objective, mean across seed sets).
     fn rows(&self) -> impl Iterator<Item = (&str, &str, Measured)> {
         self.0.iter().filter_map(|((test, objective), pools)| {
             let mean = pools.iter().map(|m| m.value).sum::<f64>() / pools.len() as f64;
@@ -57,7 +57,7 @@ impl Margins {
     }
 }
 
-/// Distance from the limit as a share of the limit; for a share of successes, of what may be missing to 100 %.
+/// The relative distance from the limit. Success rates are compared as error rates.
 pub(super) fn distance(m: &Measured) -> f64 {
     let from = |x: f64| if m.success_share { 100.0 - x } else { x };
     let (value, limit) = (from(m.value), from(m.limit));
@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn a_success_share_is_measured_by_what_is_missing() {
+    fn success_rates_are_compared_as_error_rates() {
         assert!((distance(&measured(6.0, 8.0, false)) - 0.25).abs() < 1e-9);
         assert!((distance(&measured(12.0, 8.0, false)) - 0.5).abs() < 1e-9);
         assert!((distance(&measured(99.0, 98.0, true)) - 0.5).abs() < 1e-9);
@@ -85,12 +85,12 @@ mod tests {
     }
 
     #[test]
-    fn the_mean_over_the_pools_counts() {
-        let place = Place { step: "s".into(), test: "t".into() };
+    fn margin_uses_the_mean_across_seed_sets() {
+        let id = Place { step: "s".into(), test: "t".into() };
         let add = |values: &[f64]| {
             let mut margins = Margins::default();
             for v in values {
-                let mut verdict = Verdict::pass("02-x", &place);
+                let mut verdict = Verdict::pass("02-x", &id);
                 verdict.measured = vec![measured(*v, 10.0, false)];
                 margins.add(&verdict);
             }

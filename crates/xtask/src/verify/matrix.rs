@@ -1,9 +1,10 @@
-//! The confusion matrix: every wrong answer is rejected with its own belief, or with none.
+//! Verifies the confusion matrix: every wrong answer is rejected and diagnosed with its own misconception, or with none
+//! if it is uncatalogued.
 
-use super::generated::Sandbox;
+use super::binaries::TestBinaries;
 use super::margins::Margins;
-use super::programs::Programs;
-use super::{Part, Problem};
+use super::sandbox::Sandbox;
+use super::{CheckResult, Problem};
 use crate::answers;
 use crate::files;
 use crate::runner::Ran;
@@ -17,61 +18,65 @@ use design_schema::manifest::StepKind;
 use judge::Verdict;
 use std::path::PathBuf;
 
-/// Fewest beliefs a design holds.
-const LEAST_BELIEFS: usize = 8;
-/// Of these, on the day step.
-const LEAST_ON_DAY_STEP: usize = 4;
-/// Fewest wrong answers outside the catalogue of beliefs.
-const LEAST_OTHERS: usize = 10;
+/// Minimum misconceptions per design.
+const MIN_MISCONCEPTIONS: usize = 8;
+/// Minimum misconceptions for the in-class step.
+const MIN_ON_DAY_STEP: usize = 4;
+/// Minimum uncatalogued wrong answers.
+const MIN_UNCATALOGUED: usize = 10;
 
 /// One wrong answer.
 #[derive(Clone, Debug)]
-pub(super) struct Wrong {
+pub(super) struct WrongAnswer {
     /// Step: `step4_operate`.
     pub(super) step: String,
-    /// Stem of the file: the belief's key, or `other_…`.
+    /// The file stem: the misconception's key, or `other_…`.
     pub(super) name: String,
     /// The file.
     pub(super) path: PathBuf,
-    /// The tests of its step, as they stand in their file.
+    /// The step's tests, in source order.
     tests: Vec<String>,
-    /// What its head says.
+    /// The fixture's header.
     pub(super) head: Head,
 }
 
-impl Wrong {
+impl WrongAnswer {
     /// Its module in the generated crate.
     pub(super) fn module(&self) -> String {
         format!("{}__{}", self.step, self.name)
     }
 
-    /// A plausible wrong answer that no belief explains: the verdict stays neutral.
+    /// Whether it matches no catalogued misconception, so the verdict must not diagnose one.
     pub(super) fn is_other(&self) -> bool {
         belief::is_outside(&self.name)
     }
 }
 
 /// The wrong answers of a design, in order of step and name.
-pub(super) fn read(place: &Workspace, entry: &Entry) -> Result<Vec<Wrong>> {
-    let base = place.root.join("solutions").join(&entry.folder).join("misconceptions");
+pub(super) fn read(workspace: &Workspace, entry: &Entry) -> Result<Vec<WrongAnswer>> {
+    let base = workspace
+        .root
+        .join("solutions")
+        .join(&entry.folder)
+        .join("misconceptions");
     let mut out = Vec::new();
     for i in 0..entry.manifest.steps.len() {
         let step = entry.test(i);
-        let source = files::read_if_there(&place.exercise(&entry.folder).join(entry.tests(i)))?;
+        let source = files::read_if_there(&workspace.exercise(&entry.folder).join(entry.tests(i)))?;
         let tests = tests_in_order(&String::from_utf8_lossy(&source.unwrap_or_default()));
         for path in rust_files(&base.join(&step)) {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
             let head = Head::of(&workbook::read_text(&path)?);
             let (step, tests) = (step.clone(), tests.clone());
-            out.push(Wrong { step, name, path, tests, head });
+            out.push(WrongAnswer { step, name, path, tests, head });
         }
     }
     Ok(out)
 }
 
-/// Are there enough wrong answers, and do their heads say what they must?
-pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
-    let all = read(place, entry)?;
+/// Checks the number of wrong answers and their required header fields.
+pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+    let all = read(workspace, entry)?;
     let beliefs = |step: &str| {
         all.iter()
             .filter(|w| !w.is_other() && (step.is_empty() || w.step == step))
@@ -85,10 +90,10 @@ pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) 
             ));
         }
     };
-    least(beliefs(""), LEAST_BELIEFS, "misconceptions");
+    least(beliefs(""), MIN_MISCONCEPTIONS, "misconceptions");
     least(
         all.iter().filter(|w| w.is_other()).count(),
-        LEAST_OTHERS,
+        MIN_UNCATALOGUED,
         "wrong answers outside the catalogue (other_*.rs)",
     );
     for (i, step) in entry
@@ -100,14 +105,14 @@ pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) 
     {
         let name = entry.test(i);
         let want = if step.kind == entry.manifest.day_step {
-            LEAST_ON_DAY_STEP
+            MIN_ON_DAY_STEP
         } else {
             1
         };
         least(beliefs(&name), want, &format!("misconceptions for {name}"));
     }
     for wrong in &all {
-        let path = place.shown(&wrong.path);
+        let path = workspace.shown(&wrong.path);
         if !wrong
             .name
             .chars()
@@ -118,7 +123,7 @@ pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) 
             ));
         }
         let h = &wrong.head;
-        let wanted = if wrong.is_other() {
+        let required = if wrong.is_other() {
             vec![("Outside the catalogue", &h.believes), ("Rejected by", &h.rejected_by)]
         } else {
             vec![
@@ -128,7 +133,7 @@ pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) 
                 ("Must hear", &h.must_hear),
             ]
         };
-        for (key, text) in wanted {
+        for (key, text) in required {
             if text.is_empty() {
                 out.push(format!("{path}: the header has no `//! {key}: …` line; add one"));
             }
@@ -142,24 +147,24 @@ pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) 
 struct Row {
     /// The first test of the file that rejected it: the one that a learner is shown.
     rejected_by: String,
-    /// The beliefs that it was told, without repetition.
-    told: Vec<String>,
-    /// What is wrong with that.
+    /// The distinct misconceptions diagnosed.
+    diagnosed: Vec<String>,
+    /// Mismatches with the header.
     problems: Vec<Problem>,
 }
 
-/// Runs wrong answers and compares.
-pub(super) fn check(entry: &Entry, made: &Sandbox, answers: &[&Wrong], pools: u64) -> Result<Part> {
-    let programs = Programs::compile(&made.root, &made.wrong, Some(&made.target))?;
-    if !programs.errors.is_empty() {
-        return Ok(programs
+/// Runs the wrong answers and compares their verdicts with their headers.
+pub(super) fn check(entry: &Entry, sandbox: &Sandbox, answers: &[&WrongAnswer], pools: u64) -> Result<CheckResult> {
+    let binaries = TestBinaries::compile(&sandbox.root, &sandbox.wrong, Some(&sandbox.target))?;
+    if !binaries.errors.is_empty() {
+        return Ok(binaries
             .errors
             .into_iter()
             .map(|e| format!("the wrong answers or alternative solutions do not compile; fix this error:\n{e}"))
             .collect::<Vec<_>>()
             .into());
     }
-    let mut part = Part::default();
+    let mut part = CheckResult::default();
     let mut rows = Vec::new();
     for wrong in answers {
         let filter = format!("{}::", wrong.module());
@@ -167,7 +172,7 @@ pub(super) fn check(entry: &Entry, made: &Sandbox, answers: &[&Wrong], pools: u6
         let mut first = None;
         for pool in 0..pools {
             let settings = [("DSR_POOL", pool.to_string())];
-            let ran = programs.run("all", &made.root.join("wrong"), &[&filter], &settings)?;
+            let ran = binaries.run("all", &sandbox.root.join("wrong"), &[&filter], &settings)?;
             let mut row = judge(wrong, &ran, &wrong.tests);
             let found = std::mem::take(&mut row.problems).into_iter();
             part.problems
@@ -176,7 +181,7 @@ pub(super) fn check(entry: &Entry, made: &Sandbox, answers: &[&Wrong], pools: u6
             rejecting.for_each(|v| margins.add(v));
             first.get_or_insert(row);
         }
-        // What is outside the catalogue stands for answers that nobody thought of: near misses among them are welcome.
+        // Uncatalogued answers represent unforeseen mistakes, so near misses are allowed.
         if !wrong.is_other() {
             part.problems
                 .extend(margins.problems(&format!("{}/{}", wrong.step, wrong.name)));
@@ -188,20 +193,18 @@ pub(super) fn check(entry: &Entry, made: &Sandbox, answers: &[&Wrong], pools: u6
     Ok(part)
 }
 
-/// `order` holds the tests of the step as they stand in their file: a learner is shown the first that fails.
-fn judge(wrong: &Wrong, ran: &Ran, order: &[String]) -> Row {
+/// `order` lists the tests in source order, because a learner sees the first one that fails.
+fn judge(wrong: &WrongAnswer, ran: &Ran, order: &[String]) -> Row {
     let mut failed: Vec<&Verdict> = ran.verdicts.iter().filter(|v| !v.passed).collect();
     failed.sort_by_key(|v| order.iter().position(|t| *t == v.test));
-    let mut told: Vec<String> = failed.iter().filter_map(|v| v.belief.clone()).collect();
-    told.sort();
-    told.dedup();
+    let mut diagnosed: Vec<String> = failed.iter().filter_map(|v| v.belief.clone()).collect();
+    diagnosed.sort();
+    diagnosed.dedup();
     let rejected_by = failed.first().map_or_else(String::new, |v| v.test.clone());
-    let place = format!("{}/{}", wrong.step, wrong.name);
+    let id = format!("{}/{}", wrong.step, wrong.name);
     let mut problems = Vec::new();
     if ran.passed {
-        problems.push(format!(
-            "{place}: is not rejected by any test; add a test or tighten one"
-        ));
+        problems.push(format!("{id}: is not rejected by any test; add a test or tighten one"));
     } else if failed.is_empty() {
         let end: String = ran
             .output
@@ -214,60 +217,60 @@ fn judge(wrong: &Wrong, ran: &Ran, order: &[String]) -> Row {
             .collect::<Vec<_>>()
             .join("\n");
         problems.push(format!(
-            "{place}: fails without a verdict; end its test with `.assert_passes()`, or fix the answer:\n{end}"
+            "{id}: fails without a verdict; end its test with `.assert_passes()`, or fix the answer:\n{end}"
         ));
     } else {
         let v = failed[0];
         if v.test != wrong.head.rejected_by {
             problems.push(format!(
-                "{place}: {:?} should reject it, but a learner sees {} fail first; correct `Rejected by` in the header, or reorder the tests",
+                "{id}: {:?} should reject it, but a learner sees {} fail first; correct `Rejected by` in the header, or reorder the tests",
                 wrong.head.rejected_by, v.test
             ));
         }
         if wrong.is_other() {
             for v in failed.iter().filter(|v| v.belief.is_some()) {
                 problems.push(format!(
-                    "{place}: {} diagnoses the misconception {:?}, which this answer does not have; narrow that misconception's signature",
+                    "{id}: {} diagnoses the misconception {:?}, which this answer does not have; narrow that misconception's signature",
                     v.test,
                     v.belief.as_deref().unwrap_or_default()
                 ));
             }
         } else {
-            problems.extend(own_belief(wrong, v, &place, &told));
+            problems.extend(check_diagnosis(wrong, v, &id, &diagnosed));
         }
     }
-    Row { rejected_by, told, problems }
+    Row { rejected_by, diagnosed, problems }
 }
 
-/// A misconception is told its own belief, in its own words, and no other.
-fn own_belief(wrong: &Wrong, v: &Verdict, place: &str, told: &[String]) -> Vec<Problem> {
+/// Checks that only the expected misconception is diagnosed, with the expected question.
+fn check_diagnosis(wrong: &WrongAnswer, v: &Verdict, id: &str, diagnosed: &[String]) -> Vec<Problem> {
     let mut problems = Vec::new();
     match v.belief.as_deref() {
         Some(own) if own == wrong.name => {
             if !same_words(&v.ask, &wrong.head.must_hear) {
                 problems.push(format!(
-                    "{place}: `Must hear` is {:?}, but the verdict asks {:?}; make the header match the misconception in beliefs.rs",
+                    "{id}: `Must hear` is {:?}, but the verdict asks {:?}; make the header match the misconception in beliefs.rs",
                     wrong.head.must_hear, v.ask
                 ));
             }
         }
-        told => {
-            let told = told.map_or("no misconception".into(), |b| format!("{b:?}"));
+        diagnosed => {
+            let diagnosed = diagnosed.map_or("no misconception".into(), |b| format!("{b:?}"));
             problems.push(format!(
-                "{place}: {} diagnoses {told}, but should diagnose {:?}; fix that misconception's signature in beliefs.rs",
+                "{id}: {} diagnoses {diagnosed}, but should diagnose {:?}; fix that misconception's signature in beliefs.rs",
                 v.test, wrong.name
             ));
         }
     }
-    for other in told.iter().filter(|b| **b != wrong.name) {
+    for other in diagnosed.iter().filter(|b| **b != wrong.name) {
         problems.push(format!(
-            "{place}: is also diagnosed with {other:?}, a different misconception; narrow that misconception's signature"
+            "{id}: is also diagnosed with {other:?}, a different misconception; narrow that misconception's signature"
         ));
     }
     problems
 }
 
-/// The same text but for case, spaces and the last stop.
+/// Compares text, ignoring case, spacing and a final full stop.
 fn same_words(a: &str, b: &str) -> bool {
     let plain = |t: &str| {
         t.split_whitespace()
@@ -279,9 +282,9 @@ fn same_words(a: &str, b: &str) -> bool {
     plain(a) == plain(b)
 }
 
-/// The matrix as a table: wrong answer, test that rejects it, belief that it is told.
-fn table(entry: &Entry, rows: &[(&Wrong, Row)]) -> String {
-    let width = |f: fn(&(&Wrong, Row)) -> usize| rows.iter().map(f).max().unwrap_or(0);
+/// Formats each wrong answer with its rejecting test and diagnosis.
+fn table(entry: &Entry, rows: &[(&WrongAnswer, Row)]) -> String {
+    let width = |f: fn(&(&WrongAnswer, Row)) -> usize| rows.iter().map(f).max().unwrap_or(0);
     let wide = width(|(w, _)| w.step.len() + 1 + w.name.len());
     let wide_test = width(|(_, r)| r.rejected_by.len());
     let good = rows
@@ -289,9 +292,9 @@ fn table(entry: &Entry, rows: &[(&Wrong, Row)]) -> String {
         .filter(|(w, r)| {
             !r.rejected_by.is_empty()
                 && if w.is_other() {
-                    r.told.is_empty()
+                    r.diagnosed.is_empty()
                 } else {
-                    r.told == [w.name.clone()]
+                    r.diagnosed == [w.name.clone()]
                 }
         })
         .count();
@@ -302,7 +305,7 @@ fn table(entry: &Entry, rows: &[(&Wrong, Row)]) -> String {
     );
     for (wrong, row) in rows {
         let name = format!("{}/{}", wrong.step, wrong.name);
-        let told = match row.told.as_slice() {
+        let diagnosed = match row.diagnosed.as_slice() {
             [] => "–".to_owned(),
             [one] if *one == wrong.name => "diagnosed correctly".to_owned(),
             many => many.join(", "),
@@ -312,7 +315,7 @@ fn table(entry: &Entry, rows: &[(&Wrong, Row)]) -> String {
         } else {
             &row.rejected_by
         };
-        out += &format!("      {name:<wide$}  {by:<wide_test$}  {told}\n");
+        out += &format!("      {name:<wide$}  {by:<wide_test$}  {diagnosed}\n");
     }
     out
 }
@@ -322,11 +325,11 @@ mod tests {
     use super::*;
     use ::judge::verdict::{Kind, Place};
 
-    fn wrong(name: &str) -> Wrong {
+    fn wrong(name: &str) -> WrongAnswer {
         let head = Head::of(
             "//! Believes: slowness is\n//! always one leaf's own.\n//! Seen in: advice.\n//! Rejected by: keeps_within\n//! Must hear: what then?\n\nuse x;\n//! Believes: not this\n",
         );
-        Wrong {
+        WrongAnswer {
             step: "step4_operate".into(),
             name: name.into(),
             path: PathBuf::new(),
@@ -335,9 +338,9 @@ mod tests {
         }
     }
 
-    fn told(test: &str, belief: Option<&str>) -> Verdict {
-        let place = Place { step: "step4_operate".into(), test: test.into() };
-        let mut v = Verdict::fail("02-x", &place, Kind::Belief);
+    fn diagnosed(test: &str, belief: Option<&str>) -> Verdict {
+        let id = Place { step: "step4_operate".into(), test: test.into() };
+        let mut v = Verdict::fail("02-x", &id, Kind::Belief);
         (v.belief, v.ask) = (belief.map(str::to_owned), "What then?".into());
         v
     }
@@ -348,7 +351,7 @@ mod tests {
     }
 
     #[test]
-    fn a_head_is_read_over_several_lines() {
+    fn header_fields_can_span_lines() {
         let head = wrong("x").head;
         assert_eq!(head.believes, "slowness is always one leaf's own.");
         assert_eq!(
@@ -358,25 +361,29 @@ mod tests {
     }
 
     #[test]
-    fn each_gets_its_own_belief_and_no_other_s() {
+    fn only_the_expected_misconception_is_diagnosed() {
         assert_eq!(
-            problems("mine", vec![told("keeps_within", Some("mine"))]),
+            problems("mine", vec![diagnosed("keeps_within", Some("mine"))]),
             Vec::<String>::new()
         );
         assert_eq!(
-            problems("mine", vec![told("keeps_within", Some("mine")), told("b", None)]).len(),
+            problems(
+                "mine",
+                vec![diagnosed("keeps_within", Some("mine")), diagnosed("b", None)]
+            )
+            .len(),
             0
         );
-        assert!(problems("mine", vec![told("keeps_within", None)])[0].contains("no misconception"));
-        assert!(problems("mine", vec![told("keeps_within", Some("theirs"))])[0].contains("theirs"));
-        assert!(problems("mine", vec![told("b", Some("mine"))])[0].contains("should reject it"));
-        // What a learner is shown goes by the order of the file, not of the alphabet.
-        let both = vec![told("b", None), told("keeps_within", Some("mine"))];
+        assert!(problems("mine", vec![diagnosed("keeps_within", None)])[0].contains("no misconception"));
+        assert!(problems("mine", vec![diagnosed("keeps_within", Some("theirs"))])[0].contains("theirs"));
+        assert!(problems("mine", vec![diagnosed("b", Some("mine"))])[0].contains("should reject it"));
+        // Tests are reported in source order, not alphabetically.
+        let both = vec![diagnosed("b", None), diagnosed("keeps_within", Some("mine"))];
         assert_eq!(problems("mine", both), Vec::<String>::new());
         assert!(
             problems(
                 "mine",
-                vec![told("keeps_within", Some("mine")), told("b", Some("theirs"))]
+                vec![diagnosed("keeps_within", Some("mine")), diagnosed("b", Some("theirs"))]
             )[0]
             .contains("a different misconception")
         );
@@ -384,19 +391,19 @@ mod tests {
     }
 
     #[test]
-    fn what_is_outside_the_catalogue_is_told_no_belief() {
+    fn uncatalogued_answer_gets_no_diagnosis() {
         assert_eq!(
-            problems("other_a", vec![told("keeps_within", None)]),
+            problems("other_a", vec![diagnosed("keeps_within", None)]),
             Vec::<String>::new()
         );
-        assert!(problems("other_a", vec![told("keeps_within", Some("mine"))])[0].contains("does not have"));
+        assert!(problems("other_a", vec![diagnosed("keeps_within", Some("mine"))])[0].contains("does not have"));
         let ran = Ran { passed: true, ..Ran::default() };
         assert!(judge(&wrong("other_a"), &ran, &[]).problems[0].contains("not rejected"));
     }
 
     #[test]
-    fn what_must_be_heard_must_be_said() {
-        let mut v = told("keeps_within", Some("mine"));
+    fn verdict_must_ask_the_expected_question() {
+        let mut v = diagnosed("keeps_within", Some("mine"));
         v.ask = "something else?".into();
         assert!(problems("mine", vec![v])[0].contains("`Must hear`"));
     }

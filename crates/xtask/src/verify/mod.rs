@@ -1,22 +1,22 @@
-//! For authors: proves that a design's starters, solutions, misconceptions and texts are what they should be.
+//! Verifies a design's starters, solutions and wrong answers, with static checks and by running them as fixtures.
 //!
-//! Every message says what is wrong, where, and how to mend it.
+//! Every message says what is wrong, where, and how to fix it.
 
-mod confusion;
+mod alternatives;
+mod binaries;
 mod folders;
-mod generated;
 mod hints;
 mod limits;
 mod manifest;
 mod margins;
 mod matrix;
-mod programs;
+mod matrix_page;
 mod reached;
 mod rust_level;
+mod sandbox;
 mod shard;
 mod starters;
-mod styles;
-mod texts;
+mod static_checks;
 
 use crate::Outcome;
 use crate::Session;
@@ -27,68 +27,68 @@ use anyhow::Result;
 use shard::Shard;
 use std::time::Instant;
 
-/// What is asked for.
-pub(crate) struct Wanted {
-    /// Independent pools of seeds, one after another; the tests read the number of theirs from `DSR_POOL`.
+/// Options for [`verify`].
+pub(crate) struct Options {
+    /// The number of independent seed sets. Tests read the current index from `DSR_POOL`.
     pub(crate) pools: u64,
-    /// Only the parts that compile nothing.
+    /// Run only the static checks.
     pub(crate) texts: bool,
-    /// `i/n`: only every n-th part of the work.
+    /// `i/n`: run every n-th work item.
     pub(crate) shard: Option<String>,
-    /// Nothing but what each limit can tell.
+    /// Only measure the detectable margin at each limit.
     pub(crate) only_limits: bool,
     /// Copy exercises/ over the pristine starters first.
     pub(crate) accept_starters: bool,
-    /// Keep what right answers reach.
+    /// Record the best values that correct answers reach.
     pub(crate) accept_reached: bool,
     /// Write the table of wrong answers, misconceptions/README.md, first.
     pub(crate) accept_matrix: bool,
 }
 
-/// Makes what stands in an exercise's folder its pristine starter.
-pub(crate) fn accept_starters(place: &Workspace, folder: &str) -> Result<()> {
-    starters::accept(place, folder).map(drop)
+/// Saves an exercise's current files as its pristine starter.
+pub(crate) fn accept_starters(workspace: &Workspace, folder: &str) -> Result<()> {
+    starters::accept(workspace, folder).map(drop)
 }
 
-/// One thing that is wrong, and how to mend it.
+/// A description of a problem and its fix.
 type Problem = String;
 
-/// What one part found, with what it wants to say besides.
+/// The result of one check.
 #[derive(Default)]
-struct Part {
+struct CheckResult {
     problems: Vec<Problem>,
     /// Printed whether or not there are problems.
     report: String,
 }
 
-impl From<Vec<Problem>> for Part {
-    fn from(problems: Vec<Problem>) -> Part {
-        Part { problems, report: String::new() }
+impl From<Vec<Problem>> for CheckResult {
+    fn from(problems: Vec<Problem>) -> CheckResult {
+        CheckResult { problems, report: String::new() }
     }
 }
 
 /// `cargo learn verify`.
-pub(crate) fn verify(session: &Session, design: Option<usize>, wanted: &Wanted) -> Result<Outcome> {
-    let shard = Shard::read(wanted.shard.as_deref())?;
+pub(crate) fn verify(session: &Session, design: Option<usize>, options: &Options) -> Result<Outcome> {
+    let shard = Shard::read(options.shard.as_deref())?;
     let mut wrong = 0;
     for (i, entry) in session.catalogue.entries.iter().enumerate() {
         if design.is_some_and(|d| d != i) {
             continue;
         }
-        if wanted.accept_starters {
+        if options.accept_starters {
             let copied = starters::accept(&session.place, &entry.folder)?;
             say(&format!(
                 "{}: saved {copied} files as the pristine starters\n",
                 entry.folder
             ));
         }
-        if wanted.accept_matrix {
-            confusion::accept(&session.place, entry)?;
+        if options.accept_matrix {
+            matrix_page::accept(&session.place, entry)?;
         }
         say(&format!("{}\n", session.term.tone(Tone::Strong, &entry.folder)));
         if shard.mine() {
             wrong += part(session, "static checks", || {
-                Ok(texts::check(&session.place, entry)?.into())
+                Ok(static_checks::check(&session.place, entry)?.into())
             })?;
         }
         if shard.mine() {
@@ -96,8 +96,8 @@ pub(crate) fn verify(session: &Session, design: Option<usize>, wanted: &Wanted) 
                 Ok(starters::check(&session.place, entry)?.into())
             })?;
         }
-        if !wanted.texts {
-            wrong += compiled(session, entry, wanted, &shard)?;
+        if !options.texts {
+            wrong += compiled(session, entry, options, &shard)?;
         }
     }
     if let Some(summary) = shard.summary() {
@@ -111,22 +111,22 @@ pub(crate) fn verify(session: &Session, design: Option<usize>, wanted: &Wanted) 
     Ok(Outcome::NotYet)
 }
 
-/// The parts that compile and run. A step of the solution, a wrong answer and a style are a piece of work each, on all pools:
-/// margins are means over the pools.
-fn compiled(session: &Session, entry: &Entry, wanted: &Wanted, shard: &Shard) -> Result<usize> {
-    let (place, pools) = (&session.place, wanted.pools);
-    let made = generated::Sandbox::write(place, entry)?;
-    if wanted.only_limits {
+/// Runs the checks that need compiling. Each solution step, wrong answer and alternative is one work item that covers
+/// all seed sets, because margins are averaged across them.
+fn compiled(session: &Session, entry: &Entry, options: &Options, shard: &Shard) -> Result<usize> {
+    let (workspace, pools) = (&session.place, options.pools);
+    let sandbox = sandbox::Sandbox::write(workspace, entry)?;
+    if options.only_limits {
         return part(session, "each margin is larger than the noise", || {
-            limits::check(place, entry, &made)
+            limits::check(workspace, entry, &sandbox)
         });
     }
-    // Right answers are all that this asks for.
-    let all = !wanted.accept_reached;
+    // Recording the best values needs only the correct answers.
+    let all = !options.accept_reached;
     let starters_are_ours = shard.mine() && all;
     let steps: Vec<usize> = (0..entry.manifest.steps.len()).filter(|_| shard.mine()).collect();
-    let answers = shard.ours(&made.answers);
-    let styles = shard.ours(&made.styles);
+    let answers = shard.ours(&sandbox.answers);
+    let alternatives = shard.ours(&sandbox.alternatives);
     let on = |what: &str| {
         if pools > 1 {
             format!("{what}, on {pools} sets of seeds")
@@ -138,39 +138,39 @@ fn compiled(session: &Session, entry: &Entry, wanted: &Wanted, shard: &Shard) ->
     let mut reached = reached::Reached::default();
     if starters_are_ours {
         let name = "starters compile without warnings and fail with their own todo!";
-        wrong += part(session, name, || Ok(starters::run(place, entry, &made)?.into()))?;
+        wrong += part(session, name, || Ok(starters::run(workspace, entry, &sandbox)?.into()))?;
     }
     if !steps.is_empty() {
         wrong += part(session, &on("solutions pass with enough margin"), || {
-            starters::solutions(place, entry, &steps, pools, &mut reached)
+            starters::solutions(workspace, entry, &steps, pools, &mut reached)
         })?;
     }
     if !answers.is_empty() && all {
         wrong += part(
             session,
             &on("each wrong answer is rejected with the right diagnosis"),
-            || matrix::check(entry, &made, &answers, pools),
+            || matrix::check(entry, &sandbox, &answers, pools),
         )?;
     }
-    if !styles.is_empty() {
+    if !alternatives.is_empty() {
         wrong += part(session, &on("alternative solutions pass"), || {
-            styles::check(&made, &styles, pools, &mut reached)
+            alternatives::check(&sandbox, &alternatives, pools, &mut reached)
         })?;
     }
-    // A shard does not see all of them.
+    // A single shard doesn't see every correct answer.
     if !shard.is_part() {
         wrong += part(session, "reached.toml is up to date", || {
-            reached.check(place, entry, wanted.accept_reached)
+            reached.check(workspace, entry, options.accept_reached)
         })?;
     }
     Ok(wrong)
 }
 
-/// Runs one part and prints what it found; returns how many problems there are.
-fn part(session: &Session, name: &str, work: impl FnOnce() -> Result<Part>) -> Result<usize> {
+/// Runs one check, prints its result and returns the number of problems.
+fn part(session: &Session, name: &str, work: impl FnOnce() -> Result<CheckResult>) -> Result<usize> {
     let begun = Instant::now();
     if session.term.escapes {
-        // Some parts take minutes; the line is written over when there is a result.
+        // Some checks take minutes, so show a progress line for the result to overwrite.
         say(&format!("  · {name} …\r"));
     }
     let found = work()?;

@@ -1,10 +1,10 @@
-//! The Rust that a step asks of a learner: struct literals, enums, `match`, `if`, arithmetic, loops, fields of `self`.
+//! Checks that a step needs only basic Rust: struct literals, enums, `match`, `if`, arithmetic, loops and fields.
 //!
-//! What a learner writes is what the solution has and the starter has not. Those lines are checked textually: comments and
-//! literals are blanked first, so that prose about `dyn` offends nobody.
+//! A line diff between starter and solution gives the code that a learner writes. Those lines are scanned lexically,
+//! after blanking comments and literals.
 
-/// Most lines of a step's reference answer, blank lines and comments not counted.
-pub(super) const MOST_LINES: usize = 25;
+/// Maximum lines of code in a step's reference answer.
+pub(super) const MAX_LINES: usize = 25;
 
 /// Lines of the solution that a learner has to write: those without a counterpart in the starter, counted from 0.
 pub(super) fn written(starter: &str, solution: &str) -> Vec<usize> {
@@ -46,20 +46,20 @@ pub(super) fn written_code(starter: &str, solution: &str) -> Vec<usize> {
         .collect()
 }
 
-/// What is beyond the level, as (line from 0, what).
-pub(super) fn beyond(source: &str) -> Vec<(usize, &'static str)> {
+/// Finds advanced features, as (zero-based line, description).
+pub(super) fn advanced_features(source: &str) -> Vec<(usize, &'static str)> {
     let text: Vec<char> = blanked(source).chars().collect();
     let mut found = Vec::new();
     let mut line = 0;
     let mut last_word = String::new();
-    let mut before = '\n'; // the last character that is no space
+    let mut before = '\n'; // the last character other than whitespace
     let mut i = 0;
     while i < text.len() {
         let c = text[i];
         if is_word(c) {
             let word: String = text[i..].iter().take_while(|c| is_word(**c)).collect();
             let after = text[i + word.chars().count()..].iter().collect::<String>();
-            if let Some(what) = word_beyond(&word, &last_word, &after) {
+            if let Some(what) = advanced_keyword(&word, &last_word, &after) {
                 found.push((line, what));
             }
             i += word.chars().count();
@@ -76,7 +76,7 @@ pub(super) fn beyond(source: &str) -> Vec<(usize, &'static str)> {
                     || (before == 'w' && matches!(last_word.as_str(), "move" | "return"));
                 if starts {
                     found.push((line, "a closure"));
-                    // The bar that closes its arguments.
+                    // Skip to the end of the closure's parameters.
                     while i + 1 < text.len() && text[i + 1] != '|' && text[i + 1] != '\n' {
                         i += 1;
                     }
@@ -94,7 +94,7 @@ pub(super) fn beyond(source: &str) -> Vec<(usize, &'static str)> {
     found
 }
 
-fn word_beyond(word: &str, last: &str, after: &str) -> Option<&'static str> {
+fn advanced_keyword(word: &str, last: &str, after: &str) -> Option<&'static str> {
     match word {
         "dyn" => Some("dyn"),
         "unsafe" => Some("unsafe"),
@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     fn what(source: &str) -> Vec<&'static str> {
-        beyond(source).into_iter().map(|(_, w)| w).collect()
+        advanced_features(source).into_iter().map(|(_, w)| w).collect()
     }
 
     #[test]
@@ -200,8 +200,11 @@ mod tests {
     }
 
     #[test]
-    fn each_thing_beyond_is_named_with_its_line() {
-        assert_eq!(beyond("let a = 1;\nlet b = xs.map(|x| x + 1);"), [(1, "a closure")]);
+    fn advanced_features_are_reported_by_line() {
+        assert_eq!(
+            advanced_features("let a = 1;\nlet b = xs.map(|x| x + 1);"),
+            [(1, "a closure")]
+        );
         assert_eq!(what("run(|| 3)"), ["a closure"]);
         assert_eq!(what("spawn(move |x| x)"), ["a closure"]);
         assert_eq!(what("fn f<T>(t: T) {}"), ["generics"]);

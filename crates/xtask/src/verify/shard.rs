@@ -1,9 +1,9 @@
-//! A share of the work, for several machines: the shares of all of them together are the whole, and nothing is done twice.
+//! Splits work across machines by deterministic round-robin sharding.
 
 use anyhow::{Result, bail};
 use std::cell::Cell;
 
-/// Which pieces of work are ours. Every machine counts the same pieces in the same order, and takes every n-th.
+/// Selects this machine's work items. Every machine enumerates the same items in the same order and takes every n-th.
 #[derive(Debug)]
 pub(super) struct Shard {
     /// 1 to `of`.
@@ -14,7 +14,7 @@ pub(super) struct Shard {
 }
 
 impl Shard {
-    /// Reads `2/4`; without a text it is the whole.
+    /// Parses `2/4`. `None` selects all the work.
     pub(super) fn read(text: Option<&str>) -> Result<Shard> {
         let Some(text) = text else {
             return Ok(Shard::new(1, 1));
@@ -30,7 +30,7 @@ impl Shard {
         Shard { part, of, seen: Cell::new(0), taken: Cell::new(0) }
     }
 
-    /// Is the next piece of work ours? To be asked once for each piece, whatever came of those before.
+    /// Whether the next item belongs to this shard. Call it exactly once per item, regardless of earlier results.
     pub(super) fn mine(&self) -> bool {
         let n = self.seen.get();
         self.seen.set(n + 1);
@@ -39,17 +39,17 @@ impl Shard {
         mine
     }
 
-    /// Those of several pieces that are ours.
+    /// Selects this shard's items from a batch.
     pub(super) fn ours<'a, T>(&self, all: impl IntoIterator<Item = &'a T>) -> Vec<&'a T> {
         all.into_iter().filter(|_| self.mine()).collect()
     }
 
-    /// Are there others?
+    /// Whether there is more than one shard.
     pub(super) fn is_part(&self) -> bool {
         self.of > 1
     }
 
-    /// How much of the work it was; nothing for the whole.
+    /// Summarises this shard's share of the work, if sharded.
     pub(super) fn summary(&self) -> Option<String> {
         (self.of > 1).then(|| {
             format!(
@@ -68,13 +68,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn all_shards_together_are_the_whole_and_nothing_is_done_twice() {
+    fn shards_partition_the_work() {
         let pieces: Vec<u32> = (0..37).collect();
         for of in 1..=40 {
             let mut done: Vec<u32> = Vec::new();
             for part in 1..=of {
                 let shard = Shard::read(Some(&format!("{part}/{of}"))).unwrap();
-                // Asked piece by piece and in groups, as the parts of a design are.
+                // Mix single items and batches, as `verify` does.
                 done.extend(pieces[..1].iter().filter(|_| shard.mine()));
                 done.extend(shard.ours(&pieces[1..20]));
                 done.extend(shard.ours(&pieces[20..]));
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn a_share_that_there_cannot_be_is_refused() {
+    fn invalid_shard_is_rejected() {
         for bad in ["0/3", "4/3", "x", "", "1", "1/", "/3", "1/0", "-1/3", "1/3/5", "1.0/3"] {
             let said = Shard::read(Some(bad)).unwrap_err().to_string();
             assert!(said.contains("2/4") && said.lines().count() == 1, "{said}");

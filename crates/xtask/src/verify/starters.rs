@@ -1,10 +1,10 @@
-//! The pristine starters: committed copies in `.starter/` of each exercise, what they must do, and the solutions.
+//! Checks that starters match their `.starter/` copies and fail as intended, and that reference solutions pass.
 
-use super::generated::Sandbox;
+use super::binaries::TestBinaries;
 use super::margins::Margins;
-use super::programs::Programs;
 use super::reached::Reached;
-use super::{Part, Problem};
+use super::sandbox::Sandbox;
+use super::{CheckResult, Problem};
 use crate::answers;
 use crate::files;
 use crate::runner::Ran;
@@ -18,47 +18,47 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folder of the pristine copies of a design.
-pub(super) fn folder(place: &Workspace, entry: &Entry) -> PathBuf {
-    place.pristine(&entry.folder)
+pub(super) fn folder(workspace: &Workspace, entry: &Entry) -> PathBuf {
+    workspace.pristine(&entry.folder)
 }
 
-/// Makes what stands in exercises/ the pristine copy; returns how many files there are.
-pub(super) fn accept(place: &Workspace, folder: &str) -> Result<usize> {
-    let (from, to) = (place.exercise(folder), place.pristine(folder));
+/// Copies the exercise's files to `.starter/` and returns their number.
+pub(super) fn accept(workspace: &Workspace, folder: &str) -> Result<usize> {
+    let (from, to) = (workspace.exercise(folder), workspace.pristine(folder));
     fs::create_dir_all(to.join("src")).with_context(|| format!("cannot create {}", to.display()))?;
-    let wanted = answers::of(&from);
-    for file in &wanted {
+    let current = answers::of(&from);
+    for file in &current {
         files::write_atomically(&to.join(file), &workbook::read_text(&from.join(file))?)?;
     }
-    for file in answers::of(&to).into_iter().filter(|f| !wanted.contains(f)) {
+    for file in answers::of(&to).into_iter().filter(|f| !current.contains(f)) {
         fs::remove_file(to.join(&file)).with_context(|| format!("cannot remove {}", file.display()))?;
     }
-    Ok(wanted.len())
+    Ok(current.len())
 }
 
-/// On a clean checkout exercises/ is the pristine copy.
-pub(super) fn check(place: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
-    let (exercise, pristine) = (place.exercise(&entry.folder), folder(place, entry));
+/// Checks that the exercise matches its pristine copy.
+pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
+    let (exercise, pristine) = (workspace.exercise(&entry.folder), folder(workspace, entry));
     let (a, b) = (answers::of(&exercise), answers::of(&pristine));
     let number = entry.number();
     if b.is_empty() {
         return Ok(vec![format!(
             "{} is missing; run `cargo learn verify {number} --accept-starters` to create it from exercises/{}",
-            place.shown(&pristine),
+            workspace.shown(&pristine),
             entry.folder
         )]);
     }
     let mut out = Vec::new();
     for file in a.iter().chain(b.iter().filter(|f| !a.contains(f))) {
-        // Line ends may differ between systems.
+        // Ignore differences in line endings.
         let read = |folder: &Path| {
             files::read_if_there(&folder.join(file)).map(|b| b.map(|b| String::from_utf8_lossy(&b).replace('\r', "")))
         };
         if read(&exercise)? != read(&pristine)? {
             out.push(format!(
                 "{} differs from its pristine copy in {}.\nIf this is your own answer, verify in a clean clone. If you meant to change the starter, run `cargo learn verify {number} --accept-starters` and commit both copies.",
-                place.shown(&exercise.join(file)),
-                place.shown(&pristine)
+                workspace.shown(&exercise.join(file)),
+                workspace.shown(&pristine)
             ));
         }
     }
@@ -66,31 +66,31 @@ pub(super) fn check(place: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
 }
 
 /// Compiles and runs the pristine starter: no warnings, and each step fails as it should.
-pub(super) fn run(place: &Workspace, entry: &Entry, made: &Sandbox) -> Result<Vec<Problem>> {
-    let programs = Programs::compile(&made.root, &made.starter, Some(&made.target))?;
-    if !programs.errors.is_empty() {
-        return Ok(programs
+pub(super) fn run(workspace: &Workspace, entry: &Entry, sandbox: &Sandbox) -> Result<Vec<Problem>> {
+    let binaries = TestBinaries::compile(&sandbox.root, &sandbox.starter, Some(&sandbox.target))?;
+    if !binaries.errors.is_empty() {
+        return Ok(binaries
             .errors
             .iter()
             .map(|e| format!("the starter does not compile; {}:\n{e}", accepting(entry)))
             .collect());
     }
-    let mut out: Vec<_> = programs
+    let mut out: Vec<_> = binaries
         .warnings
         .iter()
         .map(|w| format!("the starter compiles with a warning; {}:\n{w}", accepting(entry)))
         .collect();
     for (i, step) in entry.manifest.steps.iter().enumerate() {
         let test = entry.test(i);
-        let ran = programs.run(&test, &made.root.join("starter"), &[], &[])?;
-        let source = workbook::read_text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
+        let ran = binaries.run(&test, &sandbox.root.join("starter"), &[], &[])?;
+        let source = workbook::read_text(&workspace.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
         let questions = entry.manifest.questions.len();
         out.extend(starter_problem(&ran, entry, step.kind, &test, &source, questions));
     }
     Ok(out)
 }
 
-/// How a starter is mended.
+/// Instructions for fixing a starter.
 fn accepting(entry: &Entry) -> String {
     format!(
         "fix exercises/{}, then run `cargo learn verify {} --accept-starters`",
@@ -144,8 +144,8 @@ fn starter_problem(
 pub(super) const TESTS: &str = "steps";
 
 /// The package of a design's solution, and its tests.
-pub(super) fn solution(place: &Workspace, entry: &Entry, profile: &str) -> Result<(String, Programs)> {
-    let path = place.root.join("solutions").join(&entry.folder).join("Cargo.toml");
+pub(super) fn solution(workspace: &Workspace, entry: &Entry, profile: &str) -> Result<(String, TestBinaries)> {
+    let path = workspace.root.join("solutions").join(&entry.folder).join("Cargo.toml");
     let manifest: toml::Table =
         toml::from_str(&workbook::read_text(&path)?).with_context(|| format!("{}", path.display()))?;
     let package = manifest
@@ -155,51 +155,51 @@ pub(super) fn solution(place: &Workspace, entry: &Entry, profile: &str) -> Resul
         .unwrap_or_default();
     Ok((
         package.into(),
-        Programs::compile_as(profile, &place.root, package, None)?,
+        TestBinaries::compile_as(profile, &workspace.root, package, None)?,
     ))
 }
 
-/// The solutions of these steps pass the same test files.
+/// Checks that these steps' solutions pass the exercise's tests.
 pub(super) fn solutions(
-    place: &Workspace,
+    workspace: &Workspace,
     entry: &Entry,
     steps: &[usize],
     pools: u64,
     reached: &mut Reached,
-) -> Result<Part> {
-    let folder = place.root.join("solutions").join(&entry.folder);
-    let (package, programs) = solution(place, entry, "test")?;
-    if !programs.errors.is_empty() {
-        let errors = programs
+) -> Result<CheckResult> {
+    let folder = workspace.root.join("solutions").join(&entry.folder);
+    let (package, binaries) = solution(workspace, entry, "test")?;
+    if !binaries.errors.is_empty() {
+        let errors = binaries
             .errors
             .iter()
             .map(|e| format!("the solution does not compile; fix this error:\n{e}"));
         return Ok(errors.collect::<Vec<_>>().into());
     }
-    let mut out: Vec<_> = programs
+    let mut out: Vec<_> = binaries
         .warnings
         .iter()
         .map(|w| format!("the solution compiles with a warning; fix it:\n{w}"))
         .collect();
-    if !programs.has(TESTS) {
+    if !binaries.has(TESTS) {
         out.push(format!(
             "{}: the package {package} has no [[test]] with name = {TESTS:?} and path = \"steps.rs\"; add it",
-            place.shown(&folder.join("Cargo.toml"))
+            workspace.shown(&folder.join("Cargo.toml"))
         ));
         return Ok(out.into());
     }
     let mut margins = Margins::default();
     for &i in steps {
         let test = entry.test(i);
-        let source = workbook::read_text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
-        // Only a learner's Rust is run on the seeds of a pool; a worksheet is judged by the chapter's one run.
+        let source = workbook::read_text(&workspace.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
+        // Seed sets apply only to Rust steps. Worksheets are judged against the chapter's single run.
         let pools = if entry.manifest.steps[i].kind == StepKind::Predict {
             1
         } else {
             pools
         };
         for pool in 0..pools {
-            let ran = programs.run(
+            let ran = binaries.run(
                 TESTS,
                 &folder,
                 &[&format!("{test}::")],
@@ -207,7 +207,7 @@ pub(super) fn solutions(
             )?;
             for v in &ran.verdicts {
                 margins.add(v);
-                // One pool is kept: the same seeds give the same values.
+                // Record only the first seed set, so that the values are reproducible.
                 if pool == 0 {
                     reached.add(v);
                 }
@@ -223,5 +223,5 @@ pub(super) fn solutions(
     }
     out.extend(margins.problems("the solution"));
     let report = margins.nearest().map_or_else(String::new, |m| format!("      {m}\n"));
-    Ok(Part { problems: out, report })
+    Ok(CheckResult { problems: out, report })
 }

@@ -1,9 +1,9 @@
-//! R1: how long an etcd cluster is without a leader.
+//! R1: measures etcd's leader election time after the leader is killed.
 
 mod model;
 
-use super::servers::{ETCD, Etcd, get, span, whole};
-use crate::check::{Check, Expectation, Question, Samples, Setting, expects, intervals, mean, wider};
+use super::servers::{ETCD, Etcd, get, parse_u64, span};
+use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, mean, widen};
 use crate::machine::{Host, Server, Unfit};
 use anyhow::Result;
 use model::Rules;
@@ -12,7 +12,6 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The check.
 pub(super) static CHECK: Check = Check {
     id: "R1",
     title: "An election in etcd",
@@ -22,8 +21,8 @@ pub(super) static CHECK: Check = Check {
     trial: "one leader failure per trial",
     trials: (24, 12),
     seconds: |trials| 3.0 + 1.5 * f64::from(trials),
-    questions: &[
-        Question {
+    metrics: &[
+        Metric {
             key: "mean",
             text: "mean time without a leader",
             unit: "ms",
@@ -32,7 +31,7 @@ pub(super) static CHECK: Check = Check {
             values: "without_leader_ms",
             of: |samples| mean(&samples["without_leader_ms"]),
         },
-        Question {
+        Metric {
             key: "beyond",
             text: "elections that take longer than twice the election timeout",
             unit: "%",
@@ -58,40 +57,40 @@ pub(super) static CHECK: Check = Check {
     measure,
 };
 
-/// etcd's defaults are 1,000 and 100 ms. With these a run takes a third of the time, and the answer scales with them.
-const TIME_OUT_MS: f64 = 300.0;
+/// etcd's defaults are 1,000 and 100 ms. These values make runs 3× faster, and the result scales with them.
+const TIMEOUT_MS: f64 = 300.0;
 const HEARTBEAT_MS: f64 = 30.0;
-/// How often the survivors are asked whether they have a leader.
-const LOOK: Duration = Duration::from_millis(2);
+/// How often to poll the survivors for a new leader.
+const POLL_INTERVAL: Duration = Duration::from_millis(2);
 
-fn calibrate(_: &Host, versions: &BTreeMap<String, String>, setting: &mut Setting) -> Result<()> {
+fn calibrate(_: &Host, versions: &BTreeMap<String, String>, setting: &mut Settings) -> Result<()> {
     let version = versions.get(ETCD.name).map_or("", String::as_str);
     let mut parts = version.split('.').map(|p| p.parse().unwrap_or(0));
     let version: (u32, u32) = (parts.next().unwrap_or(0), parts.next().unwrap_or(0));
     setting.extend([
-        ("time_out_ms".into(), TIME_OUT_MS),
+        ("time_out_ms".into(), TIMEOUT_MS),
         ("heartbeat_ms".into(), HEARTBEAT_MS),
-        // On by default since etcd 3.5: a server first asks whether it would be elected.
+        // Pre-vote is enabled by default since etcd 3.5.
         ("pre_vote".into(), f64::from(u8::from(version >= (3, 5)))),
     ]);
     Ok(())
 }
 
-fn expect(setting: &Setting) -> Vec<Expectation> {
-    let (time_out, heartbeat) = (get(setting, "time_out_ms"), get(setting, "heartbeat_ms"));
+fn expect(setting: &Settings) -> Vec<Expectation> {
+    let (timeout, heartbeat) = (get(setting, "time_out_ms"), get(setting, "heartbeat_ms"));
     let trials = get(setting, "trials") as u64;
     let of = |election: &(dyn Fn(u64) -> f64 + Sync)| {
         let [average, beyond] = intervals(|seed| {
             let all: Vec<f64> = (0..trials).map(|k| election(seed * 10_000 + k)).collect();
-            let long = all.iter().filter(|t| **t > 2.0 * time_out).count();
+            let long = all.iter().filter(|t| **t > 2.0 * timeout).count();
             [mean(&all), 100.0 * long as f64 / trials as f64]
         });
-        // What the model leaves out: messages, votes written down, and our own looking. Measured: 5 to 15 ms.
-        [wider(average, 15.0), beyond]
+        // The model omits network latency, vote persistence and our polling, measured at 5 to 15 ms in total.
+        [widen(average, 15.0), beyond]
     };
-    let rules = Rules { time_out, heartbeat, lease: true, pre_vote: get(setting, "pre_vote") > 0.0 };
+    let rules = Rules { timeout, heartbeat, lease: true, pre_vote: get(setting, "pre_vote") > 0.0 };
     let etcd = of(&|seed| model::election(rules, seed));
-    let textbook = of(&|seed| model::textbook(time_out, heartbeat, seed));
+    let textbook = of(&|seed| model::textbook(timeout, heartbeat, seed));
     let both = |key, i: usize| {
         [
             expects(
@@ -116,7 +115,7 @@ struct Cluster {
 }
 
 impl Cluster {
-    fn start(host: &Host, setting: &Setting) -> Result<Cluster> {
+    fn start(host: &Host, setting: &Settings) -> Result<Cluster> {
         let members: Vec<Etcd> = (0..3)
             .map(|_| Etcd::new(Duration::from_millis(500)))
             .collect::<Result<_>>()?;
@@ -136,7 +135,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    fn start_member(&self, host: &Host, setting: &Setting, number: usize) -> Result<Server> {
+    fn start_member(&self, host: &Host, setting: &Settings, number: usize) -> Result<Server> {
         let name = &self.names[number].0;
         let mut command = self.members[number].command(host, name, &self.names)?;
         command
@@ -145,17 +144,21 @@ impl Cluster {
         host.start(name, &mut command)
     }
 
-    /// What a member says of itself: its number, its leader's (0: none) and the term.
+    /// Returns a member's id, its leader's id (0 for none) and its term.
     fn state(&self, member: usize) -> Result<(u64, u64, u64)> {
-        let told = self.members[member].ask("maintenance/status", &json!({}))?;
-        let leader = told.get("leader").map_or(Ok(0), whole)?;
-        Ok((whole(&told["header"]["member_id"])?, leader, whole(&told["raftTerm"])?))
+        let status = self.members[member].request("maintenance/status", &json!({}))?;
+        let leader = status.get("leader").map_or(Ok(0), parse_u64)?;
+        Ok((
+            parse_u64(&status["header"]["member_id"])?,
+            leader,
+            parse_u64(&status["raftTerm"])?,
+        ))
     }
 
-    /// Waits until all agree on a leader; gives its place and the term.
+    /// Waits until all members agree on a leader, and returns its index and term.
     fn settled(&self) -> Result<(usize, u64)> {
-        let begun = Instant::now();
-        while begun.elapsed() < Duration::from_secs(20) {
+        let started = Instant::now();
+        while started.elapsed() < Duration::from_secs(20) {
             let states: Vec<_> = (0..3).filter_map(|m| self.state(m).ok()).collect();
             if let [first, ..] = states[..]
                 && states.len() == 3
@@ -171,21 +174,21 @@ impl Cluster {
     }
 }
 
-fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
+fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     let mut cluster = Cluster::start(host, setting)?;
-    let mut luck = sim::Stream::new(get(setting, "seed") as u64, 1);
+    let mut rng = sim::Stream::new(get(setting, "seed") as u64, 1);
     let mut times = Vec::new();
     for _ in 0..get(setting, "trials") as u32 {
         let (leader, term) = cluster.settled()?;
-        // Several heartbeats, and a random part of one, so that the leader dies at any moment between two.
+        // Kill the leader at a random phase of the heartbeat interval.
         let heartbeat = span(setting, "heartbeat_ms");
-        thread::sleep(heartbeat.mul_f64(8.0 + luck.unit()));
+        thread::sleep(heartbeat.mul_f64(8.0 + rng.unit()));
         if cluster.state(leader)?.2 != term {
             return Err(
                 Unfit("the leader changed before the check could kill it; this machine is too busy".into()).into(),
             );
         }
-        let begun = Instant::now();
+        let started = Instant::now();
         cluster.servers[leader].kill()?;
         let left: Vec<usize> = (0..3).filter(|m| *m != leader).collect();
         let elected = |member: &usize| {
@@ -194,14 +197,14 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
                 .is_ok_and(|(_, leader, now)| leader != 0 && now > term)
         };
         while !left.iter().any(elected) {
-            if begun.elapsed() > Duration::from_secs(30) {
+            if started.elapsed() > Duration::from_secs(30) {
                 return Err(Unfit("the two surviving nodes did not elect a leader within 30 s".into()).into());
             }
-            thread::sleep(LOOK);
+            thread::sleep(POLL_INTERVAL);
         }
-        times.push((begun.elapsed().as_secs_f64() * 1e4).round() / 10.0);
+        times.push((started.elapsed().as_secs_f64() * 1e4).round() / 10.0);
         let put: Value = json!({"key": "a2V5", "value": "dmFsdWU="});
-        cluster.members[left[0]].ask("kv/put", &put)?;
+        cluster.members[left[0]].request("kv/put", &put)?;
         cluster.servers[leader] = cluster.start_member(host, setting, leader)?;
     }
     Ok([

@@ -1,44 +1,44 @@
-//! Two models of an election: the textbook's, and one that counts as etcd does.
+//! Two models of Raft leader election: the textbook's, and a tick-based simulation of etcd.
 //!
-//! The rules are those of etcd's raft library (`raft.go`): `tickElection`, `resetRandomizedElectionTimeout`, and in `Step` what
-//! becomes of a request for a vote while the leader's lease holds.
+//! The simulation follows etcd's `raft.go`: `tickElection`, `resetRandomizedElectionTimeout`, and the handling of vote
+//! requests during the leader's lease in `Step`.
 
 use sim::{Cx, Dist, Id, Node, Sim, Stream, Time, secs, us};
 
-/// Which rules the servers follow.
+/// The election configuration.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rules {
-    /// The election time-out that is set, in ms.
-    pub(super) time_out: f64,
-    /// The time between two heartbeats, in ms: one tick.
+    /// The election timeout in ms.
+    pub(super) timeout: f64,
+    /// The heartbeat interval in ms, which is one tick.
     pub(super) heartbeat: f64,
-    /// Does a server that heard the leader less than a time-out ago refuse its vote?
+    /// Whether a server ignores vote requests within an election timeout of hearing from the leader.
     pub(super) lease: bool,
-    /// Does a server first ask whether it would be elected, and begin a new term only then?
+    /// Whether a server must win a pre-vote before starting a new term.
     pub(super) pre_vote: bool,
 }
 
-/// The textbook's election, in ms: both servers that are left draw a time-out between one and two times the setting when they last
-/// hear the leader; whose runs out first is the new leader.
-pub(super) fn textbook(time_out: f64, heartbeat: f64, seed: u64) -> f64 {
-    let mut luck = Stream::new(seed, 0);
-    let mut drawn = || time_out * (1.0 + luck.unit());
+/// The textbook election time in ms. Each survivor draws a timeout of 1 to 2× the setting at the last heartbeat, and
+/// the first to expire wins.
+pub(super) fn textbook(timeout: f64, heartbeat: f64, seed: u64) -> f64 {
+    let mut rng = Stream::new(seed, 0);
+    let mut drawn = || timeout * (1.0 + rng.unit());
     let first = drawn().min(drawn());
-    first - luck.unit() * heartbeat
+    first - rng.unit() * heartbeat
 }
 
 #[derive(Clone, Copy, Debug)]
 enum Msg {
     Heartbeat,
-    /// Vote for me in this term; or, if it is only asked, would you?
-    Ask {
+    /// Requests a vote or pre-vote.
+    RequestVote {
         term: u64,
-        asked_only: bool,
+        pre_vote: bool,
     },
-    /// Yes, to the same question.
-    Yes {
+    /// Grants a vote or pre-vote.
+    Vote {
         term: u64,
-        asked_only: bool,
+        pre_vote: bool,
     },
 }
 
@@ -49,49 +49,58 @@ const DEATH: u64 = 1;
 struct Server {
     rules: Rules,
     leads: bool,
-    /// Does it know of a leader?
+    /// Whether it knows of a leader.
     follows: bool,
     term: u64,
-    /// The last term in which it gave its vote, also to itself.
+    /// The last term in which it voted, including for itself.
     voted: u64,
-    /// Ticks since it last heard the leader, gave a vote, or began an election.
-    silent: u64,
-    /// Ticks after which it begins an election.
-    patience: u64,
+    /// Ticks since the last heartbeat, vote or election.
+    elapsed: u64,
+    /// The randomised election timeout, in ticks.
+    election_timeout: u64,
     /// When it became the leader after the first one's death.
     elected: Option<Time>,
 }
 
 impl Server {
     fn new(rules: Rules, leads: bool) -> Server {
-        Server { rules, leads, follows: !leads, term: 1, voted: 1, silent: 0, patience: 0, elected: None }
+        Server {
+            rules,
+            leads,
+            follows: !leads,
+            term: 1,
+            voted: 1,
+            elapsed: 0,
+            election_timeout: 0,
+            elected: None,
+        }
     }
 
-    /// Ticks of one time-out.
+    /// The configured election timeout, in ticks.
     fn ticks(&self) -> u64 {
-        (self.rules.time_out / self.rules.heartbeat) as u64
+        (self.rules.timeout / self.rules.heartbeat) as u64
     }
 
-    fn draw_patience(&mut self, cx: &mut Cx<'_, Msg>) {
+    fn randomise_timeout(&mut self, cx: &mut Cx<'_, Msg>) {
         let ticks = self.ticks();
-        self.patience = cx.rng().below(ticks, 2 * ticks);
+        self.election_timeout = cx.rng().below(ticks, 2 * ticks);
     }
 
-    /// Begins a term of its own and asks for votes.
-    fn stand(&mut self, cx: &mut Cx<'_, Msg>) {
+    /// Starts a new term and requests votes.
+    fn campaign(&mut self, cx: &mut Cx<'_, Msg>) {
         self.term += 1;
         self.voted = self.term;
-        self.draw_patience(cx);
-        self.ask(false, cx);
+        self.randomise_timeout(cx);
+        self.request_votes(false, cx);
     }
 
-    fn ask(&mut self, asked_only: bool, cx: &mut Cx<'_, Msg>) {
+    fn request_votes(&mut self, pre_vote: bool, cx: &mut Cx<'_, Msg>) {
         self.follows = false;
-        self.silent = 0;
-        let term = self.term + u64::from(asked_only);
+        self.elapsed = 0;
+        let term = self.term + u64::from(pre_vote);
         let me = cx.me();
         for other in (0..3).filter(|other| *other != me) {
-            cx.send(other, Msg::Ask { term, asked_only });
+            cx.send(other, Msg::RequestVote { term, pre_vote });
         }
     }
 }
@@ -101,8 +110,8 @@ impl Node for Server {
 
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {
         let tick = Time::from_ms_f64(self.rules.heartbeat);
-        self.draw_patience(cx);
-        // Nobody's ticks begin together.
+        self.randomise_timeout(cx);
+        // Give each server a random tick phase.
         let first = tick.scale(cx.rng().unit());
         cx.set_timer(first, TICK);
         if self.leads {
@@ -114,7 +123,7 @@ impl Node for Server {
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Msg>) {
         if tag == DEATH {
             self.leads = false;
-            // Dead: no tick is set again, and what arrives finds no server.
+            // A zero heartbeat marks the server as dead, so it ignores timers and messages.
             self.rules.heartbeat = 0.0;
             return;
         }
@@ -127,12 +136,12 @@ impl Node for Server {
             cx.send(2, Msg::Heartbeat);
             return;
         }
-        self.silent += 1;
-        if self.silent >= self.patience {
+        self.elapsed += 1;
+        if self.elapsed >= self.election_timeout {
             if self.rules.pre_vote {
-                self.ask(true, cx)
+                self.request_votes(true, cx)
             } else {
-                self.stand(cx)
+                self.campaign(cx)
             }
         }
     }
@@ -142,30 +151,30 @@ impl Node for Server {
             return;
         }
         match msg {
-            Msg::Heartbeat => (self.follows, self.silent) = (true, 0),
-            Msg::Ask { term, asked_only } => {
-                let hears_a_leader = self.rules.lease && self.follows && self.silent < self.ticks();
+            Msg::Heartbeat => (self.follows, self.elapsed) = (true, 0),
+            Msg::RequestVote { term, pre_vote } => {
+                let hears_a_leader = self.rules.lease && self.follows && self.elapsed < self.ticks();
                 if hears_a_leader || term <= self.term {
                     return;
                 }
-                if !asked_only {
-                    (self.term, self.voted, self.silent, self.follows) = (term, term, 0, false);
-                    self.draw_patience(cx);
+                if !pre_vote {
+                    (self.term, self.voted, self.elapsed, self.follows) = (term, term, 0, false);
+                    self.randomise_timeout(cx);
                 }
-                cx.send(from, Msg::Yes { term, asked_only });
+                cx.send(from, Msg::Vote { term, pre_vote });
             }
             // Two of three are enough: its own vote and this one.
-            Msg::Yes { term, asked_only: true } if term == self.term + 1 => self.stand(cx),
-            Msg::Yes { term, asked_only: false } if term == self.term && self.voted == term => {
+            Msg::Vote { term, pre_vote: true } if term == self.term + 1 => self.campaign(cx),
+            Msg::Vote { term, pre_vote: false } if term == self.term && self.voted == term => {
                 self.elected = Some(cx.now());
                 cx.stop();
             }
-            Msg::Yes { .. } => {}
+            Msg::Vote { .. } => {}
         }
     }
 }
 
-/// Three servers whose leader dies: the time until there is a new one, in ms.
+/// Simulates a leader failure in a three-node cluster and returns the election time in ms.
 pub(super) fn election(rules: Rules, seed: u64) -> f64 {
     let mut sim = Sim::new(seed, Dist::Constant(us(100)));
     for number in 0..3 {
@@ -191,7 +200,7 @@ pub(super) fn election(rules: Rules, seed: u64) -> f64 {
 mod tests {
     use super::*;
 
-    const RULES: Rules = Rules { time_out: 300.0, heartbeat: 30.0, lease: true, pre_vote: false };
+    const RULES: Rules = Rules { timeout: 300.0, heartbeat: 30.0, lease: true, pre_vote: false };
 
     fn many(rules: Rules) -> Vec<f64> {
         (0..4_000).map(|seed| election(rules, seed)).collect()
@@ -205,9 +214,9 @@ mod tests {
         all.iter().filter(|t| **t > ms).count() as f64 / all.len() as f64
     }
 
-    /// The twenty lines of drawing by hand that were compared with etcd before this model was written gave these numbers.
+    /// The expected values come from an independent Monte Carlo script that was validated against etcd.
     #[test]
-    fn the_lease_makes_the_tail() {
+    fn leader_lease_causes_the_tail() {
         let etcd = many(RULES);
         assert!((mean(&etcd) - 407.0).abs() < 12.0, "{}", mean(&etcd));
         assert!((beyond(&etcd, 600.0) - 0.09).abs() < 0.02, "{}", beyond(&etcd, 600.0));
@@ -217,15 +226,15 @@ mod tests {
     }
 
     #[test]
-    fn asking_first_takes_the_tail_away() {
+    fn pre_vote_removes_the_tail() {
         let all = many(Rules { pre_vote: true, ..RULES });
         assert!((mean(&all) - 379.0).abs() < 12.0, "{}", mean(&all));
-        // But for two that ask within the same tenth of a millisecond, and split the votes.
+        // The remainder are split votes between candidates that start within 0.1 ms of each other.
         assert!(beyond(&all, 600.0) < 0.002, "{}", beyond(&all, 600.0));
     }
 
     #[test]
-    fn the_textbook_never_waits_longer_than_twice_the_time_out() {
+    fn textbook_election_never_exceeds_twice_the_timeout() {
         let all: Vec<f64> = (0..4_000).map(|seed| textbook(300.0, 30.0, seed)).collect();
         assert!((mean(&all) - 385.0).abs() < 12.0, "{}", mean(&all));
         assert_eq!(beyond(&all, 600.0), 0.0);

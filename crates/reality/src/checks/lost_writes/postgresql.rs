@@ -1,8 +1,8 @@
-//! R3 with PostgreSQL: what is lost depends on what dies together.
+//! R3 with PostgreSQL: compares data loss after process and site failures, with and without synchronous replication.
 
-use crate::check::{Check, Expectation, Question, Samples, Setting, expects, mean, wider};
+use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, mean, widen};
 use crate::checks::servers::{get, span};
-use crate::machine::{Host, Program, Server, Unfit, Wire, find, free_memory_of, free_port};
+use crate::machine::{Host, Program, Proxy, Server, Unfit, find, free_port, free_shared_memory};
 use anyhow::{Context, Result, bail};
 use models::replication::Failover;
 use std::collections::BTreeMap;
@@ -18,12 +18,11 @@ static POSTGRESQL: Program = Program {
     name: "PostgreSQL",
     file: "postgres",
     version: "--version",
-    tried: &["15"],
+    tested: &["15"],
     debian: "postgresql",
     brew: "postgresql",
 };
 
-/// The check.
 pub(crate) static CHECK: Check = Check {
     id: "R3-postgresql",
     title: "Acknowledged but lost: PostgreSQL",
@@ -33,7 +32,7 @@ pub(crate) static CHECK: Check = Check {
     trial: "one failover per scenario in each trial",
     trials: (3, 1),
     seconds: |trials| 4.0 + 24.0 * f64::from(trials),
-    questions: &[
+    metrics: &[
         lost("site", "mean loss when the primary's whole site fails", |s| {
             mean(&s["site"])
         }),
@@ -57,19 +56,19 @@ pub(crate) static CHECK: Check = Check {
     measure,
 };
 
-const fn lost(key: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Question {
-    Question { key, text, unit: "rows", digits: 0, judged: true, values: key, of }
+const fn lost(key: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Metric {
+    Metric { key, text, unit: "rows", digits: 0, judged: true, values: key, of }
 }
 
 const CLIENTS: u32 = 8;
 
-fn calibrate(_: &Host, _: &BTreeMap<String, String>, setting: &mut Setting) -> Result<()> {
+fn calibrate(_: &Host, _: &BTreeMap<String, String>, setting: &mut Settings) -> Result<()> {
     setting.extend([("rows_per_s".into(), 400.0), ("one_way_ms".into(), 50.0)]);
     Ok(())
 }
 
-fn expect(setting: &Setting) -> Vec<Expectation> {
-    // The cut never ends, and the standby is promoted at once.
+fn expect(setting: &Settings) -> Vec<Expectation> {
+    // The partition is permanent, and the standby is promoted immediately.
     let failover = Failover {
         rate: get(setting, "rows_per_s"),
         near: 1.0,
@@ -80,11 +79,11 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     };
     let lost = failover.stranded();
     vec![
-        // Rows come in steps of eight clients, and each way takes a little longer than the wire.
+        // Allow for the granularity of eight clients and for latency beyond the injected delay.
         expects(
             "site",
             "rate × delay: the insert rate times the network delay to the standby",
-            wider((lost, lost), 3.0 + 0.1 * lost),
+            widen((lost, lost), 3.0 + 0.1 * lost),
         ),
         expects(
             "process",
@@ -94,7 +93,7 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
         expects(
             "process",
             "rate × delay: the insert rate times the network delay to the standby",
-            wider((lost, lost), 3.0 + 0.1 * lost),
+            widen((lost, lost), 3.0 + 0.1 * lost),
         ),
         expects(
             "confirmed",
@@ -104,7 +103,7 @@ fn expect(setting: &Setting) -> Vec<Expectation> {
     ]
 }
 
-/// PostgreSQL's programs, and who may run them: it refuses to run as root.
+/// PostgreSQL's binaries and the user to run them as, since they refuse to run as root.
 struct Programs {
     folder: PathBuf,
     home: PathBuf,
@@ -141,7 +140,7 @@ impl Programs {
         command
     }
 
-    /// Runs one of them to its end.
+    /// Runs a binary to completion and returns its output.
     fn run(&self, name: &str, words: &[&str]) -> Result<String> {
         let done = self.command(name).args(words).stdin(Stdio::null()).output()?;
         if !done.status.success() {
@@ -179,7 +178,7 @@ impl Programs {
     }
 }
 
-/// Debian's user for PostgreSQL, whom root becomes.
+/// The uid and gid of the `postgres` user.
 fn postgres_user() -> Result<(u32, u32)> {
     let users = fs::read_to_string("/etc/passwd").unwrap_or_default();
     let user = users
@@ -195,13 +194,13 @@ fn postgres_user() -> Result<(u32, u32)> {
 
 /// How the primary dies, and whether commits wait for the standby.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Death {
+enum Failure {
     Site,
     Process,
     SiteConfirmed,
 }
 
-fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
+fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     let programs = Programs::new(host)?;
     let template = programs.home.join("template");
     let at = |path: &Path| path.display().to_string();
@@ -217,9 +216,9 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
     )?;
     let mut samples = Samples::new();
     for (name, death) in [
-        ("site", Death::Site),
-        ("process", Death::Process),
-        ("confirmed", Death::SiteConfirmed),
+        ("site", Failure::Site),
+        ("process", Failure::Process),
+        ("confirmed", Failure::SiteConfirmed),
     ] {
         for _ in 0..get(setting, "trials") as u32 {
             let lost = fail_over(host, &programs, setting, death)?;
@@ -229,12 +228,12 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
     Ok(samples)
 }
 
-/// Once: a pair, rows, a death, a promotion. Gives the acknowledged rows that are gone.
-fn fail_over(host: &Host, programs: &Programs, setting: &Setting, death: Death) -> Result<usize> {
+/// Runs one failover and returns the number of acknowledged writes lost.
+fn fail_over(host: &Host, programs: &Programs, setting: &Settings, death: Failure) -> Result<usize> {
     let (near, far) = (programs.home.join("primary"), programs.home.join("standby"));
     for old in [&near, &far] {
         if old.exists() {
-            free_memory_of(old);
+            free_shared_memory(old);
             fs::remove_dir_all(old)?;
         }
     }
@@ -244,9 +243,9 @@ fn fail_over(host: &Host, programs: &Programs, setting: &Setting, death: Death) 
     let copied = programs_copy(programs, &template, &near)?;
     let mut primary = programs.start(host, &copied, near_port)?;
     programs.sql(near_port, "create table rows (id int primary key)")?;
-    // Clients come over a wire too: when the site dies, no answer leaves it.
+    // Proxy the clients too, so that no acknowledgement escapes a failed site.
     let delay = span(setting, "one_way_ms");
-    let (to_standby, to_clients) = (Wire::to(near_port, delay)?, Wire::to(near_port, Duration::ZERO)?);
+    let (to_standby, to_clients) = (Proxy::to(near_port, delay)?, Proxy::to(near_port, Duration::ZERO)?);
     programs.run(
         "pg_basebackup",
         &[
@@ -274,18 +273,22 @@ fn fail_over(host: &Host, programs: &Programs, setting: &Setting, death: Death) 
         to_standby.port
     )?;
     let _standby = programs.start(host, &far, far_port)?;
-    let wanted = if death == Death::SiteConfirmed { "sync" } else { "async" };
-    if death == Death::SiteConfirmed {
+    let wanted = if death == Failure::SiteConfirmed {
+        "sync"
+    } else {
+        "async"
+    };
+    if death == Failure::SiteConfirmed {
         programs.sql(near_port, "alter system set synchronous_standby_names = 'standby'")?;
         programs.sql(near_port, "select pg_reload_conf()")?;
     }
-    let begun = Instant::now();
+    let started = Instant::now();
     while programs.sql(
         near_port,
         "select sync_state from pg_stat_replication where state = 'streaming'",
     )? != wanted
     {
-        if begun.elapsed() > Duration::from_secs(20) {
+        if started.elapsed() > Duration::from_secs(20) {
             return Err(Unfit("the PostgreSQL standby did not start streaming within 20 s".into()).into());
         }
         thread::sleep(Duration::from_millis(50));
@@ -293,16 +296,16 @@ fn fail_over(host: &Host, programs: &Programs, setting: &Setting, death: Death) 
 
     let lasting = Duration::from_secs(3);
     let gap = Duration::from_secs_f64(f64::from(CLIENTS) / get(setting, "rows_per_s"));
-    let begun = Instant::now();
+    let started = Instant::now();
     let acknowledged = thread::scope(|scope| -> Result<Vec<u32>> {
         let clients: Vec<_> = (0..CLIENTS)
             .map(|client| {
                 let port = to_clients.port;
-                scope.spawn(move || insert(programs, port, client, gap, begun, lasting))
+                scope.spawn(move || insert(programs, port, client, gap, started, lasting))
             })
             .collect();
-        thread::sleep(lasting.saturating_sub(begun.elapsed()));
-        if death != Death::Process {
+        thread::sleep(lasting.saturating_sub(started.elapsed()));
+        if death != Failure::Process {
             to_standby.cut();
         }
         to_clients.cut();
@@ -317,7 +320,7 @@ fn fail_over(host: &Host, programs: &Programs, setting: &Setting, death: Death) 
         }
         Ok(all)
     })?;
-    // Whatever is still on the wire has arrived by now.
+    // Wait for in-flight data to arrive.
     thread::sleep(4 * delay + Duration::from_millis(300));
     programs.run("pg_ctl", &["promote", "-w", "-D", &at(&far)])?;
     let there = programs.sql(far_port, "select id from rows")?;
@@ -338,13 +341,13 @@ fn programs_copy(programs: &Programs, from: &Path, to: &Path) -> Result<PathBuf>
     Ok(to.into())
 }
 
-/// One client: a row at a time, until the primary is silent. Gives the rows that were acknowledged.
+/// Inserts rows sequentially until the primary stops responding, and returns the acknowledged ids.
 fn insert(
     programs: &Programs,
     port: u16,
     client: u32,
     gap: Duration,
-    begun: Instant,
+    started: Instant,
     lasting: Duration,
 ) -> Result<Vec<u32>> {
     let mut psql = programs
@@ -368,7 +371,7 @@ fn insert(
         psql.stdin.take().context("cannot open psql's standard input")?,
         psql.stdout.take().context("cannot open psql's standard output")?,
     );
-    // The last answer never comes: another thread waits for it, and this one stops listening.
+    // The last response never arrives, so read on another thread to allow a timeout.
     let (send, answers) = std::sync::mpsc::channel();
     thread::spawn(move || {
         BufReader::new(heard)
@@ -378,12 +381,12 @@ fn insert(
     });
     let mut acknowledged = Vec::new();
     for number in 0.. {
-        thread::sleep((gap * number + gap * client / CLIENTS).saturating_sub(begun.elapsed()));
+        thread::sleep((gap * number + gap * client / CLIENTS).saturating_sub(started.elapsed()));
         let id = number * CLIENTS + client;
         if writeln!(say, "insert into rows values ({id});").is_err() {
             break;
         }
-        let left = (lasting + Duration::from_millis(200)).saturating_sub(begun.elapsed());
+        let left = (lasting + Duration::from_millis(200)).saturating_sub(started.elapsed());
         match answers.recv_timeout(left) {
             Ok(line) if line.starts_with("INSERT") => acknowledged.push(id),
             _ => break,

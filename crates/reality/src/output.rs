@@ -1,4 +1,4 @@
-//! What a run says to people.
+//! Formats terminal output and parses the reader's prediction intervals.
 
 use crate::check::{Check, quantile};
 use crate::report::{Report, Verdict};
@@ -29,7 +29,7 @@ pub(crate) fn interval(text: &str) -> Result<(f64, f64), String> {
     }
 }
 
-/// What is about to happen.
+/// The introduction printed before a check.
 pub(crate) fn head(check: &Check, trials: u32, versions: &BTreeMap<String, String>) -> String {
     let servers: Vec<String> = versions
         .iter()
@@ -51,7 +51,7 @@ pub(crate) fn head(check: &Check, trials: u32, versions: &BTreeMap<String, Strin
     )
 }
 
-/// How values differ: all of them while they are few, else three quantiles.
+/// Lists a small sample in full, or summarises a larger one by three quantiles.
 fn spread(values: &[f64], digits: usize, amount: impl Fn(f64) -> String) -> String {
     if values.len() <= 12 {
         let mut sorted = values.to_vec();
@@ -69,7 +69,7 @@ fn spread(values: &[f64], digits: usize, amount: impl Fn(f64) -> String) -> Stri
     )
 }
 
-/// The reader's interval, the model's, and the machine's answer.
+/// Tabulates the reader's prediction, the models' predictions and the measurement.
 pub(crate) fn comparison(check: &Check, report: &Report) -> String {
     let row = |yours: &str, model: &str, machine: &str| format!("{yours:>24}{model:>24}{machine:>24}");
     let mark = |inside: bool| if inside { "✓" } else { "✗" };

@@ -1,10 +1,11 @@
-//! Other right answers: the judge rejects beliefs, never styles, so answers unlike the solution must pass as well.
+//! Checks that the alternative solutions in `alternatives/` pass, so that tests aren't overfitted to the reference
+//! solution.
 
-use super::generated::Sandbox;
+use super::binaries::TestBinaries;
 use super::margins::Margins;
-use super::programs::Programs;
 use super::reached::Reached;
-use super::{Part, Problem};
+use super::sandbox::Sandbox;
+use super::{CheckResult, Problem};
 use crate::answers;
 use crate::runner::Ran;
 use crate::steps::Entry;
@@ -14,33 +15,33 @@ use anyhow::Result;
 use design_schema::manifest::StepKind;
 use std::path::PathBuf;
 
-/// Fewest styles of a policy: one rule can be written in many ways, and a judge that knows only ours is found out by these.
-const LEAST_OF_A_POLICY: usize = 3;
+/// Minimum alternative solutions for a policy step.
+const MIN_ALTERNATIVES: usize = 3;
 
-/// One right answer besides the solution's.
+/// An alternative solution.
 #[derive(Clone, Debug)]
-pub(super) struct Style {
+pub(super) struct Alternative {
     /// Step: `step4_operate`.
     pub(super) step: String,
     /// Stem of the file.
     pub(super) name: String,
     /// The file.
     pub(super) path: PathBuf,
-    /// What its head says is different.
+    /// How it differs from the reference solution, from its header.
     differs: String,
 }
 
-impl Style {
+impl Alternative {
     /// Its module in the generated crate.
     pub(super) fn module(&self) -> String {
-        // The step last: a filter for `step4_operate__x::` must not find it.
+        // Put the step last, so that the test filter `step4_operate__x::` doesn't match.
         format!("style__{}__{}", self.name, self.step)
     }
 }
 
-/// The styles of a design, in order of step and name.
-pub(super) fn read(place: &Workspace, entry: &Entry) -> Result<Vec<Style>> {
-    let base = place.root.join("solutions").join(&entry.folder).join("styles");
+/// Reads a design's alternative solutions, ordered by step and name.
+pub(super) fn read(workspace: &Workspace, entry: &Entry) -> Result<Vec<Alternative>> {
+    let base = workspace.root.join("solutions").join(&entry.folder).join("styles");
     let mut out = Vec::new();
     for step in (0..entry.manifest.steps.len()).map(|i| entry.test(i)) {
         for path in rust_files(&base.join(&step)) {
@@ -48,21 +49,21 @@ pub(super) fn read(place: &Workspace, entry: &Entry) -> Result<Vec<Style>> {
             let source = workbook::read_text(&path)?;
             let head = source.lines().next().and_then(|l| l.strip_prefix("//! Another way:"));
             let differs = head.unwrap_or_default().trim().to_owned();
-            out.push(Style { step: step.clone(), name, path, differs });
+            out.push(Alternative { step: step.clone(), name, path, differs });
         }
     }
     Ok(out)
 }
 
-/// Are there enough of them, and do their heads say what is different?
-pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
-    let all = read(place, entry)?;
+/// Checks the number of alternatives and their headers.
+pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+    let all = read(workspace, entry)?;
     let operate = entry.manifest.steps.iter().position(|s| s.kind == StepKind::Operate);
     if let Some(step) = operate.map(|i| entry.test(i)) {
         let have = all.iter().filter(|s| s.step == step).count();
-        if have < LEAST_OF_A_POLICY {
+        if have < MIN_ALTERNATIVES {
             out.push(format!(
-                "solutions/{}/styles/{step}: found {have} alternative solutions; at least {LEAST_OF_A_POLICY} required, each different from the reference solution",
+                "solutions/{}/styles/{step}: found {have} alternative solutions; at least {MIN_ALTERNATIVES} required, each different from the reference solution",
                 entry.folder
             ));
         }
@@ -70,29 +71,34 @@ pub(super) fn headers(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) 
     out.extend(all.iter().filter(|s| s.differs.is_empty()).map(|s| {
         format!(
             "{}: the first line must be `//! Another way: …`, explaining how this solution differs",
-            place.shown(&s.path)
+            workspace.shown(&s.path)
         )
     }));
     Ok(())
 }
 
-/// Runs styles: each must pass every test of its step, on every pool.
-pub(super) fn check(made: &Sandbox, styles: &[&Style], pools: u64, reached: &mut Reached) -> Result<Part> {
-    let mut part = Part::default();
-    let programs = Programs::compile(&made.root, &made.wrong, Some(&made.target))?;
-    if !programs.errors.is_empty() {
+/// Checks that each alternative passes its step's tests on every seed set.
+pub(super) fn check(
+    sandbox: &Sandbox,
+    alternatives: &[&Alternative],
+    pools: u64,
+    reached: &mut Reached,
+) -> Result<CheckResult> {
+    let mut part = CheckResult::default();
+    let binaries = TestBinaries::compile(&sandbox.root, &sandbox.wrong, Some(&sandbox.target))?;
+    if !binaries.errors.is_empty() {
         part.problems
             .push("the alternative solutions, or the wrong answers in the same crate, do not compile; the compiler's errors are under the previous check, or in another shard's output".into());
         return Ok(part);
     }
-    for style in styles {
-        let filter = format!("{}::", style.module());
-        let name = format!("{}/{}", style.step, style.name);
+    for alternative in alternatives {
+        let filter = format!("{}::", alternative.module());
+        let name = format!("{}/{}", alternative.step, alternative.name);
         let mut margins = Margins::default();
         let mut failed: Vec<(u64, Ran)> = Vec::new();
         for pool in 0..pools {
             let settings = [("DSR_POOL", pool.to_string())];
-            let ran = programs.run("all", &made.root.join("wrong"), &[&filter], &settings)?;
+            let ran = binaries.run("all", &sandbox.root.join("wrong"), &[&filter], &settings)?;
             ran.verdicts.iter().for_each(|v| margins.add(v));
             if !ran.passed {
                 failed.push((pool, ran));
@@ -101,7 +107,8 @@ pub(super) fn check(made: &Sandbox, styles: &[&Style], pools: u64, reached: &mut
             }
         }
         part.problems.extend(problem(&name, pools, &failed));
-        // For information: a style is not ours to tune, and a judge with less room than this turns good answers away.
+        // Informational only. Alternatives shouldn't be tuned, and a narrow margin suggests that the limit is too
+        // strict.
         let nearest = margins.nearest().unwrap_or_else(|| "no limit was measured".into());
         let near = margins.problems("").len();
         let note = if near > 0 {
@@ -133,10 +140,10 @@ mod tests {
     use judge::verdict::{Kind, Place as At};
 
     #[test]
-    fn a_style_that_fails_is_reported_with_what_it_was_told() {
+    fn failing_alternative_is_reported_with_its_verdict() {
         assert_eq!(problem("step4_operate/x", 5, &[]), None);
-        let place = At { step: "step4_operate".into(), test: "keeps_within".into() };
-        let mut verdict = Verdict::fail("02-x", &place, Kind::Trade);
+        let id = At { step: "step4_operate".into(), test: "keeps_within".into() };
+        let mut verdict = Verdict::fail("02-x", &id, Kind::Trade);
         verdict.observed = "12% more requests".into();
         let failed = [
             (3, Ran { verdicts: vec![verdict], ..Ran::default() }),

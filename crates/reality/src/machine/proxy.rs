@@ -1,4 +1,4 @@
-//! A wire between two servers, with a delay, that can be cut.
+//! A TCP proxy that injects latency and network partitions.
 
 use anyhow::Result;
 use std::io::{Read, Write};
@@ -8,22 +8,22 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Passes every byte on to a port, each way after the same delay.
+/// Forwards bytes to a local port, with the same delay in each direction.
 #[derive(Debug)]
-pub(crate) struct Wire {
-    /// Connect here.
+pub(crate) struct Proxy {
+    /// The listening port.
     pub(crate) port: u16,
     cut: Arc<AtomicBool>,
 }
 
-impl Wire {
-    /// A wire to a port of this machine.
-    pub(crate) fn to(target: u16, delay: Duration) -> Result<Wire> {
+impl Proxy {
+    /// Starts a proxy to a loopback port.
+    pub(crate) fn to(target: u16, delay: Duration) -> Result<Proxy> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
         let port = listener.local_addr()?.port();
         let cut = Arc::new(AtomicBool::new(false));
         let seen = Arc::clone(&cut);
-        // It ends with this program; a check needs its wires to the end.
+        // The thread is detached and lives until the program exits.
         thread::spawn(move || {
             for near in listener.incoming().flatten() {
                 if let Ok(far) = TcpStream::connect(("127.0.0.1", target)) {
@@ -31,10 +31,10 @@ impl Wire {
                 }
             }
         });
-        Ok(Wire { port, cut })
+        Ok(Proxy { port, cut })
     }
 
-    /// From now on nothing comes through, and nobody is told: what is under way is lost, and the connections stay open.
+    /// Silently drops all further data, including data in flight. Connections stay open.
     pub(crate) fn cut(&self) {
         self.cut.store(true, Ordering::SeqCst);
     }
@@ -51,7 +51,7 @@ fn join(near: TcpStream, far: TcpStream, delay: Duration, cut: &Arc<AtomicBool>)
     Ok(())
 }
 
-/// One way. A second thread waits and writes, so that a delay holds up nothing that comes after.
+/// Forwards one direction. A separate writer thread applies the delay, so that delays don't accumulate.
 fn pass(mut from: TcpStream, mut to: TcpStream, delay: Duration, cut: &Arc<AtomicBool>) {
     let (send, receive) = mpsc::channel::<(Instant, Vec<u8>)>();
     let seen = Arc::clone(cut);
@@ -80,7 +80,7 @@ fn pass(mut from: TcpStream, mut to: TcpStream, delay: Duration, cut: &Arc<Atomi
 mod tests {
     use super::*;
 
-    /// A server that sends back what it gets.
+    /// Starts an echo server.
     fn echo() -> u16 {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let port = listener.local_addr().unwrap().port();
@@ -93,18 +93,22 @@ mod tests {
     }
 
     #[test]
-    fn it_delays_each_way_and_is_silent_once_it_is_cut() {
-        let wire = Wire::to(echo(), Duration::from_millis(20)).unwrap();
-        let mut end = TcpStream::connect(("127.0.0.1", wire.port)).unwrap();
+    fn delays_both_directions_and_drops_data_after_a_partition() {
+        let proxy = Proxy::to(echo(), Duration::from_millis(20)).unwrap();
+        let mut end = TcpStream::connect(("127.0.0.1", proxy.port)).unwrap();
         end.set_read_timeout(Some(Duration::from_secs(5))).unwrap();
-        let begun = Instant::now();
+        let started = Instant::now();
         end.write_all(b"a").unwrap();
         let mut got = [0];
         end.read_exact(&mut got).unwrap();
         assert_eq!(&got, b"a");
-        assert!(begun.elapsed() >= Duration::from_millis(40), "{:?}", begun.elapsed());
+        assert!(
+            started.elapsed() >= Duration::from_millis(40),
+            "{:?}",
+            started.elapsed()
+        );
 
-        wire.cut();
+        proxy.cut();
         end.set_read_timeout(Some(Duration::from_millis(200))).unwrap();
         end.write_all(b"b").unwrap();
         let silent = end.read(&mut got).unwrap_err();

@@ -3,9 +3,9 @@
 //!
 //! This leaves the learner's folders untouched and compiles hundreds of answers in two builds.
 
-use super::matrix::{self, Wrong};
+use super::alternatives::{self, Alternative};
+use super::matrix::{self, WrongAnswer};
 use super::starters;
-use super::styles::{self, Style};
 use crate::answers;
 use crate::files;
 use crate::steps::Entry;
@@ -24,53 +24,57 @@ pub(super) struct Sandbox {
     pub(super) target: PathBuf,
     /// Package with the pristine starter.
     pub(super) starter: String,
-    /// Package with the wrong answers and the styles.
+    /// Package with the wrong answers and alternative solutions.
     pub(super) wrong: String,
     /// The wrong answers.
-    pub(super) answers: Vec<Wrong>,
-    /// Right answers besides the solution's.
-    pub(super) styles: Vec<Style>,
+    pub(super) answers: Vec<WrongAnswer>,
+    /// The alternative solutions.
+    pub(super) alternatives: Vec<Alternative>,
 }
 
 impl Sandbox {
-    /// Writes the workspace of a design; what is there already and the same is left alone, so that cargo need not compile it.
-    pub(super) fn write(place: &Workspace, entry: &Entry) -> Result<Sandbox> {
-        let target = place
+    /// Writes a design's sandbox. Unchanged files are left alone to avoid rebuilds.
+    pub(super) fn write(workspace: &Workspace, entry: &Entry) -> Result<Sandbox> {
+        let target = workspace
             .root
             .join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-        let made = Sandbox {
+        let sandbox = Sandbox {
             root: target.join("dsr-verify").join(&entry.folder),
             target,
             starter: format!("starter-{}", entry.folder),
             wrong: format!("wrong-{}", entry.folder),
-            answers: matrix::read(place, entry)?,
-            styles: styles::read(place, entry)?,
+            answers: matrix::read(workspace, entry)?,
+            alternatives: alternatives::read(workspace, entry)?,
         };
-        let crates = place.root.join("crates");
-        // Cargo knows a package by its path from the workspace's root. Through the link that is the same path as in the project, so what
-        // was compiled there is used here. Where no link can be made, the crates are compiled once more.
-        let linked = link(&crates, &made.root.join("crates"));
-        let from = if linked { Path::new("") } else { place.root.as_path() };
-        write_if_new(
-            &made.root.join("Cargo.toml"),
-            &workspace_manifest(&workbook::read_text(&place.root.join("Cargo.toml"))?, from)?,
+        let crates = workspace.root.join("crates");
+        // Cargo identifies a package by its workspace-relative path, so a symlink lets us reuse the project's build.
+        // Without one, the crates are compiled again.
+        let linked = link(&crates, &sandbox.root.join("crates"));
+        let from = if linked {
+            Path::new("")
+        } else {
+            workspace.root.as_path()
+        };
+        write_if_changed(
+            &sandbox.root.join("Cargo.toml"),
+            &workspace_manifest(&workbook::read_text(&workspace.root.join("Cargo.toml"))?, from)?,
         )?;
         // The versions that the project itself is locked to.
-        if let Some(lock) = files::read_if_there(&place.root.join("Cargo.lock"))? {
-            let path = made.root.join("Cargo.lock");
-            if !path.exists() || newer(&place.root.join("Cargo.lock"), &path) {
-                write_if_new(&path, &String::from_utf8_lossy(&lock))?;
+        if let Some(lock) = files::read_if_there(&workspace.root.join("Cargo.lock"))? {
+            let path = sandbox.root.join("Cargo.lock");
+            if !path.exists() || newer(&workspace.root.join("Cargo.lock"), &path) {
+                write_if_changed(&path, &String::from_utf8_lossy(&lock))?;
             }
         }
-        made.write_starter(place, entry)?;
-        let wrong = made.answers.iter().map(|a| (a.module(), &a.step, &a.path));
-        let styles = made.styles.iter().map(|a| (a.module(), &a.step, &a.path));
-        made.write_answers(place, entry, wrong.chain(styles))?;
-        Ok(made)
+        sandbox.write_starter(workspace, entry)?;
+        let wrong = sandbox.answers.iter().map(|a| (a.module(), &a.step, &a.path));
+        let alternatives = sandbox.alternatives.iter().map(|a| (a.module(), &a.step, &a.path));
+        sandbox.write_answers(workspace, entry, wrong.chain(alternatives))?;
+        Ok(sandbox)
     }
 
-    fn write_starter(&self, place: &Workspace, entry: &Entry) -> Result<()> {
-        let exercise = place.exercise(&entry.folder);
+    fn write_starter(&self, workspace: &Workspace, entry: &Entry) -> Result<()> {
+        let exercise = workspace.exercise(&entry.folder);
         let folder = self.root.join("starter");
         let mut manifest = package_manifest(&workbook::read_text(&exercise.join("Cargo.toml"))?, &self.starter)?;
         manifest.insert(
@@ -84,10 +88,10 @@ impl Sandbox {
             tests.push(table([("name", test.into()), ("path", text_of(&path).into())]));
         }
         manifest.insert("test".into(), tests.into());
-        write_if_new(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
-        let pristine = starters::folder(place, entry);
+        write_if_changed(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
+        let pristine = starters::folder(workspace, entry);
         for file in answers::of(&pristine) {
-            write_if_new(&folder.join(&file), &workbook::read_text(&pristine.join(&file))?)?;
+            write_if_changed(&folder.join(&file), &workbook::read_text(&pristine.join(&file))?)?;
         }
         Ok(())
     }
@@ -95,11 +99,11 @@ impl Sandbox {
     /// Writes a package of answers, each a module with its step and its file.
     fn write_answers<'a>(
         &self,
-        place: &Workspace,
+        workspace: &Workspace,
         entry: &Entry,
         answers: impl Iterator<Item = (String, &'a String, &'a PathBuf)>,
     ) -> Result<()> {
-        let exercise = place.exercise(&entry.folder);
+        let exercise = workspace.exercise(&entry.folder);
         let (folder, package) = (self.root.join("wrong"), &self.wrong);
         let mut manifest = package_manifest(&workbook::read_text(&exercise.join("Cargo.toml"))?, package)?;
         let lib = package.replace('-', "_");
@@ -111,9 +115,9 @@ impl Sandbox {
             "test".into(),
             vec![table([("name", "all".into()), ("path", "tests/all.rs".into())])].into(),
         );
-        // An answer that is wrong on purpose may well leave something unused.
+        // Deliberately wrong answers may have unused code.
         manifest.insert("lints".into(), table([("rust", table([("warnings", "allow".into())]))]));
-        write_if_new(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
+        write_if_changed(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
 
         let mut modules = String::from("//! Generated by `cargo learn verify`.\n");
         let mut tests = modules.clone();
@@ -124,9 +128,9 @@ impl Sandbox {
                 "pub mod {module} {{\n    #[path = {:?}]\n    pub mod {step};\n",
                 text_of(path)
             );
-            // What else the test uses of the exercise comes from the solution.
+            // Take any other modules that the test uses from the solution.
             for other in named.iter().filter(|m| *m != step) {
-                let path = place
+                let path = workspace
                     .root
                     .join("solutions")
                     .join(&entry.folder)
@@ -136,9 +140,9 @@ impl Sandbox {
                 }
             }
             modules += "}\n";
-            // The file keeps its name: a verdict names its step after it.
+            // Keep the file name, because verdicts derive the step from it.
             let copy = folder.join("tests/all").join(&module).join(format!("{step}.rs"));
-            write_if_new(
+            write_if_changed(
                 &copy,
                 &replace_head(&source, &library(entry), &format!("{lib}::{module}")),
             )?;
@@ -147,8 +151,8 @@ impl Sandbox {
                 text_of(&copy)
             );
         }
-        write_if_new(&folder.join("src/lib.rs"), &modules)?;
-        write_if_new(&folder.join("tests/all.rs"), &tests)
+        write_if_changed(&folder.join("src/lib.rs"), &modules)?;
+        write_if_changed(&folder.join("tests/all.rs"), &tests)
     }
 }
 
@@ -157,7 +161,7 @@ fn library(entry: &Entry) -> String {
     entry.manifest.slug.replace('-', "_")
 }
 
-/// Replaces the path head `fan_out_search::` and nothing else.
+/// Replaces `library::` only where it starts a path.
 fn replace_head(source: &str, library: &str, by: &str) -> String {
     let head = format!("{library}::");
     let mut out = String::with_capacity(source.len());
@@ -184,23 +188,23 @@ fn modules_named(source: &str, library: &str) -> BTreeSet<String> {
         .collect()
 }
 
-/// Makes `at` lead to `folder`; says whether it does.
+/// Symlinks `at` to `folder` and returns whether that succeeded.
 fn link(folder: &Path, at: &Path) -> bool {
     if fs::read_link(at).is_ok_and(|to| to == folder) {
         return true;
     }
-    // An older link, of a clone that was moved.
+    // Remove a stale link left by moving the clone.
     let _ = fs::remove_file(at);
     let _ = fs::create_dir_all(at.parent().unwrap_or(at));
     #[cfg(unix)]
-    let made = std::os::unix::fs::symlink(folder, at);
-    // Only for administrators and developers.
+    let sandbox = std::os::unix::fs::symlink(folder, at);
+    // This requires administrator rights or Developer Mode.
     #[cfg(windows)]
-    let made = std::os::windows::fs::symlink_dir(folder, at);
-    made.is_ok()
+    let sandbox = std::os::windows::fs::symlink_dir(folder, at);
+    sandbox.is_ok()
 }
 
-/// The root's profiles, package fields, lints and dependencies; its paths begin at `folder`.
+/// Copies the root's profiles, package fields, lints and dependencies, with paths rebased on `folder`.
 fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
     let mut root: toml::Table = toml::from_str(root).context("cannot parse the workspace's Cargo.toml")?;
     let mut workspace = match root.remove("workspace") {
@@ -244,7 +248,7 @@ fn table<const N: usize>(rows: [(&str, toml::Value); N]) -> toml::Value {
         .into()
 }
 
-/// A path as it stands in a manifest or a source file.
+/// Formats a path with forward slashes for a manifest or source file.
 fn text_of(path: &Path) -> String {
     path.to_string_lossy().replace('\\', "/")
 }
@@ -254,7 +258,7 @@ fn newer(a: &Path, b: &Path) -> bool {
     time(a) > time(b)
 }
 
-fn write_if_new(path: &Path, text: &str) -> Result<()> {
+fn write_if_changed(path: &Path, text: &str) -> Result<()> {
     if fs::read(path).is_ok_and(|old| old == text.as_bytes()) {
         return Ok(());
     }
@@ -282,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn the_workspace_has_the_root_s_profiles_and_paths() {
+    fn sandbox_inherits_root_profiles_and_paths() {
         let root = "[workspace]\nmembers = [\"x\"]\ndefault-members = [\"x\"]\n[workspace.dependencies]\nsim = { path = \"crates/sim\" }\nserde = \"1\"\n[profile.dev.package.sim]\nopt-level = 3\n[profile.bench]\nlto = true\n";
         let out: toml::Table = toml::from_str(&workspace_manifest(root, Path::new("/r")).unwrap()).unwrap();
         assert_eq!(

@@ -1,6 +1,6 @@
-//! What can be told from the files alone.
+//! Static checks of a design's files, which need no compilation.
 
-use super::{Problem, confusion, folders, hints, manifest, matrix, rust_level, styles};
+use super::{Problem, alternatives, folders, hints, manifest, matrix, matrix_page, rust_level};
 use crate::files;
 use crate::steps::Entry;
 use crate::workspace::Workspace;
@@ -9,58 +9,52 @@ use design_schema::manifest::StepKind;
 use judge::worksheet::Sheet;
 use std::path::Path;
 
-/// Everything that can be told from the files of one design.
-pub(super) fn check(place: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
+/// Runs all static checks for one design.
+pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
     let mut out = Vec::new();
-    manifest::design(place, entry, &mut out)?;
-    manifest::packages(place, entry, &mut out)?;
-    instructions(place, entry, &mut out);
-    let solution = place.root.join("solutions").join(&entry.folder);
-    let starter = super::starters::folder(place, entry);
-    folders::check(place, entry, &mut out);
+    manifest::design(workspace, entry, &mut out)?;
+    manifest::packages(workspace, entry, &mut out)?;
+    instructions(workspace, entry, &mut out);
+    let solution = workspace.root.join("solutions").join(&entry.folder);
+    let starter = super::starters::folder(workspace, entry);
+    folders::check(workspace, entry, &mut out);
     let numbers: String = entry.manifest.given.iter().map(|g| format!("{}\n", g.value)).collect();
-    worksheets(place, entry, &starter, &solution, &mut out)?;
+    worksheets(workspace, entry, &starter, &solution, &mut out)?;
     for (i, step) in entry.manifest.steps.iter().enumerate() {
         if step.kind != StepKind::Predict {
             let test = entry.test(i);
-            rust(place, &starter, &solution, &test, &mut out)?;
+            rust(workspace, &starter, &solution, &test, &mut out)?;
             let text = |path: &Path| {
                 files::read_if_there(path).map(|b| String::from_utf8_lossy(&b.unwrap_or_default()).into_owned())
             };
             let name = format!("src/{test}.rs");
             let (given, answer) = (text(&starter.join(&name))?, text(&solution.join(&name))?);
-            let tests = text(&place.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
+            let tests = text(&workspace.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
             let known = [given.as_str(), &tests, &step.task, &numbers].join("\n");
-            out.extend(hints::gives_away(
-                step.kind.word(),
-                &step.hints,
-                &given,
-                &answer,
-                &known,
-            ));
+            out.extend(hints::spoilers(step.kind.word(), &step.hints, &given, &answer, &known));
         }
     }
-    matrix::headers(place, entry, &mut out)?;
-    styles::headers(place, entry, &mut out)?;
-    confusion::check(place, entry, &mut out)?;
+    matrix::headers(workspace, entry, &mut out)?;
+    alternatives::headers(workspace, entry, &mut out)?;
+    matrix_page::check(workspace, entry, &mut out)?;
     Ok(out)
 }
 
-/// What `new-design` left for the author to write.
-fn instructions(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
+/// Reports leftover `AUTHOR:` instructions from the template.
+fn instructions(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
     let module = format!("crates/designs/src/{}", entry.manifest.slug.replace('-', "_"));
     let mut files = Vec::new();
-    for room in ["src/designs", "exercises", "solutions"] {
-        files_below(&place.root.join(room).join(&entry.folder), &mut files);
+    for directory in ["src/designs", "exercises", "solutions"] {
+        files_below(&workspace.root.join(directory).join(&entry.folder), &mut files);
     }
-    files_below(&place.root.join(module), &mut files);
+    files_below(&workspace.root.join(module), &mut files);
     for path in files {
         let text = std::fs::read_to_string(&path).unwrap_or_default();
         let mut lines = text.lines().enumerate().filter(|(_, l)| l.contains("AUTHOR:"));
         if let Some((first, _)) = lines.next() {
             out.push(format!(
                 "{}:{}: this file still contains instructions to the author (AUTHOR: …), {} in total; follow each one, then remove it",
-                place.shown(&path),
+                workspace.shown(&path),
                 first + 1,
                 1 + lines.count()
             ));
@@ -87,7 +81,13 @@ fn files_below(folder: &Path, out: &mut Vec<std::path::PathBuf>) {
     }
 }
 
-fn worksheets(place: &Workspace, entry: &Entry, starter: &Path, solution: &Path, out: &mut Vec<Problem>) -> Result<()> {
+fn worksheets(
+    workspace: &Workspace,
+    entry: &Entry,
+    starter: &Path,
+    solution: &Path,
+    out: &mut Vec<Problem>,
+) -> Result<()> {
     let questions = &entry.manifest.questions;
     for (folder, whole) in [(starter, false), (solution, true)] {
         let path = folder.join("worksheet.toml");
@@ -98,7 +98,7 @@ fn worksheets(place: &Workspace, entry: &Entry, starter: &Path, solution: &Path,
         let sheet = match Sheet::read(&text, &entry.folder, questions) {
             Ok(sheet) => sheet,
             Err(e) => {
-                out.push(format!("{}: {e}; fix that line", place.shown(&path)));
+                out.push(format!("{}: {e}; fix that line", workspace.shown(&path)));
                 continue;
             }
         };
@@ -108,7 +108,7 @@ fn worksheets(place: &Workspace, entry: &Entry, starter: &Path, solution: &Path,
                 Some(at) => from += at,
                 None => out.push(format!(
                     "{}: [answers.{}] is missing or not in the same order as in design.toml; add or move it",
-                    place.shown(&path),
+                    workspace.shown(&path),
                     q.id
                 )),
             }
@@ -117,11 +117,11 @@ fn worksheets(place: &Workspace, entry: &Entry, starter: &Path, solution: &Path,
             out.extend(sheet.refusals(questions).into_iter().map(|why| {
                 format!(
                     "{}: {why}; the reference worksheet must answer every question",
-                    place.shown(&path)
+                    workspace.shown(&path)
                 )
             }));
             if sheet.answers.iter().all(|a| a.mechanism.is_empty()) {
-                out.push(format!("{}: no mechanism is selected; make the reference worksheet miss at least one question and explain the miss, so that explanations are tested too", place.shown(&path)));
+                out.push(format!("{}: no mechanism is selected; make the reference worksheet miss at least one question and explain the miss, so that explanations are tested too", workspace.shown(&path)));
             }
         } else if sheet.answered() > 0
             || sheet
@@ -129,37 +129,37 @@ fn worksheets(place: &Workspace, entry: &Entry, starter: &Path, solution: &Path,
                 .iter()
                 .any(|a| !a.reason.is_empty() || !a.mechanism.is_empty())
         {
-            out.push(format!("{}: a pristine worksheet must have no answers; clear them in exercises/{}, then run `cargo learn verify {} --accept-starters`", place.shown(&path), entry.folder, entry.number()));
+            out.push(format!("{}: a pristine worksheet must have no answers; clear them in exercises/{}, then run `cargo learn verify {} --accept-starters`", workspace.shown(&path), entry.folder, entry.number()));
         }
     }
     Ok(())
 }
 
-fn rust(place: &Workspace, starter: &Path, solution: &Path, test: &str, out: &mut Vec<Problem>) -> Result<()> {
+fn rust(workspace: &Workspace, starter: &Path, solution: &Path, test: &str, out: &mut Vec<Problem>) -> Result<()> {
     let name = format!("src/{test}.rs");
     let (Some(a), Some(b)) = (
         files::read_if_there(&starter.join(&name))?,
         files::read_if_there(&solution.join(&name))?,
     ) else {
-        return Ok(()); // said already
+        return Ok(()); // already reported
     };
     let (a, b) = (String::from_utf8_lossy(&a), String::from_utf8_lossy(&b));
     if !a.contains("todo!(") {
         out.push(format!(
             "{}: no todo! found; add one to mark what the learner must write",
-            place.shown(&starter.join(&name))
+            workspace.shown(&starter.join(&name))
         ));
     }
-    let path = place.shown(&solution.join(&name));
+    let path = workspace.shown(&solution.join(&name));
     let lines = rust_level::written_code(&a, &b);
-    if lines.len() > rust_level::MOST_LINES {
+    if lines.len() > rust_level::MAX_LINES {
         out.push(format!(
             "{path}: the learner must write {} lines, but the maximum is {}; provide more in the starter",
             lines.len(),
-            rust_level::MOST_LINES
+            rust_level::MAX_LINES
         ));
     }
-    for (line, what) in rust_level::beyond(&b) {
+    for (line, what) in rust_level::advanced_features(&b) {
         if lines.contains(&line) {
             out.push(format!(
                 "{path}:{}: uses {what}, which learners should not need; move it into the code the starter provides, or avoid it",

@@ -1,44 +1,44 @@
-//! solutions/NN-slug/misconceptions/README.md: every wrong answer of a design, the test that rejects it, and what it is told. Made from
-//! the heads that the matrix proves against the verdicts.
+//! Generates `solutions/NN-slug/misconceptions/README.md`, a table of wrong answers and their feedback, from the
+//! fixture headers that [`matrix`] verifies.
 
 use super::Problem;
-use super::matrix::{self, Wrong};
+use super::matrix::{self, WrongAnswer};
 use crate::files;
 use crate::steps::Entry;
 use crate::workspace::Workspace;
 use anyhow::Result;
 use std::path::PathBuf;
 
-/// Writes the page anew.
-pub(super) fn accept(place: &Workspace, entry: &Entry) -> Result<()> {
-    files::write_atomically(&file(place, entry), &page(place, entry)?)
+/// Regenerates the page.
+pub(super) fn accept(workspace: &Workspace, entry: &Entry) -> Result<()> {
+    files::write_atomically(&file(workspace, entry), &page(workspace, entry)?)
 }
 
-/// Is the page what the heads say?
-pub(super) fn check(place: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
-    let path = file(place, entry);
+/// Checks that the page is up to date.
+pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
+    let path = file(workspace, entry);
     let there = files::read_if_there(&path)?.unwrap_or_default();
-    // A checkout may have other line ends.
-    if String::from_utf8_lossy(&there).replace("\r\n", "\n") != page(place, entry)? {
+    // Ignore differences in line endings.
+    if String::from_utf8_lossy(&there).replace("\r\n", "\n") != page(workspace, entry)? {
         out.push(format!(
             "{} is out of date; run `cargo learn verify {} --accept-matrix`",
-            place.shown(&path),
+            workspace.shown(&path),
             entry.number()
         ));
     }
     Ok(())
 }
 
-fn file(place: &Workspace, entry: &Entry) -> PathBuf {
-    place
+fn file(workspace: &Workspace, entry: &Entry) -> PathBuf {
+    workspace
         .root
         .join("solutions")
         .join(&entry.folder)
         .join("misconceptions/README.md")
 }
 
-fn page(place: &Workspace, entry: &Entry) -> Result<String> {
-    let all = matrix::read(place, entry)?;
+fn page(workspace: &Workspace, entry: &Entry) -> Result<String> {
+    let all = matrix::read(workspace, entry)?;
     let beliefs = all.iter().filter(|w| !w.is_other()).count();
     let rows: String = all.iter().map(row).collect();
     Ok(format!(
@@ -54,7 +54,7 @@ fn page(place: &Workspace, entry: &Entry) -> Result<String> {
     ))
 }
 
-fn row(wrong: &Wrong) -> String {
+fn row(wrong: &WrongAnswer) -> String {
     let cell = |text: &str| text.replace('|', "\\|");
     let asked = if wrong.is_other() {
         "–".into()

@@ -1,4 +1,4 @@
-//! Compiles all tests of a package and keeps what the compiler said.
+//! Builds a package's test binaries and collects diagnostics from cargo's JSON messages.
 
 use crate::runner::{self, Ran};
 use anyhow::{Context, Result};
@@ -8,31 +8,31 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-/// How long the tests of one step may run here; 50 pools take their time.
-const PATIENCE: Duration = Duration::from_secs(600);
-/// The profile for thousands of answers or runs, and how long its tests may take.
-pub(super) const MANY: &str = "many";
-const PATIENCE_WITH_MANY: Duration = Duration::from_secs(3 * 3600);
+/// The timeout for one step's tests.
+const TIMEOUT: Duration = Duration::from_secs(600);
+/// The optimised profile for bulk runs, and its timeout.
+pub(super) const BULK_PROFILE: &str = "many";
+const BULK_TIMEOUT: Duration = Duration::from_secs(3 * 3600);
 
-/// The test programs of a package.
+/// A package's test binaries.
 #[derive(Debug, Default)]
-pub(super) struct Programs {
+pub(super) struct TestBinaries {
     by_test: BTreeMap<String, PathBuf>,
-    patience: Duration,
+    timeout: Duration,
     /// Warnings in the package, as the compiler renders them.
     pub(super) warnings: Vec<String>,
-    /// Why it did not compile.
+    /// Compiler errors.
     pub(super) errors: Vec<String>,
 }
 
-impl Programs {
+impl TestBinaries {
     /// Compiles the tests of `package` in the workspace at `root`; `target` is the target folder, if not the usual one.
-    pub(super) fn compile(root: &Path, package: &str, target: Option<&Path>) -> Result<Programs> {
-        Programs::compile_as("test", root, package, target)
+    pub(super) fn compile(root: &Path, package: &str, target: Option<&Path>) -> Result<TestBinaries> {
+        TestBinaries::compile_as("test", root, package, target)
     }
 
-    /// The same with one of cargo's profiles.
-    pub(super) fn compile_as(profile: &str, root: &Path, package: &str, target: Option<&Path>) -> Result<Programs> {
+    /// Like [`Self::compile`], with a specific cargo profile.
+    pub(super) fn compile_as(profile: &str, root: &Path, package: &str, target: Option<&Path>) -> Result<TestBinaries> {
         let mut command = Command::new(runner::cargo());
         command
             .args([
@@ -55,17 +55,17 @@ impl Programs {
         let done = command
             .output()
             .with_context(|| format!("cannot start {}", runner::cargo().to_string_lossy()))?;
-        let mut programs = read(&String::from_utf8_lossy(&done.stdout), package);
-        programs.patience = if profile == MANY { PATIENCE_WITH_MANY } else { PATIENCE };
-        if !done.status.success() && programs.errors.is_empty() {
-            programs
+        let mut binaries = read(&String::from_utf8_lossy(&done.stdout), package);
+        binaries.timeout = if profile == BULK_PROFILE { BULK_TIMEOUT } else { TIMEOUT };
+        if !done.status.success() && binaries.errors.is_empty() {
+            binaries
                 .errors
                 .push(String::from_utf8_lossy(&done.stderr).trim().to_owned());
         }
-        Ok(programs)
+        Ok(binaries)
     }
 
-    /// Runs the program of one test file.
+    /// Runs one test binary.
     pub(super) fn run(
         &self,
         test: &str,
@@ -77,21 +77,21 @@ impl Programs {
             .by_test
             .get(test)
             .with_context(|| format!("cargo built no test binary for tests/{test}.rs"))?;
-        let run = || runner::run(program, folder, arguments, settings, self.patience, &|| false);
+        let run = || runner::run(program, folder, arguments, settings, self.timeout, &|| false);
         let ran = run()?;
-        // On a crowded machine the judge can give up on an answer that is merely slow. One that never ends is given up again.
+        // Retry a timeout once, since a loaded machine can cause one. An infinite loop will time out again.
         let given_up = ran.verdicts.iter().any(|v| v.kind == judge::Kind::Timeout);
         if given_up { run() } else { Ok(ran) }
     }
 
-    /// Is there a program of that name?
+    /// Whether a test binary has this name.
     pub(super) fn has(&self, test: &str) -> bool {
         self.by_test.contains_key(test)
     }
 }
 
-fn read(messages: &str, package: &str) -> Programs {
-    let mut programs = Programs::default();
+fn read(messages: &str, package: &str) -> TestBinaries {
+    let mut binaries = TestBinaries::default();
     for message in messages.lines().filter_map(|l| serde_json::from_str::<Value>(l).ok()) {
         // `path+file:///…/folder#name@0.1.0`, or `…/name#0.1.0` where folder and name are the same.
         let id = message["package_id"].as_str().unwrap_or_default();
@@ -101,7 +101,7 @@ fn read(messages: &str, package: &str) -> Programs {
                 let name = message["target"]["name"].as_str().unwrap_or_default();
                 let is_test = message["target"]["kind"][0] == "test";
                 if let (true, Some(program)) = (is_test, message["executable"].as_str()) {
-                    programs.by_test.insert(name.to_owned(), program.into());
+                    binaries.by_test.insert(name.to_owned(), program.into());
                 }
             }
             Some("compiler-message") => {
@@ -111,11 +111,11 @@ fn read(messages: &str, package: &str) -> Programs {
                     .trim()
                     .to_owned();
                 match message["message"]["level"].as_str() {
-                    Some("warning") if ours && !text.is_empty() && !programs.warnings.contains(&text) => {
-                        programs.warnings.push(text)
+                    Some("warning") if ours && !text.is_empty() && !binaries.warnings.contains(&text) => {
+                        binaries.warnings.push(text)
                     }
-                    Some(level) if level.starts_with("error") && !programs.errors.contains(&text) => {
-                        programs.errors.push(text)
+                    Some(level) if level.starts_with("error") && !binaries.errors.contains(&text) => {
+                        binaries.errors.push(text)
                     }
                     _ => {}
                 }
@@ -123,7 +123,7 @@ fn read(messages: &str, package: &str) -> Programs {
             _ => {}
         }
     }
-    programs
+    binaries
 }
 
 #[cfg(test)]
@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn programs_warnings_and_errors_are_told_apart() {
+    fn separates_binaries_warnings_and_errors() {
         let line = |reason: &str, id: &str, rest: &str| {
             format!("{{\"reason\":\"{reason}\",\"package_id\":\"{id}\",{rest}}}\n")
         };

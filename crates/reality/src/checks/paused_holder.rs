@@ -1,7 +1,7 @@
-//! R5: the holder of a lock is frozen until its lease has run out. Can two act at once, and what stops the old one?
+//! R5: pauses an etcd lock holder beyond its lease, and compares clock checks with fencing tokens.
 
-use super::servers::{ETCD, Etcd, get, span, whole};
-use crate::check::{Check, Expectation, Question, Samples, Setting, expects, intervals, mean, wider};
+use super::servers::{ETCD, Etcd, get, parse_u64, span};
+use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, mean, widen};
 use crate::machine::{Host, Server, Unfit};
 use anyhow::{Context, Result, anyhow, bail};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -15,7 +15,6 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// The check.
 pub(super) static CHECK: Check = Check {
     id: "R5",
     title: "A paused lock holder",
@@ -25,8 +24,8 @@ pub(super) static CHECK: Check = Check {
     trial: "one paused holder of each kind per trial",
     trials: (10, 5),
     seconds: |_| 8.0,
-    questions: &[
-        Question {
+    metrics: &[
+        Metric {
             key: "hand_over",
             text: "mean time from the start of the pause until another process acquires the lock",
             unit: "s",
@@ -62,50 +61,50 @@ pub(super) static CHECK: Check = Check {
     measure,
 };
 
-const fn share(key: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Question {
-    Question { key, text, unit: "%", digits: 0, judged: true, values: "", of }
+const fn share(key: &'static str, text: &'static str, of: fn(&Samples) -> f64) -> Metric {
+    Metric { key, text, unit: "%", digits: 0, judged: true, values: "", of }
 }
 
-/// Trials in which anything happened, in percent.
+/// The percentage of trials with a non-zero count.
 fn with_any(counts: &[f64]) -> f64 {
     100.0 * counts.iter().filter(|n| **n > 0.0).count() as f64 / counts.len().max(1) as f64
 }
 
-/// A holder works this long between two writes, and needs this long from its look at the clock to the write.
+/// The holder's work between writes, and the delay between its clock check and its write.
 const OTHER_WORK: Duration = Duration::from_millis(80);
 const TO_WRITE: Duration = Duration::from_millis(20);
 /// How long after the new holder's first write the old one wakes up.
 const LONGER: Duration = Duration::from_millis(100);
 
-fn calibrate(host: &Host, _: &BTreeMap<String, String>, setting: &mut Setting) -> Result<()> {
-    // etcd makes a short time to live longer, so it is asked what it gives.
+fn calibrate(host: &Host, _: &BTreeMap<String, String>, setting: &mut Settings) -> Result<()> {
+    // etcd enforces a minimum TTL, so use the value it actually grants.
     let etcd = start(host)?;
-    let given = whole(&etcd.0.ask("lease/grant", &json!({"TTL": "2"}))?["TTL"])?;
+    let given = parse_u64(&etcd.0.request("lease/grant", &json!({"TTL": "2"}))?["TTL"])?;
     setting.insert("ttl_s".into(), given as f64);
     Ok(())
 }
 
-fn expect(setting: &Setting) -> Vec<Expectation> {
+fn expect(setting: &Settings) -> Vec<Expectation> {
     let (ttl, trials) = (get(setting, "ttl_s"), get(setting, "trials") as u64);
     let renewal = ttl / 3.0;
     let [hand_over, careful] = intervals(|seed| {
-        let mut luck = Stream::new(seed, 0);
-        // The last renewal was up to a third of the time to live ago; etcd's look comes up to half a second late.
+        let mut rng = Stream::new(seed, 0);
+        // The last renewal was up to TTL/3 ago, and etcd notices expiry up to 0.5 s late.
         let sum: f64 = (0..2 * trials)
-            .map(|_| ttl - luck.unit() * renewal + 0.5 * luck.unit())
+            .map(|_| ttl - rng.unit() * renewal + 0.5 * rng.unit())
             .sum();
         let share = TO_WRITE.as_secs_f64() / (TO_WRITE + OTHER_WORK).as_secs_f64();
-        let caught = (0..trials).filter(|_| luck.chance(share)).count();
+        let caught = (0..trials).filter(|_| rng.chance(share)).count();
         [sum / (2 * trials) as f64, 100.0 * caught as f64 / trials as f64]
     });
-    // The holder's last act comes as late as the freeze is long: longer than the lease. Nothing is left of the margin.
+    // The pause delays the holder's last write by more than the lease, so the margin is negative.
     let margin = lease_margin(ttl, ttl, 0.0, 0.0, ttl + LONGER.as_secs_f64());
     let both_act = if margin < 0.0 { 100.0 } else { 0.0 };
     vec![
         expects(
             "hand_over",
             "lease expiry: renewed three times per TTL, checked for expiry twice a second",
-            wider(hand_over, 0.05),
+            widen(hand_over, 0.05),
         ),
         expects(
             "trusting",
@@ -136,14 +135,14 @@ fn start(host: &Host) -> Result<(Etcd, Server)> {
 
 /// Asks for a lease.
 fn grant(etcd: &Etcd, seconds: u64) -> Result<Value> {
-    Ok(etcd.ask("lease/grant", &json!({"TTL": seconds.to_string()}))?["ID"].clone())
+    Ok(etcd.request("lease/grant", &json!({"TTL": seconds.to_string()}))?["ID"].clone())
 }
 
-/// Tries to take a lock. The revision at which the key was made only grows: it is the fencing token.
+/// Tries to acquire a lock. Returns the key's creation revision, which is monotonic and serves as the fencing token.
 fn take(etcd: &Etcd, lock: &str, lease: &Value) -> Result<Option<u64>> {
-    // etcd's JSON carries bytes in this form.
+    // etcd's JSON API encodes bytes in Base64.
     let key = BASE64_STANDARD.encode(lock);
-    let answer = etcd.ask(
+    let answer = etcd.request(
         "kv/txn",
         &json!({
             "compare": [{"key": key, "target": "CREATE", "create_revision": "0"}],
@@ -151,11 +150,11 @@ fn take(etcd: &Etcd, lock: &str, lease: &Value) -> Result<Option<u64>> {
         }),
     )?;
     let taken = answer["succeeded"].as_bool().unwrap_or(false);
-    taken.then(|| whole(&answer["header"]["revision"])).transpose()
+    taken.then(|| parse_u64(&answer["header"]["revision"])).transpose()
 }
 
-/// The old holder, in a process of its own so that it can be frozen: takes the lock, says its token, writes until it knows that it
-/// has lost the lock, and says so.
+/// The original holder, which runs as a subprocess so that it can be paused. It acquires the lock, prints its token,
+/// and writes until it detects and reports losing the lock.
 pub(crate) fn hold(words: &[String]) -> Result<()> {
     let [port, store, lock, seconds, kind] = words else {
         bail!("expected five arguments: etcd port, store port, lock name, TTL in seconds and holder kind");
@@ -171,8 +170,8 @@ pub(crate) fn hold(words: &[String]) -> Result<()> {
     thread::spawn(move || {
         loop {
             let asked = Instant::now();
-            let left = keeper.ask("lease/keepalive", &json!({"ID": lease}));
-            // An answer without a time to live: the lease is gone.
+            let left = keeper.request("lease/keepalive", &json!({"ID": lease}));
+            // A response without a TTL means that the lease has expired.
             let lives = left.is_ok_and(|answer| answer["result"]["TTL"].is_string());
             if let Ok(mut state) = state.lock() {
                 *state = lives.then_some(asked);
@@ -199,7 +198,7 @@ pub(crate) fn hold(words: &[String]) -> Result<()> {
 fn write(store: u16, token: u64, who: &str) -> Result<()> {
     let mut connection = TcpStream::connect(("127.0.0.1", store))?;
     writeln!(connection, "{token} {who}")?;
-    // The store has it when it closes the connection.
+    // The store acknowledges by closing the connection.
     BufReader::new(connection).read_line(&mut String::new())?;
     Ok(())
 }
@@ -213,7 +212,7 @@ struct Written {
     fresh: bool,
 }
 
-/// A store that notes each write, and whether its token would let it through.
+/// Starts a store that logs each write and whether fencing would accept it.
 fn store() -> Result<(u16, Arc<Mutex<Vec<Written>>>)> {
     let listener = TcpListener::bind("127.0.0.1:0")?;
     let port = listener.local_addr()?.port();
@@ -222,7 +221,7 @@ fn store() -> Result<(u16, Arc<Mutex<Vec<Written>>>)> {
     thread::spawn(move || {
         for connection in listener.incoming().flatten() {
             let noted = Arc::clone(&noted);
-            // A thread for each: a holder may be frozen in the middle of a write, and others do not wait for it.
+            // One thread per connection, so that a holder paused mid-write doesn't block others.
             thread::spawn(move || {
                 let mut line = String::new();
                 let read = BufReader::new(&connection).read_line(&mut line);
@@ -239,19 +238,19 @@ fn store() -> Result<(u16, Arc<Mutex<Vec<Written>>>)> {
     Ok((port, writes))
 }
 
-fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
+fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     let (etcd, _server) = start(host)?;
     let trials = get(setting, "trials") as u64;
-    // All at once, each with a lock and a store of its own.
+    // Run the trials concurrently, each with its own lock and store.
     thread::scope(|scope| {
         let mut running = Vec::new();
         for kind in ["trusting", "careful"] {
             for trial in 0..trials {
-                let luck = Stream::new(get(setting, "seed") as u64, 2 * trial + u64::from(kind == "careful"));
+                let rng = Stream::new(get(setting, "seed") as u64, 2 * trial + u64::from(kind == "careful"));
                 let etcd = &etcd;
                 running.push((
                     kind,
-                    scope.spawn(move || freeze(host, etcd, setting, kind, trial, luck)),
+                    scope.spawn(move || run_trial(host, etcd, setting, kind, trial, rng)),
                 ));
             }
         }
@@ -267,31 +266,31 @@ fn measure(host: &Host, setting: &Setting) -> Result<Samples> {
     })
 }
 
-/// Once: gives the time until the lock was taken over, the old holder's writes after that, and those of them that the token let through.
-fn freeze(
+/// Runs one trial. Returns the handover time, the number of stale writes, and how many of those passed fencing.
+fn run_trial(
     host: &Host,
     etcd: &Etcd,
-    setting: &Setting,
+    setting: &Settings,
     kind: &str,
     trial: u64,
-    mut luck: Stream,
+    mut rng: Stream,
 ) -> Result<(Duration, usize, usize)> {
     let (port, writes) = store()?;
     let lock = format!("{kind}-{trial}");
     let ttl = get(setting, "ttl_s").to_string();
-    let mut holder = host.start_part(&["hold", &etcd.port.to_string(), &port.to_string(), &lock, &ttl, kind])?;
-    let mut voice = BufReader::new(
+    let mut holder = host.start_subcommand(&["hold", &etcd.port.to_string(), &port.to_string(), &lock, &ttl, kind])?;
+    let mut stdout = BufReader::new(
         holder
-            .voice()
+            .stdout()
             .context("cannot open the lock holder's standard output")?,
     )
     .lines();
-    let token: u64 = voice
+    let token: u64 = stdout
         .next()
         .context("the lock holder exited before reporting its token")??
         .parse()?;
     // Long enough for a few writes and a renewal.
-    thread::sleep(span(setting, "ttl_s").mul_f64(0.5 + luck.unit()));
+    thread::sleep(span(setting, "ttl_s").mul_f64(0.5 + rng.unit()));
     if writes.lock().map_or(0, |w| w.len()) < 3 {
         return Err(Unfit(
             "the lock holder made fewer than three writes before it was due to be paused; this machine is too busy"
@@ -299,7 +298,7 @@ fn freeze(
         )
         .into());
     }
-    holder.freeze()?;
+    holder.pause()?;
     let frozen = Instant::now();
     let lease = grant(etcd, 60)?;
     let newer = loop {
@@ -317,9 +316,9 @@ fn freeze(
     }
     write(port, newer, "new")?;
     thread::sleep(LONGER);
-    holder.thaw()?;
+    holder.resume()?;
     // It writes at most once more before its next renewal tells it that the lease is gone.
-    let said = voice
+    let said = stdout
         .next()
         .context("the lock holder exited without reporting that it had lost the lock")??;
     if said != "lost" {
