@@ -6,7 +6,7 @@ use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::reality::{self, Report};
 use crate::sources::Sources;
-use design_schema::belief::{self, Head};
+use design_schema::belief::{self, Header};
 use design_schema::manifest::{Manifest, StepKind};
 use models::Model;
 use std::path::{Path, PathBuf};
@@ -18,7 +18,7 @@ pub struct Entry {
     /// Where the manifest was read from, relative to the folder of the workspace; `None` in tests.
     pub file: Option<PathBuf>,
     /// The beliefs that its wrong answers hold, by the step that rejects them; empty without the folder of solutions.
-    pub beliefs: Vec<(StepKind, Head)>,
+    pub beliefs: Vec<(StepKind, Header)>,
     /// Its pictures of what stands where.
     pub pictures: Pictures,
 }
@@ -180,7 +180,7 @@ fn pictures_on_disk(root: &Path, manifest: Option<&Path>, all: &mut Findings) ->
 }
 
 /// The heads of a design's catalogued wrong answers, in the order of its steps and of their files.
-fn beliefs_on_disk(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Head)> {
+fn beliefs_on_disk(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Header)> {
     let base = root.join(SOLUTIONS).join(manifest.folder()).join("misconceptions");
     let mut out = Vec::new();
     for kind in manifest.steps.iter().map(|step| step.kind) {
@@ -198,7 +198,7 @@ fn beliefs_on_disk(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Head)> {
             .collect();
         files.sort();
         let texts = files.iter().filter_map(|file| std::fs::read_to_string(file).ok());
-        out.extend(texts.map(|text| (kind, Head::of(&text))));
+        out.extend(texts.map(|text| (kind, Header::of(&text))));
     }
     out
 }

@@ -3,7 +3,7 @@
 use crate::catalogue::Catalogue;
 use crate::simulator::Simulator;
 use design_schema::manifest::Manifest;
-use design_schema::page::{Compared, Fact, Figure, Form, Knob, Scene, Shelf};
+use design_schema::page::{Compared, Fact, Figure, Form, Knob, KnobPlacement, Scene};
 use models::{Input, Model, Output};
 use std::path::Path;
 
@@ -142,7 +142,11 @@ fn form() -> Form {
             vec![(0.0, "off".into())]
         },
         names: Vec::new(),
-        shelf: if name == "storm" { Shelf::Back } else { Shelf::Front },
+        shelf: if name == "storm" {
+            KnobPlacement::Back
+        } else {
+            KnobPlacement::Front
+        },
     };
     Form {
         title: "A search cell under load".into(),
@@ -179,11 +183,11 @@ fn facts() -> Vec<Fact> {
 }
 
 fn architecture(id: &str, width: f64) -> Figure {
-    use figures::{About, Architecture, Arrow, Drawing, Place};
+    use figures::{About, Architecture, Arrow, Drawing, GridArea};
     let about = About::new(id, "Root and leaves", "The root asks a leaf.");
     let drawing = Architecture::new(about, 2.0, 1.0)
-        .part("root", "root", "merges", Place::at(0.0, 0.0))
-        .part("leaf", "leaf <1>", "a shard", Place::at(1.0, 0.0))
+        .part("root", "root", "merges", GridArea::at(0.0, 0.0))
+        .part("leaf", "leaf <1>", "a shard", GridArea::at(1.0, 0.0))
         .arrow(Arrow::new("root", "leaf").dashed());
     let drawing: &dyn Drawing = &drawing;
     Figure { svg: drawing.draw(width).0, head: drawing.head(), rows: drawing.rows() }

@@ -5,7 +5,7 @@ use anyhow::{Result, anyhow, bail};
 use cli_support::Outcome;
 use cli_support::suggest::closest;
 use cli_support::term::{self, Term, Tone, say};
-use design_schema::lab::{Lab, Run, Turned};
+use design_schema::lab::{Lab, Override, Run};
 use design_schema::page::Scene;
 use workbook::simulator::Simulator;
 use workbook::steps::Entry;
@@ -132,7 +132,7 @@ fn typed(pairs: &[(&str, &str)]) -> Vec<String> {
 }
 
 /// The design's lab, and the knobs that do not stand at their default.
-fn read(simulator: &Simulator, entry: &Entry, pairs: &[(&str, &str)]) -> Result<(Lab, Vec<Turned>)> {
+fn read(simulator: &Simulator, entry: &Entry, pairs: &[(&str, &str)]) -> Result<(Lab, Vec<Override>)> {
     let mut lab = simulator.lab(entry, &typed(pairs))?;
     meant(&lab, pairs)?;
     let turned = std::mem::replace(&mut lab.turned, Ok(Vec::new())).map_err(|why| anyhow!(why))?;
@@ -200,7 +200,7 @@ pub(crate) fn may_show(session: &Session, entry: &Entry, anyway: bool) -> Result
     Ok(true)
 }
 
-fn report(term: &Term, lab: &Lab, turned: &[Turned], seed: u64, run: &Run) -> String {
+fn report(term: &Term, lab: &Lab, turned: &[Override], seed: u64, run: &Run) -> String {
     let mut out = format!(
         "{}   {}\n",
         term.tone(Tone::Strong, &lab.title),

@@ -1,7 +1,7 @@
 //! What an entry of the ledger says, after reading and checking.
 
 use crate::quantity::Quantity;
-use design_schema::published::Seen;
+use design_schema::published::Provenance;
 use models::Model;
 use std::path::PathBuf;
 
@@ -56,7 +56,7 @@ pub struct Check {
     /// The tolerance in words.
     pub tolerance_words: String,
     /// Where this figure was seen.
-    pub seen: Seen,
+    pub seen: Provenance,
     /// Why it does not agree, when it is known not to.
     pub fails: Option<String>,
 }
@@ -101,7 +101,7 @@ pub struct Entry {
     /// Place in the source.
     pub place: String,
     /// Where its figures were seen.
-    pub seen: Seen,
+    pub seen: Provenance,
     /// Who quotes it.
     pub quoted_by: Option<String>,
     /// The belief that it speaks against.

@@ -7,7 +7,7 @@ use crate::input;
 use crate::quantity::Quantity;
 use crate::result;
 use crate::tolerance;
-use design_schema::published::Seen;
+use design_schema::published::Provenance;
 use models::Model;
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -143,7 +143,7 @@ impl Reader<'_> {
             );
         }
         let seen = self.seen(&raw.seen);
-        if (seen == Seen::Quoted) != raw.quoted_by.is_some() {
+        if (seen == Provenance::Quoted) != raw.quoted_by.is_some() {
             let what = "seen = \"quoted\" and quoted-by = \"the secondary source\" go together: write both or neither";
             self.wrong(&raw.seen.span(), what);
         }
@@ -197,8 +197,8 @@ impl Reader<'_> {
         }
     }
 
-    fn seen(&mut self, word: &Spanned<String>) -> Seen {
-        let known = Seen::WORDS.iter().find(|(w, _)| w == word.get_ref());
+    fn seen(&mut self, word: &Spanned<String>) -> Provenance {
+        let known = Provenance::WORDS.iter().find(|(w, _)| w == word.get_ref());
         known.map_or_else(
             || {
                 let what = format!(
@@ -206,13 +206,13 @@ impl Reader<'_> {
                     word.get_ref()
                 );
                 self.wrong(&word.span(), what);
-                Seen::NotSeen
+                Provenance::NotSeen
             },
             |(_, seen)| *seen,
         )
     }
 
-    fn run(&mut self, entry: &str, seen: Seen, above: &[Run], spanned: Spanned<RawRun>) -> Option<Run> {
+    fn run(&mut self, entry: &str, seen: Provenance, above: &[Run], spanned: Spanned<RawRun>) -> Option<Run> {
         let (at, raw) = (spanned.span(), spanned.into_inner());
         let id = raw.model.get_ref();
         let Some(model) = self.models.iter().copied().find(|m| m.id == id) else {
@@ -310,7 +310,7 @@ impl Reader<'_> {
         model.inputs.iter().filter_map(|i| found.remove(i.name)).unzip()
     }
 
-    fn check(&mut self, model: &Model, of_entry: Seen, spanned: Spanned<RawCheck>) -> Option<Check> {
+    fn check(&mut self, model: &Model, of_entry: Provenance, spanned: Spanned<RawCheck>) -> Option<Check> {
         let (at, raw) = (spanned.span(), spanned.into_inner());
         let name = raw.output.get_ref();
         let Some(output) = model.outputs.iter().position(|o| o.name == name) else {

@@ -34,7 +34,7 @@ fn a_good_entry_is_read_in_the_models_units() {
     let entry = &entries[0];
     assert_eq!(
         (entry.id.as_str(), entry.line, entry.seen),
-        ("fan-out", 2, Seen::Primary)
+        ("fan-out", 2, Provenance::Primary)
     );
     let run = &entry.runs[0];
     assert_eq!(

@@ -40,7 +40,7 @@ mod table;
 mod tolerance;
 mod unit;
 
-pub use design_schema::published::{Compared, Input, Outcome, Recomputed, Report, Seen, State, Verdict};
+pub use design_schema::published::{Compared, Input, Outcome, Provenance, Recomputed, Report, State, Verdict};
 pub use entry::{Check, Entry, Given, Run, Tolerance};
 pub use eval::{Evaluated, Value, eval};
 pub use finding::Finding;

@@ -1,7 +1,7 @@
 //! The report as a table for a terminal.
 
 use crate::quantity;
-use design_schema::published::{Compared, Outcome, Recomputed, Report, Seen, State};
+use design_schema::published::{Compared, Outcome, Provenance, Recomputed, Report, State};
 use models::Model;
 
 /// The report for a terminal.
@@ -45,7 +45,7 @@ pub fn table(report: &Report) -> String {
         }
     }
     let (n, values) = (report.entries.len(), checks().count());
-    let unseen = report.entries.iter().filter(|e| e.seen == Seen::NotSeen).count();
+    let unseen = report.entries.iter().filter(|e| e.seen == Provenance::NotSeen).count();
     out += &format!(
         "\n{n} {}, {values} {}: {} reproduced, {} marked as not reproduced, {} wrong. Entries not checked against the source: {unseen}.\n",
         if n == 1 { "entry" } else { "entries" },

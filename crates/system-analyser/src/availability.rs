@@ -5,7 +5,7 @@
 
 use crate::description::{Call, Kind, Step, System};
 use crate::flow;
-use models::quorum::answered;
+use models::quorum::quorum_probability;
 
 pub(crate) struct Availability {
     pub(crate) up: f64,
@@ -53,7 +53,7 @@ pub(crate) fn whole(system: &System, in_use: &[f64]) -> f64 {
     };
     let of_parts = up(system, &down(None));
     let of_shared = system.shared.iter().enumerate().map(|(s, shared)| {
-        let at_least = |lost: usize| answered(shared.count as u32, lost as u32, 1.0 - shared.up);
+        let at_least = |lost: usize| quorum_probability(shared.count as u32, lost as u32, 1.0 - shared.up);
         let chances = (1..=shared.count).map(|lost| (lost, at_least(lost) - at_least(lost + 1)));
         let cost =
             |(lost, chance): (usize, f64)| chance * (1.0 - up(system, &down(Some((s, lost)))) / of_parts).max(0.0);
@@ -156,11 +156,11 @@ fn down(system: &System, call: &Call, in_use: f64, (lost, count): (usize, usize)
         if needed > left {
             0.0
         } else {
-            chance * answered(left, needed, part.up)
+            chance * quorum_probability(left, needed, part.up)
         }
     };
     let shard = chances.iter().enumerate().map(enough).sum::<f64>().min(1.0);
     let (sent, needed) = call.width(part);
     let shards = sent.min(part.shards);
-    1.0 - answered(shards as u32, (needed * shards / sent).ceil() as u32, shard)
+    1.0 - quorum_probability(shards as u32, (needed * shards / sent).ceil() as u32, shard)
 }

@@ -1,7 +1,7 @@
 //! A picture of what stands where: boxes and arrows on a grid.
 
 use design_schema::page::Figure;
-use figures::{About, Architecture, Arrow, Drawing, Place, Side};
+use figures::{About, Architecture, Arrow, Drawing, GridArea, Side};
 use serde::Deserialize;
 
 /// Where the parts stand on a wide page and on a narrow one; their words stand once.
@@ -79,7 +79,7 @@ impl Places {
 }
 
 /// The rectangle that a key fills, if it stands on the grid.
-fn place(rows: &[Vec<&str>], key: &str) -> Result<Option<Place>, String> {
+fn place(rows: &[Vec<&str>], key: &str) -> Result<Option<GridArea>, String> {
     let cells = || {
         let of_row = |(y, row): (usize, &Vec<&str>)| {
             let here = row.iter().enumerate().filter(|(_, k)| **k == key);
@@ -95,7 +95,7 @@ fn place(rows: &[Vec<&str>], key: &str) -> Result<Option<Place>, String> {
     }
     let span = |from: usize, to: usize| (to - from + 1) as f64;
     Ok(Some(
-        Place::at(left as f64, top as f64).span(span(left, right), span(top, bottom)),
+        GridArea::at(left as f64, top as f64).span(span(left, right), span(top, bottom)),
     ))
 }
 

@@ -4,7 +4,7 @@ use super::{Cx, Page, inline, site};
 use crate::finding::suggest;
 use crate::html::escape;
 use cli_support::text::plural_with;
-use design_schema::published::{Compared, Outcome, Recomputed, Report, Seen, State, Verdict};
+use design_schema::published::{Compared, Outcome, Provenance, Recomputed, Report, State, Verdict};
 
 /// `{{ledger}}` shows every entry; `{{ledger 04}}` and `{{ledger queues-and-tails}}` list those that a page uses.
 pub(super) fn ledger(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
@@ -79,7 +79,7 @@ fn whole(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
 
 fn summary(report: &Report) -> String {
     let (all, missed) = (report.entries.len(), report.count(State::NotReproduced));
-    let unseen = report.entries.iter().filter(|e| e.seen == Seen::NotSeen).count();
+    let unseen = report.entries.iter().filter(|e| e.seen == Provenance::NotSeen).count();
     let not = match missed {
         0 => "Our models reproduce every entry.".to_string(),
         1 => "One is not reproduced, and the entry explains why.".to_string(),

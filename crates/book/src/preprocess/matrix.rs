@@ -77,16 +77,16 @@ fn beliefs(cx: &Cx<'_>, page: &mut Page, design: &Entry, step: &Step) -> Result<
 #[cfg(test)]
 mod tests {
     use super::super::tests::{book_of, catalogue};
-    use design_schema::belief::Head;
+    use design_schema::belief::Header;
     use design_schema::manifest::StepKind;
 
     #[test]
     fn a_step_shows_its_objectives_and_the_beliefs_that_it_refuses() {
         let mut catalogue = catalogue();
-        let head = Head {
+        let head = Header {
             believes: "a second request is free.".into(),
             must_hear: "who pays?".into(),
-            ..Head::default()
+            ..Header::default()
         };
         catalogue.designs[0].beliefs = vec![(StepKind::Operate, head)];
         let out = book_of(&catalogue, &[("instructor/matrix-key.md", "# M\n\n{{matrix}}\n")]).unwrap();

@@ -4,7 +4,7 @@
 use super::{Cx, Page, inline};
 use crate::html::{escape, json_script};
 use design_schema::manifest::{Axis, Question, ever};
-use design_schema::page::{Form, Knob, Shelf};
+use design_schema::page::{Form, Knob, KnobPlacement};
 use figures::number;
 use models::{Input, Model};
 
@@ -91,9 +91,9 @@ fn knob(design: &str, k: &Knob) -> String {
         format!(" data-names=\"{}\"", escape(&k.names.join("|")))
     };
     let shelf = match k.shelf {
-        Shelf::Rule => " data-shelf=\"rule\"",
-        Shelf::Front => " data-shelf=\"front\"",
-        Shelf::Back => "",
+        KnobPlacement::Rule => " data-shelf=\"rule\"",
+        KnobPlacement::Front => " data-shelf=\"front\"",
+        KnobPlacement::Back => "",
     };
     format!(
         "<div class=\"knob\" data-knob=\"{}\" {data}{names}{shelf}><label for=\"{id}\">{}</label> <span class=\"field\">\

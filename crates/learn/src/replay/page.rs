@@ -7,7 +7,7 @@ use crate::check::Session;
 use crate::page::served;
 use cli_support::term::together;
 use cli_support::text::html;
-use design_schema::replay::{Figure, Least, Shown, Table};
+use design_schema::replay::{Figure, MinimalFailure, RunComparison, Table};
 use std::fmt::Write as _;
 use workbook::steps::At;
 
@@ -80,7 +80,7 @@ fn verdict(taken: &Taken) -> String {
     out + "</dl>\n</section>\n"
 }
 
-fn run(shown: &Shown, seed: u64) -> String {
+fn run(shown: &RunComparison, seed: u64) -> String {
     let [one, other] = shown.sides.each_ref().map(|s| html(s));
     let mut out = format!(
         "<h2>The run with seed {seed}</h2>\n<p>Two runs with the same arrivals and the same random seed: “{one}” and “{other}”.</p>\n<p>{}</p>\n",
@@ -102,7 +102,7 @@ fn run(shown: &Shown, seed: u64) -> String {
 }
 
 /// Both runs as one can watch them, from the moment on that the figures mark. Without a script nothing stands there: the figures say the same.
-fn watch(shown: &Shown) -> String {
+fn watch(shown: &RunComparison) -> String {
     // No text in it can end the element that it stands in.
     let data = serde_json::to_string(&(&shown.watched, &shown.sides, &shown.marked)).expect("a run is plain text");
     let data = data.replace('<', "\\u003c");
@@ -139,7 +139,7 @@ fn figure(f: &Figure) -> String {
     out + "</details>\n</figure>\n"
 }
 
-fn least_faults(least: &Least) -> String {
+fn least_faults(least: &MinimalFailure) -> String {
     let list = |faults: &[String]| -> String { faults.iter().map(|f| format!("<li>{}</li>\n", html(f))).collect() };
     let count = |n: usize| {
         if n == 1 {

@@ -7,7 +7,7 @@ use anyhow::{Context, Result, bail};
 use cli_support::files;
 use cli_support::suggest::closest;
 use cli_support::term::{Tone, say};
-use design_schema::replay::Shown;
+use design_schema::replay::RunComparison;
 use judge::Verdict;
 use judge::replay::Replay;
 use judge::verdict::{Kind, Place};
@@ -27,14 +27,14 @@ pub(super) struct Taken {
     /// Where the learner's code stopped, as `path:line`.
     pub(super) place: Option<String>,
     /// What the test drew; `None` when its process ended before.
-    pub(super) replay: Option<Replay<Shown>>,
+    pub(super) replay: Option<Replay<RunComparison>>,
     /// Seed of the run.
     pub(super) seed: u64,
 }
 
 impl Taken {
     /// What the run shows, when there is one.
-    pub(super) fn shown(&self) -> Option<&Shown> {
+    pub(super) fn shown(&self) -> Option<&RunComparison> {
         self.replay.as_ref()?.shown.as_ref()
     }
 }
@@ -143,7 +143,7 @@ struct Outcome {
     failure: Option<Box<verdict::Failure>>,
     /// Did the judge write the verdict, so that the test came to its end?
     judged: bool,
-    replay: Option<Replay<Shown>>,
+    replay: Option<Replay<RunComparison>>,
 }
 
 impl Outcome {
@@ -199,7 +199,7 @@ fn one(session: &Session, at: At, program: &Path, test: &str, seed: Option<u64>)
     Ok(outcome(&ran, &entry.folder, &step, test, replay))
 }
 
-fn outcome(ran: &Ran, design: &str, step: &str, test: &str, replay: Option<Replay<Shown>>) -> Outcome {
+fn outcome(ran: &Ran, design: &str, step: &str, test: &str, replay: Option<Replay<RunComparison>>) -> Outcome {
     let judged = ran.verdicts.iter().find(|v| v.test == test);
     let failure = match verdict::find(ran, design, step, &source_of(test)) {
         Finding::Fails(failure) if !judged.is_some_and(|v| v.passed) => Some(failure),

@@ -78,7 +78,7 @@ mod tests {
     #[test]
     fn it_takes_as_long_as_the_formula_says() {
         for members in [5.0, 60.0] {
-            let formula = 1.0 / models::replication::probed(members);
+            let formula = 1.0 / models::replication::probe_probability(members);
             let time = PROBING.call(&[members, 3_000.0]).unwrap()[0];
             // Standard error of the mean: 1.8 %.
             assert!((time / formula - 1.0).abs() < 0.06, "{time} {formula}");

@@ -77,7 +77,7 @@ fn quorums_that_overlap_are_never_stale() {
 fn two_members_notice_at_once() {
     assert_eq!(
         run("simulated.probing", "members=2, failures=50")("periods"),
-        1.0 / replication::probed(2.0)
+        1.0 / replication::probe_probability(2.0)
     );
 }
 

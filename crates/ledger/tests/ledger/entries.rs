@@ -1,6 +1,6 @@
 //! The repository's own entries: each is read, recomputed, and says where it belongs.
 
-use ledger::{Entry, Ledger, Seen, State};
+use ledger::{Entry, Ledger, Provenance, State};
 use std::path::{Path, PathBuf};
 
 fn root() -> PathBuf {
@@ -77,7 +77,7 @@ fn texts_are_sentences_that_stand_for_themselves() {
                 assert!(check.what.len() <= 90, "{at}: “{}” is too long for a table", check.what);
             }
         }
-        if e.seen == Seen::NotSeen {
+        if e.seen == Provenance::NotSeen {
             let marked = e.note.is_some();
             assert!(marked, "{at}: say in a note what of it was not seen");
         }

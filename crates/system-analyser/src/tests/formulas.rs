@@ -66,7 +66,7 @@ fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
         .share
     };
     near(late(""), tails::any_slow(0.01, 20), 0.05);
-    near(late("needs = 19"), quorum::answered(20, 2, 0.01), 0.2);
+    near(late("needs = 19"), quorum::quorum_probability(20, 2, 0.01), 0.2);
     // A second request after 90 ms has the median's time left.
     near(late("hedge_after = \"90 ms\""), tails::any_slow(0.01 * 0.5, 20), 0.07);
 }
@@ -80,7 +80,11 @@ fn a_quorum_waits_for_the_second_of_three() {
         100.0,
         &format!("{}{store}", front("\"db\"")),
     ));
-    near(day.kept.share, quorum::answered(3, 2, 1.0 - libm::exp(-1.0)), 0.01);
+    near(
+        day.kept.share,
+        quorum::quorum_probability(3, 2, 1.0 - libm::exp(-1.0)),
+        0.01,
+    );
 }
 
 #[test]
@@ -129,7 +133,7 @@ fn copies_are_no_better_than_what_they_share() {
         )
     };
     near(up(&with("")), 0.99, 1e-9);
-    near(up(&with("count = 3")), quorum::answered(3, 2, 0.99), 1e-9);
+    near(up(&with("count = 3")), quorum::quorum_probability(3, 2, 0.99), 1e-9);
 }
 
 #[test]

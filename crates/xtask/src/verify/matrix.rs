@@ -13,7 +13,7 @@ use crate::verdict::tests_in_order;
 use crate::workspace::Workspace;
 use answers::rust_files;
 use anyhow::Result;
-use design_schema::belief::{self, Head};
+use design_schema::belief::{self, Header};
 use design_schema::manifest::StepKind;
 use judge::Verdict;
 use std::path::PathBuf;
@@ -37,7 +37,7 @@ pub(super) struct WrongAnswer {
     /// The step's tests, in source order.
     tests: Vec<String>,
     /// The fixture's header.
-    pub(super) head: Head,
+    pub(super) head: Header,
 }
 
 impl WrongAnswer {
@@ -66,7 +66,7 @@ pub(super) fn read(workspace: &Workspace, entry: &Entry) -> Result<Vec<WrongAnsw
         let tests = tests_in_order(&String::from_utf8_lossy(&source.unwrap_or_default()));
         for path in rust_files(&base.join(&step)) {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-            let head = Head::of(&workbook::read_text(&path)?);
+            let head = Header::of(&workbook::read_text(&path)?);
             let (step, tests) = (step.clone(), tests.clone());
             out.push(WrongAnswer { step, name, path, tests, head });
         }
@@ -326,7 +326,7 @@ mod tests {
     use ::judge::verdict::{Kind, Place};
 
     fn wrong(name: &str) -> WrongAnswer {
-        let head = Head::of(
+        let head = Header::of(
             "//! Believes: slowness is\n//! always one leaf's own.\n//! Seen in: advice.\n//! Rejected by: keeps_within\n//! Must hear: what then?\n\nuse x;\n//! Believes: not this\n",
         );
         WrongAnswer {

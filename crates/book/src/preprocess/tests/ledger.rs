@@ -30,7 +30,7 @@ fn the_ledger_shows_each_entry_once_with_links_both_ways() {
         "<h2 id=\"of-blocks-queues-and-tails\"><a href=\"blocks/queues-and-tails.html\">",
         "Fan-out of &#42;ten&#42;</h3>",
         "href=\"#source-dean2013\">Dean &amp; Barroso 2013, p.&nbsp;75</a>",
-        &format!("F{}.", &design_schema::published::Seen::NotSeen.sentence()[1..]),
+        &format!("F{}.", &design_schema::published::Provenance::NotSeen.sentence()[1..]),
         "href=\"blocks/queues-and-tails.html#calc-tails-any_slow-title\"",
         "Parts that a request needs: 100 (our assumption).</caption>",
         "63%<br>±&nbsp;0.5&nbsp;points</td><td>63.4%<br>✓ agrees</td>",
