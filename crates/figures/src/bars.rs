@@ -171,7 +171,7 @@ mod tests {
     #[test]
     fn a_bar_is_as_long_as_its_value() {
         let svg = bars().bar("a", 5.0).bar("b", 10.0).end(10.0).draw(320.0).0;
-        // 302 px for 10 %, from 2 px to 14 px before the edge, less a pixel here or there.
+        // 302 px for 10%, from 2 px to 14 px before the edge, less a pixel here or there.
         let wide = |class: &str| {
             let rect = svg.lines().find(|l| l.contains(&format!("f-bar {class}\""))).unwrap();
             rect.split("width=\"")

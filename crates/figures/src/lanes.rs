@@ -70,7 +70,7 @@ impl Lanes {
     /// Adds a bar to a lane, in seconds.
     ///
     /// # Panics
-    /// When there is no such lane yet.
+    /// If there is no such lane yet.
     pub fn bar(mut self, lane: usize, from_s: f64, to_s: f64, tone: Tone, label: impl Into<String>) -> Self {
         assert!(lane < self.lanes.len(), "figure {} has no lane {lane}", self.about.id());
         if from_s.is_finite() && to_s > from_s {

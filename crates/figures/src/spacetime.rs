@@ -89,7 +89,7 @@ impl SpaceTime {
     /// Creates a diagram with named lanes, which other methods refer to by zero-based index.
     ///
     /// # Panics
-    /// When there is no lane.
+    /// If there is no lane.
     pub fn new(about: About, lanes: &[&str]) -> Self {
         assert!(!lanes.is_empty(), "figure {} has no lane", about.id());
         SpaceTime {
@@ -111,7 +111,7 @@ impl SpaceTime {
     /// Adds a message from one lane to another; `None` when it was lost. The label may be empty.
     ///
     /// # Panics
-    /// When there is no such lane.
+    /// If there is no such lane.
     pub fn message(
         mut self,
         from_lane: usize,
@@ -132,7 +132,7 @@ impl SpaceTime {
     /// Marks a moment on a lane with a dot and a short label.
     ///
     /// # Panics
-    /// When there is no such lane.
+    /// If there is no such lane.
     pub fn mark(mut self, lane: usize, at_s: f64, label: impl Into<String>) -> Self {
         let lane = self.known(lane);
         if at_s.is_finite() {
@@ -144,7 +144,7 @@ impl SpaceTime {
     /// Adds a state interval to a lane. Failures are drawn on top of roles where they overlap.
     ///
     /// # Panics
-    /// When there is no such lane.
+    /// If there is no such lane.
     pub fn span(mut self, lane: usize, from_s: f64, to_s: f64, what: Span, label: impl Into<String>) -> Self {
         let lane = self.known(lane);
         if from_s.is_finite() && to_s > from_s {

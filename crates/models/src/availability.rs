@@ -10,7 +10,7 @@ use crate::{Model, count, exactly, out, real};
 
 /// Availability from the mean uptime `between` failures and the mean time to `repair`, both in hours.
 ///
-/// Source: arithmetic; published in AWS's Well-Architected Framework, Reliability pillar (99.97 % for 150 days and 1
+/// Source: arithmetic; published in AWS's Well-Architected Framework, Reliability pillar (99.97% for 150 days and 1
 /// hour).
 pub fn from_mtbf(between: f64, repair: f64) -> f64 {
     between / (between + repair)
@@ -19,7 +19,7 @@ pub fn from_mtbf(between: f64, repair: f64) -> f64 {
 /// Unavailability of a service with unavailability `own` and `n` independent hard dependencies with unavailability
 /// `each`.
 ///
-/// Source: arithmetic; published by Netflix with Hystrix, 2012 (99.7 % for thirty at 99.99 %).
+/// Source: arithmetic; published by Netflix with Hystrix, 2012 (99.7% for thirty at 99.99%).
 pub fn series_down(own: f64, each: f64, n: u32) -> f64 {
     if n == 0 {
         return own;

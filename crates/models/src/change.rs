@@ -7,7 +7,7 @@ use crate::{Model, count, exactly, out, real};
 
 /// The overall error rate when a fraction `part` of requests has error rate `changed` and the rest have `usual`.
 ///
-/// Source: Beyer et al. (eds), *The Site Reliability Workbook*, 2018, chapter 16 (1 % for 20 % in a part of 5 %).
+/// Source: Beyer et al. (eds), *The Site Reliability Workbook*, 2018, chapter 16 (1% for 20% in a part of 5%).
 pub fn mixture(usual: f64, changed: f64, part: f64) -> f64 {
     usual * (1.0 - part) + changed * part
 }

@@ -32,7 +32,7 @@ pub fn erlang_survival(n: u32, time: f64) -> f64 {
 /// The `q` quantile of the total latency of `n` sequential exponential steps with mean 1.
 ///
 /// # Errors
-/// When the tail has no such quantile.
+/// If the tail has no such quantile.
 pub fn steps_quantile(n: u32, q: f64) -> Result<f64, String> {
     crate::tails::time_of(1.0 - q, |t| erlang_survival(n, t))
 }

@@ -29,7 +29,7 @@ pub fn machines(per_second: f64, seconds_of_a_slot: f64, slots: f64, target: f64
 /// Total machines in equal failure domains such that `needed` remain after `lost` of `groups` fail.
 ///
 /// # Errors
-/// When no group is left.
+/// If no group is left.
 pub fn with_spare(needed: f64, groups: u32, lost: u32) -> Result<f64, String> {
     if lost >= groups {
         return Err(format!(
@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn extra_work_within_headroom_is_free() {
-        // 55 % busy and 5 % more is 57.75 %: still below 60 %.
+        // 55% busy and 5% more is 57.75%: still below 60%.
         let out = DUPLICATE_WORK.call(&[120.0, 55.0, 5.0, 60.0, 250.0]).unwrap();
         assert!((out[0] - 57.75).abs() < 1e-9);
         assert_eq!(out[1..], [0.0, 0.0, 6.0, 1500.0]);
@@ -273,7 +273,7 @@ mod tests {
         // 120 × 0.55 × 1.15 / 0.6 = 126.5: seven more.
         let out = DUPLICATE_WORK.call(&[120.0, 55.0, 15.0, 60.0, 250.0]).unwrap();
         assert_eq!(out[1..3], [7.0, 1750.0]);
-        // At the limit already, f·N machines: 10 % of 120.
+        // At the limit already, f·N machines: 10% of 120.
         assert_eq!(added_by_extra_work(120.0, 0.6, 0.1, 0.6).unwrap(), 12.0);
         // An existing shortfall is not attributed to the extra work: 132 needed before, 145.2 after.
         assert_eq!(added_by_extra_work(120.0, 0.66, 0.1, 0.6).unwrap(), 14.0);

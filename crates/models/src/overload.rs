@@ -13,7 +13,7 @@ use crate::{Model, count, exactly, out, real};
 
 /// Attempts at the bottom layer for one persistently failing request, if each of `layers` makes `tries_each` attempts.
 ///
-/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (64 for three layers of four tries).
+/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (64 for three layers of four attempts).
 pub fn amplification(layers: u32, tries_each: u32) -> f64 {
     libm::pow(f64::from(tries_each), f64::from(layers))
 }
@@ -90,8 +90,8 @@ pub struct Budgeted {
 /// Models up to `tries` attempts that each fail with probability `fails`, with retries limited to a fraction `budget`
 /// of first attempts. A request that is denied a retry fails.
 ///
-/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 21 (3 tries: nearly 3 times the load; with
-/// a budget of 10 %, 1.1 times).
+/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 21 (3 attempts: nearly 3 times the load;
+/// with a budget of 10%, 1.1 times).
 pub fn budgeted(fails: f64, tries: u32, budget: f64) -> Budgeted {
     let wanted = expected_attempts(fails, tries.saturating_sub(1));
     let made = wanted.min(1.0 + budget);
@@ -122,7 +122,8 @@ pub fn throttled(offered: f64, capacity: f64, k: f64) -> Throttled {
 
 /// Mean workers needed when a fraction `hangs` of calls takes `deadline` seconds and the rest take `service` seconds.
 ///
-/// Source: Little's law; Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (5,095 for 1,000 slots).
+/// Source: Little's law; Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (5,095 for 1,000
+/// threads).
 pub fn slots_held(per_second: f64, service: f64, hangs: f64, deadline: f64) -> f64 {
     per_second * (hangs * deadline + (1.0 - hangs) * service)
 }

@@ -224,7 +224,7 @@ mod tests {
 
     #[test]
     fn littles_law_is_a_product() {
-        // Published with Hystrix: 30 requests a second at 0.2 s hold 6 threads.
+        // Published with Hystrix: 30 requests per second at 0.2 s hold 6 threads.
         near(littles_law(30.0, 0.2), 6.0, 1e-12);
         near(LITTLES_LAW.call(&[30.0, 200.0]).unwrap()[0], 6.0, 1e-12);
     }
@@ -260,7 +260,7 @@ mod tests {
 
     #[test]
     fn erlang_c_gives_the_published_call_centre() {
-        // 100 calls in half an hour of 180 s each, 14 agents: 17.4 % wait, 7.8 s on average, 88.8 % within 20 s.
+        // 100 calls in half an hour of 180 s each, 14 agents: 17.4% wait, 7.8 s on average, 88.8% within 20 s.
         let (rate, service) = (100.0 / 1800.0, 180.0);
         near(erlang_c(14, rate * service).unwrap(), 0.174, 0.004);
         near(mmc_wait(14, rate, service).unwrap(), 7.8, 0.006);

@@ -27,7 +27,7 @@ pub fn quorum_probability(replicas: u32, needed: u32, each: f64) -> f64 {
 
 /// Mean time until `needed` of `replicas` have responded, in units of one exponential response's mean.
 ///
-/// Source: Rényi's formula for exponential order statistics: the sum of 1 ÷ i from copies − needed + 1 to copies.
+/// Source: Rényi's formula for exponential order statistics: the sum of 1 ÷ i from replicas − needed + 1 to replicas.
 pub fn mean_of_kth(replicas: u32, needed: u32) -> f64 {
     (replicas - needed + 1..=replicas).map(|i| 1.0 / f64::from(i)).sum()
 }

@@ -31,7 +31,7 @@ pub fn disks_for_operations(reads: f64, per_read: f64, disk_operations: f64, bus
 /// Source: arithmetic.
 ///
 /// # Errors
-/// When a disk comes with no memory.
+/// If a disk comes with no memory.
 pub fn disks_for_memory(objects: f64, replicas: f64, index_bytes: f64, memory_bytes: f64) -> Result<f64, String> {
     divided(objects * replicas * index_bytes, memory_bytes)
 }
@@ -265,7 +265,7 @@ mod tests {
 
     #[test]
     fn loss_rate_matches_the_markov_model() {
-        // Two copies: the published mean time to data loss of a mirrored pair, MTTF² ÷ (2 MTTR).
+        // Two replicas: the published mean time to data loss of a mirrored pair, MTTF² ÷ (2 MTTR).
         let (failures, repair) = (0.04, 1.0 / 365.0);
         let pair = 1.0 / losses_a_year(2, failures, repair);
         assert!((pair - (1.0 / failures) * (1.0 / failures) / (2.0 * repair)).abs() < 1e-6 * pair);

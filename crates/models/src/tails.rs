@@ -4,7 +4,7 @@ use crate::{Model, count, exactly, out, real};
 
 /// Probability that at least one of `n` independent servers is slow, if each is slow with probability `slow`.
 ///
-/// Source: Dean & Barroso, *The Tail at Scale*, 2013 (63 % for 1 % of 100, 18 % for 1 in 10,000 of 2,000).
+/// Source: Dean & Barroso, *The Tail at Scale*, 2013 (63% for 1% of 100, 18% for 1 in 10,000 of 2,000).
 pub fn any_slow(slow: f64, n: u32) -> f64 {
     // `log1p` and `expm1` preserve precision for very small probabilities.
     -libm::expm1(f64::from(n) * libm::log1p(-slow))
@@ -51,7 +51,7 @@ impl Tail {
     /// Fits a power law through two (ms, probability of exceeding it) points.
     ///
     /// # Errors
-    /// When the second point is not both later and rarer than the first.
+    /// If the second point is not both later and rarer than the first.
     pub fn power(first: (f64, f64), second: (f64, f64)) -> Result<Self, String> {
         let ratio = fall(first, second)?;
         let alpha = libm::log(ratio) / libm::log(second.0 / first.0);
@@ -61,7 +61,7 @@ impl Tail {
     /// Fits an exponential through two (ms, probability of exceeding it) points.
     ///
     /// # Errors
-    /// When the second point is not both later and rarer than the first.
+    /// If the second point is not both later and rarer than the first.
     pub fn exponential(first: (f64, f64), second: (f64, f64)) -> Result<Self, String> {
         let ratio = fall(first, second)?;
         Ok(Tail::Exponential { at: first.0, later: first.1, rate: libm::log(ratio) / (second.0 - first.0) })
@@ -101,7 +101,7 @@ fn fall(first: (f64, f64), second: (f64, f64)) -> Result<f64, String> {
 /// Inverts a survival function by bisection, returning the time in ms at which it reaches `share`.
 ///
 /// # Errors
-/// When that would take more than 10^15 ms: such a tail has no useful quantile.
+/// If that would take more than 10^15 ms: such a tail has no useful quantile.
 pub fn time_of(share: f64, later: impl Fn(f64) -> f64) -> Result<f64, String> {
     let (mut low, mut high) = (0.0, 1.0);
     while later(high) > share {

@@ -22,7 +22,7 @@ pub fn lease_margin(holds: f64, waits: f64, slow: f64, fast: f64, late: f64) -> 
 /// The longest lease, in seconds on the holder's clock, for which [`lease_margin`] is non-negative.
 ///
 /// # Errors
-/// When the delay alone takes the whole wait.
+/// If the delay alone takes the whole wait.
 pub fn max_lease_duration(waits: f64, slow: f64, fast: f64, late: f64) -> Result<f64, String> {
     let longest = (waits / (1.0 + fast) - late) * (1.0 - slow);
     if longest <= 0.0 {

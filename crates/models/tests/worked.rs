@@ -84,7 +84,7 @@ fn examples() -> Vec<Example> {
             vec![12_000.0, 48.0, 260.0, 0.2],
             vec![250.0, 52.0, 5_200.0 / 302.0],
         ),
-        // Two payments of 102.01 pay off 201 at 1 % a month: 102.01 ÷ 1.01 + 102.01 ÷ 1.0201.
+        // Two payments of 102.01 pay off 201 at 1% a month: 102.01 ÷ 1.01 + 102.01 ÷ 1.0201.
         (
             "cost.interest",
             vec![201.0, 2.0, 12.0, 260.0, 0.2],
@@ -114,7 +114,7 @@ fn examples() -> Vec<Example> {
             vec![5_000.0, 1_000.0, 1.5],
             vec![1_500.0, 500.0, 3_500.0, 0.5],
         ),
-        // 7 calls a second hang for 30 s, 343 take 50 ms.
+        // 7 calls per second hang for 30 s, 343 take 50 ms.
         (
             "overload.held_slots",
             vec![200.0, 350.0, 50.0, 2.0, 30.0],
@@ -192,7 +192,7 @@ fn examples() -> Vec<Example> {
         ("quorum.kth_answer", vec![3.0, 2.0, 90.0, 8.0], vec![97.2, 20.0 / 3.0]),
         ("quorum.zones", vec![5.0, 2.0, 3.0], vec![1.0, 3.0]),
         ("quorum.zones", vec![5.0, 1.0, 3.0], vec![2.0, 4.0]),
-        // Clocks that are 10 % slow and 20 % fast.
+        // Clocks that are 10% slow and 20% fast.
         (
             "time.lease_margin",
             vec![45.0, 60.0, 100_000.0, 200_000.0, 1.0],

@@ -44,7 +44,7 @@ impl Clock {
     /// Returns the reading at true time `now`, rounded down to a nanosecond.
     ///
     /// # Panics
-    /// When the clock would not run forwards (a drift of −10⁶ parts per million or less), or a million times too fast.
+    /// If the clock would not run forwards (a drift of −10⁶ parts per million or less), or a million times too fast.
     pub fn read(self, now: Time) -> Time {
         if self.drift_ppm == 0.0 {
             return self.ahead + now;

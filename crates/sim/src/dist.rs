@@ -183,7 +183,7 @@ mod tests {
             let n = 400_000;
             let mean = (0..n).map(|_| d.sample(&mut s).as_ms()).sum::<f64>() / f64::from(n);
             let want = d.mean().as_ms();
-            // The widest has a standard deviation of about its mean, so 1/√n = 0.16 % is one standard error.
+            // The widest has a standard deviation of about its mean, so 1/√n = 0.16% is one standard error.
             assert!((mean / want - 1.0).abs() < 0.006, "{d:?}: {mean} ms, not {want} ms");
         }
     }

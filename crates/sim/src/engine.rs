@@ -138,7 +138,7 @@ impl<N: Node> Sim<N> {
     /// Sets a node's clock. Mid-run, it jumps to the reading it would have if it had been set at the start.
     ///
     /// # Panics
-    /// When there is no such node, or the clock would not run forwards.
+    /// If there is no such node, or the clock would not run forwards.
     pub fn set_clock(&mut self, id: Id, clock: Clock) {
         self.must_exist(id);
         clock.rate(); // panics for an invalid drift

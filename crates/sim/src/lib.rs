@@ -142,7 +142,7 @@
 //! sim.add(Counter { station, remaining: customers, waits: Latencies::new() });
 //! sim.run_until(Time::MAX);
 //!
-//! // Erlang C for 8 servers, load 0.9: 70 % have to wait, 1.25 s on average, so 0.877 s over all.
+//! // Erlang C for 8 servers, load 0.9: 70% have to wait, 1.25 s on average, so 0.877 s over all.
 //! let (servers, load) = (8.0, 0.9);
 //! let blocked = (1..=8).fold(1.0, |b, n| 7.2 * b / (n as f64 + 7.2 * b));
 //! let waiting = blocked / (1.0 - load * (1.0 - blocked));

@@ -131,7 +131,7 @@ impl<M> Queue<M> {
     /// Schedules an event and returns its unique sequence number.
     ///
     /// # Panics
-    /// When 16.8 million events are pending, or a run has scheduled 10¹².
+    /// If 16.8 million events are pending, or a run has scheduled 10¹².
     #[inline]
     pub(crate) fn push(&mut self, at: Time, to: Id, word: u32, msg: Option<M>) -> u64 {
         self.seq += 1;

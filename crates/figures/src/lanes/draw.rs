@@ -176,7 +176,7 @@ fn fits(bar: &Bar, x: &Scale) -> bool {
     plain(&bar.label) + 12.0 <= x.at(bar.to) - x.at(bar.from)
 }
 
-/// Spreads labels over as few rows as they need, each near the middle of its bar; gives the number of rows.
+/// Spreads labels over as few rows as they need, each near the middle of its bar and returns the number of rows.
 fn outside(mut labels: Vec<Outside>, x: &Scale) -> (Vec<Outside>, usize) {
     let (lo, hi) = x.ends();
     let (lo, hi) = (x.at(lo), x.at(hi));

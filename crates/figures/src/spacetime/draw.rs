@@ -72,7 +72,7 @@ pub(super) fn draw(figure: &SpaceTime, width: f64) -> Svg {
     canvas.finish()
 }
 
-/// Draws the bands; gives each one's number and rectangle.
+/// Draws the bands and returns each one's number and rectangle.
 fn spans(canvas: &mut Canvas, placer: &mut Placer, figure: &SpaceTime, plane: &Plane) -> Vec<(usize, Rect)> {
     let (from, to) = figure.shown();
     let mut order: Vec<usize> = (0..figure.spans.len())
@@ -133,7 +133,7 @@ fn typical_latency(figure: &SpaceTime, lost: &Message) -> f64 {
         .unwrap_or((to - from) / 30.0)
 }
 
-/// Draws the messages; gives them in pixels.
+/// Draws the messages and returns them in pixels.
 fn messages<'a>(canvas: &mut Canvas, placer: &mut Placer, figure: &'a SpaceTime, plane: &Plane) -> Vec<Stroke<'a>> {
     let thin = if figure.messages.len() > MANY { "f-thin" } else { "" };
     let mut strokes = Vec::new();
@@ -185,7 +185,7 @@ fn messages<'a>(canvas: &mut Canvas, placer: &mut Placer, figure: &'a SpaceTime,
     strokes
 }
 
-/// Labels the messages; gives a note when some have none.
+/// Labels the messages and returns a note when some have none.
 fn labels(canvas: &mut Canvas, placer: &mut Placer, plane: &Plane, strokes: &[Stroke<'_>]) -> Option<String> {
     let named: Vec<&Stroke<'_>> = strokes.iter().filter(|s| !s.message.label.is_empty()).collect();
     // Label the first of each kind, then lost messages, then the rest.

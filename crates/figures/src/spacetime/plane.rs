@@ -132,7 +132,7 @@ impl Plane {
             + 6.0
     }
 
-    /// Grid, time axis and lane names. Gives where the drawing ends so far.
+    /// Draws the grid, time axis and lane names, and returns their bottom edge.
     pub(super) fn draw(&self, canvas: &mut Canvas, figure: &SpaceTime) -> f64 {
         let title = format!("time ({})", self.unit.0);
         if self.down {

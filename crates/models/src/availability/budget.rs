@@ -4,7 +4,7 @@ use crate::{Model, exactly, out, real};
 
 /// The burn rate that consumes a fraction `spent` of the error budget within `window`. `period` is in the same unit.
 ///
-/// Source: Beyer et al. (eds), *The Site Reliability Workbook*, 2018, chapter 5 (14.4 for 2 % in one hour of 30 days).
+/// Source: Beyer et al. (eds), *The Site Reliability Workbook*, 2018, chapter 5 (14.4 for 2% in one hour of 30 days).
 pub fn burn_rate(spent: f64, window: f64, period: f64) -> f64 {
     spent * period / window
 }

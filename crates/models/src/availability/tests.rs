@@ -18,7 +18,7 @@ fn nines_are_the_published_times() {
 
 #[test]
 fn halving_mttr_equals_doubling_mtbf() {
-    // Published: 150 days between failures and an hour of repair are 99.97 %.
+    // Published: 150 days between failures and an hour of repair are 99.97%.
     let out = REPAIR.call(&[150.0, 1.0]).unwrap();
     assert_eq!((out[0] * 100.0).round(), 9997.0);
     near(out[1], out[2], 1e-12);
@@ -33,7 +33,7 @@ fn thirty_dependencies_are_the_published_two_hours() {
     // Three million per billion.
     near(out[1] * 1000.0, 3e6, 0.01);
     assert!(out[2] > 2.0 && out[2] < 2.2);
-    // Two at 99.99 % under a service of 99.99 %: 99.97 %.
+    // Two at 99.99% under a service of 99.99%: 99.97%.
     near(SERIES.call(&[99.99, 2.0, 99.99]).unwrap()[0], 99.97, 1e-6);
 }
 

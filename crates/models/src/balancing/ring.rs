@@ -12,7 +12,7 @@ pub fn ring_shares(points: f64) -> (f64, f64) {
     if points < 30.0 {
         return (quantile(points, 0.005), quantile(points, 0.995));
     }
-    // The normal distribution has 0.5 % beyond this many standard deviations.
+    // The normal distribution has 0.5% beyond this many standard deviations.
     const Z: f64 = 2.575_829_303_548_901;
     let at = |z: f64| {
         let root = 1.0 - 1.0 / (9.0 * points) + z / (3.0 * libm::sqrt(points));

@@ -5,7 +5,7 @@ use crate::{Model, exactly, out, real};
 
 /// The end-of-month payment that repays `price` over `months` at an annual `interest` rate.
 ///
-/// Source: the formula of an annuity; Hamilton, *Cost of Power in Large-Scale Data Centers*, 2008, takes 5 % a year
+/// Source: the formula of an annuity; Hamilton, *Cost of Power in Large-Scale Data Centers*, 2008, takes 5% a year
 /// over 3 years.
 pub fn payment(price: f64, months: f64, interest: f64) -> f64 {
     let month = interest / 12.0;

@@ -30,7 +30,7 @@ impl LocalCode {
     ///
     /// Each group repairs one loss locally. The remaining losses must not outnumber the surviving global parities.
     ///
-    /// Source: Huang et al., *Erasure Coding in Windows Azure Storage*, 2012, section 2.2 (86 % of four losses for 6 +
+    /// Source: Huang et al., *Erasure Coding in Windows Azure Storage*, 2012, section 2.2 (86% of four losses for 6 +
     /// 2 + 2).
     pub fn survived(&self, lost: u32) -> f64 {
         let size = |n: u32| n as usize;

@@ -5,7 +5,7 @@ use crate::{Model, count, exactly, out, real};
 
 /// Probability that a given copyset is entirely among `lost` randomly chosen nodes.
 ///
-/// Source: Cidon et al., *Copysets*, 2013, section 2: C(lost, copies) ÷ C(nodes, copies).
+/// Source: Cidon et al., *Copysets*, 2013, section 2: C(lost, replicas) ÷ C(nodes, replicas).
 pub fn copyset_loss_probability(nodes: f64, replicas: f64, lost: f64) -> f64 {
     choose(lost, replicas) / choose(nodes, replicas)
 }

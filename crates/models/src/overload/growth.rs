@@ -7,8 +7,8 @@ use crate::{Model, count, exactly, out, real};
 ///
 /// Each round adds the same excess, so retries grow linearly without bound.
 ///
-/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (10,100 a second for 10,000: 100, 200,
-/// 300 …).
+/// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 22 (10,100 per second for 10,000: 100,
+/// 200, 300 …).
 pub fn retry_growth(load: f64, capacity: f64, rounds: u32) -> (f64, f64) {
     let retries = (load - capacity).max(0.0) * f64::from(rounds);
     (retries, load + retries)

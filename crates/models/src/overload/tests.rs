@@ -5,9 +5,9 @@ use crate::testing::{Uniform, near};
 
 #[test]
 fn layers_multiply_as_published() {
-    // Three layers that make three retries each, so four tries: 64 at the database.
+    // Three layers that make three retries each, so four attempts: 64 at the database.
     assert_eq!(amplification(3, 4), 64.0);
-    // Five layers that make three tries each: 243. With three retries each it would be 1,024.
+    // Five layers that make three attempts each: 243. With three retries each it would be 1,024.
     assert_eq!(AMPLIFICATION.call(&[5.0, 3.0]).unwrap(), [243.0, 3.0]);
     assert_eq!(amplification(5, 4), 1024.0);
     assert_eq!(amplification(7, 1), 1.0);
@@ -137,7 +137,7 @@ fn last_call_in_a_useful_queue_meets_the_timeout() {
 
 #[test]
 fn budgets_give_the_published_growth() {
-    // Three tries a request: nearly three times the load when everything fails; with a budget of 10 %, 1.1 times.
+    // Three attempts per request: nearly three times the load when everything fails; with a budget of 10%, 1.1 times.
     let out = BUDGET_GROWTH.call(&[100.0, 3.0, 10.0]).unwrap();
     near(out[0], 3.0, 1e-12);
     near(out[1], 1.1, 1e-12);
@@ -161,7 +161,7 @@ fn budget_has_no_effect_until_exhausted() {
 
 #[test]
 fn budgets_agree_with_a_token_bucket() {
-    // Each request deposits a tenth of a token, each retry takes one; 40 % of tries fail, three tries at most.
+    // Each request deposits a tenth of a token, each retry takes one; 40% of attempts fail, three attempts at most.
     let mut u = Uniform(17);
     let (mut tokens, mut made, mut good) = (0.0, 0u32, 0u32);
     const REQUESTS: u32 = 200_000;
@@ -227,7 +227,7 @@ fn throttling_matches_simulation() {
 
 #[test]
 fn five_percent_hung_calls_block_four_fifths_of_traffic() {
-    // 1,000 threads, 1,000 calls a second at 100 ms; 5 % hang until a deadline of 100 s: 19.6 % are served.
+    // 1,000 threads, 1,000 calls per second at 100 ms; 5% hang until a deadline of 100 s: 19.6% are served.
     let out = HELD_SLOTS.call(&[1000.0, 1000.0, 100.0, 5.0, 100.0]).unwrap();
     near(out[0], 5095.0, 1e-12);
     near(out[1], 100.0, 1e-12);

@@ -28,7 +28,7 @@ pub fn great_circle_km(from: (f64, f64), to: (f64, f64)) -> f64 {
 /// Writes per second for `streams` independent streams that each commit `batch` writes per consensus round of
 /// `seconds`.
 ///
-/// Source: arithmetic; published by Ananthanarayanan et al., *Photon*, 2013 (10 a second at 100 ms).
+/// Source: arithmetic; published by Ananthanarayanan et al., *Photon*, 2013 (10 per second at 100 ms).
 pub fn serial_commits(seconds: f64, batch: f64, streams: f64) -> f64 {
     batch * streams / seconds
 }

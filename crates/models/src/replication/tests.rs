@@ -18,7 +18,7 @@ fn three_nodes_survive_one_and_five_survive_two() {
 
 #[test]
 fn even_cluster_size_reduces_availability() {
-    // Each down for 1 % of the time: 3, 4 and 5 nodes are without a majority for 157, 311 and 5 minutes a year.
+    // Each down for 1% of the time: 3, 4 and 5 nodes are without a majority for 157, 311 and 5 minutes a year.
     let minutes = |n: f64| MAJORITY.call(&[n, 1.0]).unwrap()[2].round();
     assert_eq!([minutes(3.0), minutes(4.0), minutes(5.0)], [157.0, 311.0, 5.0]);
 }
@@ -83,7 +83,7 @@ fn great_circle_distances() {
 
 #[test]
 fn serial_commit_throughput() {
-    // Ten a second at 100 ms, whatever the number of replicas.
+    // Ten per second at 100 ms, whatever the number of replicas.
     near(serial_commits(0.1, 1.0, 1.0), 10.0, 1e-12);
     near(SERIAL_COMMITS.call(&[100.0, 20.0, 3.0]).unwrap()[0], 600.0, 1e-12);
 }
@@ -110,7 +110,7 @@ fn stranded_writes_include_lag_and_writes_before_fencing() {
 
 #[test]
 fn a_failover_by_hand() {
-    // 100 writes a second, a quarter of them near, 2 s behind: 200 in flight; then 25 a second for 12 s.
+    // 100 writes per second, a quarter of them near, 2 s behind: 200 in flight; then 25 per second for 12 s.
     let out = STRANDED.call(&[100.0, 25.0, 2.0, 40.0, 12.0, 10.0]).unwrap();
     assert_eq!(out, [500.0, 200.0, 300.0, 2.0]);
     // Near: 40 − 12 = 28 s down; far: 10 s. A quarter of the one and three quarters of the other.
@@ -185,7 +185,7 @@ fn replica_catches_up_at_its_spare_rate() {
 
 #[test]
 fn restore_time_is_load_plus_catch_up() {
-    // 360 GB at 100 MB/s: an hour. The backup is 3 h old: 4 h of 200 writes a second, applied at 1,000: another hour.
+    // 360 GB at 100 MB/s: an hour. The backup is 3 h old: 4 h of 200 writes per second, applied at 1,000: another hour.
     let out = RESTORE.call(&[360.0, 100.0, 3.0, 1000.0, 200.0]).unwrap();
     for (value, expected) in out.iter().zip([1.0, 2_880_000.0, 1.0, 2.0]) {
         near(*value, expected, 1e-12);

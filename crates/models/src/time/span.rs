@@ -5,7 +5,7 @@ use crate::{Model, count, exactly, out, real};
 /// Hours from one time of day to another, `midnights` midnights later.
 ///
 /// # Errors
-/// When the end is before the beginning.
+/// If the end is before the beginning.
 pub fn hours_between(from: f64, to: f64, midnights: u32) -> Result<f64, String> {
     let hours = to - from + 24.0 * f64::from(midnights);
     if hours < 0.0 {

@@ -66,7 +66,7 @@ fn no_lease_is_short_enough_for_slow_messages() {
 
 #[test]
 fn uncertainty_gives_the_published_sawtooth() {
-    // Set every 30 s to within 1 ms, wrong by at most 200 µs a second: 1 to 7 ms, 4 ms on average; commits wait 8 ms.
+    // Set every 30 s to within 1 ms, wrong by at most 200 µs/s: 1 to 7 ms, 4 ms on average; commits wait 8 ms.
     let out = UNCERTAINTY.call(&[1.0, 30.0, 200.0]).unwrap();
     for (value, published) in out.iter().zip([7.0, 4.0, 8.0]) {
         near(*value, published, 1e-12);
@@ -88,7 +88,7 @@ fn ten_seconds_cut_the_traffic_to_a_tenth() {
     assert_eq!(renewals(0.0, 9.0), 0.0);
     // A lease in constant use is renewed once per lease duration.
     near(renewals(1e9, 12.0), 1.0 / 12.0, 1e-9);
-    // 3,000 processes that all look each other up, for 60 s each time: 150,000 a second.
+    // 3,000 processes that all look each other up, for 60 s each time: 150,000 per second.
     near(
         LEASE_TRAFFIC.call(&[3000.0, 3000.0, 1e6, 60.0]).unwrap()[0],
         150_000.0,

@@ -97,7 +97,7 @@ impl SuspendDetector {
     /// Checks that both clocks advanced equally.
     ///
     /// # Errors
-    /// When they differ by more than a second.
+    /// If they differ by more than a second.
     pub(crate) fn check(&self) -> Result<(), Unfit> {
         let wall = self.wall.elapsed().unwrap_or_default().as_secs_f64();
         let apart = wall - self.started.elapsed().as_secs_f64();

@@ -7,7 +7,7 @@
 //! | scenario | what | one event is |
 //! |---|---|---|
 //! | ring | 64 nodes pass on 64 tokens, each hop 1 to 2,000 µs | a message received |
-//! | queue | M/M/8 queue at 90 % load, service 10 ms on average | an arrival or a completion |
+//! | queue | M/M/8 queue at 90% load, service 10 ms on average | an arrival or a completion |
 //! | gossip | 1,000 nodes ping a peer every 200 ms; 1 ms latency, 1% loss, 100 ms timeout | a message or a timer |
 //!
 //! `cargo bench -p sim -- pending` varies the number of pending events in the ring. `cargo bench -p sim -- many`

@@ -10,7 +10,7 @@ pub(crate) fn mean_hop(end_ns: u64, hops: u64, tokens: u64) -> Check {
     Check { what: "mean hop, µs", got, want: 1_000.5, error }
 }
 
-/// Mean wait of the M/M/8 queue, by Erlang C. Waits are strongly correlated at 90 % load: the standard error was
+/// Mean wait of the M/M/8 queue, by Erlang C. Waits are strongly correlated at 90% load: the standard error was
 /// measured over many runs.
 pub(crate) fn mean_wait(sum_ns: u64, customers: u64) -> Check {
     let error = 250.0 / (customers as f64).sqrt();

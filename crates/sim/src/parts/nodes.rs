@@ -122,7 +122,7 @@ impl<N: Node> Sim<N> {
     /// The first node of type `K`.
     ///
     /// # Panics
-    /// When there is none.
+    /// If there is none.
     pub fn only<K: 'static>(&self) -> &K
     where
         N: Kind<K>,
