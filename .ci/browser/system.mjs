@@ -146,6 +146,24 @@ async function judging(browser, base) {
   await page.browserContext().close();
 }
 
+async function warnings(browser, base) {
+  const page = await visit(browser, base);
+  for (const [name, verdicts, section, sentence] of [
+    ['overload', ['SLOmissed', 'Capacityoverloaded'], '.own-promise', 'backlog grows by about 20 requests/s'],
+    ['optional-redis', ['Hung dependencieshidden hard dependency', 'Availabilitymissed'], '.own-faults', 'can succeed without redis'],
+  ]) {
+    await page.bring(`${name}.toml`, source(`tests/systems/${name}.toml`));
+    await page.press('Evaluate');
+    await page.waitForFunction((section, sentence) => document.querySelector(section)?.textContent.includes(sentence), {}, section, sentence);
+    await page.waitForSelector('.own-reverses .own-finding');
+    const shown = await page.$$eval('.own-verdicts li', all => all.map(el => el.textContent));
+    check(verdicts.every(one => shown.includes(one)), `${name}: the verdicts are ${shown.join(', ')}`);
+    await page.sound(name);
+  }
+  check(await page.sides() === 2, 'a review with warnings is not two pages');
+  await page.browserContext().close();
+}
+
 async function times(browser, base) {
   const page = await visit(browser, base);
   await page.bring('twenty.toml', source('tests/twenty.toml'));
@@ -171,7 +189,7 @@ async function times(browser, base) {
 
 try {
   await withBook(process.argv[2], base => withBrowser(async browser => {
-    for (const part of [writing, judging, ...(process.env.TIMES ? [times] : [])]) await part(browser, base);
+    for (const part of [writing, judging, warnings, ...(process.env.TIMES ? [times] : [])]) await part(browser, base);
   }));
 } finally {
   rmSync(folder, { recursive: true });

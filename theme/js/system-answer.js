@@ -55,7 +55,7 @@
   }
 
   /** A sentence, with our words as code and a link for each design. @param {string} text */
-  const worded = text => text.split(/(`(?:price|budget|waiting|slots|skips_late|fetches)\b[^`]*`|(?<=\()design \d\d(?=\)))/).map((piece, i) => {
+  const worded = text => text.split(/(`(?:price|budget|waiting|slots|skips_late|fetches|share|takes|errors|noticed_after)\b[^`]*`|(?<=\()design \d\d(?=\)))/).map((piece, i) => {
     if (i % 2 === 0) return piece;
     if (piece.startsWith('`')) return make('code', {}, piece.slice(1, -1));
     const href = document.querySelector(`#contents a[data-page^="designs/${piece.slice(-2)}-"]`)?.getAttribute('href');
@@ -107,7 +107,8 @@
   const verdicts = ({ sections, faults = [] }) => sections.flatMap(({ title, findings }) => findings.flatMap((finding, i) => {
     // That a system comes back says little of what its users saw meanwhile.
     const fault = faults[i] ? `${faults[i].label}: ${faults[i].in_time} on time` : finding.text.split(':')[0];
-    const about = { promise: i ? 'Queue SLO' : 'SLO', whole: 'Availability' }[title] ?? fault;
+    const slo = finding.mark?.Bad === 'OVERLOADED' ? 'Capacity' : 'Queue SLO';
+    const about = { promise: i ? slo : 'SLO', whole: 'Availability' }[title] ?? fault;
     return finding.mark ? [make('li', {}, about, ...marks(finding))] : [];
   }));
 

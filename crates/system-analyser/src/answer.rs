@@ -2,16 +2,17 @@
 
 mod against;
 mod reverses;
+mod slo;
 mod struggle;
 
 use crate::availability::{self, Availability};
 use crate::crew::Crew;
-use crate::day::{Day, Kept};
-use crate::description::{Call, Copies, Kind, MONTH, Promise, System};
+use crate::day::Day;
+use crate::description::{Call, Copies, Kind, System};
 use crate::faults::{self, Class, Struggle};
 use crate::run::Scale;
-use crate::words::{about, counted, given, list, money, request_rate, share, span, whole};
-use crate::{Effort, flow};
+use crate::words::{about, counted, exact, exact_share, list, money, share, span, whole};
+use crate::{Effort, flow, overload};
 pub(crate) use against::compare;
 pub use against::{Row, against};
 use serde::Serialize;
@@ -51,14 +52,6 @@ impl From<String> for Finding {
     }
 }
 
-fn kept(is_kept: Option<bool>) -> Option<Mark> {
-    Some(match is_kept {
-        Some(true) => Mark::Good("MET"),
-        Some(false) => Mark::Bad("MISSED"),
-        None => Mark::Open("TOO CLOSE TO CALL FROM THIS RUN"),
-    })
-}
-
 /// What the runs of a system showed.
 pub struct Answer<'a> {
     system: &'a System,
@@ -66,6 +59,8 @@ pub struct Answer<'a> {
     day: Day,
     /// The worst of each kind, then those that the description names.
     struggles: Vec<(Option<Class>, Struggle)>,
+    /// The effect of freezing each dependency.
+    hangs: Vec<struggle::Hang>,
     availability: Availability,
 }
 
@@ -79,7 +74,7 @@ impl<'a> Answer<'a> {
     pub(crate) fn of_a_day(system: &'a System, effort: Effort) -> Answer<'a> {
         let day = Day::of(system, effort);
         let availability = availability::of(system, &day.in_use(system));
-        Answer { system, effort, day, struggles: Vec::new(), availability }
+        Answer { system, effort, day, struggles: Vec::new(), hangs: Vec::new(), availability }
     }
 
     /// With every fault.
@@ -91,11 +86,15 @@ impl<'a> Answer<'a> {
             .collect();
         faults.extend(system.faults.iter().map(|fault| (None, fault.clone())));
         // A system that is down on an ordinary day has nothing to come back to.
-        faults.retain(|_| self.day.kept.share >= 0.5);
+        if self.day.kept.share < 0.5 || overload::is_unstable(system) {
+            faults.clear();
+        }
         let mut struggles: Vec<(Option<Class>, Struggle)> = Vec::new();
         let all = crew
-            .sweep(&faults, |(_, fault)| Struggle::of(system, fault, effort))
+            .sweep(&faults, |(_, fault)| Struggle::of(system, fault, effort.for_search()))
             .await;
+        let automatic = faults.iter().zip(&all).filter(|((class, _), _)| class.is_some());
+        let mut hangs: Vec<_> = automatic.filter_map(|(_, struggle)| self.hang(struggle)).collect();
         for ((class, _), struggle) in faults.into_iter().zip(all) {
             match (class, struggles.iter_mut().find(|(of, _)| *of == class)) {
                 (Some(class), Some((_, worst))) if struggle.is_worse(worst, class) => *worst = struggle,
@@ -110,7 +109,17 @@ impl<'a> Answer<'a> {
         for ((_, struggle), closer) in struggles.iter_mut().zip(closer) {
             closer.into_iter().for_each(|closer| *struggle = closer);
         }
-        Answer { struggles, ..self }
+        // A fault that was rerun at a larger scale must show the same result in both places.
+        for rerun in struggles
+            .iter()
+            .filter_map(|(class, struggle)| class.and(self.hang(struggle)))
+        {
+            hangs
+                .iter_mut()
+                .filter(|hang| hang.part == rerun.part)
+                .for_each(|hang| *hang = rerun);
+        }
+        Answer { struggles, hangs, ..self }
     }
 
     /// The first six questions. The seventh takes longer: [`Answer::reverses`].
@@ -163,39 +172,6 @@ impl<'a> Answer<'a> {
         &self.system.parts[part].name
     }
 
-    fn promises(&self) -> Vec<Finding> {
-        let promised = |promise: Promise| format!("{} within {}", share(promise.share), given(promise.within));
-        let (users, load) = (self.day.users(), request_rate(self.system.load.per_s));
-        let failed = match users.failed {
-            0.0 => String::new(),
-            failed => format!(", and {} fail", share(failed / users.asked)),
-        };
-        let seen = match self.day.is_flooded() {
-            true => "retries multiply the load until the simulation has to be stopped".into(),
-            false => format!("{} of requests are served on time{failed}", share(self.day.kept.share)),
-        };
-        let text = format!(
-            "Target: {}. At the peak load of {load}, {seen}.",
-            promised(self.system.promise)
-        );
-        let mut all = vec![Finding { text, mark: kept(self.day.kept.verdict()) }];
-        for (p, part) in self.system.parts.iter().enumerate() {
-            let Kind::Queue(promise) = part.kind else { continue };
-            let head = format!("Target for the {} queue: {}.", part.name, promised(promise));
-            all.push(match self.day.of_queue(self.system, p) {
-                Some(of @ Kept { share: done, .. }) => Finding {
-                    text: format!("{head} At peak load, {} of items are processed on time.", share(done)),
-                    mark: kept(of.verdict()),
-                },
-                None => Finding {
-                    text: format!("{head} In this run, items arrived faster than they were processed."),
-                    mark: Some(Mark::Open("INCONCLUSIVE")),
-                },
-            });
-        }
-        all
-    }
-
     fn path(&self) -> String {
         let system = self.system;
         let mut all = vec![format!("Users call {}.", self.call(&system.calls[0]))];
@@ -211,7 +187,10 @@ impl<'a> Answer<'a> {
             let (name, steps) = (&part.name, steps.collect::<Vec<_>>().join(", then "));
             all.push(match part.kind {
                 Kind::Cache { hits, .. } => {
-                    format!("On a miss ({} of reads), {name} calls {steps}.", share(1.0 - hits))
+                    format!(
+                        "On a miss ({} of reads), {name} calls {steps}.",
+                        exact_share(1.0 - hits)
+                    )
                 }
                 Kind::Queue(_) => format!("{name} delivers work to {steps} asynchronously."),
                 _ => format!("{name} calls {steps}."),
@@ -229,8 +208,8 @@ impl<'a> Answer<'a> {
         let to = &self.system.parts[call.to];
         let (sent, needed) = call.width(to);
         let notes = [
-            (call.share < 1.0).then(|| format!("for {} of requests", share(call.share))),
-            (call.times > 1.0).then(|| format!("{} times in sequence", about(call.times))),
+            (call.share < 1.0).then(|| format!("for {} of requests", exact_share(call.share))),
+            (call.times > 1.0).then(|| format!("{} times in sequence", exact(call.times))),
             (sent > 1.0).then(|| format!("fan-out of {}", whole(sent))),
             (needed < sent).then(|| format!("waits for {}", whole(needed))),
             (call.copies != Copies::Any)
@@ -291,12 +270,27 @@ impl<'a> Answer<'a> {
         }
     }
 
+    /// The p99 latency, with its confidence interval unless rounding hides it.
+    fn p99(&self) -> Option<String> {
+        let (low, high) = self.day.percentile_interval(0.99)?;
+        let [p99, low, high] = [self.day.percentile(0.99)?, low, high].map(span);
+        Some(if low == high {
+            p99
+        } else {
+            format!("{p99} (likely {low} to {high})")
+        })
+    }
+
     fn tail(&self) -> String {
-        let (Some(p50), Some(p99), Some((stop, of_them))) = (
-            self.day.percentile(0.5),
-            self.day.percentile(0.99),
-            self.day.slowest(0.99),
-        ) else {
+        if let Some(p) = self.day.unbounded_latency(self.system) {
+            return format!(
+                "Latency has no steady state: it rises with the backlog at {} until requests time out.",
+                self.name(p)
+            );
+        }
+        let (Some(p50), Some(p99), Some((stop, of_them))) =
+            (self.day.percentile(0.5), self.p99(), self.day.slowest(0.99))
+        else {
             return "No request succeeded.".into();
         };
         let name = self.name(stop.part.into());
@@ -311,46 +305,8 @@ impl<'a> Answer<'a> {
             share(crate::words::rounded(of_them, 2))
         };
         format!(
-            "p50 {}, p99 {}. For {most} of the requests slower than p99, the largest delay is {stop}.",
+            "p50 {}, p99 {p99}. For {most} of the requests slower than p99, the largest delay is {stop}.",
             span(p50),
-            span(p99)
         )
-    }
-
-    fn whole(&self) -> Finding {
-        let Availability { up, causes } = &self.availability;
-        let minutes = |down: f64| span(down * MONTH);
-        let large = causes.iter().take(4).filter(|(_, cost)| *cost > 0.05 * (1.0 - up));
-        let large: Vec<String> = large
-            .map(|(name, cost)| format!("{} if {name} never failed", minutes(*cost)))
-            .collect();
-        let less = if large.is_empty() {
-            String::new()
-        } else {
-            format!(" Downtime would fall by {}.", large.join(", or by "))
-        };
-        let seems_enough = self
-            .system
-            .up
-            .is_some_and(|promised| *up < promised && share(*up) == share(promised));
-        let works = format!("{}{}", if seems_enough { "just under " } else { "" }, share(*up));
-        let text = match 1.0 - up {
-            ..1e-7 => "These figures imply less than a second of downtime a month. No real system achieves that: add more of the dependencies that its components share.".into(),
-            down => format!("Availability is {works}, or {} of downtime a month.{less}", minutes(down)),
-        };
-        let text = match self
-            .told()
-            .flatten()
-            .any(|(_, struggle)| !struggle.recovery.comes_back())
-        {
-            true => format!("{text} This excludes the extra downtime when the system fails to recover from a fault."),
-            false => text,
-        };
-        match self.system.up {
-            Some(promised) => {
-                Finding { text: format!("Target: {}. {text}", share(promised)), mark: kept(Some(*up >= promised)) }
-            }
-            None => text.into(),
-        }
     }
 }

@@ -1,7 +1,7 @@
 //! What cannot be run is refused: a part that nobody asks, a circle without a way out, a load that a part cannot carry.
 
 use crate::description::{Part, System};
-use crate::flow::{busy, greatest, settled, visits, visits_from};
+use crate::flow::{greatest, settled, visits, visits_from};
 use crate::words;
 use serde::Serialize;
 
@@ -36,12 +36,6 @@ impl std::fmt::Display for Mistake {
 }
 
 impl std::error::Error for Mistake {}
-
-/// Refuses what cannot be run, and a load that a part cannot carry.
-pub(crate) fn all(system: &System) -> Result<(), Mistake> {
-    ways(system)?;
-    load(system)
-}
 
 pub(crate) fn ways(system: &System) -> Result<(), Mistake> {
     let wrong = |p: usize, what: String| Err(Mistake::of(&system.parts[p], &what));
@@ -100,40 +94,8 @@ pub(crate) fn ways(system: &System) -> Result<(), Mistake> {
     Ok(())
 }
 
-pub(crate) fn load(system: &System) -> Result<(), Mistake> {
-    let busy = busy(system, false);
-    let p = greatest(&busy);
-    if busy[p] >= 1.0 {
-        let part = &system.parts[p];
-        let (has, gets) = (part.machines() * part.slots, system.load.per_s * visits(system)[p]);
-        let guess = system
-            .assumed
-            .iter()
-            .find(|(key, _)| *key == format!("part.{}.slots", part.name));
-        let guess = guess.map_or(String::new(), |(_, slots)| {
-            format!(" (using the default of {slots} per machine)")
-        });
-        let why = format!(
-            "it receives {}, and each request occupies a worker for {}",
-            words::request_rate(words::rounded(gets, 2)),
-            words::span(busy[p] * has / gets)
-        );
-        let needs = format!(
-            "That requires {}, and it has {}{guess}",
-            words::counted(&words::about(busy[p] * has), "worker"),
-            words::whole(has)
-        );
-        let what = format!(
-            "“{}” cannot handle its load: {why}. {needs}. Add machines or workers (`slots`). If only some requests reach it, set `share` on the call. Also check that `takes` excludes queueing time",
-            part.name
-        );
-        return Err(Mistake::of(part, &what));
-    }
-    Ok(())
-}
-
 /// The fewest calls that lead from one part to another, or round to itself.
-fn way(system: &System, from: usize, to: usize) -> Option<Vec<usize>> {
+pub(crate) fn way(system: &System, from: usize, to: usize) -> Option<Vec<usize>> {
     let mut seen = vec![false; system.parts.len()];
     let mut open = std::collections::VecDeque::from([(from, Vec::new())]);
     while let Some((at, so_far)) = open.pop_front() {

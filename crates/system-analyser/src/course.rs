@@ -5,6 +5,9 @@ use crate::flow;
 use crate::run::{Level, Run, Scale};
 use serde::{Deserialize, Serialize};
 
+/// The number of slices that are shown at full resolution.
+const DETAILED: usize = 90;
+
 /// How a part is doing, at the size of the real system.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct State {
@@ -81,6 +84,14 @@ impl Course {
         };
         // A run that was flooded did not reach its last slices.
         let is_reached = |at: &usize| !run.is_flooded || run.levels[*at].iter().any(|level| level.requests > 0.0);
-        Course((first..run.users.len()).take_while(is_reached).map(moment).collect())
+        // Thin out the tail of an extended run, so that it stays quick to draw and to replay.
+        let is_shown = |at: &usize| *at < DETAILED || at.is_multiple_of(run.users.len().div_ceil(DETAILED));
+        Course(
+            (first..run.users.len())
+                .take_while(is_reached)
+                .filter(is_shown)
+                .map(moment)
+                .collect(),
+        )
     }
 }

@@ -1,66 +1,63 @@
 //! An ordinary day at its peak: is the promise kept, how busy is each part, and who makes the slowest answers?
 
-use crate::description::{Kind, Part, System};
-use crate::run::{Count, Plan, Run, Scale, Stop};
-use crate::{Effort, check, flow};
+use crate::description::{Balance, Kind, Part, Promise, System};
+use crate::estimate::{BATCHES, Estimate};
+use crate::overload::{Overload, sheds_load};
+use crate::propagation::impact;
+use crate::run::{Count, HORIZON, Plan, Run, Scale, Stop};
+use crate::{Effort, flow};
 use std::ops::Range;
 
 const MEASURED: Range<usize> = 10..50;
 /// Users after whom a run has told what it can.
 const ENOUGH: f64 = 200_000.0;
 
-/// What became of a promise.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Kept {
-    pub(crate) share: f64,
-    promised: f64,
-    /// How far other luck could move the share: two standard errors.
-    doubt: f64,
-}
-
-impl Kept {
-    /// From the counts of slices that follow each other. Bad times come in spells, so the error is that of ten batches.
-    fn of(slices: &[Count], promised: f64) -> Kept {
-        let all = Count::sum(slices);
-        let off = |batch: &[Count]| {
-            let batch = Count::sum(batch);
-            (batch.in_time - batch.asked * all.share()) / all.asked.max(1.0)
-        };
-        let of_batches = slices
-            .chunks(slices.len() / 10)
-            .map(|batch| off(batch) * off(batch))
-            .sum::<f64>()
-            * 10.0
-            / 9.0;
-        let of_chance = promised * (1.0 - promised) / all.asked.max(1.0);
-        Kept { share: all.share(), promised, doubt: 2.0 * of_batches.max(of_chance).sqrt() }
-    }
-
-    /// None where it is too close to tell.
-    pub(crate) fn verdict(self) -> Option<bool> {
-        ((self.share - self.promised).abs() > self.doubt).then_some(self.seems_kept())
-    }
-
-    fn seems_kept(self) -> bool {
-        self.share >= self.promised
-    }
-}
+/// Multiples of the normal run length, tried in turn while a result is close to its SLO.
+const EXTENSIONS: [f64; 2] = [4.0, 16.0];
 
 pub(crate) struct Day {
     run: Run,
+    /// The measured duration.
+    seconds: f64,
     pub(crate) scale: Scale,
-    pub(crate) kept: Kept,
-    /// The share of each part's slots that are in use.
+    /// The run's length as a multiple of the normal length.
+    pub(crate) extension: f64,
+    /// The fraction of user requests served on time.
+    pub(crate) kept: Estimate,
+    /// The utilisation of each component.
     pub(crate) busy: Vec<f64>,
+    pub(crate) overloads: Vec<Overload>,
 }
 
 impl Day {
+    /// Measures the steady state, running longer while any SLO result is close.
     pub(crate) fn of(system: &System, effort: Effort) -> Day {
+        let mut day = Day::quick(system, effort);
+        let seconds = day.seconds;
+        for extension in EXTENSIONS {
+            let is_close = day
+                .slos(system)
+                .iter()
+                .any(|(result, target)| result.is_none_or(|result| result.is_close_to(*target)));
+            if !is_close || day.is_flooded() || seconds * extension > HORIZON {
+                break;
+            }
+            day = Day::measure(system, effort, extension);
+        }
+        day
+    }
+
+    /// Measures one run of normal length, for searches that need hundreds of them.
+    pub(crate) fn quick(system: &System, effort: Effort) -> Day {
+        Day::measure(system, effort, 1.0)
+    }
+
+    fn measure(system: &System, effort: Effort, extension: f64) -> Day {
         let slices = MEASURED.end as f64;
         let shortest = (system.promise.within / 2.0).max(flow::held(system, true)[0]);
         let scale = Scale::of(system, effort.day, shortest * slices);
         let users_per_s = system.load.per_s / scale.by;
-        let slice = shortest.max((effort.day / scale.calls_per_s).min(ENOUGH / users_per_s) / slices);
+        let slice = extension * shortest.max((effort.day / scale.calls_per_s).min(ENOUGH / users_per_s) / slices);
         let plan = Plan { system, scale: &scale, slice, measured: MEASURED, fault: None, seed: effort.seed };
         let run = plan.run(20.0 * shortest);
         let seconds = slice * MEASURED.len() as f64;
@@ -77,11 +74,71 @@ impl Day {
         let busy = busy
             .map(|(measured, at_least)| measured.max(at_least).min(1.0))
             .collect();
-        let mut kept = Kept::of(&run.users[MEASURED], system.promise.share);
-        if run.is_flooded {
-            kept = Kept { share: 0.0, doubt: 0.0, ..kept };
+        let kept = on_time(&run.users[MEASURED]).at_most(f64::from(!run.is_flooded));
+        let mut day = Day { run, seconds, scale, extension, kept, busy, overloads: Overload::all(system) };
+        day.kept = day.in_the_long_run(system, kept, system.promise, None);
+        day
+    }
+
+    /// Corrects the estimate for users, or for a queue's items, for backlogs that build up too slowly to show in a run.
+    fn in_the_long_run(
+        &self,
+        system: &System,
+        mut estimate: Estimate,
+        promise: Promise,
+        queue: Option<usize>,
+    ) -> Estimate {
+        let unaffected = |p: usize, loss: f64, hangs: bool| {
+            let failures = impact(system, p, loss, hangs);
+            1.0 - queue.map_or(failures.users, |queue| failures.downstream[queue])
+        };
+        for overload in &self.overloads {
+            estimate = estimate.at_most(unaffected(overload.part, overload.loss(), !overload.is_shed));
         }
-        Day { run, scale, kept, busy }
+        // Batches are only independent if they are much longer than each queue's relaxation time. Where they are not,
+        // widen the interval to cover the heavy-traffic (exponential) tail, with a safety factor of 2 on the wait.
+        for (p, (part, held)) in system.parts.iter().zip(flow::held(system, true)).enumerate() {
+            let is_pooled = part.balance == Balance::LeastBusy || system.is_consumer(p);
+            let capacity = part.slots * if is_pooled { part.copies } else { 1.0 } / held;
+            let gap = 1.0 - self.busy[p].sqrt();
+            let relaxation = (capacity * gap * gap).recip();
+            if 5.0 * relaxation > self.seconds / BATCHES as f64 && !sheds_load(system, p) {
+                let late = self.busy[p] * libm::exp(-capacity * (1.0 - self.busy[p]) * promise.within / 2.0);
+                estimate.low = estimate.low.min(unaffected(p, late, true));
+            }
+        }
+        estimate
+    }
+
+    /// The overloaded component, if any, whose backlog makes users' latency grow without limit.
+    pub(crate) fn unbounded_latency(&self, system: &System) -> Option<usize> {
+        let unbounded = self.overloads.iter().filter(|overload| !overload.is_shed);
+        unbounded
+            .map(|overload| overload.part)
+            .find(|p| impact(system, *p, 1.0, true).users > 0.01)
+    }
+
+    /// The fraction of user requests that do not fail, however late they are.
+    pub(crate) fn success_rate(&self) -> Estimate {
+        let slices = self.run.users[MEASURED]
+            .iter()
+            .map(|count| (count.asked - count.failed, count.asked));
+        Estimate::of(&slices.collect::<Vec<_>>())
+    }
+
+    /// A confidence interval for a latency percentile, by Woodruff's method: the interval for the fraction of requests
+    /// below the percentile, mapped back through the latency distribution.
+    pub(crate) fn percentile_interval(&self, share: f64) -> Option<(f64, f64)> {
+        let latency = self.percentile(share)? as f32;
+        let mut slices = [(0.0, 0.0); MEASURED.end];
+        for one in &self.run.served {
+            let (below, all) = &mut slices[one.slice as usize];
+            *below += f64::from(one.seconds <= latency);
+            *all += 1.0;
+        }
+        let below = Estimate::of(&slices[MEASURED]);
+        self.percentile(below.low.min(share))
+            .zip(self.percentile(below.high.max(share)))
     }
 
     pub(crate) fn is_flooded(&self) -> bool {
@@ -98,7 +155,7 @@ impl Day {
     }
 
     /// What became of a queue's promise. None if it is no queue, or if the run is too short to show a wait that long.
-    pub(crate) fn of_queue(&self, system: &System, p: usize) -> Option<Kept> {
+    pub(crate) fn of_queue(&self, system: &System, p: usize) -> Option<Estimate> {
         let Kind::Queue(promise) = system.parts[p].kind else {
             return None;
         };
@@ -107,20 +164,25 @@ impl Day {
             self.run.sum(p, MEASURED, |level| level.requests),
             Count::sum(&items).asked,
         ];
-        let kept = Kept::of(&items, promise.share);
-        (!kept.seems_kept() || done > 0.98 * came).then_some(kept)
+        let kept = self.in_the_long_run(system, on_time(&items), promise, Some(p));
+        (kept.share < promise.share || done > 0.98 * came).then_some(kept)
+    }
+
+    /// The result and target of every latency SLO.
+    fn slos(&self, system: &System) -> Vec<(Option<Estimate>, f64)> {
+        let queues = system.parts.iter().enumerate().filter_map(|(p, part)| match part.kind {
+            Kind::Queue(promise) => Some((self.of_queue(system, p), promise.share)),
+            _ => None,
+        });
+        queues.chain([(Some(self.kept), system.promise.share)]).collect()
     }
 
     /// Are the users' promise and those of all queues kept? None where none is broken for certain, and one cannot be told.
     pub(crate) fn keeps_all(&self, system: &System) -> Option<bool> {
-        let is_queue = |p: &usize| matches!(system.parts[*p].kind, Kind::Queue(_));
-        // What falls behind for good breaks any promise, also after the run has ended.
-        let falls_behind = || check::load(system).is_err().then_some(false);
-        let of_queue = |p| self.of_queue(system, p).map_or_else(falls_behind, Kept::verdict);
-        let all: Vec<_> = (0..system.parts.len())
-            .filter(is_queue)
-            .map(of_queue)
-            .chain([self.kept.verdict()])
+        let all: Vec<_> = self
+            .slos(system)
+            .into_iter()
+            .map(|(result, target)| result?.reaches(target))
             .collect();
         if all.contains(&Some(false)) {
             Some(false)
@@ -159,4 +221,13 @@ impl Day {
         })
         .collect()
     }
+}
+
+fn on_time(slices: &[Count]) -> Estimate {
+    Estimate::of(
+        &slices
+            .iter()
+            .map(|count| (count.in_time, count.asked))
+            .collect::<Vec<_>>(),
+    )
 }

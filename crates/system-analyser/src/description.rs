@@ -34,6 +34,26 @@ impl System {
         &self.assumed
     }
 
+    /// Whether component `p` uses the default value for `key`.
+    pub(crate) fn is_default(&self, p: usize, key: &str) -> bool {
+        let key = format!("part.{}.{key}", self.parts[p].name);
+        self.assumed.iter().any(|(assumed, _)| *assumed == key)
+    }
+
+    /// Whether callers stop calling component `p` even with no replica to fail over to. That amounts to a circuit
+    /// breaker, so it takes an explicit `noticed_after`.
+    pub(crate) fn fails_fast(&self, p: usize) -> bool {
+        self.parts[p].noticed.is_finite() && !self.is_default(p, "noticed_after")
+    }
+
+    /// Whether component `p` pulls its work from a queue.
+    pub(crate) fn is_consumer(&self, p: usize) -> bool {
+        let is_queue = |from: usize| matches!(self.parts[from].kind, Kind::Queue(_));
+        self.calls
+            .iter()
+            .any(|call| call.to == p && call.from.is_some_and(is_queue))
+    }
+
     /// A call as the description names it: `call.web.stock`.
     pub(crate) fn key_of(&self, call: &Call) -> String {
         let from = call.from.map_or(USERS, |from| &self.parts[from].name);

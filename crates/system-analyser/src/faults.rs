@@ -2,20 +2,19 @@
 
 use crate::course::Course;
 use crate::description::{Fault, Ill, Kind, Struck, System};
-use crate::run::{Count, Plan, Run, Scale};
+use crate::recovery::{Aftermath, Recovery};
+use crate::run::{Count, Plan, Scale};
 use crate::{Effort, flow};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
 /// Slices: those that show what is usual; the one with which a fault begins; those of a long fault; those after a fault.
-const USUAL: Range<usize> = 3..9;
+pub(crate) const USUAL: Range<usize> = 3..9;
 const BEGINS: usize = 10;
 const LONG: usize = 20;
 const AFTER: usize = 60;
 /// Slices that are looked at together.
-const WINDOW: usize = 5;
-/// Users are well while the share that is answered in time is no more than this below the usual one, luck apart.
-const NEAR: f64 = 0.05;
+pub(crate) const WINDOW: usize = 5;
 /// Where few users come, runs are repeated until there are so many users, or so many runs.
 const USERS: f64 = 20_000.0;
 const RUNS: f64 = 40.0;
@@ -51,15 +50,10 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
         if !has_partners {
             all.push((Class::Correlated, of(every, Ill::Slow(3.0), long)));
         }
-        let is_cache = matches!(part.kind, Kind::Cache { .. });
-        all.push((
-            Class::Recovery,
-            if is_cache {
-                of(every, Ill::Empty, 0.0)
-            } else {
-                of(every, Ill::Frozen, long / 2.0)
-            },
-        ));
+        if matches!(part.kind, Kind::Cache { .. }) {
+            all.push((Class::Recovery, of(every, Ill::Empty, 0.0)));
+        }
+        all.push((Class::Recovery, of(every, Ill::Frozen, long / 2.0)));
     }
     let lost = |s| {
         (
@@ -69,24 +63,6 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
     };
     all.extend((0..system.shared.len()).map(lost));
     all
-}
-
-/// What happens once a fault is over.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Recovery {
-    /// All is well after so many seconds.
-    After(f64),
-    /// Not yet at the end of the run, but at its present pace after so many seconds.
-    Mending(f64),
-    Never,
-    /// Retries multiplied until the run had to be ended.
-    Flooded,
-}
-
-impl Recovery {
-    pub(crate) fn comes_back(self) -> bool {
-        matches!(self, Recovery::After(_) | Recovery::Mending(_))
-    }
 }
 
 /// What a fault did.
@@ -108,6 +84,8 @@ pub(crate) struct Struggle {
     pub(crate) most_asked: (usize, f64),
     /// The queue whose oldest item got oldest, and its age in seconds.
     pub(crate) oldest: (usize, f64),
+    /// The component whose failed machines were the last to be taken out of service, if any were.
+    pub(crate) detected: Option<usize>,
     pub(crate) course: Course,
     /// Seconds' worth of users whom the fault cost an answer in time.
     harm: f64,
@@ -123,18 +101,33 @@ impl Struggle {
         let runs = (USERS / users)
             .min(effort.fault / (scale.calls_per_s * seconds + 10.0 * scale.machines()))
             .clamp(1.0, RUNS) as u64;
-        let one = |n: u64| {
-            let (measured, seed) = (
-                USUAL.start..ends + AFTER,
-                effort.seed.wrapping_mul(1_000).wrapping_add(n),
-            );
-            Plan { system, scale: &scale, slice, measured, fault: Some((fault, BEGINS)), seed }.run(2.0 * slice)
+        let observe = |after: usize| {
+            let one = |n: u64| {
+                let (measured, seed) = (
+                    USUAL.start..ends + after,
+                    effort.seed.wrapping_mul(1_000).wrapping_add(n),
+                );
+                Plan { system, scale: &scale, slice, measured, fault: Some((fault, BEGINS)), seed }.run(2.0 * slice)
+            };
+            let mut run = one(0);
+            (1..runs).for_each(|n| run.merge(one(n)));
+            let aftermath = Aftermath { system, run: &run, slices: ends..ends + after, slice };
+            (aftermath.recovery(after == AFTER), run)
         };
-        let mut run = one(0);
-        (1..runs).for_each(|n| run.merge(one(n)));
+        let (mut recovery, mut run) = observe(AFTER);
+        for after in [4 * AFTER, 16 * AFTER] {
+            if recovery != Recovery::Inconclusive || after > effort.max_extension * AFTER {
+                break;
+            }
+            match observe(after) {
+                // Running out of memory in a longer run is no evidence of a retry storm.
+                (Recovery::Flooded, _) => break,
+                longer => (recovery, run) = longer,
+            }
+        }
         let during = BEGINS..ends.max(BEGINS + WINDOW * usize::from(fault.lasts == 0.0));
         let usual = Count::sum(&run.users[USUAL]);
-        let all = Count::sum(&run.users[BEGINS..]);
+        let all = Count::sum(&run.users[BEGINS..ends + AFTER]);
         let grown = |p: usize| {
             let a_slice =
                 |slices: Range<usize>| run.sum(p, slices.clone(), |level| level.requests) / slices.len() as f64;
@@ -149,16 +142,21 @@ impl Struggle {
             let values: Vec<f64> = (0..system.parts.len()).map(of).collect();
             (flow::greatest(&values), values[flow::greatest(&values)])
         };
+        let (queue, _) = greatest(&|p| match system.parts[p].kind {
+            Kind::Queue(promise) => oldest(p) / promise.within,
+            _ => 0.0,
+        });
         Struggle {
             fault: fault.clone(),
-            recovery: recovery(system, &run, ends, slice),
+            recovery,
+            detected: run.detected,
             usual,
             counted: slice * during.len() as f64,
             during: Count::sum(&run.users[during.clone()]),
             waits: run.percentile(0.5, during.clone()).zip(run.percentile(0.99, during)),
-            watched: slice * AFTER as f64,
+            watched: slice * (run.users.len() - ends) as f64,
             most_asked: greatest(&grown),
-            oldest: greatest(&oldest),
+            oldest: (queue, oldest(queue)),
             course: Course::of(&run, system, &scale, runs as f64, slice, USUAL.start, BEGINS),
             harm: (usual.share() - all.share()) * slice * (ends + AFTER - BEGINS) as f64,
             scale,
@@ -167,69 +165,46 @@ impl Struggle {
 
     /// The same with more of the system, where the fraction that was run left a part few slots.
     pub(crate) fn closer(&self, system: &System, effort: Effort) -> Option<Struggle> {
-        self.scale.cramped(system).next()?;
+        if self.scale.cramped(system).next().is_none() {
+            return (self.recovery == Recovery::Inconclusive).then(|| Struggle::of(system, &self.fault, effort));
+        }
         // A larger run may be too much for memory where a smaller one was not.
         Some(Struggle::of(system, &self.fault, effort.times(4.0))).filter(|closer| closer.recovery != Recovery::Flooded)
     }
 
+    /// The component that this fault freezes, unless it is the entry point.
+    pub(crate) fn hung_dependency(&self) -> Option<usize> {
+        match (self.fault.is, self.fault.struck) {
+            (Ill::Frozen, Struck::Machines { part: part @ 1.., .. }) => Some(part),
+            _ => None,
+        }
+    }
+
     /// Is it worse than another? First by whether the system comes back; for a fault of recovery, by when; then by what users lost.
     pub(crate) fn is_worse(&self, other: &Struggle, class: Class) -> bool {
-        let weight = |of: &Struggle| match of.recovery {
-            Recovery::After(seconds) | Recovery::Mending(seconds) if class == Class::Recovery => (0, seconds, of.harm),
-            Recovery::After(_) | Recovery::Mending(_) => (0, 0.0, of.harm),
-            // A fault that is told is of more use than one that flooded its run.
-            Recovery::Flooded => (1, 0.0, of.harm),
-            Recovery::Never => (2, 0.0, of.harm),
+        let weight = |of: &Struggle| {
+            let (severity, seconds) = match of.recovery {
+                Recovery::After(seconds) | Recovery::Mending(seconds) if class == Class::Recovery => (0, seconds),
+                Recovery::After(_) | Recovery::Mending(_) => (0, 0.0),
+                Recovery::Inconclusive => (1, 0.0),
+                // A complete run is more informative than one that was stopped.
+                Recovery::Flooded => (2, 0.0),
+                Recovery::Never => (3, 0.0),
+            };
+            // Freezing the entry point obviously stops everything, so it has to be clearly worse to be reported.
+            let is_obvious = of.fault.is == Ill::Frozen && of.hung_dependency().is_none();
+            (
+                severity,
+                if is_obvious {
+                    seconds / 2.0 - of.fault.lasts
+                } else {
+                    seconds
+                },
+                !is_obvious,
+                of.harm,
+            )
         };
         weight(self) > weight(other)
-    }
-}
-
-fn recovery(system: &System, run: &Run, ends: usize, slice: f64) -> Recovery {
-    if run.is_flooded {
-        return Recovery::Flooded;
-    }
-    let usual = Count::sum(&run.users[USUAL]);
-    let is_behind = |p: usize, at: usize| matches!(system.parts[p].kind, Kind::Queue(promise) if run.levels[at - 1][p].oldest > promise.within);
-    let parts = || 0..system.parts.len();
-    let is_ill = |slices: Range<usize>| {
-        let these = Count::sum(&run.users[slices.clone()]);
-        let share = Count::sum([&usual, &these]).share();
-        let luck = 3.0 * (share * (1.0 - share) * (1.0 / usual.asked.max(1.0) + 1.0 / these.asked.max(1.0))).sqrt();
-        these.share() < usual.share() - NEAR.max(luck) || parts().any(|p| is_behind(p, slices.end))
-    };
-    let last = ends + AFTER;
-    let level = |p: usize, at: usize| run.levels[at - 1][p];
-    // A few that wait are no backlog, and their number goes up and down by luck.
-    let has_backlog = |p: usize, slices: f64| {
-        let a_slice = run.sum(p, USUAL, |level| level.requests) / USUAL.len() as f64;
-        level(p, last).waiting > (slices * a_slice).max(10.0)
-    };
-    // It breaks every promise in the end, also one that is longer than the run.
-    if parts().any(|p| has_backlog(p, WINDOW as f64) && level(p, last).waiting > 1.1 * level(p, last - LONG).waiting) {
-        return Recovery::Never;
-    }
-    let Some(window) = (ends..=last - WINDOW).rfind(|from| is_ill(*from..from + WINDOW)) else {
-        return Recovery::After(0.0);
-    };
-    if window < last - WINDOW {
-        let ill = (window..window + WINDOW)
-            .rfind(|at| is_ill(*at..at + 1))
-            .unwrap_or(window);
-        return Recovery::After(slice * (ill + 1 - ends) as f64);
-    }
-    let behind: Vec<usize> = parts()
-        .filter(|p| has_backlog(*p, 1.0) || is_behind(*p, last))
-        .collect();
-    let owed = |at: usize| match &behind[..] {
-        [] => parts().map(|p| level(p, at).lacks).sum::<f64>(),
-        _ => behind.iter().map(|p| level(*p, at).waiting).sum(),
-    };
-    let (before, now) = (owed(last - LONG), owed(last));
-    if now < 0.97 * before {
-        Recovery::Mending(slice * (AFTER as f64 + LONG as f64 * now / (before - now)))
-    } else {
-        Recovery::Never
     }
 }
 

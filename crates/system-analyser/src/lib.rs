@@ -24,11 +24,15 @@ mod course;
 mod crew;
 mod day;
 mod description;
+mod estimate;
 mod faults;
 mod flow;
 mod numbers;
+mod overload;
 mod page;
+mod propagation;
 mod read;
+mod recovery;
 mod reversal;
 mod run;
 mod words;
@@ -55,13 +59,20 @@ pub struct Effort {
     day: f64,
     fault: f64,
     seed: u64,
+    /// How many times longer than normal an inconclusive recovery may be observed.
+    max_extension: usize,
 }
 
 impl Effort {
     /// A system with more parts has more faults to try and more numbers to turn, so each of its runs is shorter.
     pub fn of(system: &System, seed: u64) -> Effort {
         let fault = 4e6 / (system.parts.len() as f64).clamp(5.0, 25.0);
-        Effort { day: 2.0 * fault, fault, seed }
+        Effort { day: 2.0 * fault, fault, seed, max_extension: 16 }
+    }
+
+    /// The effort for each run of a search over many faults or parameter values.
+    fn for_search(self) -> Effort {
+        Effort { max_extension: 4, ..self }
     }
 
     /// So many times as much.

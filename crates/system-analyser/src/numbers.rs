@@ -7,6 +7,8 @@ use std::ops::RangeInclusive;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Unit {
     Count,
+    /// A plain number that may have a fractional part.
+    Ratio,
     Seconds,
     PerSecond,
     Share,
@@ -91,8 +93,9 @@ impl Number {
             Unit::Count => words::whole(value),
             Unit::Seconds => words::given(value),
             Unit::PerSecond => words::rate(value),
-            Unit::Share | Unit::Most => words::share(value),
-            Unit::Money => words::money(value, &system.currency),
+            Unit::Share | Unit::Most => words::exact_share(value),
+            Unit::Ratio => words::exact(value),
+            Unit::Money => words::exact_money(value, &system.currency),
             Unit::Times => format!("{}× its current value", words::about(value)),
         }
     }
@@ -143,7 +146,7 @@ impl System {
         number(
             "load.peak_to_mean".into(),
             &mut self.load.peak_to_mean,
-            Count,
+            Ratio,
             Either,
             Bill,
             some(),
@@ -209,7 +212,7 @@ impl System {
                 number(key("share"), &mut call.share, Share, Less, Runs, share());
             }
             if call.times > 1.0 {
-                number(key("times"), &mut call.times, Count, Less, Runs, some());
+                number(key("times"), &mut call.times, Ratio, Less, Runs, some());
             }
             if let Some(at_once) = call.at_once.as_mut().filter(|at_once| **at_once > 1.0) {
                 number(key("at_once"), at_once, Count, Either, Runs, some());

@@ -84,7 +84,7 @@ pub fn read(text: &str) -> Result<System, Mistake> {
     })?;
     let value = DeValue::Table(parsed.into_inner());
     let system = whole(&Entry::top(&file, &value))?;
-    check::all(&system)?;
+    check::ways(&system)?;
     Ok(system)
 }
 

@@ -1,6 +1,7 @@
 //! One simulated run of a system: what is asked for, and what it showed.
 
 mod calls;
+mod injection;
 mod machines;
 mod scale;
 mod world;
@@ -10,6 +11,9 @@ pub(crate) use scale::Scale;
 use serde::{Deserialize, Serialize};
 use sim::{Dist, Sim, Time};
 use std::ops::Range;
+
+/// Timers beyond this many seconds (over a century) never fire, which keeps the nanosecond clock from overflowing.
+pub(crate) const HORIZON: f64 = 4e9;
 
 /// What is to be run. Time is cut into slices of one length, and a user's request belongs to the slice in which it came.
 pub(crate) struct Plan<'a> {
@@ -96,6 +100,8 @@ pub(crate) struct Run {
     pub(crate) served: Vec<Served>,
     /// Retries multiplied so far that the run was ended. The slices that it did not reach are empty.
     pub(crate) is_flooded: bool,
+    /// The component whose failed machines were the last to be taken out of service, if any were.
+    pub(crate) detected: Option<usize>,
 }
 
 impl Plan<'_> {

@@ -5,6 +5,7 @@ mod examples;
 mod formulas;
 mod page;
 mod reading;
+mod verdicts;
 
 use crate::day::Day;
 use crate::{Effort, System};

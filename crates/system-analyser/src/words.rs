@@ -26,10 +26,39 @@ pub(crate) fn whole(value: f64) -> String {
     number(value, 0, "")
 }
 
+/// Formats a number from the description without rounding it.
+pub(crate) fn exact(value: f64) -> String {
+    short(value, 9, "")
+}
+
+/// Formats a percentage from the description without rounding it.
+pub(crate) fn exact_share(share: f64) -> String {
+    short(100.0 * share, 9, "%")
+}
+
 pub(crate) fn money(value: f64, currency: &str) -> String {
+    exact_money(rounded(value, 3), currency)
+}
+
+pub(crate) fn exact_money(value: f64, currency: &str) -> String {
     match currency {
-        "$" | "€" | "£" | "¥" => format!("{currency}{}", short(value, 3, "")),
-        _ => short(value, 3, currency),
+        "$" | "€" | "£" | "¥" => format!("{currency}{}", short(value, 7, "")),
+        _ => short(value, 7, currency),
+    }
+}
+
+/// Formats a result with enough digits to show which side of `target` it is on.
+pub(crate) fn share_beside(value: f64, target: f64) -> String {
+    let side = |value: f64| rounded(value, 9).total_cmp(&rounded(target, 9));
+    let mut candidates = (2..7).map(|digits| rounded_share(value, digits));
+    exact_share(candidates.find(|shown| side(*shown) == side(value)).unwrap_or(value))
+}
+
+fn rounded_share(share: f64, digits: usize) -> f64 {
+    if share > 0.9 {
+        1.0 - rounded(1.0 - share, digits)
+    } else {
+        rounded(share, digits)
     }
 }
 
@@ -53,16 +82,12 @@ pub(crate) fn given(seconds: f64) -> String {
 
 /// Near to all, two digits of what is missing: 99.87 %.
 pub(crate) fn share(share: f64) -> String {
-    let share = if share > 0.9 {
-        1.0 - rounded(1.0 - share, 2)
-    } else {
-        rounded(share, 2)
-    };
-    short(100.0 * share, 9, "%")
+    exact_share(rounded_share(share, 2))
 }
 
 pub(crate) fn rate(per_s: f64) -> String {
     match per_s {
+        r if r >= 1_000.0 => format!("{}/s", whole(r)),
         r if r >= 1.0 => format!("{}/s", short(r, 4, "")),
         r if r >= 1.0 / 60.0 => format!("{}/min", short(r * 60.0, 4, "")),
         r => format!("{}/h", short(r * 3_600.0, 4, "")),

@@ -5,10 +5,11 @@ use super::{Answer, Finding, Section};
 use crate::crew::Crew;
 use crate::day::Day;
 use crate::description::{Fault, Load, System};
-use crate::faults::{Class, Recovery, Struggle};
+use crate::faults::{Class, Struggle};
 use crate::numbers::{Bears, Number};
+use crate::recovery::Recovery;
 use crate::reversal::nearest;
-use crate::words::{money, share, span};
+use crate::words::{money, share, share_beside, span};
 use crate::{Effort, Mistake, availability, check, flow};
 
 /// A row of the comparison: what is compared, and its value for each.
@@ -30,7 +31,6 @@ pub(crate) async fn compare(
 ) -> Result<(Vec<Row>, Section), Mistake> {
     let load = Load { per_s: first.load.per_s, peak_to_mean: first.load.peak_to_mean, ..second.load };
     let second = &System { load, promise: first.promise, up: first.up, ..second.clone() };
-    check::all(second)?;
     if [first, second].iter().all(|one| !one.currency.is_empty()) && first.currency != second.currency {
         let what = format!(
             "its prices are in {}, but the other system's are in {}; use one currency for both",
@@ -47,9 +47,12 @@ pub(crate) async fn compare(
         let [a, b] = both.each_ref().map(|answer| of(answer).unwrap_or("–".into()));
         [what.to_owned(), a, b]
     };
+    let has_latency = |a: &Answer<'_>| a.day.unbounded_latency(a.system).is_none();
     let mut rows = vec![
         row("", &|a| Some(a.system.name.clone())),
-        row("served on time", &|a| Some(share(a.day.kept.share))),
+        row("served on time", &|a| {
+            Some(share_beside(a.day.kept.share, first.promise.share))
+        }),
         row("monthly cost", &|a| {
             Some(flow::monthly(a.system))
                 .filter(|bill| *bill > 0.0)
@@ -58,8 +61,8 @@ pub(crate) async fn compare(
         row("bottleneck", &|a| {
             Some(flow::greatest(&a.day.busy)).map(|p| format!("{}, {}", a.name(p), share(a.day.busy[p])))
         }),
-        row("p50", &|a| a.day.percentile(0.5).map(span)),
-        row("p99", &|a| a.day.percentile(0.99).map(span)),
+        row("p50", &|a| a.day.percentile(0.5).map(span).filter(|_| has_latency(a))),
+        row("p99", &|a| a.p99().filter(|_| has_latency(a))),
         row("availability", &|a| Some(share(a.availability.up))),
     ];
     let fared = |a: &Answer<'_>, is_it: &dyn Fn(Option<Class>, &Struggle) -> bool| {
@@ -71,6 +74,7 @@ pub(crate) async fn compare(
             Recovery::After(0.0) => "recovers immediately".into(),
             Recovery::After(seconds) => format!("recovers in {}", span(seconds)),
             Recovery::Mending(_) => "recovers slowly".into(),
+            Recovery::Inconclusive => "recovery is inconclusive".into(),
             Recovery::Never => "does not recover".into(),
             Recovery::Flooded => "retry storm".into(),
         };
@@ -139,9 +143,9 @@ fn differences(systems: [&System; 2]) -> Vec<Row> {
 
 /// Does it keep all that is promised: times, and availability?
 fn keeps(system: &System, day: &Day) -> Option<bool> {
-    let is_up = system
-        .up
-        .is_none_or(|promised| availability::whole(system, &day.in_use(system)) >= promised);
+    let is_up = system.up.is_none_or(|promised| {
+        availability::whole(system, &day.in_use(system)).min(day.success_rate().high) >= promised
+    });
     if is_up { day.keeps_all(system) } else { Some(false) }
 }
 
@@ -221,7 +225,7 @@ async fn places(both: &[Answer<'_>; 2], effort: Effort, crew: &Crew) -> Vec<Stri
             let keep = |i: usize| match whom[i] && number.bears != Bears::Bill {
                 true => check::ways(&turned[i])
                     .ok()
-                    .and_then(|()| keeps(&turned[i], &Day::of(&turned[i], effort))),
+                    .and_then(|()| keeps(&turned[i], &Day::quick(&turned[i], effort))),
                 false => today[i],
             };
             ahead(turned.each_ref(), [0, 1].map(keep)).is_some_and(|(now, _)| now != leader)

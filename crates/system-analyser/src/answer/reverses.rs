@@ -8,7 +8,7 @@ use crate::faults::{Class, REMEDIES, Struggle};
 use crate::numbers::{Bears, Number};
 use crate::reversal::{FURTHEST, Reversal, Turn, nearest};
 use crate::words::list;
-use crate::{availability, flow};
+use crate::{availability, flow, overload};
 
 impl Answer<'_> {
     /// Turns every number, one at a time, and names those that turn a verdict soonest. It takes several times as long as the answer.
@@ -43,7 +43,7 @@ impl Answer<'_> {
             nearest(crew, self.numbers(&[Bears::Runs]), Some(is_kept), move |key, value| {
                 self.system
                     .turned(key, value)
-                    .is_some_and(|turned| Day::of(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
+                    .is_some_and(|turned| Day::quick(&turned, self.effort).keeps_all(&turned) == Some(!is_kept))
             })
         };
         if let Some(is_kept) = self.day.keeps_all(self.system) {
@@ -66,19 +66,26 @@ impl Answer<'_> {
     /// Of a fault that it does not come back from, or else of the fault of recovery.
     async fn of_recovery(&self, crew: &Crew) -> Vec<String> {
         let telling = || self.struggles.iter().filter(|(_, struggle)| self.is_telling(struggle));
-        let worst = telling().rfind(|(_, struggle)| !struggle.recovery.comes_back());
+        let worst = telling().rfind(|(_, struggle)| struggle.recovery.stays_down());
         let Some((_, struggle)) = worst.or(telling().find(|(class, _)| *class == Some(Class::Recovery))) else {
             return Vec::new();
         };
         let comes_back = struggle.recovery.comes_back();
-        // A system that is not well before the fault has nothing to come back to.
         let does = |system: &System| {
-            let turned = Struggle::of(system, &same_fault(&struggle.fault, self.system, system), self.effort);
-            (turned.usual.share() > struggle.usual.share() - 0.1).then(|| turned.recovery.comes_back())
+            if overload::is_unstable(system) {
+                return Some(false);
+            }
+            let turned = Struggle::of(
+                system,
+                &same_fault(&struggle.fault, self.system, system),
+                self.effort.for_search(),
+            );
+            // Returning to a baseline that is itself unhealthy is not a recovery.
+            let recovers = turned.recovery.comes_back() && turned.usual.share() > struggle.usual.share() - 0.1;
+            (recovers || turned.recovery.stays_down()).then_some(recovers)
         };
         if does(self.system) != Some(comes_back) {
-            let why =
-                "The smaller simulations used for that search gave a different outcome, so recovery may be borderline";
+            let why = "The smaller simulations used for that search did not confirm an outcome, so recovery may be borderline";
             return vec![format!(
                 "The search for crossover points skipped the fault in which {}. {why}.",
                 self.fault(struggle)
@@ -96,7 +103,9 @@ impl Answer<'_> {
         .await;
         let [back, down] =
             ["recovers", "fails to recover"].map(|does| format!("After {}, the system {does}", self.fault(struggle)));
-        let mut all = vec![sentence(from(comes_back, [&back, &down]), &found, self.system)];
+        let [stands, reversed] = from(comes_back, [&back, &down]);
+        let stands = format!("{stands}, unless it is already unhealthy or the run is inconclusive,");
+        let mut all = vec![sentence([&stands, reversed], &found, self.system)];
         if !comes_back {
             let helps = crew
                 .sweep(&REMEDIES, |remedy| {
@@ -116,7 +125,7 @@ impl Answer<'_> {
     }
 
     async fn of_availability(&self, crew: &Crew) -> Vec<String> {
-        let Some(promised) = self.system.up else {
+        let Some(promised) = self.system.up.filter(|_| !self.is_unavailable_at_peak()) else {
             return Vec::new();
         };
         let (is_kept, in_use) = (self.availability.up >= promised, self.day.in_use(self.system));

@@ -2,30 +2,38 @@
 
 use super::{Answer, Finding, Mark};
 use crate::description::{Ill, Kind, Struck};
-use crate::faults::{Class, Recovery, Struggle};
-use crate::words::{about, given, rounded, share, span, whole};
+use crate::faults::{Class, Struggle};
+use crate::propagation::impact;
+use crate::recovery::Recovery;
+use crate::words::{about, exact, given, list, share, share_beside, span, whole};
 
 /// A smaller run whose users fare worse than the real ones by this share, before any fault, tells nothing of faults.
 const ASTRAY: f64 = 0.1;
 
+/// The effect of freezing one dependency.
+#[derive(Clone, Copy)]
+pub(super) struct Hang {
+    pub(super) part: usize,
+    lasts: f64,
+    /// The fraction of requests served on time meanwhile.
+    share: f64,
+    /// Whether users were harmed although no request needs this dependency to succeed.
+    is_unexpected: bool,
+}
+
 impl Answer<'_> {
     pub(super) fn faults(&self) -> Vec<Finding> {
         if self.struggles.is_empty() {
-            return vec![
-                "No faults were injected, because most requests are late or fail even in steady state."
-                    .to_owned()
-                    .into(),
-            ];
+            let why = if self.day.overloads.is_empty() {
+                "most requests are late or fail"
+            } else {
+                "the system is overloaded"
+            };
+            return vec![format!("No faults were injected, because {why} even in steady state.").into()];
         }
         let one = |(class, struggle): &(Option<Class>, Struggle)| {
             let class = label(*class, struggle);
-            let is_enlarged = matches!(struggle.fault.struck, Struck::Machines { part, count } if self.really_struck(struggle, part, count) > count);
-            let why = if is_enlarged {
-                " (each simulated machine represents several real ones)"
-            } else {
-                ""
-            };
-            let head = format!("{class}: {}{why}.", self.fault(struggle));
+            let head = format!("{class}: {}.", self.fault(struggle));
             if !self.is_telling(struggle) {
                 let why = "The system is too large to simulate at full scale, and the scaled-down version is not representative. Describe a single cell or region instead.";
                 return Finding { text: format!("{head} {why}"), mark: Some(Mark::Open("INCONCLUSIVE")) };
@@ -33,17 +41,42 @@ impl Answer<'_> {
             let (after, mark) = recovery(struggle);
             Finding { text: format!("{head} {}{after}", self.harm(struggle)), mark }
         };
-        self.struggles.iter().map(one).collect()
+        self.struggles.iter().map(one).chain(self.hung_dependencies()).collect()
+    }
+
+    pub(super) fn hang(&self, struggle: &Struggle) -> Option<Hang> {
+        let part = struggle.hung_dependency().filter(|_| self.is_telling(struggle))?;
+        let share = struggle.during.share();
+        let is_harmful = share < self.system.promise.share.min(struggle.usual.share() - 0.05);
+        let is_unexpected = is_harmful && impact(self.system, part, 1.0, false).users < 1e-9;
+        Some(Hang { part, lasts: struggle.fault.lasts, share, is_unexpected })
+    }
+
+    fn hung_dependencies(&self) -> Option<Finding> {
+        let each: Vec<_> = self
+            .hangs
+            .iter()
+            .map(|hang| format!("{} {}", self.name(hang.part), share(hang.share)))
+            .collect();
+        let mut text = format!(
+            "Hung dependencies: requests served on time while one is frozen for {}: {}.",
+            given(self.hangs.first()?.lasts),
+            each.join(", ")
+        );
+        let unexpected = self.hangs.iter().filter(|hang| hang.is_unexpected);
+        let unexpected: Vec<_> = unexpected.map(|hang| self.name(hang.part).to_owned()).collect();
+        if unexpected.is_empty() {
+            return Some(text.into());
+        }
+        text += &format!(
+            " Requests can succeed without {}, but a hang there still breaks the SLO.",
+            list(&unexpected, "or")
+        );
+        Some(Finding { text, mark: Some(Mark::Bad("HIDDEN HARD DEPENDENCY")) })
     }
 
     pub(super) fn is_telling(&self, struggle: &Struggle) -> bool {
         struggle.scale.by <= self.day.scale.by || struggle.usual.share() > self.day.kept.share - ASTRAY
-    }
-
-    /// The real machines that a fault of so many has struck in the run.
-    fn really_struck(&self, Struggle { scale, .. }: &Struggle, p: usize, count: f64) -> f64 {
-        let (part, size) = (&self.system.parts[p], &scale.sizes[p]);
-        (scale.struck(part, p, count) as f64 * part.machines() / (size.shards * size.copies) as f64).round()
     }
 
     /// What went wrong, as it was simulated.
@@ -62,7 +95,7 @@ impl Answer<'_> {
                 }
             },
             Struck::Machines { part: p, count } => {
-                let (part, count) = (&self.system.parts[p], self.really_struck(struggle, p, count));
+                let part = &self.system.parts[p];
                 let who = format!(
                     "{} of the {} machines in {}",
                     whole(count),
@@ -78,7 +111,7 @@ impl Answer<'_> {
         };
         let (lasts, s) = (given(fault.lasts), if are == "is" { "s" } else { "" });
         match fault.is {
-            Ill::Slow(by) => format!("{who} run{s} {}× slower for {lasts}", about(by)),
+            Ill::Slow(by) => format!("{who} run{s} {}× slower for {lasts}", exact(by)),
             Ill::Failing(_) => format!("{who} return{s} errors for {lasts}"),
             Ill::Silent => format!("{who} {are} down for {lasts}"),
             Ill::Frozen => format!("{who} {are} frozen for {lasts}"),
@@ -87,7 +120,7 @@ impl Answer<'_> {
     }
 
     fn harm(&self, struggle: &Struggle) -> String {
-        let Struggle { usual, during, most_asked: (asked, times), oldest: (queue, age), .. } = *struggle;
+        let Struggle { during, most_asked: (asked, times), oldest: (queue, age), .. } = *struggle;
         let when = match struggle.counted {
             counted if counted == struggle.fault.lasts => "During the fault".into(),
             counted => format!("In the first {}", given(counted)),
@@ -103,14 +136,19 @@ impl Answer<'_> {
         } else {
             String::new()
         };
-        let mut text = if during.share() > usual.share() - 0.01 {
-            format!("{when}, users barely notice.")
-        } else {
-            format!(
-                "{when}, {} of requests are served on time{failed}{p99}.",
-                share(during.share())
-            )
-        };
+        let served = share_beside(during.share(), self.system.promise.share);
+        let mut text = format!("{when}, {served} of requests are served on time{failed}{p99}.");
+        if let Some(p) = struggle.detected {
+            text += &format!(
+                " Callers stop using the failed machines after {} ({}`noticed_after`).",
+                given(self.system.parts[p].noticed),
+                if self.system.is_default(p, "noticed_after") {
+                    "the default "
+                } else {
+                    ""
+                }
+            );
+        }
         if times >= 1.5 {
             text += &format!(
                 " During or after the fault, traffic to {} peaks at {}× its normal level.",
@@ -118,8 +156,14 @@ impl Answer<'_> {
                 about(times)
             );
         }
-        if matches!(self.system.parts[queue].kind, Kind::Queue(promise) if age > promise.within / 10.0) {
-            text += &format!(" Items in {} wait for up to {}.", self.name(queue), span(age));
+        if let Kind::Queue(promise) = self.system.parts[queue].kind
+            && age > promise.within / 10.0
+        {
+            text += &format!(" Items in {} wait for up to {}", self.name(queue), span(age));
+            if age > promise.within {
+                text += &format!(", which breaks its {} SLO", given(promise.within));
+            }
+            text.push('.');
         }
         text
     }
@@ -147,10 +191,14 @@ fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
         Recovery::Mending(seconds) => {
             let text = format!(
                 " The system is still catching up {watched} after the fault ends; at this rate, recovery takes about {} in total.",
-                span(rounded(seconds, 1).max(struggle.watched))
+                span(seconds)
             );
             (text, Some(Mark::Open("RECOVERS SLOWLY")))
         }
+        Recovery::Inconclusive => (
+            format!(" The system has not recovered {watched} after the fault ends, and there is no clear trend."),
+            Some(Mark::Open("INCONCLUSIVE")),
+        ),
         Recovery::Never if struggle.course.piles_up() => (
             format!(" The system has not recovered {watched} after the fault ends, and the backlog is still growing."),
             down,

@@ -1,6 +1,7 @@
 //! The caller's side: requests at once and one after the other, time-outs, retries and hedged requests.
 
 use super::Stop;
+use super::machines::{Origin, Shard};
 use super::world::{Cx, HEDGE, Luck, RETRY, TIME_OUT, World, after};
 use crate::description::{Copies, Step};
 use sim::parts::Key;
@@ -31,7 +32,7 @@ pub(super) struct Gather {
 pub(super) struct Ask {
     gather: Key,
     call: usize,
-    shard: usize,
+    shard: Shard,
     /// The copy that must answer, where not any may.
     copy: Option<usize>,
     /// The machine that was asked last.
@@ -86,7 +87,11 @@ impl World<'_> {
         let first = luck.below(size.shards);
         let copies = size.copies as f64;
         for i in 0..width.0 as usize {
-            let (shard, luck) = ((first + i) % size.shards, luck.of(i + 1));
+            let luck = luck.of(i + 1);
+            let shard = Shard {
+                index: (first + i) % size.shards,
+                is_exposed: luck.unit() < self.places[call.to].target.exposure,
+            };
             self.saved[c] = (SAVED * width.0).min(self.saved[c] + call.budget * call.copies.asked(copies));
             if call.copies == Copies::Any {
                 self.ask(all, c, shard, None, luck, cx);
@@ -98,7 +103,7 @@ impl World<'_> {
         all
     }
 
-    fn ask(&mut self, gather: Key, call: usize, shard: usize, copy: Option<usize>, luck: Luck, cx: &mut Cx<'_>) {
+    fn ask(&mut self, gather: Key, call: usize, shard: Shard, copy: Option<usize>, luck: Luck, cx: &mut Cx<'_>) {
         let began = cx.now();
         let ask = Ask {
             gather,
@@ -157,10 +162,16 @@ impl World<'_> {
         let ask = &mut self.asks[key];
         (ask.sent, ask.open, ask.sent_at) = (ask.sent + 1, ask.open + 1, cx.now());
         let (part, luck) = (self.system.calls[ask.call].to, ask.luck.of(ask.sent));
-        let machine = self.places[part].choose(ask.shard, ask.copy, ask.last, ask.luck.of(0).of(ask.sent));
+        let (place, routing) = (&mut self.places[part], ask.luck.of(0).of(ask.sent));
+        let filler = place.filler_for(ask.shard, ask.copy, ask.last, routing);
+        let machine = place.route(ask.shard, ask.copy, ask.last, routing);
         ask.last = Some(machine);
+        let time_out = self.system.calls[ask.call].time_out;
         if self.admits(part, cx) {
-            self.receive(part, machine, key, luck, cx);
+            self.receive(part, machine, Origin::Call(key), luck, cx);
+            if let Some(twin) = filler {
+                self.receive(part, twin, Origin::Filler { time_out: time_out as f32 }, luck, cx);
+            }
         }
     }
 

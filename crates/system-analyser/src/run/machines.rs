@@ -1,8 +1,9 @@
 //! The side of whoever is asked: slots, waiting, work, caches and queues; and what a fault does to a machine.
 
-use super::world::{AGAIN, Cx, Luck, NOTICE, REFUSED, RESTED, WORKED, World, after};
+use super::injection::Target;
+use super::world::{AGAIN, Cx, Luck, REFUSED, RESTED, WORKED, World, after};
 use super::{Level, Plan, Stop};
-use crate::description::{Balance, Ill, Kind, Struck, time};
+use crate::description::{Balance, Ill, Kind, time};
 use sim::parts::{Cache, Key};
 use sim::{Arrival, Discipline, Quantiles, Station, Time};
 use std::collections::VecDeque;
@@ -13,16 +14,34 @@ const REDELIVERY: f64 = 1.0;
 /// Copies that are compared to find the least busy one.
 const COMPARED: usize = 64;
 
+/// Where a job came from.
+#[derive(Clone, Copy)]
+pub(super) enum Origin {
+    /// A caller, who waits for the response.
+    Call(Key),
+    /// The component itself: a queue's item, or a worker's idle period.
+    Internal,
+    /// Background load for a faulty twin; see [`Target`].
+    Filler { time_out: f32 },
+}
+
+/// The shard that a request goes to.
+#[derive(Clone, Copy)]
+pub(super) struct Shard {
+    pub(super) index: usize,
+    /// Whether this request sees the faulty machines; see [`Target`].
+    pub(super) is_exposed: bool,
+}
+
 /// A request at a part, or an item that a queue has given out.
 pub(super) struct Job {
     part: usize,
     machine: usize,
-    /// Who waits for it; nobody does for an item.
-    ask: Option<Key>,
+    origin: Origin,
     luck: Luck,
     came: Time,
     /// Since when it has a slot.
-    slot: Option<Time>,
+    pub(super) slot: Option<Time>,
     /// Is it a cache's miss, on its way to the store?
     is_a_fetch: bool,
     /// The next of its part's steps.
@@ -30,26 +49,29 @@ pub(super) struct Job {
     stop: Stop,
 }
 
-struct Machine {
+pub(super) struct Machine {
     station: Station<Key>,
     /// Requests that it has not answered.
     open: usize,
-    ill: Option<Ill>,
+    pub(super) ill: Option<Ill>,
     /// Callers know that it is silent.
-    is_out: bool,
+    pub(super) is_out: bool,
     /// What came, or would have been done, while it stood still.
-    held: Vec<Key>,
+    pub(super) held: Vec<Key>,
 }
 
 /// The machines of a part, shard by shard.
 pub(super) struct Place {
-    machines: Vec<Machine>,
-    copies: usize,
+    pub(super) machines: Vec<Machine>,
+    pub(super) copies: usize,
+    pub(super) target: Target,
+    /// The mean time for which a worker waits for downstream calls, which filler jobs do not make.
+    downstream: Time,
     balance: Balance,
     turns: Vec<usize>,
     takes: Quantiles,
-    is_a_cache: bool,
-    cache: Cache,
+    pub(super) is_a_cache: bool,
+    pub(super) cache: Cache,
     /// Of a queue: when each item came, and its luck.
     backlog: VecDeque<(Time, Luck)>,
     /// A cache's fetches, or a queue's items that are given out.
@@ -73,17 +95,16 @@ impl Place {
             held: Vec::new(),
         };
         // Consumers take an item when they have room for it.
-        let pulls = plan
-            .system
-            .calls
-            .iter()
-            .any(|call| call.to == p && call.from.is_some_and(is_queue));
+        let pulls = plan.system.is_consumer(p);
+        let (target, takes) = (Target::of(plan, p), parts[p].takes.quantiles());
         Place {
-            machines: (0..size.shards * size.copies).map(machine).collect(),
+            machines: (0..target.machines()).map(machine).collect(),
+            target,
+            downstream: time((size.held - takes.mean().as_secs()).max(0.0)),
             copies: size.copies,
             balance: if pulls { Balance::LeastBusy } else { parts[p].balance },
             turns: vec![0; size.shards],
-            takes: parts[p].takes.quantiles(),
+            takes,
             is_a_cache: matches!(parts[p].kind, Kind::Cache { .. }),
             cache: match parts[p].kind {
                 Kind::Cache { hits, hot, .. } => Cache::warm(hits, hot / plan.scale.by),
@@ -97,29 +118,55 @@ impl Place {
         }
     }
 
-    /// The machine for a request: where there is a choice, neither one that is known to be silent nor the one that was asked last.
-    pub(super) fn choose(&mut self, shard: usize, copy: Option<usize>, last: Option<usize>, luck: Luck) -> usize {
-        let (first, copies) = (shard * self.copies, self.copies);
-        // The keys of a cache's machine that is known to be gone go to the others.
-        if self.is_a_cache && self.machines[first].is_out {
-            let mut others = (0..COMPARED).map(|i| luck.of(i).below(self.machines.len()));
-            return others.find(|m| !self.machines[*m].is_out).unwrap_or(first);
+    /// Picks the machine for a request and advances the round robin.
+    pub(super) fn route(&mut self, shard: Shard, copy: Option<usize>, last: Option<usize>, luck: Luck) -> usize {
+        let chosen = self.choose(shard, copy, last, luck);
+        if copy.is_none() {
+            self.turns[shard.index] = chosen % self.copies + 1;
+        }
+        self.target.resolve(chosen, shard.is_exposed)
+    }
+
+    /// The faulty twin, if any, that an unexposed request would have reached had it been exposed.
+    pub(super) fn filler_for(
+        &self,
+        shard: Shard,
+        copy: Option<usize>,
+        last: Option<usize>,
+        luck: Luck,
+    ) -> Option<usize> {
+        if shard.is_exposed {
+            return None;
+        }
+        let chosen = self.choose(Shard { is_exposed: true, ..shard }, copy, last, luck);
+        Some(self.target.resolve(chosen, true)).filter(|twin| *twin != chosen)
+    }
+
+    /// Applies the load-balancing policy. If possible, avoids machines known to be down and the one tried `last`.
+    fn choose(&self, shard: Shard, copy: Option<usize>, last: Option<usize>, luck: Luck) -> usize {
+        let (first, copies) = (shard.index * self.copies, self.copies);
+        let resolve = |m: usize| self.target.resolve(m, shard.is_exposed);
+        let is_out = |m: usize| self.machines[resolve(m)].is_out;
+        // The other cache nodes take over the keys of a node that is known to be down.
+        if self.is_a_cache && is_out(first) {
+            let mut others = (0..COMPARED).map(|i| luck.of(i).below(self.target.originals()));
+            return others.find(|m| !is_out(*m)).unwrap_or(first);
         }
         if copy.is_some() || copies == 1 {
             return first + copy.unwrap_or(0);
         }
-        let is_fit = |m: &usize| !self.machines[*m].is_out && Some(*m) != last;
+        let is_fit = |m: &usize| !is_out(*m) && Some(resolve(*m)) != last;
         let mut drawn = (0..COMPARED).map(|i| first + luck.of(i).below(copies));
-        let turn = self.turns[shard];
+        let turn = self.turns[shard.index];
         let mut in_turn = (0..copies).map(|i| first + (turn + i) % copies).filter(is_fit);
         let chosen = match self.balance {
             Balance::AtRandom => drawn.find(is_fit),
             Balance::InTurn => in_turn.next(),
-            Balance::LeastBusy => in_turn.take(COMPARED).min_by_key(|m| self.machines[*m].open),
+            Balance::LeastBusy => in_turn.take(COMPARED).min_by_key(|m| self.machines[resolve(*m)].open),
         };
-        let chosen = chosen.or(last).unwrap_or(first);
-        self.turns[shard] = chosen - first + 1;
         chosen
+            .or_else(|| (first..first + copies).find(|m| !is_out(*m)))
+            .unwrap_or(first)
     }
 
     /// So many slots more are in use from now on.
@@ -131,21 +178,27 @@ impl Place {
     pub(super) fn measure(&mut self, level: &mut Level, now: Time) {
         self.hold(0.0, now);
         level.held = std::mem::take(&mut self.held);
-        let at_machines: usize = self.machines.iter().map(|m| m.station.waiting() + m.held.len()).sum();
-        level.waiting = (at_machines + self.backlog.len()) as f64;
+        let waiting = |machines: &[Machine]| {
+            machines
+                .iter()
+                .map(|m| m.station.waiting() + m.held.len())
+                .sum::<usize>() as f64
+        };
+        let (originals, twins) = self.machines.split_at(self.target.originals());
+        level.waiting = waiting(originals) + self.target.exposure * waiting(twins) + self.backlog.len() as f64;
         level.lacks = self.cache.lacks;
         level.oldest = self.backlog.front().map_or(0.0, |(came, _)| (now - *came).as_secs());
     }
 }
 
 impl World<'_> {
-    pub(super) fn receive(&mut self, part: usize, machine: usize, ask: Key, luck: Luck, cx: &mut Cx<'_>) {
-        let job = self.jobs.open(Job::new(part, machine, Some(ask), luck, cx.now()));
+    pub(super) fn receive(&mut self, part: usize, machine: usize, origin: Origin, luck: Luck, cx: &mut Cx<'_>) {
+        let job = self.jobs.open(Job::new(part, machine, origin, luck, cx.now()));
         self.places[part].machines[machine].open += 1;
         self.arrive(job, cx);
     }
 
-    fn arrive(&mut self, key: Key, cx: &mut Cx<'_>) {
+    pub(super) fn arrive(&mut self, key: Key, cx: &mut Cx<'_>) {
         let Job { part, machine, .. } = self.jobs[key];
         let machine = &mut self.places[part].machines[machine];
         let is_broken = machine.is_out || matches!(machine.ill, Some(Ill::Failing(_)));
@@ -165,10 +218,14 @@ impl World<'_> {
     fn begin(&mut self, key: Key, cx: &mut Cx<'_>) {
         let job = &mut self.jobs[key];
         let place = &mut self.places[job.part];
-        place.hold(1.0, cx.now());
         let mut work = place.takes.at(job.luck.unit());
         if let Some(Ill::Slow(by)) = place.machines[job.machine].ill {
             work = work.scale(by);
+        }
+        if job.is_filler() {
+            work += place.downstream;
+        } else {
+            place.hold(1.0, cx.now());
         }
         let stop = |is_a_wait, span: Time| Stop { part: job.part as u16, is_a_wait, seconds: span.as_secs() as f32 };
         job.stop = stop(false, work).or(stop(true, cx.now() - job.came));
@@ -186,7 +243,7 @@ impl World<'_> {
         }
         let draw = |n: usize| luck.of(0).of(n).unit();
         match part.kind {
-            _ if draw(0) < part.errors => self.answer(key, false, cx),
+            _ if self.jobs[key].is_filler() || draw(0) < part.errors => self.answer(key, false, cx),
             Kind::Cache { .. } if draw(1) < place.cache.hit_rate() => self.answer(key, true, cx),
             Kind::Cache { .. } => {
                 self.leave(key, cx);
@@ -209,7 +266,7 @@ impl World<'_> {
         let Kind::Cache { fetches, .. } = self.system.parts[part].kind else {
             unreachable!("only a cache fetches")
         };
-        if self.places[part].under_way as f64 >= fetches / self.plan.scale.by {
+        if self.jobs[key].is_filler() || self.places[part].under_way as f64 >= fetches / self.plan.scale.by {
             after(ERROR, REFUSED, key, cx);
             return;
         }
@@ -227,7 +284,7 @@ impl World<'_> {
                 break;
             };
             self.places[queue].under_way += 1;
-            let item = self.jobs.open(Job::new(queue, 0, None, luck, came));
+            let item = self.jobs.open(Job::new(queue, 0, Origin::Internal, luck, came));
             self.go_on(item, cx);
         }
     }
@@ -249,7 +306,7 @@ impl World<'_> {
         job.stop = job.stop.or(stop);
         if is_served {
             self.go_on(key, cx);
-        } else if job.ask.is_some() {
+        } else if matches!(job.origin, Origin::Call(_)) {
             self.answer(key, false, cx);
         } else {
             let queue = job.part;
@@ -276,19 +333,20 @@ impl World<'_> {
                 place.cache.fill();
             }
         }
-        match (job.ask, self.system.parts[job.part].kind) {
-            (Some(ask), _) => {
+        match (job.origin, self.system.parts[job.part].kind) {
+            (Origin::Filler { .. }, _) => place.machines[job.machine].open -= 1,
+            (Origin::Call(ask), _) => {
                 place.machines[job.machine].open -= 1;
                 self.hear(ask, is_served, job.stop, cx);
             }
-            (None, Kind::Queue(promise)) => {
+            (Origin::Internal, Kind::Queue(promise)) => {
                 place.under_way -= 1;
                 let items = &mut self.levels[job.part].items;
                 items.asked += 1.0;
                 items.in_time += f64::from((cx.now() - job.came).as_secs() <= promise.within);
                 self.give_out(job.part, cx);
             }
-            (None, _) => unreachable!("only a queue has items"),
+            (Origin::Internal, _) => unreachable!("only a queue has items"),
         }
     }
 
@@ -300,10 +358,15 @@ impl World<'_> {
         };
         let (part, machine, luck) = (*part, *machine, *luck);
         let (held, size) = ((cx.now() - since).as_secs(), &self.plan.scale.sizes[part]);
-        self.places[part].hold(-1.0, cx.now());
+        if !job.is_filler() {
+            self.places[part].hold(-1.0, cx.now());
+        }
         if size.rest > 0.0 {
-            let rest = self.jobs.open(Job::new(part, machine, None, luck, cx.now()));
-            after(size.rest * held.min(size.usual), RESTED, rest, cx);
+            // The cap keeps a stall from being followed by an equally long idle period.
+            let rest = self
+                .jobs
+                .open(Job::new(part, machine, Origin::Internal, luck, cx.now()));
+            after(size.rest * held.min(10.0 * size.held), RESTED, rest, cx);
         } else {
             self.next_in_line(part, machine, cx);
         }
@@ -318,8 +381,12 @@ impl World<'_> {
         let World { jobs, asks, places, system, .. } = self;
         let Machine { station, open, .. } = &mut places[part].machines[machine];
         let next = station.leave_in_time(|key| {
-            let is_late =
-                system.parts[part].skips_late && jobs[*key].ask.is_some_and(|ask| asks.get_mut(ask).is_none());
+            let is_late = system.parts[part].skips_late
+                && match jobs[*key].origin {
+                    Origin::Call(ask) => asks.get_mut(ask).is_none(),
+                    Origin::Filler { time_out } => (cx.now() - jobs[*key].came).as_secs() > time_out.into(),
+                    Origin::Internal => false,
+                };
             if is_late {
                 jobs.close(*key);
                 *open -= 1;
@@ -330,71 +397,18 @@ impl World<'_> {
             self.begin(key, cx);
         }
     }
-
-    pub(super) fn strike(&mut self, cx: &mut Cx<'_>) {
-        let Some((fault, _)) = self.plan.fault else { return };
-        for (p, (place, part)) in self.places.iter_mut().zip(&self.system.parts).enumerate() {
-            let (all, copies) = (place.machines.len(), place.copies);
-            let is_struck = |m: usize| match fault.struck {
-                Struck::Machines { part: one, count } => one == p && m < self.plan.scale.struck(part, p, count),
-                // The copies of a shard stand apart; so do the machines of a cache, which has one copy of each.
-                Struck::Shared(s) => {
-                    let shared = &self.system.shared[s];
-                    shared.parts.contains(&p) && if copies > 1 { m % copies } else { m }.is_multiple_of(shared.count)
-                }
-            };
-            let struck: Vec<usize> = (0..all).filter(|m| is_struck(*m)).collect();
-            struck.iter().for_each(|m| place.machines[*m].ill = Some(fault.is));
-            if fault.is == Ill::Silent && !struck.is_empty() {
-                after(part.noticed, NOTICE, Key::NONE, cx);
-            }
-        }
-    }
-
-    pub(super) fn notice(&mut self, now: Time) {
-        let Some((_, slice)) = self.plan.fault else { return };
-        let since = now - time(self.plan.slice * slice as f64);
-        for (place, part) in self.places.iter_mut().zip(&self.system.parts) {
-            let is_noticed = part.noticed.is_finite() && since >= time(part.noticed);
-            let each = place.cache.hot / place.machines.len() as f64;
-            for machine in &mut place.machines {
-                if is_noticed && machine.ill == Some(Ill::Silent) && !std::mem::replace(&mut machine.is_out, true) {
-                    place.cache.lacks = (place.cache.lacks + each).min(place.cache.hot);
-                }
-            }
-        }
-    }
-
-    pub(super) fn heal(&mut self, cx: &mut Cx<'_>) {
-        let mut held = Vec::new();
-        for place in &mut self.places {
-            let each = place.cache.hot / place.machines.len() as f64;
-            for machine in &mut place.machines {
-                let ill = machine.ill.take();
-                if matches!(ill, Some(Ill::Silent | Ill::Empty)) {
-                    place.cache.lacks = (place.cache.lacks + each).min(place.cache.hot);
-                }
-                machine.is_out = false;
-                held.extend(machine.held.drain(..).map(|key| (key, ill)));
-            }
-        }
-        for (key, ill) in held {
-            match (ill, self.jobs[key].slot) {
-                // Its connection is gone with the machine.
-                (Some(Ill::Silent), _) => self.answer(key, false, cx),
-                (_, Some(_)) => self.worked(key, cx),
-                (_, None) => self.arrive(key, cx),
-            }
-        }
-    }
 }
 
 impl Job {
-    fn new(part: usize, machine: usize, ask: Option<Key>, luck: Luck, came: Time) -> Job {
+    fn is_filler(&self) -> bool {
+        matches!(self.origin, Origin::Filler { .. })
+    }
+
+    fn new(part: usize, machine: usize, origin: Origin, luck: Luck, came: Time) -> Job {
         Job {
             part,
             machine,
-            ask,
+            origin,
             luck,
             came,
             slot: None,

@@ -29,8 +29,8 @@ pub(crate) struct Size {
     pub(crate) waiting: usize,
     /// Whole slots are more than the part's share. So each rests after a request, for this fraction of the time that it was held.
     pub(crate) rest: f64,
-    /// Of a request that is held longer than this, in seconds, no more counts: a stall is not to echo.
-    pub(crate) usual: f64,
+    /// The mean time for which a request holds a worker in steady state.
+    pub(crate) held: f64,
 }
 
 impl Scale {
@@ -69,7 +69,7 @@ impl Scale {
                 slots: slots as usize,
                 waiting: waiting.ceil() as usize,
                 rest: (slots / due - 1.0).max(0.0),
-                usual: 10.0 * held[p],
+                held: held[p],
             }
         };
         Scale { by, sizes: system.parts.iter().enumerate().map(size).collect(), calls_per_s: per_s / by }
@@ -77,18 +77,6 @@ impl Scale {
 
     pub(crate) fn machines(&self) -> f64 {
         self.sizes.iter().map(|size| (size.shards * size.copies) as f64).sum()
-    }
-
-    /// The simulated machines that stand for so many real ones: one at least, and of a store as many copies of a shard as really.
-    pub(crate) fn struck(&self, part: &Part, p: usize, count: f64) -> usize {
-        let size = &self.sizes[p];
-        (count * (size.shards * size.copies) as f64 / part.machines())
-            .round()
-            .max(if part.kind == Kind::Store {
-                count.min(part.copies)
-            } else {
-                1.0
-            }) as usize
     }
 
     /// Parts whose simulated machines have so few of their slots that waits look longer than they are.

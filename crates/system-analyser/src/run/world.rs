@@ -2,7 +2,7 @@
 
 use super::calls::{Ask, Gather, Owner};
 use super::machines::{Job, Place};
-use super::{Count, Level, Plan, Run, Served, Stop};
+use super::{Count, HORIZON, Level, Plan, Run, Served, Stop};
 use crate::description::{System, time};
 use sim::parts::{Arrivals, InFlight, Key};
 use sim::{Id, Node, Time};
@@ -69,7 +69,7 @@ pub(super) struct World<'a> {
     waiting: usize,
     /// Requests to parts that may still be sent.
     room: f64,
-    run: Run,
+    pub(super) run: Run,
 }
 
 impl<'a> World<'a> {
@@ -161,7 +161,7 @@ impl<'a> World<'a> {
 
 /// Sets a timer, unless it is for never.
 pub(super) fn after(seconds: f64, kind: u16, key: Key, cx: &mut Cx<'_>) -> Option<sim::TimerId> {
-    seconds.is_finite().then(|| cx.set_timer(time(seconds), key.tag(kind)))
+    (seconds < HORIZON).then(|| cx.set_timer(time(seconds), key.tag(kind)))
 }
 
 impl Node for World<'_> {

@@ -3,7 +3,8 @@
 use super::{near, system};
 use crate::day::Day;
 use crate::description::{Fault, Ill, Struck};
-use crate::faults::{Recovery, Struggle};
+use crate::faults::Struggle;
+use crate::recovery::Recovery;
 use crate::{Effort, System, flow};
 use sim::{Latencies, Time, secs};
 

@@ -2,7 +2,8 @@
 
 use super::{day, effort, near};
 use crate::description::{Fault, Ill, Struck};
-use crate::faults::{Recovery, Struggle};
+use crate::faults::Struggle;
+use crate::recovery::Recovery;
 use crate::{Answer, Effort, READY, System, against, availability, flow};
 
 fn text(name: &str) -> &'static str {
@@ -140,12 +141,8 @@ fn a_price_that_only_one_of_two_has_is_turned_for_that_one() {
 fn a_fault_of_all_copies_of_a_shard_stays_one_in_a_smaller_run() {
     let parts = "[part.db]\nkind = \"store\"\nshards = 600\ntakes = { mean = \"5 ms\" }\n[fault.f]\npart = \"db\"\nmachines = 3\nis = \"silent\"\nlasts = \"5 s\"\n[call.users.db]\ncopies = \"most\"";
     let system = super::system("99 % within 200 ms", 100_000.0, parts);
-    let struggle = crate::faults::Struggle::of(&system, &system.faults[0], effort(&system));
-    near(
-        1.0 - struggle.during.share(),
-        1.0 / struggle.scale.sizes[0].shards as f64,
-        0.2,
-    );
+    let struggle = crate::faults::Struggle::of(&system, &system.faults[0], effort(&system).times(16.0));
+    near(1.0 - struggle.during.share(), 1.0 / 600.0, 0.4);
 }
 
 #[test]

@@ -4,8 +4,9 @@ use super::{day, effort, near, system};
 use crate::availability;
 use crate::crew::Crew;
 use crate::day::Day;
-use crate::faults::{Recovery, Struggle};
+use crate::faults::Struggle;
 use crate::numbers::Bears;
+use crate::recovery::Recovery;
 use crate::reversal::nearest;
 use crate::{Effort, System, flow};
 use models::{queueing, quorum, tails};
@@ -101,11 +102,20 @@ fn parts_in_a_row_multiply_and_parts_that_stand_in_do_not() {
         ("[\"a\", \"b\"]", "", 0.9 * 0.8),
         ("[[\"a\", \"b\"]]", "", 0.9 * 0.8),
         ("[{ any = [\"a\", \"b\"] }]", "", 1.0 - 0.1 * 0.2),
-        ("[\"a\", \"b\"]", "[call.front.b]\noptional = true", 0.9),
+        (
+            "[\"a\", \"b\"]",
+            "[call.front.b]\noptional = true\ntime_out = \"1 s\"",
+            0.9,
+        ),
         ("[\"a\", \"b\"]", "[call.front.b]\nshare = \"50 %\"", 0.9 * 0.9),
     ] {
         near(day(&with(asks, more)).kept.share, served, 0.01);
-        near(up(&with(asks, more)), served, 1e-9);
+        for (key, perfect) in [("errors", 0.0), ("up", 1.0)] {
+            let one_cause = ["a", "b"].iter().fold(with(asks, more), |system, part| {
+                system.with(&format!("part.{part}.{key}"), perfect)
+            });
+            near(up(&one_cause), served, 1e-9);
+        }
     }
     // Errors strike each try anew; a part that is down is down for all of them.
     for (more, served) in [
@@ -115,7 +125,7 @@ fn parts_in_a_row_multiply_and_parts_that_stand_in_do_not() {
     ] {
         let system = with("[\"a\", \"b\"]", &format!("[call.front.b]\n{more}"));
         near(day(&system).kept.share, served, 0.01);
-        near(up(&system), 0.9 * 0.8, 1e-9);
+        near(up(&system), 0.9 * 0.8 * served, 1e-9);
     }
 }
 
@@ -182,7 +192,7 @@ fn a_reversal_is_found_where_the_formula_has_it() {
         nearest(crew, numbers, Some(true), |key, value| {
             Day::of(&system.with(key, value), effort(&system).times(0.2))
                 .kept
-                .verdict()
+                .reaches(0.99)
                 == Some(false)
         })
         .await
@@ -194,7 +204,7 @@ fn a_reversal_is_found_where_the_formula_has_it() {
 
 #[test]
 fn a_promise_that_luck_could_turn_is_not_called_kept() {
-    let verdict = |promise| day(&system(promise, 100.0, &other("a", ""))).kept.verdict();
+    let verdict = |promise| day(&system(promise, 100.0, &other("a", ""))).kept.reaches(0.99);
     // The true share is 99 % within 46.05 ms.
     assert_eq!(
         ["99 % within 44 ms", "99 % within 46.05 ms", "99 % within 48 ms"].map(verdict),
@@ -244,7 +254,11 @@ fn availability_counts_each_failure_once_and_for_those_whom_it_strikes() {
     near(
         with(
             "[\"c\", \"x\"]",
-            &[x, own("c", "kind = \"store\"\nup = \"90 %\""), writes],
+            &[
+                x,
+                own("c", "kind = \"store\"\nup = \"90 %\"\nnoticed_after = \"0 s\""),
+                writes,
+            ],
         ),
         1.0 - none - 0.01 * (not_all - none),
         1e-9,
@@ -274,7 +288,11 @@ fn a_queue_comes_back_if_it_drains_whatever_it_has_promised() {
         "2 s",
         "slots = 4\ntakes = { p50 = \"170 ms\", p99 = \"170 ms\" }",
     ));
-    assert!(matches!(draining, Recovery::Mending(_)), "{draining:?}");
+    // A backlog of 400 drains to 40 at 3.5 items/s, which takes 102 s.
+    assert!(
+        matches!(draining, Recovery::After(70.0..140.0) | Recovery::Mending(70.0..140.0)),
+        "{draining:?}"
+    );
     // With all its slots at work, the worker asks more than the store can answer in time.
     let store = "[part.db]\nmachines = 1\nslots = 1\ntakes = { mean = \"25 ms\" }\n[call.worker.db]\ntime_out = \"500 ms\"\ntries = 3";
     assert_eq!(

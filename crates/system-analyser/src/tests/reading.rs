@@ -36,11 +36,6 @@ fn a_mistake_is_named_with_its_line() {
             "“web” does not call “web”",
         ),
         (
-            WEB.replace("ms", "s"),
-            4,
-            "That requires 520 workers, and it has 64 (using the default of 32 per machine)",
-        ),
-        (
             format!("{WEB}asks = \"db\"\n{db}[call.web.db]\ntimes = 100\nat_once = 100"),
             8,
             "the simulator's limit is 5,000",

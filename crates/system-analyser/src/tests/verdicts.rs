@@ -1,0 +1,287 @@
+//! Regression tests for systems that invite a misleading verdict. Each expected value is derived independently.
+
+use super::{near, system};
+use crate::day::Day;
+use crate::description::{Fault, Ill, Struck};
+use crate::faults::Struggle;
+use crate::recovery::Recovery;
+use crate::{Answer, Effort, Mark, Section, System, against, availability, words};
+
+const MET: Option<Mark> = Some(Mark::Good("MET"));
+const MISSED: Option<Mark> = Some(Mark::Bad("MISSED"));
+
+/// Reads a description from `tests/systems`, with `extra` appended.
+fn fixture(name: &str, extra: &str) -> System {
+    let text = std::fs::read_to_string(format!("{}/tests/systems/{name}.toml", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    crate::read(&(text + extra)).unwrap()
+}
+
+fn report(system: &System) -> [Section; 6] {
+    Answer::of(system, super::effort(system)).sections()
+}
+
+fn inject(system: &System, seed: u64) -> Struggle {
+    Struggle::of(system, &system.faults[0], Effort::of(system, seed))
+}
+
+fn downtime(system: &System) -> f64 {
+    1.0 - availability::whole(system, &vec![0.0; system.parts.len()])
+}
+
+#[track_caller]
+fn recovery_time(system: &System, seed: u64) -> f64 {
+    match inject(system, seed).recovery {
+        Recovery::After(seconds) | Recovery::Mending(seconds) => seconds,
+        other => panic!("seed {seed}: {other:?}"),
+    }
+}
+
+fn text(section: &Section) -> String {
+    let texts: Vec<_> = section.findings.iter().map(|finding| finding.text.as_str()).collect();
+    texts.join("\n").replace('\u{202f}', " ")
+}
+
+#[track_caller]
+fn assert_says(section: &Section, expected: &str) {
+    assert!(text(section).contains(expected), "{}", text(section));
+}
+
+#[test]
+fn a_draining_backlog_recovers_on_every_seed() {
+    // A backlog of 2,800 drains at 20/s, and requests are on time again below 300.
+    let system = fixture("draining-backlog", "");
+    (1..=20).for_each(|seed| near(recovery_time(&system, seed), 125.0, 0.35));
+}
+
+#[test]
+fn a_drain_that_noise_hides_is_observed_for_longer() {
+    let system = fixture("draining-backlog", "").with("load.requests", 297.0);
+    // One drain time has a standard deviation of 27%, so check the mean. Every seed must recover.
+    let total: f64 = (1..=8).map(|seed| recovery_time(&system, seed)).sum();
+    near(total / 8.0, 2_670.0 / 3.0, 0.3);
+}
+
+#[test]
+fn a_burst_long_after_a_fault_is_not_a_failure_to_recover() {
+    let system = fixture(
+        "busy-queue",
+        "[fault.f]\npart = \"a\"\nis = \"frozen\"\nlasts = \"10 ms\"",
+    );
+    assert!((1..=30).all(|seed| inject(&system, seed).recovery.comes_back()));
+}
+
+#[test]
+fn a_backlog_that_drains_into_another_recovers() {
+    let parts = r#"
+        part.web = { machines = 1, slots = 1, takes.mean = "8 ms", asks = "jobs" }
+        part.jobs = { kind = "queue", feeds = "worker", promise = "99% within 1 s", takes.mean = "1 us" }
+        part.worker = { machines = 1, slots = 1, takes.mean = "9 ms" }
+        fault.f = { part = "web", is = "frozen", lasts = "60 s" }
+        load.requests = "100 per second"
+        promise = "99% within 1 s"
+    "#;
+    near(recovery_time(&crate::read(parts).unwrap(), 1), 5_900.0 / 11.1, 0.2);
+}
+
+#[test]
+fn drain_time_is_backlog_over_headroom_and_the_queue_slo_is_reported() {
+    let system = fixture("stalled-consumer", "");
+    near(recovery_time(&system, 2), 900.0 * (1_800.0 - 60.0) / 100.0, 0.07);
+    let faults = &report(&system)[4];
+    assert_says(faults, "wait for up to 30 min, which breaks its 60 s SLO");
+    assert_says(faults, "recovery takes about 4.");
+}
+
+#[test]
+fn availability_includes_detection_time() {
+    let system = fixture("slow-detection", "");
+    near(downtime(&system), 0.001, 0.01);
+    let section = &report(&system)[5];
+    assert_eq!(section.findings[0].mark, MISSED);
+    assert_says(
+        section,
+        "(`noticed_after`) accounts for 44 min, assuming each outage lasts 60 min",
+    );
+    near(
+        downtime(&system.with("part.app.noticed_after", 10.0)),
+        1e-6 + 0.001 * 10.0 / 3_600.0,
+        0.01,
+    );
+    for (extra, expected) in [
+        ("[call.users.app]\ntries = 2", 1e-6),
+        // Half the requests need a retry, and a tenth get one.
+        ("[call.users.app]\ntries = 2\nbudget = \"10%\"", 0.0008),
+        ("[shared.zone]\ncount = 2\nup = \"99.9%\"", 0.002),
+    ] {
+        near(downtime(&fixture("slow-detection", extra)), expected, 0.01);
+    }
+}
+
+#[test]
+fn availability_includes_the_errors_that_retries_do_not_hide() {
+    let system = fixture("steady-errors", "");
+    near(downtime(&system), 0.05, 0.001);
+    assert_eq!(report(&system)[5].findings[0].mark, MISSED);
+    near(
+        downtime(&fixture("steady-errors", "[call.users.app]\ntries = 2")),
+        0.0025,
+        0.001,
+    );
+    near(
+        downtime(&fixture("steady-errors", "[call.users.app]\nat_once = 2")),
+        0.0975,
+        0.001,
+    );
+}
+
+#[test]
+fn timeouts_and_rejections_at_peak_load_miss_the_availability_target() {
+    for extra in ["[call.users.app]\ntime_out = \"3 ms\"", "slots = 1\nwaiting = 0"] {
+        let system = fixture("steady-errors", extra).with("part.app.errors", 0.0);
+        assert_eq!(
+            report(&system)[5].findings[0].mark,
+            Some(Mark::Bad("MISSED AT PEAK LOAD"))
+        );
+    }
+}
+
+#[test]
+fn there_is_no_circuit_breaker_by_default() {
+    let mut system = fixture("redis-down", "");
+    for replicas in [1.0, 3.0] {
+        let mut system = system.with("part.redis.copies", replicas);
+        system.faults[0].struck = Struck::Machines { part: 1, count: replicas };
+        assert!(inject(&system, 1).during.share() < 0.005);
+    }
+    assert_says(
+        &report(&system.with("part.redis.copies", 2.0))[4],
+        "after 10 s (the default `noticed_after`)",
+    );
+    system.assumed.retain(|(key, _)| key != "part.redis.noticed_after");
+    near(inject(&system, 1).during.share(), 0.85, 0.05);
+    assert_says(&report(&system)[4], "after 10 s (`noticed_after`)");
+}
+
+#[test]
+fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
+    let system = fixture("optional-redis", "");
+    let [.., faults, availability] = report(&system);
+    assert_says(&faults, "Recovery: redis is frozen");
+    assert_says(&faults, "Requests can succeed without redis, but");
+    assert_says(&availability, "even optional calls to redis");
+    assert_eq!(availability.findings[0].mark, MISSED);
+    near(downtime(&system), 0.005, 0.01);
+    near(
+        downtime(&system.with("call.rails.redis.time_out", f64::INFINITY)),
+        0.005,
+        0.01,
+    );
+
+    let [.., faults, availability] = report(&system.with("call.rails.redis.time_out", 0.01));
+    assert_says(&faults, "redis 100%.");
+    assert_eq!([faults.findings[3].mark, availability.findings[0].mark], [None, MET]);
+}
+
+#[test]
+fn the_crossover_search_knows_that_an_overloaded_system_cannot_recover() {
+    let system = fixture("little-headroom", "");
+    let all = text(&Answer::of(&system, Effort::of(&system, 1)).reverses());
+    let (_, recovery) = all.split_once("fails to recover if").expect(&all);
+    // Capacity is 2,667 requests/s, and the search has a resolution of about 5%.
+    assert!(
+        recovery.contains("is 2,700/s") || recovery.contains("is 2,800/s"),
+        "{all}"
+    );
+    assert!(recovery.contains("part.web.machines is 1 "), "{all}");
+}
+
+#[test]
+fn a_fault_keeps_its_real_size_in_a_scaled_down_run() {
+    let system = fixture("large-fleet", "[shared.rack]\ncount = 50");
+    let machines = |count| Struck::Machines { part: 0, count };
+    for (struck, is, expected) in [
+        (machines(1.0), Ill::Slow(10.0), 0.001),
+        (machines(120.0), Ill::Failing(0.001), 0.12),
+        // Detection takes half of the fault's 20 s.
+        (Struck::Shared(0), Ill::Silent, 0.01),
+    ] {
+        let fault = Fault { struck, is, ..system.faults[0].clone() };
+        let result = Struggle::of(&system, &fault, Effort::of(&system, 1));
+        near(result.usual.share() - result.during.share(), expected, 0.3);
+    }
+}
+
+#[test]
+fn a_close_result_is_run_for_longer_and_shows_its_uncertainty() {
+    // Erlang C gives 97.99% on time and a p99 of 235 ms.
+    let system = fixture("busy-queue", "");
+    let day = Day::of(&system, Effort::of(&system, 26));
+    let (low, high) = day.percentile_interval(0.99).unwrap();
+    assert!((day.kept.low..day.kept.high).contains(&0.9799) && (low..high).contains(&0.235));
+    let sections = Answer::of_a_day(&system, Effort::of(&system, 26)).sections();
+    assert_eq!(sections[0].findings[0].mark, MISSED);
+    assert_says(&sections[0], "longer run, the on-time rate is likely");
+    assert_says(&sections[3], "ms (likely ");
+}
+
+#[test]
+fn busy_queues_that_miss_their_slo_never_pass_by_chance() {
+    // M/M/1 latency is exponential with rate μ − λ. Each target leaves 1.5% of requests late.
+    for per_s in [80.0, 93.0, 98.0, 99.5] {
+        let slo = format!("99% within {:.0} ms", -1e3 * libm::log(0.015) / (100.0 - per_s));
+        let system = system(
+            &slo,
+            per_s,
+            "[part.a]\nmachines = 1\nslots = 1\ntakes = { mean = \"10 ms\" }",
+        );
+        for seed in 1..=25 {
+            let result = Day::quick(&system, Effort::of(&system, seed)).kept;
+            assert_ne!(result.reaches(0.99), Some(true), "{per_s}/s, seed {seed}: {result:?}");
+        }
+    }
+}
+
+#[test]
+fn values_from_the_description_are_not_rounded() {
+    let system = fixture("fractional-calls", "");
+    for (key, value, shown) in [
+        ("call.users.a.times", 2.4, "2.4"),
+        ("load.peak_to_mean", 1.2, "1.2"),
+        ("load.requests", 12_345.0, "12,345/s"),
+        ("part.a.errors", 0.125, "12.5%"),
+        ("part.a.up", 0.99875, "99.875%"),
+    ] {
+        let number = system
+            .with(key, value)
+            .numbers()
+            .into_iter()
+            .find(|number| number.key == key)
+            .unwrap();
+        assert_eq!(number.print(number.value, &system), shown);
+    }
+    assert_eq!(words::share_beside(0.9897, 0.99), "98.97%");
+}
+
+#[test]
+fn overload_misses_the_slo_and_reports_the_growth_of_the_backlog() {
+    let system = fixture("overload", "");
+    let sections = report(&system);
+    assert_eq!(sections[0].findings[0].mark, MISSED);
+    assert_says(
+        &sections[0],
+        "requires 1.2 workers, and it has 1. The backlog grows by about 20 requests/s",
+    );
+    assert_says(&sections[3], "no steady state");
+    assert_eq!(downtime(&system), 1.0);
+    near(downtime(&fixture("overload", "waiting = 10")), 1.0 / 6.0, 0.01);
+    let larger = system.with("part.a.slots", 4.0);
+    let (_, ranking) = against(&larger, &system, super::effort(&system).times(0.05)).unwrap();
+    assert_says(&ranking, "(the first) is ahead");
+}
+
+#[test]
+fn overload_too_slight_to_show_in_a_run_misses_only_the_slo_that_it_affects() {
+    let system = fixture("stalled-consumer", "").with("load.requests", 1_005.0);
+    let marks: Vec<_> = report(&system)[0].findings.iter().map(|finding| finding.mark).collect();
+    assert_eq!(marks, [MET, MISSED, Some(Mark::Bad("OVERLOADED"))]);
+}
