@@ -26,44 +26,54 @@
   /** "40 to 120 ms". @param {number[]} ends @param {string} unit */
   const interval = (ends, unit) => withUnit(ends.map(said).join(' to '), unit);
 
-  // Digits in groups: 1 200 300, 1'200, and 12,00,000 as in India.
+  // Validates digit groups: 1 200 300, 1'200, or the Indian 12,00,000.
   const inGroups = (/** @type {string} */ text, /** @type {string} */ sign) => {
     const [first, ...rest] = text.split(sign);
-    return /^\d{1,3}$/.test(first) && rest.every(group => /^\d{2,3}$/.test(group)) && rest[rest.length - 1].length === 3;
+    const group = sign === ',' ? /^\d{2,3}$/ : /^\d{3}$/;
+    return /^[1-9]\d{0,2}$/.test(first) && rest.every(digits => group.test(digits)) && rest[rest.length - 1].length === 3;
   };
 
-  /** The values that digits with their signs can have: none, one, or two. @param {string} text @param {string} power of ten */
+  /** Returns the zero, one or two values that the digits can mean. @param {string} text @param {string} [power] of ten */
   function readings(text, power) {
     const marks = [...text].filter(c => /[.,]/.test(c));
     const last = marks[marks.length - 1];
-    // The last mark begins the decimals, unless the same one groups the digits before it.
+    // The last comma or point is the decimal separator, unless it is repeated.
     const at = last && marks.indexOf(last) === marks.length - 1 ? text.lastIndexOf(last) : text.length;
     const [whole, decimals] = [text.slice(0, at), text.slice(at + 1)];
     const sign = /\D/.exec(whole)?.[0];
-    if (!/^\d*$/.test(decimals) || !/\d/.test(text) || (sign && !inGroups(whole, sign))) return [];
-    const value = Number(`${whole.replace(/\D/g, '') || 0}.${decimals || 0}e${power}`);
-    return !sign && /^[1-9]\d{0,2}$/.test(whole) && decimals.length === 3 ? [Number(`${whole}${decimals}e${power}`), value] : [value];
+    if (!/^(\d*|\d{3}(\D\d{3})+)$/.test(decimals) || !/\d/.test(text) || (sign && !inGroups(whole, sign))) return [];
+    const value = Number(`${whole.replace(/\D/g, '') || 0}.${decimals.replace(/\D/g, '') || 0}e${power ?? 0}`);
+    return !power && /^[1-9]\d{0,2}$/.test(whole) && decimals.length === 3 ? [Number(whole + decimals), value] : [value];
   }
 
+  /** Rewrites 2 × 10^6 and 10⁶ in e notation. @param {string} text */
+  const withExponent = text => text
+    .replace(/10([⁻⁰¹²³⁴-⁹]+)(?!\d)/, (_, raised) => `10^${raised.normalize('NFKC').replace('\u2212', '-')}`)
+    .replace(/ ?[×x*·] ?10\^(?=[+-]?\d)/, 'e')
+    .replace(/^([+-]? ?)10\^(?=[+-]?\d)/, (_, sign) => `${sign}1e`);
+
   /**
-   * Reads what was typed, with the field's own unit or without. Gives the value, or says why there is none.
-   * A reading above `most` is none.
+   * Parses a field's text, which may repeat the field's unit. Returns the value, or the reason why there is none.
+   * `most` rules out one reading of an ambiguous number. This mirrors `quantity::number::parse_field`, and both must
+   * pass crates/quantity/tests/cases.json.
    * @param {string} text @param {string} [unit] @param {number} [most]
    * @returns {{value: number, why?: undefined} | {value?: undefined, why: string}}
    */
   function read(text, unit = '', most = Infinity) {
     const shown = text.replace(new RegExp(BLANK + '+', 'g'), ' ').trim();
     // Keyboards of East Asia type wide digits; a minus has a sign of its own.
-    let plain = shown.replace(/[\uff01-\uff5e]/g, c => String.fromCharCode(c.charCodeAt(0) - 0xfee0)).replace('\u2212', '-');
+    let plain = shown.replace(/[\uff01-\uff5e]/g, c => String.fromCharCode(c.charCodeAt(0) - 0xfee0)).replaceAll('\u2212', '-');
     if (isLead(unit) && plain.startsWith(unit + ' ')) plain = plain.slice(unit.length + 1);
-    const parts = /^([+-]?) ?((?:\d|[.,](?=\d))(?:[\d.,_'’]| (?=\d))*)(?:e([+-]?\d{1,3})(?!\w))? ?(.*)$/i.exec(plain);
+    const parts = /^([+-]?) ?((?:\d|[.,](?=\d))(?:[\d.,_'’]| (?=\d))*)(?:e([+-]?\d+))? ?(.*)$/i.exec(withExponent(plain));
     if (!parts) return { why: `“${shown}” is not a number. Use a format like 1200 or 0.5.` };
-    const [, sign, digits, power = '0', rest] = parts;
+    const [, sign, digits, power, rest] = parts;
     const own = unit.replace(/(\w{3})s$/, '$1'); // "1 slot"
     if (rest && ![unit, own].some(known => known.toLowerCase() === rest.toLowerCase())) return { why: `Remove “${rest}” and enter only the number${unit && !isLead(unit) && !/^(for|per) /.test(unit) ? `, in ${unit}` : ''}.` };
     const all = readings(digits, power).map(value => (sign === '-' ? -value : value)).filter(Number.isFinite);
     const within = all.filter(value => value <= most);
-    const values = within.length ? within : all;
+    // A round number such as 1.000 probably means an out-of-range 1000, so ask, unless it is a percentage.
+    const settled = within.length && all[0] > most && (unit.includes('%') || !digits.endsWith('0'));
+    const values = settled ? within : all;
     if (values.length === 1) return { value: values[0] };
     if (values.length === 2) return { why: `“${shown}” is ambiguous. Enter either ${bare(values[0])} or ${bare(values[1])}.` };
     return { why: `“${shown}” is not a number. Use a format like 1200 or 0.5.` };

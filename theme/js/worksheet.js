@@ -102,7 +102,7 @@
       this.kept = make('p', { className: 'sheet-kept', role: 'status' });
       this.live = make('p', { className: 'sr', role: 'status' });
       this.commitButton = make('button', { type: 'button', className: 'btn', onclick: () => this.ask() }, 'Commit worksheet');
-      this.file = make('input', { type: 'file', accept: '.toml,text/plain', hidden: true, onchange: () => this.import() });
+      this.file = make('input', { type: 'file', accept: '.toml,.txt,text/plain', hidden: true, onchange: () => this.import() });
       this.append(this.message, make('p', { className: 'sheet-actions' }, this.commitButton,
         make('button', { type: 'button', className: 'btn quiet', onclick: () => this.export() }, 'Save as worksheet.toml'),
         make('button', { type: 'button', className: 'btn quiet', onclick: () => this.file.click() }, 'Open a worksheet.toml'),

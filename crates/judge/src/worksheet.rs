@@ -230,8 +230,10 @@ impl Interval {
         if !(low.is_finite() && high.is_finite()) {
             return Err("low and high must be numbers".into());
         }
-        if low <= 0.0 {
-            return Err("low must be greater than 0".into());
+        match scale {
+            Scale::Ratio if low <= 0.0 => return Err("low must be greater than 0".into()),
+            Scale::Share if low < 0.0 => return Err("a percentage cannot be negative".into()),
+            _ => {}
         }
         if low > high {
             return Err(format!(
@@ -345,12 +347,15 @@ impl Sheet {
     /// The same for a sheet that was read from this text: an answer whose digits have two readings is refused, too, since a first
     /// commit is never changed.
     pub fn refusals_in(&self, text: &str, questions: &[impl Asks]) -> Vec<String> {
-        let doubts = read::doubts(text);
         let mut out = Vec::new();
         for (a, q) in self.answers.iter().zip(self.asked(questions)) {
-            let doubt = doubts.iter().find(|(id, _)| *id == q.id && a.first.is_none());
+            if a.first.is_none()
+                && let Some(why) = read::ambiguity(text, q)
+            {
+                out.push(format!("{}: {why}", q.id));
+                continue;
+            }
             match a.judged() {
-                _ if doubt.is_some() => out.extend(doubt.map(|(id, why)| format!("{id}: {why}"))),
                 None => out.push(format!("{}: no answer yet", q.id)),
                 Some(i) => {
                     if let Err(why) = i.check(q.scale) {

@@ -1,8 +1,8 @@
 //! What an entry of the ledger says, after reading and checking.
 
-use crate::quantity::Quantity;
 use design_schema::published::Provenance;
 use models::Model;
+use quantity::Quantity;
 use std::path::PathBuf;
 
 /// How near a recomputed value must come.

@@ -1,8 +1,9 @@
 //! One model on numbers of one's own.
 
+use crate::display;
 use crate::finding::{short, suggest};
-use crate::quantity::{self, Quantity};
 use crate::{input, models};
+use quantity::{Notation, Quantity};
 use serde::Serialize;
 
 /// What a model makes of the inputs that it was given.
@@ -62,7 +63,7 @@ pub fn eval(id: &str, inputs: &[impl AsRef<str>]) -> Result<Evaluated, String> {
             .split_once('=')
             .ok_or_else(|| format!("{id}: “{given}” is not of the form name=value"))?;
         let wanted = input::find(model, name.trim())?;
-        let quantity = Quantity::parse(text).map_err(|e| format!("{id}: {}: {e}", wanted.name))?;
+        let quantity = Quantity::parse(text, Notation::English).map_err(|e| format!("{id}: {}: {e}", wanted.name))?;
         let value = input::value(model, wanted, &input::fit(model, wanted.name, quantity, wanted.unit)?)?;
         let place = model.inputs.iter().position(|i| i.name == wanted.name);
         if let Some(slot) = place.map(|i| &mut values[i])
@@ -83,11 +84,11 @@ pub fn eval(id: &str, inputs: &[impl AsRef<str>]) -> Result<Evaluated, String> {
         label: o.label,
         value,
         unit: o.unit,
-        shown: quantity::show(value, o.digits, o.unit),
+        shown: display::show(value, o.digits, o.unit),
     });
     let heard = model.inputs.iter().zip(&values);
     let heard: Vec<String> = heard
-        .map(|(i, value)| format!("{} = {}", i.name, quantity::show(*value, 0, i.unit)))
+        .map(|(i, value)| format!("{} = {}", i.name, display::show(*value, 0, i.unit)))
         .collect();
     Ok(Evaluated { model: model.id, title: model.title, heard, outputs: outputs.collect() })
 }

@@ -4,11 +4,11 @@ use crate::entry::{Check, Entry, Given, Run, Tolerance};
 use crate::file;
 use crate::finding::{Finding, short, suggest};
 use crate::input;
-use crate::quantity::Quantity;
 use crate::result;
 use crate::tolerance;
 use design_schema::published::Provenance;
 use models::Model;
+use quantity::{Notation, Quantity};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -356,9 +356,9 @@ impl Reader<'_> {
 
 fn quantity(value: &Value) -> Result<Quantity, String> {
     match value {
-        Value::String(text) => Quantity::parse(text),
-        Value::Integer(n) => Ok(Quantity::plain(*n as f64)),
-        Value::Float(x) if x.is_finite() => Ok(Quantity::plain(*x)),
+        Value::String(text) => Quantity::parse(text, Notation::English),
+        Value::Integer(n) => Ok(crate::display::plain(*n as f64)),
+        Value::Float(x) if x.is_finite() => Ok(crate::display::plain(*x)),
         other => Err(format!("{other} is neither a number nor a string such as “10 ms”")),
     }
 }

@@ -1,9 +1,9 @@
 //! A quantity as a model's input: in its unit, within its range, whole where it must be.
 
+use crate::display;
 use crate::finding::{short, suggest};
-use crate::quantity::{self, Quantity};
-use crate::unit::Unit;
 use models::{Input, Model};
+use quantity::{Quantity, Unit};
 
 /// The input of a name.
 pub(crate) fn find(model: &Model, name: &str) -> Result<&'static Input, String> {
@@ -23,6 +23,11 @@ pub(crate) fn fit(model: &Model, name: &str, quantity: Quantity, unit: &str) -> 
     if bare && (quantity.value == 0.0 || BARE.contains(&unit)) {
         return Ok(Quantity { unit: wanted, unit_words: unit.into(), ..quantity });
     }
+    if is_annual_percentage(model, name)
+        && let Some(value) = quantity.value_in("% a year")
+    {
+        return Ok(Quantity { value, unit: wanted, unit_words: unit.into(), ..quantity });
+    }
     // "20" for an input in millions could be either.
     if quantity.from_unit(0.0, &wanted).is_some() && (!bare || unit.is_empty()) {
         return Ok(quantity);
@@ -33,13 +38,28 @@ pub(crate) fn fit(model: &Model, name: &str, quantity: Quantity, unit: &str) -> 
         "%" if bare && quantity.value.abs() <= 1.0 => {
             format!(
                 "write “{}%” or “{stated}%”, whichever you mean",
-                quantity::show(quantity.value * 100.0, 0, "")
+                display::show(quantity.value * 100.0, 0, "")
             )
         }
+        "a year" if is_annual_percentage(model, name) => "include the period, as in “4% a year”".to_string(),
         _ if bare => format!("write “{stated} {unit}”, or add the unit you mean"),
         _ => "use that unit or a compatible one".to_string(),
     };
     Err(format!("{}: {name} {has}, but “{stated}” is not: {write}", model.id))
+}
+
+/// Whether a value is a percentage per year, with one half of that in its unit and the other in its label.
+fn is_annual_percentage(model: &Model, name: &str) -> bool {
+    let inputs = model.inputs.iter().map(|i| (i.name, i.label, i.unit));
+    let outputs = model.outputs.iter().map(|o| (o.name, o.label, o.unit));
+    inputs
+        .chain(outputs)
+        .filter(|(known, ..)| *known == name)
+        .any(|(_, label, unit)| match unit {
+            "%" => label.starts_with("Annual"),
+            "a year" => label.contains("per 100 "),
+            _ => false,
+        })
 }
 
 /// The quantity's value in the input's unit, which it fits.
@@ -58,7 +78,7 @@ pub(crate) fn value(model: &Model, input: &Input, quantity: &Quantity) -> Result
     let ends = [min, max].map(|end| {
         quantity
             .from_unit(*end, &unit)
-            .map_or(String::new(), |end| quantity.print(end))
+            .map_or(String::new(), |end| display::like(quantity, end))
     });
     let least = ends[0].split('\u{202f}').next().unwrap_or_default();
     Err(format!(
@@ -73,6 +93,8 @@ pub(crate) fn value(model: &Model, input: &Input, quantity: &Quantity) -> Result
 fn has(unit: &str) -> String {
     match unit {
         "" => "is a plain number".to_string(),
+        "a year" => "is a rate per year".to_string(),
+        unit if unit.starts_with("per ") => format!("is a rate {unit}"),
         unit => format!("is in {unit}"),
     }
 }
@@ -82,5 +104,32 @@ pub(crate) fn name_and_unit(input: &Input) -> String {
     match input.unit {
         "" => input.name.to_string(),
         unit => format!("{} (in {unit})", input.name),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quantity::Notation;
+
+    fn read(label: &str, text: &str) -> Result<f64, String> {
+        let labelled = |model: &'static Model| Some((model, model.inputs.iter().find(|i| i.label == label)?));
+        let (model, input) = crate::models().into_iter().find_map(labelled).unwrap();
+        value(
+            model,
+            input,
+            &fit(model, input.name, Quantity::parse(text, Notation::English)?, input.unit)?,
+        )
+    }
+
+    #[test]
+    fn annual_percentages_accept_a_period() {
+        let per_hundred = "Permanent failures per 100 machines";
+        assert_eq!(read("Annual interest rate", "5% a year"), Ok(5.0));
+        assert_eq!(read("Annual shard failure rate", "0.41 % a year"), Ok(0.41));
+        assert_eq!(read(per_hundred, "0.8 % a month"), Ok(0.8 * 12.0));
+        assert_eq!(read(per_hundred, "4 a year"), Ok(4.0));
+        assert!(read(per_hundred, "4%").unwrap_err().contains("include the period"));
+        assert!(crate::eval("tails.any_slow", &["slow=1% a year", "parts=3"]).is_err());
     }
 }

@@ -24,6 +24,7 @@
 //! assert!(report.holds());
 //! ```
 
+mod display;
 mod entry;
 mod eval;
 mod experiments;
@@ -31,22 +32,18 @@ mod file;
 mod finding;
 mod format;
 mod input;
-mod number;
-mod quantity;
 mod recompute;
 mod result;
 mod search;
 mod table;
 mod tolerance;
-mod unit;
 
 pub use design_schema::published::{Compared, Input, Outcome, Provenance, Recomputed, Report, State, Verdict};
 pub use entry::{Check, Entry, Given, Run, Tolerance};
 pub use eval::{Evaluated, Value, eval};
 pub use finding::Finding;
-pub use quantity::Quantity;
+pub use quantity::{Notation, Quantity, Unit};
 pub use table::table;
-pub use unit::Unit;
 
 use finding::suggest;
 use models::Model;

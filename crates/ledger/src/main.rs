@@ -3,7 +3,7 @@
 use clap::{Parser, Subcommand, ValueEnum};
 use ledger::{Finding, Ledger};
 use serde::Serialize;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 /// Recomputes published numbers with the models and designs of this repository, and reports which ones agree.
@@ -105,11 +105,11 @@ fn print(format: Format, answer: &impl Serialize, table: impl Fn() -> String) ->
 fn read(files: &[PathBuf]) -> Result<Ledger, String> {
     let said = |all: Vec<Finding>| all.iter().map(Finding::to_string).collect::<Vec<_>>().join("\n");
     if files.is_empty() {
-        let here = std::env::current_dir().map_err(|e| format!("cannot read the current directory: {e}"))?;
-        let root = root_above(&here).ok_or(
-            "no data/ledger/ directory with entries was found here or in a parent directory; run this inside the repository, or name a file with --file",
-        )?;
-        return Ledger::load(root).map_err(said);
+        let root = cli_support::root::find_containing(&[Ledger::FOLDER]).map_err(|_| {
+            "no data/ledger/ directory with entries was found here or in a parent directory; run this inside the \
+             repository, or name a file with --file"
+        })?;
+        return Ledger::load(&root).map_err(said);
     }
     let mut all = Ledger::default();
     for file in files {
@@ -126,11 +126,4 @@ fn read(files: &[PathBuf]) -> Result<Ledger, String> {
         }
     }
     Ok(all)
-}
-
-/// The folder that holds the sources and the entries.
-fn root_above(folder: &Path) -> Option<&Path> {
-    folder
-        .ancestors()
-        .find(|f| f.join("data/sources.toml").is_file() && f.join(Ledger::FOLDER).is_dir())
 }

@@ -1,10 +1,10 @@
 //! Recomputes entries and says of each value whether it agrees with what is published.
 
+use crate::display;
 use crate::entry::{Check, Entry, Run, Tolerance};
-use crate::quantity;
-use crate::unit::Unit;
 use design_schema::published::{Compared, Input, Outcome, Recomputed, Report, State, Verdict};
 use models::Model;
+use quantity::Unit;
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -97,9 +97,9 @@ fn compare(model: &'static Model, check: &Check, value: Option<f64>) -> Compared
         // Reading the entry made sure that the units measure the same.
         (Some(p), Some(v)) => {
             let v = p.from_unit(v, &unit);
-            (v, v.map(|v| p.print(v)))
+            (v, v.map(|v| display::like(p, v)))
         }
-        (None, Some(v)) => (Some(v), Some(quantity::show(v, output.digits, output.unit))),
+        (None, Some(v)) => (Some(v), Some(display::show(v, output.digits, output.unit))),
         (_, None) => (None, None),
     };
     let published_value = check.published.as_ref().map(|p| p.value);

@@ -2,11 +2,11 @@
 //!
 //! A run can name only those that stand above it, so none can come to need itself.
 
+use crate::display;
 use crate::entry::Run;
 use crate::finding::suggest;
-use crate::quantity::{self, Quantity};
-use crate::unit::Unit;
 use models::{Input, Model};
+use quantity::{Quantity, Unit};
 
 /// The result that a text names, in its own unit; `None` if it names no model.
 pub(crate) fn named(
@@ -56,7 +56,7 @@ fn of(model: &Model, name: &str, above: &[Run], input: &Input) -> Result<Quantit
     let value = model
         .call(&run.values)
         .map_err(|e| format!("{id} returned no result: {e}"))?[place];
-    let shown = quantity::show(value, output.digits, output.unit).replace('\u{202f}', " ");
+    let shown = display::show(value, output.digits, output.unit).replace('\u{202f}', " ");
     Ok(Quantity {
         value,
         unit: Unit::parse(output.unit),

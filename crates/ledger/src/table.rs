@@ -1,6 +1,6 @@
 //! The report as a table for a terminal.
 
-use crate::quantity;
+use crate::display;
 use design_schema::published::{Compared, Outcome, Provenance, Recomputed, Report, State};
 use models::Model;
 
@@ -124,8 +124,8 @@ pub(crate) fn models(shown: &[&'static Model]) -> String {
                 i.name,
                 i.label,
                 unit(i.unit),
-                quantity::show(i.min, 0, ""),
-                quantity::show(i.max, 0, "")
+                display::show(i.min, 0, ""),
+                display::show(i.max, 0, "")
             );
         }
         for o in m.outputs {

@@ -1,15 +1,14 @@
 //! How near a recomputed value must come, as an entry says it.
 
 use crate::entry::Tolerance;
-use crate::quantity::Quantity;
-use crate::unit::Unit;
+use quantity::{Notation, Quantity, Unit};
 
 /// Reads `relative 3 %`, `absolute 0.5 ms`, `exact`, `at least`, `at most`, `contrast 20 %`, `information`.
 pub(crate) fn read(words: &str, published: Option<&Quantity>) -> Result<Tolerance, String> {
     let forms = "write \"exact\", \"relative 3%\", \"absolute 0.5 ms\", \"at least\", \"at most\", \"contrast 20%\" or \"information\"";
     let (kind, amount) = words.split_once(' ').unwrap_or((words, ""));
     let share = |what: &str| {
-        let share = Quantity::parse(amount)
+        let share = Quantity::parse(amount, Notation::English)
             .ok()
             .and_then(|q| q.unit.convert(q.value, &Unit::share()))
             .filter(|s| *s > 0.0);
@@ -26,7 +25,7 @@ pub(crate) fn read(words: &str, published: Option<&Quantity>) -> Result<Toleranc
         ("contrast", _) => Tolerance::Contrast(share("contrast")?),
         ("absolute", _) => {
             let of = published.map(|p| p.unit.clone()).unwrap_or_else(Unit::share);
-            let amount = Quantity::parse(amount)
+            let amount = Quantity::parse(amount, Notation::English)
                 .ok()
                 .and_then(|q| q.unit.convert(q.value, &of))
                 .filter(|a| *a >= 0.0);

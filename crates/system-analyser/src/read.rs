@@ -1,12 +1,13 @@
 //! From the text of a description to a [`System`].
 
+mod hints;
 pub(crate) mod part;
-mod quantity;
+mod service_time;
 mod table;
 
 use crate::description::{Call, Copies, Fault, Ill, Kind, LONGEST, Load, Part, Promise, Shared, Struck, System, USERS};
 use crate::{Mistake, check, words};
-use quantity::For;
+use quantity::{Billing, Price, Slo};
 use table::{Entry, File, Sort};
 use toml::de::{DeTable, DeValue};
 
@@ -41,9 +42,9 @@ pub(crate) fn of_call(is_in_asks: bool, is_to_a_store: bool) -> Vec<&'static str
 
 const TIME: Sort = Sort { read: quantity::seconds, range: 1e-6..=LONGEST, between: "between 1 µs and 1 day" };
 const PAUSE: Sort = Sort { read: quantity::seconds, range: 0.0..=LONGEST, between: "between 0 s and 1 day" };
-const SHARE: Sort = Sort { read: quantity::share, range: 0.0..=1.0, between: "between 0% and 100%" };
+const SHARE: Sort = Sort { read: quantity::fraction, range: 0.0..=1.0, between: "between 0% and 100%" };
 const PROMISED: Sort = Sort {
-    read: quantity::share,
+    read: quantity::fraction,
     range: 0.01..=0.999_999_9,
     between: "at least 1% and less than 100%",
 };
@@ -51,14 +52,14 @@ const MANY: Sort = Sort { read: quantity::count, range: 1.0..=100_000.0, between
 const ROOM: Sort = Sort { read: quantity::count, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
 const WIDE: Sort = Sort { read: quantity::count, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
 const FEW: Sort = Sort { read: quantity::count, range: 1.0..=20.0, between: "between 1 and 20" };
-const TIMES: Sort = Sort { read: quantity::plain, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
+const TIMES: Sort = Sort { read: quantity::factor, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
 const RATE: Sort = Sort {
     read: quantity::per_second,
     range: 1.0 / 3_600.0..=1e8,
     between: "between 1 per hour and 100 million per second",
 };
 const SIZE: Sort = Sort { read: quantity::bytes, range: 0.0..=1e12, between: "between 0 B and 1 TB" };
-const MONEY: Sort = Sort { read: quantity::plain, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
+const MONEY: Sort = Sort { read: quantity::factor, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
 
 /// Reads a description.
 ///
@@ -70,17 +71,8 @@ pub fn read(text: &str) -> Result<System, Mistake> {
     let file = File::new(&text);
     let parsed = DeTable::parse(&text).map_err(|error| {
         let line = file.line(error.span().map_or(0, |span| span.start));
-        let hint = match text.lines().nth(line - 1) {
-            Some(words) if words.trim_start().starts_with("```") => {
-                "; this line is a Markdown code fence, so remove it"
-            }
-            Some(words) if words.contains(['“', '”', '„', '‘']) => "; use straight quotation marks: \"",
-            Some(words) if words.contains('=') && !words.contains('"') => {
-                "; put quotation marks around text and around numbers with units"
-            }
-            _ => "",
-        };
-        Mistake::new(line, "", &format!("{}{hint}", error.message()))
+        let source = text.lines().nth(line - 1).unwrap_or_default();
+        Mistake::new(line, "", &hints::syntax_error(source, error.message()))
     })?;
     let value = DeValue::Table(parsed.into_inner());
     let system = whole(&Entry::top(&file, &value))?;
@@ -142,27 +134,27 @@ fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, Mistake
 }
 
 fn promise(entry: &Entry<'_>) -> Result<Promise, Mistake> {
-    let Promise { share, within } = quantity::promise(&entry.text()?).map_err(|why| entry.wrong(why))?;
-    Ok(Promise { share: entry.within(share, &PROMISED)?, within: entry.within(within, &TIME)? })
+    let Slo { fraction, seconds } = Slo::parse(&entry.text()?).map_err(|why| entry.wrong(why))?;
+    Ok(Promise { share: entry.within(fraction, &PROMISED)?, within: entry.within(seconds, &TIME)? })
 }
 
-fn price(table: &Entry<'_>, of: For) -> Result<Option<f64>, Mistake> {
+fn price(table: &Entry<'_>, billing: Billing) -> Result<Option<f64>, Mistake> {
     let Some(entry) = table.get("price") else {
         return Ok(None);
     };
-    let (price, currency) = quantity::price(&entry.text()?, of).map_err(|why| entry.wrong(why))?;
+    let Price { amount, currency } = Price::parse(&entry.text()?, billing).map_err(|why| entry.wrong(why))?;
     let before = table.file.currency.replace(currency.clone());
     if !before.is_empty() && before != currency {
         return Err(entry.wrong(format!(
             "this price is in {currency}, but another is in {before}; use one currency throughout"
         )));
     }
-    entry.within(price, &MONEY).map(Some)
+    entry.within(amount, &MONEY).map(Some)
 }
 
 fn load(table: &Entry<'_>) -> Result<Load, Mistake> {
     table.knows(&OF_LOAD)?;
-    let price = price(table, For::Byte)?;
+    let price = price(table, Billing::Byte)?;
     if price.is_some() {
         table.needed("size", "How much data does each request transfer?", "\"40 kB\"")?;
     }

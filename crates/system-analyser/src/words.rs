@@ -73,6 +73,13 @@ pub(crate) fn span(seconds: f64) -> String {
 
 /// A time that the description names: no digit of it is dropped.
 pub(crate) fn given(seconds: f64) -> String {
+    // "1.125 s" would be ambiguous if it were pasted back into a description.
+    let short = |value, digits, unit| {
+        format!(
+            "{}\u{202f}{unit}",
+            quantity::number::unambiguous(rounded(value, digits))
+        )
+    };
     match seconds {
         s if s < 1.0 => short(s * 1e3, 6, "ms"),
         s if s < 120.0 || s % 60.0 != 0.0 => short(s, 6, "s"),
@@ -86,6 +93,8 @@ pub(crate) fn share(share: f64) -> String {
 }
 
 pub(crate) fn rate(per_s: f64) -> String {
+    // Avoid three decimal places: "1.157/s" would be ambiguous if it were pasted back into a description.
+    let short = |value: f64, digits, unit| short(value, if value < 10.0 { 3 } else { digits }, unit);
     match per_s {
         r if r >= 1_000.0 => format!("{}/s", whole(r)),
         r if r >= 1.0 => format!("{}/s", short(r, 4, "")),

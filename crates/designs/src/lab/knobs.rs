@@ -1,7 +1,7 @@
 //! Knobs: what can be turned, how a value is said, and how one is read as typed.
 
 use super::Lab;
-use judge::number;
+use quantity::number;
 use serde::Serialize;
 
 /// Is a knob part of the design under study, or an assumption of the model that can be doubted?
@@ -283,9 +283,7 @@ pub fn read_knobs<'a>(lab: &dyn Lab, pairs: impl IntoIterator<Item = (&'a str, &
         };
         let k = &knobs[i];
         let word = k.words.iter().find(|(_, w)| *w == text).map(|(v, _)| *v);
-        // As people type it: with the knob's own unit, and with a decimal comma where that has one reading.
-        let bare = text.strip_suffix(k.unit).unwrap_or(text).trim_end();
-        let typed = bare.parse::<f64>().or_else(|_| number::typed(bare));
+        let typed = number::parse_field(text, k.unit, k.max);
         let value = word.or_else(|| typed.as_ref().ok().copied()).filter(|v| v.is_finite());
         let space = if k.unit.starts_with(['%', '×']) { "" } else { " " };
         let range = format!("{} to {}{space}{}", k.min, k.max, k.unit);
@@ -296,7 +294,8 @@ pub fn read_knobs<'a>(lab: &dyn Lab, pairs: impl IntoIterator<Item = (&'a str, &
             } else {
                 format!("; {}", words.join(", "))
             };
-            let why = typed.err().filter(|_| number::doubt(bare).is_some());
+            let bare = text.strip_suffix(k.unit).unwrap_or(text).trim();
+            let why = typed.err().filter(|_| number::readings(bare).is_some());
             let why = why.unwrap_or_else(|| "not a number".into());
             return Err(format!(
                 "{name}={text}: {why}; use a value from {}{words}",
@@ -346,6 +345,7 @@ mod tests {
         assert_eq!(read("network", "0.5 ms"), Ok(0.5));
         assert_eq!(read("leaves", "80"), Ok(80.0));
         assert!(read("leaves", "1,200").unwrap_err().contains("could mean 1.2 or 1200"));
+        assert!(read("leaves", "1.000").unwrap_err().contains("could mean 1 or 1000"));
         assert!(
             read("leaves", "many")
                 .unwrap_err()

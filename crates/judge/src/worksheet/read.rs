@@ -1,8 +1,9 @@
 //! Reading `worksheet.toml`: everything that is wrong with it is said at once, each with its line.
 
 use super::slips::{self, PAIR, Slip, line_of};
-use super::{Answer, Asks, FreeText, Interval, SCHEMA, Sheet, asked};
+use super::{Answer, Asks, FreeText, Interval, Question, SCHEMA, Scale, Sheet, asked};
 use crate::text::plain_blanks;
+use quantity::number::{parse_field, readings};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -272,23 +273,25 @@ impl Reader<'_> {
     }
 }
 
-/// The answers with a number that has two readings, and what they are.
-pub(super) fn doubts(text: &str) -> Vec<(String, String)> {
+/// Returns both readings if the answer to `question` contains an ambiguous number, such as `1.200`.
+pub(super) fn ambiguity(text: &str, question: &Question) -> Option<String> {
     let text = plain_blanks(text);
-    let Ok(file) = DeTable::parse(&text) else {
-        return Vec::new();
+    let file = DeTable::parse(&text).ok()?;
+    let row = file
+        .get_ref()
+        .get("answers")?
+        .get_ref()
+        .as_table()?
+        .get(question.id.as_str())?;
+    let bounds = row.get_ref().as_table()?.get("answer")?.get_ref().as_array()?;
+    let (unit, max) = match question.scale {
+        Scale::Share => ("%", 100.0),
+        Scale::Ratio => ("", f64::INFINITY),
     };
-    let doubt = |row: &Value<'_>| {
-        let numbers = row.get_ref().as_table()?.get("answer")?.get_ref().as_array()?;
-        numbers.iter().find_map(|n| match n.get_ref() {
-            DeValue::Float(f) if crate::number::doubt(f.as_str()).is_some() => crate::number::typed(f.as_str()).err(),
-            _ => None,
-        })
-    };
-    let answers = file.get_ref().get("answers").and_then(|a| a.get_ref().as_table());
-    let rows = answers.into_iter().flatten();
-    rows.filter_map(|(id, row)| Some((id.get_ref().to_string(), doubt(row)?)))
-        .collect()
+    bounds.iter().find_map(|bound| match bound.get_ref() {
+        DeValue::Float(f) if readings(f.as_str()).is_some() => parse_field(f.as_str(), unit, max).err(),
+        _ => None,
+    })
 }
 
 fn number(value: &DeValue<'_>) -> Option<f64> {

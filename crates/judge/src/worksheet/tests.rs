@@ -44,6 +44,12 @@ fn answers_that_could_not_be_wrong_are_refused() {
     assert!(check(2.0, 1.0, Scale::Ratio).is_err());
     assert!(check(f64::NAN, 1.0, Scale::Ratio).is_err());
     assert!(check(10.0, 50.0, Scale::Share).is_ok());
+    assert!(check(0.0, 5.0, Scale::Share).is_ok());
+    assert!(
+        check(-1.0, 5.0, Scale::Share)
+            .unwrap_err()
+            .contains("cannot be negative")
+    );
     assert!(
         check(10.0, 51.0, Scale::Share)
             .unwrap_err()
@@ -192,7 +198,7 @@ fn several_lines_of_text_are_no_slip() {
 fn an_answer_with_two_readings_is_not_committed() {
     let q = [question("p90", Scale::Ratio), question("busy", Scale::Share)];
     let refused = |rows: &str| {
-        let text = format!("design = \"02-x\"\nschema = 1\n{rows}[answers.busy]\nanswer = [10, 30]\n");
+        let text = format!("design = \"02-x\"\nschema = 1\n{rows}[answers.busy]\nanswer = [99.9, 99.999]\n");
         Sheet::parse(&text, "02-x", &q).unwrap().refusals_in(&text, &q)
     };
     assert_eq!(

@@ -221,10 +221,18 @@ fn group(draft: &Draft, path: &[&str], title: &str, known: &[&str]) -> Group {
             fields.push(Field { path: below.into_iter().map(String::from).collect(), value, hint, is_first, choices });
         }
     };
+    // A single service time has no percentiles to edit, so it gets one field.
+    let has_single_time = table == "part"
+        && draft
+            .get(&[path, &["takes"]].concat())
+            .is_some_and(|item| item.is_str());
     for (is_first, words) in [(true, &FIRST[..]), (false, &FURTHER)] {
         for (_, word, hint) in words.iter().filter(|(of, ..)| *of == table) {
             match word.split('.').collect::<Vec<_>>() {
                 below if !known.contains(&below[0]) => {}
+                below if has_single_time && below[0] == "takes" => {
+                    add(vec!["takes"], "mean service time; clear it to enter percentiles", true)
+                }
                 below if table == "part" && below == ["takes"] => {
                     PERCENTILES.iter().for_each(|(p, _)| add(vec!["takes", p], hint, false))
                 }

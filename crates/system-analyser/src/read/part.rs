@@ -1,10 +1,10 @@
 //! One part of a description.
 
-use super::quantity::For;
 use super::table::{Entry, Sort};
-use super::{FEW, MANY, Mistake, NEVER, PAUSE, ROOM, SHARE, TIME, Wire, price, promise};
-use crate::description::{Balance, Kind, Load, PERCENTILES, Part, Promise, Step, Takes, USERS};
+use super::{FEW, MANY, Mistake, NEVER, PAUSE, ROOM, SHARE, Wire, price, promise, service_time};
+use crate::description::{Balance, Kind, Load, Part, Promise, Step, USERS};
 use crate::words;
+use quantity::Billing;
 
 /// Machines of a part, and the parts that one of them asks.
 const MOST_MACHINES: f64 = 100_000.0;
@@ -114,7 +114,7 @@ pub(super) fn read(
         kind,
         shards,
         copies,
-        takes: takes(table, matches!(kind, Kind::Cache { .. } | Kind::Queue(_)))?,
+        takes: service_time::read(table, matches!(kind, Kind::Cache { .. } | Kind::Queue(_)))?,
         slots: table.or_assume("slots", &MANY, if is_ours { "32" } else { "no limit" })?,
         waiting: if is_ours {
             table.or_assume("waiting", &ROOM, "no limit")?
@@ -130,7 +130,7 @@ pub(super) fn read(
         } else {
             table.or("noticed_after", &PAUSE, NEVER)?
         },
-        price: price(table, if is_ours { For::Month } else { For::Request })?,
+        price: price(table, if is_ours { Billing::Month } else { Billing::Request })?,
         steps,
     })
 }
@@ -171,40 +171,4 @@ fn steps(table: &Entry<'_>, call: &mut dyn FnMut(&Entry<'_>) -> Result<usize, Mi
         steps.push(Step { calls: group.iter().map(&mut *call).collect::<Result<_, _>>()?, any });
     }
     Ok(steps)
-}
-
-fn takes(table: &Entry<'_>, is_quick: bool) -> Result<Takes, Mistake> {
-    let example = "{ p50 = \"5 ms\", p99 = \"40 ms\" }";
-    if is_quick && table.get("takes").is_none() {
-        table.assume("takes", "p50 0.5 ms, p99 2 ms");
-        return Ok(Takes::Percentiles(vec![(0, 0.000_5), (4, 0.002)]));
-    }
-    let entry = table.needed(
-        "takes",
-        "What is its service time, excluding queueing and calls to other components?",
-        example,
-    )?;
-    let two = || {
-        entry.wrong(format!(
-            "give either p50 and a higher percentile, or just a mean. For example: takes = {example}"
-        ))
-    };
-    if !entry.is_table() {
-        return Err(two());
-    }
-    entry.knows(&[&PERCENTILES.map(|(name, _)| name)[..], &["mean"]].concat())?;
-    let mut named: Vec<(usize, f64)> = Vec::new();
-    for (i, (name, _)) in PERCENTILES.iter().enumerate() {
-        let Some(one) = entry.get(name) else { continue };
-        let time = one.number(&TIME)?;
-        if let Some((lower, _)) = named.last().filter(|(_, lower)| *lower > time) {
-            return Err(one.wrong(format!("cannot be less than {}", PERCENTILES[*lower].0)));
-        }
-        named.push((i, time));
-    }
-    match (entry.get("mean"), &named[..]) {
-        (Some(mean), []) => Ok(Takes::Mean(mean.number(&TIME)?)),
-        (None, [(0, _), _, ..]) => Ok(Takes::Percentiles(named)),
-        _ => Err(two()),
-    }
 }

@@ -1,6 +1,6 @@
 //! The tables of a description, each value with its line.
 
-use super::Mistake;
+use super::{Mistake, hints};
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use toml::Spanned;
@@ -112,7 +112,7 @@ impl<'a> Entry<'a> {
     /// Refuses any other word in this table.
     pub(super) fn knows(&self, words: &[&str]) -> Result<(), Mistake> {
         match self.entries()?.iter().find(|entry| !words.contains(&entry.name)) {
-            Some(entry) => Err(entry.wrong(format!("unknown key; {}", instead(entry.name, words)))),
+            Some(entry) => Err(entry.wrong(format!("unknown key; {}", hints::unknown_key(entry.name, words)))),
             None => Ok(()),
         }
     }
@@ -146,7 +146,7 @@ impl<'a> Entry<'a> {
             Some(DeValue::Integer(whole)) if whole.radix() == 10 => whole.as_str().into(),
             // To TOML 1.200 is a fraction, so nobody is asked what it means.
             Some(DeValue::Float(number)) => {
-                judge::number::doubt(number.as_str()).map_or(number.as_str().into(), |[fraction, _]| fraction)
+                quantity::number::readings(number.as_str()).map_or(number.as_str().into(), |[fraction, _]| fraction)
             }
             _ => return Err(self.wrong("must be a single number, or text in quotation marks")),
         };
@@ -196,7 +196,7 @@ impl<'a> Entry<'a> {
 
     pub(super) fn find(&self, name: &str, names: &[&str]) -> Result<usize, Mistake> {
         let at = names.iter().position(|known| *known == name.trim());
-        at.ok_or_else(|| self.wrong(format!("“{name}” is not valid here; {}", instead(name, names))))
+        at.ok_or_else(|| self.wrong(format!("“{name}” is not valid here; {}", hints::closest(name, names))))
     }
 
     /// What one of some words means; where it is left out, the first.
@@ -210,15 +210,5 @@ impl<'a> Entry<'a> {
             let value = entry.value.and_then(DeValue::as_bool);
             value.ok_or_else(|| entry.wrong("must be true or false, without quotation marks"))
         })
-    }
-}
-
-/// The word that must be meant, or all that there are.
-fn instead(typed: &str, known: &[&str]) -> String {
-    let far = |word: &&&str| strsim::damerau_levenshtein(&typed.to_lowercase(), &word.to_lowercase());
-    match known.iter().min_by_key(far) {
-        Some(near) if far(&near) <= typed.chars().count() / 3 => format!("did you mean “{near}”?"),
-        Some(_) => format!("expected one of: {}", known.join(", ")),
-        None => "remove it".into(),
     }
 }

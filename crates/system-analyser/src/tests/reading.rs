@@ -1,7 +1,8 @@
 //! Whatever is typed is read, or refused with its line.
 
 use super::text;
-use crate::{Answer, Effort, READY, read};
+use crate::description::Takes;
+use crate::{Answer, Effort, READY, read, words};
 use proptest::prelude::*;
 
 const WEB: &str = "[part.web]\nmachines = 2\ntakes = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
@@ -99,8 +100,94 @@ fn a_file_from_another_editor_is_the_same_system() {
     }
 }
 
+#[test]
+fn hints_suggest_the_key_with_the_same_meaning() {
+    for (parts, hint) in [
+        (WEB.replace("p50", "median"), "did you mean “p50”?"),
+        (WEB.replace("p99", "p98"), "expected one of: p50"),
+        (WEB.replace("p99", "p99.9"), "p999 for p99.9"),
+        (WEB.replace("machines", "replicas"), "did you mean “machines”?"),
+        (format!("{WEB}[call.users.web]\nretries = 1"), "tries = retries + 1"),
+        (
+            format!("{WEB}autoscale = true"),
+            "not modelled; the nearest is `machines`",
+        ),
+        (
+            format!("{WEB}circuit_breaker = true"),
+            "not modelled; the nearest is a short `time_out`",
+        ),
+        (format!("{WEB}pool = 10"), "not modelled; the nearest is `slots`"),
+    ] {
+        let error = read(&text("p99 < 1s", 100.0, &parts)).unwrap_err();
+        assert!(error.what.contains(hint), "{error}");
+    }
+    for (source, format) in [
+        ("# Shop\npromise: 99 % within 500 ms", "YAML"),
+        ("{\n\"load\": 1}", "JSON"),
+    ] {
+        let error = read(source).unwrap_err();
+        assert!(
+            error.what.contains(format) && error.what.contains("must be TOML"),
+            "{error}"
+        );
+    }
+}
+
+#[test]
+fn an_incomplete_service_time_is_fitted_and_listed_as_an_assumption() {
+    let with = |takes: &str| {
+        read(&text(
+            "p99 < 1s",
+            1.0,
+            &format!("[part.web]\nmachines = 1\ntakes = {takes}"),
+        ))
+    };
+    for (takes, key, assumed) in [
+        ("'250ms'", "mean", 0.25),
+        ("{ p50 = '10 ms' }", "p99", 0.04),
+        ("{ p99 = '100 ms' }", "p50", 0.025),
+        ("{ p95 = '100 ms' }", "p50", 0.038),
+        ("{ p95 = '100 ms', p99 = '150 ms' }", "p50", 0.038),
+        ("{ mean = '20 ms', p99 = '100 ms' }", "p50", 0.014),
+        ("{ mean = '20 ms', p50 = '14 ms' }", "p99", 0.1),
+    ] {
+        let system = with(takes).unwrap();
+        let assumption = (format!("part.web.takes.{key}"), words::span(assumed));
+        assert!(system.assumed.contains(&assumption), "{takes}: {:?}", system.assumed);
+    }
+    assert_eq!(with("'250ms'").unwrap().parts[0].takes, Takes::Mean(0.25));
+    let fitted = with("{ mean = '20 ms', p99 = '100 ms' }").unwrap().parts[0]
+        .takes
+        .quantiles();
+    let mean = (0..10_000)
+        .map(|i| fitted.at((f64::from(i) + 0.5) / 1e4).as_ms())
+        .sum::<f64>()
+        / 1e4;
+    super::near(mean, 20.0, 0.01);
+    super::near(fitted.at(0.99).as_ms(), 100.0, 0.01);
+    for (takes, message) in [
+        ("{ mean = '1 ms', p99 = '1 s' }", "cannot fit"),
+        ("{ mean = '9 ms', p99 = '5 ms' }", "cannot fit"),
+        ("{ mean = '2 ms', p50 = '1 ms', p99 = '9 ms' }", "remove `mean`"),
+        ("{}", "give a percentile or a mean"),
+    ] {
+        assert!(with(takes).unwrap_err().what.contains(message), "{takes}");
+    }
+}
+
 proptest! {
     #![proptest_config(test_support::cases(150))]
+
+    #[test]
+    fn printed_values_parse_back(power in -3.0..5.0) {
+        let value = libm::pow(10.0, power);
+        super::near(quantity::seconds(&words::span(value)).unwrap(), value, 0.05);
+        super::near(quantity::seconds(&words::given(value)).unwrap(), value, 5e-6);
+        super::near(quantity::per_second(&words::request_rate(value)).unwrap(), value, 5e-3);
+        super::near(quantity::fraction(&words::share(value / 1e5)).unwrap(), value / 1e5, 0.05);
+        let price = format!("{} a month", words::money(value, "$"));
+        super::near(quantity::Price::parse(&price, quantity::Billing::Month).unwrap().amount, value, 5e-3);
+    }
 
     #[test]
     fn a_ready_description_with_a_change_is_refused_or_answered(which in 0..READY.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
