@@ -14,14 +14,41 @@ pub(crate) fn list<'a>(items: impl IntoIterator<Item = &'a str>) -> String {
     }
 }
 
-/// Two numbers as people type them, the smaller first: `200..600`, `200 to 600 ms`, `200-600`, `0,5 1,5`.
-pub(crate) fn interval(text: &str) -> Result<(f64, f64), String> {
-    let spaced = text.replace("..", " ").replace(['-', '–'], " ");
-    let numbers = spaced
+/// Parses an interval in `unit`: `200..600`, `200 to 600 ms`, `200-600` or `0,5 1,5`. Any other unit or multiplier
+/// is an error, because ignoring it would record a different prediction.
+pub(crate) fn interval(text: &str, unit: &str) -> Result<(f64, f64), String> {
+    if text.trim_start().starts_with(['-', '–']) {
+        return Err("the lower bound cannot be negative".into());
+    }
+    let spaced = text.to_lowercase().replace("..", " ").replace(['-', '–'], " ");
+    let (numbers, words): (Vec<&str>, Vec<&str>) = spaced
         .split_whitespace()
-        .filter(|word| word.contains(|c: char| c.is_ascii_digit()));
+        .map(|word| word.trim_end_matches('.'))
+        .map(|word| {
+            word.strip_suffix(unit)
+                .filter(|rest| rest.ends_with(|c: char| c.is_ascii_digit()))
+                .unwrap_or(word)
+        })
+        .partition(|word| word.contains(|c: char| c.is_ascii_digit()));
+    let spelt_out: &[&str] = match unit {
+        "ms" => &["milliseconds"],
+        "s" => &["seconds", "sec"],
+        "%" => &["percent"],
+        _ => &[],
+    };
+    let known =
+        |word: &str| ["", "about", "from", "to", "between", "and", unit].contains(&word) || spelt_out.contains(&word);
+    if let Some(word) = words.iter().find(|word| !known(word)) {
+        let wanted = if unit.is_empty() {
+            "without a unit".into()
+        } else {
+            format!("in {unit}")
+        };
+        return Err(format!("cannot read “{word}”; enter two numbers {wanted}"));
+    }
     let numbers: Vec<f64> = numbers
-        .map(|word| judge::number::typed(word.trim_end_matches('.')))
+        .into_iter()
+        .map(judge::number::typed)
         .collect::<Result<_, _>>()?;
     match numbers[..] {
         [low, high] if low <= high => Ok((low, high)),
@@ -136,13 +163,32 @@ mod tests {
     #[test]
     fn an_interval_is_read_however_it_is_typed() {
         for text in ["200..600", "200 600", "200 to 600 ms", " 200-600\n", "200. .. 600.0"] {
-            assert_eq!(interval(text), Ok((200.0, 600.0)), "{text:?}");
+            assert_eq!(interval(text, "ms"), Ok((200.0, 600.0)), "{text:?}");
         }
-        assert_eq!(interval("0,5 to 1,5"), Ok((0.5, 1.5)));
-        assert!(interval("1,200 2,400").unwrap_err().contains("could mean 1.2 or 1200"));
+        assert_eq!(interval("0,5 to 1,5", "ms"), Ok((0.5, 1.5)));
+        assert!(
+            interval("1,200 2,400", "ms")
+                .unwrap_err()
+                .contains("could mean 1.2 or 1200")
+        );
         for text in ["", "200", "600..200", "1..2..3", "a lot", "10k..20k"] {
-            assert!(interval(text).is_err(), "{text:?}");
+            assert!(interval(text, "ms").is_err(), "{text:?}");
         }
+    }
+
+    #[test]
+    fn units_multipliers_and_signs_are_never_dropped() {
+        for (text, unit, error) in [
+            ("1 to 2 s", "ms", "“s”; enter two numbers in ms"),
+            ("500 to 900 ms", "s", "“ms”; enter two numbers in s"),
+            ("1 to 2 thousand", "writes", "“thousand”"),
+            ("1 in 20", "%", "“in”"),
+            ("-5..10", "%", "negative"),
+        ] {
+            assert!(interval(text, unit).unwrap_err().contains(error), "{text}");
+        }
+        assert_eq!(interval("5%-10%", "%"), Ok((5.0, 10.0)));
+        assert_eq!(interval("Between 1 and 2 seconds.", "s"), Ok((1.0, 2.0)));
     }
 
     #[test]

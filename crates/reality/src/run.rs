@@ -189,7 +189,7 @@ fn predictions(check: &Check) -> Result<BTreeMap<String, (f64, f64)>> {
             if line.trim().is_empty() {
                 break;
             }
-            match output::interval(&line) {
+            match output::interval(&line, question.unit) {
                 Ok(interval) => {
                     all.insert(question.key.into(), interval);
                     break;
