@@ -71,9 +71,7 @@ fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path
     let tests = tests(entry);
     for (folder, is_solution) in [(exercise, false), (solution, true)] {
         let given = modules(folder);
-        let mut files = Vec::new();
-        below(folder, &mut files);
-        for path in files {
+        for path in files_under(folder, |name| IGNORED.contains(&name)) {
             let name = path
                 .strip_prefix(folder)
                 .unwrap_or(&path)
@@ -148,23 +146,17 @@ fn is_one_of(name: &str, directory: &str, stems: impl IntoIterator<Item = String
     stem.is_some_and(|stem| stems.into_iter().any(|s| s == stem))
 }
 
-/// Every file below a folder, hidden ones too, in order of path.
-fn below(folder: &Path, out: &mut Vec<PathBuf>) {
-    let mut paths: Vec<_> = fs::read_dir(folder)
+/// Lists the files under `folder` in path order, leaving out files and directories whose name matches `skip`.
+pub(super) fn files_under(folder: &Path, skip: fn(&str) -> bool) -> Vec<PathBuf> {
+    walkdir::WalkDir::new(folder)
+        .min_depth(1)
+        .sort_by_file_name()
         .into_iter()
+        .filter_entry(|entry| !skip(&entry.file_name().to_string_lossy()))
         .flatten()
-        .flatten()
-        .map(|e| e.path())
-        .filter(|p| !p.file_name().is_some_and(|n| IGNORED.iter().any(|i| n == *i)))
-        .collect();
-    paths.sort();
-    for path in paths {
-        if path.is_dir() {
-            below(&path, out);
-        } else {
-            out.push(path);
-        }
-    }
+        .filter(|entry| !entry.file_type().is_dir())
+        .map(walkdir::DirEntry::into_path)
+        .collect()
 }
 
 #[cfg(test)]

@@ -43,11 +43,12 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
 /// Reports leftover `AUTHOR:` instructions from the template.
 fn instructions(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
     let module = format!("crates/designs/src/{}", entry.manifest.slug.replace('-', "_"));
+    let visible = |folder: &Path| folders::files_under(folder, |name| name.starts_with('.'));
     let mut files = Vec::new();
     for directory in ["src/designs", "exercises", "solutions"] {
-        files_below(&workspace.root.join(directory).join(&entry.folder), &mut files);
+        files.extend(visible(&workspace.root.join(directory).join(&entry.folder)));
     }
-    files_below(&workspace.root.join(module), &mut files);
+    files.extend(visible(&workspace.root.join(module)));
     for path in files {
         let text = std::fs::read_to_string(&path).unwrap_or_default();
         let mut lines = text.lines().enumerate().filter(|(_, l)| l.contains("AUTHOR:"));
@@ -58,25 +59,6 @@ fn instructions(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
                 first + 1,
                 1 + lines.count()
             ));
-        }
-    }
-}
-
-/// Every file below a folder but hidden ones, in order of path.
-fn files_below(folder: &Path, out: &mut Vec<std::path::PathBuf>) {
-    let mut paths: Vec<_> = std::fs::read_dir(folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .map(|e| e.path())
-        .filter(|p| p.file_name().is_some_and(|n| !n.to_string_lossy().starts_with('.')))
-        .collect();
-    paths.sort();
-    for path in paths {
-        if path.is_dir() {
-            files_below(&path, out);
-        } else {
-            out.push(path);
         }
     }
 }
