@@ -1,8 +1,7 @@
-//! `cargo learn new-design`: the four places of a design, from a template that builds and fails properly.
+//! `cargo xtask new-design`: scaffolds a design's chapter, exercise, solution and model from a template.
 //!
-//! The template is a small design that works: a server with ten workers, three steps, a lab. An author replaces it piece by piece and
-//! has something that builds all the while. What is text and cannot be made up stands there as an instruction that begins
-//! with `AUTHOR:`; `cargo learn verify` counts those that are left.
+//! The template is a small working design (a server with ten workers, three steps and a lab), so it keeps building as
+//! the author replaces it. Text still to be written is marked `AUTHOR:`, and `verify` counts the remaining markers.
 
 mod register;
 mod template;
@@ -19,12 +18,13 @@ use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use walkdir::{DirEntry, WalkDir};
 
-/// What a design is called, in every form in which its name is written.
+/// A design's name in each form that the template uses.
 #[derive(Clone, Debug, PartialEq)]
 struct Names {
     /// `9`.
-    plain: u32,
+    number: u32,
     /// `some-store`, also the package.
     slug: String,
     /// `some_store`.
@@ -35,10 +35,10 @@ struct Names {
 
 impl Names {
     /// Reads `NN-slug`.
-    fn parse(wanted: &str) -> Result<Names> {
+    fn parse(input: &str) -> Result<Names> {
         let form = "use two digits followed by lower-case words joined with hyphens, for example `cargo learn new-design 18-job-scheduler`";
-        let Some((number, slug)) = wanted.split_once('-') else {
-            bail!("{wanted:?} has no slug; {form}");
+        let Some((number, slug)) = input.split_once('-') else {
+            bail!("{input:?} has no slug; {form}");
         };
         let word = |w: &str| !w.is_empty() && w.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit());
         if number.len() != 2 || !number.chars().all(|c| c.is_ascii_digit()) || number == "00" {
@@ -49,12 +49,12 @@ impl Names {
         }
         let words = slug.replace('-', " ");
         let title = words[..1].to_uppercase() + &words[1..];
-        Ok(Names { plain: number.parse()?, slug: slug.to_owned(), name: slug.replace('-', "_"), title })
+        Ok(Names { number: number.parse()?, slug: slug.to_owned(), name: slug.replace('-', "_"), title })
     }
 
     /// `09`.
     fn number(&self) -> String {
-        format!("{:02}", self.plain)
+        format!("{:02}", self.number)
     }
 
     /// `09-some-store`.
@@ -62,24 +62,24 @@ impl Names {
         format!("{}-{}", self.number(), self.slug)
     }
 
-    /// A file of the template with the names filled in.
+    /// Substitutes the names for a template file's placeholders.
     fn fill(&self, text: &str) -> String {
         [
             ("{{number}}", self.number()),
-            ("{{plain}}", self.plain.to_string()),
+            ("{{plain}}", self.number.to_string()),
             ("{{folder}}", self.folder()),
             ("{{slug}}", self.slug.clone()),
             ("{{name}}", self.name.clone()),
             ("{{Title}}", self.title.clone()),
         ]
         .iter()
-        .fold(text.to_owned(), |text, (mark, by)| text.replace(mark, by))
+        .fold(text.to_owned(), |text, (placeholder, by)| text.replace(placeholder, by))
     }
 }
 
-/// The four places of a design.
-fn places(place: &Workspace, names: &Names) -> [(&'static str, PathBuf); 4] {
-    let at = |room: &str, folder: &str| place.root.join(room).join(folder);
+/// The destination of each of the template's four folders.
+fn destinations(workspace: &Workspace, names: &Names) -> [(&'static str, PathBuf); 4] {
+    let at = |parent: &str, folder: &str| workspace.root.join(parent).join(folder);
     [
         ("chapter", at("src/designs", &names.folder())),
         ("exercise", at("exercises", &names.folder())),
@@ -89,44 +89,44 @@ fn places(place: &Workspace, names: &Names) -> [(&'static str, PathBuf); 4] {
 }
 
 /// `cargo learn new-design NN-slug`.
-pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
-    let names = Names::parse(wanted)?;
-    free(&session.place, &session.catalogue, &names)?;
-    let rooms = places(&session.place, &names);
+pub(crate) fn new_design(session: &Session, input: &str) -> Result<Outcome> {
+    let names = Names::parse(input)?;
+    ensure_available(&session.place, &session.catalogue, &names)?;
+    let folders = destinations(&session.place, &names);
     for (from, text) in template::FILES {
-        let (room, below) = from.split_once('/').unwrap_or((from, ""));
-        let (_, folder) = rooms
+        let (kind, relative) = from.split_once('/').unwrap_or((from, ""));
+        let (_, folder) = folders
             .iter()
-            .find(|(name, _)| *name == room)
+            .find(|(name, _)| *name == kind)
             .with_context(|| format!("the template file {from} has no destination folder"))?;
-        let to = folder.join(below);
+        let to = folder.join(relative);
         fs::create_dir_all(to.parent().unwrap_or(folder))
             .with_context(|| format!("cannot create {}", folder.display()))?;
         fs::write(&to, names.fill(text)).with_context(|| format!("cannot write {}", to.display()))?;
     }
-    format(&rooms);
-    // After formatting: both copies of a starter are the same.
+    format_sources(&folders);
+    // This comes after formatting, so that both copies of each starter are identical.
     verify::accept_starters(&session.place, &names.folder())?;
-    for (what, folder) in &rooms {
+    for (what, folder) in &folders {
         say(&format!("created  {:<9} {}\n", what, session.place.shown(folder)));
     }
     let before = session
         .catalogue
         .entries
         .iter()
-        .filter(|e| e.manifest.number < names.plain)
+        .filter(|e| e.manifest.number < names.number)
         .count();
     let path = session.place.root.join("crates/designs/src/lib.rs");
     let text = workbook::read_text(&path)?;
-    enter(
+    write_or_explain(
         &session.place,
         &path,
         register::registry(&text, &names.name, before),
-        &register::lines_of_registry(&names.name),
+        &register::registry_instructions(&names.name),
     )?;
     let path = session.place.root.join("Cargo.toml");
     let text = workbook::read_text(&path)?;
-    enter(
+    write_or_explain(
         &session.place,
         &path,
         crate::members::add_design(&text, &names.folder()).ok(),
@@ -134,42 +134,48 @@ pub(crate) fn new_design(session: &Session, wanted: &str) -> Result<Outcome> {
     )?;
     let path = session.place.root.join("src/SUMMARY.md");
     let text = workbook::read_text(&path)?;
-    let (pages, teaching) = register::lines_of_summary(&names.number(), &names.title, &names.folder());
-    let by_hand = format!("Under # Designs:\n{pages}Under # For instructors:\n{teaching}");
-    enter(
+    let (pages, teaching) = register::summary_lines(&names.number(), &names.title, &names.folder());
+    let instructions = format!("Under # Designs:\n{pages}Under # For instructors:\n{teaching}");
+    write_or_explain(
         &session.place,
         &path,
-        register::summary(&text, names.plain, &pages, &teaching),
-        &by_hand,
+        register::summary(&text, names.number, &pages, &teaching),
+        &instructions,
     )?;
-    lock(&session.place);
-    say(&next(&names));
+    update_lock_file(&session.place);
+    say(&next_steps(&names));
     Ok(Outcome::Done)
 }
 
-/// Nothing is overwritten, and no name is taken.
-fn free(place: &Workspace, catalogue: &Catalogue, names: &Names) -> Result<()> {
-    if let Some(e) = catalogue.entries.iter().find(|e| e.manifest.number == names.plain) {
+/// Fails if the number or slug is taken, or if anything would be overwritten.
+fn ensure_available(workspace: &Workspace, catalogue: &Catalogue, names: &Names) -> Result<()> {
+    if let Some(e) = catalogue.entries.iter().find(|e| e.manifest.number == names.number) {
         bail!(
             "number {} is already used by {}; choose another, because design numbers are permanent and never reused",
             names.number(),
             e.folder
         );
     }
-    for (_, folder) in places(place, names) {
+    for (_, folder) in destinations(workspace, names) {
         if folder.exists() {
             bail!(
                 "{} already exists and was left unchanged; choose another name, or remove that folder first",
-                place.shown(&folder)
+                workspace.shown(&folder)
             );
         }
     }
-    // A package, a module or a word of the language of that name would make errors that are hard to read.
-    const WORDS: [&str; 12] = [
+    // A clash with a package, module or keyword would cause confusing compiler errors.
+    const RESERVED: [&str; 12] = [
         "core", "crate", "self", "std", "super", "test", "type", "use", "loop", "match", "move", "static",
     ];
-    let module = place.root.join("crates/designs/src").join(format!("{}.rs", names.name));
-    if WORDS.contains(&names.name.as_str()) || module.exists() || place.root.join("crates").join(&names.slug).exists() {
+    let module = workspace
+        .root
+        .join("crates/designs/src")
+        .join(format!("{}.rs", names.name));
+    if RESERVED.contains(&names.name.as_str())
+        || module.exists()
+        || workspace.root.join("crates").join(&names.slug).exists()
+    {
         bail!(
             "{:?} clashes with an existing crate, module or Rust keyword; choose another slug",
             names.slug
@@ -178,58 +184,53 @@ fn free(place: &Workspace, catalogue: &Catalogue, names: &Names) -> Result<()> {
     Ok(())
 }
 
-/// Formats what was written: how long a line is depends on the names. Without rustfmt it stays as it is, and `.ci/run checks` tells.
-fn format(rooms: &[(&str, PathBuf)]) {
-    let mut files = Vec::new();
-    for (_, folder) in rooms {
-        rust_below(folder, &mut files);
-    }
+/// Runs rustfmt on the new files, because line lengths depend on the substituted names.
+fn format_sources(folders: &[(&str, PathBuf)]) {
+    let entries = folders.iter().flat_map(|(_, folder)| WalkDir::new(folder)).flatten();
+    let files = entries
+        .map(DirEntry::into_path)
+        .filter(|path| path.extension().is_some_and(|e| e == "rs"));
     let rustfmt = PathBuf::from(runner::cargo()).with_file_name("rustfmt");
     let rustfmt = if rustfmt.is_file() { rustfmt } else { "rustfmt".into() };
-    let done = Command::new(rustfmt).args(["--edition", "2024"]).args(&files).output();
-    if !done.is_ok_and(|d| d.status.success()) {
+    let output = Command::new(rustfmt).args(["--edition", "2024"]).args(files).output();
+    if !output.is_ok_and(|d| d.status.success()) {
         say("the new files were not formatted because rustfmt failed to run; run `cargo fmt --all` later\n");
     }
 }
 
-/// Enters the two packages in Cargo.lock: scripts that run with `--locked` would stop otherwise.
-fn lock(place: &Workspace) {
-    let done = Command::new(runner::cargo())
+/// Adds the two packages to Cargo.lock, so that commands with `--locked` keep working.
+fn update_lock_file(workspace: &Workspace) {
+    let output = Command::new(runner::cargo())
         .args(["metadata", "--offline", "--format-version", "1"])
-        .current_dir(&place.root)
+        .current_dir(&workspace.root)
         .output();
-    match done {
+    match output {
         Ok(d) if d.status.success() => say("updated  Cargo.lock\n"),
         _ => say("Cargo.lock was not updated; the next cargo command will add the new packages\n"),
     }
 }
 
-fn rust_below(folder: &std::path::Path, out: &mut Vec<PathBuf>) {
-    for path in fs::read_dir(folder).into_iter().flatten().flatten().map(|e| e.path()) {
-        if path.is_dir() {
-            rust_below(&path, out);
-        } else if path.extension().is_some_and(|e| e == "rs") {
-            out.push(path);
-        }
-    }
-}
-
-/// Writes a file with the design entered, or says which lines to enter by hand.
-fn enter(place: &Workspace, path: &std::path::Path, entered: Option<String>, by_hand: &str) -> Result<()> {
-    match entered {
+/// Writes the updated file, or prints the lines to add by hand if it could not be updated.
+fn write_or_explain(
+    workspace: &Workspace,
+    path: &std::path::Path,
+    updated: Option<String>,
+    instructions: &str,
+) -> Result<()> {
+    match updated {
         Some(text) => {
             files::write_atomically(path, &text)?;
-            say(&format!("updated  {}\n", place.shown(path)));
+            say(&format!("updated  {}\n", workspace.shown(path)));
         }
         None => say(&format!(
-            "could not update {} because its layout was not recognised. Add these lines by hand:\n{by_hand}",
-            place.shown(path)
+            "could not update {} because its layout was not recognised. Add these lines by hand:\n{instructions}",
+            workspace.shown(path)
         )),
     }
     Ok(())
 }
 
-fn next(names: &Names) -> String {
+fn next_steps(names: &Names) -> String {
     let n = names.number();
     format!(
         "\n\
@@ -246,9 +247,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_is_read_in_all_its_forms() {
+    fn names_are_parsed_and_validated() {
         let names = Names::parse("09-some-store").unwrap();
-        assert_eq!((names.number().as_str(), names.plain), ("09", 9));
+        assert_eq!((names.number().as_str(), names.number), ("09", 9));
         assert_eq!((names.slug.as_str(), names.name.as_str()), ("some-store", "some_store"));
         assert_eq!(
             (names.title.as_str(), names.folder().as_str()),
@@ -258,16 +259,16 @@ mod tests {
             "", "9-x", "099-x", "ab-x", "00-x", "09", "09-", "09-X", "09-a--b", "09-a-", "09-1a", "09-a_b", "-9-x",
             "09-ä",
         ] {
-            let said = Names::parse(bad).unwrap_err().to_string();
+            let message = Names::parse(bad).unwrap_err().to_string();
             assert!(
-                said.contains("cargo learn new-design 18-job-scheduler"),
-                "{bad}: {said}"
+                message.contains("cargo learn new-design 18-job-scheduler"),
+                "{bad}: {message}"
             );
         }
     }
 
     #[test]
-    fn every_mark_of_the_template_is_filled() {
+    fn every_placeholder_is_substituted() {
         let names = Names::parse("99-example").unwrap();
         for (from, text) in template::FILES {
             let filled = names.fill(text);
@@ -285,31 +286,25 @@ mod tests {
             ] {
                 assert!(!filled.contains(&format!("{{{{{directive} {{{{")), "{from}");
             }
-            for mark in ["number", "plain", "folder", "slug", "name", "Title"] {
-                assert!(!filled.contains(&format!("{{{{{mark}}}}}")), "{from}: {mark}");
+            for placeholder in ["number", "plain", "folder", "slug", "name", "Title"] {
+                assert!(
+                    !filled.contains(&format!("{{{{{placeholder}}}}}")),
+                    "{from}: {placeholder}"
+                );
             }
-            let room = from.split('/').next().unwrap();
-            assert!(["chapter", "exercise", "solution", "design"].contains(&room), "{from}");
+            let kind = from.split('/').next().unwrap();
+            assert!(["chapter", "exercise", "solution", "design"].contains(&kind), "{from}");
         }
     }
 
-    /// A file that is added to the template and forgotten in the list would never be written.
+    /// A template file that is missing from the list would never be written.
     #[test]
-    fn the_list_holds_the_whole_template() {
-        fn walk(folder: &std::path::Path, out: &mut Vec<PathBuf>) {
-            for path in fs::read_dir(folder).unwrap().flatten().map(|e| e.path()) {
-                if path.is_dir() {
-                    walk(&path, out)
-                } else {
-                    out.push(path)
-                }
-            }
-        }
+    fn every_template_file_is_listed() {
         let base = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("template");
-        let mut found = Vec::new();
-        walk(&base, &mut found);
-        let mut found: Vec<String> = found
-            .iter()
+        let mut found: Vec<String> = WalkDir::new(&base)
+            .into_iter()
+            .map(|entry| entry.unwrap().into_path())
+            .filter(|path| path.is_file())
             .map(|p| {
                 p.strip_prefix(&base)
                     .unwrap()

@@ -1,11 +1,11 @@
-//! The lines that a design has outside its four places: in the registry and in the list of pages.
+//! Adds a design to the `DESIGNS` registry and to `SUMMARY.md` by line-based text editing.
 //!
-//! Each function gives the whole file back, or nothing when the file does not look as expected.
+//! The editing functions return the whole file, or `None` if they don't recognise its layout.
 
-/// The registry with a module and an entry more. `before` says how many designs have smaller numbers.
+/// Adds the design's module and registry entry. `before` is the number of designs with a lower number.
 pub(super) fn registry(text: &str, name: &str, before: usize) -> Option<String> {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    // Modules stand in the order of the alphabet, whoever may see them.
+    // Modules are sorted alphabetically, regardless of visibility.
     let module = |l: &str| {
         let name = l.strip_prefix("pub ").unwrap_or(l).strip_prefix("mod ")?;
         Some(name.strip_suffix(';')?.to_owned())
@@ -15,8 +15,8 @@ pub(super) fn registry(text: &str, name: &str, before: usize) -> Option<String> 
     lines.insert(after.map_or(first, |i| i + 1), format!("pub mod {name};"));
     let text = lines.join("\n") + "\n";
 
-    let head = "pub static DESIGNS: &[&Design] = &[";
-    let from = text.find(head)? + head.len();
+    let header = "pub static DESIGNS: &[&Design] = &[";
+    let from = text.find(header)? + header.len();
     let to = from + text[from..].find("];")?;
     let entries = text[from..to].split(',').map(str::trim).filter(|e| !e.is_empty());
     let mut entries: Vec<String> = entries.map(str::to_owned).collect();
@@ -25,7 +25,7 @@ pub(super) fn registry(text: &str, name: &str, before: usize) -> Option<String> 
     }
     entries.insert(before, format!("&{name}::DESIGN"));
     let row = entries.join(", ");
-    // As rustfmt writes it: one line up to 60 characters, else one entry a line.
+    // Match rustfmt: one line up to 60 characters, otherwise one entry per line.
     let list = if row.len() + 2 <= 60 {
         row
     } else {
@@ -34,8 +34,8 @@ pub(super) fn registry(text: &str, name: &str, before: usize) -> Option<String> 
     Some(format!("{}{list}{}", &text[..from], &text[to..]))
 }
 
-/// The same lines for an author to add.
-pub(super) fn lines_of_registry(name: &str) -> String {
+/// Instructions for updating the registry by hand.
+pub(super) fn registry_instructions(name: &str) -> String {
     format!("pub mod {name};\nand add `&{name}::DESIGN` to DESIGNS, in order of design number\n")
 }
 
@@ -46,8 +46,8 @@ pub(super) fn members_instructions(folder: &str) -> String {
     )
 }
 
-/// The five lines of a design's pages, and the one for instructors.
-pub(super) fn lines_of_summary(number: &str, title: &str, folder: &str) -> (String, String) {
+/// The `SUMMARY.md` entries for the five reader pages and for the instructor's page.
+pub(super) fn summary_lines(number: &str, title: &str, folder: &str) -> (String, String) {
     let mut pages = format!("- [{number} {title}](designs/{folder}/README.md)\n");
     for page in ["Evaluate", "Discuss", "Exercise", "Debrief"] {
         pages += &format!("  - [{page}](designs/{folder}/{}.md)\n", page.to_lowercase());
@@ -58,23 +58,23 @@ pub(super) fn lines_of_summary(number: &str, title: &str, folder: &str) -> (Stri
     )
 }
 
-/// The list of pages with a design more, in the order of numbers.
+/// Adds the entries to `SUMMARY.md`, in order of design number.
 pub(super) fn summary(text: &str, number: u32, pages: &str, teaching: &str) -> Option<String> {
     let with_pages = insert(text, "# Designs", number, pages)?;
     insert(&with_pages, "# For instructors", number, teaching)
 }
 
-/// Puts lines into the section with this head: before the first design of a larger number, or at its end.
-fn insert(text: &str, head: &str, number: u32, new: &str) -> Option<String> {
+/// Inserts lines under a heading, before the first design with a higher number or else at the end.
+fn insert(text: &str, header: &str, number: u32, new: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.lines().collect();
-    let begin = lines.iter().position(|l| l.trim_end() == head)? + 1;
+    let begin = lines.iter().position(|l| l.trim_end() == header)? + 1;
     let length = lines[begin..]
         .iter()
         .take_while(|l| !l.starts_with('#') && !l.starts_with("---"))
         .count();
     let end = begin + length;
     let larger = (begin..end).find(|i| number_of(lines[*i]).is_some_and(|n| n > number));
-    // At the end: behind the last line that says something.
+    // The section ends after its last non-blank line.
     let last = (begin..end).rev().find(|i| !lines[*i].trim().is_empty());
     let at = larger.or(last.map(|i| i + 1)).unwrap_or(begin);
     if at == begin && larger.is_none() {
@@ -86,7 +86,7 @@ fn insert(text: &str, head: &str, number: u32, new: &str) -> Option<String> {
     Some(lines.join("\n") + "\n")
 }
 
-/// The number of the design that a line of the list links to at its outermost level.
+/// The design number that a top-level entry links to.
 fn number_of(line: &str) -> Option<u32> {
     let rest = line.strip_prefix("- [")?;
     let (_, target) = rest.split_once("](designs/")?;
@@ -101,7 +101,7 @@ mod tests {
     const SUMMARY: &str = "# Summary\n\n# Designs\n\n- [02 Fan-out](designs/02-fan-out/README.md)\n  - [Debrief](designs/02-fan-out/debrief.md)\n- [08 Far](designs/08-far/README.md)\n\n# For instructors\n\n- [Teaching 02 Fan-out](designs/02-fan-out/facilitate.md)\n\n---\n\n[Errata](errata.md)\n";
 
     #[test]
-    fn a_design_is_entered_in_the_order_of_names_and_of_numbers() {
+    fn modules_are_sorted_by_name_and_entries_by_number() {
         let out = registry(LIB, "example", 1).unwrap();
         assert!(
             out.contains("pub mod example;\npub mod fan_out;\npub mod lab;\nmod run;\n"),
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_registry_of_another_form_is_left_to_the_author() {
+    fn an_unrecognised_registry_is_not_edited() {
         assert_eq!(registry("pub mod a;\n", "b", 0), None);
         assert_eq!(registry(LIB, "b", 2), None);
         assert_eq!(
@@ -135,8 +135,8 @@ mod tests {
     }
 
     #[test]
-    fn pages_are_listed_in_the_order_of_numbers() {
-        let (pages, teaching) = lines_of_summary("04", "Storm", "04-storm");
+    fn pages_are_sorted_by_design_number() {
+        let (pages, teaching) = summary_lines("04", "Storm", "04-storm");
         let out = summary(SUMMARY, 4, &pages, &teaching).unwrap();
         let want = "  - [Debrief](designs/02-fan-out/debrief.md)\n- [04 Storm](designs/04-storm/README.md)\n  - [Evaluate](designs/04-storm/evaluate.md)\n  - [Discuss](designs/04-storm/discuss.md)\n  - [Exercise](designs/04-storm/exercise.md)\n  - [Debrief](designs/04-storm/debrief.md)\n- [08 Far]";
         assert!(out.contains(want), "{out}");
@@ -144,7 +144,7 @@ mod tests {
             out.contains("facilitate.md)\n- [Teaching 04 Storm](designs/04-storm/facilitate.md)\n\n---\n"),
             "{out}"
         );
-        let (pages, teaching) = lines_of_summary("99", "Z", "99-z");
+        let (pages, teaching) = summary_lines("99", "Z", "99-z");
         let out = summary(SUMMARY, 99, &pages, &teaching).unwrap();
         assert!(
             out.contains("- [08 Far](designs/08-far/README.md)\n- [99 Z](designs/99-z/README.md)\n"),

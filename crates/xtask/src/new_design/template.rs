@@ -1,6 +1,6 @@
-//! The files of the template, by place and path.
+//! Embeds the design template with `include_str!`.
 //!
-//! They stand in `template/` with the ending `.in`, so that no tool takes them for what they will be.
+//! The files in `template/` end in `.in`, so that cargo and rustfmt ignore them.
 
 macro_rules! files {
     ($($path:literal)*) => {
@@ -8,7 +8,7 @@ macro_rules! files {
     };
 }
 
-/// Path below the place, with the place first, and the text with its marks.
+/// Each file's path within `template/`, and its text with placeholders.
 pub(super) const FILES: &[(&str, &str)] = files! {
     "chapter/README.md"
     "chapter/debrief.md"

@@ -1,4 +1,4 @@
-//! The real program, on a small clone.
+//! Integration tests that run the xtask executable in a minimal clone.
 
 #![cfg(unix)]
 

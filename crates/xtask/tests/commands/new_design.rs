@@ -1,9 +1,9 @@
-//! The author's command that makes a design's places.
+//! Tests for `new-design`.
 
 use crate::clone::Clone;
 use std::fs;
 
-/// A registry of the designs that there are.
+/// The source of a registry that lists the existing designs.
 fn registry() -> String {
     let names = designs::DESIGNS
         .iter()
@@ -29,12 +29,12 @@ fn clone() -> Clone {
 }
 
 #[test]
-fn a_design_gets_its_four_places_and_its_lines() {
+fn creates_and_registers_a_design() {
     let clone = clone();
     let did = clone.learn(&["new-design", "99-some-store"]);
     assert_eq!(did.code, 0, "{}{}", did.out, did.err);
     assert!(did.out.contains("cargo learn verify 99"), "{}", did.out);
-    for (file, holds) in [
+    for (file, expected) in [
         ("crates/designs/src/some_store/design.toml", "slug = \"some-store\""),
         (
             "exercises/99-some-store/tests/step3_operate.rs",
@@ -55,15 +55,15 @@ fn a_design_gets_its_four_places_and_its_lines() {
         ("crates/designs/src/lib.rs", "&some_store::DESIGN"),
     ] {
         let text = fs::read_to_string(clone.path(file)).unwrap_or_else(|e| panic!("{file}: {e}"));
-        assert!(text.contains(holds), "{file}: {text}");
+        assert!(text.contains(expected), "{file}: {text}");
     }
 }
 
 #[test]
-fn nothing_is_overwritten_and_no_name_is_taken_twice() {
+fn rejects_existing_folders_and_taken_names() {
     let clone = clone();
     fs::create_dir_all(clone.path("solutions/99-some-store")).unwrap();
-    for (name, says) in [
+    for (name, expected) in [
         ("99-some-store", "solutions/99-some-store already exists"),
         ("02-other", "number 02 is already used by 02-fan-out-search"),
         ("99-type", "clashes with an existing crate, module or Rust keyword"),
@@ -72,7 +72,7 @@ fn nothing_is_overwritten_and_no_name_is_taken_twice() {
     ] {
         let did = clone.learn(&["new-design", name]);
         assert!(
-            did.code == 2 && did.err.contains(says),
+            did.code == 2 && did.err.contains(expected),
             "{name}: {}{}",
             did.out,
             did.err
@@ -87,7 +87,7 @@ fn nothing_is_overwritten_and_no_name_is_taken_twice() {
 }
 
 #[test]
-fn a_list_of_another_form_is_left_to_the_author() {
+fn prints_instructions_for_unrecognised_files() {
     let clone = clone();
     fs::write(clone.path("crates/designs/src/lib.rs"), "mod designs;\n").unwrap();
     fs::write(clone.path("src/SUMMARY.md"), "# Summary\n").unwrap();
