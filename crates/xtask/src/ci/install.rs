@@ -75,15 +75,7 @@ pub(super) fn package(source: &Shell) -> Result<()> {
 pub(super) fn own_workbook(source: &Shell) -> Result<()> {
     let sandbox = Sandbox::with_working_tree(source)?;
     let sh = &sandbox.sh;
-    isolate_git_cache(&sandbox)?;
-    let dependency = format!("git = \"file://{}\"", sh.current_dir().display());
-    cmd!(sh, "cp -R docs/own-workbook ../example").run()?;
-    sh.change_dir(sandbox.path().join("example"));
-    let manifest = sh.read_file("Cargo.toml")?;
-    sh.write_file(
-        "Cargo.toml",
-        &*Regex::new(r#"git = "[^"]*""#)?.replace_all(&manifest, dependency),
-    )?;
+    sh.change_dir("docs/own-workbook");
     let output = expect::failure(cmd!(sh, "cargo test --quiet"), "FAILED")?;
     for line in sh.read_file("verdict.txt")?.lines() {
         expect::contains(&output, &format!("\n{line}\n"))?;

@@ -56,9 +56,14 @@ pub(super) fn workspace(sh: &Shell, crates: &Crates) -> Result<String> {
     retain(&mut manifest["profile"], |name| {
         !["many", "bench", "wasm"].contains(&name)
     });
-    // Cargo warns about an override for a package that isn't in the dependency graph.
+    Ok(manifest.to_string())
+}
+
+/// Drops the profile overrides for packages that aren't in the lock file, which cargo would warn about on every run.
+pub(super) fn prune_overrides(manifest: &str, lock_file: &str) -> Result<String> {
+    let mut manifest: DocumentMut = manifest.parse()?;
     retain(&mut manifest["profile"]["dev"]["package"], |name| {
-        name != "lzma-rust2" && (crates.contains_key(name) || !is_workspace_crate(sh, name))
+        name == "*" || lock_file.contains(&format!("name = \"{name}\""))
     });
     Ok(manifest.to_string())
 }
@@ -97,6 +102,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn overrides_for_absent_packages_are_dropped() {
+        let kept = "[profile.dev.package.'*']\ndebug = false\n[profile.dev.package.sim]\nopt-level = 3\n";
+        let manifest = format!("{kept}# Why.\n[profile.dev.package.absent]\nopt-level = 3\n");
+        assert_eq!(
+            prune_overrides(&manifest, "[[package]]\nname = \"sim\"\n").unwrap(),
+            kept
+        );
+    }
+
+    #[test]
     fn a_folder_has_the_room_but_no_maintainer_tools() {
         let sh = repo::shell(&cli_support::root::find().unwrap()).unwrap();
         let crates = required_crates(&sh, crate::pack::PROGRAMS).unwrap();
@@ -111,7 +126,8 @@ mod tests {
             assert!(text.contains(present), "{present} is missing from:\n{text}");
         }
         for absent in [
-            "xtask",
+            "package xtask",
+            "crates/xtask",
             "solutions/",
             "test-support",
             "mdbook",

@@ -46,10 +46,19 @@ pub(crate) struct Args {
 
 pub(crate) fn run(sh: &Shell, args: &Args) -> Result<()> {
     if args.file.is_none() {
+        for variable in ["DSR_LABS_DIR", "DSR_TRUST_CACHE"] {
+            ensure!(
+                sh.var_os(variable).is_none(),
+                "a release must use the committed labs and results; unset {variable}"
+            );
+        }
         cmd!(sh, "cargo run --quiet --locked --package book -- check-generated").run()?;
     }
     let mut files = source_files(sh)?;
-    files.insert("Cargo.lock".into(), pruned_lock_file(sh, &files)?);
+    let lock_file = pruned_lock_file(sh, &files)?;
+    let manifest = manifests::prune_overrides(str::from_utf8(&files["Cargo.toml"])?, &lock_file)?;
+    files.insert("Cargo.toml".into(), manifest.into());
+    files.insert("Cargo.lock".into(), lock_file.into());
     files.extend(built_book(
         sh,
         args.pdf || sh.var("PDF").is_ok_and(|value| !value.is_empty()),
@@ -164,7 +173,7 @@ fn archive_name(path: &Path) -> String {
 }
 
 /// The repository's lock file with the same versions, less the packages that a learner's folder doesn't need.
-fn pruned_lock_file(sh: &Shell, files: &Files) -> Result<Vec<u8>> {
+fn pruned_lock_file(sh: &Shell, files: &Files) -> Result<String> {
     let scratch = tempfile::tempdir()?;
     sh.copy_file("Cargo.lock", scratch.path())?;
     let _directory = sh.push_dir(scratch.path());
@@ -172,7 +181,7 @@ fn pruned_lock_file(sh: &Shell, files: &Files) -> Result<Vec<u8>> {
         sh.write_file(name, contents)?;
     }
     cmd!(sh, "cargo update --quiet --workspace").run()?;
-    Ok(sh.read_binary_file("Cargo.lock")?)
+    Ok(sh.read_file("Cargo.lock")?)
 }
 
 fn built_book(sh: &Shell, pdf: bool) -> Result<Files> {
