@@ -24,7 +24,7 @@
   }
 
   /**
-   * Judges a case; crates/system-analyser/src/crew.rs says how workers share it. Ends early, after the runs under way, when `signal` says so.
+   * Judges a case; crates/system-analyser/src/executor.rs says how workers share it. Ends early, after the runs under way, when `signal` says so.
    * @param {object} request @param {AbortSignal} signal @param {(answer: Answer) => void} show @param {(runs: number) => void} count
    */
   async function judge(request, signal, show, count) {

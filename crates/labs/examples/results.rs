@@ -46,7 +46,7 @@ fn main() -> Result<(), String> {
             );
         }
     }
-    for (name, text) in system_analyser::READY {
+    for (name, text) in system_analyser::EXAMPLES {
         println!("system {name} {}", judged(text)?);
     }
     Ok(())

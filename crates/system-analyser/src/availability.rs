@@ -1,7 +1,8 @@
-//! The share of requests that find the system working, composed from its parts and from what they share.
+//! Computes availability in closed form from outages, failure detection time, errors and overload.
 //!
-//! It is first worked out as if every call failed independently. That is wrong for a part that several calls lead to, and for what parts share;
-//! so the whole is worked out again for each state of each of these, one at a time. Only the overlap of two of them is left out.
+//! Calls are first treated as independent. That is wrong for a component with several callers and for shared
+//! dependencies, so the result is corrected by conditioning on the state of each in turn. Interactions between two such
+//! corrections are ignored.
 
 use crate::description::{Call, Copies, Kind, System};
 use crate::overload::Overload;
@@ -19,11 +20,11 @@ pub(crate) struct Availability {
     /// Optional dependencies that take their caller down when they hang.
     pub(crate) blocking: Vec<String>,
     pub(crate) up: f64,
-    /// Each part and shared thing, with how much higher `up` would be if it never failed; the worst first.
+    /// The availability gained if each component or shared dependency never failed, largest first.
     pub(crate) causes: Vec<(String, f64)>,
 }
 
-/// `in_use`: the slots of each part that the peak takes.
+/// `in_use` is each component's number of busy workers at peak load.
 pub(crate) fn of(system: &System, in_use: &[f64]) -> Availability {
     let model = Model::new(system, in_use);
     let up = model.availability(system);
@@ -54,7 +55,7 @@ pub(crate) fn of(system: &System, in_use: &[f64]) -> Availability {
     };
     Availability {
         errors: gain(&|system| system.parts.iter_mut().for_each(|part| part.errors = 0.0)),
-        detection: gain(&|system| system.parts.iter_mut().for_each(|part| part.noticed = 0.0)),
+        detection: gain(&|system| system.parts.iter_mut().for_each(|part| part.detection_time = 0.0)),
         blocking: (0..system.parts.len())
             .filter(is_blocking)
             .map(|p| system.parts[p].name.clone())
@@ -65,7 +66,7 @@ pub(crate) fn of(system: &System, in_use: &[f64]) -> Availability {
 }
 
 /// Computes the availability without attributing the downtime to causes.
-pub(crate) fn whole(system: &System, in_use: &[f64]) -> f64 {
+pub(crate) fn total(system: &System, in_use: &[f64]) -> f64 {
     Model::new(system, in_use).availability(system)
 }
 
@@ -121,7 +122,7 @@ impl<'a> Model<'a> {
     /// The fraction of an outage of component `p` during which calls to the failed machines hang.
     fn hanging(&self, system: &System, p: usize, can_fail_over: bool) -> f64 {
         if can_fail_over || self.fails_fast[p] {
-            (system.parts[p].noticed / OUTAGE).min(1.0)
+            (system.parts[p].detection_time / OUTAGE).min(1.0)
         } else {
             1.0
         }
@@ -191,21 +192,21 @@ impl<'a> Model<'a> {
     }
 }
 
-/// The chances of all calls, with others for those to one part.
+/// Replaces the outage probabilities of the calls to one component.
 fn given(system: &System, down: &[f64], part: usize, instead: impl Fn(f64) -> f64) -> Vec<f64> {
     let each = system.calls.iter().zip(down);
     each.map(|(call, down)| if call.to == part { instead(*down) } else { *down })
         .collect()
 }
 
-/// From the chance that each call finds its part down.
+/// The success rate, given the probability that each call finds its callee down.
 fn up(system: &System, down: &[f64], if_independent: &dyn Fn(&[f64]) -> f64) -> f64 {
     let apart = if_independent(down);
     if apart == 0.0 {
         return 0.0;
     }
     let correction = |p: usize| {
-        // A part that is down for a call is so for all that ask more of it.
+        // A component that is down for one call is also down for every call that needs more of its replicas.
         let mut levels: Vec<f64> = system
             .calls
             .iter()
@@ -224,16 +225,16 @@ fn up(system: &System, down: &[f64], if_independent: &dyn Fn(&[f64]) -> f64) -> 
     (apart * (0..system.parts.len()).map(correction).product::<f64>()).min(1.0)
 }
 
-/// The chance that a call finds its part down, while `lost` are gone of the `count` things over which its machines are spread.
+/// The probability that a call finds its callee down while `lost` of `count` zones (or other instances) are down.
 fn down(system: &System, call: &Call, in_use: f64, (lost, count): (usize, usize)) -> f64 {
     let part = &system.parts[call.to];
     if matches!(part.kind, Kind::Cache { .. }) {
         return 1.0 - part.up * (1.0 - lost as f64 / count as f64);
     }
-    // Those that are left must carry the peak.
+    // The surviving replicas must handle the peak load.
     let for_the_load = (in_use / part.slots / part.shards).ceil().clamp(1.0, part.copies);
     let needed = call.copies.needed(part.copies).max(for_the_load) as u32;
-    // Each of these things has so many copies, and some have one more.
+    // Every instance holds `each` replicas, and `fuller` of them hold one more.
     let (each, fuller) = (part.copies as usize / count, part.copies as usize % count);
     let mut chances = vec![1.0];
     for drawn in 0..lost {

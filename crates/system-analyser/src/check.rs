@@ -1,92 +1,92 @@
-//! What cannot be run is refused: a part that nobody asks, a circle without a way out, a load that a part cannot carry.
+//! Validates the call graph: rejects unreachable components, endless cycles and excessive fan-out.
 
 use crate::description::{Part, System};
-use crate::flow::{greatest, settled, visits, visits_from};
-use crate::words;
+use crate::flow::{argmax, fixed_point, visits, visits_from};
+use crate::format;
 use serde::Serialize;
 
-/// Requests that one of a user's may turn into, on average.
-const MOST_CALLS: f64 = 5_000.0;
+/// The limit on the mean number of calls per user request.
+const MAX_CALLS: f64 = 5_000.0;
 
-/// What is wrong with a description, and what to do about it.
+/// An error in a description, with advice on fixing it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Mistake {
-    /// Counted from 1.
+pub struct DescriptionError {
+    /// The line number, starting at 1.
     pub line: usize,
     /// One or two sentences.
     pub what: String,
-    /// The word or table that it is about, by its whole name: `part.web.slots`. Empty where it is about none.
+    /// The full name of the offending key or table, such as `part.web.slots`. May be empty.
     pub key: String,
 }
 
-impl Mistake {
-    pub(crate) fn new(line: usize, key: &str, what: &str) -> Mistake {
-        Mistake { line, key: key.into(), what: what.replace(char::is_control, " ") }
+impl DescriptionError {
+    pub(crate) fn new(line: usize, key: &str, what: &str) -> DescriptionError {
+        DescriptionError { line, key: key.into(), what: what.replace(char::is_control, " ") }
     }
 
-    pub(crate) fn of(part: &Part, what: &str) -> Mistake {
-        Mistake::new(part.line, &format!("part.{}", part.name), what)
+    pub(crate) fn of(part: &Part, what: &str) -> DescriptionError {
+        DescriptionError::new(part.line, &format!("part.{}", part.name), what)
     }
 }
 
-impl std::fmt::Display for Mistake {
+impl std::fmt::Display for DescriptionError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "line {}: {}", self.line, self.what)
     }
 }
 
-impl std::error::Error for Mistake {}
+impl std::error::Error for DescriptionError {}
 
-pub(crate) fn ways(system: &System) -> Result<(), Mistake> {
-    let wrong = |p: usize, what: String| Err(Mistake::of(&system.parts[p], &what));
+pub(crate) fn call_graph(system: &System) -> Result<(), DescriptionError> {
+    let wrong = |p: usize, what: String| Err(DescriptionError::of(&system.parts[p], &what));
     let name = |p: usize| format!("“{}”", system.parts[p].name);
     let parts = 0..system.parts.len();
-    if let Some(p) = parts.clone().find(|p| *p != 0 && way(system, 0, *p).is_none()) {
-        let mend = "add it to another component's `asks`, `in_front_of` or `feeds`, or remove it";
+    if let Some(p) = parts.clone().find(|p| *p != 0 && path(system, 0, *p).is_none()) {
+        let advice = "add it to another component's `asks`, `in_front_of` or `feeds`, or remove it";
         return wrong(
             p,
             format!(
-                "no request reaches {} from the first component, {}, which users call; {mend}",
+                "no request reaches {} from the first component, {}, which users call; {advice}",
                 name(p),
                 name(0)
             ),
         );
     }
-    // A cache is no way out, since it can be empty.
+    // A cache does not break a cycle, because it can be cold.
     let next = visits_from(system, |_| 1.0);
-    let most = settled(parts.len(), &next);
-    // In a circle of several parts, each round adds to only one of them.
+    let most = fixed_point(parts.len(), &next);
+    // In a cycle of several components, each iteration increases only one of them.
     let later = parts
         .clone()
         .fold(most.clone(), |now, _| parts.clone().map(|p| next(p, &now)).collect());
     let endless = |p: &usize| {
         let grows = later[*p] > most[*p] * (1.0 + 1e-6) || most[*p] >= 1e100;
-        way(system, *p, *p).filter(|_| grows).map(|circle| (*p, circle))
+        path(system, *p, *p).filter(|_| grows).map(|cycle| (*p, cycle))
     };
     let visits = visits(system);
-    if let Some((p, circle)) = parts.clone().find_map(|p| endless(&p)) {
-        let names: Vec<String> = circle.iter().map(|c| name(system.calls[*c].to)).collect();
-        let mend = "remove one of these calls, or lower its `share` so that fewer requests make it";
+    if let Some((p, cycle)) = parts.clone().find_map(|p| endless(&p)) {
+        let names: Vec<String> = cycle.iter().map(|c| name(system.calls[*c].to)).collect();
+        let advice = "remove one of these calls, or lower its `share` so that fewer requests make it";
         return wrong(
             p,
             format!(
-                "a request could loop forever in the circular dependency {} → {}; {mend}",
+                "a request could loop forever in the circular dependency {} → {}; {advice}",
                 name(p),
                 names.join(" → ")
             ),
         );
     }
-    if visits.iter().sum::<f64>() > MOST_CALLS {
-        let p = greatest(&visits);
-        let mend = format!(
+    if visits.iter().sum::<f64>() > MAX_CALLS {
+        let p = argmax(&visits);
+        let advice = format!(
             "the simulator's limit is {} across all components; describe fewer, larger shards",
-            words::whole(MOST_CALLS)
+            format::whole(MAX_CALLS)
         );
         return wrong(
             p,
             format!(
-                "each user request results in {} to {}, and {mend}",
-                words::counted(&words::about(visits[p]), "call"),
+                "each user request results in {} to {}, and {advice}",
+                format::counted(&format::about(visits[p]), "call"),
                 name(p)
             ),
         );
@@ -94,8 +94,8 @@ pub(crate) fn ways(system: &System) -> Result<(), Mistake> {
     Ok(())
 }
 
-/// The fewest calls that lead from one part to another, or round to itself.
-pub(crate) fn way(system: &System, from: usize, to: usize) -> Option<Vec<usize>> {
+/// The shortest non-empty chain of calls between two components, by breadth-first search.
+pub(crate) fn path(system: &System, from: usize, to: usize) -> Option<Vec<usize>> {
     let mut seen = vec![false; system.parts.len()];
     let mut open = std::collections::VecDeque::from([(from, Vec::new())]);
     while let Some((at, so_far)) = open.pop_front() {

@@ -1,4 +1,6 @@
-//! A system as its owner described it. Times are seconds, shares lie between 0 and 1, and a limit that is not set is infinite.
+//! The data model of a system description. Most fields are named after their TOML keys.
+//!
+//! Times are in seconds, shares are between 0 and 1, and an unset limit is infinite.
 
 use serde::{Deserialize, Serialize};
 use sim::{Quantiles, Time};
@@ -7,29 +9,29 @@ use sim::{Quantiles, Time};
 #[derive(Clone, Debug, PartialEq)]
 pub struct System {
     pub(crate) name: String,
-    pub(crate) promise: Promise,
-    /// The promised share of time in which it works.
+    pub(crate) promise: Slo,
+    /// The availability target.
     pub(crate) up: Option<f64>,
     pub(crate) load: Load,
     pub(crate) parts: Vec<Part>,
-    /// That of the users comes first.
+    /// The users' call comes first.
     pub(crate) calls: Vec<Call>,
     pub(crate) shared: Vec<Shared>,
-    /// Faults that the owner wants to see.
+    /// Custom faults.
     pub(crate) faults: Vec<Fault>,
-    /// What prices are in; empty where there is none.
+    /// Empty if nothing has a price.
     pub(crate) currency: String,
-    /// What the description leaves open: the word's whole name, and what stands in for it.
+    /// The full name and default value of each omitted key.
     pub(crate) assumed: Vec<(String, String)>,
 }
 
 impl System {
-    /// What its owner calls it.
+    /// The system's display name.
     pub fn name(&self) -> &str {
         &self.name
     }
 
-    /// What the description leaves open: each word by its whole name, and what stands in for it.
+    /// The full name and default value of each omitted key.
     pub fn assumed(&self) -> &[(String, String)] {
         &self.assumed
     }
@@ -43,7 +45,7 @@ impl System {
     /// Whether callers stop calling component `p` even with no replica to fail over to. That amounts to a circuit
     /// breaker, so it takes an explicit `noticed_after`.
     pub(crate) fn fails_fast(&self, p: usize) -> bool {
-        self.parts[p].noticed.is_finite() && !self.is_default(p, "noticed_after")
+        self.parts[p].detection_time.is_finite() && !self.is_default(p, "noticed_after")
     }
 
     /// Whether component `p` pulls its work from a queue.
@@ -54,28 +56,28 @@ impl System {
             .any(|call| call.to == p && call.from.is_some_and(is_queue))
     }
 
-    /// A call as the description names it: `call.web.stock`.
+    /// A call's table name, such as `call.web.stock`.
     pub(crate) fn key_of(&self, call: &Call) -> String {
         let from = call.from.map_or(USERS, |from| &self.parts[from].name);
         format!("call.{from}.{}", self.parts[call.to].name)
     }
 }
 
-/// The name of those who ask the first part.
+/// The reserved name for the first component's callers.
 pub(crate) const USERS: &str = "users";
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Promise {
+pub(crate) struct Slo {
     pub(crate) share: f64,
     pub(crate) within: f64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Load {
-    /// Requests a second, at the peak.
+    /// Peak requests per second.
     pub(crate) per_s: f64,
     pub(crate) peak_to_mean: f64,
-    /// What one request moves, and the price of a byte.
+    /// Bytes transferred per request; `price` is per byte.
     pub(crate) bytes: f64,
     pub(crate) price: f64,
 }
@@ -83,27 +85,27 @@ pub(crate) struct Load {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Kind {
     Service,
-    /// `hot` answers are in it when it is warm; at most `fetches` misses are under way.
+    /// `hot` is the size of the working set, and `fetches` limits in-flight misses.
     Cache {
         hits: f64,
         hot: f64,
         fetches: f64,
     },
-    /// It answers at once, and has the work done later.
-    Queue(Promise),
+    /// Acknowledges immediately and delivers the work asynchronously.
+    Queue(Slo),
     Store,
     ThirdParty,
 }
 
-/// How one of several copies is chosen.
+/// A load-balancing policy.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Balance {
-    AtRandom,
-    InTurn,
-    LeastBusy,
+    Random,
+    RoundRobin,
+    LeastConnections,
 }
 
-/// A part has shards, and each shard has copies that can stand in for each other. A service is one shard; a cache has one copy of each.
+/// A component: shards of interchangeable replicas. A service has one shard; a cache has one replica per shard.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Part {
     pub(crate) name: String,
@@ -111,21 +113,21 @@ pub(crate) struct Part {
     pub(crate) kind: Kind,
     pub(crate) shards: f64,
     pub(crate) copies: f64,
-    /// Requests that a machine serves at once. Each holds its slot until the part has answered it.
+    /// Workers per machine. A request holds its worker until the component responds.
     pub(crate) slots: f64,
-    /// Requests that may wait at a machine; in a queue, its items.
+    /// The queue limit per machine, or the item limit of a queue component.
     pub(crate) waiting: f64,
     pub(crate) skips_late: bool,
     pub(crate) balance: Balance,
-    pub(crate) takes: Takes,
+    pub(crate) takes: ServiceTime,
     pub(crate) errors: f64,
-    /// Of one machine.
+    /// The availability of one machine.
     pub(crate) up: f64,
-    /// How long a silent machine is still asked.
-    pub(crate) noticed: f64,
-    /// Of a machine for a month; of a third party, for a request.
+    /// The failure detection time.
+    pub(crate) detection_time: f64,
+    /// Per machine per month, or per request for a third party.
     pub(crate) price: Option<f64>,
-    /// One after the other.
+    /// Executed in sequence.
     pub(crate) steps: Vec<Step>,
 }
 
@@ -135,15 +137,15 @@ impl Part {
     }
 }
 
-/// Calls that are made at the same time.
+/// Calls that are made in parallel.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Step {
     pub(crate) calls: Vec<usize>,
-    /// Is one answer enough?
+    /// Whether the first response is enough.
     pub(crate) any: bool,
 }
 
-/// Which copies of a shard must answer. For `Any` one is asked, else all.
+/// How many of a shard's replicas must respond. `Any` calls one replica; the others call all of them.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Copies {
     Any,
@@ -152,7 +154,7 @@ pub(crate) enum Copies {
 }
 
 impl Copies {
-    pub(crate) fn asked(self, of: f64) -> f64 {
+    pub(crate) fn called(self, of: f64) -> f64 {
         if self == Copies::Any { 1.0 } else { of }
     }
 
@@ -167,19 +169,19 @@ impl Copies {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Call {
-    /// The users are no part.
+    /// `None` for the users.
     pub(crate) from: Option<usize>,
     pub(crate) to: usize,
-    /// Of the caller's requests.
+    /// The fraction of the caller's requests that make this call.
     pub(crate) share: f64,
-    /// One after the other.
+    /// The mean number of sequential calls.
     pub(crate) times: f64,
-    /// Requests at the same time; none: one to every shard.
+    /// The fan-out; `None` means every shard.
     pub(crate) at_once: Option<f64>,
-    /// The share of them that must be answered.
+    /// The fraction of the fan-out that must succeed.
     pub(crate) needs: f64,
     pub(crate) copies: Copies,
-    /// Does the caller go on when it fails?
+    /// Whether the caller continues if the call fails.
     pub(crate) optional: bool,
     pub(crate) time_out: f64,
     pub(crate) tries: f64,
@@ -189,14 +191,14 @@ pub(crate) struct Call {
 }
 
 impl Call {
-    /// How many requests are sent at the same time, and how many of them must be answered.
+    /// The number of parallel requests, and how many must succeed.
     pub(crate) fn width(&self, to: &Part) -> (f64, f64) {
         let sent = self.at_once.unwrap_or(to.shards);
         (sent, (sent * self.needs - 1e-9).ceil().max(1.0))
     }
 }
 
-/// Something that parts have in common. Their machines are spread evenly over `count` of it.
+/// A shared dependency. Its components' machines are spread evenly across `count` instances.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Shared {
     pub(crate) name: String,
@@ -205,49 +207,49 @@ pub(crate) struct Shared {
     pub(crate) up: f64,
 }
 
-/// What is wrong with a machine.
+/// How a machine misbehaves.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Ill {
-    /// Its work takes so many times as long.
+pub(crate) enum FaultKind {
+    /// Service time is multiplied by this factor.
     Slow(f64),
-    /// It answers with errors, after so many seconds and without a slot.
+    /// Returns errors after this many seconds, without using a worker.
     Failing(f64),
-    /// It is gone, and returns without what it had.
+    /// Crashes without responding, and restarts with its state lost.
     Silent,
-    /// It stands still, and then does all that has come meanwhile.
+    /// Pauses, then processes everything that arrived meanwhile.
     Frozen,
-    /// A cache has lost what it had.
+    /// A cache restarts cold.
     Empty,
 }
 
-/// Whom a fault strikes.
+/// The machines that a fault affects.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Struck {
-    /// So many machines of a part.
+pub(crate) enum FaultTarget {
+    /// `count` machines of one component.
     Machines { part: usize, count: f64 },
-    /// The machines in one of the things that are shared.
+    /// The machines in one instance of a shared dependency.
     Shared(usize),
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fault {
-    /// Empty, unless the description names it.
+    /// Empty for automatic faults.
     pub(crate) name: String,
-    pub(crate) struck: Struck,
-    pub(crate) is: Ill,
+    pub(crate) target: FaultTarget,
+    pub(crate) kind: FaultKind,
     pub(crate) lasts: f64,
 }
 
-/// How long a part's own work takes.
+/// A service-time distribution.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Takes {
+pub(crate) enum ServiceTime {
     /// Exponentially distributed.
     Mean(f64),
-    /// Two or more, in rising order: a place in [`PERCENTILES`], and the time.
+    /// Two or more pairs of an index into [`PERCENTILES`] and a time, in ascending order.
     Percentiles(Vec<(usize, f64)>),
 }
 
-/// Those that can be named, each with its distance from the median in a normal distribution.
+/// The supported percentiles and their z-scores.
 pub(crate) const PERCENTILES: [(&str, f64); 8] = [
     ("p50", 0.0),
     ("p75", 0.674_490),
@@ -259,16 +261,16 @@ pub(crate) const PERCENTILES: [(&str, f64); 8] = [
     ("p9999", 3.719_016),
 ];
 
-impl Takes {
-    /// From one percentile to the next the distribution is log-normal. Beyond them it goes on as it does between the nearest two, and it
-    /// ends where one request in 30,000 would be slower.
+impl ServiceTime {
+    /// Tabulates the distribution. Percentiles are interpolated and extrapolated as piecewise log-normal, and the tail
+    /// is truncated at four standard deviations (about one request in 30,000).
     pub(crate) fn quantiles(&self) -> Quantiles {
         const STEPS: i32 = 160;
         let mut table: Vec<(f64, Time)> = (0..=STEPS)
             .map(|i| {
                 let z = 8.0 * f64::from(i) / f64::from(STEPS) - 4.0;
                 let share = libm::erfc(-z / std::f64::consts::SQRT_2) / 2.0;
-                (share, time(self.at(z, share).min(LONGEST)))
+                (share, time(self.at(z, share).min(MAX_DURATION)))
             })
             .collect();
         table[0].0 = 0.0;
@@ -278,8 +280,8 @@ impl Takes {
 
     fn at(&self, z: f64, share: f64) -> f64 {
         match self {
-            Takes::Mean(mean) => -mean * libm::log1p(-share),
-            Takes::Percentiles(named) => {
+            ServiceTime::Mean(mean) => -mean * libm::log1p(-share),
+            ServiceTime::Percentiles(named) => {
                 let above = named[1..].iter().position(|(p, _)| PERCENTILES[*p].1 >= z);
                 let i = above.unwrap_or(named.len() - 2);
                 let [(from, low), (to, high)] = [named[i], named[i + 1]].map(|(p, t)| (PERCENTILES[p].1, t));
@@ -289,13 +291,13 @@ impl Takes {
     }
 }
 
-/// Seconds in a month of 30.4 days, as prices are reckoned.
+/// Seconds in a billing month of 730 hours.
 pub(crate) const MONTH: f64 = 730.0 * 3_600.0;
 
 /// No time in a description is longer than a day.
-pub(crate) const LONGEST: f64 = 86_400.0;
+pub(crate) const MAX_DURATION: f64 = 86_400.0;
 
-/// Seconds on the simulator's clock.
+/// Converts seconds to simulated time.
 pub(crate) fn time(seconds: f64) -> Time {
     Time::from_ms_f64(seconds * 1e3)
 }

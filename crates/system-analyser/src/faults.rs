@@ -1,25 +1,25 @@
-//! Faults: which ones are tried, what users see of each, and whether the system comes back by itself.
+//! Generates candidate faults, simulates each, and ranks them by recovery and user impact.
 
-use crate::course::Course;
-use crate::description::{Fault, Ill, Kind, Struck, System};
+use crate::description::{Fault, FaultKind, FaultTarget, Kind, System};
 use crate::recovery::{Aftermath, Recovery};
 use crate::run::{Count, Plan, Scale};
+use crate::timeline::Timeline;
 use crate::{Effort, flow};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
-/// Slices: those that show what is usual; the one with which a fault begins; those of a long fault; those after a fault.
-pub(crate) const USUAL: Range<usize> = 3..9;
-const BEGINS: usize = 10;
+/// A run's layout in slices: the baseline, the fault's start, a long fault's length, and the time observed afterwards.
+pub(crate) const BASELINE: Range<usize> = 3..9;
+const FAULT_START: usize = 10;
 const LONG: usize = 20;
 const AFTER: usize = 60;
-/// Slices that are looked at together.
+/// The width of the sliding window, in slices.
 pub(crate) const WINDOW: usize = 5;
-/// Where few users come, runs are repeated until there are so many users, or so many runs.
+/// At low load, runs are replicated until they reach this many requests or this many runs.
 const USERS: f64 = 20_000.0;
 const RUNS: f64 = 40.0;
 
-/// The three kinds of the method.
+/// The method's three classes of fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Class {
     Partial,
@@ -27,75 +27,79 @@ pub(crate) enum Class {
     Recovery,
 }
 
-/// Seconds in a slice: a system that answers slowly has longer faults.
+/// Seconds per slice. Slower systems get longer faults.
 fn slice(system: &System) -> f64 {
     system.promise.within.max(flow::held(system, true)[0]).ceil()
 }
 
-/// Every fault of each kind that this system can have.
+/// The automatic faults for a system.
 pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
     let long = slice(system) * LONG as f64;
     let mut all = Vec::new();
     let has_partners = !system.shared.is_empty() || system.parts.iter().any(|part| part.kind == Kind::ThirdParty);
     for (p, part) in system.parts.iter().enumerate() {
-        let of =
-            |count, is, lasts| Fault { name: String::new(), struck: Struck::Machines { part: p, count }, is, lasts };
+        let of = |count, kind, lasts| Fault {
+            name: String::new(),
+            target: FaultTarget::Machines { part: p, count },
+            kind,
+            lasts,
+        };
         let every = part.machines();
         if part.kind == Kind::ThirdParty {
-            all.push((Class::Correlated, of(every, Ill::Slow(10.0), long)));
+            all.push((Class::Correlated, of(every, FaultKind::Slow(10.0), long)));
         } else {
-            all.push((Class::Partial, of(1.0, Ill::Slow(10.0), long)));
+            all.push((Class::Partial, of(1.0, FaultKind::Slow(10.0), long)));
         }
         // Machines that share nothing else still run the same software.
         if !has_partners {
-            all.push((Class::Correlated, of(every, Ill::Slow(3.0), long)));
+            all.push((Class::Correlated, of(every, FaultKind::Slow(3.0), long)));
         }
         if matches!(part.kind, Kind::Cache { .. }) {
-            all.push((Class::Recovery, of(every, Ill::Empty, 0.0)));
+            all.push((Class::Recovery, of(every, FaultKind::Empty, 0.0)));
         }
-        all.push((Class::Recovery, of(every, Ill::Frozen, long / 2.0)));
+        all.push((Class::Recovery, of(every, FaultKind::Frozen, long / 2.0)));
     }
     let lost = |s| {
         (
             Class::Correlated,
-            Fault { name: String::new(), struck: Struck::Shared(s), is: Ill::Silent, lasts: long },
+            Fault { name: String::new(), target: FaultTarget::Shared(s), kind: FaultKind::Silent, lasts: long },
         )
     };
     all.extend((0..system.shared.len()).map(lost));
     all
 }
 
-/// What a fault did.
+/// The measured effect of a fault.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Struggle {
+pub(crate) struct FaultImpact {
     pub(crate) fault: Fault,
     pub(crate) scale: Scale,
     pub(crate) recovery: Recovery,
-    /// Users before the fault, and while it lasts; of one that takes no time, just after it.
-    pub(crate) usual: Count,
+    /// User requests before and during the fault. For an instantaneous fault, `during` covers the time just after it.
+    pub(crate) baseline: Count,
     pub(crate) during: Count,
-    /// The seconds in which those users came: whole slices.
+    /// The seconds that `during` covers, in whole slices.
     pub(crate) counted: f64,
-    /// Their p50 and p99.
+    /// The p50 and p99 latency during the fault.
     pub(crate) waits: Option<(f64, f64)>,
-    /// Seconds for which the run went on after the fault.
+    /// Seconds observed after the fault ended.
     pub(crate) watched: f64,
-    /// The part whose requests grew most, and to how many times the usual.
-    pub(crate) most_asked: (usize, f64),
-    /// The queue whose oldest item got oldest, and its age in seconds.
+    /// The component whose traffic grew most, and the factor.
+    pub(crate) amplification: (usize, f64),
+    /// The queue that fell furthest behind relative to its SLO, and the age of its oldest item in seconds.
     pub(crate) oldest: (usize, f64),
     /// The component whose failed machines were the last to be taken out of service, if any were.
     pub(crate) detected: Option<usize>,
-    pub(crate) course: Course,
-    /// Seconds' worth of users whom the fault cost an answer in time.
+    pub(crate) timeline: Timeline,
+    /// Late or failed requests caused by the fault, in seconds of traffic.
     harm: f64,
 }
 
-impl Struggle {
-    pub(crate) fn of(system: &System, fault: &Fault, effort: Effort) -> Struggle {
+impl FaultImpact {
+    pub(crate) fn of(system: &System, fault: &Fault, effort: Effort) -> FaultImpact {
         let slice = slice(system).max(fault.lasts / LONG as f64);
-        let ends = BEGINS + (fault.lasts / slice - 1e-9).ceil() as usize;
-        let seconds = slice * (BEGINS + LONG + AFTER) as f64;
+        let ends = FAULT_START + (fault.lasts / slice - 1e-9).ceil() as usize;
+        let seconds = slice * (FAULT_START + LONG + AFTER) as f64;
         let scale = Scale::of(system, effort.fault, seconds);
         let users = seconds * system.load.per_s / scale.by;
         let runs = (USERS / users)
@@ -104,10 +108,11 @@ impl Struggle {
         let observe = |after: usize| {
             let one = |n: u64| {
                 let (measured, seed) = (
-                    USUAL.start..ends + after,
+                    BASELINE.start..ends + after,
                     effort.seed.wrapping_mul(1_000).wrapping_add(n),
                 );
-                Plan { system, scale: &scale, slice, measured, fault: Some((fault, BEGINS)), seed }.run(2.0 * slice)
+                Plan { system, scale: &scale, slice, measured, fault: Some((fault, FAULT_START)), seed }
+                    .run(2.0 * slice)
             };
             let mut run = one(0);
             (1..runs).for_each(|n| run.merge(one(n)));
@@ -121,78 +126,79 @@ impl Struggle {
             }
             match observe(after) {
                 // Running out of memory in a longer run is no evidence of a retry storm.
-                (Recovery::Flooded, _) => break,
+                (Recovery::Aborted, _) => break,
                 longer => (recovery, run) = longer,
             }
         }
-        let during = BEGINS..ends.max(BEGINS + WINDOW * usize::from(fault.lasts == 0.0));
-        let usual = Count::sum(&run.users[USUAL]);
-        let all = Count::sum(&run.users[BEGINS..ends + AFTER]);
+        let during = FAULT_START..ends.max(FAULT_START + WINDOW * usize::from(fault.lasts == 0.0));
+        let baseline = Count::sum(&run.users[BASELINE]);
+        let all = Count::sum(&run.users[FAULT_START..ends + AFTER]);
         let grown = |p: usize| {
             let a_slice =
-                |slices: Range<usize>| run.sum(p, slices.clone(), |level| level.requests) / slices.len() as f64;
-            let most = (BEGINS..ends + AFTER - WINDOW)
+                |slices: Range<usize>| run.sum(p, slices.clone(), |sample| sample.requests) / slices.len() as f64;
+            let most = (FAULT_START..ends + AFTER - WINDOW)
                 .map(|from| a_slice(from..from + WINDOW))
                 .fold(0.0, f64::max);
-            // Of a few requests, any multiple is luck.
-            most / a_slice(USUAL).max(10.0)
+            // The floor keeps noise in small counts from looking like amplification.
+            most / a_slice(BASELINE).max(10.0)
         };
-        let oldest = |p: usize| run.levels.iter().map(|slice| slice[p].oldest).fold(0.0, f64::max);
-        let greatest = |of: &dyn Fn(usize) -> f64| {
+        let oldest = |p: usize| run.metrics.iter().map(|slice| slice[p].oldest).fold(0.0, f64::max);
+        let argmax = |of: &dyn Fn(usize) -> f64| {
             let values: Vec<f64> = (0..system.parts.len()).map(of).collect();
-            (flow::greatest(&values), values[flow::greatest(&values)])
+            (flow::argmax(&values), values[flow::argmax(&values)])
         };
-        let (queue, _) = greatest(&|p| match system.parts[p].kind {
+        let (queue, _) = argmax(&|p| match system.parts[p].kind {
             Kind::Queue(promise) => oldest(p) / promise.within,
             _ => 0.0,
         });
-        Struggle {
+        FaultImpact {
             fault: fault.clone(),
             recovery,
             detected: run.detected,
-            usual,
+            baseline,
             counted: slice * during.len() as f64,
             during: Count::sum(&run.users[during.clone()]),
             waits: run.percentile(0.5, during.clone()).zip(run.percentile(0.99, during)),
             watched: slice * (run.users.len() - ends) as f64,
-            most_asked: greatest(&grown),
+            amplification: argmax(&grown),
             oldest: (queue, oldest(queue)),
-            course: Course::of(&run, system, &scale, runs as f64, slice, USUAL.start, BEGINS),
-            harm: (usual.share() - all.share()) * slice * (ends + AFTER - BEGINS) as f64,
+            timeline: Timeline::of(&run, system, &scale, runs as f64, slice, BASELINE.start, FAULT_START),
+            harm: (baseline.share() - all.share()) * slice * (ends + AFTER - FAULT_START) as f64,
             scale,
         }
     }
 
-    /// The same with more of the system, where the fraction that was run left a part few slots.
-    pub(crate) fn closer(&self, system: &System, effort: Effort) -> Option<Struggle> {
-        if self.scale.cramped(system).next().is_none() {
-            return (self.recovery == Recovery::Inconclusive).then(|| Struggle::of(system, &self.fault, effort));
+    /// Reruns the fault with more effort if scaling left a component few workers, or if recovery was inconclusive.
+    pub(crate) fn refined(&self, system: &System, effort: Effort) -> Option<FaultImpact> {
+        if self.scale.undersized(system).next().is_none() {
+            return (self.recovery == Recovery::Inconclusive).then(|| FaultImpact::of(system, &self.fault, effort));
         }
-        // A larger run may be too much for memory where a smaller one was not.
-        Some(Struggle::of(system, &self.fault, effort.times(4.0))).filter(|closer| closer.recovery != Recovery::Flooded)
+        // A larger run may hit the memory limit that the smaller one stayed under.
+        Some(FaultImpact::of(system, &self.fault, effort.times(4.0)))
+            .filter(|refined| refined.recovery != Recovery::Aborted)
     }
 
     /// The component that this fault freezes, unless it is the entry point.
     pub(crate) fn hung_dependency(&self) -> Option<usize> {
-        match (self.fault.is, self.fault.struck) {
-            (Ill::Frozen, Struck::Machines { part: part @ 1.., .. }) => Some(part),
+        match (self.fault.kind, self.fault.target) {
+            (FaultKind::Frozen, FaultTarget::Machines { part: part @ 1.., .. }) => Some(part),
             _ => None,
         }
     }
 
-    /// Is it worse than another? First by whether the system comes back; for a fault of recovery, by when; then by what users lost.
-    pub(crate) fn is_worse(&self, other: &Struggle, class: Class) -> bool {
-        let weight = |of: &Struggle| {
+    /// Ranks by whether the system recovers, then by recovery time (for recovery faults), then by user impact.
+    pub(crate) fn is_worse(&self, other: &FaultImpact, class: Class) -> bool {
+        let weight = |of: &FaultImpact| {
             let (severity, seconds) = match of.recovery {
-                Recovery::After(seconds) | Recovery::Mending(seconds) if class == Class::Recovery => (0, seconds),
-                Recovery::After(_) | Recovery::Mending(_) => (0, 0.0),
+                Recovery::After(seconds) | Recovery::Draining(seconds) if class == Class::Recovery => (0, seconds),
+                Recovery::After(_) | Recovery::Draining(_) => (0, 0.0),
                 Recovery::Inconclusive => (1, 0.0),
                 // A complete run is more informative than one that was stopped.
-                Recovery::Flooded => (2, 0.0),
+                Recovery::Aborted => (2, 0.0),
                 Recovery::Never => (3, 0.0),
             };
             // Freezing the entry point obviously stops everything, so it has to be clearly worse to be reported.
-            let is_obvious = of.fault.is == Ill::Frozen && of.hung_dependency().is_none();
+            let is_obvious = of.fault.kind == FaultKind::Frozen && of.hung_dependency().is_none();
             (
                 severity,
                 if is_obvious {
@@ -208,19 +214,19 @@ impl Struggle {
     }
 }
 
-/// A word that the system lacks, given to all that can have it.
-pub(crate) struct Remedy {
-    pub(crate) words: &'static str,
+/// A standard mitigation, applied wherever it fits.
+pub(crate) struct Mitigation {
+    pub(crate) advice: &'static str,
     /// The design that teaches it.
     pub(crate) design: &'static str,
-    pub(crate) give: fn(&mut System),
+    pub(crate) apply: fn(&mut System),
 }
 
-pub(crate) const REMEDIES: [Remedy; 4] = [
-    Remedy {
-        words: "`budget = \"10%\"` on every call that is retried or hedged",
+pub(crate) const MITIGATIONS: [Mitigation; 4] = [
+    Mitigation {
+        advice: "`budget = \"10%\"` on every call that is retried or hedged",
         design: "04",
-        give: |system| {
+        apply: |system| {
             let repeated = system
                 .calls
                 .iter_mut()
@@ -228,10 +234,10 @@ pub(crate) const REMEDIES: [Remedy; 4] = [
             repeated.for_each(|call| call.budget = call.budget.min(0.1));
         },
     },
-    Remedy {
-        words: "each component's queue limit (`waiting`) to no more than its `slots`",
+    Mitigation {
+        advice: "each component's queue limit (`waiting`) to no more than its `slots`",
         design: "04",
-        give: |system| {
+        apply: |system| {
             let own = system
                 .parts
                 .iter_mut()
@@ -239,10 +245,10 @@ pub(crate) const REMEDIES: [Remedy; 4] = [
             own.for_each(|part| part.waiting = part.waiting.min(part.slots));
         },
     },
-    Remedy {
-        words: "`skips_late = true` on all of your own components, to drop expired requests",
+    Mitigation {
+        advice: "`skips_late = true` on all of your own components, to drop expired requests",
         design: "06",
-        give: |system| {
+        apply: |system| {
             system
                 .parts
                 .iter_mut()
@@ -250,10 +256,10 @@ pub(crate) const REMEDIES: [Remedy; 4] = [
                 .for_each(|part| part.skips_late = true)
         },
     },
-    Remedy {
-        words: "each cache's limit on in-flight misses (`fetches`) to the total `slots` of its backing store",
+    Mitigation {
+        advice: "each cache's limit on in-flight misses (`fetches`) to the total `slots` of its backing store",
         design: "05",
-        give: |system| {
+        apply: |system| {
             for call in &system.calls {
                 let slots = system.parts[call.to].machines() * system.parts[call.to].slots;
                 if let Some(Kind::Cache { fetches, .. }) = call.from.map(|from| &mut system.parts[from].kind) {

@@ -1,12 +1,12 @@
-//! What follows from a description by arithmetic: how often each part is asked, how busy it is at least, and the bill.
+//! Operational analysis: visit ratios, utilisation by Little's law, and monthly cost.
 
 use crate::description::{Call, Copies, Kind, MONTH, Part, Step, System};
 
-/// Rounds after which what goes in circles has settled, or is taken not to.
+/// The iteration limit for call graphs with cycles.
 const ROUNDS: usize = 1_000;
 
-/// Works out each part's value from those of the others, again and again until none changes. A circle with a way out settles too.
-pub(crate) fn settled(parts: usize, of: impl Fn(usize, &[f64]) -> f64) -> Vec<f64> {
+/// Solves for one value per component by fixed-point iteration, which also handles cycles that terminate.
+pub(crate) fn fixed_point(parts: usize, of: impl Fn(usize, &[f64]) -> f64) -> Vec<f64> {
     let mut values = vec![0.0; parts];
     for _ in 0..ROUNDS {
         let next: Vec<f64> = (0..parts).map(|p| of(p, &values)).collect();
@@ -22,27 +22,27 @@ pub(crate) fn settled(parts: usize, of: impl Fn(usize, &[f64]) -> f64) -> Vec<f6
     values
 }
 
-/// The share of a part's requests that go on to others.
-pub(crate) fn passed_on(part: &Part) -> f64 {
+/// The fraction of a component's requests that make downstream calls.
+pub(crate) fn forwarded_share(part: &Part) -> f64 {
     match part.kind {
         Kind::Cache { hits, .. } => 1.0 - hits,
         _ => 1.0,
     }
 }
 
-/// Requests that a call sends for one of its caller's, without retries.
+/// Requests that a call sends per request to its caller, excluding retries.
 fn sent(system: &System, call: &Call) -> f64 {
     let to = &system.parts[call.to];
-    call.share * call.times * call.width(to).0 * call.copies.asked(to.copies)
+    call.share * call.times * call.width(to).0 * call.copies.called(to.copies)
 }
 
-/// Requests to each part for one of a user's.
+/// Requests to each component per user request.
 pub(crate) fn visits(system: &System) -> Vec<f64> {
-    settled(system.parts.len(), visits_from(system, passed_on))
+    fixed_point(system.parts.len(), visits_from(system, forwarded_share))
 }
 
-/// Those to one part, from those to all.
-pub(crate) fn visits_from(system: &System, passed_on: fn(&Part) -> f64) -> impl Fn(usize, &[f64]) -> f64 {
+/// The traffic equation: one component's visit ratio in terms of all the others.
+pub(crate) fn visits_from(system: &System, forwarded_share: fn(&Part) -> f64) -> impl Fn(usize, &[f64]) -> f64 {
     let mut into = vec![Vec::new(); system.parts.len()];
     for (from, part) in system.parts.iter().enumerate() {
         for call in part
@@ -51,7 +51,7 @@ pub(crate) fn visits_from(system: &System, passed_on: fn(&Part) -> f64) -> impl 
             .flat_map(|step| &step.calls)
             .map(|c| &system.calls[*c])
         {
-            into[call.to].push((from, passed_on(part) * sent(system, call)));
+            into[call.to].push((from, forwarded_share(part) * sent(system, call)));
         }
     }
     move |p, visits| {
@@ -60,19 +60,21 @@ pub(crate) fn visits_from(system: &System, passed_on: fn(&Part) -> f64) -> impl 
     }
 }
 
-/// How long a request holds a slot of each part on average, at least: waits and retries come on top. A call counts only where its caller
-/// is sure to wait for its end. With `is_a_guess` every call counts, as if one request of it were waited for: that is no bound, but nearer.
-pub(crate) fn held(system: &System, is_a_guess: bool) -> Vec<f64> {
+/// A lower bound on the mean time for which a request holds a worker, excluding queueing and retries.
+///
+/// A call counts only if its caller is certain to wait for it. With `is_estimate`, every call counts as a wait for one
+/// request, which is more accurate but no longer a bound.
+pub(crate) fn held(system: &System, is_estimate: bool) -> Vec<f64> {
     let own: Vec<f64> = system
         .parts
         .iter()
         .map(|part| part.takes.quantiles().mean().as_secs())
         .collect();
-    let answers = settled(own.len(), |p, answers| {
+    let answers = fixed_point(own.len(), |p, answers| {
         let waits = |c: &usize| {
             let call = &system.calls[*c];
             let is_whole = call.needs == 1.0 && call.copies != Copies::Most && call.hedge_after.is_infinite();
-            let counts = is_a_guess || (is_whole && call.time_out.is_infinite());
+            let counts = is_estimate || (is_whole && call.time_out.is_infinite());
             if counts {
                 call.share * call.times * answers[call.to].min(call.time_out)
             } else {
@@ -80,15 +82,15 @@ pub(crate) fn held(system: &System, is_a_guess: bool) -> Vec<f64> {
             }
         };
         let part = &system.parts[p];
-        let of_step = |step: &Step| match (step.any, is_a_guess) {
+        let of_step = |step: &Step| match (step.any, is_estimate) {
             (false, _) => step.calls.iter().map(waits).fold(0.0, f64::max),
             (true, true) => step.calls.iter().map(waits).fold(f64::INFINITY, f64::min),
             (true, false) => 0.0,
         };
         let steps = part.steps.iter().filter(|_| !matches!(part.kind, Kind::Queue(_)));
-        own[p] + passed_on(part) * steps.map(of_step).sum::<f64>()
+        own[p] + forwarded_share(part) * steps.map(of_step).sum::<f64>()
     });
-    // A cache's slot is free while the store is asked.
+    // A cache releases its worker during a fetch.
     let slot = |p: usize| {
         if matches!(system.parts[p].kind, Kind::Cache { .. }) {
             own[p]
@@ -99,16 +101,16 @@ pub(crate) fn held(system: &System, is_a_guess: bool) -> Vec<f64> {
     (0..own.len()).map(slot).collect()
 }
 
-/// The share of each part's slots that are in use at the peak, with the times of [`held`].
-pub(crate) fn busy(system: &System, is_a_guess: bool) -> Vec<f64> {
-    let each = system.parts.iter().zip(visits(system)).zip(held(system, is_a_guess));
+/// Each component's peak utilisation, based on [`held`].
+pub(crate) fn busy(system: &System, is_estimate: bool) -> Vec<f64> {
+    let each = system.parts.iter().zip(visits(system)).zip(held(system, is_estimate));
     each.map(|((part, visits), held)| {
         models::queueing::littles_law(system.load.per_s * visits, held) / (part.machines() * part.slots)
     })
     .collect()
 }
 
-/// What each part with a price costs in a month, and the traffic; the dearest first.
+/// The monthly cost of traffic and of each priced component, most expensive first.
 pub(crate) fn bill(system: &System) -> Vec<(&str, f64)> {
     let requests = requests_a_month(system);
     let of_parts = system.parts.iter().zip(visits(system)).filter_map(|(part, visits)| {
@@ -133,8 +135,8 @@ pub(crate) fn requests_a_month(system: &System) -> f64 {
     MONTH * system.load.per_s / system.load.peak_to_mean
 }
 
-/// The place of the greatest value.
-pub(crate) fn greatest(values: &[f64]) -> usize {
+/// The index of the first maximum.
+pub(crate) fn argmax(values: &[f64]) -> usize {
     (0..values.len())
         .rev()
         .max_by(|a, b| values[*a].total_cmp(&values[*b]))

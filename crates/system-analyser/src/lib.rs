@@ -1,4 +1,4 @@
-//! A reader's own system: described in a page of TOML, and judged by the method's seven questions.
+//! Analyses a system described in TOML, answering the method's seven questions by simulation and closed-form models.
 //!
 //! ```
 //! let system = system_analyser::read(
@@ -11,40 +11,40 @@
 //!     takes = { p50 = "20 ms", p99 = "300 ms" }
 //!     "#,
 //! )?;
-//! let answer = system_analyser::Answer::of(&system, system_analyser::Effort::of(&system, 1).times(0.02));
+//! let answer = system_analyser::Report::of(&system, system_analyser::Effort::of(&system, 1).times(0.02));
 //! let promise = &answer.sections()[0];
 //! assert_eq!(promise.findings[0].mark, Some(system_analyser::Mark::Bad("MISSED")));
-//! # Ok::<(), system_analyser::Mistake>(())
+//! # Ok::<(), system_analyser::DescriptionError>(())
 //! ```
 
-mod answer;
 mod availability;
 mod check;
-mod course;
-mod crew;
-mod day;
 mod description;
 mod estimate;
+mod executor;
 mod faults;
 mod flow;
-mod numbers;
+mod format;
 mod overload;
 mod page;
+mod parameters;
 mod propagation;
 mod read;
 mod recovery;
-mod reversal;
+mod report;
 mod run;
-mod words;
+mod sensitivity;
+mod steady_state;
+mod timeline;
 
-pub use answer::{Answer, Finding, Mark, Row, Section, against};
-pub use check::Mistake;
+pub use check::DescriptionError;
 pub use description::System;
 pub use page::Page;
 pub use read::read;
+pub use report::{Finding, Mark, Report, Row, Section, against};
 
-/// Descriptions to begin with, by name.
-pub const READY: [(&str, &str); 5] = [
+/// Example descriptions, by name.
+pub const EXAMPLES: [(&str, &str); 5] = [
     ("checkout", include_str!("ready/checkout.toml")),
     ("feed", include_str!("ready/feed.toml")),
     ("upload", include_str!("ready/upload.toml")),
@@ -52,11 +52,11 @@ pub const READY: [(&str, &str); 5] = [
     ("telemetry", include_str!("ready/telemetry.toml")),
 ];
 
-/// How much is simulated, and with which luck. It is counted in requests and not in seconds, so the answer is the same on every machine.
+/// The simulation budget and seed. The budget counts requests, not elapsed time, so results are reproducible.
 #[derive(Clone, Copy, Debug)]
 pub struct Effort {
-    /// Requests to all parts, in the run of an ordinary day and in those of one fault.
-    day: f64,
+    /// Total calls in a steady-state run, and in the runs for one fault.
+    steady: f64,
     fault: f64,
     seed: u64,
     /// How many times longer than normal an inconclusive recovery may be observed.
@@ -64,10 +64,10 @@ pub struct Effort {
 }
 
 impl Effort {
-    /// A system with more parts has more faults to try and more numbers to turn, so each of its runs is shorter.
+    /// The default budget. Larger systems have more faults and parameters to try, so each run is shorter.
     pub fn of(system: &System, seed: u64) -> Effort {
         let fault = 4e6 / (system.parts.len() as f64).clamp(5.0, 25.0);
-        Effort { day: 2.0 * fault, fault, seed, max_extension: 16 }
+        Effort { steady: 2.0 * fault, fault, seed, max_extension: 16 }
     }
 
     /// The effort for each run of a search over many faults or parameter values.
@@ -75,10 +75,10 @@ impl Effort {
         Effort { max_extension: 4, ..self }
     }
 
-    /// So many times as much.
+    /// Scales the budget.
     #[must_use]
     pub fn times(self, factor: f64) -> Effort {
-        Effort { day: self.day * factor, fault: self.fault * factor, ..self }
+        Effort { steady: self.steady * factor, fault: self.fault * factor, ..self }
     }
 }
 

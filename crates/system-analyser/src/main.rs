@@ -1,36 +1,54 @@
-//! `cargo learn system`: the answer in a terminal.
+//! The `cargo learn system` command: parses arguments and prints the report.
 
 use anyhow::{Context, Result, anyhow};
-use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use clap::Parser;
 use cli_support::files;
 use cli_support::term::{self, Term, Tone, columns_of, say};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use system_analyser::{Answer, Effort, Mark, Mistake, READY, Row, Section, System};
+use system_analyser::{DescriptionError, EXAMPLES, Effort, Mark, Report, Row, Section, System};
 
-/// Columns of a question's number and heading.
+/// The width of the heading column.
 const HEAD: usize = 16;
 
-fn command() -> Command {
-    let path = |name: &'static str| Arg::new(name).value_parser(value_parser!(PathBuf));
-    let system = Command::new("system")
-        .about("Evaluate your own system, described in a file, with the method's seven questions")
-        .after_help("Examples:\n  cargo learn system --new\n  cargo learn system\n  cargo learn system today.toml --against proposal.toml")
-        .arg(path("file").value_name("FILE").default_value("my-system.toml").help("The system description, in TOML"))
-        .arg(path("against").long("against").value_name("OTHER").help("Compare with another description, using the load and SLOs of FILE"))
-        .arg(Arg::new("new").long("new").action(ArgAction::SetTrue).conflicts_with_all(["against", "assumed", "seed"]).help("Write an example description to FILE (never overwrites an existing file)"))
-        .arg(Arg::new("like").long("like").requires("new").value_name("EXAMPLE").value_parser(READY.map(|(name, _)| name)).help("The example that --new writes (default: checkout)"))
-        .arg(Arg::new("assumed").long("assumed").action(ArgAction::SetTrue).conflicts_with("against").help("List the defaults used for omitted keys, without running the simulation"))
-        .arg(Arg::new("seed").long("seed").value_name("N").value_parser(value_parser!(u64)).default_value("1").help("The random seed for the simulation"));
-    Command::new("cargo learn")
-        .bin_name("cargo learn")
-        .subcommand_required(true)
-        .subcommand(system)
+const USAGE_EXAMPLES: &str = "Examples:
+  cargo learn system --new
+  cargo learn system
+  cargo learn system today.toml --against proposal.toml";
+
+#[derive(Parser)]
+#[command(name = "cargo learn", bin_name = "cargo learn")]
+enum Cli {
+    /// Evaluate your own system, described in a file, with the method's seven questions
+    #[command(after_help = USAGE_EXAMPLES)]
+    System(Args),
+}
+
+#[derive(clap::Args)]
+struct Args {
+    /// The system description, in TOML
+    #[arg(default_value = "my-system.toml")]
+    file: PathBuf,
+    /// Compare with another description, using the load and SLOs of FILE
+    #[arg(long, value_name = "OTHER")]
+    against: Option<PathBuf>,
+    /// Write an example description to FILE (never overwrites an existing file)
+    #[arg(long, conflicts_with_all = ["against", "assumed", "seed"])]
+    new: bool,
+    /// The example that --new writes (default: checkout)
+    #[arg(long, requires = "new", value_name = "EXAMPLE", value_parser = EXAMPLES.map(|(name, _)| name))]
+    like: Option<String>,
+    /// List the defaults used for omitted keys, without running the simulation
+    #[arg(long, conflicts_with = "against")]
+    assumed: bool,
+    /// The random seed for the simulation
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    seed: u64,
 }
 
 fn main() -> ExitCode {
-    let matches = command().get_matches();
-    match run(matches.subcommand().expect("clap wants one").1, &Term::detect()) {
+    let Cli::System(args) = Cli::parse();
+    match run(&args, &Term::detect()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             term::warn(&format!("error: {error:#}"));
@@ -39,11 +57,11 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(m: &ArgMatches, term: &Term) -> Result<()> {
-    let file = m.get_one::<PathBuf>("file").expect("it has a default");
-    if m.get_flag("new") {
-        let like = m.get_one::<String>("like");
-        let (_, text) = READY
+fn run(args: &Args, term: &Term) -> Result<()> {
+    let file = &args.file;
+    if args.new {
+        let like = args.like.as_ref();
+        let (_, text) = EXAMPLES
             .iter()
             .find(|(name, _)| like.is_none_or(|like| like == name))
             .expect("clap knows the names");
@@ -64,18 +82,18 @@ fn run(m: &ArgMatches, term: &Term) -> Result<()> {
         return Ok(());
     }
     let system = read(file)?;
-    let effort = Effort::of(&system, *m.get_one("seed").expect("it has a default"));
-    if m.get_flag("assumed") {
+    let effort = Effort::of(&system, args.seed);
+    if args.assumed {
         system
             .assumed()
             .iter()
             .for_each(|(key, value)| say(&format!("{key}: {value}\n")));
-    } else if let Some(other) = m.get_one::<PathBuf>("against") {
+    } else if let Some(other) = &args.against {
         let (rows, ahead) =
             system_analyser::against(&system, &read(other)?, effort).map_err(|mistake| at(other, &mistake))?;
         say(&format!("{}\n{}", table(term, &rows), section(term, "", &ahead)));
     } else {
-        judge(&system, effort, term);
+        print_report(&system, effort, term);
     }
     Ok(())
 }
@@ -92,20 +110,20 @@ fn read(file: &Path) -> Result<System> {
     system_analyser::read(&text).map_err(|mistake| at(file, &mistake))
 }
 
-fn at(file: &Path, Mistake { line, what, .. }: &Mistake) -> anyhow::Error {
+fn at(file: &Path, DescriptionError { line, what, .. }: &DescriptionError) -> anyhow::Error {
     anyhow!("{}:{line}: {what}", file.display())
 }
 
-fn judge(system: &System, effort: Effort, term: &Term) {
+fn print_report(system: &System, effort: Effort, term: &Term) {
     say(&format!("{}\n\n", term.tone(Tone::Strong, system.name())));
-    let answer = Answer::of(system, effort);
-    for (i, one) in answer.sections().iter().enumerate() {
+    let report = Report::of(system, effort);
+    for (i, one) in report.sections().iter().enumerate() {
         say(&section(term, &format!("{} ", i + 1), one));
     }
     if term.terminal {
         term::warn("· looking for crossover points; this takes a little longer");
     }
-    say(&section(term, "7 ", &answer.reverses()));
+    say(&section(term, "7 ", &report.crossovers()));
     let assumed = format!(
         "Defaults used: {} (run with `--assumed` to list them).",
         system.assumed().len()
@@ -113,7 +131,7 @@ fn judge(system: &System, effort: Effort, term: &Term) {
     let left_out = "For the model's limitations, see “Your own system” in the book.".into();
     say(&format!(
         "\n{}",
-        term.hang("", 0, &[answer.caveats(), vec![assumed, left_out]].concat().join(" "))
+        term.hang("", 0, &[report.caveats(), vec![assumed, left_out]].concat().join(" "))
     ));
 }
 
@@ -140,18 +158,18 @@ fn section(term: &Term, number: &str, Section { title, findings }: &Section) -> 
         for line in finding.text.lines() {
             out += &term.hang(&std::mem::replace(&mut head, " ".repeat(HEAD)), HEAD, line);
         }
-        let (tone, words) = match finding.mark {
-            Some(Mark::Good(words)) => (Tone::Good, words),
-            Some(Mark::Bad(words)) => (Tone::Bad, words),
-            Some(Mark::Open(words)) => (Tone::Strong, words),
+        let (tone, label) = match finding.mark {
+            Some(Mark::Good(label)) => (Tone::Good, label),
+            Some(Mark::Bad(label)) => (Tone::Bad, label),
+            Some(Mark::Open(label)) => (Tone::Strong, label),
             None => continue,
         };
-        out += &format!("{head}{}\n", term.tone(tone, &format!("→ {words}")));
+        out += &format!("{head}{}\n", term.tone(tone, &format!("→ {label}")));
     }
     out
 }
 
-/// Side by side where that fits, else one below the other.
+/// Lays out values side by side if they fit, and stacked otherwise.
 fn table(term: &Term, rows: &[Row]) -> String {
     let fit = |row: &&Row| row[1..].iter().all(|cell| columns_of(cell) <= 24);
     let width = |column: usize| {

@@ -49,6 +49,6 @@ pub(crate) fn sheds_load(system: &System, p: usize) -> bool {
     system.parts.iter().enumerate().any(|(other, part)| {
         let limits_misses = other != p && matches!(part.kind, Kind::Cache { fetches, .. } if fetches.is_finite());
         (part.waiting.is_finite() || part.skips_late || limits_misses)
-            && (other == p || check::way(system, other, p).is_some())
+            && (other == p || check::path(system, other, p).is_some())
     })
 }

@@ -1,29 +1,29 @@
-//! What the book's page asks, in JSON. The text of a description is all that it keeps: form and picture are made from it.
+//! The JSON API for the book's page. The form and the diagram are both derived from the description's text.
 //!
 //! | request | answer |
 //! |---|---|
-//! | `{"examples":{}}` | names and texts of the ready descriptions |
-//! | `{"look":{"text":"…","width":360}}` | form, picture, and what is wrong; with a `change`, these and the text after it |
+//! | `{"examples":{}}` | names and texts of the examples |
+//! | `{"look":{"text":"…","width":360}}` | form, diagram and any error, after applying an optional `change` |
 //! | `{"watch":{"text":"…","width":360,"parts":[…],"struck":[2]}}` | the picture at a moment of a fault |
-//! | `{"judge":{"text":"…","seed":1,"width":480}}` | what is known so far, and how many runs are `due`; `against` is another text |
+//! | `{"judge":{"text":"…","seed":1,"width":480}}` | results so far and the runs `due`; `against` adds a comparison |
 //! | `{"run":{"case":3}}` | the `result` of one of these |
-//! | `{"take":{"results":[…]}}` | as `judge`, further on; with no run `due` the answer is whole |
+//! | `{"take":{"results":[…]}}` | like `judge`; the report is complete when no run is `due` |
 
 mod asks;
 mod draft;
+mod evaluation;
 mod form;
-mod judging;
 mod picture;
 
-use crate::course::State;
-use crate::crew::Order;
-use crate::{READY, read};
+use crate::executor::Instruction;
+use crate::timeline::State;
+use crate::{EXAMPLES, read};
 use draft::{Change, Draft};
-use judging::{Case, Judging};
+use evaluation::{Case, Evaluation};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-// The name stands outside: with `"op"` among the fields, as in the labs, the module is larger.
+// Externally tagged, because an internal `"op"` tag makes the WebAssembly module larger.
 #[derive(Deserialize)]
 #[serde(rename_all = "lowercase", deny_unknown_fields)]
 enum Request {
@@ -48,14 +48,14 @@ enum Request {
     },
 }
 
-/// One worker of the page.
+/// The state of one Web Worker.
 #[derive(Default)]
 pub struct Page {
-    judging: Option<Judging>,
+    evaluation: Option<Evaluation>,
 }
 
 impl Page {
-    /// Answers a request. What is wrong with one gives `{"error":"…"}`.
+    /// Handles a request. Failures return `{"error":"…"}`.
     pub fn handle(&mut self, request: &str) -> String {
         let answer = serde_json::from_str(request).map_err(|error| error.to_string());
         let answer = answer.and_then(|request| self.answer(request));
@@ -64,7 +64,7 @@ impl Page {
 
     fn answer(&mut self, request: Request) -> Result<Value, String> {
         match request {
-            Request::Examples {} => Ok(json!({ "examples": READY })),
+            Request::Examples {} => Ok(json!({ "examples": EXAMPLES })),
             Request::Look { text, change: None, width } => Ok(look(&text, width)),
             Request::Look { text, change: Some(change), width } => {
                 let mut draft = Draft::of(&text).ok_or("the text is not valid TOML; fix it first")?;
@@ -77,24 +77,24 @@ impl Page {
                     .ok_or("the description contains an error")?;
                 Ok(json!({ "picture": picture::draw(&draft, Some((&system, &parts)), &struck, width) }))
             }
-            Request::Judge(case) => self.judging.insert(Judging::of(case)).go_on(None),
-            Request::Run { case } => self.order(Order::Run(case)),
-            Request::Take { results } => self.order(Order::Take(results)),
+            Request::Judge(case) => self.evaluation.insert(Evaluation::of(case)).resume(None),
+            Request::Run { case } => self.order(Instruction::Run(case)),
+            Request::Take { results } => self.order(Instruction::Take(results)),
         }
     }
 
-    fn order(&mut self, order: Order) -> Result<Value, String> {
-        self.judging
+    fn order(&mut self, order: Instruction) -> Result<Value, String> {
+        self.evaluation
             .as_mut()
             .ok_or("no evaluation is in progress")?
-            .go_on(Some(order))
+            .resume(Some(order))
     }
 }
 
 fn look(text: &str, width: f64) -> Value {
     let (draft, read) = (Draft::of(text), read(text));
     let system = read.as_ref().ok();
-    let states = system.map(State::usual);
+    let states = system.map(State::baseline);
     json!({
         "text": text,
         "mistake": read.as_ref().err(),

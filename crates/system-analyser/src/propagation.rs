@@ -1,6 +1,6 @@
 //! Propagates failure probabilities up the call graph, as in a reliability block diagram with independent blocks.
 
-use crate::description::{Call, Copies, Kind, LONGEST, Part, Step, System, Takes};
+use crate::description::{Call, Copies, Kind, MAX_DURATION, Part, ServiceTime, Step, System};
 use crate::flow;
 use models::quorum::quorum_probability;
 
@@ -30,7 +30,7 @@ pub(crate) fn propagate(system: &System, fails: &dyn Fn(usize, f64) -> f64) -> F
         });
         1.0 - (unanswered - unmade)
     };
-    let downstream = flow::settled(system.parts.len(), |p, downstream| {
+    let downstream = flow::fixed_point(system.parts.len(), |p, downstream| {
         1.0 - system.parts[p]
             .steps
             .iter()
@@ -56,7 +56,7 @@ pub(crate) fn impact(system: &System, p: usize, loss: f64, hangs: bool) -> Failu
     propagate(system, &|c, downstream| match &system.calls[c] {
         call if call.optional && !(hangs && blocking[c]) => 0.0,
         call if call.to == p => loss,
-        call => flow::passed_on(&system.parts[call.to]) * downstream,
+        call => flow::forwarded_share(&system.parts[call.to]) * downstream,
     })
 }
 
@@ -73,8 +73,11 @@ pub(crate) fn blocking_calls(system: &System) -> Vec<bool> {
             return true;
         }
         let mut hung = system.clone();
-        hung.parts
-            .push(Part { takes: Takes::Mean(LONGEST), steps: Vec::new(), ..system.parts[call.to].clone() });
+        hung.parts.push(Part {
+            takes: ServiceTime::Mean(MAX_DURATION),
+            steps: Vec::new(),
+            ..system.parts[call.to].clone()
+        });
         hung.calls[c] = Call { to: system.parts.len(), time_out: wait, ..call.clone() };
         let mut utilisations = flow::busy(system, true).into_iter().zip(flow::busy(&hung, true));
         utilisations.any(|(before, after)| before < 1.0 && after >= 1.0)

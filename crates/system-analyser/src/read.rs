@@ -5,9 +5,11 @@ pub(crate) mod part;
 mod service_time;
 mod table;
 
-use crate::description::{Call, Copies, Fault, Ill, Kind, LONGEST, Load, Part, Promise, Shared, Struck, System, USERS};
-use crate::{Mistake, check, words};
-use quantity::{Billing, Price, Slo};
+use crate::description::{
+    Call, Copies, Fault, FaultKind, FaultTarget, Kind, Load, MAX_DURATION, Part, Shared, Slo, System, USERS,
+};
+use crate::{DescriptionError, check, format};
+use quantity::{Billing, Price};
 use table::{Entry, File, Sort};
 use toml::de::{DeTable, DeValue};
 
@@ -40,8 +42,8 @@ pub(crate) fn of_call(is_in_asks: bool, is_to_a_store: bool) -> Vec<&'static str
     words
 }
 
-const TIME: Sort = Sort { read: quantity::seconds, range: 1e-6..=LONGEST, between: "between 1 µs and 1 day" };
-const PAUSE: Sort = Sort { read: quantity::seconds, range: 0.0..=LONGEST, between: "between 0 s and 1 day" };
+const TIME: Sort = Sort { read: quantity::seconds, range: 1e-6..=MAX_DURATION, between: "between 1 µs and 1 day" };
+const PAUSE: Sort = Sort { read: quantity::seconds, range: 0.0..=MAX_DURATION, between: "between 0 s and 1 day" };
 const SHARE: Sort = Sort { read: quantity::fraction, range: 0.0..=1.0, between: "between 0% and 100%" };
 const PROMISED: Sort = Sort {
     read: quantity::fraction,
@@ -66,21 +68,21 @@ const MONEY: Sort = Sort { read: quantity::factor, range: 0.0..=1e12, between: "
 /// # Errors
 /// The first thing that is wrong: a word or a unit that is not known, a number that is missing, a circle without a way out, a part that
 /// nobody asks, a load that a part cannot carry.
-pub fn read(text: &str) -> Result<System, Mistake> {
+pub fn read(text: &str) -> Result<System, DescriptionError> {
     let text = judge::text::plain_blanks(text);
     let file = File::new(&text);
     let parsed = DeTable::parse(&text).map_err(|error| {
         let line = file.line(error.span().map_or(0, |span| span.start));
         let source = text.lines().nth(line - 1).unwrap_or_default();
-        Mistake::new(line, "", &hints::syntax_error(source, error.message()))
+        DescriptionError::new(line, "", &hints::syntax_error(source, error.message()))
     })?;
     let value = DeValue::Table(parsed.into_inner());
     let system = whole(&Entry::top(&file, &value))?;
-    check::ways(&system)?;
+    check::call_graph(&system)?;
     Ok(system)
 }
 
-fn whole(top: &Entry<'_>) -> Result<System, Mistake> {
+fn whole(top: &Entry<'_>) -> Result<System, DescriptionError> {
     let tables = at_most(&top.table("part"), MOST_PARTS)?;
     top.knows(&[&OF_WHOLE[..], &TABLES].concat())?;
     let promise = promise(&top.needed("promise", "What is the latency target (SLO)?", "\"99% within 800 ms\"")?)?;
@@ -96,7 +98,7 @@ fn whole(top: &Entry<'_>) -> Result<System, Mistake> {
         .iter()
         .enumerate()
         .map(|(i, table)| part::read(table, i, &names, &mut wires, &load));
-    let parts = each.collect::<Result<Vec<Part>, Mistake>>()?;
+    let parts = each.collect::<Result<Vec<Part>, DescriptionError>>()?;
     let calls = calls(&top.table("call"), &wires, &parts, &promise)?;
     let shared = at_most(&top.table("shared"), MOST_OTHERS)?;
     let shared = shared
@@ -122,7 +124,7 @@ fn whole(top: &Entry<'_>) -> Result<System, Mistake> {
     })
 }
 
-fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, Mistake> {
+fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, DescriptionError> {
     let all = table.entries()?;
     match all.get(most) {
         Some(more) => Err(more.wrong(format!(
@@ -133,12 +135,12 @@ fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, Mistake
     }
 }
 
-fn promise(entry: &Entry<'_>) -> Result<Promise, Mistake> {
-    let Slo { fraction, seconds } = Slo::parse(&entry.text()?).map_err(|why| entry.wrong(why))?;
-    Ok(Promise { share: entry.within(fraction, &PROMISED)?, within: entry.within(seconds, &TIME)? })
+fn promise(entry: &Entry<'_>) -> Result<Slo, DescriptionError> {
+    let quantity::Slo { fraction, seconds } = quantity::Slo::parse(&entry.text()?).map_err(|why| entry.wrong(why))?;
+    Ok(Slo { share: entry.within(fraction, &PROMISED)?, within: entry.within(seconds, &TIME)? })
 }
 
-fn price(table: &Entry<'_>, billing: Billing) -> Result<Option<f64>, Mistake> {
+fn price(table: &Entry<'_>, billing: Billing) -> Result<Option<f64>, DescriptionError> {
     let Some(entry) = table.get("price") else {
         return Ok(None);
     };
@@ -152,7 +154,7 @@ fn price(table: &Entry<'_>, billing: Billing) -> Result<Option<f64>, Mistake> {
     entry.within(amount, &MONEY).map(Some)
 }
 
-fn load(table: &Entry<'_>) -> Result<Load, Mistake> {
+fn load(table: &Entry<'_>) -> Result<Load, DescriptionError> {
     table.knows(&OF_LOAD)?;
     let price = price(table, Billing::Byte)?;
     if price.is_some() {
@@ -171,7 +173,12 @@ fn load(table: &Entry<'_>) -> Result<Load, Mistake> {
 /// Who asks whom.
 type Wire = (Option<usize>, usize);
 
-fn calls<'a>(table: &Entry<'a>, wires: &[Wire], parts: &'a [Part], promise: &Promise) -> Result<Vec<Call>, Mistake> {
+fn calls<'a>(
+    table: &Entry<'a>,
+    wires: &[Wire],
+    parts: &'a [Part],
+    promise: &Slo,
+) -> Result<Vec<Call>, DescriptionError> {
     let name = |from: Option<usize>| from.map_or(USERS, |from| parts[from].name.as_str());
     let mut callers: Vec<&str> = wires.iter().map(|wire| name(wire.0)).collect();
     callers.dedup();
@@ -200,7 +207,7 @@ fn calls<'a>(table: &Entry<'a>, wires: &[Wire], parts: &'a [Part], promise: &Pro
     wires.iter().map(one).collect()
 }
 
-fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) -> Result<Call, Mistake> {
+fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Slo) -> Result<Call, DescriptionError> {
     let is_in_asks = from.is_some_and(|from| matches!(parts[from].kind, Kind::Service | Kind::Store));
     table.knows(&of_call(is_in_asks, parts[to].kind == Kind::Store))?;
     let at_once = match table.get("at_once") {
@@ -224,7 +231,7 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) 
         },
     };
     let patience = match from {
-        None => words::span((10.0 * promise.within).min(LONGEST)),
+        None => format::span((10.0 * promise.within).min(MAX_DURATION)),
         Some(_) => "none (waits forever)".into(),
     };
     let (tries, hedge_after) = (table.or("tries", &FEW, 1.0)?, table.or("hedge_after", &PAUSE, NEVER)?);
@@ -257,7 +264,7 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Promise) 
     })
 }
 
-fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, Mistake> {
+fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, DescriptionError> {
     table.knows(&OF_SHARED)?;
     let own = (0..parts.len()).filter(|p| parts[*p].kind != Kind::ThirdParty);
     Ok(Shared {
@@ -279,7 +286,7 @@ fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, M
     })
 }
 
-fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Mistake> {
+fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, DescriptionError> {
     table.knows(&OF_FAULT)?;
     let part = table
         .needed(
@@ -290,14 +297,14 @@ fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Mis
         .among(names)?;
     let said = table.needed("is", "What kind of fault is it?", "\"slow\"")?;
     let ills = [
-        ("slow", Ill::Slow(table.or("by", &TIMES, 10.0)?)),
-        ("failing", Ill::Failing(table.or("takes", &TIME, 0.001)?)),
-        ("silent", Ill::Silent),
-        ("frozen", Ill::Frozen),
-        ("empty", Ill::Empty),
+        ("slow", FaultKind::Slow(table.or("by", &TIMES, 10.0)?)),
+        ("failing", FaultKind::Failing(table.or("takes", &TIME, 0.001)?)),
+        ("silent", FaultKind::Silent),
+        ("frozen", FaultKind::Frozen),
+        ("empty", FaultKind::Empty),
     ];
-    let is = table.choice("is", &ills)?;
-    if is == Ill::Empty && !matches!(parts[part].kind, Kind::Cache { .. }) {
+    let kind = table.choice("is", &ills)?;
+    if kind == FaultKind::Empty && !matches!(parts[part].kind, Kind::Cache { .. }) {
         return Err(said.wrong("only a cache can be empty"));
     }
     let all = parts[part].machines();
@@ -306,10 +313,10 @@ fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Mis
         &Sort { range: 1.0..=all, between: "between 1 and the number of machines in the component", ..MANY },
         all,
     )?;
-    let lasts = if is == Ill::Empty {
+    let lasts = if kind == FaultKind::Empty {
         0.0
     } else {
         table.or("lasts", &TIME, 20.0)?
     };
-    Ok(Fault { name: table.name.into(), struck: Struck::Machines { part, count }, is, lasts })
+    Ok(Fault { name: table.name.into(), target: FaultTarget::Machines { part, count }, kind, lasts })
 }

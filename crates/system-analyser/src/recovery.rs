@@ -1,8 +1,8 @@
 //! Decides whether a system recovered from a fault, from its on-time rate and a t-test on the drift of each backlog.
 
 use crate::description::{Kind, System};
-use crate::faults::{USUAL, WINDOW};
-use crate::run::{Count, Level, Run};
+use crate::faults::{BASELINE, WINDOW};
+use crate::run::{Count, Metrics, Run};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 
@@ -21,21 +21,21 @@ pub(crate) enum Recovery {
     /// Healthy after this many seconds.
     After(f64),
     /// Still catching up when the run ended. Holds the extrapolated recovery time in seconds.
-    Mending(f64),
+    Draining(f64),
     /// Unhealthy when the run ended, with no clear trend.
     Inconclusive,
     Never,
     /// Retries multiplied until the run had to be stopped.
-    Flooded,
+    Aborted,
 }
 
 impl Recovery {
-    pub(crate) fn comes_back(self) -> bool {
-        matches!(self, Recovery::After(_) | Recovery::Mending(_))
+    pub(crate) fn recovers(self) -> bool {
+        matches!(self, Recovery::After(_) | Recovery::Draining(_))
     }
 
     pub(crate) fn stays_down(self) -> bool {
-        matches!(self, Recovery::Never | Recovery::Flooded)
+        matches!(self, Recovery::Never | Recovery::Aborted)
     }
 }
 
@@ -74,8 +74,8 @@ pub(crate) struct Aftermath<'a> {
 impl Aftermath<'_> {
     /// Classifies the outcome. The first, shortest run needs stronger evidence, because a longer one can follow.
     pub(crate) fn recovery(&self, is_first_run: bool) -> Recovery {
-        if self.run.is_flooded {
-            return Recovery::Flooded;
+        if self.run.is_aborted {
+            return Recovery::Aborted;
         }
         let (backlogs, cold) = (self.trends(|level| level.waiting), self.trends(|level| level.lacks));
         let grows = |t: f64| backlogs.iter().any(|trend| trend.t > t && trend.last > 10.0);
@@ -105,7 +105,7 @@ impl Aftermath<'_> {
             None if is_growing || (!is_first_run && self.is_amplified()) => Recovery::Never,
             // One backlog may grow only because another is draining into it.
             Some(slices) if !is_growing && (!is_first_run || draining(MEASURED) == remaining) => {
-                Recovery::Mending(self.slice * (watched + slices))
+                Recovery::Draining(self.slice * (watched + slices))
             }
             _ => Recovery::Inconclusive,
         }
@@ -114,8 +114,8 @@ impl Aftermath<'_> {
     /// Whether a component still gets clearly more traffic than before the fault, as in a metastable failure.
     fn is_amplified(&self) -> bool {
         (0..self.system.parts.len()).any(|p| {
-            let before = self.arrivals(p, USUAL);
-            let noise = 4.0 * (before.max(1.0) / USUAL.len() as f64).sqrt();
+            let before = self.arrivals(p, BASELINE);
+            let noise = 4.0 * (before.max(1.0) / BASELINE.len() as f64).sqrt();
             self.arrivals(p, self.tail()) > before + noise.max(0.2 * before)
         })
     }
@@ -125,9 +125,9 @@ impl Aftermath<'_> {
         self.slices.start + self.slices.len() / 3..self.slices.end
     }
 
-    fn trends(&self, of: fn(&Level) -> f64) -> Vec<Trend> {
+    fn trends(&self, of: fn(&Metrics) -> f64) -> Vec<Trend> {
         (0..self.system.parts.len())
-            .map(|p| Trend::of(&self.tail(), &|at| of(&self.run.levels[at][p])))
+            .map(|p| Trend::of(&self.tail(), &|at| of(&self.run.metrics[at][p])))
             .collect()
     }
 
@@ -142,19 +142,19 @@ impl Aftermath<'_> {
             Kind::Queue(promise) => promise.within,
             _ => self.system.promise.within.min(self.system.calls[0].time_out),
         };
-        self.arrivals(p, USUAL) * within / self.slice
+        self.arrivals(p, BASELINE) * within / self.slice
     }
 
     fn is_unhealthy(&self, slices: Range<usize>) -> bool {
-        let (usual, these) = (
-            Count::sum(&self.run.users[USUAL]),
+        let (baseline, these) = (
+            Count::sum(&self.run.users[BASELINE]),
             Count::sum(&self.run.users[slices.clone()]),
         );
-        let share = Count::sum([&usual, &these]).share();
-        let noise = 3.0 * (share * (1.0 - share) * (1.0 / usual.asked.max(1.0) + 1.0 / these.asked.max(1.0))).sqrt();
-        let mut levels = self.system.parts.iter().zip(&self.run.levels[slices.end - 1]);
-        these.share() < usual.share() - TOLERANCE.max(noise)
-            || levels.any(|(part, level)| matches!(part.kind, Kind::Queue(promise) if level.oldest > promise.within))
+        let share = Count::sum([&baseline, &these]).share();
+        let noise = 3.0 * (share * (1.0 - share) * (1.0 / baseline.total.max(1.0) + 1.0 / these.total.max(1.0))).sqrt();
+        let mut metrics = self.system.parts.iter().zip(&self.run.metrics[slices.end - 1]);
+        these.share() < baseline.share() - TOLERANCE.max(noise)
+            || metrics.any(|(part, level)| matches!(part.kind, Kind::Queue(promise) if level.oldest > promise.within))
     }
 
     /// The slice from which the system stays healthy, if there is one.

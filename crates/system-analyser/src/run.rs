@@ -1,4 +1,4 @@
-//! One simulated run of a system: what is asked for, and what it showed.
+//! The configuration and results of one discrete-event simulation.
 
 mod calls;
 mod injection;
@@ -15,79 +15,79 @@ use std::ops::Range;
 /// Timers beyond this many seconds (over a century) never fire, which keeps the nanosecond clock from overflowing.
 pub(crate) const HORIZON: f64 = 4e9;
 
-/// What is to be run. Time is cut into slices of one length, and a user's request belongs to the slice in which it came.
+/// A run's configuration. Time is divided into equal slices, and a request counts in the slice in which it arrived.
 pub(crate) struct Plan<'a> {
     pub(crate) system: &'a System,
     pub(crate) scale: &'a Scale,
     pub(crate) slice: f64,
-    /// The slices that are measured. Those before them fill the system.
+    /// The measured slices. Earlier ones are warm-up.
     pub(crate) measured: Range<usize>,
-    /// And the slice with which it begins.
+    /// The fault and the slice in which it starts.
     pub(crate) fault: Option<(&'a Fault, usize)>,
     pub(crate) seed: u64,
 }
 
-/// The longest stretch of a request's way.
+/// The largest single delay on a request's path.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Stop {
+pub(crate) struct Delay {
     pub(crate) part: u16,
-    /// For a slot, and not for the work.
-    pub(crate) is_a_wait: bool,
+    /// Whether this is queueing delay rather than service time.
+    pub(crate) is_queueing: bool,
     pub(crate) seconds: f32,
 }
 
-impl Stop {
-    fn or(self, other: Stop) -> Stop {
+impl Delay {
+    fn or(self, other: Delay) -> Delay {
         if other.seconds > self.seconds { other } else { self }
     }
 }
 
-/// A user's request that was answered.
+/// A successful user request.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Served {
     pub(crate) slice: u32,
     pub(crate) seconds: f32,
-    pub(crate) stop: Stop,
+    pub(crate) delay: Delay,
 }
 
-/// Requests, or a queue's items; and those that kept their promise.
+/// Outcome counts for requests or for a queue's items.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Count {
-    pub(crate) asked: f64,
+    pub(crate) total: f64,
     pub(crate) in_time: f64,
-    /// No answer, or an error.
+    /// Timeouts and errors.
     pub(crate) failed: f64,
 }
 
 impl Count {
     pub(crate) fn sum<'a>(all: impl IntoIterator<Item = &'a Count>) -> Count {
         all.into_iter().fold(Count::default(), |sum, one| Count {
-            asked: sum.asked + one.asked,
+            total: sum.total + one.total,
             in_time: sum.in_time + one.in_time,
             failed: sum.failed + one.failed,
         })
     }
 
     pub(crate) fn share(self) -> f64 {
-        if self.asked > 0.0 {
-            self.in_time / self.asked
+        if self.total > 0.0 {
+            self.in_time / self.total
         } else {
             1.0
         }
     }
 }
 
-/// One part in one slice.
+/// One component's metrics for one slice.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Level {
+pub(crate) struct Metrics {
     pub(crate) requests: f64,
-    /// Seconds for which slots were held.
+    /// Worker-seconds used.
     pub(crate) held: f64,
-    /// At the slice's end: requests and items that wait, answers that a cache lacks, and the age of a queue's oldest item in seconds.
+    /// Sampled at the end of the slice: the backlog, a cache's missing entries, and the oldest item's age in seconds.
     pub(crate) waiting: f64,
     pub(crate) lacks: f64,
     pub(crate) oldest: f64,
-    /// A queue's items that were done.
+    /// A queue's completed items.
     pub(crate) items: Count,
 }
 
@@ -95,17 +95,17 @@ pub(crate) struct Level {
 pub(crate) struct Run {
     /// By slice.
     pub(crate) users: Vec<Count>,
-    /// By slice and part.
-    pub(crate) levels: Vec<Vec<Level>>,
+    /// By slice, then component.
+    pub(crate) metrics: Vec<Vec<Metrics>>,
     pub(crate) served: Vec<Served>,
-    /// Retries multiplied so far that the run was ended. The slices that it did not reach are empty.
-    pub(crate) is_flooded: bool,
+    /// Whether the run hit its request or memory limit. Later slices are then empty.
+    pub(crate) is_aborted: bool,
     /// The component whose failed machines were the last to be taken out of service, if any were.
     pub(crate) detected: Option<usize>,
 }
 
 impl Plan<'_> {
-    /// Runs it. The load goes on after the last slice, for as long as `wait` seconds, or until all who came before have their answer.
+    /// Runs the simulation. Load continues for up to `wait` more seconds, until all measured requests have completed.
     pub(crate) fn run(&self, wait: f64) -> Run {
         let mut sim = Sim::new(self.seed, Dist::Constant(Time::ZERO));
         sim.add(world::World::new(self, wait));
@@ -115,7 +115,7 @@ impl Plan<'_> {
 }
 
 impl Run {
-    /// The time that a share of the answered requests of some slices do not exceed.
+    /// A latency percentile of the successful requests in `slices`.
     pub(crate) fn percentile(&self, share: f64, slices: Range<usize>) -> Option<f64> {
         let of_slices = self.served.iter().filter(|one| slices.contains(&(one.slice as usize)));
         let mut times: Vec<f32> = of_slices.map(|one| one.seconds).collect();
@@ -123,9 +123,9 @@ impl Run {
         Some(f64::from(*times.select_nth_unstable_by(at, f32::total_cmp).1))
     }
 
-    /// The sum of one of a part's levels over some slices.
-    pub(crate) fn sum(&self, part: usize, slices: Range<usize>, of: impl Fn(&Level) -> f64) -> f64 {
-        self.levels[slices].iter().map(|slice| of(&slice[part])).sum()
+    /// Sums one of a component's metrics over `slices`.
+    pub(crate) fn sum(&self, part: usize, slices: Range<usize>, of: impl Fn(&Metrics) -> f64) -> f64 {
+        self.metrics[slices].iter().map(|slice| of(&slice[part])).sum()
     }
 
     /// Adds another run of the same plan.
@@ -134,8 +134,8 @@ impl Run {
             .iter_mut()
             .zip(&other.users)
             .for_each(|(sum, one)| *sum = Count::sum([&*sum, one]));
-        for (sum, one) in self.levels.iter_mut().flatten().zip(other.levels.iter().flatten()) {
-            *sum = Level {
+        for (sum, one) in self.metrics.iter_mut().flatten().zip(other.metrics.iter().flatten()) {
+            *sum = Metrics {
                 requests: sum.requests + one.requests,
                 held: sum.held + one.held,
                 waiting: sum.waiting + one.waiting,
@@ -145,6 +145,6 @@ impl Run {
             };
         }
         self.served.extend(other.served);
-        self.is_flooded |= other.is_flooded;
+        self.is_aborted |= other.is_aborted;
     }
 }

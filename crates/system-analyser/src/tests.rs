@@ -1,4 +1,4 @@
-//! The simulated system against closed forms, and what a reader is told.
+//! Shared helpers for the crate's tests.
 
 mod designs;
 mod examples;
@@ -7,10 +7,10 @@ mod page;
 mod reading;
 mod verdicts;
 
-use crate::day::Day;
+use crate::steady_state::SteadyState;
 use crate::{Effort, System};
 
-/// A description with one promise and one load; the first line of `parts` is its fourth.
+/// Builds a description in which `parts` starts on line 4.
 fn text(promise: &str, per_s: f64, parts: &str) -> String {
     format!("promise = \"{promise}\"\n[load]\nrequests = \"{per_s} per second\"\n{parts}")
 }
@@ -23,8 +23,8 @@ fn effort(system: &System) -> Effort {
     Effort::of(system, 1).times(0.25)
 }
 
-fn day(system: &System) -> Day {
-    Day::of(system, effort(system))
+fn steady(system: &System) -> SteadyState {
+    SteadyState::of(system, effort(system))
 }
 
 #[track_caller]

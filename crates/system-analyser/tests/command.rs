@@ -1,10 +1,10 @@
-//! The program, as `cargo learn system` starts it.
+//! End-to-end tests of the `cargo learn system` executable.
 
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// Its exit code, and what it says.
+/// Returns the exit code and the combined output.
 fn system(folder: &Path, words: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_system-analyser"));
     let done = command.arg("system").args(words).current_dir(folder).output().unwrap();
@@ -15,7 +15,7 @@ fn system(folder: &Path, words: &[&str]) -> (i32, String) {
 }
 
 #[test]
-fn an_example_is_written_once_and_never_over_what_is_there() {
+fn new_never_overwrites_a_file() {
     let folder = tempfile::tempdir().unwrap();
     let (code, said) = system(folder.path(), &[]);
     assert!(
@@ -38,7 +38,7 @@ fn an_example_is_written_once_and_never_over_what_is_there() {
 }
 
 #[test]
-fn a_file_from_windows_gets_seven_answers_and_a_mistake_its_line() {
+fn a_utf16_file_is_analysed_and_errors_name_their_line() {
     let folder = tempfile::tempdir().unwrap();
     let text = "\u{feff}promise = \"99 % within 1 s\"\r\n[load]\r\nrequests = \"1 per second\"\r\n[part.\"café\"]\r\nkind = \"third party\"\r\ntakes = { mean = \"9 ms\" }\r\n";
     let save = |text: &str| {

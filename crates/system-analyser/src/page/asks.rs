@@ -1,20 +1,20 @@
-//! Whom a part asks: as a list in the text, and in the form as one says it: "cart and stock, then payment".
+//! Converts `asks` between its TOML list and the form's phrasing, such as "cart and stock, then payment".
 
 use toml_edit::{Array, InlineTable, Value};
 
-/// Parts that are asked at the same time.
+/// Components that are called in parallel.
 #[derive(Debug, PartialEq)]
 pub(super) struct Step {
     pub(super) names: Vec<String>,
-    /// Is one answer enough?
+    /// Whether the first response is enough.
     pub(super) any: bool,
 }
 
-/// What stands between two names, the longer of two that begin alike first.
-const JOINTS: [&str; 7] = [", then ", ", and ", ", or ", " then ", " and ", " or ", ","];
+/// Separators between names. Longer ones precede their prefixes.
+const SEPARATORS: [&str; 7] = [", then ", ", and ", ", or ", " then ", " and ", " or ", ","];
 
-/// A value as a field shows it.
-pub(super) fn said(value: &Value) -> String {
+/// Formats a value for a form field.
+pub(super) fn field_text(value: &Value) -> String {
     value
         .as_str()
         .map_or_else(|| value.clone().decorated("", "").to_string(), String::from)
@@ -26,7 +26,10 @@ pub(super) fn of_value(value: &Value) -> Vec<Step> {
     }
     let step = |item: &Value| {
         let any = item.as_inline_table().and_then(|table| table.get("any"));
-        Step { names: items(any.unwrap_or(item)).into_iter().map(said).collect(), any: any.is_some() }
+        Step {
+            names: items(any.unwrap_or(item)).into_iter().map(field_text).collect(),
+            any: any.is_some(),
+        }
     };
     items(value).into_iter().map(step).collect()
 }
@@ -45,15 +48,15 @@ pub(super) fn to_value(steps: &[Step]) -> Option<Value> {
     (!list.is_empty()).then(|| list.into())
 }
 
-/// A name that is `known` is taken whole, whatever stands in it.
-pub(super) fn of_words(words: &str, known: &[&str]) -> Vec<Step> {
-    let joint = |rest: &str| JOINTS.into_iter().find(|joint| rest.starts_with(joint));
+/// Parses the form's phrasing. A `known` name is never split, even if it contains a separator.
+pub(super) fn parse(text: &str, known: &[&str]) -> Vec<Step> {
+    let separator = |rest: &str| SEPARATORS.into_iter().find(|separator| rest.starts_with(separator));
     let mut steps = vec![Step { names: Vec::new(), any: false }];
-    // A joint at the end, where somebody is still typing, is one too.
-    let words = format!("{} ", words.trim());
-    let mut rest = words.as_str();
+    // The added space lets a trailing separator match while the user is still typing.
+    let text = format!("{} ", text.trim());
+    let mut rest = text.as_str();
     while !rest.is_empty() {
-        let ends = |at: &usize| rest[*at..].trim().is_empty() || joint(&rest[*at..]).is_some();
+        let ends = |at: &usize| rest[*at..].trim().is_empty() || separator(&rest[*at..]).is_some();
         let whole = known
             .iter()
             .filter(|name| rest.starts_with(**name))
@@ -69,19 +72,19 @@ pub(super) fn of_words(words: &str, known: &[&str]) -> Vec<Step> {
                 .filter(|name| !name.is_empty())
                 .map(String::from),
         );
-        let joint = joint(&rest[end..]).unwrap_or(&rest[end..]);
-        match joint.trim_matches([',', ' ']) {
+        let separator = separator(&rest[end..]).unwrap_or(&rest[end..]);
+        match separator.trim_matches([',', ' ']) {
             "and" => {}
             "or" => step.any = true,
             _ => steps.push(Step { names: Vec::new(), any: false }),
         }
-        rest = rest[end + joint.len()..].trim_start();
+        rest = rest[end + separator.len()..].trim_start();
     }
     steps.retain(|step| !step.names.is_empty());
     steps
 }
 
-pub(super) fn to_words(steps: &[Step]) -> String {
+pub(super) fn display(steps: &[Step]) -> String {
     let each = steps
         .iter()
         .map(|step| step.names.join(if step.any { " or " } else { " and " }));
@@ -92,15 +95,15 @@ pub(super) fn to_words(steps: &[Step]) -> String {
 mod tests {
     use super::*;
 
-    fn listed(words: &str, known: &[&str]) -> String {
-        to_value(&of_words(words, known)).map_or(String::new(), |value| value.to_string())
+    fn listed(text: &str, known: &[&str]) -> String {
+        to_value(&parse(text, known)).map_or(String::new(), |value| value.to_string())
     }
 
     #[test]
-    fn words_become_the_list_and_the_list_words() {
-        let words = "a, then b and c, then d or e";
-        assert_eq!(listed(words, &[]), r#"["a", ["b", "c"], { any = ["d", "e"] }]"#);
-        assert_eq!(to_words(&of_value(&listed(words, &[]).parse().unwrap())), words);
+    fn form_text_and_toml_round_trip() {
+        let text = "a, then b and c, then d or e";
+        assert_eq!(listed(text, &[]), r#"["a", ["b", "c"], { any = ["d", "e"] }]"#);
+        assert_eq!(display(&of_value(&listed(text, &[]).parse().unwrap())), text);
         assert_eq!(listed(" a,b then c, ", &[]), r#"["a", "b", "c"]"#);
         assert_eq!([listed("a and", &[]), listed(" , ", &[])], [r#"["a"]"#, ""]);
     }

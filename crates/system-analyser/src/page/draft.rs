@@ -1,21 +1,21 @@
-//! A description while it is written: any TOML, with or without mistakes. A change leaves all else as it stands, comments too.
+//! Edits a possibly invalid description with `toml_edit`, preserving its formatting and comments.
 
-use super::asks::{self, Step, said};
+use super::asks::{self, Step, field_text};
 use crate::description::USERS;
 use crate::read::MOST_PARTS;
 use serde::Deserialize;
 use toml_edit::{Decor, DocumentMut, InlineTable, Item, Key, RawString, Table, TableLike, Value};
 
-/// The words of a part that name others.
-const ASKING: [&str; 3] = ["asks", "in_front_of", "feeds"];
+/// The keys that refer to other components.
+const CALL_KEYS: [&str; 3] = ["asks", "in_front_of", "feeds"];
 
 pub(super) struct Draft(DocumentMut);
 
-/// What is done in the form. A path is the whole name of a word or table, piece by piece.
+/// An edit made in the form. A path holds the segments of a dotted key.
 #[derive(Deserialize)]
 #[serde(rename_all = "lowercase", deny_unknown_fields)]
 pub(super) enum Change {
-    /// Nothing in the field takes the word out.
+    /// An empty value removes the key.
     Set {
         path: Vec<String>,
         to: String,
@@ -46,12 +46,12 @@ impl Draft {
             .try_fold(self.0.as_item(), |item, name| item.as_table_like()?.get(name))
     }
 
-    /// A word's value; also of one that is written as a table of its own.
+    /// A key's value, converting a table to an inline value.
     fn value_at(&self, path: &[&str]) -> Option<Value> {
         self.get(path)?.clone().into_value().ok()
     }
 
-    /// What stands in a table, in the order of the text. Of more than can be read, one more is enough.
+    /// A table's keys in source order, truncated just past the component limit.
     pub(super) fn names(&self, path: &[&str]) -> Vec<&str> {
         let table = self.get(path).and_then(Item::as_table_like);
         table
@@ -62,13 +62,13 @@ impl Draft {
             .collect()
     }
 
-    /// What stands in the field of a word.
+    /// The text of a key's form field.
     pub(super) fn field(&self, path: &[&str]) -> String {
         match (path, &self.value_at(path)) {
             (_, None) => String::new(),
-            (["part", _, "asks"], Some(value)) => asks::to_words(&asks::of_value(value)),
+            (["part", _, "asks"], Some(value)) => asks::display(&asks::of_value(value)),
             (["shared", _, "parts"], Some(value)) => names(asks::of_value(value)).join(", "),
-            (_, Some(value)) => said(value),
+            (_, Some(value)) => field_text(value),
         }
     }
 
@@ -78,16 +78,16 @@ impl Draft {
             .map_or("service", str::trim)
     }
 
-    /// Whom a part asks, whatever its kind.
+    /// The calls made by a component of any kind.
     pub(super) fn steps(&self, part: &str) -> Vec<Step> {
-        ASKING
+        CALL_KEYS
             .iter()
             .filter_map(|word| self.value_at(&["part", part, word]))
             .flat_map(|value| asks::of_value(&value))
             .collect()
     }
 
-    /// The same, each name once.
+    /// A component's distinct callees.
     pub(super) fn asked(&self, part: &str) -> Vec<String> {
         let mut all: Vec<String> = Vec::new();
         for name in names(self.steps(part)) {
@@ -144,20 +144,20 @@ impl Draft {
         }
     }
 
-    /// What the words in a field are in the text.
-    fn value(&self, path: &[&str], words: &str) -> Option<Value> {
-        let steps = || asks::of_words(words, &self.names(&["part"]));
-        let whole = words.parse::<i64>().ok().filter(|whole| whole.to_string() == words);
+    /// Converts a field's text to a TOML value.
+    fn value(&self, path: &[&str], text: &str) -> Option<Value> {
+        let steps = || asks::parse(text, &self.names(&["part"]));
+        let whole = text.parse::<i64>().ok().filter(|whole| whole.to_string() == text);
         match path {
-            _ if words.is_empty() => None,
+            _ if text.is_empty() => None,
             ["part", _, "asks"] => asks::to_value(&steps()),
             ["shared", _, "parts"] => Some(names(steps()).into_iter().collect()),
-            [.., "skips_late" | "optional"] => Some((words == "true").into()),
-            _ => Some(whole.map_or(words.into(), Value::from)),
+            [.., "skips_late" | "optional"] => Some((text == "true").into()),
+            _ => Some(whole.map_or(text.into(), Value::from)),
         }
     }
 
-    /// The table of that name, which is made if it is not there.
+    /// Gets or creates the table at `path`.
     fn table(&mut self, path: &[&str]) -> Option<&mut dyn TableLike> {
         let mut table: &mut dyn TableLike = self.0.as_table_mut();
         for (depth, name) in path.iter().enumerate() {
@@ -200,13 +200,13 @@ impl Draft {
         if is_inline {
             table.fmt();
         }
-        // A call or a `takes` without a word says nothing.
+        // An empty call or `takes` table has no effect.
         if table.is_empty() && matches!(above, ["call", ..] | ["part", _, _]) {
             self.set(above, None);
         }
     }
 
-    /// The lines of comment above what is taken out may be about more than it. They go to the next word of its table, or else to the end.
+    /// Comments above a removed key may cover more than that key, so move them to the next key or the end of the file.
     fn keep_comments(&mut self, above: &[&str], word: &str) {
         let lines = |decor: &Decor| {
             decor
@@ -240,7 +240,7 @@ impl Draft {
         self.0.set_trailing(both);
     }
 
-    /// It keeps its place: users ask the first part.
+    /// Renames in place. Order matters, because users call the first component.
     fn rename(&mut self, above: &[&str], old: &str, new: &str) {
         let is_there = self.get(&[above, &[old]].concat()).is_some();
         let Some(table) = is_there.then(|| self.table(above)).flatten() else {
@@ -258,7 +258,7 @@ impl Draft {
         }
     }
 
-    /// Wherever a part is named, it gets its new name, or is taken out.
+    /// Renames or removes every reference to a component.
     fn retarget(&mut self, old: &str, new: Option<&str>) {
         let owned = |draft: &Draft, table| draft.names(&[table]).into_iter().map(String::from).collect::<Vec<_>>();
         let callers = owned(self, "call");
@@ -268,7 +268,7 @@ impl Draft {
                 None => self.set(&[&above[..], &[old]].concat(), None),
             }
         }
-        for (table, word) in ASKING
+        for (table, word) in CALL_KEYS
             .map(|word| ("part", word))
             .into_iter()
             .chain([("shared", "parts"), ("fault", "part")])
@@ -287,7 +287,7 @@ impl Draft {
                     self.set(&path, Some(value));
                 } else {
                     steps.iter_mut().for_each(|step| step.names.retain(|name| name != old));
-                    // Without `parts`, what is shared would be so by all.
+                    // Omitting `parts` would mean all components.
                     let none = (word == "parts").then(|| Value::Array(Default::default()));
                     self.set(&path, asks::to_value(&steps).or(none));
                 }
@@ -296,12 +296,12 @@ impl Draft {
     }
 }
 
-/// One name for another, in lists of any depth.
+/// Replaces a name in arbitrarily nested lists.
 fn replace(value: &mut Value, old: &str, new: &str) {
     match value {
         Value::Array(list) => list.iter_mut().for_each(|item| replace(item, old, new)),
         Value::InlineTable(table) => table.iter_mut().for_each(|(_, item)| replace(item, old, new)),
-        _ if said(value) == old => {
+        _ if field_text(value) == old => {
             let decor = value.decor().clone();
             *value = new.into();
             *value.decor_mut() = decor;

@@ -1,4 +1,4 @@
-//! A description as a form: a group for each table, and a field for each word that can stand in it.
+//! Builds the form for a description: a group per table, and a field per valid key.
 
 use super::draft::Draft;
 use crate::description::{PERCENTILES, USERS};
@@ -9,7 +9,7 @@ use serde::Serialize;
 #[derive(Serialize)]
 pub(super) struct Form {
     groups: Vec<Group>,
-    /// Parts that are asked, and not described yet.
+    /// Components that are called but not yet described.
     missing: Vec<String>,
 }
 
@@ -22,17 +22,17 @@ struct Group {
 
 #[derive(Serialize)]
 struct Field {
-    /// Below the group: `slots`, `takes.p99`.
+    /// Relative to the group: `slots`, `takes.p99`.
     path: Vec<String>,
     value: String,
     hint: &'static str,
-    /// Is it in sight from the beginning?
+    /// Whether the field is visible initially.
     is_first: bool,
-    /// None: anything can be typed.
+    /// Empty for free text.
     choices: Vec<String>,
 }
 
-/// The words that are in sight from the beginning, in their order, with their table; and what each says.
+/// The table, key and hint of each initially visible field, in display order.
 const FIRST: [(&str, &str, &str); 29] = [
     ("", "promise", "latency SLO, e.g. 99% within 800 ms"),
     ("", "name", "the name of your system"),
@@ -97,7 +97,7 @@ const FIRST: [(&str, &str, &str); 29] = [
     ("fault", "lasts", "duration, e.g. 20 s"),
 ];
 
-/// The others.
+/// The initially collapsed fields.
 const FURTHER: [(&str, &str, &str); 21] = [
     ("load", "size", "data transferred per request, e.g. 40 kB"),
     ("load", "price", "data transfer price, e.g. $0.09 per GB"),
@@ -169,13 +169,8 @@ pub(super) fn of(draft: &Draft) -> Form {
         group(draft, &["load"], "Load", &OF_LOAD),
     ];
     let call = |from: &str, to: &str| {
-        let words = of_call(draft.get(&["part", from, "asks"]).is_some(), draft.kind(to) == "store");
-        group(
-            draft,
-            &["call", from, to],
-            &format!("Calls from {from} to {to}"),
-            &words,
-        )
+        let keys = of_call(draft.get(&["part", from, "asks"]).is_some(), draft.kind(to) == "store");
+        group(draft, &["call", from, to], &format!("Calls from {from} to {to}"), &keys)
     };
     groups.extend(parts.first().map(|first| call(USERS, first)));
     let mut missing = Vec::new();
@@ -193,7 +188,7 @@ pub(super) fn of(draft: &Draft) -> Form {
             }
         }
     }
-    // A call that nobody makes any more is shown too, so that it can be taken out.
+    // Show orphaned calls so that they can be removed.
     for from in draft.names(&["call"]) {
         for to in draft.names(&["call", from]) {
             if !groups.iter().any(|group| group.path == ["call", from, to]) {
@@ -201,12 +196,12 @@ pub(super) fn of(draft: &Draft) -> Form {
             }
         }
     }
-    for (table, words) in [("shared", &OF_SHARED[..]), ("fault", &OF_FAULT)] {
+    for (table, keys) in [("shared", &OF_SHARED[..]), ("fault", &OF_FAULT)] {
         groups.extend(
             draft
                 .names(&[table])
                 .iter()
-                .map(|name| group(draft, &[table, name], name, words)),
+                .map(|name| group(draft, &[table, name], name, keys)),
         );
     }
     Form { groups, missing }
@@ -226,9 +221,9 @@ fn group(draft: &Draft, path: &[&str], title: &str, known: &[&str]) -> Group {
         && draft
             .get(&[path, &["takes"]].concat())
             .is_some_and(|item| item.is_str());
-    for (is_first, words) in [(true, &FIRST[..]), (false, &FURTHER)] {
-        for (_, word, hint) in words.iter().filter(|(of, ..)| *of == table) {
-            match word.split('.').collect::<Vec<_>>() {
+    for (is_first, keys) in [(true, &FIRST[..]), (false, &FURTHER)] {
+        for (_, key, hint) in keys.iter().filter(|(of, ..)| *of == table) {
+            match key.split('.').collect::<Vec<_>>() {
                 below if !known.contains(&below[0]) => {}
                 below if has_single_time && below[0] == "takes" => {
                     add(vec!["takes"], "mean service time; clear it to enter percentiles", true)
@@ -240,17 +235,17 @@ fn group(draft: &Draft, path: &[&str], title: &str, known: &[&str]) -> Group {
             }
         }
     }
-    for word in draft
+    for key in draft
         .names(path)
         .into_iter()
-        .filter(|word| !(path.is_empty() && TABLES.contains(word)))
+        .filter(|key| !(path.is_empty() && TABLES.contains(key)))
     {
         if draft
-            .get(&[path, &[word]].concat())
+            .get(&[path, &[key]].concat())
             .is_some_and(|item| !item.is_table_like())
         {
             add(
-                vec![word],
+                vec![key],
                 "this key is not valid here; clear the field to remove it",
                 true,
             );
@@ -259,8 +254,8 @@ fn group(draft: &Draft, path: &[&str], title: &str, known: &[&str]) -> Group {
     Group { path: path.iter().copied().map(String::from).collect(), title: title.into(), fields }
 }
 
-fn choices(draft: &Draft, table: &str, word: &str) -> Vec<String> {
-    let all = match (table, word) {
+fn choices(draft: &Draft, table: &str, key: &str) -> Vec<String> {
+    let all = match (table, key) {
         ("part", "kind") => KINDS.map(|(kind, _)| kind).to_vec(),
         ("part", "balance") => vec!["at random", "in turn", "least busy"],
         ("part", "skips_late") | ("call", "optional") => vec!["false", "true"],

@@ -1,15 +1,15 @@
-//! The picture of a system: a row for each part, below the first that asks it, as in a trace. Any further caller reaches it on the right.
+//! Draws the call graph as an indented tree, like a trace view. Additional callers connect in lanes on the right.
 //!
-//! So no arrow crosses a box, whatever is described, and fifty parts fit a phone.
+//! With this layout no arrow crosses a box, and 50 components fit on a phone.
 
 use super::draft::Draft;
-use crate::course::State;
 use crate::description::{System, USERS};
-use crate::words::{about, list, rate, rounded, share, whole};
+use crate::format::{about, list, rate, rounded, share, whole};
+use crate::timeline::State;
 use figures::{About, Anchor, Canvas, Svg};
 use serde::Serialize;
 
-/// In pixels: from one row to the next, a box, the most that a row is set in, and from one arrow on the right to the next.
+/// In pixels: row pitch, box height, maximum indent and lane spacing.
 const ROW: f64 = 47.0;
 const BOX: f64 = 40.0;
 const INDENT: f64 = 34.0;
@@ -18,20 +18,20 @@ const LANE: f64 = 11.0;
 struct Row {
     name: String,
     depth: usize,
-    /// The row of the first that asks it.
+    /// The row of the first caller.
     caller: Option<usize>,
-    /// The rows of the others.
+    /// The rows of the other callers.
     others: Vec<usize>,
 }
 
 #[derive(Serialize)]
 pub(super) struct Picture {
     svg: Svg,
-    /// The same as a table, below its heads.
+    /// The same data as a table, header first.
     rows: Vec<[String; 4]>,
 }
 
-/// With `states` it shows how each part is doing; `struck` are the parts that a fault has.
+/// Draws the diagram, with metrics if `states` is given. `struck` lists the faulty components.
 pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &[usize], width: f64) -> Picture {
     let (parts, rows) = (draft.names(&["part"]), rows(draft));
     let shared: Vec<String> = draft
@@ -39,17 +39,21 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
         .iter()
         .map(|name| shared(draft, name))
         .collect();
-    let told = rows.iter().skip(1).map(|row| match &draft.asked(&row.name)[..] {
+    let sentences = rows.iter().skip(1).map(|row| match &draft.asked(&row.name)[..] {
         [] => format!("{} makes no calls.", row.name),
         asked => format!("{} calls {}.", row.name, list(asked, "and")),
     });
-    let told: Vec<String> = ["Users call the first component.".into()]
+    let sentences: Vec<String> = ["Users call the first component.".into()]
         .into_iter()
-        .chain(told)
+        .chain(sentences)
         .collect();
     let height = rows.len() as f64 * ROW + 17.0 * shared.len() as f64;
     let mut canvas = Canvas::new(
-        &About::new("own-system", "Components and the calls between them", told.join(" ")),
+        &About::new(
+            "own-system",
+            "Components and the calls between them",
+            sentences.join(" "),
+        ),
         width,
         height,
     );
@@ -102,8 +106,8 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
             let p = system.parts.iter().position(|part| r > 0 && part.name == row.name)?;
             Some((*states.get(p)?, system.parts[p].slots.is_finite(), struck.contains(&p)))
         });
-        let is_astray = r > 0 && (p.is_none() || row.depth == 0);
-        let class = if is_astray || state.is_some_and(|(.., is_struck)| is_struck) {
+        let is_orphan = r > 0 && (p.is_none() || row.depth == 0);
+        let class = if is_orphan || state.is_some_and(|(.., is_struck)| is_struck) {
             "f-box f-fail"
         } else {
             "f-box"
@@ -141,8 +145,8 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
                 rate(system.load.per_s)
             }),
             (_, None) => "not described yet".into(),
-            _ if is_astray => "never called".into(),
-            _ => what(draft, &row.name, right - x - 20.0 - wide(&lower)),
+            _ if is_orphan => "never called".into(),
+            _ => what(draft, &row.name, right - x - 20.0 - text_width(&lower)),
         };
         for (class, left, beside, down) in [
             ("f-in f-strong", &row.name, &upper, 16.0),
@@ -152,7 +156,7 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
                 class,
                 Anchor::Start,
                 (x + 8.0, y + down),
-                &clipped(left, right - x - 20.0 - wide(beside)),
+                &clipped(left, right - x - 20.0 - text_width(beside)),
             );
             canvas.text("f-in f-minor", Anchor::End, (right - 8.0, y + down), beside);
         }
@@ -165,14 +169,14 @@ pub(super) fn draw(draft: &Draft, states: Option<(&System, &[State])>, struck: &
     Picture { svg: canvas.finish(), rows: table }
 }
 
-/// The users, all whom a request can reach, and then the parts that nobody asks.
+/// The users, then reachable components in depth-first order, then unreachable ones.
 fn rows(draft: &Draft) -> Vec<Row> {
     fn add(draft: &Draft, name: &str, caller: Option<usize>, rows: &mut Vec<Row>) {
         if let Some(known) = rows.iter_mut().skip(1).find(|row| row.name == name) {
             return known.others.extend(caller);
         }
         let (me, depth) = (rows.len(), caller.map_or(0, |caller| rows[caller].depth + 1));
-        // Twice as many as can be read.
+        // Bounds the diagram of a draft that is over the component limit.
         if me <= 2 * crate::read::MOST_PARTS {
             rows.push(Row { name: name.into(), depth, caller, others: Vec::new() });
             draft
@@ -188,7 +192,7 @@ fn rows(draft: &Draft) -> Vec<Row> {
     rows
 }
 
-/// For each row with further callers, the first lane that is free from the uppermost of them to the lowest.
+/// Assigns a lane to each row that has additional callers, by first-fit interval colouring.
 fn lanes(rows: &[Row]) -> Vec<Option<usize>> {
     let mut taken: Vec<(usize, usize, usize)> = Vec::new();
     let lane = |(r, row): (usize, &Row)| {
@@ -200,7 +204,7 @@ fn lanes(rows: &[Row]) -> Vec<Option<usize>> {
     rows.iter().enumerate().map(lane).collect()
 }
 
-/// Which of its caller's steps a call is, where there are several.
+/// A call's step number, if its caller has several steps.
 fn order(draft: &Draft, from: &str, to: &str) -> String {
     let steps = draft.steps(from);
     let step = steps.iter().position(|step| step.names.iter().any(|name| name == to));
@@ -208,7 +212,7 @@ fn order(draft: &Draft, from: &str, to: &str) -> String {
         .map_or(String::new(), |step| (step + 1).to_string())
 }
 
-/// Dashed: only for some of the requests, or later.
+/// Conditional and asynchronous calls are dashed.
 fn line(draft: &Draft, from: &str, to: &str) -> &'static str {
     let is_sometimes = matches!(draft.kind(from), "cache" | "queue")
         || !matches!(
@@ -218,7 +222,7 @@ fn line(draft: &Draft, from: &str, to: &str) -> &'static str {
     if is_sometimes { "f-dashed" } else { "" }
 }
 
-/// "store, 8 shards, 3 replicas"; where there is no room for that, "store, 8 × 3".
+/// "store, 8 shards, 3 replicas", or "store, 8 × 3" if space is short.
 fn what(draft: &Draft, part: &str, room: f64) -> String {
     let count = |(word, one, many): (&str, &str, &str)| match draft.field(&["part", part, word]) {
         count if count.is_empty() => None,
@@ -245,7 +249,7 @@ fn what(draft: &Draft, part: &str, room: f64) -> String {
             .join(", ")
     };
     let long = said(counts.iter().map(|(count, word)| format!("{count} {word}")).collect());
-    if wide(&long) <= room {
+    if text_width(&long) <= room {
         long
     } else {
         said(vec![
@@ -268,8 +272,8 @@ fn shared(draft: &Draft, name: &str) -> String {
     )
 }
 
-/// About so many pixels; the letters of East Asia, and pictures, are square.
-fn wide(text: &str) -> f64 {
+/// Estimates the width in pixels. CJK characters and emoji are full-width.
+fn text_width(text: &str) -> f64 {
     text.chars()
         .map(|c| {
             if c >= '\u{2e80}' {
@@ -284,10 +288,10 @@ fn wide(text: &str) -> f64 {
 }
 
 fn clipped(text: &str, room: f64) -> String {
-    let mut kept: String = text.chars().take(200).collect();
-    if wide(&kept) > room {
-        while wide(&kept) + 10.0 > room && kept.pop().is_some() {}
-        kept.push('…');
+    let mut shown: String = text.chars().take(200).collect();
+    if text_width(&shown) > room {
+        while text_width(&shown) + 10.0 > room && shown.pop().is_some() {}
+        shown.push('…');
     }
-    kept
+    shown
 }

@@ -1,9 +1,9 @@
 //! One part of a description.
 
 use super::table::{Entry, Sort};
-use super::{FEW, MANY, Mistake, NEVER, PAUSE, ROOM, SHARE, Wire, price, promise, service_time};
-use crate::description::{Balance, Kind, Load, Part, Promise, Step, USERS};
-use crate::words;
+use super::{DescriptionError, FEW, MANY, NEVER, PAUSE, ROOM, SHARE, Wire, price, promise, service_time};
+use crate::description::{Balance, Kind, Load, Part, Slo, Step, USERS};
+use crate::format;
 use quantity::Billing;
 
 /// Machines of a part, and the parts that one of them asks.
@@ -37,7 +37,7 @@ pub(super) fn read(
     names: &[&str],
     wires: &mut Vec<Wire>,
     load: &Load,
-) -> Result<Part, Mistake> {
+) -> Result<Part, DescriptionError> {
     if table.name == USERS {
         return Err(
             table.wrong("the name “users” is reserved for the callers of the first component; choose another name")
@@ -77,7 +77,7 @@ pub(super) fn read(
         "queue" => {
             let steps = only("feeds", "Which component consumes this queue?")?;
             table.assume("promise", "99% within 60 s");
-            let usual = Promise { share: 0.99, within: 60.0 };
+            let usual = Slo { share: 0.99, within: 60.0 };
             let promise = table.get("promise").map_or(Ok(usual), |entry| promise(&entry))?;
             (
                 Kind::Queue(promise),
@@ -104,9 +104,9 @@ pub(super) fn read(
         table.assume("balance", "at random");
     }
     let balances = [
-        ("at random", Balance::AtRandom),
-        ("in turn", Balance::InTurn),
-        ("least busy", Balance::LeastBusy),
+        ("at random", Balance::Random),
+        ("in turn", Balance::RoundRobin),
+        ("least busy", Balance::LeastConnections),
     ];
     Ok(Part {
         name: table.name.into(),
@@ -125,7 +125,7 @@ pub(super) fn read(
         balance: table.choice("balance", &balances)?,
         errors: table.or("errors", &SHARE, 0.0)?,
         up: table.or_assume("up", &SHARE, "99.9%")?,
-        noticed: if is_ours {
+        detection_time: if is_ours {
             table.or_assume("noticed_after", &PAUSE, "10 s")?
         } else {
             table.or("noticed_after", &PAUSE, NEVER)?
@@ -135,9 +135,9 @@ pub(super) fn read(
     })
 }
 
-fn cache(table: &Entry<'_>, load: &Load) -> Result<Kind, Mistake> {
+fn cache(table: &Entry<'_>, load: &Load) -> Result<Kind, DescriptionError> {
     // As many as users ask for in ten seconds.
-    let hot = words::rounded((10.0 * load.per_s).max(10.0), 2).to_string();
+    let hot = format::rounded((10.0 * load.per_s).max(10.0), 2).to_string();
     let some = Sort { range: 1.0..=1e12, between: "between 1 and 1 trillion", ..ROOM };
     Ok(Kind::Cache {
         hits: table
@@ -149,7 +149,10 @@ fn cache(table: &Entry<'_>, load: &Load) -> Result<Kind, Mistake> {
 }
 
 /// `["a", ["b", "c"], { any = ["d", "e"] }]`: first a; then b and c at once; then the quicker of d and e.
-fn steps(table: &Entry<'_>, call: &mut dyn FnMut(&Entry<'_>) -> Result<usize, Mistake>) -> Result<Vec<Step>, Mistake> {
+fn steps(
+    table: &Entry<'_>,
+    call: &mut dyn FnMut(&Entry<'_>) -> Result<usize, DescriptionError>,
+) -> Result<Vec<Step>, DescriptionError> {
     let (mut steps, mut asked) = (Vec::new(), 0);
     for item in table.get("asks").iter().flat_map(Entry::items) {
         let any = item.is_table();

@@ -1,9 +1,9 @@
 //! Reads a component's service time (`takes`), fitting a log-normal distribution to supply a missing percentile.
 
 use super::table::Entry;
-use super::{Mistake, TIME};
-use crate::description::{PERCENTILES, Takes};
-use crate::words;
+use super::{DescriptionError, TIME};
+use crate::description::{PERCENTILES, ServiceTime};
+use crate::format;
 
 /// Indices into [`PERCENTILES`].
 const P50: usize = 0;
@@ -15,24 +15,24 @@ const DEFAULT_SPREAD: f64 = 4.0;
 const EXAMPLE: &str = "{ p50 = \"5 ms\", p99 = \"40 ms\" }";
 
 /// Reads `takes` from a component's table. Every value that had to be supplied is recorded as an assumption.
-pub(super) fn read(table: &Entry<'_>, has_default: bool) -> Result<Takes, Mistake> {
+pub(super) fn read(table: &Entry<'_>, has_default: bool) -> Result<ServiceTime, DescriptionError> {
     if has_default && table.get("takes").is_none() {
         table.assume("takes", "p50 0.5 ms, p99 2 ms");
-        return Ok(Takes::Percentiles(vec![(P50, 0.000_5), (P99, 0.002)]));
+        return Ok(ServiceTime::Percentiles(vec![(P50, 0.000_5), (P99, 0.002)]));
     }
     let question = "What is its service time, excluding queueing and calls to other components?";
     let entry = table.needed("takes", question, EXAMPLE)?;
     if !entry.is_table() {
         let mean = entry.number(&TIME)?;
-        entry.assume("mean", &words::given(mean));
-        return Ok(Takes::Mean(mean));
+        entry.assume("mean", &format::given(mean));
+        return Ok(ServiceTime::Mean(mean));
     }
     entry.knows(&[&PERCENTILES.map(|(name, _)| name)[..], &["mean"]].concat())?;
     let mut points = percentiles(&entry)?;
     let mean = entry.get("mean").map(|mean| mean.number(&TIME)).transpose()?;
     let sigma = match (mean, &points[..]) {
-        (Some(mean), []) => return Ok(Takes::Mean(mean)),
-        (None, [(P50, _), _, ..]) => return Ok(Takes::Percentiles(points)),
+        (Some(mean), []) => return Ok(ServiceTime::Mean(mean)),
+        (None, [(P50, _), _, ..]) => return Ok(ServiceTime::Percentiles(points)),
         (None, []) => return Err(entry.wrong(format!("give a percentile or a mean. For example: takes = {EXAMPLE}"))),
         (None, [_]) => libm::log(DEFAULT_SPREAD) / z_score(P99),
         (None, &[(a, low), (b, high), ..]) => libm::log(high / low) / (z_score(b) - z_score(a)),
@@ -48,9 +48,9 @@ pub(super) fn read(table: &Entry<'_>, has_default: bool) -> Result<Takes, Mistak
     let (missing, position) = if known == P50 { (P99, 1) } else { (P50, 0) };
     let fitted = time * libm::exp(sigma * (z_score(missing) - z_score(known)));
     let fitted = fitted.clamp(*TIME.range.start(), *TIME.range.end());
-    entry.assume(PERCENTILES[missing].0, &words::span(fitted));
+    entry.assume(PERCENTILES[missing].0, &format::span(fitted));
     points.insert(position, (missing, fitted));
-    Ok(Takes::Percentiles(points))
+    Ok(ServiceTime::Percentiles(points))
 }
 
 fn z_score(index: usize) -> f64 {
@@ -58,7 +58,7 @@ fn z_score(index: usize) -> f64 {
 }
 
 /// Reads the percentiles that are given, in ascending order.
-fn percentiles(entry: &Entry<'_>) -> Result<Vec<(usize, f64)>, Mistake> {
+fn percentiles(entry: &Entry<'_>) -> Result<Vec<(usize, f64)>, DescriptionError> {
     let mut points: Vec<(usize, f64)> = Vec::new();
     for (index, (name, _)) in PERCENTILES.iter().enumerate() {
         let Some(value) = entry.get(name) else { continue };

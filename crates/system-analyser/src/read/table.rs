@@ -1,13 +1,13 @@
 //! The tables of a description, each value with its line.
 
-use super::{Mistake, hints};
+use super::{DescriptionError, hints};
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 /// Characters in a name, or in any other text.
-const LONGEST: usize = 120;
+const MAX_DURATION: usize = 120;
 
 /// What all tables of one description have in common.
 pub(super) struct File {
@@ -53,9 +53,9 @@ impl<'a> Entry<'a> {
         Entry { file, name: "", key: String::new(), line: 1, value: Some(value) }
     }
 
-    pub(super) fn wrong(&self, what: impl std::fmt::Display) -> Mistake {
+    pub(super) fn wrong(&self, what: impl std::fmt::Display) -> DescriptionError {
         let colon = if self.key.is_empty() { "" } else { ": " };
-        Mistake::new(self.line, &self.key, &format!("{}{colon}{what}", self.key))
+        DescriptionError::new(self.line, &self.key, &format!("{}{colon}{what}", self.key))
     }
 
     fn inner(&self, name: &'a str, value: Option<&'a Spanned<DeValue<'a>>>) -> Entry<'a> {
@@ -88,15 +88,15 @@ impl<'a> Entry<'a> {
     }
 
     /// What must be there; `ask` is the question to which it is the answer.
-    pub(super) fn needed(&self, word: &'a str, ask: &str, example: &str) -> Result<Entry<'a>, Mistake> {
-        self.get(word).ok_or_else(|| Mistake {
+    pub(super) fn needed(&self, word: &'a str, ask: &str, example: &str) -> Result<Entry<'a>, DescriptionError> {
+        self.get(word).ok_or_else(|| DescriptionError {
             key: self.inner(word, None).key,
             ..self.wrong(format!("{ask} For example: {word} = {example}"))
         })
     }
 
     /// What stands in this table, in the order of the file.
-    pub(super) fn entries(&self) -> Result<Vec<Entry<'a>>, Mistake> {
+    pub(super) fn entries(&self) -> Result<Vec<Entry<'a>>, DescriptionError> {
         if self.value.is_some() && !self.is_table() {
             return Err(self.wrong(format!("must be a table; start it with [{}]", self.key)));
         }
@@ -110,7 +110,7 @@ impl<'a> Entry<'a> {
     }
 
     /// Refuses any other word in this table.
-    pub(super) fn knows(&self, words: &[&str]) -> Result<(), Mistake> {
+    pub(super) fn knows(&self, words: &[&str]) -> Result<(), DescriptionError> {
         match self.entries()?.iter().find(|entry| !words.contains(&entry.name)) {
             Some(entry) => Err(entry.wrong(format!("unknown key; {}", hints::unknown_key(entry.name, words)))),
             None => Ok(()),
@@ -130,17 +130,17 @@ impl<'a> Entry<'a> {
         }
     }
 
-    fn plain(&self, text: &str) -> Result<(), Mistake> {
-        if text.trim().is_empty() || text.chars().count() > LONGEST || text.contains(char::is_control) {
+    fn plain(&self, text: &str) -> Result<(), DescriptionError> {
+        if text.trim().is_empty() || text.chars().count() > MAX_DURATION || text.contains(char::is_control) {
             return Err(self.wrong(format!(
-                "a name or text value must be one line of 1 to {LONGEST} characters"
+                "a name or text value must be one line of 1 to {MAX_DURATION} characters"
             )));
         }
         Ok(())
     }
 
     /// A text; or a number, as its digits.
-    pub(super) fn text(&self) -> Result<String, Mistake> {
+    pub(super) fn text(&self) -> Result<String, DescriptionError> {
         let text = match self.value {
             Some(DeValue::String(text)) => text.to_string(),
             Some(DeValue::Integer(whole)) if whole.radix() == 10 => whole.as_str().into(),
@@ -154,12 +154,12 @@ impl<'a> Entry<'a> {
         Ok(text)
     }
 
-    pub(super) fn number(&self, sort: &Sort) -> Result<f64, Mistake> {
+    pub(super) fn number(&self, sort: &Sort) -> Result<f64, DescriptionError> {
         let value = (sort.read)(&self.text()?).map_err(|why| self.wrong(why))?;
         self.within(value, sort)
     }
 
-    pub(super) fn within(&self, value: f64, sort: &Sort) -> Result<f64, Mistake> {
+    pub(super) fn within(&self, value: f64, sort: &Sort) -> Result<f64, DescriptionError> {
         if sort.range.contains(&value) {
             Ok(value)
         } else {
@@ -168,12 +168,12 @@ impl<'a> Entry<'a> {
     }
 
     /// A number that may be left out, and then changes nothing.
-    pub(super) fn or(&self, word: &'a str, sort: &Sort, nothing: f64) -> Result<f64, Mistake> {
+    pub(super) fn or(&self, word: &'a str, sort: &Sort, nothing: f64) -> Result<f64, DescriptionError> {
         self.get(word).map_or(Ok(nothing), |entry| entry.number(sort))
     }
 
     /// A number that is assumed where it is left out. The assumption is written as in a description.
-    pub(super) fn or_assume(&self, word: &'a str, sort: &Sort, usual: &str) -> Result<f64, Mistake> {
+    pub(super) fn or_assume(&self, word: &'a str, sort: &Sort, usual: &str) -> Result<f64, DescriptionError> {
         let value = (sort.read)(usual).unwrap_or(f64::INFINITY);
         self.assume(word, usual);
         self.or(word, sort, value)
@@ -190,22 +190,22 @@ impl<'a> Entry<'a> {
     }
 
     /// One of some names, as its place among them.
-    pub(super) fn among(&self, names: &[&str]) -> Result<usize, Mistake> {
+    pub(super) fn among(&self, names: &[&str]) -> Result<usize, DescriptionError> {
         self.find(&self.text()?, names)
     }
 
-    pub(super) fn find(&self, name: &str, names: &[&str]) -> Result<usize, Mistake> {
+    pub(super) fn find(&self, name: &str, names: &[&str]) -> Result<usize, DescriptionError> {
         let at = names.iter().position(|known| *known == name.trim());
         at.ok_or_else(|| self.wrong(format!("“{name}” is not valid here; {}", hints::closest(name, names))))
     }
 
     /// What one of some words means; where it is left out, the first.
-    pub(super) fn choice<T: Copy>(&self, word: &'a str, of: &[(&str, T)]) -> Result<T, Mistake> {
+    pub(super) fn choice<T: Copy>(&self, word: &'a str, of: &[(&str, T)]) -> Result<T, DescriptionError> {
         let names: Vec<&str> = of.iter().map(|(name, _)| *name).collect();
         Ok(of[self.get(word).map_or(Ok(0), |entry| entry.among(&names))?].1)
     }
 
-    pub(super) fn flag(&self, word: &'a str) -> Result<bool, Mistake> {
+    pub(super) fn flag(&self, word: &'a str) -> Result<bool, DescriptionError> {
         self.get(word).map_or(Ok(false), |entry| {
             let value = entry.value.and_then(DeValue::as_bool);
             value.ok_or_else(|| entry.wrong("must be true or false, without quotation marks"))

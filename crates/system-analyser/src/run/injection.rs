@@ -1,8 +1,8 @@
 //! Fault injection: selects the faulty machines, then starts, detects and ends the fault.
 
 use super::Plan;
-use super::world::{Cx, NOTICE, World, after};
-use crate::description::{Ill, Kind, Struck, time};
+use super::world::{Cx, DETECT, World, after};
+use crate::description::{FaultKind, FaultTarget, Kind, time};
 use sim::Time;
 use sim::parts::Key;
 
@@ -23,8 +23,8 @@ impl Target {
     pub(super) fn of(plan: &Plan<'_>, p: usize) -> Target {
         let (part, size) = (&plan.system.parts[p], &plan.scale.sizes[p]);
         let all = size.shards * size.copies;
-        let (mut faulty, real_share): (Vec<usize>, f64) = match plan.fault.map(|(fault, _)| fault.struck) {
-            Some(Struck::Machines { part: target, count }) if target == p => {
+        let (mut faulty, real_share): (Vec<usize>, f64) = match plan.fault.map(|(fault, _)| fault.target) {
+            Some(FaultTarget::Machines { part: target, count }) if target == p => {
                 let share = (count / part.machines()).min(1.0);
                 let mut simulated = (share * all as f64 - 1e-9).ceil() as usize;
                 // A shard must lose as many replicas as it really does, or its quorum would survive.
@@ -33,7 +33,7 @@ impl Target {
                 }
                 ((0..simulated).collect(), share)
             }
-            Some(Struck::Shared(s)) if plan.system.shared[s].parts.contains(&p) => {
+            Some(FaultTarget::Shared(s)) if plan.system.shared[s].parts.contains(&p) => {
                 // Each shard's replicas are spread across the instances. Without replicas, the shards are.
                 let count = plan.system.shared[s].count;
                 let (spread, real) = if size.copies > 1 {
@@ -82,43 +82,43 @@ impl Target {
 }
 
 impl World<'_> {
-    pub(super) fn strike(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn inject(&mut self, cx: &mut Cx<'_>) {
         let Some((fault, _)) = self.plan.fault else { return };
-        for (place, part) in self.places.iter_mut().zip(&self.system.parts) {
-            place
+        for (state, part) in self.states.iter_mut().zip(&self.system.parts) {
+            state
                 .target
                 .faulty
                 .iter()
-                .for_each(|m| place.machines[*m].ill = Some(fault.is));
-            if fault.is == Ill::Silent && !place.target.faulty.is_empty() {
-                after(part.noticed, NOTICE, Key::NONE, cx);
+                .for_each(|m| state.machines[*m].fault = Some(fault.kind));
+            if fault.kind == FaultKind::Silent && !state.target.faulty.is_empty() {
+                after(part.detection_time, DETECT, Key::NONE, cx);
             }
         }
     }
 
     /// Takes failed machines out of service once their component's detection time has passed.
-    pub(super) fn notice(&mut self, now: Time) {
+    pub(super) fn detect(&mut self, now: Time) {
         let Some((_, slice)) = self.plan.fault else { return };
         let since = now - time(self.plan.slice * slice as f64);
-        for (p, (place, part)) in self.places.iter_mut().zip(&self.system.parts).enumerate() {
-            if part.noticed.is_infinite() || since < time(part.noticed) {
+        for (p, (state, part)) in self.states.iter_mut().zip(&self.system.parts).enumerate() {
+            if part.detection_time.is_infinite() || since < time(part.detection_time) {
                 continue;
             }
-            let each = place.cache.hot * place.target.share_per_machine();
-            let interchangeable = if place.is_a_cache {
-                place.target.originals()
+            let each = state.cache.hot * state.target.share_per_machine();
+            let interchangeable = if state.is_cache {
+                state.target.originals()
             } else {
-                place.copies
+                state.copies
             };
             let fails_fast = self.system.fails_fast(p);
-            for group in place.target.exposed.chunks(interchangeable) {
-                if !fails_fast && group.iter().all(|m| place.machines[*m].ill.is_some()) {
+            for group in state.target.exposed.chunks(interchangeable) {
+                if !fails_fast && group.iter().all(|m| state.machines[*m].fault.is_some()) {
                     continue;
                 }
                 for m in group {
-                    let machine = &mut place.machines[*m];
-                    if machine.ill == Some(Ill::Silent) && !std::mem::replace(&mut machine.is_out, true) {
-                        place.cache.lacks = (place.cache.lacks + each).min(place.cache.hot);
+                    let machine = &mut state.machines[*m];
+                    if machine.fault == Some(FaultKind::Silent) && !std::mem::replace(&mut machine.is_ejected, true) {
+                        state.cache.lacks = (state.cache.lacks + each).min(state.cache.hot);
                         self.run.detected = Some(p);
                     }
                 }
@@ -128,21 +128,21 @@ impl World<'_> {
 
     pub(super) fn heal(&mut self, cx: &mut Cx<'_>) {
         let mut held = Vec::new();
-        for place in &mut self.places {
-            let each = place.cache.hot * place.target.share_per_machine();
-            for machine in &mut place.machines {
-                let ill = machine.ill.take();
-                if matches!(ill, Some(Ill::Silent | Ill::Empty)) {
-                    place.cache.lacks = (place.cache.lacks + each).min(place.cache.hot);
+        for state in &mut self.states {
+            let each = state.cache.hot * state.target.share_per_machine();
+            for machine in &mut state.machines {
+                let fault = machine.fault.take();
+                if matches!(fault, Some(FaultKind::Silent | FaultKind::Empty)) {
+                    state.cache.lacks = (state.cache.lacks + each).min(state.cache.hot);
                 }
-                machine.is_out = false;
-                held.extend(machine.held.drain(..).map(|key| (key, ill)));
+                machine.is_ejected = false;
+                held.extend(machine.held.drain(..).map(|key| (key, fault)));
             }
         }
-        for (key, ill) in held {
-            match (ill, self.jobs[key].slot) {
-                // Its connection is gone with the machine.
-                (Some(Ill::Silent), _) => self.answer(key, false, cx),
+        for (key, fault) in held {
+            match (fault, self.jobs[key].slot) {
+                // The crash reset the connection.
+                (Some(FaultKind::Silent), _) => self.respond(key, false, cx),
                 (_, Some(_)) => self.worked(key, cx),
                 (_, None) => self.arrive(key, cx),
             }

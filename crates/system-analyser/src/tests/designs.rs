@@ -1,43 +1,43 @@
-//! Designs of the book, written in this language, against their own simulations: on an ordinary day, and in the fault of their chapter.
+//! Differential tests against the book's dedicated simulations, in steady state and under each design's fault.
 
 use super::{near, system};
-use crate::day::Day;
-use crate::description::{Fault, Ill, Struck};
-use crate::faults::Struggle;
+use crate::description::{Fault, FaultKind, FaultTarget};
+use crate::faults::FaultImpact;
 use crate::recovery::Recovery;
+use crate::steady_state::SteadyState;
 use crate::{Effort, System, flow};
 use sim::{Latencies, Time, secs};
 
-/// The share that is served, p50 and p99.
-type Seen = [f64; 3];
+/// Success rate, p50 and p99.
+type Observed = [f64; 3];
 
-fn theirs(served: f64, waits: &Latencies) -> Seen {
+fn theirs(served: f64, waits: &Latencies) -> Observed {
     [served, waits.quantile(0.5).as_secs(), waits.quantile(0.99).as_secs()]
 }
 
-/// As the command has it.
+/// The command's default effort.
 fn effort(system: &System) -> Effort {
     Effort::of(system, 1)
 }
 
-fn on_a_day(system: &System) -> Seen {
-    let day = Day::of(system, effort(system));
+fn in_steady_state(system: &System) -> Observed {
+    let steady = SteadyState::of(system, effort(system));
     [
-        day.kept.share,
-        day.percentile(0.5).unwrap(),
-        day.percentile(0.99).unwrap(),
+        steady.on_time.share,
+        steady.percentile(0.5).unwrap(),
+        steady.percentile(0.99).unwrap(),
     ]
 }
 
-fn in_its_fault(system: &System) -> (Seen, Recovery) {
-    let struggle = Struggle::of(system, &system.faults[0], effort(system));
-    let struggle = struggle.closer(system, effort(system)).unwrap_or(struggle);
-    let (p50, p99) = struggle.waits.unwrap_or_default();
-    ([struggle.during.share(), p50, p99], struggle.recovery)
+fn in_its_fault(system: &System) -> (Observed, Recovery) {
+    let outcome = FaultImpact::of(system, &system.faults[0], effort(system));
+    let outcome = outcome.refined(system, effort(system)).unwrap_or(outcome);
+    let (p50, p99) = outcome.waits.unwrap_or_default();
+    ([outcome.during.share(), p50, p99], outcome.recovery)
 }
 
 #[track_caller]
-fn agree(ours: Seen, theirs: Seen) {
+fn agree(ours: Observed, theirs: Observed) {
     let is_near = |(ours, theirs): (&f64, f64)| (ours - theirs).abs() <= 0.1 * theirs;
     assert!(ours.iter().zip(theirs).all(is_near), "{ours:?} beside {theirs:?}");
 }
@@ -47,7 +47,7 @@ fn said(time: Time) -> String {
 }
 
 #[test]
-fn the_photo_store_before_and_after_its_edge_lets_more_through() {
+fn photo_store_matches_at_both_hit_rates() {
     use designs::photo_store::sizing::{DISKS, World, on_the_table};
     use designs::photo_store::system::{Pod, PodRun, steady};
     let (world, choice) = (World::default(), on_the_table()[1]);
@@ -62,7 +62,7 @@ fn the_photo_store_before_and_after_its_edge_lets_more_through() {
             "[part.disks]\nkind = \"store\"\nshards = {disks}\ncopies = 1\nslots = 1\ntakes = {takes}\nprice = \"{price:.4} $ a month\""
         );
         let ours = system("99 % within 1 s", world.reads(hits).round(), &parts);
-        agree(on_a_day(&ours), theirs(totals.readable(), &totals.times));
+        agree(in_steady_state(&ours), theirs(totals.readable(), &totals.times));
         near(flow::monthly(&ours), world.price(&choice).0, 1e-3);
     }
 }
@@ -107,12 +107,12 @@ fn the_search_with_and_without_a_storm() {
         let totals = CellRun::new(&cell, Box::new(rule), 1).finish().totals().swap_remove(1);
         theirs(totals.complete_share(), &totals.users)
     };
-    // The language has no incomplete answer: one that fails without a leaf tells the share, one that goes on tells the times.
+    // Partial responses cannot be described, so required calls give the success rate and optional ones the latency.
     let mut strict = ours.clone();
     strict.calls[1].optional = false;
-    let ([served, ..], [_, p50, p99]) = (on_a_day(&strict), on_a_day(&ours));
+    let ([served, ..], [_, p50, p99]) = (in_steady_state(&strict), in_steady_state(&ours));
     agree([served, p50, p99], run(None));
-    // In the storm only the times agree: the lab's leaves forget a request whose twin was answered, and its root asks the twin of one that is refused.
+    // Only latency agrees in the storm, because the lab cancels hedged duplicates and retries rejected requests.
     let ([_, p50, p99], _) = in_its_fault(&ours);
     let theirs = run(Some(Storm { factor: 5.0, share: 1.0, from: secs(1), lasting: secs(5) }));
     near(p50, theirs[1], 0.1);
@@ -134,13 +134,13 @@ fn the_front_door_with_and_without_a_server_that_fails_fast() {
         .totals();
         theirs(totals.served(), &totals.users)
     };
-    // An error takes 1 ms, and as long again on the network.
+    // An error takes 1 ms, plus 1 ms on the network.
     let (servers, slots, work) = (door.servers, door.slots, said(door.work));
     let parts = format!(
         "[part.servers]\nmachines = {servers}\nslots = {slots}\ntakes = {{ mean = {work} }}\nbalance = \"least busy\"\n[fault.fast]\npart = \"servers\"\nmachines = 1\nis = \"failing\"\ntakes = \"2 ms\""
     );
     let ours = system("99 % within 1 s", door.rate().round(), &parts);
-    agree(on_a_day(&ours), run(Vec::new()));
+    agree(in_steady_state(&ours), run(Vec::new()));
     agree(in_its_fault(&ours).0, run(vec![Broken::FAST]));
 }
 
@@ -148,12 +148,12 @@ fn the_front_door_with_and_without_a_server_that_fails_fast() {
 fn the_retry_storm_before_and_after_its_stall() {
     use designs::retry_storm::rules::RetryUpTo;
     use designs::retry_storm::system::{System as Storm, SystemRun, Trouble};
-    let usual = Storm { end: secs(80), ..Storm::default() };
-    let (slots, work, time_out) = (usual.slots, said(usual.work), said(usual.time_out));
+    let baseline = Storm { end: secs(80), ..Storm::default() };
+    let (slots, work, time_out) = (baseline.slots, said(baseline.work), said(baseline.time_out));
     for tries in [1, 3] {
         let run = |trouble, judged: (Time, Time)| {
             let totals = SystemRun::new(
-                &Storm { trouble, judged, ..usual.clone() },
+                &Storm { trouble, judged, ..baseline.clone() },
                 &mut || Box::new(RetryUpTo::at_once(tries)),
                 1,
             )
@@ -167,25 +167,25 @@ fn the_retry_storm_before_and_after_its_stall() {
         let parts = format!(
             "[part.dependency]\nmachines = 1\nslots = {slots}\ntakes = {{ mean = {work} }}\n[call.users.dependency]\ntime_out = {time_out}\ntries = {tries}\npause = \"0 s\"\n[fault.stall]\npart = \"dependency\"\nis = \"frozen\"\nlasts = \"10 s\""
         );
-        let ours = system("99 % within 3 s", usual.rate, &parts);
-        agree(on_a_day(&ours), run(None, (secs(10), secs(70))).0);
-        let ((seen, recovery), (theirs, comes_back)) =
+        let ours = system("99 % within 3 s", baseline.rate, &parts);
+        agree(in_steady_state(&ours), run(None, (secs(10), secs(70))).0);
+        let ((seen, recovery), (theirs, recovers)) =
             (in_its_fault(&ours), run(Some(Trouble::STALL), (secs(10), secs(20))));
         agree(seen, theirs);
-        assert_eq!([recovery.comes_back(), comes_back], [tries == 1; 2]);
+        assert_eq!([recovery.recovers(), recovers], [tries == 1; 2]);
     }
 }
 
 #[test]
-fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for() {
+fn capstone_proposals_match_before_and_during_an_outage() {
     use designs::capstone::prices;
     use designs::capstone::sizing::{Proposal, SLOTS, World, on_the_table};
     use designs::capstone::system::{BEFORE, DURING, PartitionRun, Scenario, Totals};
     let world = World::default();
     for choice in on_the_table() {
         let proposal = choice.proposal;
-        // Fronts do without a zone at once; a region's readers take a while to ask the other.
-        let (places, noticed) = if proposal == Proposal::Zones {
+        // Zone failover is immediate; region failover takes time.
+        let (states, detection_time) = if proposal == Proposal::Zones {
             (3, Time::ZERO)
         } else {
             (2, world.switch)
@@ -201,8 +201,8 @@ fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for
             ]
         };
         let (vm, memory) = (prices::VM.0, prices::MEMORY_VM.0);
-        // A read takes 5 ms on its way through front and cache, and an operation of the store 2.4 to 13.6 ms. Scans ride on the reads.
-        // One price for traffic stands for its tiers, and for what crosses zones.
+        // A read spends 5 ms in the frontend and cache, and a store operation takes 2.4 to 13.6 ms. Scans are modelled
+        // as a fraction of reads. One blended price covers all traffic tiers and cross-zone transfer.
         let text = format!(
             r#"
             promise = "99 % within 3 s"
@@ -212,7 +212,7 @@ fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for
             slots = 100000
             takes = {{ p50 = "4.5 ms", p99 = "4.5 ms" }}
             price = "{vm} $ an hour"
-            noticed_after = {noticed}
+            noticed_after = {detection_time}
             asks = [["caches", "scans"]]
             [part.caches]
             kind = "cache"
@@ -249,7 +249,7 @@ fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for
             copies = "all"
             optional = true
             [shared.place]
-            count = {places}
+            count = {states}
             "#,
             reads = world.reads,
             peak = world.peak,
@@ -258,20 +258,24 @@ fn both_proposals_of_the_capstone_before_and_in_the_loss_that_each_is_bought_for
             caches = world.caches(&choice),
             shards = choice.partitions,
             copies = proposal.machines(),
-            noticed = said(noticed),
+            detection_time = said(detection_time),
         );
         let whole = crate::read(&text).unwrap();
         near(flow::monthly(&whole), world.month(&choice).0, 0.1);
-        // The lab runs one partition, and so do we: a run of the whole would leave the store too few slots.
+        // Simulate one partition, as the lab does. Scaling down the whole system would leave the store too few workers.
         let each = f64::from(choice.partitions);
         let mut one = whole
             .with("load.requests", world.reads / each)
             .with("part.caches.hot", world.hot / each)
             .with("part.caches.machines", 6.0)
             .with("part.store.shards", 1.0);
-        agree(on_a_day(&one), seen(&run[BEFORE]));
-        one.faults
-            .push(Fault { name: String::new(), struck: Struck::Shared(0), is: Ill::Silent, lasts: 300.0 });
+        agree(in_steady_state(&one), seen(&run[BEFORE]));
+        one.faults.push(Fault {
+            name: String::new(),
+            target: FaultTarget::Shared(0),
+            kind: FaultKind::Silent,
+            lasts: 300.0,
+        });
         agree(in_its_fault(&one).0, seen(&run[DURING]));
     }
 }

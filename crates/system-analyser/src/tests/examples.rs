@@ -1,54 +1,58 @@
-//! Each ready description has a surprise, which a closed form confirms.
+//! Checks the example descriptions against closed forms, and tests comparisons between systems.
 
-use super::{day, effort, near};
-use crate::description::{Fault, Ill, Struck};
-use crate::faults::Struggle;
+use super::{effort, near, steady};
+use crate::description::{Fault, FaultKind, FaultTarget};
+use crate::faults::FaultImpact;
 use crate::recovery::Recovery;
-use crate::{Answer, Effort, READY, System, against, availability, flow};
+use crate::{EXAMPLES, Effort, Report, System, against, availability, flow};
 
 fn text(name: &str) -> &'static str {
-    READY.iter().find(|(known, _)| *known == name).unwrap().1
+    EXAMPLES.iter().find(|(known, _)| *known == name).unwrap().1
 }
 
 fn ready(name: &str) -> System {
     crate::read(text(name)).unwrap()
 }
 
-fn struggle(system: &System, part: &str, is: Ill, lasts: f64) -> Struggle {
+fn outcome(system: &System, part: &str, kind: FaultKind, lasts: f64) -> FaultImpact {
     let part = system.parts.iter().position(|one| one.name == part).unwrap();
-    let struck = Struck::Machines { part, count: system.parts[part].machines() };
-    Struggle::of(
+    let target = FaultTarget::Machines { part, count: system.parts[part].machines() };
+    FaultImpact::of(
         system,
-        &Fault { name: String::new(), struck, is, lasts },
+        &Fault { name: String::new(), target, kind, lasts },
         Effort::of(system, 1),
     )
 }
 
 #[test]
-fn the_checkout_is_down_for_what_it_does_not_run_itself_and_for_its_releases() {
+fn checkout_downtime_comes_from_payment_and_releases() {
     let system = ready("checkout");
-    let whole = availability::of(&system, &day(&system).in_use(&system));
+    let whole = availability::of(&system, &steady(&system).in_use(&system));
     near(1.0 - whole.up, 1.0 - 0.999 * 0.9995, 0.01);
     assert_eq!([&whole.causes[0].0, &whole.causes[1].0], ["payment", "release"]);
 }
 
 #[test]
-fn the_feed_misses_a_promise_that_each_of_its_shards_keeps() {
+fn feed_misses_an_slo_that_each_shard_meets() {
     let system = ready("feed");
     // The feed's own work leaves a shard about 145 ms.
     let one = system.parts[1].takes.quantiles().survival(sim::ms(145));
     assert!(one < 0.001);
-    near(1.0 - day(&system).kept.share, models::tails::any_slow(one, 40), 0.2);
+    near(
+        1.0 - steady(&system).on_time.share,
+        models::tails::any_slow(one, 40),
+        0.2,
+    );
 }
 
 #[test]
 fn thumbnails_are_late_long_after_their_resizers_are_back() {
     let system = ready("upload");
     let can = 24.0 / system.parts[3].takes.quantiles().mean().as_secs();
-    // Of ten seconds' uploads, so many must be worked off that the rest waits for no more than the promised five.
+    // The 10 s backlog must drain until items wait for no more than the 5 s SLO.
     let expected = (10.0 * 40.0 - 5.0 * 40.0) / (can - 40.0);
-    let (Recovery::After(seconds) | Recovery::Mending(seconds)) =
-        struggle(&system, "resizer", Ill::Frozen, 10.0).recovery
+    let (Recovery::After(seconds) | Recovery::Draining(seconds)) =
+        outcome(&system, "resizer", FaultKind::Frozen, 10.0).recovery
     else {
         panic!()
     };
@@ -57,13 +61,16 @@ fn thumbnails_are_late_long_after_their_resizers_are_back() {
 }
 
 #[test]
-fn the_login_does_not_come_back_from_an_empty_cache() {
+fn login_does_not_recover_from_a_cold_cache() {
     let system = ready("login");
     let can = 12.0 / system.parts[2].takes.quantiles().mean().as_secs();
     assert!(0.05 * 3_000.0 < can / 5.0 && 3_000.0 > 2.0 * can);
-    assert_eq!(struggle(&system, "sessions", Ill::Empty, 0.0).recovery, Recovery::Never);
+    assert_eq!(
+        outcome(&system, "sessions", FaultKind::Empty, 0.0).recovery,
+        Recovery::Never
+    );
     let carried = system.with("load.requests", 0.8 * can);
-    assert!(struggle(&carried, "sessions", Ill::Empty, 0.0).recovery.comes_back());
+    assert!(outcome(&carried, "sessions", FaultKind::Empty, 0.0).recovery.recovers());
 }
 
 #[test]
@@ -76,18 +83,18 @@ fn telemetry_pays_more_for_its_bytes_than_for_all_its_machines() {
 }
 
 #[test]
-fn one_seed_gives_one_answer() {
+fn the_seed_determines_the_report() {
     let system = ready("checkout");
-    let answer = |seed| Answer::of(&system, Effort::of(&system, seed).times(0.02)).sections();
+    let answer = |seed| Report::of(&system, Effort::of(&system, seed).times(0.02)).sections();
     assert_eq!(answer(7), answer(7));
     assert_ne!(answer(7), answer(8));
 }
 
 #[test]
-fn the_word_that_brings_a_system_back_is_named() {
+fn effective_mitigations_are_listed() {
     let parts = "[part.web]\nmachines = 1\nslots = 4\ntakes = { mean = \"40 ms\" }\n[call.users.web]\ntime_out = \"1 s\"\ntries = 3";
     let system = super::system("99 % within 1 s", 60.0, parts);
-    let said = format!("{:?}", Answer::of(&system, effort(&system).times(0.05)).reverses());
+    let said = format!("{:?}", Report::of(&system, effort(&system).times(0.05)).crossovers());
     assert!(
         said.contains("the system recovers if") && said.contains("call.users.web.tries is 1 (currently 3)"),
         "{said}"
@@ -120,7 +127,7 @@ fn the_cheaper_of_two_is_ahead_until_the_load_is_too_much_for_it() {
 }
 
 #[test]
-fn a_price_that_only_one_of_two_has_is_turned_for_that_one() {
+fn a_price_that_differs_is_varied_in_one_system() {
     let with = |price: u32| {
         let parts = format!(
             "[part.web]\nmachines = 2\nprice = \"{price} $ a month\"\ntakes = {{ mean = \"1 ms\" }}\n[fault.f]\npart = \"web\"\nis = \"slow\""
@@ -138,18 +145,18 @@ fn a_price_that_only_one_of_two_has_is_turned_for_that_one() {
 }
 
 #[test]
-fn a_fault_of_all_copies_of_a_shard_stays_one_in_a_smaller_run() {
+fn losing_a_whole_shard_survives_scaling_down() {
     let parts = "[part.db]\nkind = \"store\"\nshards = 600\ntakes = { mean = \"5 ms\" }\n[fault.f]\npart = \"db\"\nmachines = 3\nis = \"silent\"\nlasts = \"5 s\"\n[call.users.db]\ncopies = \"most\"";
     let system = super::system("99 % within 200 ms", 100_000.0, parts);
-    let struggle = crate::faults::Struggle::of(&system, &system.faults[0], effort(&system).times(16.0));
-    near(1.0 - struggle.during.share(), 1.0 / 600.0, 0.4);
+    let outcome = crate::faults::FaultImpact::of(&system, &system.faults[0], effort(&system).times(16.0));
+    near(1.0 - outcome.during.share(), 1.0 / 600.0, 0.4);
 }
 
 #[test]
 fn the_picture_counts_the_wait_for_a_quorum() {
     let parts = "[part.api]\nmachines = 1\nslots = 10\ntakes = { mean = \"10 ms\" }\nasks = \"db\"\n[part.db]\nkind = \"store\"\ntakes = { mean = \"40 ms\" }\n[call.api.db]\ncopies = \"most\"";
     near(
-        crate::course::State::usual(&super::system("99 % within 1 s", 100.0, parts))[0]
+        crate::timeline::State::baseline(&super::system("99 % within 1 s", 100.0, parts))[0]
             .busy
             .into(),
         0.5,

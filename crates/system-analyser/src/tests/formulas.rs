@@ -1,24 +1,24 @@
-//! Where a formula has no choice, the simulated system agrees with it.
+//! Checks the simulation and the availability model against exact formulas.
 
-use super::{day, effort, near, system};
+use super::{effort, near, steady, system};
 use crate::availability;
-use crate::crew::Crew;
-use crate::day::Day;
-use crate::faults::Struggle;
-use crate::numbers::Bears;
+use crate::executor::Executor;
+use crate::faults::FaultImpact;
+use crate::parameters::Affects;
 use crate::recovery::Recovery;
-use crate::reversal::nearest;
+use crate::sensitivity::nearest;
+use crate::steady_state::SteadyState;
 use crate::{Effort, System, flow};
 use models::{queueing, quorum, tails};
 
-/// A part that takes no time, and asks others.
+/// A frontend with negligible service time.
 fn front(asks: &str) -> String {
     format!(
         "[part.front]\nmachines = 1\nslots = 100000\nup = \"100 %\"\ntakes = {{ mean = \"1 us\" }}\nasks = {asks}\n"
     )
 }
 
-/// A part at which nobody waits.
+/// A component with no queueing.
 fn other(name: &str, more: &str) -> String {
     format!("[part.{name}]\nkind = \"third party\"\ntakes = {{ mean = \"10 ms\" }}\n{more}\n")
 }
@@ -29,46 +29,50 @@ fn up(system: &System) -> f64 {
 
 #[test]
 fn a_single_queue_is_erlang_c() {
-    // Eight slots, four fifths busy. A wait is none, or exponential; the work is exponential too.
+    // M/M/8 at 80% utilisation: the wait is either zero or exponential.
     let (slots, per_s, work, within) = (8, 640.0, 0.01, 0.04);
     let waits = queueing::erlang_c(slots, per_s * work).unwrap();
     let (of_work, of_wait) = (1.0 / work, f64::from(slots) / work - per_s);
     let both = (of_wait * libm::exp(-of_work * within) - of_work * libm::exp(-of_wait * within)) / (of_wait - of_work);
     let late = (1.0 - waits) * libm::exp(-of_work * within) + waits * both;
-    let day = day(&system(
+    let steady = steady(&system(
         "99 % within 40 ms",
         per_s,
         "[part.desk]\nmachines = 1\nslots = 8\ntakes = { mean = \"10 ms\" }",
     ));
-    near(1.0 - day.kept.share, late, 0.08);
-    near(day.busy[0], 0.8, 0.02);
+    near(1.0 - steady.on_time.share, late, 0.08);
+    near(steady.busy[0], 0.8, 0.02);
 }
 
 #[test]
-fn a_pool_without_room_to_wait_is_erlang_b() {
-    let day = day(&system(
+fn a_pool_without_a_queue_matches_erlang_b() {
+    let steady = steady(&system(
         "99 % within 1 s",
         640.0,
         "[part.desk]\nmachines = 1\nslots = 8\nwaiting = 0\ntakes = { mean = \"10 ms\" }",
     ));
-    near(day.users().failed / day.users().asked, queueing::erlang_b(8, 6.4), 0.03);
+    near(
+        steady.users().failed / steady.users().total,
+        queueing::erlang_b(8, 6.4),
+        0.03,
+    );
 }
 
 #[test]
 fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
     let leaves = "[part.leaf]\nkind = \"store\"\nshards = 20\nslots = 1000\ntakes = { p50 = \"10 ms\", p99 = \"100 ms\" }\n[call.front.leaf]\nat_once = \"every shard\"\n";
     let late = |more: &str| {
-        1.0 - day(&system(
+        1.0 - steady(&system(
             "99 % within 100 ms",
             50.0,
             &format!("{}{leaves}{more}", front("\"leaf\"")),
         ))
-        .kept
+        .on_time
         .share
     };
     near(late(""), tails::any_slow(0.01, 20), 0.05);
     near(late("needs = 19"), quorum::quorum_probability(20, 2, 0.01), 0.2);
-    // A second request after 90 ms has the median's time left.
+    // A request hedged after 90 ms has 10 ms left, which is the median.
     near(late("hedge_after = \"90 ms\""), tails::any_slow(0.01 * 0.5, 20), 0.07);
 }
 
@@ -76,20 +80,20 @@ fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
 fn a_quorum_waits_for_the_second_of_three() {
     let store =
         "[part.db]\nkind = \"store\"\nslots = 1000\ntakes = { mean = \"10 ms\" }\n[call.front.db]\ncopies = \"most\"";
-    let day = day(&system(
+    let steady = steady(&system(
         "99 % within 10 ms",
         100.0,
         &format!("{}{store}", front("\"db\"")),
     ));
     near(
-        day.kept.share,
+        steady.on_time.share,
         quorum::quorum_probability(3, 2, 1.0 - libm::exp(-1.0)),
         0.01,
     );
 }
 
 #[test]
-fn parts_in_a_row_multiply_and_parts_that_stand_in_do_not() {
+fn serial_and_redundant_components_compose() {
     let with = |asks: &str, more: &str| {
         let parts = [
             front(asks),
@@ -109,7 +113,7 @@ fn parts_in_a_row_multiply_and_parts_that_stand_in_do_not() {
         ),
         ("[\"a\", \"b\"]", "[call.front.b]\nshare = \"50 %\"", 0.9 * 0.9),
     ] {
-        near(day(&with(asks, more)).kept.share, served, 0.01);
+        near(steady(&with(asks, more)).on_time.share, served, 0.01);
         for (key, perfect) in [("errors", 0.0), ("up", 1.0)] {
             let one_cause = ["a", "b"].iter().fold(with(asks, more), |system, part| {
                 system.with(&format!("part.{part}.{key}"), perfect)
@@ -117,20 +121,20 @@ fn parts_in_a_row_multiply_and_parts_that_stand_in_do_not() {
             near(up(&one_cause), served, 1e-9);
         }
     }
-    // Errors strike each try anew; a part that is down is down for all of them.
+    // Errors are independent between attempts, but an outage affects all of them.
     for (more, served) in [
         ("tries = 2", 0.9 * 0.96),
         ("times = 2", 0.9 * 0.64),
         ("tries = 2\nbudget = \"5 %\"", 0.9 * 0.84),
     ] {
         let system = with("[\"a\", \"b\"]", &format!("[call.front.b]\n{more}"));
-        near(day(&system).kept.share, served, 0.01);
+        near(steady(&system).on_time.share, served, 0.01);
         near(up(&system), 0.9 * 0.8 * served, 1e-9);
     }
 }
 
 #[test]
-fn copies_are_no_better_than_what_they_share() {
+fn shared_dependencies_limit_replica_availability() {
     let with = |shared: &str| {
         let store = "[part.db]\nkind = \"store\"\nup = \"100 %\"\ntakes = { mean = \"1 ms\" }\n[call.front.db]\ncopies = \"most\"\n";
         system(
@@ -147,12 +151,12 @@ fn copies_are_no_better_than_what_they_share() {
 }
 
 #[test]
-fn a_circle_with_a_way_out_is_a_geometric_series() {
+fn a_terminating_cycle_is_a_geometric_series() {
     let parts = "[part.a]\nmachines = 1\nslots = 1000\ntakes = { mean = \"10 ms\" }\nasks = \"a\"\n[call.a.a]\nshare = \"50 %\"";
     let system = system("99 % within 1 s", 100.0, parts);
     near(flow::visits(&system)[0], 2.0, 1e-6);
     // Twice as many requests, each held twice as long.
-    near(day(&system).busy[0], 100.0 * 2.0 * 0.02 / 1_000.0, 0.02);
+    near(steady(&system).busy[0], 100.0 * 2.0 * 0.02 / 1_000.0, 0.02);
 }
 
 #[test]
@@ -162,49 +166,49 @@ fn a_fraction_of_a_large_system_is_like_a_small_one() {
             "[part.web]\nmachines = {}\nslots = 4\ntakes = {{ mean = \"10 ms\" }}",
             6.0 * times
         );
-        day(&system("99 % within 50 ms", 1_800.0 * times, &parts))
+        steady(&system("99 % within 50 ms", 1_800.0 * times, &parts))
     };
     let (small, large) = (of(1.0), of(1_000.0));
     assert!(small.scale.by == 1.0 && large.scale.by > 5.0);
-    near(1.0 - large.kept.share, 1.0 - small.kept.share, 0.3);
+    near(1.0 - large.on_time.share, 1.0 - small.on_time.share, 0.3);
     near(large.busy[0], 0.75, 0.03);
 }
 
 #[test]
-fn a_backlog_is_worked_off_with_what_is_to_spare() {
+fn a_backlog_drains_at_the_rate_of_the_headroom() {
     let after = |per_s: f64| {
         let parts = "[part.web]\nmachines = 1\nslots = 4\ntakes = { p50 = \"10 ms\", p99 = \"10 ms\" }\n[fault.stall]\npart = \"web\"\nis = \"frozen\"\nlasts = \"10 s\"";
         let system = system("99 % within 100 ms", per_s, parts);
-        Struggle::of(&system, &system.faults[0], effort(&system)).recovery
+        FaultImpact::of(&system, &system.faults[0], effort(&system)).recovery
     };
-    // Ten seconds of requests, over what the part can do beyond them: 400 a second in all.
+    // Drain time is the 10 s backlog divided by the headroom. Capacity is 400 requests/s.
     assert!(matches!(after(300.0), Recovery::After(seconds) if (27.0..34.0).contains(&seconds)));
-    assert!(matches!(after(360.0), Recovery::Mending(seconds) if (75.0..110.0).contains(&seconds)));
+    assert!(matches!(after(360.0), Recovery::Draining(seconds) if (75.0..110.0).contains(&seconds)));
 }
 
 #[test]
-fn a_reversal_is_found_where_the_formula_has_it() {
-    // Exponential work is late for one in a hundred when its mean is the promise over ln 100: 21.7 ms.
+fn a_crossover_matches_the_formula() {
+    // With exponential service times, 1% are late when the mean is 100 ms / ln 100 = 21.7 ms.
     let system = system("99 % within 100 ms", 100.0, &other("a", ""));
-    let mut numbers = system.numbers();
-    numbers.retain(|number| number.bears == Bears::Runs);
-    let found = Crew::here(async |crew| {
-        nearest(crew, numbers, Some(true), |key, value| {
-            Day::of(&system.with(key, value), effort(&system).times(0.2))
-                .kept
+    let mut parameters = system.parameters();
+    parameters.retain(|number| number.affects == Affects::Runs);
+    let found = Executor::run_locally(async |executor| {
+        nearest(executor, parameters, Some(true), |key, value| {
+            SteadyState::of(&system.with(key, value), effort(&system).times(0.2))
+                .on_time
                 .reaches(0.99)
                 == Some(false)
         })
         .await
     });
     assert_eq!(found.len(), 1, "{found:?}");
-    assert_eq!(found[0].number.key, "part.a.takes.mean");
+    assert_eq!(found[0].parameter.key, "part.a.takes.mean");
     assert!((0.0217..0.0245).contains(&found[0].value), "{found:?}");
 }
 
 #[test]
-fn a_promise_that_luck_could_turn_is_not_called_kept() {
-    let verdict = |promise| day(&system(promise, 100.0, &other("a", ""))).kept.reaches(0.99);
+fn a_result_within_sampling_noise_has_no_verdict() {
+    let verdict = |promise| steady(&system(promise, 100.0, &other("a", ""))).on_time.reaches(0.99);
     // The true share is 99 % within 46.05 ms.
     assert_eq!(
         ["99 % within 44 ms", "99 % within 46.05 ms", "99 % within 48 ms"].map(verdict),
@@ -213,11 +217,11 @@ fn a_promise_that_luck_could_turn_is_not_called_kept() {
 }
 
 #[test]
-fn availability_counts_each_failure_once_and_for_those_whom_it_strikes() {
+fn availability_does_not_double_count_failures() {
     let with = |asks: &str, parts: &[String]| up(&system("99 % within 1 s", 1.0, &(front(asks) + &parts.concat())));
     let [a, b, c] = ["a", "b", "c"].map(|name| other(name, "up = \"90 %\""));
     let own = |name: &str, more: &str| format!("[part.{name}]\ntakes = {{ mean = \"1 ms\" }}\n{more}\n");
-    // Three that stand in for each other, and what all of them share.
+    // Three redundant components with a shared dependency.
     let dns = "[shared.dns]\nparts = [\"a\", \"b\", \"c\"]\nup = \"90 %\"".into();
     near(
         with(
@@ -227,12 +231,12 @@ fn availability_counts_each_failure_once_and_for_those_whom_it_strikes() {
         0.999 * 0.9,
         1e-9,
     );
-    // Two ways to one part.
+    // Two paths to one component.
     let [x, y] = ["x", "y"].map(|name| own(name, "machines = 1\nup = \"100 %\"\nasks = \"c\""));
     for asks in ["[\"x\", \"y\"]", "{ any = [\"x\", \"y\"] }"] {
         near(with(asks, &[x.clone(), y.clone(), c.clone()]), 0.9, 1e-9);
     }
-    // One that stands in for a tenth of the requests.
+    // A fallback for 10% of requests.
     near(
         with(
             "{ any = [\"a\", \"b\"] }",
@@ -241,14 +245,14 @@ fn availability_counts_each_failure_once_and_for_those_whom_it_strikes() {
         1.0 - 0.1 * (0.9 + 0.1 * 0.1),
         1e-9,
     );
-    // One machine stands in one zone of the three.
+    // A single machine is in only one of the three zones.
     let zone = "[shared.zone]\nparts = \"one\"\ncount = 3\nup = \"99 %\"".into();
     near(
         with("\"one\"", &[own("one", "machines = 1\nup = \"100 %\""), zone]),
         0.99,
         1e-9,
     );
-    // All read from any copy, and one in a hundred writes to all of them.
+    // Every request reads from any replica, and 1% write to all replicas.
     let writes = "[call.front.x]\nshare = \"1 %\"\n[call.x.c]\ncopies = \"all\"".into();
     let (none, not_all) = (0.001, 1.0 - 0.9 * 0.9 * 0.9);
     near(
@@ -265,7 +269,7 @@ fn availability_counts_each_failure_once_and_for_those_whom_it_strikes() {
     );
 }
 
-/// A queue that a fiftieth of the users put work into, with a worker that has so much to do; and a fault that stops the worker.
+/// A queue that receives 2% of requests, with a fault that freezes its consumer.
 fn queue(promise: &str, worker: &str) -> System {
     let queue = format!(
         "[call.front.jobs]\nshare = \"2 %\"\n[part.jobs]\nkind = \"queue\"\nfeeds = \"worker\"\npromise = \"99 % within {promise}\"\n"
@@ -282,18 +286,18 @@ fn queue(promise: &str, worker: &str) -> System {
 }
 
 #[test]
-fn a_queue_comes_back_if_it_drains_whatever_it_has_promised() {
-    let recovery = |system: System| Struggle::of(&system, &system.faults[0], Effort::of(&system, 1)).recovery;
+fn a_queue_recovers_only_if_it_drains() {
+    let recovery = |system: System| FaultImpact::of(&system, &system.faults[0], Effort::of(&system, 1)).recovery;
     let draining = recovery(queue(
         "2 s",
         "slots = 4\ntakes = { p50 = \"170 ms\", p99 = \"170 ms\" }",
     ));
     // A backlog of 400 drains to 40 at 3.5 items/s, which takes 102 s.
     assert!(
-        matches!(draining, Recovery::After(70.0..140.0) | Recovery::Mending(70.0..140.0)),
+        matches!(draining, Recovery::After(70.0..140.0) | Recovery::Draining(70.0..140.0)),
         "{draining:?}"
     );
-    // With all its slots at work, the worker asks more than the store can answer in time.
+    // At full concurrency, the consumer overloads the store.
     let store = "[part.db]\nmachines = 1\nslots = 1\ntakes = { mean = \"25 ms\" }\n[call.worker.db]\ntime_out = \"500 ms\"\ntries = 3";
     assert_eq!(
         recovery(queue(
@@ -305,7 +309,7 @@ fn a_queue_comes_back_if_it_drains_whatever_it_has_promised() {
 }
 
 #[test]
-fn an_item_that_failed_keeps_no_other_waiting() {
+fn a_failed_item_does_not_block_the_queue() {
     let system = queue("500 ms", "slots = 1\nerrors = \"20 %\"\ntakes = { mean = \"5 ms\" }");
-    near(day(&system).of_queue(&system, 1).unwrap().share, 0.8, 0.06);
+    near(steady(&system).of_queue(&system, 1).unwrap().share, 0.8, 0.06);
 }

@@ -1,10 +1,10 @@
-//! What the page is told: form and text stay one description, and its workers come to the terminal's answer.
+//! Tests the page API: form edits round-trip through the text, and results match the terminal's.
 
-use crate::{Answer, Effort, Page, READY, against, read};
+use crate::{EXAMPLES, Effort, Page, Report, against, read};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-const CHECKOUT: &str = READY[0].1;
+const CHECKOUT: &str = EXAMPLES[0].1;
 
 fn ask(page: &mut Page, request: Value) -> Value {
     serde_json::from_str(&page.handle(&request.to_string())).unwrap()
@@ -33,7 +33,7 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().unwrap()
 }
 
-/// Each field of the form, with its whole path.
+/// Every form field, with its full path.
 fn fields(text: &str) -> Vec<(Vec<Value>, Value)> {
     let form = &look(text, Value::Null)["form"];
     let of = |group: &Value| -> Vec<_> {
@@ -45,7 +45,7 @@ fn fields(text: &str) -> Vec<(Vec<Value>, Value)> {
 
 #[test]
 fn each_example_typed_into_an_empty_form_is_the_same_system() {
-    for (name, text) in READY {
+    for (name, text) in EXAMPLES {
         let mut typed = String::new();
         for (path, field) in fields(text).into_iter().filter(|(_, field)| field["value"] != "") {
             typed = changed(&typed, json!({"set": {"path": path, "to": field["value"]}}));
@@ -60,7 +60,7 @@ fn each_example_typed_into_an_empty_form_is_the_same_system() {
 }
 
 #[test]
-fn every_word_has_a_field_and_every_choice_is_read() {
+fn every_key_has_a_field_and_every_choice_parses() {
     let text = format!("{CHECKOUT}[fault.f]\npart = \"cart\"\nis = \"slow\"\n");
     for (path, field) in fields(&text)
         .into_iter()
@@ -71,8 +71,8 @@ fn every_word_has_a_field_and_every_choice_is_read() {
             assert_eq!(seen["mistake"], Value::Null, "{path:?} {choice}");
         }
     }
-    // The reader names all words of a table when it meets one that is like none of them.
-    for text in READY.map(|(_, text)| format!("{text}\n[fault.f]\npart = \"x\"\n")) {
+    // The parser lists a table's valid keys when an unknown key resembles none of them.
+    for text in EXAMPLES.map(|(_, text)| format!("{text}\n[fault.f]\npart = \"x\"\n")) {
         for group in &list(&look(&text, Value::Null)["form"]["groups"])[1..] {
             let path = [list(&group["path"]), &[json!("zzzzzzzz")]].concat();
             let seen = look(&text, json!({"set": {"path": path, "to": "1"}}));
@@ -132,7 +132,7 @@ fn a_part_is_renamed_and_removed_wherever_it_is_named() {
 }
 
 #[test]
-fn a_list_that_is_written_in_another_way_loses_nothing() {
+fn editing_preserves_alternative_list_syntax() {
     let rename = json!({"rename": {"path": ["part", "east"], "to": "e1"}});
     for asks in [
         "asks = { any = [\"east\", \"west\"] }",
@@ -162,7 +162,7 @@ fn a_list_that_is_written_in_another_way_loses_nothing() {
 }
 
 #[test]
-fn comments_above_what_is_taken_out_stay() {
+fn comments_above_a_removed_key_are_preserved() {
     assert_eq!(set(CHECKOUT, "name", ""), CHECKOUT.replace("name = \"Checkout\"\n", ""));
     let text = "[part.a]\nmachines = 2\n# slots = 8\n[part.b]\n";
     assert_eq!(
@@ -172,7 +172,7 @@ fn comments_above_what_is_taken_out_stay() {
 }
 
 #[test]
-fn a_description_with_a_mistake_has_its_picture_and_the_field_to_mend() {
+fn an_invalid_description_still_has_a_diagram_and_names_the_field() {
     let seen = look(&set(CHECKOUT, "part.stock.asks", "ledger"), Value::Null);
     assert_eq!(
         (&seen["mistake"]["key"], &seen["form"]["missing"]),
@@ -200,14 +200,14 @@ fn a_name_is_text_in_the_picture() {
     );
 }
 
-/// The last that two workers tell, who take turns with the runs.
+/// The final result from two workers that alternate runs.
 fn judged(request: &Value) -> Value {
-    let mut crew = [Page::default(), Page::default()];
-    let mut said = crew.each_mut().map(|page| ask(page, request.clone()));
+    let mut executor = [Page::default(), Page::default()];
+    let mut said = executor.each_mut().map(|page| ask(page, request.clone()));
     while let Some(due @ 1..) = said[0]["due"].as_u64() {
-        let run = |case: u64| ask(&mut crew[case as usize % 2], json!({"run": {"case": case}}))["result"].take();
+        let run = |case: u64| ask(&mut executor[case as usize % 2], json!({"run": {"case": case}}))["result"].take();
         let results: Vec<Value> = (0..due).map(run).collect();
-        said = crew
+        said = executor
             .each_mut()
             .map(|page| ask(page, json!({"take": {"results": results}})));
     }
@@ -216,15 +216,15 @@ fn judged(request: &Value) -> Value {
 }
 
 #[test]
-fn the_workers_of_a_page_come_to_the_answer_of_the_terminal() {
+fn page_workers_match_the_terminal() {
     let system = read(CHECKOUT).unwrap();
     let effort = Effort::of(&system, 3).times(0.02);
     let mut request = json!({"judge": {"text": CHECKOUT, "seed": 3, "width": 480, "effort": 0.02}});
-    let answer = Answer::of(&system, effort);
+    let answer = Report::of(&system, effort);
     let told = judged(&request);
     assert_eq!(
         told["sections"],
-        json!([&answer.sections()[..], &[answer.reverses()]].concat())
+        json!([&answer.sections()[..], &[answer.crossovers()]].concat())
     );
     assert_eq!(list(&told["faults"]).len(), 3);
 
@@ -235,12 +235,13 @@ fn the_workers_of_a_page_come_to_the_answer_of_the_terminal() {
 }
 
 #[test]
-fn what_is_watched_of_a_frozen_part_is_what_came_meanwhile() {
+fn the_timeline_shows_a_frozen_components_backlog() {
     let parts = "[part.web]\nmachines = 2\ntakes = { mean = \"10 ms\" }\n[fault.f]\npart = \"web\"\nis = \"frozen\"\nlasts = \"5 s\"";
     let system = super::system("99 % within 1 s", 1_000.0, parts);
-    // A tenth of it is run.
-    let course = crate::faults::Struggle::of(&system, &system.faults[0], Effort::of(&system, 1).times(0.012)).course;
-    let at = |seconds: f64| course.0.iter().find(|moment| moment.seconds == seconds).unwrap();
+    // Simulated at one-tenth scale.
+    let timeline =
+        crate::faults::FaultImpact::of(&system, &system.faults[0], Effort::of(&system, 1).times(0.012)).timeline;
+    let at = |seconds: f64| timeline.0.iter().find(|moment| moment.seconds == seconds).unwrap();
     super::near(at(5.0).parts[0].waiting.into(), 5_000.0, 0.15);
     assert_eq!([at(-1.0).in_time, at(2.0).in_time], [Some(1.0), Some(0.0)]);
     let busy: f32 = (20..60).map(|seconds| at(seconds.into()).parts[0].busy / 40.0).sum();
@@ -248,7 +249,7 @@ fn what_is_watched_of_a_frozen_part_is_what_came_meanwhile() {
 }
 
 #[test]
-fn orders_out_of_turn_are_refused() {
+fn out_of_order_instructions_are_rejected() {
     let mut page = Page::default();
     assert_eq!(
         ask(&mut page, json!({"run": {"case": 0}}))["error"],

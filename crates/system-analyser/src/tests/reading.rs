@@ -1,8 +1,8 @@
 //! Whatever is typed is read, or refused with its line.
 
 use super::text;
-use crate::description::Takes;
-use crate::{Answer, Effort, READY, read, words};
+use crate::description::ServiceTime;
+use crate::{EXAMPLES, Effort, Report, format, read};
 use proptest::prelude::*;
 
 const WEB: &str = "[part.web]\nmachines = 2\ntakes = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
@@ -84,13 +84,13 @@ fn fifty_parts_are_read_and_no_more() {
 fn a_name_stays_as_it_was_typed() {
     let name = "<b>\"購物車\" & co.</b>";
     let system = read(&text("99 % within 1 s", 1.0, &WEB.replace("web", &format!("'{name}'")))).unwrap();
-    let sections = Answer::of(&system, Effort::of(&system, 1).times(0.01)).sections();
+    let sections = Report::of(&system, Effort::of(&system, 1).times(0.01)).sections();
     assert!(sections[1].findings[0].text.starts_with(&format!("Users call {name}.")));
 }
 
 #[test]
 fn a_file_from_another_editor_is_the_same_system() {
-    let (_, clean) = READY[0];
+    let (_, clean) = EXAMPLES[0];
     for other in [
         clean.replace('\n', "\r\n"),
         format!("\u{feff}{clean}"),
@@ -152,10 +152,10 @@ fn an_incomplete_service_time_is_fitted_and_listed_as_an_assumption() {
         ("{ mean = '20 ms', p50 = '14 ms' }", "p99", 0.1),
     ] {
         let system = with(takes).unwrap();
-        let assumption = (format!("part.web.takes.{key}"), words::span(assumed));
+        let assumption = (format!("part.web.takes.{key}"), format::span(assumed));
         assert!(system.assumed.contains(&assumption), "{takes}: {:?}", system.assumed);
     }
-    assert_eq!(with("'250ms'").unwrap().parts[0].takes, Takes::Mean(0.25));
+    assert_eq!(with("'250ms'").unwrap().parts[0].takes, ServiceTime::Mean(0.25));
     let fitted = with("{ mean = '20 ms', p99 = '100 ms' }").unwrap().parts[0]
         .takes
         .quantiles();
@@ -181,17 +181,17 @@ proptest! {
     #[test]
     fn printed_values_parse_back(power in -3.0..5.0) {
         let value = libm::pow(10.0, power);
-        super::near(quantity::seconds(&words::span(value)).unwrap(), value, 0.05);
-        super::near(quantity::seconds(&words::given(value)).unwrap(), value, 5e-6);
-        super::near(quantity::per_second(&words::request_rate(value)).unwrap(), value, 5e-3);
-        super::near(quantity::fraction(&words::share(value / 1e5)).unwrap(), value / 1e5, 0.05);
-        let price = format!("{} a month", words::money(value, "$"));
+        super::near(quantity::seconds(&format::span(value)).unwrap(), value, 0.05);
+        super::near(quantity::seconds(&format::given(value)).unwrap(), value, 5e-6);
+        super::near(quantity::per_second(&format::request_rate(value)).unwrap(), value, 5e-3);
+        super::near(quantity::fraction(&format::share(value / 1e5)).unwrap(), value / 1e5, 0.05);
+        let price = format!("{} a month", format::money(value, "$"));
         super::near(quantity::Price::parse(&price, quantity::Billing::Month).unwrap().amount, value, 5e-3);
     }
 
     #[test]
-    fn a_ready_description_with_a_change_is_refused_or_answered(which in 0..READY.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
-        let mut lines: Vec<String> = READY[which].1.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(String::from).collect();
+    fn a_ready_description_with_a_change_is_refused_or_answered(which in 0..EXAMPLES.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
+        let mut lines: Vec<String> = EXAMPLES[which].1.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(String::from).collect();
         let at = at % lines.len();
         match lines[at].rfind(|c: char| c.is_ascii_digit()).filter(|_| !is_cut) {
             Some(end) => {
@@ -203,7 +203,7 @@ proptest! {
         match read(&lines.join("\n")) {
             Err(mistake) => prop_assert!((1..=lines.len()).contains(&mistake.line)),
             Ok(system) => {
-                let said = format!("{:?}", Answer::of(&system, Effort::of(&system, 1).times(0.002)).sections());
+                let said = format!("{:?}", Report::of(&system, Effort::of(&system, 1).times(0.002)).sections());
                 prop_assert!(!said.contains("NaN") && !said.contains(" inf"), "{said}");
             }
         }

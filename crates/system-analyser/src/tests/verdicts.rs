@@ -1,11 +1,11 @@
 //! Regression tests for systems that invite a misleading verdict. Each expected value is derived independently.
 
 use super::{near, system};
-use crate::day::Day;
-use crate::description::{Fault, Ill, Struck};
-use crate::faults::Struggle;
+use crate::description::{Fault, FaultKind, FaultTarget};
+use crate::faults::FaultImpact;
 use crate::recovery::Recovery;
-use crate::{Answer, Effort, Mark, Section, System, against, availability, words};
+use crate::steady_state::SteadyState;
+use crate::{Effort, Mark, Report, Section, System, against, availability, format};
 
 const MET: Option<Mark> = Some(Mark::Good("MET"));
 const MISSED: Option<Mark> = Some(Mark::Bad("MISSED"));
@@ -17,21 +17,21 @@ fn fixture(name: &str, extra: &str) -> System {
 }
 
 fn report(system: &System) -> [Section; 6] {
-    Answer::of(system, super::effort(system)).sections()
+    Report::of(system, super::effort(system)).sections()
 }
 
-fn inject(system: &System, seed: u64) -> Struggle {
-    Struggle::of(system, &system.faults[0], Effort::of(system, seed))
+fn inject(system: &System, seed: u64) -> FaultImpact {
+    FaultImpact::of(system, &system.faults[0], Effort::of(system, seed))
 }
 
 fn downtime(system: &System) -> f64 {
-    1.0 - availability::whole(system, &vec![0.0; system.parts.len()])
+    1.0 - availability::total(system, &vec![0.0; system.parts.len()])
 }
 
 #[track_caller]
 fn recovery_time(system: &System, seed: u64) -> f64 {
     match inject(system, seed).recovery {
-        Recovery::After(seconds) | Recovery::Mending(seconds) => seconds,
+        Recovery::After(seconds) | Recovery::Draining(seconds) => seconds,
         other => panic!("seed {seed}: {other:?}"),
     }
 }
@@ -67,7 +67,7 @@ fn a_burst_long_after_a_fault_is_not_a_failure_to_recover() {
         "busy-queue",
         "[fault.f]\npart = \"a\"\nis = \"frozen\"\nlasts = \"10 ms\"",
     );
-    assert!((1..=30).all(|seed| inject(&system, seed).recovery.comes_back()));
+    assert!((1..=30).all(|seed| inject(&system, seed).recovery.recovers()));
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn there_is_no_circuit_breaker_by_default() {
     let mut system = fixture("redis-down", "");
     for replicas in [1.0, 3.0] {
         let mut system = system.with("part.redis.copies", replicas);
-        system.faults[0].struck = Struck::Machines { part: 1, count: replicas };
+        system.faults[0].target = FaultTarget::Machines { part: 1, count: replicas };
         assert!(inject(&system, 1).during.share() < 0.005);
     }
     assert_says(
@@ -185,7 +185,7 @@ fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
 #[test]
 fn the_crossover_search_knows_that_an_overloaded_system_cannot_recover() {
     let system = fixture("little-headroom", "");
-    let all = text(&Answer::of(&system, Effort::of(&system, 1)).reverses());
+    let all = text(&Report::of(&system, Effort::of(&system, 1)).crossovers());
     let (_, recovery) = all.split_once("fails to recover if").expect(&all);
     // Capacity is 2,667 requests/s, and the search has a resolution of about 5%.
     assert!(
@@ -198,16 +198,16 @@ fn the_crossover_search_knows_that_an_overloaded_system_cannot_recover() {
 #[test]
 fn a_fault_keeps_its_real_size_in_a_scaled_down_run() {
     let system = fixture("large-fleet", "[shared.rack]\ncount = 50");
-    let machines = |count| Struck::Machines { part: 0, count };
-    for (struck, is, expected) in [
-        (machines(1.0), Ill::Slow(10.0), 0.001),
-        (machines(120.0), Ill::Failing(0.001), 0.12),
+    let machines = |count| FaultTarget::Machines { part: 0, count };
+    for (target, kind, expected) in [
+        (machines(1.0), FaultKind::Slow(10.0), 0.001),
+        (machines(120.0), FaultKind::Failing(0.001), 0.12),
         // Detection takes half of the fault's 20 s.
-        (Struck::Shared(0), Ill::Silent, 0.01),
+        (FaultTarget::Shared(0), FaultKind::Silent, 0.01),
     ] {
-        let fault = Fault { struck, is, ..system.faults[0].clone() };
-        let result = Struggle::of(&system, &fault, Effort::of(&system, 1));
-        near(result.usual.share() - result.during.share(), expected, 0.3);
+        let fault = Fault { target, kind, ..system.faults[0].clone() };
+        let result = FaultImpact::of(&system, &fault, Effort::of(&system, 1));
+        near(result.baseline.share() - result.during.share(), expected, 0.3);
     }
 }
 
@@ -215,10 +215,10 @@ fn a_fault_keeps_its_real_size_in_a_scaled_down_run() {
 fn a_close_result_is_run_for_longer_and_shows_its_uncertainty() {
     // Erlang C gives 97.99% on time and a p99 of 235 ms.
     let system = fixture("busy-queue", "");
-    let day = Day::of(&system, Effort::of(&system, 26));
-    let (low, high) = day.percentile_interval(0.99).unwrap();
-    assert!((day.kept.low..day.kept.high).contains(&0.9799) && (low..high).contains(&0.235));
-    let sections = Answer::of_a_day(&system, Effort::of(&system, 26)).sections();
+    let steady = SteadyState::of(&system, Effort::of(&system, 26));
+    let (low, high) = steady.percentile_interval(0.99).unwrap();
+    assert!((steady.on_time.low..steady.on_time.high).contains(&0.9799) && (low..high).contains(&0.235));
+    let sections = Report::without_faults(&system, Effort::of(&system, 26)).sections();
     assert_eq!(sections[0].findings[0].mark, MISSED);
     assert_says(&sections[0], "longer run, the on-time rate is likely");
     assert_says(&sections[3], "ms (likely ");
@@ -235,7 +235,7 @@ fn busy_queues_that_miss_their_slo_never_pass_by_chance() {
             "[part.a]\nmachines = 1\nslots = 1\ntakes = { mean = \"10 ms\" }",
         );
         for seed in 1..=25 {
-            let result = Day::quick(&system, Effort::of(&system, seed)).kept;
+            let result = SteadyState::quick(&system, Effort::of(&system, seed)).on_time;
             assert_ne!(result.reaches(0.99), Some(true), "{per_s}/s, seed {seed}: {result:?}");
         }
     }
@@ -253,13 +253,13 @@ fn values_from_the_description_are_not_rounded() {
     ] {
         let number = system
             .with(key, value)
-            .numbers()
+            .parameters()
             .into_iter()
             .find(|number| number.key == key)
             .unwrap();
         assert_eq!(number.print(number.value, &system), shown);
     }
-    assert_eq!(words::share_beside(0.9897, 0.99), "98.97%");
+    assert_eq!(format::share_beside(0.9897, 0.99), "98.97%");
 }
 
 #[test]

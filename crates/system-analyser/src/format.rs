@@ -1,13 +1,13 @@
-//! Numbers as an answer prints them: rounded to what they prove, and as a description would take them.
+//! Formats numbers for reports. Results are rounded to a meaningful precision; inputs keep their digits.
 
 use figures::number;
 
-/// To so many significant digits.
+/// Rounds to `digits` significant digits.
 pub(crate) fn rounded(value: f64, digits: usize) -> f64 {
     format!("{value:.0$e}", digits - 1).parse().unwrap_or(value)
 }
 
-/// Without zeros at the end of its fraction.
+/// Formats without trailing zeros.
 fn short(value: f64, digits: usize, unit: &str) -> String {
     let value = rounded(value, digits);
     number(
@@ -17,7 +17,7 @@ fn short(value: f64, digits: usize, unit: &str) -> String {
     )
 }
 
-/// Two digits.
+/// Formats to two significant digits.
 pub(crate) fn about(value: f64) -> String {
     short(value, 2, "")
 }
@@ -71,7 +71,7 @@ pub(crate) fn span(seconds: f64) -> String {
     }
 }
 
-/// A time that the description names: no digit of it is dropped.
+/// Formats a duration from the description without rounding it.
 pub(crate) fn given(seconds: f64) -> String {
     // "1.125 s" would be ambiguous if it were pasted back into a description.
     let short = |value, digits, unit| {
@@ -87,7 +87,7 @@ pub(crate) fn given(seconds: f64) -> String {
     }
 }
 
-/// Near to all, two digits of what is missing: 99.87 %.
+/// Formats a percentage. Above 90%, keeps two significant digits of the complement, as in 99.87%.
 pub(crate) fn share(share: f64) -> String {
     exact_share(rounded_share(share, 2))
 }
@@ -129,7 +129,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_number_has_the_digits_that_it_proves() {
+    fn numbers_are_rounded_for_display() {
         let plain = |text: String| text.replace('\u{202f}', " ");
         assert_eq!(
             [0.0123, 0.9996, 1.26, 754.0].map(span).map(plain),

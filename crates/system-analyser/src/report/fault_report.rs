@@ -1,14 +1,14 @@
-//! The fifth question: faults, in words.
+//! Reports on question 5: the impact of each fault, and recovery from it.
 
-use super::{Answer, Finding, Mark};
-use crate::description::{Ill, Kind, Struck};
-use crate::faults::{Class, Struggle};
+use super::{Finding, Mark, Report};
+use crate::description::{FaultKind, FaultTarget, Kind};
+use crate::faults::{Class, FaultImpact};
+use crate::format::{about, exact, given, list, share, share_beside, span, whole};
 use crate::propagation::impact;
 use crate::recovery::Recovery;
-use crate::words::{about, exact, given, list, share, share_beside, span, whole};
 
-/// A smaller run whose users fare worse than the real ones by this share, before any fault, tells nothing of faults.
-const ASTRAY: f64 = 0.1;
+/// A scaled-down run is unrepresentative if its baseline on-time rate is this far below the steady state's.
+const MAX_BASELINE_GAP: f64 = 0.1;
 
 /// The effect of freezing one dependency.
 #[derive(Clone, Copy)]
@@ -21,35 +21,35 @@ pub(super) struct Hang {
     is_unexpected: bool,
 }
 
-impl Answer<'_> {
+impl Report<'_> {
     pub(super) fn faults(&self) -> Vec<Finding> {
-        if self.struggles.is_empty() {
-            let why = if self.day.overloads.is_empty() {
+        if self.outcomes.is_empty() {
+            let why = if self.steady.overloads.is_empty() {
                 "most requests are late or fail"
             } else {
                 "the system is overloaded"
             };
             return vec![format!("No faults were injected, because {why} even in steady state.").into()];
         }
-        let one = |(class, struggle): &(Option<Class>, Struggle)| {
-            let class = label(*class, struggle);
-            let head = format!("{class}: {}.", self.fault(struggle));
-            if !self.is_telling(struggle) {
+        let one = |(class, outcome): &(Option<Class>, FaultImpact)| {
+            let class = label(*class, outcome);
+            let head = format!("{class}: {}.", self.fault(outcome));
+            if !self.is_representative(outcome) {
                 let why = "The system is too large to simulate at full scale, and the scaled-down version is not representative. Describe a single cell or region instead.";
                 return Finding { text: format!("{head} {why}"), mark: Some(Mark::Open("INCONCLUSIVE")) };
             }
-            let (after, mark) = recovery(struggle);
-            Finding { text: format!("{head} {}{after}", self.harm(struggle)), mark }
+            let (after, mark) = recovery(outcome);
+            Finding { text: format!("{head} {}{after}", self.harm(outcome)), mark }
         };
-        self.struggles.iter().map(one).chain(self.hung_dependencies()).collect()
+        self.outcomes.iter().map(one).chain(self.hung_dependencies()).collect()
     }
 
-    pub(super) fn hang(&self, struggle: &Struggle) -> Option<Hang> {
-        let part = struggle.hung_dependency().filter(|_| self.is_telling(struggle))?;
-        let share = struggle.during.share();
-        let is_harmful = share < self.system.promise.share.min(struggle.usual.share() - 0.05);
+    pub(super) fn hang(&self, outcome: &FaultImpact) -> Option<Hang> {
+        let part = outcome.hung_dependency().filter(|_| self.is_representative(outcome))?;
+        let share = outcome.during.share();
+        let is_harmful = share < self.system.promise.share.min(outcome.baseline.share() - 0.05);
         let is_unexpected = is_harmful && impact(self.system, part, 1.0, false).users < 1e-9;
-        Some(Hang { part, lasts: struggle.fault.lasts, share, is_unexpected })
+        Some(Hang { part, lasts: outcome.fault.lasts, share, is_unexpected })
     }
 
     fn hung_dependencies(&self) -> Option<Finding> {
@@ -59,7 +59,7 @@ impl Answer<'_> {
             .map(|hang| format!("{} {}", self.name(hang.part), share(hang.share)))
             .collect();
         let mut text = format!(
-            "Hung dependencies: requests served on time while one is frozen for {}: {}.",
+            "Hung dependencies: each is frozen in turn for {}. Requests served on time: {}.",
             given(self.hangs.first()?.lasts),
             each.join(", ")
         );
@@ -75,15 +75,16 @@ impl Answer<'_> {
         Some(Finding { text, mark: Some(Mark::Bad("HIDDEN HARD DEPENDENCY")) })
     }
 
-    pub(super) fn is_telling(&self, struggle: &Struggle) -> bool {
-        struggle.scale.by <= self.day.scale.by || struggle.usual.share() > self.day.kept.share - ASTRAY
+    pub(super) fn is_representative(&self, outcome: &FaultImpact) -> bool {
+        outcome.scale.by <= self.steady.scale.by
+            || outcome.baseline.share() > self.steady.on_time.share - MAX_BASELINE_GAP
     }
 
-    /// What went wrong, as it was simulated.
-    pub(super) fn fault(&self, struggle: &Struggle) -> String {
-        let fault = &struggle.fault;
-        let (who, are) = match fault.struck {
-            Struck::Shared(s) => match &self.system.shared[s] {
+    /// Describes the fault in one clause.
+    pub(super) fn fault(&self, outcome: &FaultImpact) -> String {
+        let fault = &outcome.fault;
+        let (who, are) = match fault.target {
+            FaultTarget::Shared(s) => match &self.system.shared[s] {
                 shared if shared.count == 1 => return format!("{} is down for {}", shared.name, given(fault.lasts)),
                 shared => {
                     return format!(
@@ -94,7 +95,7 @@ impl Answer<'_> {
                     );
                 }
             },
-            Struck::Machines { part: p, count } => {
+            FaultTarget::Machines { part: p, count } => {
                 let part = &self.system.parts[p];
                 let who = format!(
                     "{} of the {} machines in {}",
@@ -110,38 +111,38 @@ impl Answer<'_> {
             }
         };
         let (lasts, s) = (given(fault.lasts), if are == "is" { "s" } else { "" });
-        match fault.is {
-            Ill::Slow(by) => format!("{who} run{s} {}× slower for {lasts}", exact(by)),
-            Ill::Failing(_) => format!("{who} return{s} errors for {lasts}"),
-            Ill::Silent => format!("{who} {are} down for {lasts}"),
-            Ill::Frozen => format!("{who} {are} frozen for {lasts}"),
-            Ill::Empty => format!("{who} restart{s} cold"),
+        match fault.kind {
+            FaultKind::Slow(by) => format!("{who} run{s} {}× slower for {lasts}", exact(by)),
+            FaultKind::Failing(_) => format!("{who} return{s} errors for {lasts}"),
+            FaultKind::Silent => format!("{who} {are} down for {lasts}"),
+            FaultKind::Frozen => format!("{who} {are} frozen for {lasts}"),
+            FaultKind::Empty => format!("{who} restart{s} cold"),
         }
     }
 
-    fn harm(&self, struggle: &Struggle) -> String {
-        let Struggle { during, most_asked: (asked, times), oldest: (queue, age), .. } = *struggle;
-        let when = match struggle.counted {
-            counted if counted == struggle.fault.lasts => "During the fault".into(),
+    fn harm(&self, outcome: &FaultImpact) -> String {
+        let FaultImpact { during, amplification: (amplified, times), oldest: (queue, age), .. } = *outcome;
+        let when = match outcome.counted {
+            counted if counted == outcome.fault.lasts => "During the fault".into(),
             counted => format!("In the first {}", given(counted)),
         };
-        let p99 = struggle
+        let p99 = outcome
             .waits
-            .filter(|_| during.failed < during.asked / 2.0)
+            .filter(|_| during.failed < during.total / 2.0)
             .map_or(String::new(), |(p50, p99)| {
                 format!(" (p50 {}, p99 {})", span(p50), span(p99))
             });
-        let failed = if during.failed > 0.01 * during.asked {
-            format!(" and {} fail", share(during.failed / during.asked))
+        let failed = if during.failed > 0.01 * during.total {
+            format!(" and {} fail", share(during.failed / during.total))
         } else {
             String::new()
         };
         let served = share_beside(during.share(), self.system.promise.share);
         let mut text = format!("{when}, {served} of requests are served on time{failed}{p99}.");
-        if let Some(p) = struggle.detected {
+        if let Some(p) = outcome.detected {
             text += &format!(
                 " Callers stop using the failed machines after {} ({}`noticed_after`).",
-                given(self.system.parts[p].noticed),
+                given(self.system.parts[p].detection_time),
                 if self.system.is_default(p, "noticed_after") {
                     "the default "
                 } else {
@@ -152,7 +153,7 @@ impl Answer<'_> {
         if times >= 1.5 {
             text += &format!(
                 " During or after the fault, traffic to {} peaks at {}× its normal level.",
-                self.name(asked),
+                self.name(amplified),
                 about(times)
             );
         }
@@ -170,25 +171,25 @@ impl Answer<'_> {
 }
 
 /// "Partial", or "Your fault “storm”".
-pub(super) fn label(class: Option<Class>, struggle: &Struggle) -> String {
+pub(super) fn label(class: Option<Class>, outcome: &FaultImpact) -> String {
     match class {
         Some(Class::Partial) => "Partial".into(),
         Some(Class::Correlated) => "Correlated".into(),
         Some(Class::Recovery) => "Recovery".into(),
-        None => format!("Your fault “{}”", struggle.fault.name),
+        None => format!("Your fault “{}”", outcome.fault.name),
     }
 }
 
-fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
+fn recovery(outcome: &FaultImpact) -> (String, Option<Mark>) {
     let (back, down) = (Some(Mark::Good("RECOVERS")), Some(Mark::Bad("DOES NOT RECOVER")));
-    let watched = span(struggle.watched);
-    match struggle.recovery {
+    let watched = span(outcome.watched);
+    match outcome.recovery {
         Recovery::After(0.0) => (" The system is healthy as soon as the fault ends.".into(), back),
         Recovery::After(seconds) => (
             format!(" The system recovers {} after the fault ends.", span(seconds)),
             back,
         ),
-        Recovery::Mending(seconds) => {
+        Recovery::Draining(seconds) => {
             let text = format!(
                 " The system is still catching up {watched} after the fault ends; at this rate, recovery takes about {} in total.",
                 span(seconds)
@@ -199,7 +200,7 @@ fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
             format!(" The system has not recovered {watched} after the fault ends, and there is no clear trend."),
             Some(Mark::Open("INCONCLUSIVE")),
         ),
-        Recovery::Never if struggle.course.piles_up() => (
+        Recovery::Never if outcome.timeline.is_backlog_growing() => (
             format!(" The system has not recovered {watched} after the fault ends, and the backlog is still growing."),
             down,
         ),
@@ -207,7 +208,7 @@ fn recovery(struggle: &Struggle) -> (String, Option<Mark>) {
             format!(" The system has not recovered {watched} after the fault ends, and it is not catching up."),
             down,
         ),
-        Recovery::Flooded => (
+        Recovery::Aborted => (
             " Retries multiply the load until the simulation has to be stopped.".into(),
             Some(Mark::Bad("RETRY STORM")),
         ),

@@ -1,48 +1,48 @@
-//! The answer: the method's seven questions, in words. Names from the description stand in it as they are, as plain text.
+//! Builds the report that answers the method's seven questions. Names from the description stay plain text.
 
 mod against;
-mod reverses;
+mod crossovers;
+mod fault_report;
 mod slo;
-mod struggle;
 
 use crate::availability::{self, Availability};
-use crate::crew::Crew;
-use crate::day::Day;
 use crate::description::{Call, Copies, Kind, System};
-use crate::faults::{self, Class, Struggle};
+use crate::executor::Executor;
+use crate::faults::{self, Class, FaultImpact};
+use crate::format::{about, counted, exact, exact_share, list, money, share, span, whole};
 use crate::run::Scale;
-use crate::words::{about, counted, exact, exact_share, list, money, share, span, whole};
+use crate::steady_state::SteadyState;
 use crate::{Effort, flow, overload};
 pub(crate) use against::compare;
 pub use against::{Row, against};
 use serde::Serialize;
 
-/// One question, and what was found.
+/// The findings for one question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Section {
-    /// One word.
+    /// A one-word key, which the terminal and the page map to a heading.
     pub title: &'static str,
-    /// Never none.
+    /// At least one finding.
     pub findings: Vec<Finding>,
 }
 
-/// A few sentences, and perhaps the verdict that they come to.
+/// A short paragraph with an optional verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Finding {
     /// Plain text.
     pub text: String,
-    /// Shown after it.
+    /// The verdict, shown after the text.
     pub mark: Option<Mark>,
 }
 
 /// A verdict in a few words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Mark {
-    /// For the system.
+    /// The system passes.
     Good(&'static str),
-    /// Against it.
+    /// The system fails.
     Bad(&'static str),
-    /// Luck could turn it.
+    /// The result is borderline or inconclusive.
     Open(&'static str),
 }
 
@@ -52,117 +52,119 @@ impl From<String> for Finding {
     }
 }
 
-/// What the runs of a system showed.
-pub struct Answer<'a> {
+/// The results of analysing a system.
+pub struct Report<'a> {
     system: &'a System,
     effort: Effort,
-    day: Day,
-    /// The worst of each kind, then those that the description names.
-    struggles: Vec<(Option<Class>, Struggle)>,
+    steady: SteadyState,
+    /// The worst fault of each class, followed by the description's custom faults.
+    outcomes: Vec<(Option<Class>, FaultImpact)>,
     /// The effect of freezing each dependency.
-    hangs: Vec<struggle::Hang>,
+    hangs: Vec<fault_report::Hang>,
     availability: Availability,
 }
 
-impl<'a> Answer<'a> {
-    /// Runs an ordinary day, and every fault.
-    pub fn of(system: &'a System, effort: Effort) -> Answer<'a> {
-        Crew::here(async |crew| Answer::of_a_day(system, effort).struck(crew).await)
+impl<'a> Report<'a> {
+    /// Simulates the steady state and every fault.
+    pub fn of(system: &'a System, effort: Effort) -> Report<'a> {
+        Executor::run_locally(async |executor| Report::without_faults(system, effort).with_faults(executor).await)
     }
 
-    /// Without any fault.
-    pub(crate) fn of_a_day(system: &'a System, effort: Effort) -> Answer<'a> {
-        let day = Day::of(system, effort);
-        let availability = availability::of(system, &day.in_use(system));
-        Answer { system, effort, day, struggles: Vec::new(), hangs: Vec::new(), availability }
+    /// Simulates only the steady state.
+    pub(crate) fn without_faults(system: &'a System, effort: Effort) -> Report<'a> {
+        let steady = SteadyState::of(system, effort);
+        let availability = availability::of(system, &steady.in_use(system));
+        Report { system, effort, steady, outcomes: Vec::new(), hangs: Vec::new(), availability }
     }
 
-    /// With every fault.
-    pub(crate) async fn struck(self, crew: &Crew) -> Answer<'a> {
-        let Answer { system, effort, .. } = self;
+    /// Adds the results of injecting every fault.
+    pub(crate) async fn with_faults(self, executor: &Executor) -> Report<'a> {
+        let Report { system, effort, .. } = self;
         let mut faults: Vec<_> = faults::candidates(system)
             .into_iter()
             .map(|(class, fault)| (Some(class), fault))
             .collect();
         faults.extend(system.faults.iter().map(|fault| (None, fault.clone())));
-        // A system that is down on an ordinary day has nothing to come back to.
-        if self.day.kept.share < 0.5 || overload::is_unstable(system) {
+        // Recovery is meaningless without a healthy baseline.
+        if self.steady.on_time.share < 0.5 || overload::is_unstable(system) {
             faults.clear();
         }
-        let mut struggles: Vec<(Option<Class>, Struggle)> = Vec::new();
-        let all = crew
-            .sweep(&faults, |(_, fault)| Struggle::of(system, fault, effort.for_search()))
+        let mut outcomes: Vec<(Option<Class>, FaultImpact)> = Vec::new();
+        let all = executor
+            .sweep(&faults, |(_, fault)| {
+                FaultImpact::of(system, fault, effort.for_search())
+            })
             .await;
         let automatic = faults.iter().zip(&all).filter(|((class, _), _)| class.is_some());
-        let mut hangs: Vec<_> = automatic.filter_map(|(_, struggle)| self.hang(struggle)).collect();
-        for ((class, _), struggle) in faults.into_iter().zip(all) {
-            match (class, struggles.iter_mut().find(|(of, _)| *of == class)) {
-                (Some(class), Some((_, worst))) if struggle.is_worse(worst, class) => *worst = struggle,
+        let mut hangs: Vec<_> = automatic.filter_map(|(_, outcome)| self.hang(outcome)).collect();
+        for ((class, _), outcome) in faults.into_iter().zip(all) {
+            match (class, outcomes.iter_mut().find(|(of, _)| *of == class)) {
+                (Some(class), Some((_, worst))) if outcome.is_worse(worst, class) => *worst = outcome,
                 (Some(_), Some(_)) => {}
-                _ => struggles.push((class, struggle)),
+                _ => outcomes.push((class, outcome)),
             }
         }
-        struggles.sort_by_key(|(class, _)| class.map_or(u8::MAX, |class| class as u8));
-        let closer = crew
-            .sweep(&struggles, |(_, struggle)| struggle.closer(system, effort))
+        outcomes.sort_by_key(|(class, _)| class.map_or(u8::MAX, |class| class as u8));
+        let refined = executor
+            .sweep(&outcomes, |(_, outcome)| outcome.refined(system, effort))
             .await;
-        for ((_, struggle), closer) in struggles.iter_mut().zip(closer) {
-            closer.into_iter().for_each(|closer| *struggle = closer);
+        for ((_, outcome), refined) in outcomes.iter_mut().zip(refined) {
+            refined.into_iter().for_each(|refined| *outcome = refined);
         }
         // A fault that was rerun at a larger scale must show the same result in both places.
-        for rerun in struggles
+        for rerun in outcomes
             .iter()
-            .filter_map(|(class, struggle)| class.and(self.hang(struggle)))
+            .filter_map(|(class, outcome)| class.and(self.hang(outcome)))
         {
             hangs
                 .iter_mut()
                 .filter(|hang| hang.part == rerun.part)
                 .for_each(|hang| *hang = rerun);
         }
-        Answer { struggles, hangs, ..self }
+        Report { outcomes, hangs, ..self }
     }
 
-    /// The first six questions. The seventh takes longer: [`Answer::reverses`].
+    /// Answers the first six questions. The seventh takes longer; see [`Report::crossovers`].
     pub fn sections(&self) -> [Section; 6] {
         let plain = |texts: Vec<String>| texts.into_iter().map(Finding::from).collect();
         [
-            Section { title: "promise", findings: self.promises() },
+            Section { title: "promise", findings: self.slos() },
             Section { title: "path", findings: plain(vec![self.path()]) },
-            Section { title: "bill", findings: plain(vec![self.bill(), self.binds()]) },
+            Section { title: "bill", findings: plain(vec![self.bill(), self.bottleneck()]) },
             Section { title: "tail", findings: plain(vec![self.tail()]) },
             Section { title: "faults", findings: self.faults() },
-            Section { title: "whole", findings: vec![self.whole()] },
+            Section { title: "whole", findings: vec![self.availability_finding()] },
         ]
     }
 
-    /// The faults that the fifth question tells, in its order, each with its label and what went wrong; none where the run shows nothing of one.
-    pub(crate) fn told(&self) -> impl Iterator<Item = Option<([String; 2], &Struggle)>> {
-        self.struggles.iter().map(|(class, one)| {
-            self.is_telling(one)
-                .then(|| ([struggle::label(*class, one), self.fault(one)], one))
+    /// The faults of question 5, in order, with their labels and descriptions. Unrepresentative runs yield `None`.
+    pub(crate) fn reported_faults(&self) -> impl Iterator<Item = Option<([String; 2], &FaultImpact)>> {
+        self.outcomes.iter().map(|(class, one)| {
+            self.is_representative(one)
+                .then(|| ([fault_report::label(*class, one), self.fault(one)], one))
         })
     }
 
-    /// What a reader must know of how it was simulated.
+    /// Notes on how scaling down affects the results.
     pub fn caveats(&self) -> Vec<String> {
         let of = |scale: &Scale, what: &str| {
-            let cramped: Vec<String> = scale.cramped(self.system).map(str::to_owned).collect();
-            let bias = match &cramped[..] {
+            let undersized: Vec<String> = scale.undersized(self.system).map(str::to_owned).collect();
+            let bias = match &undersized[..] {
                 [] => String::new(),
                 _ => format!(
                     " That leaves {} with few workers, so queueing delays there are overstated.",
-                    list(&cramped, "and")
+                    list(&undersized, "and")
                 ),
             };
             (scale.by > 1.0).then(|| format!("{what} at 1/{} of the real load and capacity.{bias}", whole(scale.by)))
         };
         let faults = self
-            .struggles
+            .outcomes
             .iter()
-            .map(|(_, struggle)| &struggle.scale)
+            .map(|(_, outcome)| &outcome.scale)
             .max_by(|a, b| a.by.total_cmp(&b.by))
             .and_then(|scale| of(scale, "Faults were simulated"));
-        of(&self.day.scale, "Steady state was simulated")
+        of(&self.steady.scale, "Steady state was simulated")
             .into_iter()
             .chain(faults)
             .collect()
@@ -225,7 +227,7 @@ impl<'a> Answer<'a> {
     fn bill(&self) -> String {
         let system = self.system;
         let (total, money) = (flow::monthly(system), |value| money(value, &system.currency));
-        let Some(&(dearest, most)) = flow::bill(system).first() else {
+        let Some(&(largest, most)) = flow::bill(system).first() else {
             return "The cost is unknown because nothing has a `price`.".into();
         };
         let free: Vec<String> = system
@@ -241,18 +243,18 @@ impl<'a> Answer<'a> {
         };
         let each = money(1e6 * total / flow::requests_a_month(system));
         format!(
-            "{} a month, or {each} per million requests. The largest item is {dearest}, at {} of the total.{free}",
+            "{} a month, or {each} per million requests. The largest item is {largest}, at {} of the total.{free}",
             money(total),
             share(most / total)
         )
     }
 
-    fn binds(&self) -> String {
-        let p = flow::greatest(&self.day.busy);
-        let (name, busy) = (self.name(p), self.day.busy[p]);
+    fn bottleneck(&self) -> String {
+        let p = flow::argmax(&self.steady.busy);
+        let (name, busy) = (self.name(p), self.steady.busy[p]);
 
-        let full: Vec<String> = (0..self.day.busy.len())
-            .filter(|p| self.day.busy[*p] > 0.97)
+        let full: Vec<String> = (0..self.steady.busy.len())
+            .filter(|p| self.steady.busy[*p] > 0.97)
             .map(|p| self.name(p).into())
             .collect();
         match busy {
@@ -272,8 +274,8 @@ impl<'a> Answer<'a> {
 
     /// The p99 latency, with its confidence interval unless rounding hides it.
     fn p99(&self) -> Option<String> {
-        let (low, high) = self.day.percentile_interval(0.99)?;
-        let [p99, low, high] = [self.day.percentile(0.99)?, low, high].map(span);
+        let (low, high) = self.steady.percentile_interval(0.99)?;
+        let [p99, low, high] = [self.steady.percentile(0.99)?, low, high].map(span);
         Some(if low == high {
             p99
         } else {
@@ -282,19 +284,19 @@ impl<'a> Answer<'a> {
     }
 
     fn tail(&self) -> String {
-        if let Some(p) = self.day.unbounded_latency(self.system) {
+        if let Some(p) = self.steady.unbounded_latency(self.system) {
             return format!(
                 "Latency has no steady state: it rises with the backlog at {} until requests time out.",
                 self.name(p)
             );
         }
-        let (Some(p50), Some(p99), Some((stop, of_them))) =
-            (self.day.percentile(0.5), self.p99(), self.day.slowest(0.99))
+        let (Some(p50), Some(p99), Some((delay, of_them))) =
+            (self.steady.percentile(0.5), self.p99(), self.steady.slowest(0.99))
         else {
             return "No request succeeded.".into();
         };
-        let name = self.name(stop.part.into());
-        let stop = if stop.is_a_wait {
+        let name = self.name(delay.part.into());
+        let delay = if delay.is_queueing {
             format!("queueing at {name}")
         } else {
             format!("the time spent in {name}")
@@ -302,10 +304,10 @@ impl<'a> Answer<'a> {
         let most = if of_them > 0.95 {
             "nearly all".into()
         } else {
-            share(crate::words::rounded(of_them, 2))
+            share(crate::format::rounded(of_them, 2))
         };
         format!(
-            "p50 {}, p99 {p99}. For {most} of the requests slower than p99, the largest delay is {stop}.",
+            "p50 {}, p99 {p99}. For {most} of the requests slower than p99, the largest delay is {delay}.",
             span(p50),
         )
     }

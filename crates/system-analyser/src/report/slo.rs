@@ -1,47 +1,49 @@
 //! Reports on questions 1 and 6: the latency SLOs and the availability target.
 
-use super::{Answer, Finding, Mark};
+use super::{Finding, Mark, Report};
 use crate::availability::{Availability, OUTAGE};
-use crate::description::{Kind, MONTH, Promise};
+use crate::description::{Kind, MONTH, Slo};
 use crate::estimate::Estimate;
 use crate::flow;
+use crate::format::{
+    counted, exact, exact_share, given, list, request_rate, rounded, share, share_beside, span, whole,
+};
 use crate::overload::Overload;
-use crate::words::{counted, exact, exact_share, given, list, request_rate, rounded, share, share_beside, span, whole};
 
-fn verdict(is_kept: Option<bool>) -> Option<Mark> {
-    Some(match is_kept {
+fn verdict(is_met: Option<bool>) -> Option<Mark> {
+    Some(match is_met {
         Some(true) => Mark::Good("MET"),
         Some(false) => Mark::Bad("MISSED"),
         None => Mark::Open("TOO CLOSE TO CALL FROM THIS RUN"),
     })
 }
 
-impl Answer<'_> {
-    pub(super) fn promises(&self) -> Vec<Finding> {
-        let Answer { system, day, .. } = self;
-        let describe = |promise: Promise| format!("{} within {}", exact_share(promise.share), given(promise.within));
-        let (users, target) = (day.users(), system.promise.share);
+impl Report<'_> {
+    pub(super) fn slos(&self) -> Vec<Finding> {
+        let Report { system, steady, .. } = self;
+        let describe = |promise: Slo| format!("{} within {}", exact_share(promise.share), given(promise.within));
+        let (users, target) = (steady.users(), system.promise.share);
         let served = format!(
             "{} of requests are served on time",
-            share_beside(day.kept.share, target)
+            share_beside(steady.on_time.share, target)
         );
         let result = match users.failed {
-            _ if day.unbounded_latency(system).is_some() => format!("{served} once the backlog has built up"),
-            _ if day.is_flooded() => "retries multiply the load until the simulation has to be stopped".into(),
+            _ if steady.unbounded_latency(system).is_some() => format!("{served} once the backlog has built up"),
+            _ if steady.is_aborted() => "retries multiply the load until the simulation has to be stopped".into(),
             0.0 => served,
-            failed => format!("{served}, and {} fail", share(failed / users.asked)),
+            failed => format!("{served}, and {} fail", share(failed / users.total)),
         };
         let text = format!(
             "Target: {}. At the peak load of {}, {result}.{}",
             describe(system.promise),
             request_rate(system.load.per_s),
-            self.uncertainty(day.kept, target)
+            self.uncertainty(steady.on_time, target)
         );
-        let mut all = vec![Finding { text, mark: verdict(day.kept.reaches(target)) }];
+        let mut all = vec![Finding { text, mark: verdict(steady.on_time.reaches(target)) }];
         for (p, part) in system.parts.iter().enumerate() {
             let Kind::Queue(promise) = part.kind else { continue };
             let head = format!("Target for the {} queue: {}.", part.name, describe(promise));
-            all.push(match day.of_queue(system, p) {
+            all.push(match steady.of_queue(system, p) {
                 Some(items) => Finding {
                     text: format!(
                         "{head} At sustained peak load, {} of items are processed on time.{}",
@@ -57,7 +59,8 @@ impl Answer<'_> {
             });
         }
         all.extend(
-            day.overloads
+            steady
+                .overloads
                 .first()
                 .map(|worst| Finding { text: self.overload(worst), mark: Some(Mark::Bad("OVERLOADED")) }),
         );
@@ -66,7 +69,7 @@ impl Answer<'_> {
 
     fn uncertainty(&self, estimate: Estimate, target: f64) -> String {
         let [low, high] = [estimate.low, estimate.high].map(|bound| share_beside(bound, target));
-        match self.day.extension {
+        match self.steady.extension {
             _ if low == high => String::new(),
             1.0 if !estimate.is_close_to(target) => String::new(),
             1.0 => format!(" The on-time rate is likely {low} to {high}."),
@@ -104,12 +107,12 @@ impl Answer<'_> {
     pub(super) fn is_unavailable_at_peak(&self) -> bool {
         self.system
             .up
-            .is_some_and(|target| self.availability.up >= target && self.day.success_rate().high < target)
+            .is_some_and(|target| self.availability.up >= target && self.steady.success_rate().high < target)
     }
 
-    pub(super) fn whole(&self) -> Finding {
+    pub(super) fn availability_finding(&self) -> Finding {
         let mut sentences = self.downtime();
-        let (up, success) = (self.availability.up, self.day.success_rate());
+        let (up, success) = (self.availability.up, self.steady.success_rate());
         if success.high < up {
             sentences.push(format!(
                 "The total excludes timeouts and rejections: at peak load, {} of requests fail.",
@@ -117,9 +120,9 @@ impl Answer<'_> {
             ));
         }
         if self
-            .told()
+            .reported_faults()
             .flatten()
-            .any(|(_, struggle)| struggle.recovery.stays_down())
+            .any(|(_, outcome)| outcome.recovery.stays_down())
         {
             sentences.push("This excludes the extra downtime when the system fails to recover from a fault.".into());
         }
@@ -148,7 +151,7 @@ impl Answer<'_> {
             .system
             .up
             .map_or_else(|| share(*up), |target| share_beside(*up, target));
-        if !self.day.overloads.is_empty() {
+        if !self.steady.overloads.is_empty() {
             return vec![format!("Under sustained overload, availability is {shown}.")];
         }
         let monthly = |down: f64| span(down * MONTH);

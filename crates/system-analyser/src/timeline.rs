@@ -1,27 +1,27 @@
-//! A fault from moment to moment, for whoever watches it.
+//! The time series of a fault, which the page plots and replays.
 
 use crate::description::{Kind, Part, System};
 use crate::flow;
-use crate::run::{Level, Run, Scale};
+use crate::run::{Metrics, Run, Scale};
 use serde::{Deserialize, Serialize};
 
 /// The number of slices that are shown at full resolution.
 const DETAILED: usize = 90;
 
-/// How a part is doing, at the size of the real system.
+/// A component's metrics, scaled up to the real system. The field names are JSON keys.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct State {
     pub(crate) per_s: f32,
-    /// The share of its slots that are in use.
+    /// Worker utilisation.
     pub(crate) busy: f32,
     pub(crate) waiting: f32,
-    /// The share of its answers that a cache lacks.
+    /// The fraction of a cache's working set that is missing.
     pub(crate) cold: f32,
 }
 
 impl State {
-    /// Of each part at the peak of an ordinary day, by arithmetic.
-    pub(crate) fn usual(system: &System) -> Vec<State> {
+    /// Calculates each component's steady state at peak load, without simulating.
+    pub(crate) fn baseline(system: &System) -> Vec<State> {
         let each = flow::visits(system).into_iter().zip(flow::busy(system, true));
         each.map(|(visits, busy)| State {
             per_s: (visits * system.load.per_s) as f32,
@@ -35,26 +35,26 @@ impl State {
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Moment {
-    /// Since the fault began: the end of a slice.
+    /// The end of the slice, relative to the start of the fault.
     pub(crate) seconds: f64,
-    /// Of the users who came in the slice; none where nobody did.
+    /// The on-time rate of the requests that arrived in this slice, if any did.
     pub(crate) in_time: Option<f32>,
     pub(crate) parts: Vec<State>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Course(pub(crate) Vec<Moment>);
+pub(crate) struct Timeline(pub(crate) Vec<Moment>);
 
-impl Course {
-    /// Did what waits grow by a tenth in the last quarter of the run?
-    pub(crate) fn piles_up(&self) -> bool {
+impl Timeline {
+    /// Whether the total backlog grew by over 10% in the last quarter of the run.
+    pub(crate) fn is_backlog_growing(&self) -> bool {
         let waiting = |moment: &Moment| moment.parts.iter().map(|part| part.waiting).sum::<f32>();
         let [before, last] =
             [self.0.get(self.0.len() * 3 / 4), self.0.last()].map(|moment| moment.map_or(0.0, waiting));
         last > 1.1 * before && before > 0.0
     }
 
-    /// The mean of so many `runs`, from the `first` slice on. The fault `begins` with another.
+    /// Averages `runs` merged runs from slice `first` onwards. The fault starts in slice `begins`.
     pub(crate) fn of(
         run: &Run,
         system: &System,
@@ -63,15 +63,15 @@ impl Course {
         slice: f64,
         first: usize,
         begins: usize,
-    ) -> Course {
-        let state = |(part, level): (&Part, &Level)| {
+    ) -> Timeline {
+        let state = |(part, sample): (&Part, &Metrics)| {
             let real = |sum: f64| sum * scale.by / runs;
             State {
-                per_s: (real(level.requests) / slice) as f32,
-                busy: (real(level.held) / slice / (part.machines() * part.slots)) as f32,
-                waiting: real(level.waiting) as f32,
+                per_s: (real(sample.requests) / slice) as f32,
+                busy: (real(sample.held) / slice / (part.machines() * part.slots)) as f32,
+                waiting: real(sample.waiting) as f32,
                 cold: if let Kind::Cache { hot, .. } = part.kind {
-                    (real(level.lacks) / hot) as f32
+                    (real(sample.lacks) / hot) as f32
                 } else {
                     0.0
                 },
@@ -79,14 +79,14 @@ impl Course {
         };
         let moment = |at: usize| Moment {
             seconds: (at as f64 + 1.0 - begins as f64) * slice,
-            in_time: (run.users[at].asked > 0.0).then(|| run.users[at].share() as f32),
-            parts: system.parts.iter().zip(&run.levels[at]).map(state).collect(),
+            in_time: (run.users[at].total > 0.0).then(|| run.users[at].share() as f32),
+            parts: system.parts.iter().zip(&run.metrics[at]).map(state).collect(),
         };
-        // A run that was flooded did not reach its last slices.
-        let is_reached = |at: &usize| !run.is_flooded || run.levels[*at].iter().any(|level| level.requests > 0.0);
+        // An aborted run has no data for its last slices.
+        let is_reached = |at: &usize| !run.is_aborted || run.metrics[*at].iter().any(|sample| sample.requests > 0.0);
         // Thin out the tail of an extended run, so that it stays quick to draw and to replay.
         let is_shown = |at: &usize| *at < DETAILED || at.is_multiple_of(run.users.len().div_ceil(DETAILED));
-        Course(
+        Timeline(
             (first..run.users.len())
                 .take_while(is_reached)
                 .filter(is_shown)

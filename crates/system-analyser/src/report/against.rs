@@ -1,34 +1,34 @@
-//! Two proposals side by side, on the same load and the same luck.
+//! Compares two systems under the same load, using common random numbers.
 
-use super::reverses::sentence;
-use super::{Answer, Finding, Section};
-use crate::crew::Crew;
-use crate::day::Day;
+use super::crossovers::sentence;
+use super::{Finding, Report, Section};
 use crate::description::{Fault, Load, System};
-use crate::faults::{Class, Struggle};
-use crate::numbers::{Bears, Number};
+use crate::executor::Executor;
+use crate::faults::{Class, FaultImpact};
+use crate::format::{money, share, share_beside, span};
+use crate::parameters::{Affects, Parameter};
 use crate::recovery::Recovery;
-use crate::reversal::nearest;
-use crate::words::{money, share, share_beside, span};
-use crate::{Effort, Mistake, availability, check, flow};
+use crate::sensitivity::nearest;
+use crate::steady_state::SteadyState;
+use crate::{DescriptionError, Effort, availability, check, flow};
 
-/// A row of the comparison: what is compared, and its value for each.
+/// A row of the comparison: a label, then the value for each system.
 pub type Row = [String; 3];
 
-/// Holds the second against the load and the promise of the first. Gives the rows, and which is ahead until when.
+/// Evaluates both systems with the load and SLOs of `first`. Returns a table, and a ranking with its crossovers.
 ///
 /// # Errors
-/// What is wrong with the second at that load, or that its prices are in another currency.
-pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<Row>, Section), Mistake> {
-    Crew::here(async |crew| compare(first, second, effort, crew).await)
+/// Fails if the systems' prices are in different currencies.
+pub fn against(first: &System, second: &System, effort: Effort) -> Result<(Vec<Row>, Section), DescriptionError> {
+    Executor::run_locally(async |executor| compare(first, second, effort, executor).await)
 }
 
 pub(crate) async fn compare(
     first: &System,
     second: &System,
     effort: Effort,
-    crew: &Crew,
-) -> Result<(Vec<Row>, Section), Mistake> {
+    executor: &Executor,
+) -> Result<(Vec<Row>, Section), DescriptionError> {
     let load = Load { per_s: first.load.per_s, peak_to_mean: first.load.peak_to_mean, ..second.load };
     let second = &System { load, promise: first.promise, up: first.up, ..second.clone() };
     if [first, second].iter().all(|one| !one.currency.is_empty()) && first.currency != second.currency {
@@ -37,21 +37,21 @@ pub(crate) async fn compare(
             second.currency, first.currency
         );
         let priced = second.parts.iter().find(|part| part.price.is_some());
-        return Err(Mistake::of(priced.unwrap_or(&second.parts[0]), &what));
+        return Err(DescriptionError::of(priced.unwrap_or(&second.parts[0]), &what));
     }
     let both = [
-        Answer::of_a_day(first, effort).struck(crew).await,
-        Answer::of_a_day(second, effort).struck(crew).await,
+        Report::without_faults(first, effort).with_faults(executor).await,
+        Report::without_faults(second, effort).with_faults(executor).await,
     ];
-    let row = |what: &str, of: &dyn Fn(&Answer<'_>) -> Option<String>| {
+    let row = |what: &str, of: &dyn Fn(&Report<'_>) -> Option<String>| {
         let [a, b] = both.each_ref().map(|answer| of(answer).unwrap_or("–".into()));
         [what.to_owned(), a, b]
     };
-    let has_latency = |a: &Answer<'_>| a.day.unbounded_latency(a.system).is_none();
+    let has_latency = |a: &Report<'_>| a.steady.unbounded_latency(a.system).is_none();
     let mut rows = vec![
         row("", &|a| Some(a.system.name.clone())),
         row("served on time", &|a| {
-            Some(share_beside(a.day.kept.share, first.promise.share))
+            Some(share_beside(a.steady.on_time.share, first.promise.share))
         }),
         row("monthly cost", &|a| {
             Some(flow::monthly(a.system))
@@ -59,29 +59,31 @@ pub(crate) async fn compare(
                 .map(|bill| money(bill, &a.system.currency))
         }),
         row("bottleneck", &|a| {
-            Some(flow::greatest(&a.day.busy)).map(|p| format!("{}, {}", a.name(p), share(a.day.busy[p])))
+            Some(flow::argmax(&a.steady.busy)).map(|p| format!("{}, {}", a.name(p), share(a.steady.busy[p])))
         }),
-        row("p50", &|a| a.day.percentile(0.5).map(span).filter(|_| has_latency(a))),
+        row("p50", &|a| {
+            a.steady.percentile(0.5).map(span).filter(|_| has_latency(a))
+        }),
         row("p99", &|a| a.p99().filter(|_| has_latency(a))),
         row("availability", &|a| Some(share(a.availability.up))),
     ];
-    let fared = |a: &Answer<'_>, is_it: &dyn Fn(Option<Class>, &Struggle) -> bool| {
-        let (_, struggle) = a
-            .struggles
+    let fared = |a: &Report<'_>, is_it: &dyn Fn(Option<Class>, &FaultImpact) -> bool| {
+        let (_, outcome) = a
+            .outcomes
             .iter()
-            .find(|(class, struggle)| is_it(*class, struggle) && a.is_telling(struggle))?;
-        let after = match struggle.recovery {
+            .find(|(class, outcome)| is_it(*class, outcome) && a.is_representative(outcome))?;
+        let after = match outcome.recovery {
             Recovery::After(0.0) => "recovers immediately".into(),
             Recovery::After(seconds) => format!("recovers in {}", span(seconds)),
-            Recovery::Mending(_) => "recovers slowly".into(),
+            Recovery::Draining(_) => "recovers slowly".into(),
             Recovery::Inconclusive => "recovery is inconclusive".into(),
             Recovery::Never => "does not recover".into(),
-            Recovery::Flooded => "retry storm".into(),
+            Recovery::Aborted => "retry storm".into(),
         };
         Some(format!(
             "{}: {} on time, {after}",
-            a.fault(struggle),
-            share(struggle.during.share())
+            a.fault(outcome),
+            share(outcome.during.share())
         ))
     };
     for (class, what) in [
@@ -97,11 +99,11 @@ pub(crate) async fn compare(
         .filter(|fault| first.faults.iter().all(|ours| ours.name != fault.name));
     for Fault { name, .. } in first.faults.iter().chain(only_second) {
         rows.push(row(&format!("your fault “{name}”"), &|a| {
-            fared(a, &|_, struggle| struggle.fault.name == *name)
+            fared(a, &|_, outcome| outcome.fault.name == *name)
         }));
     }
     rows.extend(differences([first, second]));
-    let mut findings: Vec<Finding> = places(&both, effort, crew)
+    let mut findings: Vec<Finding> = ranking(&both, effort, executor)
         .await
         .into_iter()
         .map(Finding::from)
@@ -114,20 +116,20 @@ pub(crate) async fn compare(
     Ok((rows, Section { title: "ahead", findings }))
 }
 
-/// The first few numbers in which they differ.
+/// The first few parameters that differ.
 fn differences(systems: [&System; 2]) -> Vec<Row> {
     const FEW: usize = 8;
-    let [ours, theirs] = systems.map(System::numbers);
+    let [ours, theirs] = systems.map(System::parameters);
     let mut rows: Vec<Row> = Vec::new();
-    for Number { key, .. } in ours
+    for Parameter { key, .. } in ours
         .iter()
         .chain(&theirs)
-        .filter(|number| !number.key.ends_with(".takes"))
+        .filter(|parameter| !parameter.key.ends_with(".takes"))
     {
-        let said = |all: &[Number], system| {
+        let said = |all: &[Parameter], system| {
             all.iter()
-                .find(|number| number.key == *key)
-                .map(|number| number.print(number.value, system))
+                .find(|parameter| parameter.key == *key)
+                .map(|parameter| parameter.print(parameter.value, system))
         };
         let [a, b] = [said(&ours, systems[0]), said(&theirs, systems[1])];
         if a != b && rows.iter().all(|row| row[0] != *key) {
@@ -141,19 +143,19 @@ fn differences(systems: [&System; 2]) -> Vec<Row> {
     rows
 }
 
-/// Does it keep all that is promised: times, and availability?
-fn keeps(system: &System, day: &Day) -> Option<bool> {
+/// Whether the system meets its latency SLOs and its availability target.
+fn meets_targets(system: &System, steady: &SteadyState) -> Option<bool> {
     let is_up = system.up.is_none_or(|promised| {
-        availability::whole(system, &day.in_use(system)).min(day.success_rate().high) >= promised
+        availability::total(system, &steady.in_use(system)).min(steady.success_rate().high) >= promised
     });
-    if is_up { day.keeps_all(system) } else { Some(false) }
+    if is_up { steady.meets_slos(system) } else { Some(false) }
 }
 
-/// Which of two is ahead, and why: the one that alone keeps what is promised; of two that do, the cheaper. None where that does not tell.
-fn ahead(systems: [&System; 2], keeps: [Option<bool>; 2]) -> Option<(usize, &'static str)> {
+/// The winner, if any, and the reason: the only system that meets its SLOs, or the cheaper one if both do.
+fn ahead(systems: [&System; 2], meets_targets: [Option<bool>; 2]) -> Option<(usize, &'static str)> {
     let bills = systems.map(flow::monthly);
     let are_priced = bills.iter().all(|bill| *bill > 0.0);
-    match keeps {
+    match meets_targets {
         [Some(a), Some(b)] if a != b => Some((usize::from(b), "it is the only one that meets the SLOs")),
         [Some(true), Some(true)] if are_priced && bills[0] != bills[1] => Some((
             usize::from(bills[1] < bills[0]),
@@ -163,9 +165,11 @@ fn ahead(systems: [&System; 2], keeps: [Option<bool>; 2]) -> Option<(usize, &'st
     }
 }
 
-async fn places(both: &[Answer<'_>; 2], effort: Effort, crew: &Crew) -> Vec<String> {
+async fn ranking(both: &[Report<'_>; 2], effort: Effort, executor: &Executor) -> Vec<String> {
     let systems = both.each_ref().map(|answer| answer.system);
-    let today = both.each_ref().map(|answer| keeps(answer.system, &answer.day));
+    let today = both
+        .each_ref()
+        .map(|answer| meets_targets(answer.system, &answer.steady));
     let name = |i: usize| format!("{} (the {})", systems[i].name, ["first", "second"][i]);
     let Some((leader, why)) = ahead(systems, today) else {
         return vec![
@@ -179,56 +183,56 @@ async fn places(both: &[Answer<'_>; 2], effort: Effort, crew: &Crew) -> Vec<Stri
             .into(),
         ];
     };
-    // What the two have in common is a fact of the world, and changes for both. Any other number changes for the one that has it.
-    let all = systems.map(System::numbers);
-    let mut turns: Vec<(Number, String, [bool; 2])> = Vec::new();
-    for (i, number) in [0, 1]
+    // A parameter with the same value in both systems varies in both. Any other varies in one at a time.
+    let all = systems.map(System::parameters);
+    let mut turns: Vec<(Parameter, String, [bool; 2])> = Vec::new();
+    for (i, parameter) in [0, 1]
         .into_iter()
-        .flat_map(|i| all[i].iter().map(move |number| (i, number)))
+        .flat_map(|i| all[i].iter().map(move |parameter| (i, parameter)))
     {
-        // All times of a part together are a factor, which is 1 in both also where the times differ.
+        // The service-time multiplier is always 1, so compare the distributions instead.
         let takes = |system: &System| {
             system
                 .parts
                 .iter()
-                .find(|part| number.key == format!("part.{}.takes", part.name))
+                .find(|part| parameter.key == format!("part.{}.takes", part.name))
                 .map(|part| part.takes.clone())
         };
         let is_common = takes(systems[0]) == takes(systems[1])
             && all[1 - i]
                 .iter()
-                .any(|their| (&their.key, their.value) == (&number.key, number.value));
-        let mut named = number.clone();
+                .any(|their| (&their.key, their.value) == (&parameter.key, parameter.value));
+        let mut named = parameter.clone();
         if !is_common {
             named.key += [" in the first system", " in the second system"][i];
         }
         if !is_common || i == 0 {
-            turns.push((named, number.key.clone(), [i == 0, is_common || i == 1]));
+            turns.push((named, parameter.key.clone(), [i == 0, is_common || i == 1]));
         }
     }
     let found = nearest(
-        crew,
-        turns.iter().map(|(number, ..)| number.clone()).collect(),
+        executor,
+        turns.iter().map(|(parameter, ..)| parameter.clone()).collect(),
         None,
         |named, value| {
-            let (number, key, whom) = turns
+            let (parameter, key, whom) = turns
                 .iter()
-                .find(|(number, ..)| number.key == named)
+                .find(|(parameter, ..)| parameter.key == named)
                 .expect("it is one of them");
-            let turned = [0, 1].map(|i| {
+            let varied = [0, 1].map(|i| {
                 if whom[i] {
                     systems[i].with(key, value)
                 } else {
                     systems[i].clone()
                 }
             });
-            let keep = |i: usize| match whom[i] && number.bears != Bears::Bill {
-                true => check::ways(&turned[i])
+            let keep = |i: usize| match whom[i] && parameter.affects != Affects::Bill {
+                true => check::call_graph(&varied[i])
                     .ok()
-                    .and_then(|()| keeps(&turned[i], &Day::quick(&turned[i], effort))),
+                    .and_then(|()| meets_targets(&varied[i], &SteadyState::quick(&varied[i], effort))),
                 false => today[i],
             };
-            ahead(turned.each_ref(), [0, 1].map(keep)).is_some_and(|(now, _)| now != leader)
+            ahead(varied.each_ref(), [0, 1].map(keep)).is_some_and(|(now, _)| now != leader)
         },
     )
     .await;

@@ -1,0 +1,208 @@
+//! Reports on question 7: the parameter values that would reverse each verdict.
+
+use super::{Finding, Report, Section};
+use crate::description::{Fault, FaultTarget, Kind, System};
+use crate::executor::Executor;
+use crate::faults::{Class, FaultImpact, MITIGATIONS};
+use crate::format::list;
+use crate::parameters::{Affects, Parameter};
+use crate::sensitivity::{Crossover, MAX_FACTOR, Trial, nearest};
+use crate::steady_state::SteadyState;
+use crate::{availability, flow, overload};
+
+impl Report<'_> {
+    /// Varies one parameter at a time and lists the nearest crossovers. This is several times slower than the rest.
+    pub fn crossovers(&self) -> Section {
+        Executor::run_locally(async |executor| self.find_crossovers(executor).await)
+    }
+
+    pub(crate) async fn find_crossovers(&self, executor: &Executor) -> Section {
+        let findings = [
+            self.slo_crossovers(executor).await,
+            self.recovery_crossovers(executor).await,
+            self.availability_crossovers(executor).await,
+        ]
+        .concat();
+        Section { title: "reverses", findings: findings.into_iter().map(Finding::from).collect() }
+    }
+
+    fn parameters(&self, on: &[Affects]) -> Vec<Parameter> {
+        let mut all = self.system.parameters();
+        all.retain(|parameter| on.contains(&parameter.affects));
+        all
+    }
+
+    async fn slo_crossovers(&self, executor: &Executor) -> Vec<String> {
+        let has_queues = self.system.parts.iter().any(|part| matches!(part.kind, Kind::Queue(_)));
+        let outcomes = if has_queues {
+            ["The user and queue SLOs are all met", "A user or queue SLO is missed"]
+        } else {
+            ["The SLO is met", "The SLO is missed"]
+        };
+        let away_from = |is_met: bool| {
+            nearest(
+                executor,
+                self.parameters(&[Affects::Runs]),
+                Some(is_met),
+                move |key, value| {
+                    self.system.varied(key, value).is_some_and(|varied| {
+                        SteadyState::quick(&varied, self.effort).meets_slos(&varied) == Some(!is_met)
+                    })
+                },
+            )
+        };
+        if let Some(is_met) = self.steady.meets_slos(self.system) {
+            let [stands, reversed] = from(is_met, outcomes);
+            let stands = format!("{stands}, or the result is too close to call,");
+            return vec![sentence([&stands, reversed], &away_from(is_met).await, self.system)];
+        }
+        // A result that is too close to call has crossovers in both directions.
+        let both = [
+            (outcomes[0], away_from(false).await),
+            (outcomes[1], away_from(true).await),
+        ];
+        let told = |(outcome, found): &(&str, Vec<Crossover>)| {
+            sentence(["The result is too close to call", outcome], found, self.system)
+        };
+        let all: Vec<String> = both.iter().filter(|(_, found)| !found.is_empty()).map(told).collect();
+        if all.is_empty() { vec![told(&both[0])] } else { all }
+    }
+
+    /// Crossovers for a fault that the system does not recover from, or else for the worst recovery fault.
+    async fn recovery_crossovers(&self, executor: &Executor) -> Vec<String> {
+        let telling = || {
+            self.outcomes
+                .iter()
+                .filter(|(_, outcome)| self.is_representative(outcome))
+        };
+        let worst = telling().rfind(|(_, outcome)| outcome.recovery.stays_down());
+        let Some((_, outcome)) = worst.or(telling().find(|(class, _)| *class == Some(Class::Recovery))) else {
+            return Vec::new();
+        };
+        let recovers = outcome.recovery.recovers();
+        let does = |system: &System| {
+            if overload::is_unstable(system) {
+                return Some(false);
+            }
+            let varied = FaultImpact::of(
+                system,
+                &same_fault(&outcome.fault, self.system, system),
+                self.effort.for_search(),
+            );
+            // Returning to a baseline that is itself unhealthy is not a recovery.
+            let recovers = varied.recovery.recovers() && varied.baseline.share() > outcome.baseline.share() - 0.1;
+            (recovers || varied.recovery.stays_down()).then_some(recovers)
+        };
+        if does(self.system) != Some(recovers) {
+            let why = "The smaller simulations used for that search did not confirm an outcome, so recovery may be borderline";
+            return vec![format!(
+                "The search for crossover points skipped the fault in which {}. {why}.",
+                self.fault(outcome)
+            )];
+        }
+        let found = nearest(
+            executor,
+            self.parameters(&[Affects::Runs]),
+            Some(recovers),
+            |key, value| match self.system.varied(key, value).and_then(|varied| does(&varied)) {
+                None if recovers => Trial::Beyond,
+                does => Trial::from(does == Some(!recovers)),
+            },
+        )
+        .await;
+        let [back, down] =
+            ["recovers", "fails to recover"].map(|does| format!("After {}, the system {does}", self.fault(outcome)));
+        let [stands, reversed] = from(recovers, [&back, &down]);
+        let stands = format!("{stands}, unless it is already unhealthy or the run is inconclusive,");
+        let mut all = vec![sentence([&stands, reversed], &found, self.system)];
+        if !recovers {
+            let helps = executor
+                .sweep(&MITIGATIONS, |mitigation| {
+                    let mut mitigated = self.system.clone();
+                    (mitigation.apply)(&mut mitigated);
+                    (mitigated != *self.system && does(&mitigated) == Some(true))
+                        .then(|| format!("{} (design {})", mitigation.advice, mitigation.design))
+                })
+                .await;
+            let helps: Vec<String> = helps.into_iter().flatten().collect();
+            all.push(match &helps[..] {
+                [] => "None of these mitigations is enough on its own: a retry budget (`budget`), bounded queues (`waiting`), a limit on in-flight cache misses (`fetches`), or dropping expired requests (`skips_late`).".into(),
+                _ => format!("The system recovers if you set {}.", helps.join(", or ")),
+            });
+        }
+        all
+    }
+
+    async fn availability_crossovers(&self, executor: &Executor) -> Vec<String> {
+        let Some(promised) = self.system.up.filter(|_| !self.is_unavailable_at_peak()) else {
+            return Vec::new();
+        };
+        let (is_met, in_use) = (self.availability.up >= promised, self.steady.in_use(self.system));
+        let demand = |system: &System| -> Vec<f64> {
+            let each = flow::visits(system).into_iter().zip(flow::held(system, true));
+            each.map(|(visits, held)| system.load.per_s * visits * held).collect()
+        };
+        let today = demand(self.system);
+        let found = nearest(
+            executor,
+            self.parameters(&[Affects::Runs, Affects::Availability]),
+            Some(is_met),
+            |key, value| {
+                self.system.varied(key, value).is_some_and(|varied| {
+                    let each = demand(&varied).into_iter().zip(&today).zip(&in_use);
+                    let in_use: Vec<f64> = each
+                        .map(|((now, today), in_use)| in_use * now / today.max(1e-12))
+                        .collect();
+                    (availability::total(&varied, &in_use) >= promised) != is_met
+                })
+            },
+        )
+        .await;
+        let outcomes = ["The availability target is met", "The availability target is missed"];
+        vec![sentence(from(is_met, outcomes), &found, self.system)]
+    }
+}
+
+/// Adapts a fault that affects a whole component to a new machine count.
+fn same_fault(fault: &Fault, before: &System, now: &System) -> Fault {
+    match fault.target {
+        FaultTarget::Machines { part, count } if count >= before.parts[part].machines() => {
+            Fault { target: FaultTarget::Machines { part, count: now.parts[part].machines() }, ..fault.clone() }
+        }
+        _ => fault.clone(),
+    }
+}
+
+/// Lists the crossovers, or says that the verdict stands.
+pub(super) fn sentence([stands, reversed]: [&str; 2], found: &[Crossover], system: &System) -> String {
+    let each: Vec<String> = found
+        .iter()
+        .map(|one| format!("· {}", one.parameter.with(one.value, system)))
+        .collect();
+    let guessed = found.iter().filter(|one| one.parameter.is_assumed(system));
+    let guessed: Vec<String> = guessed.map(|one| one.parameter.key.clone()).collect();
+    let ask = if guessed.is_empty() {
+        String::new()
+    } else {
+        let values = if guessed.len() == 1 {
+            "that value"
+        } else {
+            "those values"
+        };
+        format!(
+            "\nYou did not specify {}, so check {values} first.",
+            list(&guessed, "and")
+        )
+    };
+    match &each[..] {
+        [] => {
+            format!("{stands} for every value tried (one parameter at a time, up to {MAX_FACTOR}× larger or smaller).")
+        }
+        _ => format!("{reversed} if\n{}.{ask}", each.join(", or\n")),
+    }
+}
+
+/// Orders two outcomes as `[current, reversed]`.
+fn from(is_good: bool, [good, bad]: [&str; 2]) -> [&str; 2] {
+    if is_good { [good, bad] } else { [bad, good] }
+}

@@ -1,0 +1,100 @@
+//! One-at-a-time sensitivity analysis: bisects each parameter on a log scale to find where a verdict reverses.
+
+use crate::executor::Executor;
+use crate::parameters::{Better, Parameter};
+use serde::{Deserialize, Serialize};
+
+/// The largest factor tried, and the number of crossovers reported.
+pub(crate) const MAX_FACTOR: f64 = 4.0;
+const MAX_REPORTED: usize = 5;
+/// Five bisection steps give a resolution of about 5%.
+const ROUNDS: usize = 5;
+
+/// The verdict at a trial value.
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
+pub(crate) enum Trial {
+    Stands,
+    Reversed,
+    /// The verdict does not apply at this value, but may reverse at a nearer one.
+    Beyond,
+}
+
+impl From<bool> for Trial {
+    fn from(is_reversed: bool) -> Trial {
+        if is_reversed { Trial::Reversed } else { Trial::Stands }
+    }
+}
+
+/// A parameter and the nearest value found to reverse the verdict.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Crossover {
+    pub(crate) parameter: Parameter,
+    pub(crate) value: f64,
+}
+
+/// The bisection of one parameter in one direction.
+struct Search {
+    parameter: Parameter,
+    /// The bracket: a factor at which the verdict stands, and one at which it does not.
+    between: [f64; 2],
+    found: Option<f64>,
+}
+
+/// Finds crossovers, nearest first. If `is_good` is given, directions that can only reinforce the verdict are skipped.
+pub(crate) async fn nearest<T: Into<Trial>>(
+    executor: &Executor,
+    parameters: Vec<Parameter>,
+    is_good: Option<bool>,
+    with: impl Fn(&str, f64) -> T + Sync,
+) -> Vec<Crossover> {
+    let mut open = Vec::new();
+    for parameter in parameters {
+        for (factor, way) in [(MAX_FACTOR, Better::More), (MAX_FACTOR.recip(), Better::Less)] {
+            let may = parameter.better == Better::Either || is_good != Some(parameter.better == way);
+            if may && parameter.times(factor) != parameter.value {
+                open.push(Search { parameter: parameter.clone(), between: [1.0, factor], found: None });
+            }
+        }
+    }
+    let trial = |search: &Search, factor: f64| match search.parameter.times(factor) {
+        value if value == search.parameter.value || value == search.parameter.times(search.between[0]) => Trial::Stands,
+        value if Some(value) == search.found => Trial::Reversed,
+        value => with(&search.parameter.key, value).into(),
+    };
+    let narrow = async |open: &mut [Search], factor: fn([f64; 2]) -> f64| {
+        let trials = executor
+            .sweep(open, |search| trial(search, factor(search.between)))
+            .await;
+        for (search, trial) in open.iter_mut().zip(trials) {
+            let factor = factor(search.between);
+            search.between[usize::from(trial != Trial::Stands)] = factor;
+            if trial == Trial::Reversed {
+                search.found = Some(search.parameter.times(factor));
+            }
+        }
+    };
+    narrow(&mut open, |[_, far]| far).await;
+    open.retain(|search| search.between[0] != search.between[1]);
+    let distance = |search: &Search| {
+        search
+            .found
+            .map_or(f64::INFINITY, |value| search.parameter.distance(value))
+    };
+    for round in 0..=ROUNDS {
+        open.sort_by(|a, b| distance(a).total_cmp(&distance(b)));
+        // Prune searches that can no longer be among the nearest.
+        let last = open.get(MAX_REPORTED - 1).map_or(f64::INFINITY, distance);
+        let others = open.split_off(open.len().min(MAX_REPORTED));
+        if round < ROUNDS {
+            open.extend(
+                others
+                    .into_iter()
+                    .filter(|search| search.between[0].max(search.between[0].recip()) < last),
+            );
+            narrow(&mut open, |[near, far]| (near * far).sqrt()).await;
+        }
+    }
+    open.into_iter()
+        .filter_map(|Search { parameter, found, .. }| Some(Crossover { parameter, value: found? }))
+        .collect()
+}
