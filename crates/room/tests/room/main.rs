@@ -397,3 +397,17 @@ fn the_load_test_survives_kills_and_a_flood() {
     );
     assert!(output.contains("acknowledged    40"), "{output}");
 }
+
+#[test]
+fn full_width_digits_and_a_percentage_from_zero_are_accepted() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let (design, phone) = ("09-lease-service", room.join(1, ""));
+    room.order(json!({ "design": design }));
+    let mut sheet = json!({ "design": design, "groups": false });
+    for id in ["four", "orders", "crash", "away", "looked", "numbered"] {
+        sheet["answers"][id] = json!({ "low": if id == "looked" { "0" } else { "１" }, "high": "５" });
+    }
+    let view = room.commit(&phone, sheet).to_string();
+    assert!(view.contains("0 to 5%") && view.contains("1 to 5 min"), "{view}");
+}
