@@ -23,7 +23,7 @@ struct Cli {
     #[arg(long, value_enum, default_value_t = Format::Table, global = true)]
     format: Format,
     #[command(subcommand)]
-    other: Option<Other>,
+    command: Option<Command>,
 }
 
 const EXAMPLES: &str = "\
@@ -41,7 +41,7 @@ enum Format {
 }
 
 #[derive(Subcommand)]
-enum Other {
+enum Command {
     /// List models and experiments with inputs, units and ranges
     Models {
         /// Only list models that match TEXT, such as erlang, replicas or price
@@ -71,13 +71,13 @@ fn main() -> ExitCode {
 }
 
 fn run(cli: &Cli) -> Result<bool, String> {
-    match &cli.other {
-        Some(Other::Models { text }) => {
+    match &cli.command {
+        Some(Command::Models { text }) => {
             let models = ledger::models_with(text)?;
             print(cli.format, &models, || ledger::list_models(&models))?;
             Ok(true)
         }
-        Some(Other::Eval { id, inputs }) => {
+        Some(Command::Eval { id, inputs }) => {
             let answer = ledger::eval(id, inputs)?;
             print(cli.format, &answer, || answer.table())?;
             Ok(true)
@@ -103,17 +103,20 @@ fn print(format: Format, answer: &impl Serialize, table: impl Fn() -> String) ->
 }
 
 fn read(files: &[PathBuf]) -> Result<Ledger, String> {
-    let said = |all: Vec<Finding>| all.iter().map(Finding::to_string).collect::<Vec<_>>().join("\n");
+    let render = |all: Vec<Finding>| all.iter().map(Finding::to_string).collect::<Vec<_>>().join("\n");
     if files.is_empty() {
-        let root = cli_support::root::find_containing(&[Ledger::FOLDER]).map_err(|_| {
-            "no data/ledger/ directory with entries was found here or in a parent directory; run this inside the \
-             repository, or name a file with --file"
-        })?;
-        return Ledger::load(&root).map_err(said);
+        let here = std::env::current_dir().map_err(|e| format!("cannot read the current directory: {e}"))?;
+        let root = cli_support::root::above(&here)
+            .filter(|root| root.join(Ledger::FOLDER).is_dir())
+            .ok_or(
+                "no data/ledger/ directory with entries was found here or in a parent directory; run this inside the \
+             repository, or name a file with --file",
+            )?;
+        return Ledger::load(&root).map_err(render);
     }
     let mut all = Ledger::default();
     for file in files {
-        for entry in Ledger::open(file).map_err(said)?.entries {
+        for entry in Ledger::open(file).map_err(render)?.entries {
             if all.entries.iter().any(|e| e.id == entry.id) {
                 return Err(format!(
                     "{}:{}: the id “{}” is already in use; choose another",
