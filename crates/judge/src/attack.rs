@@ -1,31 +1,31 @@
-//! Step `attack`: what an attempt showed, or why it showed nothing.
+//! Judges the `attack` step, in which the learner writes a fault scenario.
 //!
-//! A design strikes its two candidates in the closure, says what counts, and explains; how an attempt can come to nothing (code that
-//! panics, bounds that are passed, a premise that fails) is the same everywhere.
+//! Each design runs the attack on its two candidates and interprets the result. This module handles the common
+//! failures: a panic, a parameter out of bounds or an unmet precondition.
 
 use crate::guard::{self, Fault};
 use crate::pool;
-use crate::replay::{self, Lab, Wanted};
-use crate::verdict::{self, Kind, Place, Verdict};
+use crate::replay::{self, Lab, ReplayRequest};
+use crate::verdict::{self, Kind, TestId, Verdict};
 use serde::Serialize;
 
-/// An attack that is being checked. `S` is what it showed.
+/// An attack being checked. `S` is its result.
 #[derive(Debug)]
 pub struct Attempt<S> {
     folder: &'static str,
-    /// Runs that a verdict pools.
+    /// The number of pooled runs.
     pool: u64,
-    place: Place,
+    place: TestId,
     result: Result<Result<S, String>, Fault>,
 }
 
 impl<S: Send + 'static> Attempt<S> {
-    /// Strikes: `work` calls the learner's code, so it runs off the test's thread. It gives the bound that was passed as an error.
-    /// Its verdict rests on `pool` runs.
+    /// Runs the attack under the [`guard`], for a verdict based on `pool` runs. `work` returns an error if a parameter
+    /// is out of bounds.
     pub fn by(
         folder: &'static str,
         pool: u64,
-        place: Place,
+        place: TestId,
         work: impl FnOnce() -> Result<S, String> + Send + 'static,
     ) -> Attempt<S> {
         Attempt { folder, pool, place, result: guard::run(work) }
@@ -33,14 +33,14 @@ impl<S: Send + 'static> Attempt<S> {
 }
 
 impl<S: Clone + Send + 'static> Attempt<S> {
-    /// Draws one run under the attack for whoever asks for a replay; does nothing when nobody does. `lab` says how the design's
-    /// lab shows the attack; `draw` is given what it showed, and the run's seed.
+    /// Writes a replay if one was requested. `lab` returns the matching lab settings, and `draw` renders one run from
+    /// the attack's result and a seed.
     pub fn replay<T: Serialize + Send + 'static>(
         &self,
         lab: impl FnOnce(&S) -> Lab,
         draw: impl FnOnce(&S, u64) -> T + Send + 'static,
     ) {
-        let Some(wanted) = Wanted::find(pool::seeds(self.pool).collect(), None) else {
+        let Some(wanted) = ReplayRequest::find(pool::seeds(self.pool).collect(), None) else {
             return;
         };
         let replay = match self.shown() {
@@ -55,10 +55,10 @@ impl<S: Clone + Send + 'static> Attempt<S> {
 }
 
 impl<S> Attempt<S> {
-    /// What the attack showed.
+    /// Returns the attack's result.
     ///
     /// # Errors
-    /// The verdict on an attack that gave no result, or that is out of its bounds.
+    /// The verdict, if the attack produced no result or was out of bounds.
     pub fn shown(&self) -> Result<&S, Box<Verdict>> {
         match &self.result {
             Err(fault) => Err(Box::new(verdict::fault(self.folder, &self.place, fault))),
@@ -73,7 +73,7 @@ impl<S> Attempt<S> {
         }
     }
 
-    /// The verdict on an attack whose premise does not hold, so that it proves nothing.
+    /// The verdict for an attack that proves nothing because its precondition is not met.
     pub fn no_result(&self, observed: impl Into<String>, ask: &str) -> Verdict {
         let mut v = self.fails();
         v.observed = observed.into();
@@ -81,7 +81,7 @@ impl<S> Attempt<S> {
         v
     }
 
-    /// A verdict that the attack does not do what it should, to be filled in.
+    /// A failing verdict for the caller to complete.
     pub fn fails(&self) -> Verdict {
         let mut verdict = Verdict::fail(self.folder, &self.place, Kind::Trade);
         let command = replay::command(self.folder, &self.place, self.pool, None);
@@ -89,7 +89,7 @@ impl<S> Attempt<S> {
         verdict
     }
 
-    /// The verdict that it does.
+    /// A passing verdict.
     pub fn holds(&self) -> Verdict {
         Verdict::pass(self.folder, &self.place)
     }
@@ -100,12 +100,12 @@ mod tests {
     use super::*;
 
     fn attempt(work: impl FnOnce() -> Result<u32, String> + Send + 'static) -> Attempt<u32> {
-        let place = Place { step: "step5_attack".into(), test: "t".into() };
+        let place = TestId { step: "step5_attack".into(), test: "t".into() };
         Attempt::by("99-x", 3, place, work)
     }
 
     #[test]
-    fn what_it_showed_comes_back() {
+    fn returns_the_attack_result() {
         let a = attempt(|| Ok(7));
         assert_eq!(a.shown().ok(), Some(&7));
         assert!(a.holds().passed && !a.fails().passed);

@@ -1,23 +1,23 @@
-//! Calibration: how often 90 % intervals hold what they should hold, and how much they say.
+//! Measures the calibration of 90% prediction intervals, by coverage and by interval score.
 //!
-//! Two measures, over the first commits of all designs. The *share inside* says whether “90 % sure” means nine out of ten; wide
-//! intervals make it easy. The *interval score* asks for both: an interval costs its width, and a miss costs more, the farther the
-//! truth lies outside. Lower is better.
+//! Both use the first commits across all designs. *Coverage* is the fraction of intervals that contain the true value,
+//! which wide intervals achieve easily. The *interval score* also penalises width and the size of a miss. Lower is
+//! better.
 
 use crate::worksheet::{Interval, Scale, Side};
 use std::ops::RangeInclusive;
 
-/// The share of truths that the intervals should hold.
+/// The target coverage.
 pub const SURE: f64 = 0.9;
-/// The share that may lie outside.
+/// The expected miss rate.
 const ALPHA: f64 = 1.0 - SURE;
-/// How seldom a calibrated person may fall outside [`expected`], at either end.
+/// The probability in each tail outside [`expected`].
 const TAIL: f64 = 0.025;
 
-/// A value on the scale on which a question is scored: log₁₀ of a positive number, so that being wrong by a factor costs the same for
-/// milliseconds and for hours; a share as a fraction.
+/// Maps a value to its scoring scale. Ratios use log₁₀, so the score does not depend on the unit; percentages become
+/// fractions.
 ///
-/// On this scale, [`score`] of an interval from 5 to 10 that holds is log₁₀ 2 = 0.30.
+/// On this scale, the [`score`] of a correct interval from 5 to 10 is log₁₀ 2 = 0.30.
 pub fn on_scale(value: f64, scale: Scale) -> f64 {
     match scale {
         Scale::Ratio => libm::log10(value),
@@ -25,33 +25,35 @@ pub fn on_scale(value: f64, scale: Scale) -> f64 {
     }
 }
 
-/// The interval score at 90 %, on the question's scale: width + (2 ÷ α) · distance to the interval when it was missed, α = 0.1.
+/// The interval score at 90%, on the question's scale: width + (2 ÷ α) · distance to the interval when it was missed, α
+/// = 0.1.
 ///
-/// Gneiting and Raftery, “Strictly proper scoring rules, prediction, and estimation”, Journal of the American Statistical Association
-/// 102 (2007), 359–378, equation 43. It is proper: nobody scores better, on average, by saying other than what they believe.
+/// Gneiting and Raftery, “Strictly proper scoring rules, prediction, and estimation”, Journal of the American
+/// Statistical Association 102 (2007), 359–378, equation 43. The rule is proper: an honest interval has the best
+/// expected score.
 pub fn score(interval: Interval, truth: f64, scale: Scale) -> f64 {
     let [low, high, truth] = [interval.low, interval.high, truth].map(|v| on_scale(v, scale));
     let outside = (low - truth).max(truth - high).max(0.0);
     (high - low) + 2.0 / ALPHA * outside
 }
 
-/// First commits, held against the truths one after the other.
+/// Running totals of first commits compared with the true values.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Calibration {
-    /// Intervals.
+    /// The number of intervals.
     pub count: usize,
-    /// Truths below their interval.
+    /// The number of true values below their interval.
     pub below: usize,
-    /// Truths above their interval.
+    /// The number of true values above their interval.
     pub above: usize,
     total: f64,
 }
 
 impl Calibration {
-    /// Adds one interval, and says where its truth lies.
+    /// Adds an interval and returns where the true value fell.
     ///
     /// # Errors
-    /// Says why the interval has no score: it is not valid, or the truth has no place on the scale. Then it does not count.
+    /// The interval is invalid or the true value is off the scale. The interval is then not counted.
     pub fn add(&mut self, interval: Interval, truth: f64, scale: Scale) -> Result<Side, String> {
         interval.check(scale)?;
         if !on_scale(truth, scale).is_finite() {
@@ -65,7 +67,7 @@ impl Calibration {
         Ok(side)
     }
 
-    /// Adds what others hold.
+    /// Merges another set of totals into this one.
     pub fn join(&mut self, other: &Calibration) {
         self.count += other.count;
         self.below += other.below;
@@ -73,12 +75,12 @@ impl Calibration {
         self.total += other.total;
     }
 
-    /// Truths inside their interval.
+    /// The number of true values inside their interval.
     pub fn inside(&self) -> usize {
         self.count - self.below - self.above
     }
 
-    /// Share of the truths inside, 0 to 1; `None` before the first interval.
+    /// Coverage from 0 to 1, or `None` if there are no intervals.
     pub fn share(&self) -> Option<f64> {
         (self.count > 0).then(|| self.inside() as f64 / self.count as f64)
     }
@@ -88,7 +90,7 @@ impl Calibration {
         (self.count > 0).then(|| self.total / self.count as f64)
     }
 
-    /// How the number inside compares with chance.
+    /// Compares the coverage with the [`expected`] range.
     pub fn reading(&self) -> Reading {
         let expected = expected(self.count);
         if self.inside() < *expected.start() {
@@ -101,21 +103,20 @@ impl Calibration {
     }
 }
 
-/// What a number of truths inside says about a person.
+/// An interpretation of someone's coverage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reading {
-    /// Fewer than a calibrated person has, but for bad luck: the intervals are too narrow.
+    /// Significantly low: the intervals are too narrow.
     TooSure,
-    /// As many as a calibrated person may have. With few questions that is nearly every number.
+    /// Consistent with good calibration, as almost any result is with few questions.
     Fits,
-    /// More than a calibrated person has, but for good luck: the intervals are too wide.
+    /// Significantly high: the intervals are too wide.
     TooWide,
 }
 
-/// How many of `count` truths lie inside the intervals of a calibrated person, 19 times out of 20: of 6, between 4 and 6.
+/// The 95% range for the number of correct intervals out of `count`, given perfect calibration: 4 to 6 out of 6.
 ///
-/// Exact: each truth lies inside with probability 0.9 and independently of the others, so their number is binomial. The probability
-/// of fewer, and that of more, is at most 2.5 % each.
+/// Uses the exact binomial distribution with p = 0.9, leaving at most 2.5% in each tail.
 pub fn expected(count: usize) -> RangeInclusive<usize> {
     let probability = |inside: usize| {
         let (n, k) = (count as f64, inside as f64);
@@ -146,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn an_interval_costs_its_width_and_a_miss_twenty_times_its_distance() {
+    fn score_is_width_plus_twenty_times_the_miss() {
         let two = libm::log10(2.0);
         let ratio = |truth: f64| score(interval(5.0, 10.0), truth, Scale::Ratio);
         assert!(near(ratio(7.0), two) && near(ratio(5.0), two) && near(ratio(10.0), two));
@@ -157,8 +158,8 @@ mod tests {
     }
 
     #[test]
-    fn nobody_scores_better_by_saying_less_or_more_than_they_believe() {
-        // Belief: log₁₀ of the truth is uniform on 0 to 1. Its central 90 % interval is 10^0.05 to 10^0.95.
+    fn scoring_rule_is_proper() {
+        // Belief: log₁₀ of the truth is uniform on 0 to 1. Its central 90% interval is 10^0.05 to 10^0.95.
         let mean = |low: f64, high: f64| {
             let steps = 2000;
             let at = |i: i32| {
@@ -198,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_score_does_not_count() {
+    fn unscorable_intervals_are_not_counted() {
         let mut c = Calibration::default();
         for (low, high, truth) in [(0.0, 5.0, 3.0), (5.0, 4.0, 4.5), (1.0, 99.0, 9.0), (f64::NAN, 1.0, 1.0)] {
             assert!(c.add(interval(low, high), truth, Scale::Ratio).is_err(), "{low} {high}");
@@ -211,11 +212,11 @@ mod tests {
 
     #[test]
     fn the_expected_range_is_exact() {
-        // From the distribution, by hand: of 6, P(0 to 3) = 1.6 % and P(0 to 4) = 11.4 %.
+        // From the distribution, by hand: of 6, P(0 to 3) = 1.6% and P(0 to 4) = 11.4%.
         assert_eq!(expected(6), 4..=6);
         assert_eq!(expected(1), 0..=1);
         assert_eq!(expected(0), 0..=0);
-        // P(0 to 7 of 12) = 0.4 %, P(0 to 8 of 12) = 2.6 %; all 36 of 36 has 2.3 %.
+        // P(0 to 7 of 12) = 0.4%, P(0 to 8 of 12) = 2.6%; all 36 of 36 has 2.3%.
         assert_eq!(expected(12), 8..=12);
         assert_eq!(expected(36), 29..=35);
         let far = expected(10_000);
@@ -226,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn few_intervals_say_little() {
+    fn small_samples_are_inconclusive() {
         let of = |inside: usize, count: usize| {
             let mut c = Calibration::default();
             for i in 0..count {

@@ -1,42 +1,42 @@
-//! The claim: the reasons behind an answer, judged by the same runs as the answer.
+//! Judges the claim, which is the reasoning behind an answer, on the same runs as the answer.
 //!
-//! An answer that works with a wrong claim fails: "it works, but not for your reason". The verdict names the part of the
-//! claim and the side on which it misses, never the number.
+//! A working answer with a wrong claim fails. The verdict names the wrong part and the direction of the error, but
+//! never reveals the number.
 
 use crate::guard::{self, Fault};
 use crate::replay;
-use crate::verdict::{self, Kind, Place, Verdict};
+use crate::verdict::{self, Kind, TestId, Verdict};
 use std::fmt::{self, Debug, Display};
 
-/// A part of a claim that does not hold.
+/// An incorrect part of a claim.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Miss {
     /// Which part: `expects users' p99`, `binding`, `reverses_when`.
     pub part: String,
     /// What is wrong with it, without the number.
     pub how: String,
-    /// A question that leads on.
+    /// A guiding question.
     pub ask: String,
-    /// Knobs of the design's lab that show the situation, as typed: `storm_factor=5`; empty for the lab as it opens.
+    /// Lab settings that reproduce the scenario, such as `storm_factor=5`; empty for the defaults.
     pub knobs: String,
-    /// The test of this step whose replay shows the situation, where the design's lab cannot; an empty name where nothing does.
+    /// The test whose replay shows the scenario if the lab cannot. An empty name means that neither can.
     pub test: Option<&'static str>,
 }
 
 impl Miss {
-    /// The same, with the knobs of the lab that show the situation.
+    /// Sets the lab settings that reproduce the scenario.
     #[must_use]
     pub fn seen_with(self, knobs: impl Into<String>) -> Miss {
         Miss { knobs: knobs.into(), ..self }
     }
 
-    /// The same, where no lab shows the situation and the replay of a test of this step does.
+    /// Refers to a test's replay instead of the lab.
     #[must_use]
     pub fn replayed_by(self, test: &'static str) -> Miss {
         Miss { test: Some(test), ..self }
     }
 
-    /// The same, where neither a lab nor a replay makes the comparison that was judged.
+    /// Records that neither the lab nor a replay shows the comparison.
     #[must_use]
     pub fn shown_nowhere(self) -> Miss {
         self.replayed_by("")
@@ -45,7 +45,7 @@ impl Miss {
 
 /// Widest allowed interval on a ratio scale: high ÷ low.
 pub const WIDEST_FACTOR: f64 = 2.0;
-/// Widest allowed interval of a share, in points.
+/// Widest allowed interval for a percentage, in percentage points.
 pub const WIDEST_POINTS: f64 = 10.0;
 
 /// The reasoning behind your answer: its bottleneck, the results you expect, and when the decision
@@ -70,7 +70,7 @@ pub enum Width {
     Points,
 }
 
-/// Does an expected interval say something, and does it hold the measured value?
+/// Checks that an expected interval is narrow enough and contains the measured value.
 ///
 /// `low`, `high` and `measured` have the same unit; shares are in percent.
 ///
@@ -116,10 +116,10 @@ pub fn expectation(what: &str, low: f64, high: f64, width: Width, measured: f64)
     Ok(())
 }
 
-/// Are the two expectations about different objectives? `ask` is the question when they are not.
+/// Checks that the two expectations cover different objectives. `ask` is the guiding question if they do not.
 ///
 /// # Errors
-/// Says that they are about the same one.
+/// Both cover the same objective.
 pub fn two_objectives<E>(expects: &[E; 2], ask: &str) -> Result<(), Miss> {
     let [one, two] = expects.each_ref().map(std::mem::discriminant);
     if one != two {
@@ -134,15 +134,15 @@ pub fn two_objectives<E>(expects: &[E; 2], ask: &str) -> Result<(), Miss> {
     })
 }
 
-/// Relief by less than this share more than the claimed limit's proves nothing: it is within the noise of a short run.
+/// Improvements that differ by less than this fraction are within sampling noise, and count as a tie.
 pub const TIE: f64 = 0.015;
 
-/// Is `claimed` the limit whose relief helps most, or as much as any, up to [`TIE`]?
+/// Checks that `claimed` is the bottleneck: relaxing it helps as much as relaxing any other limit, within [`TIE`].
 ///
-/// `relief` holds, for every limit, how much the objective improves when that limit is relieved by a tenth (larger is better).
+/// `relief` gives the improvement in the objective when each limit is relaxed by 10% (larger is better).
 ///
 /// # Errors
-/// Says that another limit binds, not which.
+/// Another limit is the bottleneck. The message does not say which.
 pub fn binding<L: PartialEq + Copy + Debug>(claimed: L, relief: &[(L, f64)]) -> Result<(), Miss> {
     let best = relief.iter().copied().fold(None::<(L, f64)>, |best, next| match best {
         Some(b) if b.1 >= next.1 => Some(b),
@@ -179,7 +179,7 @@ pub fn binding<L: PartialEq + Copy + Debug>(claimed: L, relief: &[(L, f64)]) -> 
     }
 }
 
-/// Does the preferred of two choices differ on the two sides of the claimed value?
+/// Checks that the preferred choice flips at the claimed crossover point.
 ///
 /// `prefer` is called with 0.8 and with 1.25 times `value`.
 ///
@@ -244,29 +244,28 @@ impl Display for Preference {
 #[derive(Debug)]
 pub struct Judged {
     folder: &'static str,
-    /// Runs that each part of the claim is judged on.
+    /// The number of pooled runs for each part of the claim.
     pool: u64,
-    place: Place,
+    place: TestId,
     result: Result<Result<(), Miss>, Fault>,
-    /// What the lab shows of the situation, in words.
+    /// A description of what the lab shows.
     shows: &'static str,
 }
 
 impl Judged {
-    /// Judges a claim with `judge`, which runs off the test's thread since it calls the learner's code. Each part of the claim
-    /// rests on `pool` runs.
+    /// Runs `judge` under the guard, because it calls the learner's code. Each part of the claim uses `pool` runs.
     pub fn by(
         folder: &'static str,
         pool: u64,
-        place: Place,
+        place: TestId,
         judge: impl FnOnce() -> Result<(), Miss> + Send + 'static,
     ) -> Judged {
-        // Most labs run built-in policies: they show the situation, not the learner's code.
+        // Most labs run built-in policies, so they show the scenario but not the learner's code.
         let shows = "using the lab's built-in policies";
         Judged { folder, pool, place, result: guard::run(judge), shows }
     }
 
-    /// The same, where the lab shows more of an answer than its situation: `shows` continues "one run of this scenario, …".
+    /// Overrides the description of what the lab shows. `shows` continues "one run of this scenario, …".
     #[must_use]
     pub fn lab_shows(self, shows: &'static str) -> Judged {
         Judged { shows, ..self }
@@ -301,7 +300,7 @@ impl Judged {
             if test.is_empty() {
                 return verdict;
             }
-            let place = Place { test: test.into(), ..self.place.clone() };
+            let place = TestId { test: test.into(), ..self.place.clone() };
             let command = replay::command(self.folder, &place, self.pool, None);
             verdict.replay = format!("{command}   (one run of this scenario, with your answer)");
             return verdict;
@@ -345,9 +344,9 @@ mod tests {
     }
 
     #[test]
-    fn a_verdict_says_that_runs_were_pooled_and_where_the_situation_is() {
+    fn verdict_mentions_pooling_and_lab_settings() {
         let verdict = |knobs: &'static str| {
-            let place = Place { step: "step2_operate".into(), test: "claim".into() };
+            let place = TestId { step: "step2_operate".into(), test: "claim".into() };
             let judged = Judged::by("99-x", 6, place, move || {
                 expectation("p99", 40.0, 80.0, Width::Factor, 81.25).map_err(|miss| miss.seen_with(knobs))
             });
@@ -374,8 +373,8 @@ mod tests {
     }
 
     #[test]
-    fn a_situation_that_no_lab_shows_is_replayed() {
-        let place = Place { step: "step4_operate".into(), test: "the_claim_holds".into() };
+    fn falls_back_to_a_replay_without_a_lab() {
+        let place = TestId { step: "step4_operate".into(), test: "the_claim_holds".into() };
         let judged = Judged::by("99-x", 6, place, || {
             expectation("p99", 40.0, 80.0, Width::Factor, 81.25).map_err(|miss| miss.replayed_by("in_a_cut"))
         });
@@ -383,7 +382,7 @@ mod tests {
             judged.verdict().replay,
             "cargo learn replay 99/operate --test in_a_cut --seed 1   (one run of this scenario, with your answer)"
         );
-        let place = Place { step: "step4_operate".into(), test: "the_claim_holds".into() };
+        let place = TestId { step: "step4_operate".into(), test: "the_claim_holds".into() };
         let judged = Judged::by("99-x", 6, place, || {
             reversal("leaves", 20.0, |_| "wait").map_err(Miss::shown_nowhere)
         });
@@ -391,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn the_limit_that_binds_is_the_one_whose_relief_helps_most() {
+    fn bottleneck_is_the_limit_most_worth_relaxing() {
         let relief = [('a', 0.01), ('b', 0.3), ('c', 0.1), ('d', 0.29)];
         assert!(binding('b', &relief).is_ok());
         assert!(binding('d', &relief).is_ok(), "a tie is no proof");

@@ -1,10 +1,10 @@
-//! Step `calculate`: a formula, held case by case against what it should give.
+//! Judges the `calculate` step by testing a formula against known results, and diagnoses mistakes by elimination.
 
 use crate::guard;
-use crate::verdict::{self, Kind, Place, Verdict};
+use crate::verdict::{self, Kind, TestId, Verdict};
 use std::panic::Location;
 
-/// A mistake in a formula that its result gives away.
+/// A known mistake that can be recognised from a formula's results.
 #[derive(Clone, Copy, Debug)]
 pub struct Mistake {
     /// Key; also the file name of the wrong answer that shows it.
@@ -17,44 +17,44 @@ pub struct Mistake {
     pub ask: &'static str,
 }
 
-/// Cases of one formula, judged one after the other up to the first that does not fit. Where several known mistakes give the value of that
-/// one, the other cases tell them apart: a mistake is named when it is the only one left.
+/// The test cases for one formula. The verdict reports the first failure, and names a known mistake only if the other
+/// cases rule out all the rest.
 #[derive(Debug)]
 pub struct Formula {
     folder: &'static str,
-    place: Place,
+    place: TestId,
     /// Unit of the result, with any space before it.
     unit: &'static str,
     /// What to try when no known mistake fits.
     try_this: &'static str,
     miss: Option<Verdict>,
-    /// The known mistakes that give what the formula gave.
+    /// Known mistakes that would produce the observed result.
     suspects: Vec<Mistake>,
-    /// Keys of mistakes that it does not make …
-    denied: Vec<&'static str>,
-    /// … and of those that it makes but for cases that it treats apart.
+    /// Keys of mistakes that have been ruled out.
+    ruled_out: Vec<&'static str>,
+    /// Keys of mistakes that are ruled out only by edge cases, which the formula may handle separately.
     guarded: Vec<&'static str>,
 }
 
 impl Formula {
-    /// No case yet. `unit` stands behind the results (`"%"`, `" slots"`); `try_this` is the question for a result that no known
-    /// mistake explains.
+    /// Creates an empty set of cases. `unit` is appended to results (`"%"`, `" slots"`), and `try_this` is the guiding
+    /// question when no known mistake matches.
     #[track_caller]
     pub fn new(folder: &'static str, unit: &'static str, try_this: &'static str) -> Formula {
         Formula {
             folder,
-            place: Place::of(Location::caller()),
+            place: TestId::of(Location::caller()),
             try_this,
             unit,
             miss: None,
             suspects: Vec::new(),
-            denied: Vec::new(),
+            ruled_out: Vec::new(),
             guarded: Vec::new(),
         }
     }
 
-    /// Holds what the formula gives against what it should give, up to `tolerance` in the same unit; infinite results fit when
-    /// they are expected. `wrong` lists what known mistakes would give.
+    /// Adds a case with an absolute `tolerance`. An infinite result passes if it is expected. `wrong` lists the results
+    /// of known mistakes.
     #[must_use]
     pub fn expect(
         mut self,
@@ -69,14 +69,18 @@ impl Formula {
         }
         let result = guard::run(gives);
         if let Ok(got) = result {
-            // A mistake that would have given another value in any of the cases is none of this formula's. But what is 0 or endless is often
-            // caught before the formula begins, and then it says nothing of the formula.
-            let apart = (should == 0.0 || should.is_infinite()) && fits(got, should, tolerance);
-            let no_such = if apart { &mut self.guarded } else { &mut self.denied };
+            // Any case can rule out a mistake. But answers often special-case zero and infinity, so those results say
+            // little about the formula itself.
+            let is_edge_case = (should == 0.0 || should.is_infinite()) && is_close(got, should, tolerance);
+            let no_such = if is_edge_case {
+                &mut self.guarded
+            } else {
+                &mut self.ruled_out
+            };
             for (_, m) in wrong {
                 if !wrong
                     .iter()
-                    .any(|(value, w)| w.key == m.key && fits(got, *value, tolerance))
+                    .any(|(value, w)| w.key == m.key && is_close(got, *value, tolerance))
                 {
                     no_such.push(m.key);
                 }
@@ -88,11 +92,11 @@ impl Formula {
                 Err(fault) => Some(verdict::fault(self.folder, &self.place, &fault)),
             };
         }
-        self.suspects.retain(|m| !self.denied.contains(&m.key));
+        self.suspects.retain(|m| !self.ruled_out.contains(&m.key));
         self
     }
 
-    /// The verdict on one result that does not fit, without the mistake behind it.
+    /// Builds the verdict for a wrong result, without a diagnosis.
     fn compare(
         &mut self,
         case: &str,
@@ -101,10 +105,10 @@ impl Formula {
         tolerance: f64,
         wrong: &[(f64, &Mistake)],
     ) -> Option<Verdict> {
-        if fits(got, should, tolerance) {
+        if is_close(got, should, tolerance) {
             return None;
         }
-        for (_, mistake) in wrong.iter().filter(|(value, _)| fits(got, *value, tolerance)) {
+        for (_, mistake) in wrong.iter().filter(|(value, _)| is_close(got, *value, tolerance)) {
             if self.suspects.iter().all(|m| m.key != mistake.key) {
                 self.suspects.push(**mistake);
             }
@@ -164,12 +168,12 @@ impl Formula {
     }
 }
 
-/// Is this the value, as near as its case asks?
-fn fits(got: f64, value: f64, tolerance: f64) -> bool {
+/// Whether a result is within tolerance.
+fn is_close(got: f64, value: f64, tolerance: f64) -> bool {
     got == value || (got - value).abs() <= tolerance
 }
 
-/// What is said of a value that no known mistake gives, by how far off it is: a factor often names what was left out, or put in too often.
+/// Describes an undiagnosed error by its ratio, which often points to a missing or repeated factor.
 fn unknown(off: f64) -> String {
     let digits = match off {
         0.01..0.995 => 3,
@@ -231,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_that_two_mistakes_give_names_neither_until_a_case_tells_them_apart() {
+    fn ambiguous_mistakes_need_a_distinguishing_case() {
         static SQUARED: Mistake = Mistake { key: "squared", assumes: "a", instead: "b", ask: "c" };
         let judged = |f: fn(f64) -> f64, cases: &[f64]| {
             let first = Formula::new("99-x", " s", "try zero");
@@ -241,7 +245,7 @@ mod tests {
             });
             all.verdict()
         };
-        // Of 2 the double and the square are 4.
+        // Doubling and squaring 2 both give 4.
         let v = judged(|x| 2.0 * x, &[2.0]);
         assert_eq!((v.kind, v.belief.as_deref()), (Kind::Trade, None));
         assert_eq!(
@@ -259,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_is_named_beside_a_case_that_is_treated_apart() {
+    fn special_cases_do_not_hide_a_mistake() {
         let judged = |f: fn(f64) -> f64| {
             let endless = Formula::new("99-x", " s", "try zero").expect(
                 "endless",
@@ -279,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_number_is_asked_for_its_division() {
+    fn nan_prompts_a_question_about_division() {
         let v = judged(f64::NAN, 3.0);
         assert_eq!(
             (v.kind, v.observed.as_str()),
@@ -289,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_case_that_does_not_fit_decides() {
+    fn reports_the_first_failing_case() {
         let v = Formula::new("99-x", "", "")
             .expect("first", || 1.0, 1.0, 0.0, &[])
             .expect("second", || 1.0, 2.0, 0.0, &[])

@@ -1,6 +1,6 @@
-//! Runs a learner's code so that nothing it does can hang or break the judge.
+//! Runs a learner's code on a separate thread, catching panics and enforcing a timeout.
 
-use crate::patience::Patience;
+use crate::watchdog::Watchdog;
 use std::any::Any;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::mpsc;
@@ -9,54 +9,57 @@ use std::time::Duration;
 /// Why guarded code gave no result.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Fault {
-    /// It is a `todo!` still; the text says what is to be written.
+    /// It reached a `todo!` with this message.
     Todo(String),
     /// It panicked with this message.
     Panic(String),
-    /// It did not come back within this many seconds.
+    /// It did not return within this many seconds.
     Timeout(u64),
 }
 
-/// Seconds after which an answer counts as one that never comes back. Judging takes about one; the rest is for a slow or busy machine.
-/// `cargo learn` ends the whole child after 20 s.
-pub const PATIENCE_S: u64 = 16;
-/// How often it is asked whether the wait has lasted long enough.
-const LOOK: Duration = Duration::from_millis(200);
+/// The timeout for an answer, in seconds. Judging takes about 1 s; the rest is headroom for slow machines. `cargo
+/// learn` kills the test process after 20 s.
+pub const TIMEOUT_S: u64 = 16;
+/// The former name of [`TIMEOUT_S`].
+#[deprecated(note = "renamed to `TIMEOUT_S`")]
+pub const PATIENCE_S: u64 = TIMEOUT_S;
+/// How often to poll the watchdog.
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Runs `work` on a thread of its own.
 ///
-/// A thread that never ends cannot be stopped from outside; it is left behind and ends with the test process.
+/// A hung thread cannot be killed, so it is detached and ends with the test process.
 ///
 /// # Errors
-/// Says whether the code was not written, panicked, or did not come back.
+/// The code is unimplemented, panicked or timed out.
 pub fn run<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Fault> {
-    within(Duration::from_secs(PATIENCE_S), work)
+    within(Duration::from_secs(TIMEOUT_S), work)
 }
 
-fn within<T: Send + 'static>(patience: Duration, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Fault> {
-    let result = apart(patience, Box::new(|| Box::new(work())))?;
+fn within<T: Send + 'static>(timeout: Duration, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Fault> {
+    let result = run_on_thread(timeout, Box::new(|| Box::new(work())))?;
     Ok(*result.downcast().expect("what `work` gave"))
 }
 
-type Anything = Box<dyn Any + Send>;
+type Erased = Box<dyn Any + Send>;
 
-/// Compiled once: threads and channels for each answer's own type would be a fifth of all that is compiled for the designs.
-fn apart(patience: Duration, work: Box<dyn FnOnce() -> Anything + Send>) -> Result<Anything, Fault> {
-    let (give, take) = mpsc::channel();
+/// Type-erased, because monomorphising threads and channels would account for a fifth of the designs' compiled code.
+fn run_on_thread(timeout: Duration, work: Box<dyn FnOnce() -> Erased + Send>) -> Result<Erased, Fault> {
+    let (sender, receiver) = mpsc::channel();
     let thread = std::thread::Builder::new()
-        // Deep recursion in an answer should overflow late, and as a message of the system, not of the judge.
+        // Leave room for deeply recursive answers.
         .stack_size(8 << 20)
         .spawn(move || {
             let result = catch_unwind(AssertUnwindSafe(work));
-            // The other end is gone only after a time-out.
-            let _ = give.send(result.map_err(|payload| words(payload.as_ref())));
+            // The receiver is only dropped after a timeout.
+            let _ = sender.send(result.map_err(|payload| panic_message(payload.as_ref())));
         })
         .map_err(|e| Fault::Panic(format!("cannot start a thread: {e}")))?;
-    let wait = Patience::with_ourselves(patience);
+    let watchdog = Watchdog::for_current_process(timeout);
     let result = loop {
-        match take.recv_timeout(LOOK.min(patience)) {
+        match receiver.recv_timeout(POLL_INTERVAL.min(timeout)) {
             Ok(result) => break result,
-            Err(_) if wait.is_over() => return Err(Fault::Timeout(patience.as_secs())),
+            Err(_) if watchdog.has_expired() => return Err(Fault::Timeout(timeout.as_secs())),
             Err(_) => {}
         }
     };
@@ -67,7 +70,7 @@ fn apart(patience: Duration, work: Box<dyn FnOnce() -> Anything + Send>) -> Resu
     })
 }
 
-fn words(payload: &(dyn Any + Send)) -> String {
+fn panic_message(payload: &(dyn Any + Send)) -> String {
     payload
         .downcast_ref::<&str>()
         .map(|s| (*s).to_owned())
@@ -80,13 +83,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_result_comes_back() {
+    fn returns_the_result() {
         assert_eq!(run(|| 6 * 7), Ok(42));
     }
 
     #[test]
     #[allow(clippy::todo)]
-    fn an_unwritten_answer_is_told_from_a_panic() {
+    fn distinguishes_todo_from_panic() {
         assert_eq!(
             run(|| -> u32 { todo!("write me") }),
             Err(Fault::Todo("write me".into()))
@@ -95,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn an_endless_loop_is_given_up() {
+    fn infinite_loop_times_out() {
         let endless = || loop {
             std::thread::sleep(Duration::from_millis(5));
         };

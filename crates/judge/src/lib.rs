@@ -1,15 +1,16 @@
-//! Verdicts, claims, intervals and the worksheet: how an answer is judged, knowing nothing of any design.
+//! Judges learners' answers and explains the verdicts, independently of any particular design.
 //!
 //! | step | judged by |
 //! |---|---|
-//! | predict | [`predict`]: the [sheet](mod@worksheet) against the simulator's values |
+//! | predict | [`predict`]: the [worksheet](mod@worksheet) against the simulator's values |
 //! | calculate | [`formula`]: cases with known results, and the mistakes that a result gives away |
-//! | choose, operate | [`trial`]: objectives on pooled runs, and the beliefs that a run proves; [`claim`]: the reasons |
-//! | attack | [`attack`]: what two candidates did under it, which the design explains |
+//! | choose, operate | [`trial`]: objectives and misconceptions on pooled runs; [`claim`]: the reasoning |
+//! | attack | [`attack`]: the effect of a fault scenario on two candidates |
 //!
-//! [`scatter`] says how much of a value is luck: a limit is judged on as many runs as it takes to be clear of it. [`register`] says whether what clients saw of one register is linearizable. Over all designs, [`calibration`] says what the first commits of the sheets come to.
+//! [`stats`] estimates sampling noise, so that a result near its limit gets more runs. [`register`] is a
+//! linearizability checker. [`calibration`] scores worksheet predictions across designs.
 //!
-//! Everything that can go wrong in a learner's code (a panic, an endless loop) becomes a verdict too: see [`guard`].
+//! A panic or infinite loop in a learner's code also becomes a verdict: see [`guard`].
 //!
 //! ```
 //! use judge::formula::{Formula, Mistake};
@@ -21,7 +22,7 @@
 //!     ask: "what would it give for eleven parts?",
 //! };
 //!
-//! // A learner's answer: how many requests in a hundred meet a slow part, if each part is slow once in ten times?
+//! // A learner's answer: what percentage of requests hit a slow part, if each is slow 10% of the time?
 //! let any_slow = |parts: f64| 10.0 * parts;
 //!
 //! let verdict = Formula::new("00-parts", "%", "what does it give for one part?")
@@ -39,18 +40,20 @@ pub mod formula;
 pub mod guard;
 pub mod number;
 pub mod objective;
-pub mod patience;
 pub mod pool;
 pub mod predict;
 pub mod register;
 pub mod replay;
-pub mod scatter;
+pub mod stats;
 pub mod text;
 pub mod trial;
 pub mod units;
 pub mod verdict;
+pub mod watchdog;
 pub mod worksheet;
 
+#[doc(hidden)]
+pub use aliases::{patience, scatter};
 pub use objective::{Bound, at_least, at_most};
 pub use units::{Percent, percent};
 pub use verdict::{Kind, Measured, Verdict};

@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_limit_belongs_to_what_it_allows() {
+    fn bounds_are_inclusive() {
         assert!(at_most(8).holds(8) && !at_most(8).holds(9));
         assert!(at_least(8).holds(8) && !at_least(8).holds(7));
         assert_eq!(at_least(8).limit(), 8);

@@ -1,14 +1,14 @@
-//! Step `predict`: the worksheet, held against the simulator.
+//! Judges the `predict` step by comparing the worksheet with the simulator's results.
 
-use crate::verdict::{Kind, Place, Verdict};
+use crate::verdict::{Kind, TestId, Verdict};
 use crate::worksheet::{Asks, Outcome, Question, Sheet, Side};
 use std::path::Path;
 
-/// Judges the worksheet at a path: the first commit where there is one, the answer otherwise. `truths` runs the simulator, one
-/// value for each question, in their order; it is called only for a sheet that is committed.
+/// Judges a worksheet file, using first commits where they exist. `truths` simulates one value per question, in order,
+/// and is only called for a committed worksheet.
 pub fn worksheet(
     folder: &str,
-    place: &Place,
+    place: &TestId,
     path: &Path,
     questions: &[Question],
     truths: impl FnOnce() -> Vec<f64>,
@@ -16,10 +16,10 @@ pub fn worksheet(
     as_asked(folder, place, path, questions, |_| truths())
 }
 
-/// The same where questions have changed: `truths` is given those that the sheet was asked.
+/// Like [`worksheet`], for a design with replaced questions. `truths` receives the versions that the worksheet answers.
 pub fn as_asked(
     folder: &str,
-    place: &Place,
+    place: &TestId,
     path: &Path,
     questions: &[impl Asks],
     truths: impl FnOnce(&[&Question]) -> Vec<f64>,
@@ -48,7 +48,7 @@ pub fn as_asked(
     };
     let refusals = sheet.refusals_in(&text, questions);
     if !refusals.is_empty() {
-        // An answer that says nothing, or cannot be, is none.
+        // Invalid and overly wide intervals do not count as answers.
         let observed = format!(
             "not committed: {} of {} questions answered (exercises/{folder}/worksheet.toml)\n{}",
             questions.len() - refusals.len(),
@@ -70,8 +70,8 @@ pub fn as_asked(
     unexplained(folder, place, &sheet, &sheet.asked(questions), &outcome)
 }
 
-/// The sides of the misses, and the mechanisms to choose from; never a value, never which mechanism is right.
-fn unexplained(folder: &str, place: &Place, sheet: &Sheet, questions: &[&Question], outcome: &Outcome) -> Verdict {
+/// Lists the direction of each miss and the mechanisms to choose from, without revealing values or the right choice.
+fn unexplained(folder: &str, place: &TestId, sheet: &Sheet, questions: &[&Question], outcome: &Outcome) -> Verdict {
     let mut v = Verdict::fail(folder, place, Kind::Unexplained);
     let misses: Vec<String> = outcome
         .sides
@@ -117,7 +117,7 @@ fn unexplained(folder: &str, place: &Place, sheet: &Sheet, questions: &[&Questio
     for ((id, side), q) in outcome.sides.iter().zip(questions) {
         if *side != Side::Inside {
             v.instead += &format!("\n{id}:");
-            // A list: whoever shows it keeps what is indented together.
+            // The indentation tells renderers to keep the list together.
             for m in &q.mechanisms {
                 v.instead += &format!("\n  {}\n    {}", m.key, m.text);
             }
@@ -151,11 +151,11 @@ mod tests {
         }
     }
 
-    /// The verdict on a sheet with this below its head; both runs gave 20.
+    /// Judges a worksheet with this body. Both true values are 20.
     fn judged(name: &str, body: &str) -> Verdict {
         let file = std::env::temp_dir().join(format!("judge-predict-{}-{name}.toml", std::process::id()));
         std::fs::write(&file, format!("design = \"99-x\"\nschema = 1\n{body}")).unwrap();
-        let place = Place { step: "step1_predict".into(), test: "t".into() };
+        let place = TestId { step: "step1_predict".into(), test: "t".into() };
         let verdict = worksheet("99-x", &place, &file, &[question("p90"), question("busy")], || {
             vec![20.0, 20.0]
         });
@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn every_miss_has_its_line_and_its_list() {
+    fn each_miss_lists_its_mechanisms() {
         let sheet = "[answers.p90]\nfirst = [1, 9]\n[answers.busy]\nfirst = [30, 40]\n";
         let v = judged("misses", sheet);
         assert_eq!(v.kind, Kind::Unexplained);
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_between_a_sheet_and_its_commit_is_said_line_by_line() {
+    fn lists_everything_that_blocks_a_commit() {
         let v = judged("open", "[answers.p90]\nanswer = [1, 11]\n");
         assert_eq!(v.kind, Kind::Uncommitted);
         let lines: Vec<&str> = v.observed.lines().collect();

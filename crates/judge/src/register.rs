@@ -1,8 +1,9 @@
-//! Is what clients saw of one register the same as if every operation had happened at one instant?
+//! A linearizability checker for a single read/write register.
 //!
-//! A history is *linearizable* when each operation can be given one instant between its call and its return, so that every
-//! read gives what the last write before it wrote. A write without a return may have happened at any instant after its call, or
-//! never. The search is that of Wing and Gong (1993): try every operation that may be the next, and remember what has been tried.
+//! A history is *linearizable* when each operation can be given one instant between its call and its return, so that
+//! every read gives what the last write before it wrote. A write without a return may have happened at any instant
+//! after its call, or never. The search is that of Wing and Gong (1993): try every operation that may be the next, and
+//! remember what has been tried.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +12,7 @@ use std::collections::BTreeSet;
 pub enum Did {
     /// Wrote this value.
     Write(u32),
-    /// Gave this value.
+    /// Read this value.
     Read(u32),
 }
 
@@ -26,10 +27,10 @@ pub struct Op {
     pub back: Option<u64>,
 }
 
-/// Most operations that a history may have.
+/// The maximum number of operations in a history.
 pub const MOST: usize = 32;
 
-/// Can every operation be given an instant? `first` is the value before the first write.
+/// Whether the history is linearizable. `first` is the register's initial value.
 ///
 /// ```
 /// use judge::register::{Did, Op, linearizable};
@@ -43,7 +44,7 @@ pub const MOST: usize = 32;
 /// When there are more than [`MOST`] operations.
 pub fn linearizable(first: u32, history: &[Op]) -> bool {
     assert!(history.len() <= MOST, "at most {MOST} operations");
-    // A read that never came back says nothing.
+    // A read that never returned places no constraint on the order.
     let ops: Vec<Op> = history
         .iter()
         .copied()
@@ -52,7 +53,7 @@ pub fn linearizable(first: u32, history: &[Op]) -> bool {
     search(first, 0, &ops, &mut BTreeSet::new())
 }
 
-/// `done` has a bit for each operation that has got its instant; `seen` are the states that led nowhere.
+/// Depth-first search. `done` is a bit set of linearized operations, and `seen` memoises dead ends.
 fn search(value: u32, done: u64, ops: &[Op], seen: &mut BTreeSet<(u64, u32)>) -> bool {
     let open = |i: usize| done & (1 << i) == 0;
     if (0..ops.len()).all(|i| !open(i) || ops[i].back.is_none()) {
@@ -61,7 +62,7 @@ fn search(value: u32, done: u64, ops: &[Op], seen: &mut BTreeSet<(u64, u32)>) ->
     if !seen.insert((done, value)) {
         return false;
     }
-    // Nobody may come after an operation that has already returned when it is called.
+    // The next operation must have been called before any remaining operation returned.
     let soonest = (0..ops.len()).filter(|i| open(*i)).filter_map(|i| ops[i].back).min();
     (0..ops.len()).filter(|i| open(*i)).any(|i| {
         let may_be_next = soonest.is_none_or(|back| ops[i].call <= back);
@@ -86,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn one_after_the_other_is_as_written() {
+    fn sequential_histories() {
         let h = [
             op(Did::Write(1), 0, 1),
             op(Did::Read(1), 2, 3),
@@ -99,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn new_and_then_old_is_not() {
+    fn stale_read_after_fresh_read_is_rejected() {
         let h = [
             op(Did::Write(1), 0, 100),
             op(Did::Read(1), 10, 20),
@@ -124,7 +125,7 @@ mod tests {
         assert!(!linearizable(0, &[new]), "nobody wrote it");
     }
 
-    /// The same question, answered by trying every order of every choice of the writes that never returned.
+    /// A brute-force oracle that tries every order, with every subset of the incomplete writes.
     fn by_all_orders(first: u32, ops: &[Op]) -> bool {
         fn orders(value: u32, order: &mut Vec<usize>, ops: &[Op]) -> bool {
             if (0..ops.len()).all(|i| order.contains(&i) || ops[i].back.is_none()) {
@@ -134,7 +135,7 @@ mod tests {
                 if order.contains(&i) {
                     continue;
                 }
-                // It must not have returned before one that already stands in the order was called.
+                // It must not have returned before an earlier operation in the order was called.
                 if order
                     .iter()
                     .any(|j| ops[i].back.is_some_and(|back| back < ops[*j].call))
@@ -158,8 +159,8 @@ mod tests {
     }
 
     #[test]
-    fn it_agrees_with_trying_every_order() {
-        // A small generator of numbers: which histories are tried must not depend on anything.
+    fn agrees_with_brute_force() {
+        // A fixed pseudo-random generator keeps the test deterministic.
         let mut state = 7u64;
         let mut below = |n: u64| {
             state = state

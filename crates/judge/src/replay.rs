@@ -1,65 +1,64 @@
-//! One run behind a verdict, for whoever asks for it (`cargo learn replay`): `DSR_REPLAY` names the folder that it is written
-//! into, `DSR_SEED` the seed.
+//! Records one of a verdict's runs for `cargo learn replay`. `DSR_REPLAY` names the output directory, and `DSR_SEED`
+//! selects the seed.
 //!
-//! The learner's code is known to the exercise's test program alone, so that is what draws. The design says what a run shows;
-//! here stands when it is drawn, that nothing the code does can hang it, and how it is handed over. Where nobody asks, nothing
-//! happens.
+//! Only the exercise's test binary links the learner's code, so the run is rendered there, under the guard. The design
+//! decides what it shows. Nothing is recorded unless a replay is requested.
 
 use crate::guard;
 use crate::pool;
-use crate::verdict::{self, Place, Verdict};
+use crate::verdict::{self, TestId, Verdict};
 use serde::{Deserialize, Serialize};
 use std::env;
 use std::path::{Path, PathBuf};
 
-/// One run, or the reason why there is none. `T` is what the design shows of it.
+/// One recorded run, or the reason it failed. `T` is the design's rendering of it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Replay<T> {
     /// Its seed.
     pub seed: u64,
-    /// The seeds that the verdict rests on.
+    /// The seeds used for the verdict.
     pub pool: Vec<u64>,
-    /// How the design's lab shows the situation.
+    /// The lab settings for this scenario.
     pub lab: Lab,
     /// What the run shows.
     pub shown: Option<T>,
-    /// The verdict on code that gave no run.
+    /// The verdict, if the code failed to run.
     pub fault: Option<Verdict>,
 }
 
-/// How the design's lab shows a situation with its built-in policies.
+/// How to reproduce a scenario in the lab, with its built-in policies.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lab {
-    /// Its knobs, as typed: `storm_factor=5`; empty for the lab as it opens. `None` when it cannot show the situation.
+    /// Settings such as `storm_factor=5`: empty for the defaults, or `None` if the lab cannot show the scenario.
     pub knobs: Option<String>,
-    /// What is otherwise there than here, as a sentence; empty when nothing is.
+    /// A sentence on how the lab differs from the test; empty if it does not.
     pub otherwise: String,
 }
 
-/// What is asked for.
+/// A request for a replay.
 #[derive(Clone, Debug)]
-pub(crate) struct Wanted {
+pub(crate) struct ReplayRequest {
     folder: PathBuf,
     seed: u64,
     pool: Vec<u64>,
 }
 
-impl Wanted {
-    /// What the environment asks for: the seed that it names, or the one that the verdict speaks of, or the pool's first. `None` when it
-    /// asks for nothing.
-    pub(crate) fn find(pool: Vec<u64>, spoken_of: Option<u64>) -> Option<Wanted> {
+impl ReplayRequest {
+    /// Reads the request from the environment, if there is one. The seed defaults to the one that the verdict cites,
+    /// then to the first in the pool.
+    pub(crate) fn find(pool: Vec<u64>, cited_seed: Option<u64>) -> Option<ReplayRequest> {
         let set = |name: &str| env::var_os(name).filter(|v| !v.is_empty());
         let folder = PathBuf::from(set("DSR_REPLAY")?);
         let named = set("DSR_SEED").and_then(|v| v.to_str()?.parse().ok());
-        let seed = named.or(spoken_of).or(pool.first().copied()).unwrap_or(1);
-        Some(Wanted { folder, seed, pool })
+        let seed = named.or(cited_seed).or(pool.first().copied()).unwrap_or(1);
+        Some(ReplayRequest { folder, seed, pool })
     }
 
-    /// Draws the run off the test's thread and within a limit of time, since `draw` may call the learner's code.
+    /// Renders the run under the guard, since `draw` may call the learner's code.
     pub(crate) fn draw<T: Send + 'static>(
         &self,
         design: &str,
-        place: &Place,
+        place: &TestId,
         lab: Lab,
         draw: impl FnOnce(u64) -> T + Send + 'static,
     ) -> Replay<T> {
@@ -70,7 +69,7 @@ impl Wanted {
         }
     }
 
-    /// There is no run, for this reason.
+    /// A replay that only explains why there is no run.
     pub(crate) fn nothing<T>(&self, why: Verdict) -> Replay<T> {
         Replay {
             seed: self.seed,
@@ -81,8 +80,8 @@ impl Wanted {
         }
     }
 
-    /// Hands it over.
-    pub(crate) fn write<T: Serialize>(&self, place: &Place, replay: &Replay<T>) {
+    /// Writes the replay to the requested directory.
+    pub(crate) fn write<T: Serialize>(&self, place: &TestId, replay: &Replay<T>) {
         let file = file(&self.folder, &place.step, &place.test);
         let text = serde_json::to_string(replay).expect("what a run shows is plain text");
         if let Err(e) = std::fs::write(&file, text) {
@@ -91,13 +90,13 @@ impl Wanted {
     }
 }
 
-/// Where the run of a test is written.
+/// The path of a test's replay.
 pub fn file(folder: &Path, step: &str, test: &str) -> PathBuf {
     folder.join(format!("{step}.{test}.json"))
 }
 
-/// The command that shows a run of a test: that of a seed, or the first of a pool of `size`.
-pub(crate) fn command(design: &str, place: &Place, size: u64, seed: Option<u64>) -> String {
+/// The command that replays a test with the given seed, or with the first seed in the pool.
+pub(crate) fn command(design: &str, place: &TestId, size: u64, seed: Option<u64>) -> String {
     let seed = seed.or_else(|| pool::seeds(size).next()).unwrap_or(1);
     format!(
         "cargo learn replay {} --test {} --seed {seed}",
@@ -111,16 +110,16 @@ mod tests {
     use super::*;
     use crate::verdict::Kind;
 
-    fn wanted(folder: &Path) -> Wanted {
-        Wanted { folder: folder.into(), seed: 9, pool: vec![1, 2, 3] }
+    fn wanted(folder: &Path) -> ReplayRequest {
+        ReplayRequest { folder: folder.into(), seed: 9, pool: vec![1, 2, 3] }
     }
 
-    fn place() -> Place {
-        Place { step: "step2_operate".into(), test: "t".into() }
+    fn place() -> TestId {
+        TestId { step: "step2_operate".into(), test: "t".into() }
     }
 
     #[test]
-    fn a_run_comes_back_as_it_was_drawn() {
+    fn replay_round_trips() {
         let folder = std::env::temp_dir().join(format!("judge-replay-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
         let wanted = wanted(&folder);
@@ -143,8 +142,8 @@ mod tests {
     }
 
     #[test]
-    fn nobody_asked() {
-        assert!(Wanted::find(vec![1, 2, 3], None).is_none());
+    fn no_replay_unless_requested() {
+        assert!(ReplayRequest::find(vec![1, 2, 3], None).is_none());
     }
 
     #[test]

@@ -1,25 +1,25 @@
-//! Text files as people's editors save them.
+//! Reads user-edited text files, handling encodings, line endings and invisible characters.
 
 use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-/// No text that people write here is larger, in bytes: a worksheet with an essay for each reason has a tenth of it.
+/// The maximum file size in bytes, about ten times that of a very long worksheet.
 pub const LARGEST: usize = 1024 * 1024;
 
-/// Reads a text: UTF-8, or UTF-16 that begins with its mark, as Windows saves it.
+/// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
 ///
 /// # Errors
-/// What the system says; and of kind `InvalidData`, that the file is too large or in another encoding, and what to do about it.
+/// An I/O error, or `InvalidData` with advice if the file is too large or has another encoding.
 pub fn read(path: &Path) -> io::Result<String> {
     let mut bytes = Vec::new();
-    // One byte more than allowed tells that there is too much, also of a file that never ends.
+    // Reading one extra byte detects an oversized file, even an infinite one.
     File::open(path)?.take(LARGEST as u64 + 1).read_to_end(&mut bytes)?;
     decode(bytes).map_err(|why| io::Error::new(ErrorKind::InvalidData, why))
 }
 
-/// The text of a file's bytes.
+/// Decodes a file's contents.
 ///
 /// # Errors
 /// As [`read`].
@@ -45,7 +45,7 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
             foreign(&format!("line {}", 1 + before.iter().filter(|b| **b == b'\n').count()))
         })?,
     };
-    // Lines that end as they did on the first Macs.
+    // Classic Mac OS line endings.
     Ok(if text.contains('\r') && !text.contains('\n') {
         text.replace('\r', "\n")
     } else {
@@ -57,7 +57,7 @@ fn foreign(what: &str) -> String {
     format!("{what} is not UTF-8: save the file as UTF-8 in your editor")
 }
 
-/// TOML without the blanks that the eye takes for spaces, or does not see. What stands in quotation marks or in a note stays.
+/// Normalises Unicode spaces and removes invisible characters in TOML, except inside strings and comments.
 pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
     let odd = |c: char| {
         matches!(
@@ -77,7 +77,7 @@ pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
             _ => first.len_utf8(),
         };
         match first {
-            // No width: nothing stands there.
+            // Zero-width characters.
             '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => {}
             c if odd(c) => out.push(' '),
             _ => out.push_str(&rest[..length]),
@@ -87,7 +87,7 @@ pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
     out.into()
 }
 
-/// How long the text in quotation marks at the beginning is. One that does not end has its line.
+/// The length of the leading quoted string. An unterminated string extends to the end of its line.
 fn quoted(text: &str, mark: char) -> usize {
     let three = mark.to_string().repeat(3);
     let (marks, several_lines) = if text.starts_with(&three) {
@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_windows_saves_is_read() {
+    fn decodes_windows_encodings() {
         let text = "reason = \"größer\"\r\n";
         let utf16 = |unit: fn(u16) -> [u8; 2]| {
             "\u{feff}"
@@ -137,7 +137,7 @@ mod tests {
         let said = decode(b"a = 1\nreason = \"gr\xf6\xdfer\"\n".to_vec()).unwrap_err();
         assert!(said.starts_with("line 2 is not UTF-8: save"), "{said}");
         assert!(decode(b"\xff\xfea".to_vec()).is_err(), "half a letter");
-        // UTF-16 without its mark.
+        // UTF-16 without a byte order mark.
         assert!(
             decode(b"a\0=\0b\0".to_vec())
                 .unwrap_err()
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_writes_is_refused_with_the_limit() {
+    fn oversized_file_error_states_the_limit() {
         assert!(decode(vec![b' '; LARGEST]).is_ok());
         assert!(
             decode(vec![b' '; LARGEST + 1])
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn blanks_are_plain_but_in_texts_and_notes() {
+    fn normalises_spaces_outside_strings_and_comments() {
         let odd = "answer\u{a0}=\u{202f}[40,\u{3000}120]\u{200b}\nreason = \"a\u{a0}\\\"b\u{a0}\" # c\u{a0}\nx = '\u{a0}'\u{a0}\ny = \"\"\"\n\u{a0}\"\"\"\u{a0}\nz = \"open\u{a0}\n\u{a0}a = 1";
         let want = "answer = [40, 120]\nreason = \"a\u{a0}\\\"b\u{a0}\" # c\u{a0}\nx = '\u{a0}' \ny = \"\"\"\n\u{a0}\"\"\" \nz = \"open\u{a0}\n a = 1";
         assert_eq!(plain_blanks(odd), want);

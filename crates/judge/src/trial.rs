@@ -1,7 +1,7 @@
-//! One answer, judged in one situation: what the pooled runs showed, the objectives, and the verdict on the first unmet one.
+//! Judges one answer in one scenario: checks objectives on pooled runs and explains the first one that is not met.
 //!
-//! A design says what its evidence is, which objectives it has and which beliefs its runs can prove. It wraps [`Trial`] in a
-//! type of its own, whose methods carry the objectives' names; the order of judging and the words of a verdict are the same everywhere.
+//! Each design supplies its evidence, its objectives and the misconceptions it can diagnose. It wraps [`Trial`] in a
+//! type with one method per objective.
 
 #[cfg(test)]
 mod tests;
@@ -9,29 +9,29 @@ mod tests;
 use crate::guard::{self, Fault};
 use crate::objective::Bound;
 use crate::pool;
-use crate::replay::{self, Lab, Wanted};
-use crate::scatter;
-use crate::verdict::{self, Kind, Measured, Place, Verdict};
+use crate::replay::{self, Lab, ReplayRequest};
+use crate::stats;
+use crate::verdict::{self, Kind, Measured, TestId, Verdict};
 use crate::worksheet::Axis;
 use serde::Serialize;
 
 /// A quantity that an answer is judged on. Two objectives are the same when their keys are.
 #[derive(Debug)]
 pub struct Objective {
-    /// Key, `snake_case`, for the signatures of beliefs.
+    /// A `snake_case` key, used in [`Belief::signature`].
     pub key: &'static str,
     /// The axis that it belongs to.
     pub axis: Axis,
-    /// The quantity in words, without its axis: `extra requests`.
+    /// The display name, without the axis: `extra requests`.
     pub name: &'static str,
-    /// Is it a share of successes in percent, whose margin counts on what is missing to 100 %?
+    /// Whether this is a success rate in percent, whose margin is measured on the shortfall from 100%.
     pub success_share: bool,
-    /// The question that leads on when it is unmet and no belief is proven.
+    /// The guiding question when it is not met and no misconception is diagnosed.
     pub ask: &'static str,
 }
 
 impl Objective {
-    /// Axis and quantity, in words: `cost (extra requests)`.
+    /// The display name with its axis: `cost (extra requests)`.
     pub fn words(&self) -> String {
         format!("{} ({})", self.axis.in_a_sentence(), self.name)
     }
@@ -43,58 +43,58 @@ impl PartialEq for Objective {
     }
 }
 
-/// What the pooled runs of one situation showed.
+/// The pooled measurements from one scenario.
 pub trait Evidence: Send + 'static {
     /// Folder of the design: `02-fan-out-search`.
     const FOLDER: &'static str;
-    /// Runs that were pooled.
+    /// The number of pooled runs.
     const POOL: u64;
-    /// The situation in words, as a verdict continues after a number: "on an ordinary day".
+    /// A phrase for the scenario that can follow a number: "in steady state".
     fn words(&self) -> &str;
-    /// How the design's lab shows the situation.
+    /// The lab settings for this scenario.
     fn lab(&self) -> Lab;
-    /// What a verdict adds to the command that shows the run, in words; mostly nothing.
+    /// An optional note to print after the replay command.
     fn remark(&self) -> Option<String> {
         None
     }
-    /// What the answer did, in numbers, for a verdict without a belief.
+    /// A numerical summary of the answer's behaviour, used when no misconception is diagnosed.
     fn did(&self) -> String;
-    /// The question when no belief is proven: the objective's own, unless the run allows a better one.
+    /// The guiding question when no misconception is diagnosed. Defaults to the objective's.
     fn ask(&self, unmet: &Objective) -> &'static str {
         unmet.ask
     }
-    /// Is this kept objective better than it would be with a right answer? If not, nothing was bought with it, and a verdict that
-    /// says what was traded leaves it out.
+    /// Whether the answer beats a correct one on this objective. If not, the verdict does not present it as a
+    /// trade-off.
     fn bought(&self, _kept: &Objective) -> bool {
         true
     }
-    /// The best that a right answer reaches in a test, for an objective in its [words](Objective::words); `None` where that is not known.
-    /// Whoever is not better by a tenth bought nothing, and [`Evidence::bought`] is not asked.
+    /// The best known result of a correct answer in a test, for an objective's [display name](Objective::words). If
+    /// there is one, a trade-off must beat it by 10%, and [`Evidence::bought`] is not called.
     fn reached(&self, _test: &str, _objective: &str) -> Option<f64> {
         None
     }
-    /// Did the answer give what is no answer, as a number that is none? Then its runs prove nothing, and only this is spoken of.
+    /// Reports invalid output from the answer, such as NaN. This takes precedence over all objectives.
     fn unfit(&self) -> Option<Unfit> {
         None
     }
 }
 
-/// Why runs are not judged.
+/// Invalid output that prevents an answer from being judged.
 #[derive(Debug)]
 pub struct Unfit {
-    /// What the answer gave, where and when, in words.
+    /// What the answer returned, and where and when.
     pub observed: String,
-    /// What it has to give instead.
+    /// What it should return.
     pub wanted: &'static str,
     /// The question that leads to the mistake.
     pub ask: &'static str,
 }
 
-/// A belief that a run can prove.
+/// A misconception that can be diagnosed from a run.
 pub struct Belief<E: 'static> {
     /// Key; also the file name of the wrong answer that shows it.
     pub key: &'static str,
-    /// Does the run prove it? The second argument is the first unmet objective.
+    /// Whether the evidence shows this misconception. The second argument is the first unmet objective.
     pub signature: fn(&E, &Objective) -> bool,
     /// "you seem to assume …".
     pub assumes: &'static str,
@@ -104,12 +104,12 @@ pub struct Belief<E: 'static> {
     pub ask: &'static str,
 }
 
-/// What runs showed together, and each of them by itself.
+/// Pooled and per-run measurements.
 #[derive(Debug)]
 pub struct Pooled<E> {
     /// All runs.
     pub together: E,
-    /// One entry a run; none where only the whole is known. Then nothing tells how much of a value is luck.
+    /// One entry per run. If this is empty, sampling noise cannot be estimated.
     pub runs: Vec<One<E>>,
 }
 
@@ -118,21 +118,21 @@ pub struct Pooled<E> {
 pub struct One<E> {
     /// Its seed.
     pub seed: u64,
-    /// What it showed.
+    /// This run's measurements.
     pub alone: E,
-    /// What the others showed together.
+    /// The pooled measurements without this run, for the jackknife.
     pub others: E,
 }
 
-/// An objective that was looked at.
+/// The result of checking one objective.
 #[derive(Clone, Debug)]
-struct Looked {
+struct CheckedObjective {
     objective: &'static Objective,
-    /// Is the value on the right side of its limit, or so near that its answer has the benefit?
-    held: bool,
-    /// Would it be on the same side with other seeds?
+    /// Whether the value meets its limit, within the statistical tolerance.
+    met: bool,
+    /// Whether other seeds would give the same outcome.
     clear: bool,
-    /// The seeds of the runs that pass the limit by themselves.
+    /// The seeds of the runs that individually violate the limit.
     alone: Vec<u64>,
     text: String,
     measured: Measured,
@@ -140,25 +140,25 @@ struct Looked {
 
 /// An answer that is being checked.
 pub struct Trial<E: 'static> {
-    place: Place,
+    place: TestId,
     result: Result<Pooled<E>, Fault>,
-    looked: Vec<Looked>,
+    checked: Vec<CheckedObjective>,
     beliefs: &'static [Belief<E>],
 }
 
 impl<E: Evidence> Trial<E> {
-    /// Runs an answer: `work` calls the learner's code, so it runs off the test's thread and within a limit of time.
-    pub fn run(place: Place, beliefs: &'static [Belief<E>], work: impl FnOnce() -> E + Send + 'static) -> Trial<E> {
+    /// Runs an answer under the guard, because `work` calls the learner's code.
+    pub fn run(place: TestId, beliefs: &'static [Belief<E>], work: impl FnOnce() -> E + Send + 'static) -> Trial<E> {
         let whole = |together| Pooled { together, runs: Vec::new() };
         Trial::of(place, beliefs, guard::run(work).map(whole))
     }
 
-    /// Judges what runs showed, or why they showed nothing.
-    pub fn of(place: Place, beliefs: &'static [Belief<E>], result: Result<Pooled<E>, Fault>) -> Trial<E> {
-        Trial { place, result, looked: Vec::new(), beliefs }
+    /// Creates a trial from existing results, or from the fault that prevented them.
+    pub fn of(place: TestId, beliefs: &'static [Belief<E>], result: Result<Pooled<E>, Fault>) -> Trial<E> {
+        Trial { place, result, checked: Vec::new(), beliefs }
     }
 
-    /// Draws one run for whoever asks for a replay; does nothing when nobody does. `draw` is given the run's seed.
+    /// Writes a replay if one was requested. `draw` receives the run's seed.
     pub fn replay<T: Serialize + Send + 'static>(&self, draw: impl FnOnce(u64) -> T + Send + 'static) {
         let seeds = self
             .result
@@ -166,11 +166,11 @@ impl<E: Evidence> Trial<E> {
             .map_or_else(|_| Vec::new(), |p| p.runs.iter().map(|run| run.seed).collect());
         let of_pool = || pool::seeds(E::POOL).collect();
         let spoken_of = self
-            .looked
+            .checked
             .iter()
-            .find(|l| !l.held)
+            .find(|l| !l.met)
             .and_then(|l| l.alone.first().copied());
-        let Some(wanted) = Wanted::find(if seeds.is_empty() { of_pool() } else { seeds }, spoken_of) else {
+        let Some(wanted) = ReplayRequest::find(if seeds.is_empty() { of_pool() } else { seeds }, spoken_of) else {
             return;
         };
         let replay = match &self.result {
@@ -180,19 +180,19 @@ impl<E: Evidence> Trial<E> {
         wanted.write(&self.place, &replay);
     }
 
-    /// What was shown, when the answer gave a result.
+    /// The measurements, if the answer produced any.
     pub fn evidence(&self) -> Option<&E> {
         self.result.as_ref().ok().map(|pooled| &pooled.together)
     }
 
-    /// Does the verdict hang on a value that other seeds could put on the other side of its limit? Then more runs are wanted.
+    /// Whether the verdict is too close to call and needs more runs.
     pub fn is_open(&self) -> bool {
-        let decides = self.looked.iter().find(|l| !l.clear || !l.held);
+        let decides = self.checked.iter().find(|l| !l.clear || !l.met);
         decides.is_some_and(|l| !l.clear)
     }
 
-    /// Looks at one objective. `plain` gives the measured value as a number for authors who check margins, `print` as a person
-    /// reads it; the verdict says "{printed} {what} {situation} (limit …)".
+    /// Checks one objective. `plain` converts a value to a number and `print` formats it. The verdict reads "{printed}
+    /// {what} {scenario} (limit …)".
     #[must_use]
     pub fn look<T: PartialOrd + Copy>(
         mut self,
@@ -205,15 +205,15 @@ impl<E: Evidence> Trial<E> {
     ) -> Self {
         if let Ok(Pooled { together: evidence, runs }) = &self.result {
             let value = measure(evidence);
-            let without_each: Vec<f64> = runs.iter().map(|run| plain(measure(&run.others))).collect();
+            let leave_one_out: Vec<f64> = runs.iter().map(|run| plain(measure(&run.others))).collect();
             let limit = match bound {
                 Bound::AtMost(limit) => format!("limit {}", print(limit)),
                 Bound::AtLeast(limit) => format!("required: at least {}", print(limit)),
             };
-            self.looked.push(Looked {
+            self.checked.push(CheckedObjective {
                 objective,
-                held: bound.holds(value) || scatter::has_the_benefit(plain(value), plain(bound.limit()), &without_each),
-                clear: scatter::is_clear(plain(value), plain(bound.limit()), &without_each),
+                met: bound.holds(value) || stats::within_tolerance(plain(value), plain(bound.limit()), &leave_one_out),
+                clear: stats::is_clear(plain(value), plain(bound.limit()), &leave_one_out),
                 alone: runs
                     .iter()
                     .filter(|run| !bound.holds(measure(&run.alone)))
@@ -255,8 +255,8 @@ impl<E: Evidence> Trial<E> {
                 ..Verdict::fail(E::FOLDER, &self.place, Kind::Trade)
             };
         }
-        let measured: Vec<Measured> = self.looked.iter().map(|l| l.measured.clone()).collect();
-        let Some(unmet) = self.looked.iter().find(|l| !l.held) else {
+        let measured: Vec<Measured> = self.checked.iter().map(|l| l.measured.clone()).collect();
+        let Some(unmet) = self.checked.iter().find(|l| !l.met) else {
             return Verdict { measured, ..Verdict::pass(E::FOLDER, &self.place) };
         };
         let named = self.beliefs.iter().find(|b| (b.signature)(evidence, unmet.objective));
@@ -264,7 +264,7 @@ impl<E: Evidence> Trial<E> {
         let mut verdict = Verdict::fail(E::FOLDER, &self.place, kind);
         verdict.measured = measured;
         verdict.observed.clone_from(&unmet.text);
-        verdict.replay = self.see(evidence, unmet);
+        verdict.replay = self.replay_command(evidence, unmet);
         match named {
             Some(belief) => {
                 verdict.belief = Some(belief.key.into());
@@ -273,7 +273,7 @@ impl<E: Evidence> Trial<E> {
                 verdict.ask = belief.ask.into();
             }
             None => {
-                verdict.assumes = self.traded(evidence, unmet.objective);
+                verdict.assumes = self.trade_off(evidence, unmet.objective);
                 verdict.instead = evidence.did();
                 verdict.ask = evidence.ask(unmet.objective).into();
             }
@@ -281,14 +281,15 @@ impl<E: Evidence> Trial<E> {
         verdict
     }
 
-    /// The unmet objective against those that were kept: an objective that was looked at twice counts as unmet.
-    fn traded(&self, evidence: &E, unmet: &'static Objective) -> String {
+    /// Describes the trade-off between the unmet objective and those that were met. An objective that was checked twice
+    /// and failed once counts as unmet.
+    fn trade_off(&self, evidence: &E, unmet: &'static Objective) -> String {
         let mut kept: Vec<&'static Objective> = Vec::new();
-        let bought = |l: &Looked| match evidence.reached(&self.place.test, &l.measured.objective) {
+        let bought = |l: &CheckedObjective| match evidence.reached(&self.place.test, &l.measured.objective) {
             Some(best) => l.measured.beats(best),
             None => evidence.bought(l.objective),
         };
-        for l in self.looked.iter().filter(|l| l.held && l.objective != unmet) {
+        for l in self.checked.iter().filter(|l| l.met && l.objective != unmet) {
             if !kept.contains(&l.objective) && bought(l) {
                 kept.push(l.objective);
             }
@@ -301,7 +302,7 @@ impl<E: Evidence> Trial<E> {
                 "{} for almost nothing: a correct solution does about as well or better on everything else this test measures",
                 unmet.words()
             ),
-            // One axis against itself is no trade between axes: then the quantities are what differs.
+            // For a trade-off within one axis, name the quantities instead.
             (true, false) => {
                 let all = if same.len() == 1 { "both" } else { "all" };
                 let (gave, got) = (unmet.name, names(&same));
@@ -318,8 +319,8 @@ impl<E: Evidence> Trial<E> {
         }
     }
 
-    /// How to see a run that passes the limit: the first that does so by itself.
-    fn see(&self, evidence: &E, unmet: &Looked) -> String {
+    /// The replay command for the first run that individually violates the limit.
+    fn replay_command(&self, evidence: &E, unmet: &CheckedObjective) -> String {
         let runs = self.result.as_ref().map_or(0, |pooled| pooled.runs.len() as u64).max(1);
         let of = if runs > 1 { runs } else { E::POOL };
         let command = replay::command(E::FOLDER, &self.place, E::POOL, unmet.alone.first().copied());

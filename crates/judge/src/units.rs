@@ -57,7 +57,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_share_prints_with_its_sign_and_converts_both_ways() {
+    fn percentage_formats_and_converts() {
         assert_eq!(percent(8).to_string(), "8.0%");
         assert_eq!(percent(63.4).to_string(), "63%");
         assert_eq!(Percent::of(0.08), percent(8));

@@ -1,4 +1,4 @@
-//! The verdict: five lines that explain a reasoning mistake without giving the answer away.
+//! Defines and formats the verdict: five lines that explain a mistake without revealing the answer.
 
 use crate::guard::Fault;
 use serde::{Deserialize, Serialize};
@@ -10,28 +10,28 @@ use std::path::Path;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Kind {
-    /// The answer holds.
+    /// The answer passes.
     Pass,
-    /// An objective is unmet and a belief's signature holds: the belief is named.
+    /// An objective is not met, and a misconception was diagnosed.
     Belief,
-    /// An objective is unmet and no belief is proven: the verdict says what was traded for what.
+    /// An objective is not met and no misconception was diagnosed, so the verdict describes the trade-off.
     Trade,
-    /// The answer works, and its claim is wrong.
+    /// The answer works, but its claim is wrong.
     Claim,
     /// Nothing is committed yet.
     Uncommitted,
-    /// A prediction missed, and the mechanism behind the miss is not picked yet.
+    /// A prediction missed, and the learner has not yet chosen the mechanism that explains it.
     Unexplained,
     /// The learner's code panicked.
     Crash,
-    /// The learner's code did not come back in time.
+    /// The learner's code timed out.
     Timeout,
     /// The learner's code is still a `todo!`.
     Todo,
 }
 
 impl Kind {
-    /// What the second line of a verdict is headed with.
+    /// The label of the verdict's second line.
     pub fn head(self) -> &'static str {
         match self {
             Kind::Trade => "you traded",
@@ -51,14 +51,14 @@ pub struct Measured {
     pub value: f64,
     /// The limit, in the same unit.
     pub limit: f64,
-    /// May the value not pass the limit (true), or must it reach it (false)?
+    /// Whether the limit is an upper bound rather than a lower bound.
     pub at_most: bool,
-    /// Is it a share of successes in percent, whose margin counts on what is missing to 100 %?
+    /// Whether this is a success rate in percent, whose margin is measured on the shortfall from 100%.
     pub success_share: bool,
 }
 
 impl Measured {
-    /// Is the value better than another one by a tenth or more? Of a share of successes what is missing to 100 % counts.
+    /// Whether the value is at least 10% better than `other`. Success rates are compared by their shortfall from 100%.
     pub fn beats(&self, other: f64) -> bool {
         let from = |x: f64| if self.success_share { 100.0 - x } else { x };
         match self.at_most || self.success_share {
@@ -77,19 +77,19 @@ pub struct Verdict {
     pub step: String,
     /// Name of the test function.
     pub test: String,
-    /// Does the answer hold?
+    /// Whether the answer passed.
     pub passed: bool,
     /// What kind of verdict it is.
     pub kind: Kind,
-    /// The belief that the run proves, by its key.
+    /// The key of the diagnosed misconception.
     pub belief: Option<String>,
     /// What was measured.
     pub observed: String,
-    /// The belief behind the answer, or what was traded for what.
+    /// The misconception or trade-off behind the answer.
     pub assumes: String,
     /// What happened instead.
     pub instead: String,
-    /// A question that leads on.
+    /// A guiding question.
     pub ask: String,
     /// How to see the run again.
     pub replay: String,
@@ -98,18 +98,22 @@ pub struct Verdict {
     pub measured: Vec<Measured>,
 }
 
-/// Where a test stands: its step and its name, found from the place that called.
+/// Identifies a test by its step and name.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Place {
+pub struct TestId {
     /// Step: the stem of the test's file.
     pub step: String,
     /// Test: the name libtest gives the thread, or file and line where there is none.
     pub test: String,
 }
 
-impl Place {
-    /// The place of the test that called a `#[track_caller]` function.
-    pub fn of(caller: &Location<'_>) -> Place {
+/// The former name of [`TestId`].
+#[doc(hidden)]
+pub type Place = TestId;
+
+impl TestId {
+    /// Identifies the test that called a `#[track_caller]` function.
+    pub fn of(caller: &Location<'_>) -> TestId {
         let step = Path::new(caller.file())
             .file_stem()
             .map_or_else(String::new, |s| s.to_string_lossy().into_owned());
@@ -119,7 +123,7 @@ impl Place {
             Some(name) if name != "main" => name.rsplit("::").next().unwrap_or(name).to_owned(),
             _ => format!("{step}:{}", caller.line()),
         };
-        Place { step, test }
+        TestId { step, test }
     }
 
     /// The step as a learner types it: `02/operate` for `step4_operate` of design `02-…`.
@@ -131,8 +135,8 @@ impl Place {
 }
 
 impl Verdict {
-    /// A verdict that an answer holds.
-    pub fn pass(design: &str, place: &Place) -> Verdict {
+    /// A passing verdict.
+    pub fn pass(design: &str, place: &TestId) -> Verdict {
         Verdict {
             design: design.into(),
             step: place.step.clone(),
@@ -149,8 +153,8 @@ impl Verdict {
         }
     }
 
-    /// A verdict that an answer does not hold, to be filled in.
-    pub fn fail(design: &str, place: &Place, kind: Kind) -> Verdict {
+    /// A failing verdict for the caller to complete.
+    pub fn fail(design: &str, place: &TestId, kind: Kind) -> Verdict {
         Verdict { passed: false, kind, ..Verdict::pass(design, place) }
     }
 
@@ -172,8 +176,8 @@ impl Verdict {
     }
 }
 
-/// The verdict on an answer that gave no result: not written yet, panicked, or never came back.
-pub fn fault(design: &str, place: &Place, fault: &Fault) -> Verdict {
+/// The verdict for an answer that is unimplemented, panicked or timed out.
+pub fn fault(design: &str, place: &TestId, fault: &Fault) -> Verdict {
     let (kind, observed, ask) = match fault {
         Fault::Todo(what) => (
             Kind::Todo,
@@ -199,7 +203,7 @@ pub fn fault(design: &str, place: &Place, fault: &Fault) -> Verdict {
 
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let place = Place { step: self.step.clone(), test: self.test.clone() };
+        let place = TestId { step: self.step.clone(), test: self.test.clone() };
         let mark = if self.passed { "✓" } else { "✗" };
         writeln!(f, "\n{mark} {}  {}\n", place.short(&self.design), self.test)?;
         for (head, text) in [
@@ -210,7 +214,7 @@ impl fmt::Display for Verdict {
             ("replay", &self.replay),
         ] {
             if !text.is_empty() {
-                hang(f, head, text)?;
+                write_labelled(f, head, text)?;
             }
         }
         if std::env::var_os("DSR_VERDICTS").is_none() {
@@ -223,25 +227,25 @@ impl fmt::Display for Verdict {
     }
 }
 
-/// Columns of a verdict that `cargo test` prints.
-const WIDE: usize = 100;
-/// Columns of the heads.
-const HEAD: usize = 23;
+/// The width of a verdict printed by `cargo test`.
+const LINE_WIDTH: usize = 100;
+/// The width of the label column.
+const LABEL_WIDTH: usize = 23;
 
-/// Writes a text beside its head. Long lines are wrapped, and what a line is indented by it keeps.
-fn hang(f: &mut fmt::Formatter<'_>, head: &str, text: &str) -> fmt::Result {
+/// Writes labelled text with a hanging indent, preserving each line's own indentation.
+fn write_labelled(f: &mut fmt::Formatter<'_>, head: &str, text: &str) -> fmt::Result {
     for (i, line) in text.lines().enumerate() {
         let head = if i == 0 { head } else { "" };
-        let indent = HEAD + line.len() - line.trim_start_matches(' ').len();
-        // A command stays on one line, to be copied.
+        let indent = LABEL_WIDTH + line.len() - line.trim_start_matches(' ').len();
+        // Keep commands on one line so that they can be copied.
         let room = if line.starts_with("cargo ") {
             usize::MAX
         } else {
-            WIDE - indent.min(WIDE / 2)
+            LINE_WIDTH - indent.min(LINE_WIDTH / 2)
         };
         write!(f, "{head:<indent$}")?;
         let mut column = 0;
-        // Not at any white space: a number stays with its unit. More spaces than one stay as they are.
+        // Split only at ASCII spaces, so that a number stays with its unit. Repeated spaces are preserved.
         for (n, word) in line.trim_start_matches(' ').split(' ').enumerate() {
             let wide = word.chars().count();
             if column > 0 && column + 1 + wide > room {
@@ -264,16 +268,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_place_of_a_test_is_its_file_and_its_name() {
-        let place = Place::of(Location::caller());
+    fn test_id_comes_from_file_and_thread_name() {
+        let place = TestId::of(Location::caller());
         assert_eq!(place.step, "verdict");
-        assert_eq!(place.test, "the_place_of_a_test_is_its_file_and_its_name");
-        let place = Place { step: "step4_operate".into(), ..place };
+        assert_eq!(place.test, "test_id_comes_from_file_and_thread_name");
+        let place = TestId { step: "step4_operate".into(), ..place };
         assert_eq!(place.short("02-fan-out-search"), "02/operate");
     }
 
     #[test]
-    fn a_value_beats_another_one_by_a_tenth_of_what_counts() {
+    fn beating_a_value_needs_a_ten_percent_gain() {
         let measured = |value, at_most, success_share| Measured {
             objective: String::new(),
             value,
@@ -283,14 +287,14 @@ mod tests {
         };
         assert!(measured(8.9, true, false).beats(10.0) && !measured(9.1, true, false).beats(10.0));
         assert!(measured(11.1, false, false).beats(10.0) && !measured(10.9, false, false).beats(10.0));
-        // 0.8 % are missing, where 1 % was.
+        // The failure rate falls from 1% to 0.8%.
         assert!(measured(99.2, false, true).beats(99.0) && !measured(99.05, false, true).beats(99.0));
         assert!(!measured(0.0, true, false).beats(0.0));
     }
 
     #[test]
     fn a_verdict_is_five_lines_in_order() {
-        let place = Place { step: "step4_operate".into(), test: "t".into() };
+        let place = TestId { step: "step4_operate".into(), test: "t".into() };
         let mut v = Verdict::fail("02-fan-out-search", &place, Kind::Belief);
         (v.observed, v.assumes, v.instead) = ("96 %".into(), "one leaf".into(), "all".into());
         (v.ask, v.replay) = ("what?".into(), "cargo learn replay".into());
@@ -305,8 +309,8 @@ mod tests {
     }
 
     #[test]
-    fn long_lines_hang_below_their_text() {
-        let place = Place { step: "step4_operate".into(), test: "t".into() };
+    fn long_lines_wrap_with_a_hanging_indent() {
+        let place = TestId { step: "step4_operate".into(), test: "t".into() };
         let mut v = Verdict::fail("02-fan-out-search", &place, Kind::Belief);
         v.observed = "one word after the other ".repeat(8).trim().into();
         v.instead = format!("a list\n  key\n    {}", "its text ".repeat(20).trim());
@@ -330,8 +334,8 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "observed")]
-    fn a_verdict_that_does_not_hold_fails_the_test() {
-        let place = Place { step: "s".into(), test: "t".into() };
+    fn failing_verdict_fails_the_test() {
+        let place = TestId { step: "s".into(), test: "t".into() };
         let mut v = Verdict::fail("02-x", &place, Kind::Trade);
         v.observed = "something".into();
         v.assert_passes();

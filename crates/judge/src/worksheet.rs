@@ -1,7 +1,7 @@
-//! The worksheet: one list of questions a design, answered by 90 % intervals.
+//! Defines, validates and scores worksheets: a design's questions, each answered with a 90% interval.
 
+mod diagnostics;
 mod read;
-mod slips;
 #[cfg(test)]
 mod tests;
 
@@ -22,7 +22,7 @@ pub enum Axis {
 }
 
 impl Axis {
-    /// The axis in words.
+    /// The display name.
     pub fn words(self) -> &'static str {
         match self {
             Axis::Cost => "Cost",
@@ -31,7 +31,7 @@ impl Axis {
         }
     }
 
-    /// The axis in words, within a sentence.
+    /// The display name for use within a sentence.
     pub fn in_a_sentence(self) -> &'static str {
         match self {
             Axis::Cost => "cost",
@@ -41,15 +41,15 @@ impl Axis {
     }
 }
 
-/// One way in which a prediction can go wrong; exactly one of a question's is right.
+/// A candidate explanation for a missed prediction. Each question has exactly one correct mechanism.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Mechanism {
-    /// Key that the worksheet names.
+    /// The key used in the worksheet.
     pub key: String,
-    /// What a person reads.
+    /// The display text.
     pub text: String,
-    /// Is it the one that explains the number?
+    /// Whether this is the correct explanation.
     #[serde(default)]
     pub right: bool,
 }
@@ -61,7 +61,7 @@ pub enum Scale {
     /// A positive number, on a logarithmic scale; an interval may span a factor of ten.
     #[default]
     Ratio,
-    /// A share in percent; an interval may span 40 points.
+    /// A percentage; an interval may span 40 percentage points.
     Share,
 }
 
@@ -86,15 +86,14 @@ pub struct Question {
     pub mechanisms: Vec<Mechanism>,
 }
 
-/// A place in a worksheet: the question that stands there, and those that stood there before. A sheet that has one of them was asked that
-/// one.
+/// A question and the earlier questions it replaced, which older worksheets may still answer.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Item {
-    /// What is asked today.
+    /// The current question.
     #[serde(flatten)]
     pub question: Question,
-    /// What was asked before.
+    /// The questions it replaced.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former: Vec<Question>,
 }
@@ -107,11 +106,11 @@ impl Deref for Item {
     }
 }
 
-/// What a list of questions is made of: [`Question`]s that never changed, or [`Item`]s.
+/// An entry in a question list: a [`Question`], or an [`Item`] with its history.
 pub trait Asks {
-    /// What is asked today.
+    /// The current question.
     fn question(&self) -> &Question;
-    /// What was asked in its place before.
+    /// The questions it replaced.
     fn former(&self) -> &[Question];
 }
 
@@ -145,24 +144,25 @@ impl Asks for Item {
     }
 }
 
-/// Every question that a design asks or asked, each before those that stood in its place.
+/// Every current question, each followed by those it replaced.
 pub fn ever<Q: Asks>(questions: &[Q]) -> impl Iterator<Item = &Question> {
     questions
         .iter()
         .flat_map(|q| std::iter::once(q.question()).chain(q.former()))
 }
 
-/// The list that somebody was asked who `has` something under these keys: a former question stands where what took its place does not.
+/// Selects the version of each question that a worksheet answers. A former question is used only if `has` accepts its
+/// key and not the current one.
 pub fn asked<Q: Asks>(questions: &[Q], has: impl Fn(&str) -> bool) -> Vec<&Question> {
     let of = |q| ever(std::slice::from_ref(q)).find(|q| has(&q.id));
     questions.iter().map(|q| of(q).unwrap_or(q.question())).collect()
 }
 
 impl Question {
-    /// Checks that the question can be asked.
+    /// Validates the question's mechanisms.
     ///
     /// # Errors
-    /// Says what is missing.
+    /// There are too few mechanisms, or not exactly one is correct.
     pub fn check(&self) -> Result<(), String> {
         if self.mechanisms.len() < 4 {
             return Err(format!(
@@ -182,14 +182,14 @@ impl Question {
     }
 }
 
-/// Largest factor from low to high of an answer on a ratio scale.
+/// The maximum ratio of high to low on a ratio scale.
 pub const WIDEST_FACTOR: f64 = 10.0;
-/// Most points from low to high of an answer that is a share.
+/// The maximum width of a percentage interval, in percentage points.
 pub const WIDEST_POINTS: f64 = 40.0;
 /// Version of the file format.
 pub const SCHEMA: u32 = 1;
 
-/// A 90 % interval, in the question's unit. In the file it is `[low, high]`.
+/// A 90% interval, in the question's unit. In the file it is `[low, high]`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Interval {
     /// Low end.
@@ -198,7 +198,7 @@ pub struct Interval {
     pub high: f64,
 }
 
-/// Where the truth lies, seen from an interval.
+/// The position of the true value relative to an interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
     /// Below the low end.
@@ -210,7 +210,7 @@ pub enum Side {
 }
 
 impl Interval {
-    /// Where `truth` lies.
+    /// Returns the position of `truth` relative to the interval.
     pub fn side(&self, truth: f64) -> Side {
         if truth < self.low {
             Side::Below
@@ -221,7 +221,7 @@ impl Interval {
         }
     }
 
-    /// Checks that an answer says something that could be wrong.
+    /// Checks that the interval is valid and narrow enough to be informative.
     ///
     /// # Errors
     /// One sentence: what is wrong with it.
@@ -253,12 +253,12 @@ impl Interval {
     }
 }
 
-/// One answer of a sheet.
+/// One answer in a worksheet.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
     /// The question's key.
     pub id: String,
-    /// The 90 % interval, when there is one.
+    /// The 90% interval, when there is one.
     pub answer: Option<Interval>,
     /// Why, in the reader's words.
     pub reason: String,
@@ -269,7 +269,7 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// What is judged: the first commit where there is one, the answer otherwise.
+    /// The interval to judge: the first commit if there is one, otherwise the current answer.
     pub fn judged(&self) -> Option<Interval> {
         self.first.or(self.answer)
     }
@@ -280,13 +280,13 @@ impl Answer {
 pub struct Sheet {
     /// Folder of the design.
     pub design: String,
-    /// One answer a question that it was asked, in their order.
+    /// One answer per question, in order.
     pub answers: Vec<Answer>,
     /// The free text: strongest and weakest point, swap, decision, when it reverses.
     pub verdict: FreeText,
 }
 
-/// The sheet's free text.
+/// The worksheet's free-text fields.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct FreeText {
@@ -303,15 +303,15 @@ pub struct FreeText {
 }
 
 impl Sheet {
-    /// Reads a sheet and holds it against the design's questions.
+    /// Parses a worksheet and validates it against the design's questions.
     ///
     /// # Errors
-    /// Everything that is wrong, a line each: the line of the file, what it is, and what it should look like.
+    /// One line per problem, with its line number and a suggested fix.
     pub fn parse(text: &str, design: &str, questions: &[Question]) -> Result<Sheet, String> {
         Sheet::read(text, design, questions)
     }
 
-    /// The same, against the former questions where it was asked these.
+    /// Like [`Sheet::parse`], but also accepts answers to replaced questions.
     ///
     /// # Errors
     /// As for [`Sheet::parse`].
@@ -319,33 +319,33 @@ impl Sheet {
         read::sheet(&plain_blanks(text), design, questions)
     }
 
-    /// Those of a design's questions that this sheet answers: one for each of its answers.
+    /// The question that corresponds to each answer.
     pub fn asked<'q>(&self, questions: &'q [impl Asks]) -> Vec<&'q Question> {
         asked(questions, |id| self.answer(id).is_some())
     }
 
-    /// The answer to a question, if the sheet was asked it.
+    /// Looks up an answer by its question's key.
     pub fn answer(&self, id: &str) -> Option<&Answer> {
         self.answers.iter().find(|a| a.id == id)
     }
 
-    /// Is every question committed?
+    /// Whether every answer is committed.
     pub fn committed(&self) -> bool {
         !self.answers.is_empty() && self.answers.iter().all(|a| a.first.is_some())
     }
 
-    /// How many questions have something to judge.
+    /// The number of questions that have an interval.
     pub fn answered(&self) -> usize {
         self.answers.iter().filter(|a| a.judged().is_some()).count()
     }
 
-    /// Why the sheet cannot be committed yet: one sentence a question, in order. Empty when it can.
+    /// The problems that block a commit, at most one per question, in order.
     pub fn refusals(&self, questions: &[impl Asks]) -> Vec<String> {
         self.refusals_in("", questions)
     }
 
-    /// The same for a sheet that was read from this text: an answer whose digits have two readings is refused, too, since a first
-    /// commit is never changed.
+    /// Like [`Sheet::refusals`], but also rejects ambiguous numbers in the source `text`, since a first commit is
+    /// final.
     pub fn refusals_in(&self, text: &str, questions: &[impl Asks]) -> Vec<String> {
         let mut out = Vec::new();
         for (a, q) in self.answers.iter().zip(self.asked(questions)) {
@@ -368,26 +368,26 @@ impl Sheet {
     }
 }
 
-/// What is wrong with a text that is no TOML, as [`Sheet::parse`] says it; `None` when it is TOML.
+/// Describes TOML syntax errors as [`Sheet::parse`] does, or returns `None` if there are none.
 pub fn no_toml(text: &str) -> Option<String> {
     let text = plain_blanks(text);
     let error = toml::de::DeTable::parse(&text).err()?;
-    Some(slips::told(slips::syntax(&text, &error).0))
+    Some(diagnostics::render(diagnostics::syntax(&text, &error).0))
 }
 
-/// How a committed sheet compares with the truth, without telling it.
+/// The result of a committed worksheet, without the true values.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outcome {
-    /// For each question, in order: where the truth lies.
+    /// The position of the true value for each question, in order.
     pub sides: Vec<(String, Side)>,
-    /// Misses.
+    /// The number of misses.
     pub missed: usize,
-    /// Misses whose right mechanism is picked.
+    /// The number of misses for which the correct mechanism was chosen.
     pub explained: usize,
 }
 
 impl Outcome {
-    /// Holds a sheet against the truths, one for each question that it was asked, in the question's unit.
+    /// Compares a worksheet with the true values, one per question and in that question's unit.
     pub fn of(sheet: &Sheet, questions: &[impl Asks], truths: &[f64]) -> Outcome {
         let mut outcome = Outcome { sides: Vec::new(), missed: 0, explained: 0 };
         for ((a, q), truth) in sheet.answers.iter().zip(sheet.asked(questions)).zip(truths) {
@@ -403,7 +403,7 @@ impl Outcome {
         outcome
     }
 
-    /// Is every miss explained?
+    /// Whether every miss is explained.
     pub fn passes(&self) -> bool {
         self.explained == self.missed
     }

@@ -1,16 +1,16 @@
-//! What an entry of the ledger says, after reading and checking.
+//! The types of a parsed and validated ledger entry.
 
 use design_schema::published::Provenance;
 use models::Model;
 use quantity::Quantity;
 use std::path::PathBuf;
 
-/// How near a recomputed value must come.
+/// How closely a recomputed value must match the published one.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Tolerance {
-    /// Equal but for rounding.
+    /// Equal, apart from rounding errors.
     Exact,
-    /// Within a share of the published value.
+    /// Within a fraction of the published value.
     Relative(f64),
     /// Within an amount, in the published value's unit.
     Absolute(f64),
@@ -18,17 +18,17 @@ pub enum Tolerance {
     AtLeast,
     /// At most the published value.
     AtMost,
-    /// Further away than a share of the published value: it is a different thing that people take for the same.
+    /// Differs by more than this fraction. Used for two quantities that are often confused.
     Contrast(f64),
     /// Nothing is published; the value is shown.
     Information,
 }
 
 impl Tolerance {
-    /// Does a recomputed value agree with a published one? `None` where there is nothing to agree with.
+    /// Whether a recomputed value agrees with the published one, or `None` if there is nothing to compare.
     pub fn holds(&self, recomputed: f64, published: f64) -> Option<bool> {
         let (off, size) = ((recomputed - published).abs(), published.abs());
-        // Rounding in a unit's conversion must not decide.
+        // Allow for rounding errors in unit conversion.
         let slack = size * 1e-9 + 1e-12;
         Some(match self {
             Tolerance::Exact => off <= slack,
@@ -42,18 +42,18 @@ impl Tolerance {
     }
 }
 
-/// One value that a run gives, beside what is published.
+/// A comparison of one output with a published value.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Check {
-    /// What it is, for a reader; the output's own label if the entry says nothing else.
+    /// A description, which defaults to the output's label.
     pub what: String,
-    /// Place of the output in the model's list.
+    /// The index of the model's output.
     pub output: usize,
     /// The published value; `None` for information.
     pub published: Option<Quantity>,
-    /// How near it must come.
+    /// How closely the values must match.
     pub tolerance: Tolerance,
-    /// The tolerance in words.
+    /// The tolerance as written.
     pub tolerance_words: String,
     /// Where this figure was seen.
     pub seen: Provenance,
@@ -66,16 +66,16 @@ pub struct Check {
 pub struct Given {
     /// As the source states it.
     pub quantity: Quantity,
-    /// Is it ours, since the source does not say?
+    /// Whether we assumed the value because the source omits it.
     pub assumed: bool,
 }
 
 /// One computation of an entry.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// What is computed, for a reader.
+    /// A description of the computation.
     pub what: Option<String>,
-    /// What computes it.
+    /// The model to run.
     pub model: &'static Model,
     /// The inputs, in the model's order.
     pub given: Vec<Given>,
@@ -90,21 +90,21 @@ pub struct Run {
 pub struct Entry {
     /// The file it is in.
     pub file: PathBuf,
-    /// The line it begins in.
+    /// The line on which it starts.
     pub line: usize,
-    /// Name, and anchor in the page.
+    /// Its identifier, also used as the page anchor.
     pub id: String,
     /// What it is about.
     pub title: String,
     /// Key in `sources.toml`.
     pub source: String,
-    /// Place in the source.
+    /// The location within the source.
     pub place: String,
     /// Where its figures were seen.
     pub seen: Provenance,
-    /// Who quotes it.
+    /// The secondary source that quotes it.
     pub quoted_by: Option<String>,
-    /// The belief that it speaks against.
+    /// The misconception that it refutes.
     pub against: String,
     /// What a reader should know about it.
     pub note: Option<String>,
@@ -112,6 +112,6 @@ pub struct Entry {
     pub used_by: Vec<String>,
     /// The design (`04`) whose worksheet must be committed before a reader should see it.
     pub after: Option<String>,
-    /// What recomputes it.
+    /// The computations that reproduce it.
     pub runs: Vec<Run>,
 }

@@ -1,4 +1,4 @@
-//! One model on numbers of one's own.
+//! Implements `ledger eval`, which runs one model on inputs from the command line.
 
 use crate::display;
 use crate::finding::{short, suggest};
@@ -6,14 +6,14 @@ use crate::{input, models};
 use quantity::{Notation, Quantity};
 use serde::Serialize;
 
-/// What a model makes of the inputs that it was given.
+/// The result of evaluating a model.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Evaluated {
     /// The model or experiment.
     pub model: &'static str,
-    /// What it answers.
+    /// The model's title.
     pub title: &'static str,
-    /// Its inputs as they were understood: `rate = 1.2 per second`.
+    /// The inputs as parsed: `rate = 1.2 per second`.
     pub heard: Vec<String>,
     /// Its outputs.
     pub outputs: Vec<Value>,
@@ -24,7 +24,7 @@ pub struct Evaluated {
 pub struct Value {
     /// The model's name for it.
     pub name: &'static str,
-    /// What a person reads.
+    /// The display label.
     pub label: &'static str,
     /// The number, in `unit`.
     pub value: f64,
@@ -34,10 +34,10 @@ pub struct Value {
     pub shown: String,
 }
 
-/// Bytes of the longest input: a name, and as long a quantity as is read.
-const LONGEST: usize = 200;
+/// The maximum length of a `name=value` argument, in bytes.
+const MAX_ARGUMENT_BYTES: usize = 200;
 
-/// Runs the model of an id on inputs of the form `name=value`, each value as an entry writes it: `10GB`, `30 min`, `1 in 20`.
+/// Runs a model on `name=value` inputs. Values use the same syntax as entries: `10GB`, `30 min`, `1 in 20`.
 ///
 /// ```
 /// let answer = ledger::eval("tails.any_slow", &["slow=1%", "parts=100"]).unwrap();
@@ -47,7 +47,7 @@ const LONGEST: usize = 200;
 /// ```
 ///
 /// # Errors
-/// The first thing that is wrong, in one line with the model's id and the input's name.
+/// A one-line description of the first problem, naming the model and the input.
 pub fn eval(id: &str, inputs: &[impl AsRef<str>]) -> Result<Evaluated, String> {
     let all = models();
     let model = all.iter().copied().find(|m| m.id == id).ok_or_else(|| {
@@ -56,8 +56,11 @@ pub fn eval(id: &str, inputs: &[impl AsRef<str>]) -> Result<Evaluated, String> {
     })?;
     let mut values: Vec<Option<f64>> = vec![None; model.inputs.len()];
     for given in inputs.iter().map(AsRef::as_ref) {
-        if given.len() > LONGEST {
-            return Err(format!("{id}: “{}” exceeds the limit of {LONGEST} bytes", short(given)));
+        if given.len() > MAX_ARGUMENT_BYTES {
+            return Err(format!(
+                "{id}: “{}” exceeds the limit of {MAX_ARGUMENT_BYTES} bytes",
+                short(given)
+            ));
         }
         let (name, text) = given
             .split_once('=')
@@ -117,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn values_take_units_and_a_gigabyte_is_no_gibibyte() {
+    fn converts_decimal_and_binary_units() {
         let time = |amount: &str| {
             let inputs = [format!("amount={amount}"), "streams=1".into(), "speed=100 MB/s".into()];
             eval("storage.copying", &inputs).unwrap().outputs[0].value
@@ -180,7 +183,7 @@ mod tests {
         assert!(wrong(&"m".repeat(100_000), &[]).len() < 1_000);
         let long = format!("slow={}%", "1".repeat(100_000));
         assert!(wrong(id, &[&long]).ends_with("exceeds the limit of 200 bytes"));
-        // An experiment is as large as its inputs allow, and no larger.
+        // Input ranges bound the size of an experiment.
         let pairs = ["copies=3", "read=1", "write=1", "after=0 ms", "pairs=1000000000"];
         assert!(wrong("quorum_store.disk", &pairs).contains("pairs = 1000000000 is out of range"));
     }

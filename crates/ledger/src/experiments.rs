@@ -1,4 +1,4 @@
-//! Published results that no design simulates, simulated here: small experiments, declared like closed forms.
+//! Small simulations of published results that no design covers. They have the same interface as closed-form models.
 
 mod benchmark;
 mod counter;
@@ -19,7 +19,7 @@ pub(crate) static ALL: &[Model] = &[
     throttling::THROTTLING,
 ];
 
-/// The seed of every experiment; further runs count on from it.
+/// The first seed of every experiment. Further runs increment it.
 const SEED: u64 = 1;
 
 #[cfg(test)]

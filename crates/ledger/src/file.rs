@@ -1,27 +1,27 @@
-//! A file as people save it, and what they paste with it.
+//! Reads ledger files, enforces their size limit and diagnoses copy-and-paste errors.
 
 use crate::finding::short;
 use std::path::Path;
 
-/// Bytes of the largest text that is read: more than a hundred entries.
-const LARGEST: usize = 200_000;
+/// The maximum file size in bytes, enough for more than 100 entries.
+const MAX_BYTES: usize = 200_000;
 
-/// Refuses a text that is larger than people write.
-pub(crate) fn small_enough(bytes: usize) -> Result<(), String> {
-    if bytes <= LARGEST {
+/// Rejects an oversized file.
+pub(crate) fn check_size(bytes: usize) -> Result<(), String> {
+    if bytes <= MAX_BYTES {
         return Ok(());
     }
     Err("the file exceeds the 200 kB limit; split it into several files".into())
 }
 
-/// The text of a file.
+/// Reads and decodes a file.
 pub(crate) fn read(file: &Path) -> Result<String, String> {
     let text = judge::text::read(file).map_err(|e| format!("cannot be read: {e}"))?;
     Ok(judge::text::plain_blanks(&text).into_owned())
 }
 
-/// Why TOML stops at a place, where its own words do not say it: what was pasted with the text, or cannot be seen.
-pub(crate) fn pasted(text: &str, at: usize) -> Option<String> {
+/// Explains a syntax error caused by pasted formatting or an invisible character.
+pub(crate) fn paste_hint(text: &str, at: usize) -> Option<String> {
     let (before, rest) = text.split_at_checked(at)?;
     let line = before.rsplit('\n').next()?;
     if line.starts_with("```") {
@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_pasted_with_the_text_is_named() {
+    fn names_copy_and_paste_errors() {
         for (text, says) in [
             ("a =\u{a0}1", "U+00A0"),
             ("a\u{a0}= 1", "U+00A0"),
@@ -56,7 +56,7 @@ mod tests {
             ("a = \"x\";", "unexpected “;” after the value"),
         ] {
             let at = toml::from_str::<toml::Table>(text).unwrap_err().span().unwrap();
-            assert!(pasted(text, at.start).unwrap().contains(says), "{text}");
+            assert!(paste_hint(text, at.start).unwrap().contains(says), "{text}");
         }
     }
 }

@@ -1,21 +1,21 @@
-//! What is wrong with an entry, where, and what to do about it.
+//! Diagnostics for ledger entries, with suggestions ranked by edit distance.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-/// One mistake with its place.
+/// A problem and its location.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The file.
     pub file: PathBuf,
-    /// The line, from 1; `None` when the mistake is the whole file's.
+    /// The 1-based line number, or `None` for the whole file.
     pub line: Option<usize>,
     /// What is wrong and what to do about it.
     pub what: String,
 }
 
 impl Finding {
-    /// A mistake of a whole file or folder.
+    /// A problem with a whole file or directory.
     pub(crate) fn of(file: &Path, what: impl Into<String>) -> Self {
         Self { file: file.into(), line: None, what: what.into() }
     }
@@ -31,7 +31,7 @@ impl fmt::Display for Finding {
     }
 }
 
-/// The names that exist, the nearest to a wrong one first.
+/// Lists the valid names, closest match first.
 pub(crate) fn suggest<'a>(wrong: &str, names: impl IntoIterator<Item = &'a str>) -> String {
     let (wrong, mut names) = (&short(wrong), names.into_iter().collect::<Vec<&str>>());
     if names.is_empty() {
@@ -46,7 +46,7 @@ pub(crate) fn suggest<'a>(wrong: &str, names: impl IntoIterator<Item = &'a str>)
     format!("available: {}{more}", names.join(", "))
 }
 
-/// A text from elsewhere, short enough for a sentence.
+/// Truncates user input for use in a message.
 pub(crate) fn short(text: &str) -> String {
     const LETTERS: usize = 60;
     match text.char_indices().nth(LETTERS) {
@@ -55,7 +55,7 @@ pub(crate) fn short(text: &str) -> String {
     }
 }
 
-/// Letters to insert, delete or replace to come from one name to the other.
+/// The Levenshtein distance.
 fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();

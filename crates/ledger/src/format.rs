@@ -1,10 +1,11 @@
-//! Reads entries from TOML. Strict: what is not understood is refused, with its line and what to write instead.
+//! Parses and validates ledger entries in TOML. Anything unrecognised is an error with a line number and a suggested
+//! fix.
 
 use crate::entry::{Check, Entry, Given, Run, Tolerance};
 use crate::file;
 use crate::finding::{Finding, short, suggest};
 use crate::input;
-use crate::result;
+use crate::reference;
 use crate::tolerance;
 use design_schema::published::Provenance;
 use models::Model;
@@ -66,42 +67,42 @@ struct RawCheck {
     fails: Option<String>,
 }
 
-/// Reads the text of a file.
+/// Parses a file's contents.
 ///
 /// # Errors
 /// Everything that is wrong, each with its line.
 pub(crate) fn read(text: &str, path: &Path, models: &[&'static Model]) -> Result<Vec<Entry>, Vec<Finding>> {
-    file::small_enough(text.len()).map_err(|e| vec![Finding::of(path, e)])?;
-    // Windows marks the beginning of a text.
+    file::check_size(text.len()).map_err(|e| vec![Finding::of(path, e)])?;
+    // Strip the byte order mark.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let lines = text.match_indices('\n').map(|(at, _)| at).collect();
-    let mut reader = Reader { lines, file: path, models, wrong: Vec::new() };
+    let mut reader = Reader { lines, file: path, models, report: Vec::new() };
     let raw: RawFile = match toml::from_str(text) {
         Ok(raw) => raw,
         Err(e) => {
             let at = e.span().unwrap_or(0..0);
-            let what = file::pasted(text, at.start).unwrap_or_else(|| e.message().trim().into());
-            reader.wrong(&at, what);
-            return Err(reader.wrong);
+            let what = file::paste_hint(text, at.start).unwrap_or_else(|| e.message().trim().into());
+            reader.report(&at, what);
+            return Err(reader.report);
         }
     };
     if raw.entry.is_empty() {
-        reader.wrong.push(Finding::of(path, "the file has no [[entry]]"));
+        reader.report.push(Finding::of(path, "the file has no [[entry]]"));
     }
     let mut entries = Vec::new();
     for entry in raw.entry {
         if reader.is_full() {
             reader
-                .wrong
+                .report
                 .push(Finding::of(path, "there may be more errors; fix these first"));
             break;
         }
         entries.push(reader.entry(entry));
     }
-    if reader.wrong.is_empty() {
+    if reader.report.is_empty() {
         Ok(entries)
     } else {
-        Err(reader.wrong)
+        Err(reader.report)
     }
 }
 
@@ -110,7 +111,7 @@ struct Reader<'a> {
     lines: Vec<usize>,
     file: &'a Path,
     models: &'a [&'static Model],
-    wrong: Vec<Finding>,
+    report: Vec<Finding>,
 }
 
 impl Reader<'_> {
@@ -118,14 +119,14 @@ impl Reader<'_> {
         self.lines.partition_point(|end| *end < at) + 1
     }
 
-    /// Are there more mistakes than anybody reads at once?
+    /// Whether the limit on reported errors has been reached.
     fn is_full(&self) -> bool {
-        self.wrong.len() >= 50
+        self.report.len() >= 50
     }
 
-    fn wrong(&mut self, at: &Range<usize>, what: impl Into<String>) {
+    fn report(&mut self, at: &Range<usize>, what: impl Into<String>) {
         let line = Some(self.line(at.start));
-        self.wrong
+        self.report
             .push(Finding { file: self.file.into(), line, what: what.into() });
     }
 
@@ -135,7 +136,7 @@ impl Reader<'_> {
         let id = raw.id.into_inner();
         let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
         if id.is_empty() || !id.chars().all(plain) {
-            self.wrong(
+            self.report(
                 &id_at,
                 format!(
                     "the id “{id}” must contain only lower-case letters, digits and hyphens, because it is used as a page anchor"
@@ -145,10 +146,10 @@ impl Reader<'_> {
         let seen = self.seen(&raw.seen);
         if (seen == Provenance::Quoted) != raw.quoted_by.is_some() {
             let what = "seen = \"quoted\" and quoted-by = \"the secondary source\" go together: write both or neither";
-            self.wrong(&raw.seen.span(), what);
+            self.report(&raw.seen.span(), what);
         }
         if raw.run.is_empty() {
-            self.wrong(
+            self.report(
                 &at,
                 format!("{id} has no runs: add an [[entry.run]] with model, inputs and [[entry.run.check]]"),
             );
@@ -159,7 +160,7 @@ impl Reader<'_> {
                 .strip_prefix("blocks/")
                 .or_else(|| page.get_ref().strip_prefix("designs/"));
             if slug.is_none_or(|s| s.is_empty() || !s.chars().all(plain)) {
-                self.wrong(
+                self.report(
                     &page.span(),
                     format!(
                         "used-by: “{}” is not of the form blocks/SLUG or designs/NN-SLUG",
@@ -171,7 +172,7 @@ impl Reader<'_> {
         if let Some(after) = &raw.after
             && (after.get_ref().len() != 2 || after.get_ref().parse::<u8>().is_err())
         {
-            self.wrong(
+            self.report(
                 &after.span(),
                 "after must be a design number with two digits, for example \"04\"",
             );
@@ -205,7 +206,7 @@ impl Reader<'_> {
                     "seen = “{}”: write \"primary\", \"quoted\" or \"not seen\"",
                     word.get_ref()
                 );
-                self.wrong(&word.span(), what);
+                self.report(&word.span(), what);
                 Provenance::NotSeen
             },
             |(_, seen)| *seen,
@@ -217,7 +218,7 @@ impl Reader<'_> {
         let id = raw.model.get_ref();
         let Some(model) = self.models.iter().copied().find(|m| m.id == id) else {
             let names = self.models.iter().map(|m| m.id);
-            self.wrong(
+            self.report(
                 &raw.model.span(),
                 format!("unknown model or experiment “{}”; {}", short(id), suggest(id, names)),
             );
@@ -225,7 +226,7 @@ impl Reader<'_> {
         };
         let (given, values) = self.inputs(model, &at, above, raw.inputs, raw.assumed);
         if raw.check.is_empty() {
-            self.wrong(
+            self.report(
                 &at,
                 format!("a run of {entry} has no checks: add an [[entry.run.check]]"),
             );
@@ -260,15 +261,15 @@ impl Reader<'_> {
             let input = match input::find(model, name) {
                 Ok(input) => input,
                 Err(e) => {
-                    self.wrong(&key.span(), e);
+                    self.report(&key.span(), e);
                     continue;
                 }
             };
-            let result = value
+            let reference = value
                 .get_ref()
                 .as_str()
-                .and_then(|text| result::named(text, above, self.models, input));
-            let quantity = result.unwrap_or_else(|| {
+                .and_then(|text| reference::resolve(text, above, self.models, input));
+            let quantity = reference.unwrap_or_else(|| {
                 let quantity = quantity(value.get_ref()).map_err(|e| format!("{name}: {e}"))?;
                 input::fit(model, input.name, quantity, input.unit)
             });
@@ -276,7 +277,7 @@ impl Reader<'_> {
             let (number, quantity) = match fitted {
                 Ok(fitted) => fitted,
                 Err(e) => {
-                    self.wrong(&value.span(), e);
+                    self.report(&value.span(), e);
                     continue;
                 }
             };
@@ -284,7 +285,7 @@ impl Reader<'_> {
                 .insert(input.name, (Given { quantity, assumed }, number))
                 .is_some()
             {
-                self.wrong(
+                self.report(
                     &key.span(),
                     format!("{name} appears in both inputs and assumed; remove it from one of them"),
                 );
@@ -298,7 +299,7 @@ impl Reader<'_> {
             .map(input::name_and_unit)
             .collect();
         if !missing.is_empty() {
-            self.wrong(
+            self.report(
                 at,
                 format!(
                     "{} also needs {}: put values from the source in inputs, and your own assumptions in assumed",
@@ -315,7 +316,7 @@ impl Reader<'_> {
         let name = raw.output.get_ref();
         let Some(output) = model.outputs.iter().position(|o| o.name == name) else {
             let names = model.outputs.iter().map(|o| o.name);
-            self.wrong(
+            self.report(
                 &raw.output.span(),
                 format!("{} has no output “{}”; {}", model.id, short(name), suggest(name, names)),
             );
@@ -326,15 +327,15 @@ impl Reader<'_> {
             Some(value) => {
                 let read = quantity(value.get_ref()).map_err(|e| format!("published: {e}"));
                 let fitted = read.and_then(|quantity| input::fit(model, name, quantity, unit));
-                Some(fitted.map_err(|e| self.wrong(&value.span(), e)).ok()?)
+                Some(fitted.map_err(|e| self.report(&value.span(), e)).ok()?)
             }
             None => None,
         };
         let words = raw.tolerance.get_ref().as_str();
         let tolerance = tolerance::read(words, published.as_ref());
-        let tolerance = tolerance.map_err(|e| self.wrong(&raw.tolerance.span(), e)).ok()?;
+        let tolerance = tolerance.map_err(|e| self.report(&raw.tolerance.span(), e)).ok()?;
         if raw.fails.is_some() && matches!(tolerance, Tolerance::Information | Tolerance::Contrast(_)) {
-            self.wrong(
+            self.report(
                 &at,
                 format!(
                     "fails applies only to a value that should agree but does not; it cannot be used with “{words}”"

@@ -22,7 +22,7 @@ fn parse(text: &str) -> Result<Vec<Entry>, String> {
         .map_err(|all| all.iter().map(Finding::to_string).collect::<Vec<_>>().join("\n"))
 }
 
-/// The message for the good entry with one thing changed.
+/// The error for the valid entry after one substitution.
 fn changed(from: &str, to: &str) -> String {
     assert!(GOOD.contains(from), "{from}");
     parse(&GOOD.replace(from, to)).unwrap_err()
@@ -47,7 +47,7 @@ fn a_good_entry_is_read_in_the_models_units() {
 }
 
 #[test]
-fn an_assumed_input_is_told_from_a_stated_one() {
+fn distinguishes_assumed_from_stated_inputs() {
     let text = GOOD.replace(", parts = 100 }", " }\nassumed = { parts = 100 }");
     let given: Vec<bool> = parse(&text).unwrap()[0].runs[0]
         .given
@@ -64,7 +64,7 @@ fn an_assumed_input_is_told_from_a_stated_one() {
 }
 
 #[test]
-fn unknown_names_are_refused_with_line_and_suggestion() {
+fn unknown_names_get_a_line_and_a_suggestion() {
     assert_eq!(
         changed("tails.any_slow", "tails.any_slwo")
             .lines()
@@ -88,7 +88,7 @@ fn unknown_names_are_refused_with_line_and_suggestion() {
 }
 
 #[test]
-fn units_that_measure_something_else_are_refused() {
+fn incompatible_units_are_rejected() {
     let e = changed("\"1 in 100\"", "\"1 ms\"");
     assert!(
         e.starts_with("a.toml:10: tails.any_slow: slow is in %, but “1 ms” is not"),
@@ -108,7 +108,7 @@ fn units_that_measure_something_else_are_refused() {
 }
 
 #[test]
-fn inputs_are_all_there_and_within_reach() {
+fn inputs_must_be_complete_and_in_range() {
     let e = changed(", parts = 100", "");
     assert!(e.starts_with("a.toml:8: tails.any_slow also needs parts: put"), "{e}");
     let e = changed("slow = \"1 in 100\", ", "");
@@ -120,7 +120,7 @@ fn inputs_are_all_there_and_within_reach() {
 }
 
 #[test]
-fn tolerances_fit_what_is_published() {
+fn tolerance_must_suit_the_published_value() {
     let with =
         |words: &str| parse(&GOOD.replace("absolute 0.5 %", words)).map(|e| e[0].runs[0].checks[0].tolerance.clone());
     assert_eq!(with("relative 3 %"), Ok(Tolerance::Relative(0.03)));
@@ -165,7 +165,7 @@ fn an_entry_must_compute_and_compare_something() {
 }
 
 #[test]
-fn names_of_pages_ids_and_quotations_have_their_form() {
+fn validates_pages_ids_and_citations() {
     assert!(changed("id = \"fan-out\"", "id = \"Fan out\"").contains("a.toml:3: the id “Fan out”"));
     assert!(changed("seen = \"primary\"", "seen = \"quoted\"").contains("go together"));
     let page = "seen = \"primary\"\nused-by = [\"02\"]";
@@ -175,12 +175,12 @@ fn names_of_pages_ids_and_quotations_have_their_form() {
 }
 
 #[test]
-fn all_mistakes_are_said_at_once() {
+fn reports_all_errors_together() {
     let e = parse(&GOOD.replace("\"1 in 100\"", "\"1 ms\"").replace("\"any\"", "\"all\"")).unwrap_err();
     assert_eq!(e.lines().count(), 2, "{e}");
 }
 
-/// Two runs: the second is given the load behind a cache as its first one's result.
+/// Two runs, in which the second takes the cache's miss traffic from the first.
 const CHAIN: &str = r#"
 [[entry]]
 id = "chain"
@@ -240,7 +240,7 @@ fn a_run_uses_the_result_of_one_above_it() {
 }
 
 #[test]
-fn a_number_without_its_unit_is_taken_where_it_can_mean_one_thing() {
+fn unit_is_optional_when_unambiguous() {
     assert!(parse(&GOOD.replace("\"1 in 100\"", "0")).is_ok());
     let both = changed("\"1 in 100\"", "0.9995");
     assert!(

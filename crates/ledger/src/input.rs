@@ -1,11 +1,11 @@
-//! A quantity as a model's input: in its unit, within its range, whole where it must be.
+//! Converts a quantity to a model's input, checking its unit, its range and whether it must be an integer.
 
 use crate::display;
 use crate::finding::{short, suggest};
 use models::{Input, Model};
 use quantity::{Quantity, Unit};
 
-/// The input of a name.
+/// Looks up an input by name.
 pub(crate) fn find(model: &Model, name: &str) -> Result<&'static Input, String> {
     model.inputs.iter().find(|i| i.name == name).ok_or_else(|| {
         let names = model.inputs.iter().map(|i| i.name);
@@ -13,13 +13,13 @@ pub(crate) fn find(model: &Model, name: &str) -> Result<&'static Input, String> 
     })
 }
 
-/// Units of which a number without any can mean one thing only.
+/// Units that can be omitted without ambiguity.
 const BARE: [&str; 2] = ["×", "a year"];
 
-/// The quantity as one of a unit, if it measures the same.
+/// Checks that a quantity is compatible with `unit`, and supplies the unit where it is implied.
 pub(crate) fn fit(model: &Model, name: &str, quantity: Quantity, unit: &str) -> Result<Quantity, String> {
     let (wanted, bare) = (Unit::parse(unit), quantity.is_bare());
-    // Nothing is nothing in any unit.
+    // Zero needs no unit.
     if bare && (quantity.value == 0.0 || BARE.contains(&unit)) {
         return Ok(Quantity { unit: wanted, unit_words: unit.into(), ..quantity });
     }
@@ -28,7 +28,7 @@ pub(crate) fn fit(model: &Model, name: &str, quantity: Quantity, unit: &str) -> 
     {
         return Ok(Quantity { value, unit: wanted, unit_words: unit.into(), ..quantity });
     }
-    // "20" for an input in millions could be either.
+    // For an input in millions, a bare "20" could mean 20 or 20 million.
     if quantity.from_unit(0.0, &wanted).is_some() && (!bare || unit.is_empty()) {
         return Ok(quantity);
     }
@@ -62,12 +62,12 @@ fn is_annual_percentage(model: &Model, name: &str) -> bool {
         })
 }
 
-/// The quantity's value in the input's unit, which it fits.
+/// Converts a compatible quantity to the input's unit and checks its range.
 pub(crate) fn value(model: &Model, input: &Input, quantity: &Quantity) -> Result<f64, String> {
     let Input { name, unit, min, max, whole, .. } = input;
     let unit = Unit::parse(unit);
     let mut number = quantity.unit.convert(quantity.value, &unit).unwrap_or(f64::NAN);
-    // 4.35 thousand are 4,350, and no hair less.
+    // Remove the rounding error in a value such as 4.35 thousand.
     if *whole && (number - number.round()).abs() <= number.abs() * 1e-12 {
         number = number.round();
     }
@@ -89,7 +89,7 @@ pub(crate) fn value(model: &Model, input: &Input, quantity: &Quantity) -> Result
     ))
 }
 
-/// What an input or output is in, for a sentence.
+/// Describes a unit for an error message.
 fn has(unit: &str) -> String {
     match unit {
         "" => "is a plain number".to_string(),

@@ -1,8 +1,7 @@
 //! Published numbers as data, and the runner that recomputes them.
 //!
-//! An entry (TOML, in `data/ledger/`) says what a source publishes, from which inputs, and which
-//! model of [`models::MODELS`] or simulated experiment of a design recomputes it, how near. `src/ledger.md` describes
-//! the format.
+//! Each TOML entry in `data/ledger/` gives a published result, its inputs, a tolerance, and the model from
+//! [`models::MODELS`] or simulated experiment that should reproduce it. `src/ledger.md` describes the format.
 //!
 //! ```
 //! let text = r#"
@@ -33,7 +32,7 @@ mod finding;
 mod format;
 mod input;
 mod recompute;
-mod result;
+mod reference;
 mod search;
 mod table;
 mod tolerance;
@@ -57,15 +56,15 @@ pub fn models() -> Vec<&'static Model> {
     all.chain(experiments::ALL).collect()
 }
 
-/// Those of [`models()`] that speak of `text` in their id, title, source, inputs or outputs, or have a common other word for it.
+/// The [`models()`] whose id, title, source, inputs or outputs mention `text` or a synonym.
 ///
 /// # Errors
-/// The ids that come nearest, when none does.
+/// Nothing matches. The message suggests the closest ids.
 pub fn models_with(text: &str) -> Result<Vec<&'static Model>, String> {
     search::find(models(), text)
 }
 
-/// Models for a reader, with inputs, units, ranges and outputs.
+/// Formats a list of models with their inputs, units, ranges and outputs.
 pub fn list_models(models: &[&'static Model]) -> String {
     table::models(models)
 }
@@ -73,21 +72,21 @@ pub fn list_models(models: &[&'static Model]) -> String {
 /// A list of entries.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
-    /// The entries, in order of file and place.
+    /// The entries, ordered by file and line.
     pub entries: Vec<Entry>,
 }
 
 impl Ledger {
-    /// The folder of the entries below the root of the repository.
+    /// The directory of entries, relative to the repository root.
     pub const FOLDER: &str = "data/ledger";
 
-    /// Reads the text of one file, from anywhere.
+    /// Parses one file's contents. The file need not be in the repository.
     ///
     /// # Errors
     /// Everything that is wrong, each with its line.
     pub fn read(text: &str, file: &Path) -> Result<Self, Vec<Finding>> {
         let entries = format::read(text, file, &models())?;
-        let wrong = twice(&entries);
+        let wrong = duplicate_ids(&entries);
         if wrong.is_empty() {
             Ok(Self { entries })
         } else {
@@ -95,7 +94,7 @@ impl Ledger {
         }
     }
 
-    /// Reads one file, as people save it: in UTF-8, or in UTF-16 with its mark.
+    /// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
     ///
     /// # Errors
     /// Everything that is wrong, each with its line.
@@ -104,8 +103,8 @@ impl Ledger {
         Self::read(&text, file)
     }
 
-    /// Reads the repository's own entries: every TOML file of `data/ledger/` below `root`, in order of name. These must cite a
-    /// key of `sources.toml`, and say place, belief and pages. A repository without the folder has no entries.
+    /// Loads every TOML file in `data/ledger/` under `root`, in name order; a missing directory gives no entries. These
+    /// entries must cite a key in `sources.toml` and give their location, misconception and pages.
     ///
     /// # Errors
     /// Everything that is wrong, each with file and line.
@@ -128,8 +127,8 @@ impl Ledger {
                 Err(more) => wrong.extend(more),
             }
         }
-        wrong.extend(twice(&entries));
-        wrong.extend(unsaid(&entries, &source_keys(root)));
+        wrong.extend(duplicate_ids(&entries));
+        wrong.extend(missing_metadata(&entries, &source_keys(root)));
         if wrong.is_empty() {
             Ok(Self { entries })
         } else {
@@ -140,7 +139,7 @@ impl Ledger {
     /// Keeps the entries with `text` in their id, title, source, pages or models.
     ///
     /// # Errors
-    /// The ids that come nearest, when none has it.
+    /// Nothing matches. The message suggests the closest ids.
     pub fn filter(&mut self, text: &str) -> Result<(), String> {
         let has = |e: &Entry| {
             let own = [&e.id, &e.title, &e.source].into_iter().chain(&e.used_by);
@@ -155,15 +154,15 @@ impl Ledger {
         Ok(())
     }
 
-    /// Recomputes every entry. `call` runs a model; a caller that keeps results can answer from what it kept.
+    /// Recomputes every entry. `call` runs a model, or returns a cached result.
     pub fn recompute(&self, call: impl FnMut(&'static Model, &[f64]) -> Result<Vec<f64>, String>) -> Report {
         recompute::recompute(&self.entries, call)
     }
 
-    /// Recomputes every entry, on as many cores as there are.
+    /// Recomputes every entry in parallel.
     pub fn recompute_on_all_cores(&self) -> Report {
         let mut results = recompute::in_parallel(&self.entries).into_iter();
-        // The results come in the order in which they are asked for.
+        // The results are in the order in which `recompute` requests them.
         self.recompute(|_, _| results.next().unwrap_or_else(|| Err("the model was not run".into())))
     }
 }
@@ -172,8 +171,8 @@ fn at(entry: &Entry, what: String) -> Finding {
     Finding { file: entry.file.clone(), line: Some(entry.line), what }
 }
 
-/// Ids that stand twice.
-fn twice(entries: &[Entry]) -> Vec<Finding> {
+/// Finds duplicate ids.
+fn duplicate_ids(entries: &[Entry]) -> Vec<Finding> {
     let mut seen: BTreeSet<&str> = BTreeSet::new();
     let again = entries.iter().filter(|e| !seen.insert(&e.id));
     again
@@ -181,8 +180,8 @@ fn twice(entries: &[Entry]) -> Vec<Finding> {
         .collect()
 }
 
-/// What an entry of the repository must say beyond what the format asks of everybody.
-fn unsaid(entries: &[Entry], sources: &[String]) -> Vec<Finding> {
+/// Checks the extra fields that are required of the repository's own entries.
+fn missing_metadata(entries: &[Entry], sources: &[String]) -> Vec<Finding> {
     let mut out = Vec::new();
     for e in entries {
         if !sources.contains(&e.source) {

@@ -1,4 +1,4 @@
-//! Recomputes entries and says of each value whether it agrees with what is published.
+//! Recomputes entries and compares each result with its published value.
 
 use crate::display;
 use crate::entry::{Check, Entry, Run, Tolerance};
@@ -8,7 +8,7 @@ use quantity::Unit;
 use std::num::NonZero;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// Runs the models of all entries, in the order of their runs. Whoever is free takes the next one.
+/// Runs all models on a shared work queue, and returns the results in their original order.
 pub(crate) fn in_parallel(entries: &[Entry]) -> Vec<Result<Vec<f64>, String>> {
     let runs: Vec<&Run> = entries.iter().flat_map(|e| &e.runs).collect();
     let next = AtomicUsize::new(0);
@@ -94,7 +94,7 @@ fn compare(model: &'static Model, check: &Check, value: Option<f64>) -> Compared
     let output = &model.outputs[check.output];
     let unit = Unit::parse(output.unit);
     let (recomputed_value, recomputed) = match (&check.published, value) {
-        // Reading the entry made sure that the units measure the same.
+        // Parsing has already checked that the units are compatible.
         (Some(p), Some(v)) => {
             let v = p.from_unit(v, &unit);
             (v, v.map(|v| display::like(p, v)))

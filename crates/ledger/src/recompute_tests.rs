@@ -1,7 +1,7 @@
 use crate::{Ledger, State, Verdict};
 use std::path::Path;
 
-/// One run of `tails.any_slow` (63.4 %) with these lines of a check.
+/// Runs `tails.any_slow` (63.4%) with the given check.
 fn check(lines: &str) -> (State, Verdict, String) {
     let text = format!(
         "[[entry]]\nid = \"a\"\ntitle = \"A\"\nsource = \"s\"\nseen = \"not seen\"\n[[entry.run]]\nmodel = \"tails.any_slow\"\n\
@@ -16,7 +16,7 @@ fn check(lines: &str) -> (State, Verdict, String) {
 }
 
 #[test]
-fn every_kind_of_tolerance_has_both_ends() {
+fn each_tolerance_can_pass_and_fail() {
     use State::{Reproduced, Wrong};
     use Verdict::{Agrees, Differs, Misses};
     for (published, tolerance, state, verdict) in [
@@ -38,7 +38,7 @@ fn every_kind_of_tolerance_has_both_ends() {
 }
 
 #[test]
-fn a_marked_miss_is_shown_and_a_false_mark_is_wrong() {
+fn known_failures_must_actually_fail() {
     let mark = "\nfails = \"another reading of p\"";
     let got = check(&format!("published = \"40 %\"\ntolerance = \"relative 5 %\"{mark}"));
     assert_eq!((got.0, got.1), (State::NotReproduced, Verdict::KnownMiss));
@@ -56,7 +56,7 @@ fn values_are_printed_in_the_published_unit() {
 }
 
 #[test]
-fn a_model_that_gives_no_value_is_wrong_and_says_why() {
+fn model_errors_are_reported() {
     let text = "[[entry]]\nid = \"a\"\ntitle = \"A\"\nsource = \"s\"\nseen = \"primary\"\n[[entry.run]]\nmodel = \"queueing.mm1\"\n\
         inputs = { rate = \"100 per second\", service = \"10 ms\" }\n[[entry.run.check]]\noutput = \"wait\"\npublished = \"1 ms\"\ntolerance = \"at least\"\n";
     let report = Ledger::read(text, Path::new("a.toml"))
@@ -69,7 +69,7 @@ fn a_model_that_gives_no_value_is_wrong_and_says_why() {
 }
 
 #[test]
-fn a_callers_own_runner_is_asked_with_the_models_units() {
+fn custom_runner_receives_model_units() {
     let text = "[[entry]]\nid = \"a\"\ntitle = \"A\"\nsource = \"s\"\nseen = \"primary\"\n[[entry.run]]\nmodel = \"queueing.littles_law\"\n\
         inputs = { rate = \"1,800 per minute\", time = \"0.2 s\" }\n[[entry.run.check]]\noutput = \"inside\"\npublished = 6\ntolerance = \"exact\"\n";
     let mut asked = Vec::new();

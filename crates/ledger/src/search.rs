@@ -1,9 +1,9 @@
-//! Finds models by what people call them.
+//! Searches models by substring, with a table of synonyms.
 
 use crate::finding::suggest;
 use models::Model;
 
-/// Other words for what the models speak of, each with what to look for instead.
+/// Common search terms, and the terms that the models use for them.
 static SYNONYMS: &[(&str, &[&str])] = &[
     ("bill", &["cost."]),
     ("consistency", &["quorum."]),
@@ -40,8 +40,8 @@ static SYNONYMS: &[(&str, &[&str])] = &[
     ("vnode", &["virtual node"]),
 ];
 
-/// Everything that a model says of itself, in small letters.
-fn said(model: &Model) -> String {
+/// A model's searchable text, in lower case.
+fn searchable_text(model: &Model) -> String {
     let inputs = model.inputs.iter().flat_map(|i| [i.name, i.label, i.unit]);
     let outputs = model.outputs.iter().flat_map(|o| [o.name, o.label, o.unit]);
     let all = [model.id, model.title, model.source]
@@ -51,10 +51,10 @@ fn said(model: &Model) -> String {
     all.collect::<Vec<_>>().join("\n").to_lowercase()
 }
 
-/// Those in which a text is found, or another word for it; first those that have it in their id.
+/// Finds models that match the text or a synonym. Matches in the id come first.
 pub(crate) fn find(all: Vec<&'static Model>, text: &str) -> Result<Vec<&'static Model>, String> {
     let wanted = text.trim().to_lowercase();
-    // "replicas" is found as "replica".
+    // Let "replicas" match "replica".
     let one = wanted.strip_suffix('s').filter(|one| one.len() > 3).unwrap_or(&wanted);
     let others = SYNONYMS
         .iter()
@@ -64,7 +64,7 @@ pub(crate) fn find(all: Vec<&'static Model>, text: &str) -> Result<Vec<&'static 
     let (mut first, rest): (Vec<_>, Vec<_>) = all.iter().copied().partition(|m| m.id.contains(&wanted));
     first.extend(
         rest.into_iter()
-            .filter(|m| words.iter().any(|word| said(m).contains(word))),
+            .filter(|m| words.iter().any(|word| searchable_text(m).contains(word))),
     );
     if first.is_empty() {
         let names = all.iter().map(|m| m.id);
@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn models_are_found_by_what_people_call_them() {
+    fn finds_models_by_common_terms() {
         for (text, id) in [
             ("lost", "storage.losses"),
             ("nines", "availability.downtime"),
@@ -111,11 +111,14 @@ mod tests {
     }
 
     #[test]
-    fn each_other_word_leads_somewhere() {
+    fn every_synonym_matches_a_model() {
         let all = crate::models();
         for (word, others) in SYNONYMS {
             for other in *others {
-                assert!(all.iter().any(|m| said(m).contains(other)), "{word}: {other}");
+                assert!(
+                    all.iter().any(|m| searchable_text(m).contains(other)),
+                    "{word}: {other}"
+                );
             }
         }
     }

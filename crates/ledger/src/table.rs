@@ -1,10 +1,10 @@
-//! The report as a table for a terminal.
+//! Formats reports and model lists as terminal tables.
 
 use crate::display;
 use design_schema::published::{Compared, Outcome, Provenance, Recomputed, Report, State};
 use models::Model;
 
-/// The report for a terminal.
+/// Formats a report for the terminal.
 pub fn table(report: &Report) -> String {
     let checks = || report.entries.iter().flat_map(|e| &e.runs).flat_map(|r| &r.checks);
     let width = |cell: &dyn Fn(&Compared) -> usize, least: usize| checks().map(cell).max().unwrap_or(0).max(least);
@@ -18,7 +18,7 @@ pub fn table(report: &Report) -> String {
         let mut line = String::from("  ");
         for (i, cell) in cells[..4].iter().enumerate() {
             let pad = " ".repeat(widths[i].saturating_sub(letters(cell)));
-            // Numbers stand under numbers.
+            // Right-align the numeric columns.
             line += &if i == 1 || i == 2 {
                 format!("{pad}{cell}  ")
             } else {
@@ -31,7 +31,7 @@ pub fn table(report: &Report) -> String {
     for entry in &report.entries {
         out += &head(entry);
         for run in &entry.runs {
-            out += &said(run);
+            out += &describe_inputs(run);
             for c in &run.checks {
                 let mut verdict = c.verdict.words().to_string();
                 if c.published.is_some() && c.seen != entry.seen {
@@ -77,8 +77,8 @@ fn head(entry: &Outcome) -> String {
     )
 }
 
-/// What was put into a model.
-fn said(run: &Recomputed) -> String {
+/// Describes a run's inputs.
+fn describe_inputs(run: &Recomputed) -> String {
     let inputs: Vec<String> = run
         .inputs
         .iter()
@@ -105,7 +105,7 @@ fn letters(text: &str) -> usize {
     text.chars().count()
 }
 
-/// Models for a reader, with inputs, units, ranges and outputs.
+/// Formats a list of models with their inputs, units, ranges and outputs.
 pub(crate) fn models(shown: &[&'static Model]) -> String {
     let unit = |unit: &str| {
         if unit.is_empty() {

@@ -1,9 +1,9 @@
-//! How near a recomputed value must come, as an entry says it.
+//! Parses an entry's tolerance.
 
 use crate::entry::Tolerance;
 use quantity::{Notation, Quantity, Unit};
 
-/// Reads `relative 3 %`, `absolute 0.5 ms`, `exact`, `at least`, `at most`, `contrast 20 %`, `information`.
+/// Reads `relative 3%`, `absolute 0.5 ms`, `exact`, `at least`, `at most`, `contrast 20%`, `information`.
 pub(crate) fn read(words: &str, published: Option<&Quantity>) -> Result<Tolerance, String> {
     let forms = "write \"exact\", \"relative 3%\", \"absolute 0.5 ms\", \"at least\", \"at most\", \"contrast 20%\" or \"information\"";
     let (kind, amount) = words.split_once(' ').unwrap_or((words, ""));

@@ -1,4 +1,4 @@
-//! From the text of a description to a [`System`].
+//! Parses a TOML description into a [`System`], applying defaults and recording them as assumptions.
 
 mod hints;
 pub(crate) mod part;
@@ -10,22 +10,22 @@ use crate::description::{
 };
 use crate::{DescriptionError, check, format};
 use quantity::{Billing, Price};
-use table::{Entry, File, Sort};
+use table::{Entry, File, NumberField};
 use toml::de::{DeTable, DeValue};
 
 pub(crate) const MOST_PARTS: usize = 50;
-/// Of things that are shared, and of faults.
+/// The limit on shared dependencies, and on faults.
 pub(crate) const MOST_OTHERS: usize = 10;
 const NEVER: f64 = f64::INFINITY;
 
-/// The words of each table; those of a part depend on its kind.
+/// The valid keys of each table. A component's keys depend on its kind.
 pub(crate) const OF_WHOLE: [&str; 3] = ["name", "promise", "up"];
 pub(crate) const TABLES: [&str; 5] = ["load", "part", "call", "shared", "fault"];
 pub(crate) const OF_LOAD: [&str; 4] = ["requests", "peak_to_mean", "size", "price"];
 pub(crate) const OF_SHARED: [&str; 3] = ["parts", "count", "up"];
 pub(crate) const OF_FAULT: [&str; 6] = ["part", "is", "machines", "lasts", "by", "takes"];
 
-/// Those of a call, by whether its caller has `asks` and whether it goes to a store.
+/// The valid keys of a call, which depend on whether the caller has `asks` and whether the callee is a store.
 pub(crate) fn of_call(is_in_asks: bool, is_to_a_store: bool) -> Vec<&'static str> {
     let mut words = vec![
         "time_out",
@@ -42,32 +42,37 @@ pub(crate) fn of_call(is_in_asks: bool, is_to_a_store: bool) -> Vec<&'static str
     words
 }
 
-const TIME: Sort = Sort { read: quantity::seconds, range: 1e-6..=MAX_DURATION, between: "between 1 µs and 1 day" };
-const PAUSE: Sort = Sort { read: quantity::seconds, range: 0.0..=MAX_DURATION, between: "between 0 s and 1 day" };
-const SHARE: Sort = Sort { read: quantity::fraction, range: 0.0..=1.0, between: "between 0% and 100%" };
-const PROMISED: Sort = Sort {
+const TIME: NumberField =
+    NumberField { read: quantity::seconds, range: 1e-6..=MAX_DURATION, between: "between 1 µs and 1 day" };
+const PAUSE: NumberField =
+    NumberField { read: quantity::seconds, range: 0.0..=MAX_DURATION, between: "between 0 s and 1 day" };
+const SHARE: NumberField = NumberField { read: quantity::fraction, range: 0.0..=1.0, between: "between 0% and 100%" };
+const TARGET: NumberField = NumberField {
     read: quantity::fraction,
     range: 0.01..=0.999_999_9,
     between: "at least 1% and less than 100%",
 };
-const MANY: Sort = Sort { read: quantity::count, range: 1.0..=100_000.0, between: "between 1 and 100,000" };
-const ROOM: Sort = Sort { read: quantity::count, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
-const WIDE: Sort = Sort { read: quantity::count, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
-const FEW: Sort = Sort { read: quantity::count, range: 1.0..=20.0, between: "between 1 and 20" };
-const TIMES: Sort = Sort { read: quantity::factor, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
-const RATE: Sort = Sort {
+const MANY: NumberField =
+    NumberField { read: quantity::count, range: 1.0..=100_000.0, between: "between 1 and 100,000" };
+const CAPACITY: NumberField =
+    NumberField { read: quantity::count, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
+const WIDE: NumberField = NumberField { read: quantity::count, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
+const FEW: NumberField = NumberField { read: quantity::count, range: 1.0..=20.0, between: "between 1 and 20" };
+const TIMES: NumberField = NumberField { read: quantity::factor, range: 1.0..=1_000.0, between: "between 1 and 1,000" };
+const RATE: NumberField = NumberField {
     read: quantity::per_second,
     range: 1.0 / 3_600.0..=1e8,
     between: "between 1 per hour and 100 million per second",
 };
-const SIZE: Sort = Sort { read: quantity::bytes, range: 0.0..=1e12, between: "between 0 B and 1 TB" };
-const MONEY: Sort = Sort { read: quantity::factor, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
+const SIZE: NumberField = NumberField { read: quantity::bytes, range: 0.0..=1e12, between: "between 0 B and 1 TB" };
+const MONEY: NumberField =
+    NumberField { read: quantity::factor, range: 0.0..=1e12, between: "between 0 and 1 trillion" };
 
 /// Reads a description.
 ///
 /// # Errors
-/// The first thing that is wrong: a word or a unit that is not known, a number that is missing, a circle without a way out, a part that
-/// nobody asks, a load that a part cannot carry.
+/// The first problem found, such as an unknown key or unit, a missing value, an endless cycle or an unreachable
+/// component.
 pub fn read(text: &str) -> Result<System, DescriptionError> {
     let text = judge::text::plain_blanks(text);
     let file = File::new(&text);
@@ -84,22 +89,22 @@ pub fn read(text: &str) -> Result<System, DescriptionError> {
 
 fn whole(top: &Entry<'_>) -> Result<System, DescriptionError> {
     let tables = at_most(&top.table("part"), MOST_PARTS)?;
-    top.knows(&[&OF_WHOLE[..], &TABLES].concat())?;
-    let promise = promise(&top.needed("promise", "What is the latency target (SLO)?", "\"99% within 800 ms\"")?)?;
+    top.check_keys(&[&OF_WHOLE[..], &TABLES].concat())?;
+    let promise = promise(&top.required("promise", "What is the latency target (SLO)?", "\"99% within 800 ms\"")?)?;
     let load = load(&top.table("load"))?;
     if tables.is_empty() {
-        return Err(top.wrong(
+        return Err(top.error(
             "Which components does the system have? Start each with a line like [part.web]; users call the first one",
         ));
     }
     let names: Vec<&str> = tables.iter().map(|table| table.name).collect();
-    let mut wires = vec![(None, 0)];
+    let mut edges = vec![(None, 0)];
     let each = tables
         .iter()
         .enumerate()
-        .map(|(i, table)| part::read(table, i, &names, &mut wires, &load));
+        .map(|(i, table)| part::read(table, i, &names, &mut edges, &load));
     let parts = each.collect::<Result<Vec<Part>, DescriptionError>>()?;
-    let calls = calls(&top.table("call"), &wires, &parts, &promise)?;
+    let calls = calls(&top.table("call"), &edges, &parts, &promise)?;
     let shared = at_most(&top.table("shared"), MOST_OTHERS)?;
     let shared = shared
         .iter()
@@ -112,7 +117,7 @@ fn whole(top: &Entry<'_>) -> Result<System, DescriptionError> {
         .collect::<Result<_, _>>()?;
     Ok(System {
         name: top.get("name").map_or(Ok("Your system".into()), |name| name.text())?,
-        up: top.get("up").map(|up| up.number(&PROMISED)).transpose()?,
+        up: top.get("up").map(|up| up.number(&TARGET)).transpose()?,
         currency: top.file.currency.take(),
         assumed: top.file.assumed.take(),
         promise,
@@ -127,7 +132,7 @@ fn whole(top: &Entry<'_>) -> Result<System, DescriptionError> {
 fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, DescriptionError> {
     let all = table.entries()?;
     match all.get(most) {
-        Some(more) => Err(more.wrong(format!(
+        Some(more) => Err(more.error(format!(
             "there are {}, but the limit is {most}; keep the most important ones",
             all.len()
         ))),
@@ -136,18 +141,18 @@ fn at_most<'a>(table: &Entry<'a>, most: usize) -> Result<Vec<Entry<'a>>, Descrip
 }
 
 fn promise(entry: &Entry<'_>) -> Result<Slo, DescriptionError> {
-    let quantity::Slo { fraction, seconds } = quantity::Slo::parse(&entry.text()?).map_err(|why| entry.wrong(why))?;
-    Ok(Slo { share: entry.within(fraction, &PROMISED)?, within: entry.within(seconds, &TIME)? })
+    let quantity::Slo { fraction, seconds } = quantity::Slo::parse(&entry.text()?).map_err(|why| entry.error(why))?;
+    Ok(Slo { share: entry.within(fraction, &TARGET)?, within: entry.within(seconds, &TIME)? })
 }
 
 fn price(table: &Entry<'_>, billing: Billing) -> Result<Option<f64>, DescriptionError> {
     let Some(entry) = table.get("price") else {
         return Ok(None);
     };
-    let Price { amount, currency } = Price::parse(&entry.text()?, billing).map_err(|why| entry.wrong(why))?;
+    let Price { amount, currency } = Price::parse(&entry.text()?, billing).map_err(|why| entry.error(why))?;
     let before = table.file.currency.replace(currency.clone());
     if !before.is_empty() && before != currency {
-        return Err(entry.wrong(format!(
+        return Err(entry.error(format!(
             "this price is in {currency}, but another is in {before}; use one currency throughout"
         )));
     }
@@ -155,14 +160,14 @@ fn price(table: &Entry<'_>, billing: Billing) -> Result<Option<f64>, Description
 }
 
 fn load(table: &Entry<'_>) -> Result<Load, DescriptionError> {
-    table.knows(&OF_LOAD)?;
+    table.check_keys(&OF_LOAD)?;
     let price = price(table, Billing::Byte)?;
     if price.is_some() {
-        table.needed("size", "How much data does each request transfer?", "\"40 kB\"")?;
+        table.required("size", "How much data does each request transfer?", "\"40 kB\"")?;
     }
     Ok(Load {
         per_s: table
-            .needed("requests", "What is the peak request rate?", "\"120 per second\"")?
+            .required("requests", "What is the peak request rate?", "\"120 per second\"")?
             .number(&RATE)?,
         peak_to_mean: table.or_assume("peak_to_mean", &TIMES, "2")?,
         bytes: table.or("size", &SIZE, 0.0)?,
@@ -170,50 +175,50 @@ fn load(table: &Entry<'_>) -> Result<Load, DescriptionError> {
     })
 }
 
-/// Who asks whom.
-type Wire = (Option<usize>, usize);
+/// The indices of a caller (`None` for users) and its callee.
+type Edge = (Option<usize>, usize);
 
 fn calls<'a>(
     table: &Entry<'a>,
-    wires: &[Wire],
+    edges: &[Edge],
     parts: &'a [Part],
     promise: &Slo,
 ) -> Result<Vec<Call>, DescriptionError> {
     let name = |from: Option<usize>| from.map_or(USERS, |from| parts[from].name.as_str());
-    let mut callers: Vec<&str> = wires.iter().map(|wire| name(wire.0)).collect();
+    let mut callers: Vec<&str> = edges.iter().map(|edge| name(edge.0)).collect();
     callers.dedup();
     for caller in table.entries()? {
         caller.find(caller.name, &callers)?;
         let asks = |to: &Entry<'_>| {
-            wires
+            edges
                 .iter()
-                .any(|wire| name(wire.0) == caller.name && parts[wire.1].name == to.name)
+                .any(|edge| name(edge.0) == caller.name && parts[edge.1].name == to.name)
         };
         if let Some(stray) = caller.entries()?.iter().find(|to| !asks(to)) {
-            return Err(stray.wrong(format!(
+            return Err(stray.error(format!(
                 "“{}” does not call “{}”; name the table [call.CALLER.CALLEE]",
                 caller.name, stray.name
             )));
         }
     }
-    let one = |wire: &Wire| {
+    let one = |edge: &Edge| {
         call(
-            &table.table(name(wire.0)).table(&parts[wire.1].name),
-            *wire,
+            &table.table(name(edge.0)).table(&parts[edge.1].name),
+            *edge,
             parts,
             promise,
         )
     };
-    wires.iter().map(one).collect()
+    edges.iter().map(one).collect()
 }
 
-fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Slo) -> Result<Call, DescriptionError> {
+fn call(table: &Entry<'_>, (from, to): Edge, parts: &[Part], promise: &Slo) -> Result<Call, DescriptionError> {
     let is_in_asks = from.is_some_and(|from| matches!(parts[from].kind, Kind::Service | Kind::Store));
-    table.knows(&of_call(is_in_asks, parts[to].kind == Kind::Store))?;
+    table.check_keys(&of_call(is_in_asks, parts[to].kind == Kind::Store))?;
     let at_once = match table.get("at_once") {
         Some(entry) if entry.text()? == "every shard" => match parts[to].kind {
             Kind::Store | Kind::Cache { .. } => None,
-            _ => return Err(entry.wrong("only a store or a cache has shards; use a number instead")),
+            _ => return Err(entry.error("only a store or a cache has shards; use a number instead")),
         },
         _ => Some(table.or("at_once", &WIDE, 1.0)?),
     };
@@ -225,12 +230,15 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Slo) -> R
             "any" => 0.0,
             text if text.ends_with('%') => entry.number(&SHARE)?,
             _ => {
-                entry.number(&Sort { range: 1.0..=sent, between: "between 1 and the fan-out (`at_once`)", ..WIDE })?
-                    / sent
+                entry.number(&NumberField {
+                    range: 1.0..=sent,
+                    between: "between 1 and the fan-out (`at_once`)",
+                    ..WIDE
+                })? / sent
             }
         },
     };
-    let patience = match from {
+    let default_timeout = match from {
         None => format::span((10.0 * promise.within).min(MAX_DURATION)),
         Some(_) => "none (waits forever)".into(),
     };
@@ -248,7 +256,7 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Slo) -> R
             &[("any", Copies::Any), ("most", Copies::Most), ("all", Copies::All)],
         )?,
         optional: table.flag("optional")?,
-        time_out: table.or_assume("time_out", &TIME, &patience)?,
+        time_out: table.or_assume("time_out", &TIME, &default_timeout)?,
         tries,
         pause: if tries > 1.0 {
             table.or_assume("pause", &PAUSE, "100 ms")?
@@ -265,7 +273,7 @@ fn call(table: &Entry<'_>, (from, to): Wire, parts: &[Part], promise: &Slo) -> R
 }
 
 fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, DescriptionError> {
-    table.knows(&OF_SHARED)?;
+    table.check_keys(&OF_SHARED)?;
     let own = (0..parts.len()).filter(|p| parts[*p].kind != Kind::ThirdParty);
     Ok(Shared {
         name: table.name.into(),
@@ -273,13 +281,13 @@ fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, D
             Some(list) => list
                 .items()
                 .iter()
-                .map(|item| item.among(names))
+                .map(|item| item.index_in(names))
                 .collect::<Result<_, _>>()?,
             None => own.collect(),
         },
         count: table.or(
             "count",
-            &Sort { range: 1.0..=100.0, between: "between 1 and 100", ..WIDE },
+            &NumberField { range: 1.0..=100.0, between: "between 1 and 100", ..WIDE },
             1.0,
         )? as usize,
         up: table.or_assume("up", &SHARE, "99.9%")?,
@@ -287,15 +295,15 @@ fn shared(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Shared, D
 }
 
 fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, DescriptionError> {
-    table.knows(&OF_FAULT)?;
+    table.check_keys(&OF_FAULT)?;
     let part = table
-        .needed(
+        .required(
             "part",
             "Which component does the fault affect?",
             &format!("\"{}\"", names[0]),
         )?
-        .among(names)?;
-    let said = table.needed("is", "What kind of fault is it?", "\"slow\"")?;
+        .index_in(names)?;
+    let said = table.required("is", "What kind of fault is it?", "\"slow\"")?;
     let ills = [
         ("slow", FaultKind::Slow(table.or("by", &TIMES, 10.0)?)),
         ("failing", FaultKind::Failing(table.or("takes", &TIME, 0.001)?)),
@@ -305,12 +313,12 @@ fn fault(table: &Entry<'_>, names: &[&str], parts: &[Part]) -> Result<Fault, Des
     ];
     let kind = table.choice("is", &ills)?;
     if kind == FaultKind::Empty && !matches!(parts[part].kind, Kind::Cache { .. }) {
-        return Err(said.wrong("only a cache can be empty"));
+        return Err(said.error("only a cache can be empty"));
     }
     let all = parts[part].machines();
     let count = table.or(
         "machines",
-        &Sort { range: 1.0..=all, between: "between 1 and the number of machines in the component", ..MANY },
+        &NumberField { range: 1.0..=all, between: "between 1 and the number of machines in the component", ..MANY },
         all,
     )?;
     let lasts = if kind == FaultKind::Empty {

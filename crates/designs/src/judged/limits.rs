@@ -5,7 +5,7 @@
 use super::Runs;
 use super::trial::{Fresh, Limit, Tried};
 use judge::guard::Fault;
-use judge::scatter;
+use judge::stats;
 use judge::verdict::Place;
 use sim::Stream;
 
@@ -26,10 +26,10 @@ type Seen = Vec<(f64, Vec<f64>)>;
 fn passes(seen: &Seen, limit: f64, at_most: bool) -> bool {
     let clear = seen
         .iter()
-        .find(|(value, without)| scatter::is_clear(*value, limit, without));
+        .find(|(value, without)| stats::is_clear(*value, limit, without));
     let (value, without) = clear.or(seen.last()).expect("a pool has runs");
     let kept = if at_most { *value <= limit } else { *value >= limit };
-    kept || scatter::has_the_benefit(*value, limit, without)
+    kept || stats::within_tolerance(*value, limit, without)
 }
 
 /// Prints a line a limit: `told: TEST | OBJECTIVE | LIMIT | VALUE | DIFFERENCE`. An answer that keeps the limit by this difference passes on every pool, and

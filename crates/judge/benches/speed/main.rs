@@ -1,6 +1,6 @@
-//! What does judging cost, beside what it judges? A learner waits for both, and should feel only the simulation.
+//! Benchmarks the cost of judging against the cost of the simulation being judged.
 //!
-//! `cargo bench -p judge` takes each pair in turn, several rounds, and prints the medians.
+//! `cargo bench -p judge` alternates the two for several rounds and prints the medians.
 //!
 //! | what | judged | beside |
 //! |---|---|---|
@@ -12,14 +12,14 @@ mod simulated;
 
 use judge::replay::Lab;
 use judge::trial::{Belief, Evidence, Objective, Trial};
-use judge::verdict::Place;
+use judge::verdict::TestId;
 use judge::worksheet::{Axis, Mechanism, Question, Scale, Sheet};
 use judge::{at_least, at_most};
 use sim::Time;
 use std::hint::black_box;
 use std::time::Instant;
 
-/// What the runs of a queue showed.
+/// The waiting times measured in a queue.
 #[derive(Clone)]
 struct Waits {
     mean: Time,
@@ -59,7 +59,7 @@ static BELIEFS: &[Belief<Waits>] = &[Belief {
     ask: "who comes when others already wait?",
 }];
 
-/// The pool of runs that a verdict rests on.
+/// Pools the runs for one verdict.
 fn pool() -> Waits {
     let runs: Vec<Waits> = (1..=Waits::POOL).map(simulated::queue).collect();
     Waits {
@@ -71,7 +71,7 @@ fn pool() -> Waits {
 
 fn weigh(seen: &Waits) {
     let (place, seen) = (
-        Place { step: "step4_operate".into(), test: "waits".into() },
+        TestId { step: "step4_operate".into(), test: "waits".into() },
         seen.clone(),
     );
     let print = |time: Time| time.to_string();
@@ -111,7 +111,7 @@ fn questions() -> Vec<Question> {
     (0..8).map(question).collect()
 }
 
-/// A worksheet as a learner leaves it.
+/// A completed worksheet.
 fn sheet(questions: &[Question]) -> String {
     let answer = |q: &Question| {
         let id = &q.id;
@@ -129,14 +129,14 @@ fn median(mut all: Vec<f64>) -> f64 {
     all[all.len() / 2]
 }
 
-/// Microseconds that a call takes, over as many calls.
+/// The mean time per call, in microseconds.
 fn cost<T>(calls: u32, work: impl Fn() -> T) -> f64 {
     let begun = Instant::now();
     (0..calls).for_each(|_| _ = black_box(work()));
     begun.elapsed().as_secs_f64() * 1e6 / f64::from(calls)
 }
 
-/// Both in turn, `rounds` times; each so often a round that the clock can tell.
+/// Times both alternately, with enough calls per round for the clock's resolution.
 fn compare<J, B>(
     what: &str,
     rounds: usize,
@@ -161,7 +161,7 @@ fn compare<J, B>(
 }
 
 fn main() {
-    // Cargo adds `--bench` under `cargo bench` and nothing under `cargo test --benches`, which only wants to know that it works.
+    // Only `cargo bench` passes `--bench`; `cargo test --benches` is a smoke test.
     let rounds = if std::env::args().any(|flag| flag == "--bench") {
         25
     } else {

@@ -1,10 +1,10 @@
-//! What is judged: a queue, and a register with its clients.
+//! The benchmark's simulated workloads: a queue, and a register with clients.
 
 use super::Waits;
 use judge::register::{Did, MOST, Op};
 use sim::{Arrival, Cx, Discipline, Dist, Id, Node, Sim, Station, Time, ms, secs, us};
 
-/// One server at 80 % load.
+/// One server at 80% load.
 struct Desk {
     station: Station<Time>,
     waited: Time,
@@ -52,7 +52,7 @@ impl Node for Desk {
     }
 }
 
-/// One run of the queue, a minute long.
+/// Simulates the queue for one minute.
 pub(crate) fn queue(seed: u64) -> Waits {
     let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
     let station = Station::new(1, usize::MAX, Discipline::Fifo);
@@ -62,7 +62,7 @@ pub(crate) fn queue(seed: u64) -> Waits {
     Waits { mean: desk.waited / desk.served.max(1), most: desk.most, served: desk.served }
 }
 
-/// The register is node 0; the others are its clients, each with what it saw.
+/// Node 0 is the register. The others are clients, which record their histories.
 enum Peer {
     Register(u32),
     Client(Vec<Op>),
@@ -71,7 +71,7 @@ enum Peer {
 const CLIENTS: usize = 8;
 
 impl Peer {
-    /// A client's next operation: a write of a value that no other writes, or a read.
+    /// Issues a read, or a write of a unique value.
     fn call(&mut self, cx: &mut Cx<'_, Did>) {
         let Peer::Client(seen) = self else { return };
         if seen.len() == MOST / CLIENTS {
@@ -112,7 +112,7 @@ impl Node for Peer {
     fn timer(&mut self, _: u64, _: &mut Cx<'_, Did>) {}
 }
 
-/// What the clients of one register saw, as many operations as can be judged.
+/// Generates the longest history that the linearizability checker accepts.
 pub(crate) fn register(seed: u64) -> Vec<Op> {
     let mut sim = Sim::new(seed, Dist::Uniform(us(100), ms(10)));
     sim.add(Peer::Register(0));

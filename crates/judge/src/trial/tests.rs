@@ -48,7 +48,7 @@ static BELIEFS: &[Belief<Runs>] = &[Belief {
 }];
 
 fn judged(cost: f64, good: f64) -> Verdict {
-    let place = Place { step: "step2_operate".into(), test: "t".into() };
+    let place = TestId { step: "step2_operate".into(), test: "t".into() };
     Trial::run(place, BELIEFS, move || Runs { cost, good })
         .look(&COST, at_most(8.0), |e| e.cost, |v| v, |v| format!("{v:.0}"), "spent")
         .look(
@@ -63,7 +63,7 @@ fn judged(cost: f64, good: f64) -> Verdict {
 }
 
 #[test]
-fn all_objectives_kept_pass_with_their_margins() {
+fn passing_verdict_records_margins() {
     let v = judged(5.0, 95.0);
     assert!(v.passed);
     assert_eq!(v.measured.len(), 2);
@@ -75,7 +75,7 @@ fn all_objectives_kept_pass_with_their_margins() {
 }
 
 #[test]
-fn only_the_first_unmet_objective_is_spoken_of() {
+fn reports_only_the_first_unmet_objective() {
     let v = judged(9.0, 80.0);
     assert_eq!(v.kind, Kind::Trade);
     assert_eq!(v.observed, "9 spent in a test (limit 8)");
@@ -91,13 +91,13 @@ fn only_the_first_unmet_objective_is_spoken_of() {
 }
 
 #[test]
-fn a_trade_names_what_was_kept() {
+fn trade_off_names_the_objectives_met() {
     assert_eq!(judged(9.0, 95.0).assumes, "cost (work) for performance (good)");
     assert_eq!(judged(5.0, 80.0).assumes, "performance (good) for cost (work)");
 }
 
 #[test]
-fn a_trade_within_one_axis_is_said_by_its_quantities() {
+fn trade_off_within_an_axis_names_quantities() {
     static HELD: Objective = Objective {
         key: "held",
         axis: Axis::Performance,
@@ -106,7 +106,7 @@ fn a_trade_within_one_axis_is_said_by_its_quantities() {
         ask: "whom?",
     };
     let judged = |cost: f64, cost_counts: bool| {
-        let place = Place { step: "step2_operate".into(), test: "t".into() };
+        let place = TestId { step: "step2_operate".into(), test: "t".into() };
         let trial = Trial::run(place, BELIEFS, move || Runs { cost, good: 80.0 })
             .look(&HELD, at_most(8.0), |_| 1.0, |v| v, |v| format!("{v:.0}"), "held")
             .look(
@@ -128,7 +128,7 @@ fn a_trade_within_one_axis_is_said_by_its_quantities() {
         judged(5.0, true),
         "performance (good) for cost (work); you also met the requirement for held back (performance)"
     );
-    // What would be as good with a right answer was not bought.
+    // Merely matching a correct answer is not a gain.
     assert_eq!(judged(7.5, true), "performance (good) for cost (work)");
     assert_eq!(
         judged(7.5, false),
@@ -137,7 +137,7 @@ fn a_trade_within_one_axis_is_said_by_its_quantities() {
 }
 
 #[test]
-fn a_belief_is_named_only_when_its_signature_holds() {
+fn misconception_requires_a_matching_signature() {
     let v = judged(101.0, 95.0);
     assert_eq!((v.kind, v.belief.as_deref()), (Kind::Belief, Some("free")));
     assert_eq!(v.instead, "101 were spent");
@@ -145,7 +145,7 @@ fn a_belief_is_named_only_when_its_signature_holds() {
 }
 
 #[test]
-fn what_is_no_answer_is_said_before_any_objective_or_belief() {
+fn invalid_output_takes_precedence() {
     let v = judged(f64::NAN, 80.0);
     assert!(!v.passed && v.belief.is_none() && v.measured.is_empty());
     assert_eq!(v.observed, "you spent NaN");
@@ -153,9 +153,9 @@ fn what_is_no_answer_is_said_before_any_objective_or_belief() {
     assert_eq!(v.ask, "of what?");
 }
 
-/// Runs with these costs, each beside the mean of the others.
+/// Builds runs with these costs and their leave-one-out means.
 fn pooled(costs: &[f64]) -> Trial<Runs> {
-    let place = Place { step: "step2_operate".into(), test: "t".into() };
+    let place = TestId { step: "step2_operate".into(), test: "t".into() };
     let mean = |left_out: Option<usize>| {
         let counted: Vec<f64> = (0..costs.len())
             .filter(|i| Some(*i) != left_out)
@@ -176,7 +176,7 @@ fn pooled(costs: &[f64]) -> Trial<Runs> {
 }
 
 #[test]
-fn a_value_that_other_seeds_could_turn_is_open_and_counts_as_kept() {
+fn inconclusive_result_passes_but_requests_more_runs() {
     let near = pooled(&[7.0, 9.5, 8.5, 7.9, 8.6]);
     assert!(near.is_open() && near.verdict().passed, "8.3, give or take 0.4");
     let beyond = pooled(&[12.0, 12.5, 7.5, 12.9, 12.1, 12.6, 12.3, 12.4]);
@@ -185,7 +185,7 @@ fn a_value_that_other_seeds_could_turn_is_open_and_counts_as_kept() {
 }
 
 #[test]
-fn the_replay_is_of_a_run_that_passes_the_limit() {
+fn replays_a_run_that_violates_the_limit() {
     let v = pooled(&[7.9, 12.5, 12.2, 12.9, 12.1, 12.6, 12.4, 12.2, 12.8, 12.3, 12.5, 12.7]).verdict();
     let shown = "cargo learn replay 99/operate --test t --seed 2   (one of 12 pooled runs)";
     assert_eq!(v.replay, shown);
@@ -193,7 +193,7 @@ fn the_replay_is_of_a_run_that_passes_the_limit() {
 
 #[test]
 fn a_panic_is_a_verdict() {
-    let place = Place { step: "step2_operate".into(), test: "t".into() };
+    let place = TestId { step: "step2_operate".into(), test: "t".into() };
     let trial: Trial<Runs> = Trial::run(place, BELIEFS, || panic!("no"));
     assert_eq!(trial.verdict().kind, Kind::Crash);
 }

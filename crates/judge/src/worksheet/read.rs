@@ -1,6 +1,6 @@
-//! Reading `worksheet.toml`: everything that is wrong with it is said at once, each with its line.
+//! Parses `worksheet.toml`, collecting all errors with their line numbers.
 
-use super::slips::{self, PAIR, Slip, line_of};
+use super::diagnostics::{self, Diagnostic, PAIR, line_of};
 use super::{Answer, Asks, FreeText, Interval, Question, SCHEMA, Scale, Sheet, asked};
 use crate::text::plain_blanks;
 use quantity::number::{parse_field, readings};
@@ -9,7 +9,7 @@ use toml::de::{DeTable, DeValue};
 
 type Value<'a> = Spanned<DeValue<'a>>;
 
-/// Reads a sheet and holds it against the design's questions.
+/// Parses a worksheet and validates it against the design's questions.
 pub(super) fn sheet(text: &str, design: &str, questions: &[impl Asks]) -> Result<Sheet, String> {
     if text.trim().is_empty() {
         return Err("the file is empty".into());
@@ -17,52 +17,53 @@ pub(super) fn sheet(text: &str, design: &str, questions: &[impl Asks]) -> Result
     let (rest, broken) = match DeTable::parse(text) {
         Ok(_) => (text.to_owned(), Vec::new()),
         Err(error) => {
-            let (slips, rest) = slips::syntax(text, &error);
-            (rest, slips)
+            let (diagnostics, rest) = diagnostics::syntax(text, &error);
+            (rest, diagnostics)
         }
     };
     let Ok(file) = DeTable::parse(&rest) else {
-        return Err(slips::told(broken));
+        return Err(diagnostics::render(broken));
     };
     let whole = broken.is_empty();
-    let mut reader = Reader { text, slips: broken };
+    let mut reader = Reader { text, diagnostics: broken };
     reader.head(file.get_ref(), design, whole)?;
     let sheet = reader.body(file.get_ref(), design, questions);
-    if reader.slips.is_empty() {
+    if reader.diagnostics.is_empty() {
         Ok(sheet)
     } else {
-        Err(slips::told(reader.slips))
+        Err(diagnostics::render(reader.diagnostics))
     }
 }
 
 struct Reader<'t> {
     text: &'t str,
-    slips: Vec<Slip>,
+    diagnostics: Vec<Diagnostic>,
 }
 
-/// What a question's table holds.
+/// The contents of a question's table.
 #[derive(Default)]
 struct Row {
     answer: Option<Interval>,
     first: Option<Interval>,
     reason: String,
     mechanism: String,
-    /// Where the mechanism stands, in bytes.
+    /// The byte offset of the mechanism.
     at: usize,
 }
 
 impl Reader<'_> {
-    fn says(&mut self, byte: usize, says: String) {
-        self.slips.push(Slip { line: line_of(self.text, byte), says });
+    fn report(&mut self, byte: usize, message: String) {
+        self.diagnostics
+            .push(Diagnostic { line: line_of(self.text, byte), message });
     }
 
-    /// A value as it stands in the text, or how it begins: with a quotation mark too many it is half of the sheet.
-    fn found(&self, value: &Value<'_>) -> String {
+    /// A value's source text, truncated because a stray quotation mark can make it span half the file.
+    fn excerpt(&self, value: &Value<'_>) -> String {
         let text = self.text.get(value.span()).unwrap_or_default();
         text.lines().next().unwrap_or_default().chars().take(60).collect()
     }
 
-    /// Whose sheet it is, and of which format. When that is wrong nothing else is worth saying.
+    /// Checks the design and schema version. If either is wrong, other errors would be noise.
     fn head(&self, file: &DeTable<'_>, design: &str, whole: bool) -> Result<(), String> {
         let line = |v: &Value<'_>| line_of(self.text, v.span().start);
         match file.get("schema") {
@@ -77,7 +78,7 @@ impl Reader<'_> {
                 return Err(format!(
                     "line {}: the file has schema = {}, but this version reads schema {SCHEMA}; export the worksheet again from this version of the book, or edit the line by hand",
                     line(v),
-                    self.found(v)
+                    self.excerpt(v)
                 ));
             }
             None if whole => {
@@ -92,7 +93,7 @@ impl Reader<'_> {
             Some(v) => Err(format!(
                 "line {}: this worksheet is for design {}, but it should be for {design:?}",
                 line(v),
-                self.found(v)
+                self.excerpt(v)
             )),
             None if whole => Err(format!(
                 "missing line `design = {design:?}`; add it above the first question"
@@ -105,7 +106,7 @@ impl Reader<'_> {
         for (key, value) in file {
             match key.get_ref().as_ref() {
                 "design" | "schema" | "answers" | "verdict" => {}
-                other => self.says(
+                other => self.report(
                     value.span().start,
                     format!("unknown key {other:?}; a worksheet has design, schema, [answers.…] and [verdict]"),
                 ),
@@ -121,7 +122,7 @@ impl Reader<'_> {
                 let now = questions
                     .iter()
                     .find(|q| q.former().iter().any(|f| f.id == *id.get_ref()));
-                let says = match now.map(Asks::question) {
+                let message = match now.map(Asks::question) {
                     Some(now) => format!(
                         "[answers.{}] replaced [answers.{}], and a worksheet cannot have both; keep the one you answered",
                         now.id,
@@ -136,19 +137,19 @@ impl Reader<'_> {
                         )
                     }
                 };
-                // The table's own place: that of its head.
-                self.says(usize::min(id.span().start, row.span().start), says);
+                // Point to the table's header.
+                self.report(usize::min(id.span().start, row.span().start), message);
             }
         }
         let rows: Vec<Row> = asked.iter().map(|q| self.row(answers, &q.id)).collect();
-        // Before the commit nobody is told the mechanisms: they are half of the answer.
+        // The mechanisms hint at the answer, so hide them until the commit.
         let committed = rows.iter().all(|r| r.first.is_some());
         for (q, row) in asked.iter().zip(&rows) {
             if row.mechanism.is_empty() || q.mechanisms.iter().any(|m| m.key == row.mechanism) {
                 continue;
             }
             let unknown = format!("[answers.{}] has no mechanism {:?}", q.id, row.mechanism);
-            self.says(
+            self.report(
                 row.at,
                 if committed {
                     let keys: Vec<_> = q.mechanisms.iter().map(|m| m.key.as_str()).collect();
@@ -177,7 +178,7 @@ impl Reader<'_> {
         let value = value?;
         let table = value.get_ref().as_table();
         if table.is_none() {
-            self.says(
+            self.report(
                 value.span().start,
                 format!("{name} must be a section: write `{head}` on its own line, with its keys below it"),
             );
@@ -196,7 +197,7 @@ impl Reader<'_> {
                 "first" => row.first = self.pair(id, "first", value),
                 "reason" => row.reason = self.words(id, "reason", value),
                 "mechanism" => (row.mechanism, row.at) = (self.words(id, "mechanism", value), value.span().start),
-                other => self.says(
+                other => self.report(
                     value.span().start,
                     format!("[answers.{id}] has an unknown key {other:?}; the valid keys are answer, reason, mechanism and first"),
                 ),
@@ -226,7 +227,7 @@ impl Reader<'_> {
         } else {
             "`first = []`, which is filled in automatically when you commit".into()
         };
-        self.says(value.span().start, format!("[answers.{id}] {what} {wrong}: {like}"));
+        self.report(value.span().start, format!("[answers.{id}] {what} {wrong}: {like}"));
         None
     }
 
@@ -240,7 +241,7 @@ impl Reader<'_> {
             format!("[answers.{of}]")
         };
         let like = if what == "mechanism" { "" } else { "because …" };
-        self.says(
+        self.report(
             value.span().start,
             format!("{head} {what} is not a string; put the text in quotation marks: `{what} = \"{like}\"`"),
         );
@@ -260,10 +261,10 @@ impl Reader<'_> {
                 "decision" => &mut text.decision,
                 "reverses_when" => &mut text.reverses_when,
                 other => {
-                    let says = format!(
+                    let message = format!(
                         "[verdict] has an unknown key {other:?}; the valid keys are strongest, weakest, swap, decision and reverses_when"
                     );
-                    self.says(value.span().start, says);
+                    self.report(value.span().start, message);
                     continue;
                 }
             };

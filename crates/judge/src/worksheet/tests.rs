@@ -28,7 +28,7 @@ fn sheet(body: &str) -> Result<Sheet, String> {
 }
 
 #[test]
-fn an_empty_sheet_is_read_and_refused() {
+fn empty_worksheet_parses_but_cannot_be_committed() {
     let s = sheet("").unwrap();
     let q = [question("p90", Scale::Ratio), question("busy", Scale::Share)];
     assert_eq!(s.answered(), 0);
@@ -36,7 +36,7 @@ fn an_empty_sheet_is_read_and_refused() {
 }
 
 #[test]
-fn answers_that_could_not_be_wrong_are_refused() {
+fn invalid_and_overly_wide_intervals_are_rejected() {
     let check = |low, high, scale| Interval { low, high }.check(scale);
     assert!(check(10.0, 100.0, Scale::Ratio).is_ok());
     assert!(check(10.0, 101.0, Scale::Ratio).unwrap_err().contains("factor of ten"));
@@ -80,7 +80,7 @@ fn the_first_commit_is_what_counts() {
     assert_eq!(s.answers[0].judged(), Some(Interval { low: 1.0, high: 2.0 }));
 }
 
-/// `busy` took the place of `idle`.
+/// `busy` replaced `idle`.
 fn changed() -> [Item; 2] {
     let item = |question, former| Item { question, former };
     let idle = question("idle", Scale::Ratio);
@@ -91,12 +91,12 @@ fn changed() -> [Item; 2] {
 }
 
 #[test]
-fn a_sheet_is_read_and_scored_by_the_questions_that_it_was_asked() {
+fn older_worksheets_use_their_original_questions() {
     let read = |body: &str| Sheet::read(&format!("design = \"02-x\"\nschema = 1\n{body}"), "02-x", &changed());
     let ids = |s: &Sheet| s.asked(&changed()).iter().map(|q| q.id.clone()).collect::<Vec<_>>();
     let old = read("[answers.p90]\nfirst = [10, 20]\n[answers.idle]\nfirst = [20, 200]\nmechanism = \"b\"\n").unwrap();
     assert_eq!(ids(&old), ["p90", "idle"]);
-    // As a share it would be refused.
+    // This would be invalid as a percentage.
     assert!(old.committed() && old.refusals(&changed()).is_empty());
     let outcome = Outcome::of(&old, &changed(), &[15.0, 300.0]);
     assert_eq!(
@@ -114,14 +114,14 @@ fn a_sheet_is_read_and_scored_by_the_questions_that_it_was_asked() {
     );
 }
 
-/// What is said of a sheet that cannot be read.
+/// The error for a worksheet with this body.
 fn wrong(body: &str) -> String {
     sheet(body).unwrap_err()
 }
 
 #[test]
-fn a_slip_is_said_with_its_line_and_an_example() {
-    // What TOML itself refuses, and what is TOML and no answer.
+fn diagnostics_include_a_line_and_an_example() {
+    // Both invalid TOML and valid TOML of the wrong shape.
     for (value, says) in [
         ("[120 200]", "a comma is missing between the two numbers"),
         ("[120, 200", "the closing bracket is missing"),
@@ -176,7 +176,7 @@ fn a_slip_is_said_with_its_line_and_an_example() {
 }
 
 #[test]
-fn one_bad_line_hides_no_other() {
+fn reports_every_bad_line() {
     let why = wrong(
         "[answers.p90]\nanswer = [120 200]\n[answers.busy]\nanswer = [5]\nreason = 3\nmechnism = \"\"\n[verdict]\nswap = \"open\n",
     );
@@ -185,7 +185,7 @@ fn one_bad_line_hides_no_other() {
 }
 
 #[test]
-fn several_lines_of_text_are_no_slip() {
+fn multi_line_strings_are_valid() {
     let s =
         sheet("[answers.p90]\nreason = \"\"\"\nanswer = [1 2]\n[x\n\"\"\"\nanswer = [\n 1,\n 2, # high\n]\n").unwrap();
     assert_eq!(s.answers[0].reason, "answer = [1 2]\n[x\n");
@@ -206,12 +206,12 @@ fn an_answer_with_two_readings_is_not_committed() {
         ["p90: “1.000” could mean 1 or 1000; write the one you mean"]
     );
     assert!(refused("[answers.p90]\nanswer = [0.125, 0.25]\n").is_empty());
-    // What was committed stays as it was meant then.
+    // An existing commit keeps its value.
     assert!(refused("[answers.p90]\nanswer = [1.125, 2]\nfirst = [1.125, 2]\n").is_empty());
 }
 
 #[test]
-fn blanks_that_the_eye_cannot_tell_are_blanks() {
+fn unicode_spaces_are_accepted() {
     let s = sheet("[answers.p90]\nanswer\u{a0}=\u{a0}[40,\u{202f}120]\nreason = \"a\u{a0}b\"\n").unwrap();
     assert_eq!(s.answers[0].answer, Some(Interval { low: 40.0, high: 120.0 }));
     assert_eq!(s.answers[0].reason, "a\u{a0}b");
@@ -222,7 +222,7 @@ fn mechanisms_are_named_after_the_commit_only() {
     let why = wrong("[answers.p90]\nanswer = [1, 2]\nmechanism = \"z\"\n");
     assert!(why.starts_with("line 5: ") && why.contains("after you commit"), "{why}");
     assert!(!why.contains("a, b"), "no answer before a judgement: {why}");
-    // Half a commit is none.
+    // A partial commit does not count.
     let half = wrong("[answers.p90]\nfirst = [1, 2]\nmechanism = \"z\"\n");
     assert!(!half.contains("a, b"), "{half}");
     let why = wrong("[answers.p90]\nfirst = [1, 2]\nmechanism = \"z\"\n[answers.busy]\nfirst = [1, 2]\n");
@@ -230,12 +230,13 @@ fn mechanisms_are_named_after_the_commit_only() {
 }
 
 #[test]
-fn a_broken_sheet_says_where() {
+fn errors_give_their_location() {
+    assert!(wrong("```\n").contains("Markdown code fence"));
     assert!(wrong("[answers.p90\n").starts_with("line 3: `[answers.p90`: the closing bracket is missing"));
     let twice = wrong("[answers.p90]\nanswer = [1, 2]\nanswer = [1, 3]\n");
     assert!(twice.starts_with("line 5: ") && twice.contains("duplicate"), "{twice}");
     assert!(wrong("[answers.p90]\nanswer = [1, 2]\nhello\n").starts_with("line 5: `hello`"));
-    // Where nobody knows what was meant, the parser says it.
+    // Without a specific hint, fall back to the parser's message.
     let own = wrong("colour = red\n");
     assert!(
         own.starts_with("line 3: `colour = red`: this is not valid TOML ("),

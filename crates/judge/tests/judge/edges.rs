@@ -1,15 +1,15 @@
-//! Where the judge draws its lines: what just passes, what just fails, and what is said then.
+//! Boundary tests: what just passes, what just fails, and the resulting messages.
 
 use judge::claim::{Judged, Miss, Preference, Width, binding, expectation, reversal, two_objectives};
 use judge::formula::Formula;
-use judge::verdict::{Kind, Place, Verdict};
+use judge::verdict::{Kind, TestId, Verdict};
 use judge::worksheet::{Axis, Interval, Mechanism, Question, Scale, Sheet, Side};
 use judge::{calibration, guard, predict};
 use std::hint::black_box;
 use std::time::Duration;
 
-fn place(test: &str) -> Place {
-    Place { step: "step4_operate".into(), test: test.into() }
+fn place(test: &str) -> TestId {
+    TestId { step: "step4_operate".into(), test: test.into() }
 }
 
 fn how(miss: Result<(), Miss>) -> String {
@@ -17,7 +17,7 @@ fn how(miss: Result<(), Miss>) -> String {
 }
 
 #[test]
-fn an_interval_holds_its_own_ends() {
+fn intervals_are_inclusive() {
     let share = |low, high, measured| expectation("share", low, high, Width::Points, measured);
     for measured in [30.0, 40.0] {
         assert_eq!(share(30.0, 40.0, measured), Ok(()));
@@ -32,7 +32,7 @@ fn an_interval_holds_its_own_ends() {
 }
 
 #[test]
-fn two_expectations_are_about_two_things() {
+fn expectations_must_cover_different_objectives() {
     enum About {
         Work,
         Wait,
@@ -43,8 +43,8 @@ fn two_expectations_are_about_two_things() {
 }
 
 #[test]
-fn a_limit_that_does_not_bind_is_told_by_what_its_relief_does() {
-    // Whatever the order in which they are tried.
+fn wrong_bottleneck_reports_the_effect_of_relaxing_it() {
+    // The order must not matter.
     for relief in [[('a', 0.3), ('b', 0.1)], [('b', 0.1), ('a', 0.3)]] {
         assert_eq!(binding('a', &relief), Ok(()));
         assert!(how(binding('b', &relief)).contains("'b' by about 10% improves the result by 10%"));
@@ -105,7 +105,7 @@ fn a_wrong_formula_fails_its_test() {
 }
 
 #[test]
-fn a_slow_answer_is_waited_for_and_a_deep_one_has_room() {
+fn guard_allows_slow_and_deeply_recursive_answers() {
     let slow = || {
         std::thread::sleep(Duration::from_millis(450));
         1
@@ -119,19 +119,19 @@ fn a_slow_answer_is_waited_for_and_a_deep_one_has_room() {
 }
 
 #[test]
-fn a_line_of_a_verdict_is_as_long_as_its_columns() {
+fn verdict_wraps_at_the_line_width() {
     let shown = |observed: String| {
         let verdict = Verdict { observed, ..Verdict::fail("99-x", &place("t"), Kind::Trade) };
         verdict.to_string()
     };
-    // 23 columns of heads and 77 of text.
+    // 23 columns for labels and 77 for text.
     let (fits, too_long) = (
         "x".repeat(38) + " " + &"y".repeat(38),
         "x".repeat(38) + " " + &"y".repeat(39),
     );
     assert!(shown(fits.clone()).contains(&fits));
     assert!(!shown(too_long.clone()).contains(&too_long));
-    // A word that fits nowhere stands beside its head all the same, and what is indented far keeps half of the columns.
+    // An overlong word stays beside its label, and deeply indented text keeps half the width.
     let word = "z".repeat(90);
     assert!(shown(word.clone()).contains(&format!("observed               {word}")));
     let far = " ".repeat(60) + "half of the columns are left for this";
@@ -179,7 +179,7 @@ fn read(body: &str) -> Result<Sheet, String> {
 }
 
 #[test]
-fn what_is_answered_is_counted() {
+fn counts_answered_questions() {
     let sheet = read("[answers.p]\nanswer = [0x10, 2.5e1]\n[answers.r]\nfirst = [1, 2]\n").unwrap();
     assert_eq!(sheet.answered(), 2);
     assert_eq!(sheet.answers[0].answer, Some(Interval { low: 16.0, high: 25.0 }));
@@ -192,13 +192,13 @@ fn what_is_answered_is_counted() {
     );
 }
 
-/// What is said of a sheet that cannot be read.
+/// The error for an invalid worksheet.
 fn refused(text: &str) -> String {
     Sheet::parse(text, "99-x", &[question("p")]).unwrap_err()
 }
 
 #[test]
-fn a_sheet_without_its_head_is_told_which_line_it_lacks() {
+fn missing_header_lines_are_named() {
     assert_eq!(
         refused("design = \"99-x\"\n"),
         "missing line `schema = 1`; add it above the first question"
@@ -207,7 +207,7 @@ fn a_sheet_without_its_head_is_told_which_line_it_lacks() {
         refused("schema = 1\n"),
         "missing line `design = \"99-x\"`; add it above the first question"
     );
-    // Where a line cannot be read it may have been that one, so only that line is spoken of.
+    // The invalid line might be the missing one, so only the syntax error is reported.
     let slip = refused("design = \"99-x\"\nschema = one\n");
     assert_eq!(
         slip,
@@ -221,7 +221,7 @@ fn a_sheet_without_its_head_is_told_which_line_it_lacks() {
 }
 
 #[test]
-fn slips_are_told_in_the_words_of_a_worksheet() {
+fn diagnostics_use_worksheet_terms() {
     let said = |body: &str| refused(&format!("{HEAD}{body}"));
     for (line, says) in [
         ("reason = \"C:\\new\\users\"", "a backslash in a string must be doubled"),
@@ -235,16 +235,16 @@ fn slips_are_told_in_the_words_of_a_worksheet() {
     }
     assert!(said("[verdict]\nswap = 3\n").starts_with("line 4: [verdict] swap is not a string"));
     assert!(said("[answers.p]\nreason = 3\n").starts_with("line 4: [answers.p] reason is not a string"));
-    // A list over several lines is one piece, whatever is wrong elsewhere.
+    // A multi-line list is one statement, regardless of other errors.
     let one = said("[answers.p]\nanswer = [\n  1,\n  2,\n]\nreason = \"open\n");
     assert!(one.starts_with("line 8: ") && one.lines().count() == 1, "{one}");
-    // The line below a head is its own: a slip in the one takes nothing from the other.
+    // An error in a header does not hide one on the next line.
     let both = said("[answers.p\nanswer = [1 2]\n");
     assert_eq!(both.lines().count(), 2, "{both}");
 }
 
 #[test]
-fn misses_are_counted_by_what_explains_them() {
+fn counts_explained_misses() {
     let judged = |name: &str, mechanisms: [&str; 3]| -> Verdict {
         let rows = ["p", "q", "r"].iter().zip(mechanisms);
         let rows = rows.map(|(id, m)| format!("[answers.{id}]\nfirst = [1, 9]\nmechanism = \"{m}\"\n"));
@@ -286,7 +286,7 @@ fn misses_are_counted_by_what_explains_them() {
 }
 
 #[test]
-fn nothing_does_not_beat_nothing_where_more_is_better() {
+fn zero_does_not_beat_zero() {
     let served = judge::verdict::Measured {
         value: 0.0,
         limit: 1.0,

@@ -1,4 +1,4 @@
-//! The judge as exercises use it.
+//! Integration tests of the judge's public API.
 
 mod edges;
 mod properties;

@@ -1,6 +1,6 @@
-//! Whatever somebody types into a worksheet is read, or refused with the line that is wrong.
+//! Property tests: any worksheet either parses or gives an error with a line number.
 //!
-//! The same cases come each time; `ROUNDS=1000` tries a thousand times as many.
+//! The cases are seeded. Set `ROUNDS=1000` to run 1,000 times as many.
 
 use judge::worksheet::{Axis, Interval, Mechanism, Question, Scale, Sheet, no_toml};
 use proptest::prelude::*;
@@ -22,7 +22,7 @@ fn questions() -> Vec<Question> {
     vec![question("p90", Scale::Ratio), question("busy", Scale::Share)]
 }
 
-/// The lines of a good sheet, committed, so that each line may be spoilt on its own.
+/// A valid, committed worksheet, split into lines that can be corrupted individually.
 const GOOD: &[&str] = &[
     "# my notes",
     "design = \"02-x\"",
@@ -47,7 +47,7 @@ const GOOD: &[&str] = &[
 
 const FIRST: [Interval; 2] = [Interval { low: 100.0, high: 150.5 }, Interval { low: 5.0, high: 15.0 }];
 
-/// What sheets are made of, and what people type instead, without line breaks; a bar parts them.
+/// Valid and invalid single-line fragments, separated by `|`.
 const PIECES: &str = concat!(
     "answer|first|reason|mechanism|design|schema|swap|colour|answers|verdict|p90|busy| = |=|[|]|[[|]]|{|",
     "}|[answers.p90]|[answers.busy]|[answers.nope]|[verdict]|answers.p90.first|.|,|, |\"|\"\"\"|'|'''|\\|",
@@ -64,7 +64,7 @@ fn line() -> impl Strategy<Value = String> {
     prop::collection::vec(piece(), 0..7).prop_map(|all| all.concat())
 }
 
-/// Reads a text. What is said of one that is refused names a line that the text has, or one that it lacks.
+/// Parses a worksheet, and asserts that any error names an existing or a missing line.
 fn read(text: &str) -> Option<Sheet> {
     let lines = text.matches('\n').count() + 1;
     let names = |said: &str| {
@@ -97,14 +97,14 @@ proptest! {
     #![proptest_config(cases(250))]
 
     #[test]
-    fn any_text_is_read_or_refused_by_its_line(lines in prop::collection::vec(line(), 0..9), headed in any::<bool>()) {
-        // With a head that is right, more of the rest is looked at.
+    fn arbitrary_text_parses_or_names_a_line(lines in prop::collection::vec(line(), 0..9), headed in any::<bool>()) {
+        // A valid header lets the parser get further.
         let head = if headed { "design = \"02-x\"\nschema = 1\n" } else { "" };
         read(&format!("{head}{}", lines.join("\n")));
     }
 
     #[test]
-    fn a_sheet_with_some_places_changed_is_read_or_refused_by_its_line(
+    fn mutated_worksheet_parses_or_names_a_line(
         edits in prop::collection::vec((any::<prop::sample::Index>(), 0..12_usize, line()), 1..4),
         windows in any::<bool>(),
     ) {
@@ -118,7 +118,7 @@ proptest! {
     }
 
     #[test]
-    fn a_slip_in_another_line_loses_no_first_commit(
+    fn unrelated_errors_preserve_first_commits(
         at in prop::sample::select((0..GOOD.len()).filter(|n| !GOOD[*n].starts_with("first")).collect::<Vec<_>>()),
         new in line(),
     ) {
@@ -131,7 +131,7 @@ proptest! {
 }
 
 #[test]
-fn the_good_sheet_is_good() {
+fn fixture_is_valid() {
     let sheet = read(&GOOD.join("\n")).expect("it is read");
     assert_eq!(
         sheet.answers.iter().map(|a| a.first).collect::<Vec<_>>(),
@@ -140,7 +140,7 @@ fn the_good_sheet_is_good() {
 }
 
 #[test]
-fn a_quotation_mark_too_many_does_not_quote_half_of_the_sheet() {
+fn stray_quote_gives_a_short_error() {
     let sheet = GOOD.join("\n").replace("\"02-x\"", "\"\"\"02-x\"");
     let why = Sheet::parse(&sheet, DESIGN, &questions()).unwrap_err();
     assert_eq!(

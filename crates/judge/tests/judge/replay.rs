@@ -1,9 +1,9 @@
-//! A run is drawn when the environment asks for one, so this program asks itself once more with another environment.
+//! Tests replays. They are requested through environment variables, so the test binary runs itself as a subprocess.
 
 use judge::attack::Attempt;
 use judge::replay::{Lab, Replay, file};
 use judge::trial::{Evidence, Objective, Trial};
-use judge::verdict::Place;
+use judge::verdict::TestId;
 use judge::worksheet::Axis;
 use judge::{at_least, at_most};
 use std::path::{Path, PathBuf};
@@ -11,12 +11,12 @@ use std::process::Command;
 use std::{env, fs};
 
 fn attempt(test: &str, result: Result<u64, String>) {
-    let place = Place { step: "step5_attack".into(), test: test.into() };
+    let place = TestId { step: "step5_attack".into(), test: test.into() };
     let lab = |load: &u64| Lab { knobs: Some(format!("load={load}")), otherwise: String::new() };
     Attempt::by("99-x", 3, place, || result).replay(lab, |load, seed| vec![*load, seed]);
 }
 
-/// What a policy did, with nothing said beyond what every evidence must say.
+/// A minimal implementation of `Evidence`.
 struct Load(f64);
 
 impl Evidence for Load {
@@ -34,7 +34,7 @@ impl Evidence for Load {
 }
 
 fn trial(test: &str, load: f64) -> Trial<Load> {
-    let place = Place { step: "step5_attack".into(), test: test.into() };
+    let place = TestId { step: "step5_attack".into(), test: test.into() };
     Trial::run(place, &[], move || Load(load))
 }
 
@@ -52,7 +52,7 @@ fn an_unmet_objective_fails_its_test() {
 }
 
 #[test]
-fn a_trial_shows_what_was_given_and_what_was_bought() {
+fn trial_reports_both_sides_of_a_trade_off() {
     let trial = trial("bought", 9.0);
     assert_eq!(trial.evidence().map(|e| e.0), Some(9.0));
     let print = |v: f64| v.to_string();
@@ -69,7 +69,7 @@ fn read(folder: &Path, test: &str) -> Replay<Vec<u64>> {
     serde_json::from_str(&text).unwrap()
 }
 
-/// Two attempts and a policy; without the environment of the other test they leave nothing behind.
+/// Runs two attacks and a policy. Writes nothing unless a replay is requested.
 #[test]
 fn attempts() {
     attempt("works", Ok(7));
@@ -77,7 +77,7 @@ fn attempts() {
     trial("policy", 2.0).replay(|seed| vec![2, seed]);
 }
 
-/// Runs [`attempts`] for somebody who asks for replays, with one more variable set; the folder that holds them.
+/// Runs [`attempts`] with replays enabled and one extra variable. Returns the output directory.
 fn asked(variable: &str, value: &str) -> PathBuf {
     let folder = env::temp_dir().join(format!("judge-{variable}-{}", std::process::id()));
     fs::create_dir_all(&folder).unwrap();
@@ -92,7 +92,7 @@ fn asked(variable: &str, value: &str) -> PathBuf {
 }
 
 #[test]
-fn an_attack_is_drawn_for_who_asks_and_one_out_of_bounds_says_so() {
+fn replays_valid_attacks_and_explains_invalid_ones() {
     let folder = asked("DSR_SEED", "5");
     let (works, out) = (read(&folder, "works"), read(&folder, "out_of_bounds"));
     let policy = read(&folder, "policy");
@@ -109,7 +109,7 @@ fn an_attack_is_drawn_for_who_asks_and_one_out_of_bounds_says_so() {
 }
 
 #[test]
-fn a_pool_that_is_moved_has_seeds_of_its_own() {
+fn another_pool_uses_different_seeds() {
     let folder = asked("DSR_POOL", "2");
     let works = read(&folder, "works");
     fs::remove_dir_all(&folder).unwrap();

@@ -1,31 +1,31 @@
-//! A load test that waits for each answer, on a system that stands still for half of the time.
+//! Simulates coordinated omission: closed-loop and open-loop load tests of a system that stalls.
 
 use super::{SEED, exactly};
 use models::{Model, input, output};
 use sim::{Cx, Dist, Id, Latencies, Node, Sim, Time, ms, secs};
 
 enum Part {
-    /// Answers in 1 ms; what comes after `freezes` is answered at `thaws`.
+    /// Responds in 1 ms. Requests that arrive after `freezes` wait until `thaws`.
     System { freezes: Time, thaws: Time },
-    /// Asks every 10 ms; one that waits asks nothing until it has its answer.
+    /// Sends a request every 10 ms. If `waits` is set, it has at most one in flight.
     Tester { waits: bool, until: Time, seen: Latencies },
 }
 
-/// A question, or its answer, with the time at which it was asked.
-type Asked = Time;
+/// A request or response, identified by the time the request was sent.
+type SentAt = Time;
 
 const EVERY: Time = ms(10);
 
 impl Node for Part {
-    type Msg = Asked;
+    type Msg = SentAt;
 
-    fn start(&mut self, cx: &mut Cx<'_, Asked>) {
+    fn start(&mut self, cx: &mut Cx<'_, SentAt>) {
         if let Part::Tester { .. } = self {
             cx.set_timer(Time::ZERO, 0);
         }
     }
 
-    fn message(&mut self, from: Id, asked: Asked, cx: &mut Cx<'_, Asked>) {
+    fn message(&mut self, from: Id, asked: SentAt, cx: &mut Cx<'_, SentAt>) {
         match self {
             Part::System { freezes, thaws } => {
                 let stands = if cx.now() >= *freezes && cx.now() < *thaws {
@@ -33,7 +33,7 @@ impl Node for Part {
                 } else {
                     Time::ZERO
                 };
-                // The tag says whom to answer, and which question.
+                // The tag encodes the caller and the request.
                 cx.set_timer(stands + ms(1), u64::from(from) + 2 * asked.as_ns());
             }
             Part::Tester { waits, seen, .. } => {
@@ -46,7 +46,7 @@ impl Node for Part {
         }
     }
 
-    fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Asked>) {
+    fn timer(&mut self, tag: u64, cx: &mut Cx<'_, SentAt>) {
         match self {
             Part::System { .. } => cx.send((tag % 2) as Id, sim::ns(tag / 2)),
             Part::Tester { waits, until, .. } => {
@@ -62,7 +62,7 @@ impl Node for Part {
     }
 }
 
-/// What a tester sees of a system that works for `good` seconds and stands still for as many as `frozen`.
+/// The latencies measured for a system that runs for `good` seconds and then stalls for `frozen` seconds.
 fn seen(waits: bool, good: f64, frozen: f64) -> Latencies {
     let freezes = secs(1).scale(good);
     let thaws = freezes + secs(1).scale(frozen);
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_system_that_never_stops_looks_the_same_to_both() {
+    fn both_testers_agree_without_a_stall() {
         let out = BENCHMARK.call(&[20.0, 0.0]).unwrap();
         assert!(out.iter().all(|v| (v - 1.0).abs() < 0.01), "{out:?}");
     }

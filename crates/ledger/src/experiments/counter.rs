@@ -1,4 +1,4 @@
-//! Customers at a counter: M/G/c, with as many places to wait as one likes.
+//! Simulates an M/G/c queue with a configurable queue limit.
 
 use super::{SEED, exactly};
 use models::{Model, input, output};
@@ -7,17 +7,17 @@ use sim::{Arrival, Cx, Discipline, Dist, Id, Latencies, Node, Sim, Station, Time
 const ARRIVE: u64 = 0;
 const DONE: u64 = 1;
 
-/// One counter, and those who come to it.
+/// The queue and its arrival process.
 struct Counter {
     station: Station<Time>,
-    /// Mean time from one arrival to the next.
+    /// The mean inter-arrival time.
     gap: Time,
-    /// Fixed part of each service, and mean of its random part.
+    /// The fixed part of the service time, and the mean of its random part.
     service: (Time, Time),
-    /// Share of the customers who hold their slot until a time-out, and that time-out.
+    /// The fraction of requests that hold a worker until they time out, and that timeout.
     hangs: (f64, Time),
     to_come: u64,
-    /// Whoever comes before this time finds the counter emptier than it will be, and is not counted.
+    /// The end of the warm-up period. Earlier arrivals are not measured.
     from: Time,
     came: u64,
     waited: u64,
@@ -75,7 +75,7 @@ impl Node for Counter {
     }
 }
 
-/// A. K. Erlang's counter, and what becomes of it when some never finish.
+/// Erlang's queueing model, extended with requests that hang.
 pub(super) const COUNTER: Model = Model {
     id: "simulated.counter",
     title: "A worker pool with random arrivals, where some requests hang until a timeout",

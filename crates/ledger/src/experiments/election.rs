@@ -1,23 +1,23 @@
-//! Five servers whose leader crashes: how long they are without one.
+//! Simulates Raft leader election in a five-server cluster, to measure downtime after the leader crashes.
 
 use super::{SEED, exactly};
 use models::{Model, input, output};
 use sim::{Cx, Dist, Id, Node, Sim, Stream, Time, TimerId, secs};
 
-/// Servers that are left. Each has a longer log than the ones before it, so it can have the votes of these.
-const LEFT: u32 = 4;
-/// Votes that make a leader, its own included: more than half of five.
-const ENOUGH: u32 = 3;
-/// An election that takes longer is given up, and counted with this time.
-const GIVEN_UP: Time = secs(30);
-/// The tag of the election timer; others are votes on their way to the disk.
+/// The surviving servers. Each has a longer log than those before it, so it can win their votes.
+const SURVIVORS: u32 = 4;
+/// A majority of five, including the candidate's own vote.
+const MAJORITY: u32 = 3;
+/// Longer elections are abandoned and recorded with this duration.
+const TIME_LIMIT: Time = secs(30);
+/// The election timer's tag. Other tags are votes being written to disk.
 const ELECTION: u64 = 0;
 
 #[derive(Clone, Copy)]
 enum Msg {
-    /// Vote for me in this term.
-    Ask(u64),
-    /// You have my vote in this term.
+    /// Requests a vote in this term.
+    RequestVote(u64),
+    /// Grants a vote in this term.
     Vote(u64),
 }
 
@@ -26,7 +26,7 @@ struct Server {
     votes: u32,
     timer: Option<TimerId>,
     timeout: Dist,
-    /// Time until a vote is on the disk.
+    /// The time to persist a vote.
     write: Time,
     /// When it became the leader.
     leads: Option<Time>,
@@ -45,34 +45,34 @@ impl Server {
 impl Node for Server {
     type Msg = Msg;
 
-    /// All have just heard from the leader for the last time.
+    /// Every server starts just after the leader's last heartbeat.
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {
         self.wait_anew(cx);
     }
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
         match msg {
-            Msg::Ask(term) if term > self.term => {
+            Msg::RequestVote(term) if term > self.term => {
                 (self.term, self.votes) = (term, 0);
                 if from > cx.me() {
                     self.wait_anew(cx);
-                    cx.set_timer(self.write, term * u64::from(LEFT) + u64::from(from));
+                    cx.set_timer(self.write, term * u64::from(SURVIVORS) + u64::from(from));
                 }
             }
             Msg::Vote(term) if term == self.term && self.votes > 0 => {
                 self.votes += 1;
-                if self.votes == ENOUGH {
+                if self.votes == MAJORITY {
                     self.leads = Some(cx.now());
                     cx.stop();
                 }
             }
-            Msg::Ask(_) | Msg::Vote(_) => {}
+            Msg::RequestVote(_) | Msg::Vote(_) => {}
         }
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Msg>) {
         if tag != ELECTION {
-            let (term, candidate) = (tag / u64::from(LEFT), (tag % u64::from(LEFT)) as Id);
+            let (term, candidate) = (tag / u64::from(SURVIVORS), (tag % u64::from(SURVIVORS)) as Id);
             cx.send(candidate, Msg::Vote(term));
             return;
         }
@@ -80,8 +80,8 @@ impl Node for Server {
         self.votes = 1;
         self.wait_anew(cx);
         let me = cx.me();
-        for other in (0..LEFT).filter(|o| *o != me) {
-            cx.send(other, Msg::Ask(self.term));
+        for other in (0..SURVIVORS).filter(|o| *o != me) {
+            cx.send(other, Msg::RequestVote(self.term));
         }
     }
 }
@@ -89,15 +89,15 @@ impl Node for Server {
 /// Time without a leader, after a crash at a random moment between two heartbeats.
 fn downtime(trial: u64, timeout: &Dist, heartbeat: Time, network: Time, write: Time) -> Time {
     let seed = SEED + trial;
-    let crash = Dist::Uniform(Time::ZERO, heartbeat).sample(&mut Stream::new(seed, u64::from(LEFT)));
+    let crash = Dist::Uniform(Time::ZERO, heartbeat).sample(&mut Stream::new(seed, u64::from(SURVIVORS)));
     let mut sim = Sim::new(seed, Dist::Constant(network));
-    for _ in 0..LEFT {
+    for _ in 0..SURVIVORS {
         let timeout = timeout.clone();
         sim.add(Server { term: 1, votes: 0, timer: None, timeout, write, leads: None });
     }
-    sim.run_until(GIVEN_UP);
+    sim.run_until(TIME_LIMIT);
     let leads = sim.nodes().iter().find_map(|s| s.leads);
-    leads.unwrap_or(GIVEN_UP) - crash
+    leads.unwrap_or(TIME_LIMIT) - crash
 }
 
 /// Ongaro & Ousterhout, 2014, section 9.3.
@@ -173,13 +173,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn without_chance_the_votes_are_split_for_ever() {
+    fn votes_split_forever_without_jitter() {
         let out = ELECTION_TIME.call(&[100.0, 0.0, 10.0, 2.0, 5.0]).unwrap();
         assert!(out[0] > 29_000.0, "{out:?}");
     }
 
     #[test]
-    fn with_much_of_it_the_first_who_can_lead_does() {
+    fn ample_jitter_elects_the_first_eligible_server() {
         let out = ELECTION_TIME.call(&[100.0, 1_000.0, 0.0, 0.0, 300.0]).unwrap();
         assert!(out[3] >= 50.0 && out[2] < 3_500.0, "{out:?}");
     }

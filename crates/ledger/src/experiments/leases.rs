@@ -1,4 +1,4 @@
-//! A cache that asks for a lease again when a read finds it expired.
+//! Simulates a cache that renews its lease when a read finds it expired.
 
 use super::{SEED, exactly};
 use models::{Model, input, output};
@@ -72,12 +72,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_lease_that_lasts_no_time_saves_nothing() {
+    fn zero_length_lease_saves_nothing() {
         assert_eq!(LEASES.call(&[3.0, 0.0, 1_000.0]).unwrap(), [100.0]);
     }
 
     #[test]
-    fn it_saves_what_the_formula_says() {
+    fn savings_match_the_formula() {
         let out = LEASES.call(&[2.0, 4.5, 200_000.0]).unwrap()[0];
         assert!((out / 10.0 - 1.0).abs() < 0.02, "{out}");
     }

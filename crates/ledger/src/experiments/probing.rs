@@ -1,10 +1,10 @@
-//! Members who probe each other, and one who is gone.
+//! Simulates SWIM-style random probing to measure failure detection time.
 
 use super::{SEED, exactly};
 use models::{Model, input, output};
 use sim::{Cx, Dist, Id, Node, Sim, Time, secs};
 
-/// Every member probes one other, drawn at random, each second. Node 0 is gone: a probe that reaches it is the first sign.
+/// Each member probes a random peer every second. Node 0 is down, and the first probe to reach it detects that.
 struct Member {
     members: u32,
 }
@@ -28,7 +28,7 @@ impl Node for Member {
 
     fn timer(&mut self, _: u64, cx: &mut Cx<'_, ()>) {
         let other = cx.rng().below(0, u64::from(self.members) - 1) as Id;
-        // Nobody probes itself.
+        // A member never probes itself.
         cx.send(other + Id::from(other >= cx.me()), ());
         cx.set_timer(PERIOD, 0);
     }
@@ -71,16 +71,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn of_two_the_other_notices_at_once() {
+    fn two_members_detect_failure_immediately() {
         assert_eq!(PROBING.call(&[2.0, 20.0]).unwrap(), [1.0]);
     }
 
     #[test]
-    fn it_takes_as_long_as_the_formula_says() {
+    fn detection_time_matches_the_formula() {
         for members in [5.0, 60.0] {
             let formula = 1.0 / models::replication::probe_probability(members);
             let time = PROBING.call(&[members, 3_000.0]).unwrap()[0];
-            // Standard error of the mean: 1.8 %.
+            // Standard error of the mean: 1.8%.
             assert!((time / formula - 1.0).abs() < 0.06, "{time} {formula}");
         }
     }

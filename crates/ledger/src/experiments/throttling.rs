@@ -1,4 +1,4 @@
-//! A client that holds back what would be refused, above a service that can do a tenth of what is wanted.
+//! Simulates client-side adaptive throttling against a service that is overloaded 10×.
 
 use super::{SEED, exactly};
 use models::{Model, input, output};
@@ -6,15 +6,15 @@ use sim::{Cx, Dist, Id, Node, Sim, Time, ms, secs};
 use std::collections::VecDeque;
 
 enum Part {
-    /// Counts what it asked and what was accepted in each of the last 120 seconds, and refuses by itself with the chance that follows.
+    /// Tracks requests and accepts over the last 120 s, and uses their ratio to reject requests locally.
     Client {
         gap: Time,
         multiple: f64,
         seconds: VecDeque<(u64, u64)>,
-        /// Accepted and refused after the first minutes.
+        /// Requests accepted and rejected after the warm-up.
         seen: (u64, u64),
     },
-    /// Accepts a call for each `every` that has passed, with ten of them in reserve at most.
+    /// A token bucket that gains one token per `every` and holds at most ten.
     Service { every: Time, paid_until: Time },
 }
 
@@ -26,7 +26,7 @@ enum Msg {
 
 const CALL: u64 = 0;
 const SECOND: u64 = 1;
-/// The time over which a client counts, and the time that is not judged: the counts must fill first.
+/// The client's sliding window, followed by the warm-up period that lets it fill.
 const WINDOW: u64 = 120;
 const END: Time = secs(5 * WINDOW);
 
@@ -116,7 +116,7 @@ pub(super) const THROTTLING: Model = Model {
         let [multiple, demand] = exactly(values)?;
         let every = ms(20);
         let mut sim = Sim::new(SEED, Dist::Constant(ms(1)));
-        // Before, as much was wanted as can be done.
+        // Start from a history in which demand equalled capacity.
         let seconds = VecDeque::from(vec![(50, 50); WINDOW as usize]);
         let client = sim.add(Part::Client { gap: every.scale(1.0 / demand), multiple, seconds, seen: (0, 0) });
         sim.add(Part::Service { every, paid_until: Time::ZERO });

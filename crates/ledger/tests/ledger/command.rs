@@ -1,4 +1,4 @@
-//! The program: exit codes, its table, its JSON, and entries from elsewhere.
+//! Tests the command's exit codes, table and JSON output, and external files.
 
 use std::path::Path;
 use std::process::{Command, Output};
@@ -23,7 +23,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).expect("text")
 }
 
-/// The program on a file with this text.
+/// Runs the command on a file with this text.
 fn with(entry: &str, more: &[&str]) -> Output {
     let dir = tempfile::tempdir().unwrap();
     std::fs::write(dir.path().join("mine.toml"), entry).unwrap();
@@ -31,7 +31,7 @@ fn with(entry: &str, more: &[&str]) -> Output {
 }
 
 #[test]
-fn a_file_from_elsewhere_is_recomputed() {
+fn recomputes_an_external_file() {
     let out = with(GOOD, &[]);
     assert_eq!(code(&out), Some(0));
     let table = text(&out.stdout);
@@ -65,7 +65,7 @@ fn a_marked_miss_is_shown_with_its_reason_and_passes() {
 }
 
 #[test]
-fn what_cannot_be_read_makes_the_exit_code_2_and_names_file_and_line() {
+fn invalid_input_exits_with_2_and_names_file_and_line() {
     for (from, to, says) in [
         (
             "0.2 s",
@@ -102,7 +102,7 @@ fn json_has_numbers_and_verdicts() {
 }
 
 #[test]
-fn some_entries_can_be_chosen_and_a_wrong_word_is_named() {
+fn filter_selects_entries_or_reports_no_match() {
     for text in ["mine", "Mine", "anybody", "littles"] {
         assert_eq!(code(&with(GOOD, &["--filter", text])), Some(0), "{text}");
     }
@@ -140,7 +140,7 @@ fn the_models_are_listed_with_inputs_and_units() {
 }
 
 #[test]
-fn a_model_is_run_on_numbers_of_ones_own() {
+fn eval_runs_a_model() {
     let model = ["eval", "storage.copying", "amount=6GB", "streams=1"];
     let out = run(&[&model[..], &["speed=100 MB/s"]].concat(), Path::new("."));
     assert!(
@@ -164,7 +164,7 @@ fn a_model_is_run_on_numbers_of_ones_own() {
 }
 
 #[test]
-fn what_windows_saves_is_recomputed_as_well() {
+fn accepts_windows_encodings() {
     let text = GOOD.replace('\n', "\r\n");
     let wide: Vec<u8> = format!("\u{feff}{text}")
         .encode_utf16()
@@ -191,7 +191,7 @@ fn what_windows_saves_is_recomputed_as_well() {
 }
 
 #[test]
-fn a_rate_in_millions_does_not_agree_with_a_millionth_of_it() {
+fn multiplier_in_a_rate_is_not_dropped() {
     let millions = GOOD.replace("30 per second", "30 million per second");
     assert_eq!(code(&with(&millions, &[])), Some(1));
     assert_eq!(

@@ -1,5 +1,5 @@
-//! Where a formula has no choice, the simulator must give the same: one server, one choice, overlapping quorums, clocks without drift,
-//! services without variance.
+//! Checks the simulator against exact formulas in degenerate cases: one server, one choice, overlapping quorums, no
+//! clock drift and constant service times.
 
 use models::{availability, balancing, queueing, quorum, replication, tails, time};
 use sim::{Clock, Cx, Dist, Id, Node, Sim, Stream, Time, secs};
@@ -21,7 +21,7 @@ fn near(simulated: f64, formula: f64, relative: f64) {
 const COUNTER: &str = "places=1000000, rate=70 per second, service=10 ms, hangs=0%, timeout=0 s, customers=1000000";
 
 #[test]
-fn one_server_waits_as_long_as_the_formula_for_one_says() {
+fn single_server_wait_matches_the_formula() {
     let counter = run("simulated.counter", &format!("slots=1, random=100%, {COUNTER}"));
     near(counter("wait"), 1e3 * queueing::mm1_wait(70.0, 0.01).unwrap(), 0.03);
     near(counter("wait"), 1e3 * queueing::mmc_wait(1, 70.0, 0.01).unwrap(), 0.03);
@@ -39,7 +39,7 @@ fn services_without_variance_halve_the_wait() {
 }
 
 #[test]
-fn a_counter_without_places_refuses_what_erlang_says() {
+fn rejections_without_a_queue_match_erlang_b() {
     let inputs =
         "slots=5, places=0, rate=40 per second, service=100 ms, random=100%, hangs=0%, timeout=0 s, customers=500000";
     near(
@@ -50,14 +50,14 @@ fn a_counter_without_places_refuses_what_erlang_says() {
 }
 
 #[test]
-fn one_choice_is_no_choice() {
+fn one_choice_equals_random_assignment() {
     let times = run("front_door.choices", "servers=100, load=60%, choices=1");
     near(times("one"), balancing::d_choices_time(0.6, 1), 0.03);
     assert_eq!(times("one"), times("several"));
 }
 
 #[test]
-fn one_part_is_the_whole() {
+fn fan_out_of_one_matches_a_single_server() {
     let mut stream = Stream::new(1, 0);
     let slow = (0..100_000).filter(|_| stream.chance(0.03)).count();
     near(slow as f64 / 1e5, tails::any_slow(0.03, 1), 0.06);
@@ -74,14 +74,14 @@ fn quorums_that_overlap_are_never_stale() {
 }
 
 #[test]
-fn two_members_notice_at_once() {
+fn two_members_detect_failure_immediately() {
     assert_eq!(
         run("simulated.probing", "members=2, failures=50")("periods"),
         1.0 / replication::probe_probability(2.0)
     );
 }
 
-/// Acts once, after a time by its own clock.
+/// Acts once, after a delay measured on its own clock.
 struct Party {
     after: Time,
     acted: Time,

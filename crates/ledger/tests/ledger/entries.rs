@@ -1,4 +1,4 @@
-//! The repository's own entries: each is read, recomputed, and says where it belongs.
+//! Validates and recomputes the repository's own entries.
 
 use ledger::{Entry, Ledger, Provenance, State};
 use std::path::{Path, PathBuf};
@@ -27,7 +27,7 @@ fn every_entry_is_reproduced_or_marked() {
 }
 
 #[test]
-fn a_file_holds_the_entries_of_one_page_at_first_hand() {
+fn entries_are_filed_under_their_primary_page() {
     for entry in all() {
         let home = format!("{}.toml", entry.used_by[0].replace('/', "-"));
         let name = entry.file.file_name().unwrap().to_string_lossy().into_owned();
@@ -41,7 +41,7 @@ fn every_page_that_uses_an_entry_exists() {
     for entry in all() {
         for page in &entry.used_by {
             let block = root.join("src").join(format!("{page}.md"));
-            // A design is in the making once its exercise is there.
+            // A design in progress counts once its exercise exists.
             let design = page
                 .strip_prefix("designs/")
                 .map(|slug| root.join("exercises").join(slug));
@@ -58,7 +58,7 @@ fn every_page_that_uses_an_entry_exists() {
 }
 
 #[test]
-fn texts_are_sentences_that_stand_for_themselves() {
+fn descriptions_are_complete_sentences() {
     for e in all() {
         let at = format!("{}:{}", e.file.display(), e.line);
         for (what, text) in [("title", &e.title), ("teaches-against", &e.against)] {
@@ -84,9 +84,9 @@ fn texts_are_sentences_that_stand_for_themselves() {
     }
 }
 
-/// A tolerance that any model would meet proves nothing: each claimed value, moved by half of itself, must fail.
+/// Guards against vacuous tolerances: each check must fail if the value changes by 50%.
 #[test]
-fn no_tolerance_is_so_wide_that_nothing_could_miss_it() {
+fn tolerances_are_not_vacuous() {
     use ledger::Tolerance;
     for e in all() {
         for check in e.runs.iter().flat_map(|r| &r.checks) {

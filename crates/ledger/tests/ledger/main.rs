@@ -1,6 +1,6 @@
-//! The ledger from outside: its command, the entries of this repository, and what people might write.
+//! Integration tests of the command, the repository's entries and malformed input.
 
 mod command;
 mod degenerate;
 mod entries;
-mod nonsense;
+mod malformed;

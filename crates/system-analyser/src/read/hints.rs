@@ -95,7 +95,7 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
     let line = line.trim();
     let key = line.split(['=', '#']).next().unwrap_or_default();
     if line.starts_with("```") {
-        format!("{message}; this line is a Markdown code fence, so remove it")
+        "this line is a Markdown code fence, so remove it".into()
     } else if key.starts_with('{') && !line.contains('=') {
         format!("this looks like JSON, {USE_TOML}")
     } else if line == "---" || key.contains(": ") || key.ends_with(':') {

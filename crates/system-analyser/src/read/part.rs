@@ -1,16 +1,16 @@
-//! One part of a description.
+//! Reads one component of a description.
 
-use super::table::{Entry, Sort};
-use super::{DescriptionError, FEW, MANY, NEVER, PAUSE, ROOM, SHARE, Wire, price, promise, service_time};
+use super::table::{Entry, NumberField};
+use super::{CAPACITY, DescriptionError, Edge, FEW, MANY, NEVER, PAUSE, SHARE, price, promise, service_time};
 use crate::description::{Balance, Kind, Load, Part, Slo, Step, USERS};
 use crate::format;
 use quantity::Billing;
 
-/// Machines of a part, and the parts that one of them asks.
+/// Limits on a component's machines and on the calls it makes.
 const MOST_MACHINES: f64 = 100_000.0;
 const MOST_ASKED: usize = 100;
 
-/// Each kind, with the words that it has beside those of all.
+/// Each kind of component, with the keys that are specific to it.
 pub(crate) const KINDS: [(&str, &[&str]); 5] = [
     ("service", &["machines", "balance", "asks"]),
     ("cache", &["machines", "in_front_of", "hits", "hot", "fetches"]),
@@ -30,37 +30,37 @@ pub(crate) const OF_ALL: [&str; 9] = [
     "price",
 ];
 
-/// Reads the part with the number `me`, and adds whom it asks to `wires`.
+/// Reads the component at index `me`, and adds its outgoing calls to the call graph.
 pub(super) fn read(
     table: &Entry<'_>,
     me: usize,
     names: &[&str],
-    wires: &mut Vec<Wire>,
+    edges: &mut Vec<Edge>,
     load: &Load,
 ) -> Result<Part, DescriptionError> {
     if table.name == USERS {
         return Err(
-            table.wrong("the name “users” is reserved for the callers of the first component; choose another name")
+            table.error("the name “users” is reserved for the callers of the first component; choose another name")
         );
     }
     let (called, own) = table.choice("kind", &KINDS.map(|kind| (kind.0, kind)))?;
-    table.knows(&[own, &OF_ALL].concat())?;
+    table.check_keys(&[own, &OF_ALL].concat())?;
     let mut call = |entry: &Entry<'_>| {
-        let wire = (Some(me), entry.among(names)?);
-        if !wires.contains(&wire) {
-            wires.push(wire);
+        let edge = (Some(me), entry.index_in(names)?);
+        if !edges.contains(&edge) {
+            edges.push(edge);
         }
-        Ok(wires.iter().position(|known| *known == wire).expect("it is there now"))
+        Ok(edges.iter().position(|known| *known == edge).expect("it is there now"))
     };
     let mut only = |word, ask| {
         Ok(vec![Step {
-            calls: vec![call(&table.needed(word, ask, "\"orders\"")?)?],
+            calls: vec![call(&table.required(word, ask, "\"orders\"")?)?],
             any: false,
         }])
     };
     let machines = || {
         table
-            .needed("machines", "How many machines does it have?", "6")?
+            .required("machines", "How many machines does it have?", "6")?
             .number(&MANY)
     };
     let (kind, shards, copies, steps) = match called {
@@ -77,8 +77,8 @@ pub(super) fn read(
         "queue" => {
             let steps = only("feeds", "Which component consumes this queue?")?;
             table.assume("promise", "99% within 60 s");
-            let usual = Slo { share: 0.99, within: 60.0 };
-            let promise = table.get("promise").map_or(Ok(usual), |entry| promise(&entry))?;
+            let default = Slo { share: 0.99, within: 60.0 };
+            let promise = table.get("promise").map_or(Ok(default), |entry| promise(&entry))?;
             (
                 Kind::Queue(promise),
                 1.0,
@@ -96,7 +96,7 @@ pub(super) fn read(
     };
     if shards * copies > MOST_MACHINES {
         return Err(
-            table.wrong("a component can have at most 100,000 machines; describe a single region or cell instead")
+            table.error("a component can have at most 100,000 machines; describe a single region or cell instead")
         );
     }
     let is_ours = kind != Kind::ThirdParty;
@@ -117,9 +117,9 @@ pub(super) fn read(
         takes: service_time::read(table, matches!(kind, Kind::Cache { .. } | Kind::Queue(_)))?,
         slots: table.or_assume("slots", &MANY, if is_ours { "32" } else { "no limit" })?,
         waiting: if is_ours {
-            table.or_assume("waiting", &ROOM, "no limit")?
+            table.or_assume("waiting", &CAPACITY, "no limit")?
         } else {
-            table.or("waiting", &ROOM, NEVER)?
+            table.or("waiting", &CAPACITY, NEVER)?
         },
         skips_late: table.flag("skips_late")?,
         balance: table.choice("balance", &balances)?,
@@ -136,19 +136,19 @@ pub(super) fn read(
 }
 
 fn cache(table: &Entry<'_>, load: &Load) -> Result<Kind, DescriptionError> {
-    // As many as users ask for in ten seconds.
+    // The default working set is ten seconds of requests.
     let hot = format::rounded((10.0 * load.per_s).max(10.0), 2).to_string();
-    let some = Sort { range: 1.0..=1e12, between: "between 1 and 1 trillion", ..ROOM };
+    let some = NumberField { range: 1.0..=1e12, between: "between 1 and 1 trillion", ..CAPACITY };
     Ok(Kind::Cache {
         hits: table
-            .needed("hits", "What is the cache's hit rate?", "\"90%\"")?
+            .required("hits", "What is the cache's hit rate?", "\"90%\"")?
             .number(&SHARE)?,
         hot: table.or_assume("hot", &some, &hot)?,
         fetches: table.or_assume("fetches", &some, "no limit")?,
     })
 }
 
-/// `["a", ["b", "c"], { any = ["d", "e"] }]`: first a; then b and c at once; then the quicker of d and e.
+/// Reads `["a", ["b", "c"], { any = ["d", "e"] }]`: a, then b and c in parallel, then the faster of d and e.
 fn steps(
     table: &Entry<'_>,
     call: &mut dyn FnMut(&Entry<'_>) -> Result<usize, DescriptionError>,
@@ -157,8 +157,8 @@ fn steps(
     for item in table.get("asks").iter().flat_map(Entry::items) {
         let any = item.is_table();
         let group = if any {
-            item.knows(&["any"])?;
-            item.needed(
+            item.check_keys(&["any"])?;
+            item.required(
                 "any",
                 "Which components are called in parallel, with the first response winning?",
                 "[\"east\", \"west\"]",
@@ -169,7 +169,7 @@ fn steps(
         };
         asked += group.len();
         if group.is_empty() || asked > MOST_ASKED {
-            return Err(item.wrong(format!("a list must name 1 to {MOST_ASKED} components")));
+            return Err(item.error(format!("a list must name 1 to {MOST_ASKED} components")));
         }
         steps.push(Step { calls: group.iter().map(&mut *call).collect::<Result<_, _>>()?, any });
     }

@@ -21,28 +21,28 @@ pub(super) fn read(table: &Entry<'_>, has_default: bool) -> Result<ServiceTime, 
         return Ok(ServiceTime::Percentiles(vec![(P50, 0.000_5), (P99, 0.002)]));
     }
     let question = "What is its service time, excluding queueing and calls to other components?";
-    let entry = table.needed("takes", question, EXAMPLE)?;
+    let entry = table.required("takes", question, EXAMPLE)?;
     if !entry.is_table() {
         let mean = entry.number(&TIME)?;
         entry.assume("mean", &format::given(mean));
         return Ok(ServiceTime::Mean(mean));
     }
-    entry.knows(&[&PERCENTILES.map(|(name, _)| name)[..], &["mean"]].concat())?;
+    entry.check_keys(&[&PERCENTILES.map(|(name, _)| name)[..], &["mean"]].concat())?;
     let mut points = percentiles(&entry)?;
     let mean = entry.get("mean").map(|mean| mean.number(&TIME)).transpose()?;
     let sigma = match (mean, &points[..]) {
         (Some(mean), []) => return Ok(ServiceTime::Mean(mean)),
         (None, [(P50, _), _, ..]) => return Ok(ServiceTime::Percentiles(points)),
-        (None, []) => return Err(entry.wrong(format!("give a percentile or a mean. For example: takes = {EXAMPLE}"))),
+        (None, []) => return Err(entry.error(format!("give a percentile or a mean. For example: takes = {EXAMPLE}"))),
         (None, [_]) => libm::log(DEFAULT_SPREAD) / z_score(P99),
         (None, &[(a, low), (b, high), ..]) => libm::log(high / low) / (z_score(b) - z_score(a)),
         (Some(mean), &[(index, time)]) => fit_sigma(mean, index, time).ok_or_else(|| {
-            entry.wrong(format!(
+            entry.error(format!(
                 "cannot fit a log-normal distribution to this mean and {}; give p50 and a higher percentile instead",
                 PERCENTILES[index].0
             ))
         })?,
-        (Some(_), _) => return Err(entry.wrong("two percentiles already determine the mean; remove `mean`")),
+        (Some(_), _) => return Err(entry.error("two percentiles already determine the mean; remove `mean`")),
     };
     let (known, time) = points[0];
     let (missing, position) = if known == P50 { (P99, 1) } else { (P50, 0) };
@@ -64,11 +64,11 @@ fn percentiles(entry: &Entry<'_>) -> Result<Vec<(usize, f64)>, DescriptionError>
         let Some(value) = entry.get(name) else { continue };
         // TOML parses `p99.9` as the key `9` in a table `p99`.
         if value.is_table() {
-            return Err(value.wrong("write a percentile without its decimal point: p999 for p99.9"));
+            return Err(value.error("write a percentile without its decimal point: p999 for p99.9"));
         }
         let time = value.number(&TIME)?;
         if let Some((lower, _)) = points.last().filter(|(_, lower)| *lower > time) {
-            return Err(value.wrong(format!("cannot be less than {}", PERCENTILES[*lower].0)));
+            return Err(value.error(format!("cannot be less than {}", PERCENTILES[*lower].0)));
         }
         points.push((index, time));
     }

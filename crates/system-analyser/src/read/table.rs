@@ -1,4 +1,4 @@
-//! The tables of a description, each value with its line.
+//! Typed access to TOML values, tracking each one's key path and line number for error messages.
 
 use super::{DescriptionError, hints};
 use std::cell::RefCell;
@@ -6,10 +6,10 @@ use std::ops::RangeInclusive;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-/// Characters in a name, or in any other text.
+/// The maximum length of a name or string, in characters.
 const MAX_DURATION: usize = 120;
 
-/// What all tables of one description have in common.
+/// State shared by all tables in a description.
 pub(super) struct File {
     /// Where each line ends.
     ends: Vec<usize>,
@@ -28,11 +28,11 @@ impl File {
     }
 }
 
-/// A sort of number: how it is read, and which values make sense.
-pub(super) struct Sort {
+/// A numeric field's parser and valid range.
+pub(super) struct NumberField {
     pub(super) read: fn(&str) -> Result<f64, String>,
     pub(super) range: RangeInclusive<f64>,
-    /// That range in words.
+    /// The range as it appears in error messages.
     pub(super) between: &'static str,
 }
 
@@ -40,11 +40,11 @@ pub(super) struct Sort {
 #[derive(Clone)]
 pub(super) struct Entry<'a> {
     pub(super) file: &'a File,
-    /// Its own name, and its whole one: `slots`, `part.web.slots`.
+    /// The last segment of `key`: `slots` for `part.web.slots`.
     pub(super) name: &'a str,
     key: String,
     pub(super) line: usize,
-    /// A table that is left out is read as an empty one.
+    /// `None` for an omitted table, which behaves like an empty one.
     value: Option<&'a DeValue<'a>>,
 }
 
@@ -53,7 +53,7 @@ impl<'a> Entry<'a> {
         Entry { file, name: "", key: String::new(), line: 1, value: Some(value) }
     }
 
-    pub(super) fn wrong(&self, what: impl std::fmt::Display) -> DescriptionError {
+    pub(super) fn error(&self, what: impl std::fmt::Display) -> DescriptionError {
         let colon = if self.key.is_empty() { "" } else { ": " };
         DescriptionError::new(self.line, &self.key, &format!("{}{colon}{what}", self.key))
     }
@@ -82,23 +82,23 @@ impl<'a> Entry<'a> {
         Some(self.inner(word, Some(self.as_table()?.get(word)?)))
     }
 
-    /// The table of that name, which may be left out.
+    /// Returns an optional subtable.
     pub(super) fn table(&self, name: &'a str) -> Entry<'a> {
         self.get(name).unwrap_or_else(|| self.inner(name, None))
     }
 
-    /// What must be there; `ask` is the question to which it is the answer.
-    pub(super) fn needed(&self, word: &'a str, ask: &str, example: &str) -> Result<Entry<'a>, DescriptionError> {
+    /// Returns a required value. If it is missing, the error asks the question `ask`.
+    pub(super) fn required(&self, word: &'a str, ask: &str, example: &str) -> Result<Entry<'a>, DescriptionError> {
         self.get(word).ok_or_else(|| DescriptionError {
             key: self.inner(word, None).key,
-            ..self.wrong(format!("{ask} For example: {word} = {example}"))
+            ..self.error(format!("{ask} For example: {word} = {example}"))
         })
     }
 
-    /// What stands in this table, in the order of the file.
+    /// The table's entries, in file order.
     pub(super) fn entries(&self) -> Result<Vec<Entry<'a>>, DescriptionError> {
         if self.value.is_some() && !self.is_table() {
-            return Err(self.wrong(format!("must be a table; start it with [{}]", self.key)));
+            return Err(self.error(format!("must be a table; start it with [{}]", self.key)));
         }
         let mut all: Vec<_> = self.as_table().into_iter().flatten().collect();
         all.sort_unstable_by_key(|(name, _)| name.span().start);
@@ -109,10 +109,10 @@ impl<'a> Entry<'a> {
         all.into_iter().map(entry).collect()
     }
 
-    /// Refuses any other word in this table.
-    pub(super) fn knows(&self, words: &[&str]) -> Result<(), DescriptionError> {
+    /// Rejects any key that is not listed.
+    pub(super) fn check_keys(&self, words: &[&str]) -> Result<(), DescriptionError> {
         match self.entries()?.iter().find(|entry| !words.contains(&entry.name)) {
-            Some(entry) => Err(entry.wrong(format!("unknown key; {}", hints::unknown_key(entry.name, words)))),
+            Some(entry) => Err(entry.error(format!("unknown key; {}", hints::unknown_key(entry.name, words)))),
             None => Ok(()),
         }
     }
@@ -132,83 +132,83 @@ impl<'a> Entry<'a> {
 
     fn plain(&self, text: &str) -> Result<(), DescriptionError> {
         if text.trim().is_empty() || text.chars().count() > MAX_DURATION || text.contains(char::is_control) {
-            return Err(self.wrong(format!(
+            return Err(self.error(format!(
                 "a name or text value must be one line of 1 to {MAX_DURATION} characters"
             )));
         }
         Ok(())
     }
 
-    /// A text; or a number, as its digits.
+    /// Returns a string, or a number's source text.
     pub(super) fn text(&self) -> Result<String, DescriptionError> {
         let text = match self.value {
             Some(DeValue::String(text)) => text.to_string(),
             Some(DeValue::Integer(whole)) if whole.radix() == 10 => whole.as_str().into(),
-            // To TOML 1.200 is a fraction, so nobody is asked what it means.
+            // TOML defines an unquoted 1.200 as a decimal, so it is not ambiguous.
             Some(DeValue::Float(number)) => {
                 quantity::number::readings(number.as_str()).map_or(number.as_str().into(), |[fraction, _]| fraction)
             }
-            _ => return Err(self.wrong("must be a single number, or text in quotation marks")),
+            _ => return Err(self.error("must be a single number, or text in quotation marks")),
         };
         self.plain(&text)?;
         Ok(text)
     }
 
-    pub(super) fn number(&self, sort: &Sort) -> Result<f64, DescriptionError> {
-        let value = (sort.read)(&self.text()?).map_err(|why| self.wrong(why))?;
-        self.within(value, sort)
+    pub(super) fn number(&self, field: &NumberField) -> Result<f64, DescriptionError> {
+        let value = (field.read)(&self.text()?).map_err(|why| self.error(why))?;
+        self.within(value, field)
     }
 
-    pub(super) fn within(&self, value: f64, sort: &Sort) -> Result<f64, DescriptionError> {
-        if sort.range.contains(&value) {
+    pub(super) fn within(&self, value: f64, field: &NumberField) -> Result<f64, DescriptionError> {
+        if field.range.contains(&value) {
             Ok(value)
         } else {
-            Err(self.wrong(format!("must be {}", sort.between)))
+            Err(self.error(format!("must be {}", field.between)))
         }
     }
 
-    /// A number that may be left out, and then changes nothing.
-    pub(super) fn or(&self, word: &'a str, sort: &Sort, nothing: f64) -> Result<f64, DescriptionError> {
-        self.get(word).map_or(Ok(nothing), |entry| entry.number(sort))
+    /// Reads an optional number whose default is not reported as an assumption.
+    pub(super) fn or(&self, word: &'a str, field: &NumberField, default: f64) -> Result<f64, DescriptionError> {
+        self.get(word).map_or(Ok(default), |entry| entry.number(field))
     }
 
-    /// A number that is assumed where it is left out. The assumption is written as in a description.
-    pub(super) fn or_assume(&self, word: &'a str, sort: &Sort, usual: &str) -> Result<f64, DescriptionError> {
-        let value = (sort.read)(usual).unwrap_or(f64::INFINITY);
-        self.assume(word, usual);
-        self.or(word, sort, value)
+    /// Reads an optional number whose default, written as in a description, is reported as an assumption.
+    pub(super) fn or_assume(&self, word: &'a str, field: &NumberField, default: &str) -> Result<f64, DescriptionError> {
+        let value = (field.read)(default).unwrap_or(f64::INFINITY);
+        self.assume(word, default);
+        self.or(word, field, value)
     }
 
-    /// Notes what stands in for a word, if it is left out.
-    pub(super) fn assume(&self, word: &'a str, usual: &str) {
+    /// Records an assumption if the key is missing.
+    pub(super) fn assume(&self, word: &'a str, default: &str) {
         if self.get(word).is_none() {
             self.file
                 .assumed
                 .borrow_mut()
-                .push((self.inner(word, None).key, usual.into()));
+                .push((self.inner(word, None).key, default.into()));
         }
     }
 
-    /// One of some names, as its place among them.
-    pub(super) fn among(&self, names: &[&str]) -> Result<usize, DescriptionError> {
+    /// Returns the index of this value in `names`.
+    pub(super) fn index_in(&self, names: &[&str]) -> Result<usize, DescriptionError> {
         self.find(&self.text()?, names)
     }
 
     pub(super) fn find(&self, name: &str, names: &[&str]) -> Result<usize, DescriptionError> {
         let at = names.iter().position(|known| *known == name.trim());
-        at.ok_or_else(|| self.wrong(format!("“{name}” is not valid here; {}", hints::closest(name, names))))
+        at.ok_or_else(|| self.error(format!("“{name}” is not valid here; {}", hints::closest(name, names))))
     }
 
-    /// What one of some words means; where it is left out, the first.
+    /// Reads one of a fixed set of options, defaulting to the first.
     pub(super) fn choice<T: Copy>(&self, word: &'a str, of: &[(&str, T)]) -> Result<T, DescriptionError> {
         let names: Vec<&str> = of.iter().map(|(name, _)| *name).collect();
-        Ok(of[self.get(word).map_or(Ok(0), |entry| entry.among(&names))?].1)
+        Ok(of[self.get(word).map_or(Ok(0), |entry| entry.index_in(&names))?].1)
     }
 
     pub(super) fn flag(&self, word: &'a str) -> Result<bool, DescriptionError> {
         self.get(word).map_or(Ok(false), |entry| {
             let value = entry.value.and_then(DeValue::as_bool);
-            value.ok_or_else(|| entry.wrong("must be true or false, without quotation marks"))
+            value.ok_or_else(|| entry.error("must be true or false, without quotation marks"))
         })
     }
 }

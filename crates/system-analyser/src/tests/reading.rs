@@ -1,4 +1,4 @@
-//! Whatever is typed is read, or refused with its line.
+//! Tests that a description either parses or gives an error with a line number.
 
 use super::text;
 use crate::description::ServiceTime;
@@ -8,7 +8,7 @@ use proptest::prelude::*;
 const WEB: &str = "[part.web]\nmachines = 2\ntakes = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
 
 #[test]
-fn a_mistake_is_named_with_its_line() {
+fn errors_give_their_line() {
     let db = WEB.replace("web", "db");
     for (parts, line, says) in [
         (format!("{WEB}slotts = 4"), 7, "did you mean “slots”?"),
@@ -59,7 +59,7 @@ fn a_mistake_is_named_with_its_line() {
 }
 
 #[test]
-fn fifty_parts_are_read_and_no_more() {
+fn at_most_fifty_components() {
     let chain = |count: usize| {
         let part = |i: usize| {
             WEB.replace("web", &format!("p{i}"))
@@ -81,7 +81,7 @@ fn fifty_parts_are_read_and_no_more() {
 }
 
 #[test]
-fn a_name_stays_as_it_was_typed() {
+fn names_are_preserved_verbatim() {
     let name = "<b>\"購物車\" & co.</b>";
     let system = read(&text("99 % within 1 s", 1.0, &WEB.replace("web", &format!("'{name}'")))).unwrap();
     let sections = Report::of(&system, Effort::of(&system, 1).times(0.01)).sections();
@@ -89,7 +89,7 @@ fn a_name_stays_as_it_was_typed() {
 }
 
 #[test]
-fn a_file_from_another_editor_is_the_same_system() {
+fn line_endings_and_unicode_spaces_do_not_matter() {
     let (_, clean) = EXAMPLES[0];
     for other in [
         clean.replace('\n', "\r\n"),
@@ -190,7 +190,7 @@ proptest! {
     }
 
     #[test]
-    fn a_ready_description_with_a_change_is_refused_or_answered(which in 0..EXAMPLES.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
+    fn mutated_examples_are_rejected_or_analysed(which in 0..EXAMPLES.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
         let mut lines: Vec<String> = EXAMPLES[which].1.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(String::from).collect();
         let at = at % lines.len();
         match lines[at].rfind(|c: char| c.is_ascii_digit()).filter(|_| !is_cut) {
@@ -211,7 +211,7 @@ proptest! {
 }
 
 #[test]
-fn a_circle_that_is_nearly_closed_has_no_way_out() {
+fn nearly_endless_cycles_are_rejected() {
     let cache = "[part.web]\nkind = \"cache\"\nhits = \"90 %\"\nin_front_of = \"web\"";
     let db = WEB.replace("web", "db");
     for parts in [

@@ -1,81 +1,84 @@
-//! What is wrong in a worksheet's text, place by place, in words for somebody who does not know TOML.
+//! Explains worksheet syntax errors to people who do not know TOML. Each statement is parsed separately, so one error
+//! does not hide the others.
 
 use std::ops::Range;
 use toml::de::{DeTable, Error};
 
-/// How an interval is written.
+/// An example interval.
 pub(super) const PAIR: &str = "answer = [120, 200]";
-/// How a text is written.
+/// An example string.
 const TEXT: &str = "reason = \"because …\"";
 
-/// One thing to mend.
+/// One problem in a worksheet.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Slip {
-    /// The line, counted from 1; 0 for the whole sheet.
+pub(super) struct Diagnostic {
+    /// The 1-based line number, or 0 for the whole file.
     pub(super) line: usize,
     /// What is wrong, and what it should look like.
-    pub(super) says: String,
+    pub(super) message: String,
 }
 
-/// All of them, a line each, in the order of the file.
-pub(super) fn told(mut slips: Vec<Slip>) -> String {
-    slips.sort();
-    slips.dedup();
-    let lines: Vec<String> = slips
+/// Formats the diagnostics one per line, in file order.
+pub(super) fn render(mut diagnostics: Vec<Diagnostic>) -> String {
+    diagnostics.sort();
+    diagnostics.dedup();
+    let lines: Vec<String> = diagnostics
         .iter()
         .map(|s| match s.line {
-            0 => s.says.clone(),
-            n => format!("line {n}: {}", s.says),
+            0 => s.message.clone(),
+            n => format!("line {n}: {}", s.message),
         })
         .collect();
     lines.join("\n")
 }
 
-/// The line of a byte, counted from 1.
+/// The 1-based line number of a byte offset.
 pub(super) fn line_of(text: &str, byte: usize) -> usize {
     1 + text.bytes().take(byte).filter(|b| *b == b'\n').count()
 }
 
-/// The places of a text that is no TOML, and the same text without them: the rest may be read all the same.
-pub(super) fn syntax(text: &str, error: &Error) -> (Vec<Slip>, String) {
-    let mut slips = Vec::new();
+/// Returns the syntax errors, and the text with those statements blanked out so that the rest can be parsed.
+pub(super) fn syntax(text: &str, error: &Error) -> (Vec<Diagnostic>, String) {
+    let mut diagnostics = Vec::new();
     let mut rest = text.to_owned();
-    let pieces = pieces(text);
+    let statements = statements(text);
     let mut at = 0;
-    while at < pieces.len() {
-        let piece = pieces[at].clone();
+    while at < statements.len() {
+        let statement = statements[at].clone();
         at += 1;
-        let Err(why) = DeTable::parse(&text[piece.clone()]) else {
+        let Err(why) = DeTable::parse(&text[statement.clone()]) else {
             continue;
         };
-        // A text over several lines may hold what looks like the beginning of another value. It ends with its quotation marks.
-        let quotes = ["\"\"\"", "'''"].into_iter().find(|q| text[piece.clone()].contains(q));
+        // A multi-line string can contain lines that look like statements, so look for its closing quotes.
+        let quotes = ["\"\"\"", "'''"]
+            .into_iter()
+            .find(|q| text[statement.clone()].contains(q));
         if let Some(quotes) = quotes
-            && let Some(end) = (at..pieces.len()).find(|i| text[pieces[*i].clone()].contains(quotes))
-            && DeTable::parse(&text[piece.start..pieces[end].end]).is_ok()
+            && let Some(end) = (at..statements.len()).find(|i| text[statements[*i].clone()].contains(quotes))
+            && DeTable::parse(&text[statement.start..statements[end].end]).is_ok()
         {
             at = end + 1;
             continue;
         }
-        slips.push(slip(text, &piece, &why));
-        let blank: String = text[piece.clone()].chars().filter(|c| *c == '\n').collect();
-        let spaces = " ".repeat(piece.len() - blank.len());
-        rest.replace_range(piece, &(spaces + &blank));
+        diagnostics.push(diagnose(text, &statement, &why));
+        let blank: String = text[statement.clone()].chars().filter(|c| *c == '\n').collect();
+        let spaces = " ".repeat(statement.len() - blank.len());
+        rest.replace_range(statement, &(spaces + &blank));
     }
-    if slips.is_empty() {
-        // Each piece is well on its own: two of them do not go together.
+    if diagnostics.is_empty() {
+        // Every statement is valid on its own, so two of them must conflict.
         let line = line_of(text, error.span().map_or(0, |s| s.start));
-        slips.push(Slip { line, says: message(error) });
+        diagnostics.push(Diagnostic { line, message: parser_message(error) });
     }
-    (slips, rest)
+    (diagnostics, rest)
 }
 
-/// The text in pieces that each hold one head or one value, with the lines that belong to it.
-fn pieces(text: &str) -> Vec<Range<usize>> {
+/// Splits the text into table headers and key-value pairs, each with its continuation lines.
+fn statements(text: &str) -> Vec<Range<usize>> {
     let mut begins = vec![0];
     let mut at = 0;
     for line in text.split_inclusive('\n') {
-        if at > 0 && (is_head(line) || key(line).is_some()) {
+        if at > 0 && (is_header(line) || key(line).is_some()) {
             begins.push(at);
         }
         at += line.len();
@@ -84,8 +87,8 @@ fn pieces(text: &str) -> Vec<Range<usize>> {
     begins.windows(2).map(|w| w[0]..w[1]).collect()
 }
 
-/// Does a line look like `[answers.p90]`?
-fn is_head(line: &str) -> bool {
+/// Whether a line looks like `[answers.p90]`.
+fn is_header(line: &str) -> bool {
     let line = line.trim_start().trim_start_matches('[');
     line.starts_with(|c: char| c.is_alphabetic()) && !line.contains('=') && key(line).is_none()
 }
@@ -98,11 +101,11 @@ fn key(line: &str) -> Option<&str> {
     (!key.is_empty() && key.chars().all(plain)).then_some(key)
 }
 
-/// What is wrong with a piece.
-fn slip(text: &str, piece: &Range<usize>, why: &Error) -> Slip {
-    let whole = &text[piece.clone()];
+/// Diagnoses an invalid statement.
+fn diagnose(text: &str, statement: &Range<usize>, why: &Error) -> Diagnostic {
+    let whole = &text[statement.clone()];
     let first = whole.lines().next().unwrap_or_default();
-    // What follows the first line only belongs to it when that is not whole.
+    // If the first line is valid, the error is in a later one.
     let (offset, line) = if DeTable::parse(first).is_ok() {
         let at = why.span().map_or(0, |s| s.start).min(whole.len());
         let from = whole[..at].rfind('\n').map_or(0, |n| n + 1);
@@ -111,15 +114,17 @@ fn slip(text: &str, piece: &Range<usize>, why: &Error) -> Slip {
         (0, first)
     };
     let shown: String = line.trim().chars().take(60).collect();
-    Slip {
-        line: line_of(text, piece.start + offset),
-        says: format!("`{shown}`: {}", in_words(line.trim(), why)),
+    Diagnostic {
+        line: line_of(text, statement.start + offset),
+        message: format!("`{shown}`: {}", explain(line.trim(), why)),
     }
 }
 
-fn in_words(line: &str, why: &Error) -> String {
+fn explain(line: &str, why: &Error) -> String {
     let Some((key, value)) = key(line).zip(line.split_once('=').map(|(_, v)| v.trim())) else {
-        return if line.starts_with('[') && !line.contains(']') {
+        return if line.starts_with("```") {
+            "this line is a Markdown code fence, so remove it".into()
+        } else if line.starts_with('[') && !line.contains(']') {
             format!("the closing bracket is missing; write `{}]`", line.trim_end())
         } else {
             format!("this line is not `key = value`; an answer looks like `{PAIR}`, and a comment starts with #")
@@ -133,7 +138,9 @@ fn in_words(line: &str, why: &Error) -> String {
                 .map_or("", |(_, rest)| rest.trim_start_matches(']').trim());
             let what = match (value.starts_with('['), value.ends_with(']')) {
                 _ if value.is_empty() => "the value is missing",
-                (true, false) if !behind.is_empty() => return format!("{}; for example: `{PAIR}`", left_over(behind)),
+                (true, false) if !behind.is_empty() => {
+                    return format!("{}; for example: `{PAIR}`", trailing_text(behind));
+                }
                 (false, false) => "the brackets are missing",
                 (false, true) => "the opening bracket is missing",
                 (true, false) => "the closing bracket is missing",
@@ -141,7 +148,7 @@ fn in_words(line: &str, why: &Error) -> String {
                     "the brackets are unbalanced"
                 }
                 (true, true) if !value.contains(',') => "a comma is missing between the two numbers",
-                (true, true) => return format!("{}; for example: `{PAIR}`", no_number(value)),
+                (true, true) => return format!("{}; for example: `{PAIR}`", invalid_number(value)),
             };
             format!("{what}; for example: `{PAIR}`")
         }
@@ -159,9 +166,13 @@ fn in_words(line: &str, why: &Error) -> String {
                 }
                 Some(q @ ('"' | '\'')) if !inside.contains(q) => "the closing quotation mark is missing",
                 Some('"' | '\'') if value.contains('\\') => "a backslash in a string must be doubled: \\\\",
-                // Marks that end something elsewhere; a word more likely belongs to the text.
+                // Trailing punctuation is probably a terminator from another language; a word probably belongs in the
+                // string.
                 Some('"' | '\'') if !behind.is_empty() && !behind.contains(char::is_alphanumeric) => {
-                    return format!("{}; the line must end at the closing quotation mark", left_over(behind));
+                    return format!(
+                        "{}; the line must end at the closing quotation mark",
+                        trailing_text(behind)
+                    );
                 }
                 Some('"') => "a quotation mark inside a string must be written \\\"",
                 Some('\'') => "this is not a valid quoted string",
@@ -175,17 +186,17 @@ fn in_words(line: &str, why: &Error) -> String {
             };
             format!("{what}; for example: `{like}`")
         }
-        _ => format!("this is not valid TOML ({})", message(why)),
+        _ => format!("this is not valid TOML ({})", parser_message(why)),
     }
 }
 
-/// What stands behind a value that is whole.
-fn left_over(what: &str) -> String {
+/// Advice for trailing characters after a complete value.
+fn trailing_text(what: &str) -> String {
     format!("remove the `{what}` after the value")
 }
 
-/// Which of the numbers in brackets is none, and how it is written if that is known.
-fn no_number(list: &str) -> String {
+/// Names the invalid number in a list, with a correction if possible.
+fn invalid_number(list: &str) -> String {
     let inside = list.trim_matches(['[', ']']);
     let wrong = inside
         .split(',')
@@ -198,7 +209,7 @@ fn no_number(list: &str) -> String {
     }
 }
 
-/// The parser's own words, without the picture of the place.
-fn message(why: &Error) -> String {
+/// The parser's message, without its source excerpt.
+fn parser_message(why: &Error) -> String {
     why.message().lines().collect::<Vec<_>>().join(", ")
 }

@@ -1,6 +1,6 @@
-//! The result of a run as an input of a later run of the same entry: `rate = "caches.misses.after"`.
+//! Resolves references to an earlier run's output, such as `rate = "caches.misses.after"`.
 //!
-//! A run can name only those that stand above it, so none can come to need itself.
+//! A run can only refer to earlier runs in the same entry, which rules out cycles.
 
 use crate::display;
 use crate::entry::Run;
@@ -8,25 +8,25 @@ use crate::finding::suggest;
 use models::{Input, Model};
 use quantity::{Quantity, Unit};
 
-/// The result that a text names, in its own unit; `None` if it names no model.
-pub(crate) fn named(
+/// Resolves a reference, in the output's own unit. Returns `None` if the text does not name a model.
+pub(crate) fn resolve(
     text: &str,
-    above: &[Run],
+    earlier: &[Run],
     models: &[&'static Model],
     input: &Input,
 ) -> Option<Result<Quantity, String>> {
     let (id, name) = text.trim().rsplit_once('.')?;
     let model = models.iter().find(|m| m.id == id)?;
-    Some(of(model, name, above, input))
+    Some(output_of(model, name, earlier, input))
 }
 
-fn of(model: &Model, name: &str, above: &[Run], input: &Input) -> Result<Quantity, String> {
+fn output_of(model: &Model, name: &str, earlier: &[Run], input: &Input) -> Result<Quantity, String> {
     let id = model.id;
-    let place = model.outputs.iter().position(|o| o.name == name).ok_or_else(|| {
+    let index = model.outputs.iter().position(|o| o.name == name).ok_or_else(|| {
         let names = model.outputs.iter().map(|o| o.name);
         format!("{id} has no output “{name}”; {}", suggest(name, names))
     })?;
-    let output = &model.outputs[place];
+    let output = &model.outputs[index];
     if Unit::parse(output.unit)
         .convert(0.0, &Unit::parse(input.unit))
         .is_none()
@@ -49,13 +49,13 @@ fn of(model: &Model, name: &str, above: &[Run], input: &Input) -> Result<Quantit
             "{id} is a simulation, so its result is not available as an input; enter the result as a number"
         ));
     }
-    let run = above.iter().rev().find(|run| run.model.id == id);
+    let run = earlier.iter().rev().find(|run| run.model.id == id);
     let run = run.ok_or_else(|| {
         format!("no run of {id} comes before this one; a run can only use the results of earlier runs")
     })?;
     let value = model
         .call(&run.values)
-        .map_err(|e| format!("{id} returned no result: {e}"))?[place];
+        .map_err(|e| format!("{id} returned no result: {e}"))?[index];
     let shown = display::show(value, output.digits, output.unit).replace('\u{202f}', " ");
     Ok(Quantity {
         value,

@@ -1,13 +1,13 @@
-//! Nonsense is refused in words: no entry, quantity or input makes the program panic.
+//! Property tests: malformed entries, quantities and inputs give errors, never panics.
 //!
-//! The same cases come each time. `ROUNDS=1000 cargo test -p ledger --test nonsense` tries a thousand times as many.
+//! The cases are seeded. `ROUNDS=1000 cargo test -p ledger malformed` runs 1,000 times as many.
 
 use ledger::{Ledger, Notation, Quantity, Unit};
 use proptest::prelude::*;
 use proptest::test_runner::TestRunner;
 use std::path::Path;
 
-/// Runs `check` on as many cases.
+/// Runs `check` on the given number of cases.
 fn holds<S: Strategy>(cases: u32, strategy: S, check: impl Fn(S::Value)) {
     let mut runner = TestRunner::new(test_support::cases(cases));
     let tried = runner.run(&strategy, |case| {
@@ -17,7 +17,7 @@ fn holds<S: Strategy>(cases: u32, strategy: S, check: impl Fn(S::Value)) {
     tried.unwrap_or_else(|e| panic!("{e}"));
 }
 
-/// Pieces that quantities, units and entries are made of, and some that they are not.
+/// Valid and invalid fragments of quantities, units and entries.
 fn piece() -> impl Strategy<Value = String> {
     let known = prop::sample::select(vec![
         "1",
@@ -97,7 +97,7 @@ fn text(pieces: usize) -> impl Strategy<Value = String> {
 }
 
 #[test]
-fn of_quantities_and_units() {
+fn quantities_and_units_never_panic() {
     holds(2_000, (text(6), text(4), any::<f64>()), |(quantity, unit, value)| {
         let unit = Unit::parse(&unit);
         match Quantity::parse(&quantity, Notation::English) {
@@ -113,11 +113,11 @@ fn of_quantities_and_units() {
 }
 
 #[test]
-fn of_entries() {
+fn entries_never_panic() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../data/ledger");
     let mut files: Vec<_> = std::fs::read_dir(root).unwrap().map(|f| f.unwrap().path()).collect();
     files.sort();
-    // Without the simulated experiments' long files: the parser is what is tried.
+    // Skip the long files of simulated experiments, since this only tests the parser.
     let good: Vec<char> = files
         .iter()
         .take(3)
@@ -135,7 +135,7 @@ fn of_entries() {
                 return;
             }
         }
-        // Most of them begin in the middle of something: give these a beginning.
+        // Most excerpts start in the middle of an entry, so give them a valid start.
         let rest: String = entry.into_iter().collect();
         let start = rest.find("[[entry]]").unwrap_or(0);
         match Ledger::read(&rest[start..], Path::new("nonsense.toml")) {
@@ -146,9 +146,9 @@ fn of_entries() {
 }
 
 #[test]
-fn of_inputs() {
+fn inputs_never_panic() {
     let models: Vec<_> = ledger::models().into_iter().filter(|m| !m.tex.is_empty()).collect();
-    // Most values lie in the input's range, so that the formula itself is reached.
+    // Keep most values in range, so that they reach the formula.
     let value = (0..8_u8, any::<f64>(), 0.0..1.0_f64, text(3));
     let values = prop::collection::vec(value, 12);
     holds(
