@@ -11,25 +11,30 @@ use std::path::{Path, PathBuf};
 use std::time::Instant;
 use workbook::simulator::Simulator;
 
-/// What is to be made.
-pub(crate) struct Wish {
-    /// Worksheets, or folders of them.
+/// Arguments of `cargo learn board`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Args {
+    /// Worksheet files, or folders to search recursively
+    #[arg(value_name = "WORKSHEET", required = true)]
     pub(crate) sheets: Vec<PathBuf>,
-    /// Where the page goes.
+    /// The HTML file to write; a Markdown version is written next to it
+    #[arg(long, value_name = "FILE", default_value = "board.html")]
     pub(crate) out: PathBuf,
-    /// Show the truth.
+    /// Also show the simulated results
+    #[arg(long)]
     pub(crate) reveal: bool,
-    /// Call sheets by their files' names.
+    /// Label each worksheet with its file name instead of a letter
+    #[arg(long)]
     pub(crate) names: bool,
 }
 
 /// `cargo learn board`.
-pub(crate) fn board(session: &Session, wish: &Wish) -> Result<Outcome> {
-    let markdown = beside(&wish.out)?;
-    for path in [&wish.out, &markdown] {
+pub(crate) fn board(session: &Session, args: &Args) -> Result<Outcome> {
+    let markdown = beside(&args.out)?;
+    for path in [&args.out, &markdown] {
         generated::may_replace(path, MARK, "choose another file with --out, or move this one")?;
     }
-    let mut board = Board::load(&wish.sheets, &session.catalogue, wish.names);
+    let mut board = Board::load(&args.sheets, &session.catalogue, args.names);
     for (path, reason) in board.skipped() {
         term::warn(&format!("skipped {path}: {reason}"));
     }
@@ -37,13 +42,13 @@ pub(crate) fn board(session: &Session, wish: &Wish) -> Result<Outcome> {
     if count == 0 {
         bail!(
             "no usable worksheets in {}; pass worksheet files, or a folder that contains them",
-            names_of(&wish.sheets)
+            names_of(&args.sheets)
         );
     }
-    if wish.reveal {
+    if args.reveal {
         reveal(session, &mut board)?;
     }
-    files::write_atomically(&wish.out, &board.html())?;
+    files::write_atomically(&args.out, &board.html())?;
     files::write_atomically(&markdown, &board.markdown())?;
     let designs = board.designs();
     let text = format!(
@@ -54,7 +59,7 @@ pub(crate) fn board(session: &Session, wish: &Wish) -> Result<Outcome> {
         } else {
             format!("designs {}", designs.join(", "))
         },
-        session.term.file(&wish.out, &wish.out.display().to_string()),
+        session.term.file(&args.out, &args.out.display().to_string()),
         markdown.display()
     );
     say(&session.term.message(&text));
@@ -65,7 +70,7 @@ pub(crate) fn board(session: &Session, wish: &Wish) -> Result<Outcome> {
         );
         say(&session.term.message(&text));
     }
-    if !wish.reveal {
+    if !args.reveal {
         let text = "The simulated results are hidden. Add --reveal once everyone has made their predictions.";
         say(&session.term.message(text));
     }

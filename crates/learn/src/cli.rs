@@ -1,113 +1,90 @@
-//! The command line: what was typed, and what does it.
+//! Parses the command line and dispatches to the subcommands.
 
-mod line;
+mod args;
 
 use crate::check::{self, Session};
 use crate::{board, calibration, dispute, export, replay, report, solution};
 use crate::{doctor, lab, list, reset, show, watch, worksheet};
 use anyhow::{Result, bail};
+use args::{Cli, Command};
 use clap::error::{ContextKind, ErrorKind};
-use clap::{ArgMatches, Command};
+use clap::{CommandFactory, Parser};
 use cli_support::Outcome;
 use cli_support::suggest::closest;
-use line::command;
-use std::path::{Path, PathBuf};
 use workbook::delegate;
 use workbook::steps::{At, Catalogue, Target};
 use workbook::workspace::Workspace;
 
-/// Reads the command line and does what it says.
+/// Runs the subcommand named on the command line.
 pub(crate) fn run() -> Result<Outcome> {
-    let matches = match command().try_get_matches() {
-        Ok(matches) => matches,
-        Err(error) => match unknown(&error) {
-            Some(name) => bail!(no_command(&name)),
+    let cli = match Cli::try_parse() {
+        Ok(cli) => cli,
+        Err(error) => match unknown_command(&error) {
+            Some(name) => bail!(unknown_command_message(&name)),
             None => error.exit(),
         },
     };
-    if matches!(matches.subcommand_name(), Some("verify" | "new-design")) {
-        return delegate::authors();
-    }
-    if matches.subcommand_name() == Some("system") {
-        return delegate::system();
-    }
-    let session = Session::open()?;
-    let Some((verb, m)) = matches.subcommand() else {
-        return watch::resume(&session, matches.get_flag("once"));
+    let session = Session::open();
+    let Some(command) = cli.command else {
+        return watch::resume(&session?, cli.once);
     };
-    let text = |name: &str| m.get_one::<String>(name).map(String::as_str);
-    let target = || text("target").map(|n| session.catalogue.target(n)).transpose();
-    match verb {
-        "list" if m.contains_id("out") => list::file(&session, Path::new(text("out").unwrap_or_default())),
-        "list" if text("format") == Some("json") => list::json(&session),
-        "list" => show::list(&session),
-        "next" => show::next(&session),
-        "check" => check::check(
-            &session,
-            target()?,
-            m.get_flag("all"),
-            text("format").unwrap_or("human"),
-        ),
-        "hint" => show::hint(&session, target()?),
-        "watch" => watch::watch(&session, target()?),
-        "lab" if m.get_flag("list") => lab::knobs(&session, text("target").unwrap_or_default()),
-        "lab" => lab::lab(&session, &wish(m)),
-        "replay" => {
-            let wish = replay::Wish {
-                test: text("test").map(str::to_owned),
-                seed: m.get_one::<u64>("seed").copied(),
-                anyway: m.get_flag("anyway"),
-                open: m.get_flag("open"),
-            };
-            replay::replay(&session, the_step(&session, text("target"))?, &wish)
+    match command {
+        // Delegated commands need no session, so `verify` can diagnose a manifest that does not load.
+        Command::System(args) => delegate::system_analyser(&args.arguments),
+        Command::Verify(args) => delegate::xtask("verify", &args.arguments),
+        Command::NewDesign(args) => delegate::xtask("new-design", &args.arguments),
+        Command::List { format, out } => match (out, format) {
+            (Some(file), _) => list::file(&session?, &file),
+            (None, list::Format::Json) => list::json(&session?),
+            (None, list::Format::Human) => show::list(&session?),
+        },
+        Command::Next => show::next(&session?),
+        Command::Check { target, all, format } => {
+            session.and_then(|s| check::check(&s, resolve(&s, target)?, all, format))
         }
-        "solution" => solution::solution(&session, the_step(&session, text("target"))?, m.get_flag("anyway")),
-        "reset" => reset::reset(&session, session.catalogue.target(text("target").unwrap_or_default())?),
-        "worksheet" => {
-            let design = session.catalogue.target(text("target").unwrap_or_default())?.design();
-            worksheet::worksheet(&session, design, text("import").map(Path::new))
+        Command::Hint { target } => session.and_then(|s| show::hint(&s, resolve(&s, target)?)),
+        Command::Watch { target } => session.and_then(|s| watch::watch(&s, resolve(&s, target)?)),
+        Command::Lab(args) if args.parameters => lab::knobs(&session?, &args.target),
+        Command::Lab(args) => lab::lab(&session?, &args),
+        Command::Replay(args) => session.and_then(|s| replay::replay(&s, resolve_step(&s, &args.target)?, &args)),
+        Command::Solution { target, anyway } => {
+            session.and_then(|s| solution::solution(&s, resolve_step(&s, &target)?, anyway))
         }
-        "calibration" => calibration::calibration(&session, text("svg").map(Path::new)),
-        "board" => {
-            let wish = board::Wish {
-                sheets: m
-                    .get_many::<String>("sheets")
-                    .into_iter()
-                    .flatten()
-                    .map(PathBuf::from)
-                    .collect(),
-                out: PathBuf::from(text("out").unwrap_or("board.html")),
-                reveal: m.get_flag("reveal"),
-                names: m.get_flag("names"),
-            };
-            board::board(&session, &wish)
+        Command::Reset { target } => session.and_then(|s| reset::reset(&s, s.catalogue.target(&target)?)),
+        Command::Worksheet { target, import } => {
+            session.and_then(|s| worksheet::worksheet(&s, s.catalogue.target(&target)?.design(), import.as_deref()))
         }
-        "report" => report::report(&session, text("format").unwrap_or("human")),
-        "dispute" => dispute::dispute(&session, the_step(&session, text("target"))?),
-        "export" => export::export(&session, Path::new(text("file").unwrap_or("my-answers.zip"))),
-        "doctor" => doctor::doctor(&session, text("branch")),
-        other => unreachable!("clap knows no command {other}"),
+        Command::Calibration { svg } => calibration::calibration(&session?, svg.as_deref()),
+        Command::Board(args) => board::board(&session?, &args),
+        Command::Report { format } => report::report(&session?, format),
+        Command::Dispute { target } => session.and_then(|s| dispute::dispute(&s, resolve_step(&s, &target)?)),
+        Command::Export { file } => export::export(&session?, &file),
+        Command::Doctor { branch } => doctor::doctor(&session?, branch.as_deref()),
     }
 }
 
+fn resolve(session: &Session, name: Option<String>) -> Result<Option<Target>> {
+    name.map(|name| session.catalogue.target(&name)).transpose()
+}
+
 /// The word that stands where a command should.
-fn unknown(error: &clap::Error) -> Option<String> {
+fn unknown_command(error: &clap::Error) -> Option<String> {
     let word = error.get(ContextKind::InvalidSubcommand);
     let word = word.filter(|_| error.kind() == ErrorKind::InvalidSubcommand)?;
     Some(word.to_string())
 }
 
 /// What is said about a word that is no command: the one that is meant, or all.
-fn no_command(name: &str) -> String {
+fn unknown_command_message(name: &str) -> String {
     let catalogue = Workspace::find().and_then(|workspace| Catalogue::load(&workspace.root));
     if catalogue.is_ok_and(|c| c.target(name).is_ok()) {
         return format!("{name} is not a command; to check it, run: cargo learn check {name}");
     }
-    let line = command();
+    let line = Cli::command();
     let names = || {
         line.get_subcommands()
             .filter(|c| !c.is_hide_set())
-            .map(Command::get_name)
+            .map(clap::Command::get_name)
     };
     if let Some(meant) = closest(name, names()) {
         return format!("unknown command {name:?}; did you mean cargo learn {meant}?");
@@ -120,8 +97,8 @@ fn no_command(name: &str) -> String {
 }
 
 /// The step that a name means; a design alone stands for its first step that is not solved, or its last.
-fn the_step(session: &Session, name: Option<&str>) -> Result<At> {
-    Ok(match session.catalogue.target(name.unwrap_or_default())? {
+fn resolve_step(session: &Session, name: &str) -> Result<At> {
+    Ok(match session.catalogue.target(name)? {
         Target::Step(at) => at,
         Target::Design(design) => {
             let last = session.catalogue.of_design(design).last();
@@ -130,63 +107,36 @@ fn the_step(session: &Session, name: Option<&str>) -> Result<At> {
     })
 }
 
-/// What `lab` is asked for.
-fn wish(m: &ArgMatches) -> lab::Wish {
-    lab::Wish {
-        target: m.get_one::<String>("target").cloned().unwrap_or_default(),
-        knobs: m.get_many::<String>("knobs").into_iter().flatten().cloned().collect(),
-        scene: m.get_one::<String>("scene").cloned(),
-        seed: m.get_one::<u64>("seed").copied().unwrap_or(lab::SEED),
-        anyway: m.get_flag("anyway"),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn lab(flags: &[&str]) -> lab::Args {
+        match Cli::try_parse_from(["cargo learn", "lab", "02"].iter().chain(flags))
+            .unwrap()
+            .command
+        {
+            Some(Command::Lab(args)) => args,
+            other => panic!("{other:?}"),
+        }
+    }
+
     #[test]
-    fn knobs_and_options_may_stand_in_any_order() {
-        let m = command()
-            .try_get_matches_from([
-                "cargo learn",
-                "lab",
-                "02",
-                "--seed",
-                "9",
-                "a=1",
-                "--anyway",
-                "b=2",
-                "--scene",
-                "one is slow",
-            ])
-            .unwrap();
-        let wish = wish(m.subcommand().unwrap().1);
-        assert_eq!((wish.target.as_str(), wish.seed, wish.anyway), ("02", 9, true));
-        assert_eq!(
-            (wish.knobs, wish.scene),
-            (vec!["a=1".into(), "b=2".into()], Some("one is slow".into()))
-        );
+    fn parameters_and_options_can_be_interleaved() {
+        let args = lab(&["--seed", "9", "a=1", "--anyway", "b=2"]);
+        assert_eq!((args.target.as_str(), args.seed, args.anyway), ("02", 9, true));
+        assert_eq!(args.knobs, ["a=1", "b=2"]);
     }
 
     #[test]
     fn former_flag_names_are_hidden_aliases() {
-        let lab = |flags: &[&str]| {
-            let line = ["cargo learn", "lab", "02"].iter().chain(flags);
-            command()
-                .try_get_matches_from(line)
-                .unwrap()
-                .remove_subcommand()
-                .unwrap()
-                .1
-        };
         for flag in ["--parameters", "--knobs"] {
-            assert!(lab(&[flag]).get_flag("list"), "{flag}");
+            assert!(lab(&[flag]).parameters, "{flag}");
         }
         for flag in ["--scenario", "--scene"] {
-            assert_eq!(wish(&lab(&[flag, "storm"])).scene.as_deref(), Some("storm"), "{flag}");
+            assert_eq!(lab(&[flag, "storm"]).scenario.as_deref(), Some("storm"), "{flag}");
         }
-        let help = command()
+        let help = Cli::command()
             .find_subcommand_mut("lab")
             .unwrap()
             .render_long_help()
@@ -204,7 +154,7 @@ mod tests {
             &["nope"],
         ] {
             let line = std::iter::once("cargo learn").chain(bad.iter().copied());
-            assert!(command().try_get_matches_from(line).is_err(), "{bad:?}");
+            assert!(Cli::command().try_get_matches_from(line).is_err(), "{bad:?}");
         }
     }
 }

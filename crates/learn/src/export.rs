@@ -6,17 +6,14 @@ use anyhow::{Context, Result, bail};
 use cli_support::Outcome;
 use cli_support::files;
 use cli_support::term::{Tone, say};
-use rawzip::time::UtcDateTime;
-use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchiveWriter};
+use cli_support::zip;
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+use walkdir::WalkDir;
 use workbook::answers;
 use workbook::backup;
-
-/// Effort of compressing, 0 to 10: texts of some kilobytes take no time at any.
-const EFFORT: u8 = 6;
 
 const README: &str = concat!("\
 Your answers to the workbook Distributed Systems Reasoning, exported by `cargo learn export`.
@@ -48,7 +45,7 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         let pristine = session.workspace.pristine(&entry.folder);
         let below = format!("exercises/{}", entry.folder);
         let mut answers = answers::of(&exercise);
-        below_src(&exercise, Path::new("src"), &mut answers);
+        answers.extend(source_files(&exercise));
         for name in answers {
             let starter = fs::read_to_string(pristine.join(&name)).ok();
             // One sheet in any case, so that it can be graded. More blank ones would break an older clone that lacks their designs.
@@ -66,7 +63,9 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
     pack.file(".learn/progress.toml".into(), &records.join("progress.toml"), &|_| true);
     pack.folder(".learn/disputes", &records.join("disputes"));
 
-    files::write_new(file, &pack.zip().context("cannot create the zip file")?)?;
+    // Old timestamps would make plain `cargo test` ignore the unpacked files.
+    let archive = zip::write(&pack.pieces, zip::Compression::Deflated, Some(SystemTime::now()));
+    files::write_new(file, &archive.context("cannot create the zip file")?)?;
     let count = pack.pieces.len() - 1;
     let pieces = if count == 1 {
         "1 file"
@@ -91,23 +90,17 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
     Ok(Outcome::NotYet)
 }
 
-/// What a learner added below `src`, in folders too: without it an answer that uses it does not compile elsewhere.
-fn below_src(exercise: &Path, folder: &Path, out: &mut Vec<PathBuf>) {
-    for found in fs::read_dir(exercise.join(folder)).into_iter().flatten().flatten() {
-        if found.file_name().to_string_lossy().starts_with('.') {
-            continue;
-        }
-        let path = folder.join(found.file_name());
-        // Links are not followed: they could lead anywhere, or in a circle.
-        match found.file_type() {
-            Ok(kind) if kind.is_dir() => below_src(exercise, &path, out),
-            Ok(kind) if kind.is_file() => out.push(path),
-            _ => {}
-        }
-    }
+/// Every file under `src`, including modules that the learner added. Symbolic links are not followed.
+fn source_files(exercise: &Path) -> impl Iterator<Item = PathBuf> {
+    WalkDir::new(exercise.join("src"))
+        .into_iter()
+        .filter_entry(|entry| !entry.file_name().to_string_lossy().starts_with('.'))
+        .flatten()
+        .filter(|entry| entry.file_type().is_file())
+        .filter_map(move |entry| Some(entry.path().strip_prefix(exercise).ok()?.to_owned()))
 }
 
-/// What goes into the zip, in order of name, so that the same answers give the same bytes.
+/// The files to export, by their name in the archive.
 #[derive(Default)]
 struct Pack {
     pieces: BTreeMap<String, Vec<u8>>,
@@ -140,19 +133,5 @@ impl Pack {
                 self.file(format!("{inside}/{name}"), &path, &|_| true);
             }
         }
-    }
-
-    /// The zip's bytes. All in it bears the first day that a zip knows: when a step was solved stands in the record.
-    fn zip(&self) -> Result<Vec<u8>> {
-        let mut zip = ZipArchiveWriter::new(Vec::new());
-        let first_day =
-            UtcDateTime::from_components(1980, 1, 1, 0, 0, 0, 0).context("the date is out of range for a zip file")?;
-        for (name, bytes) in &self.pieces {
-            let file = zip.new_file(name).compression_method(CompressionMethod::DEFLATE);
-            let (mut inside, _) = file.last_modified(first_day).unix_permissions(0o100_644).start()?;
-            inside.write_all(&miniz_oxide::deflate::compress_to_vec(bytes, EFFORT))?;
-            inside.finish(DataDescriptorOutput::new(rawzip::crc32(bytes), bytes.len() as u64))?;
-        }
-        Ok(zip.finish()?)
     }
 }

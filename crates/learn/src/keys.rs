@@ -1,6 +1,7 @@
-//! What is typed while the watcher waits: single keys on a terminal, a line each elsewhere.
+//! Keyboard input for watch mode: single keys on a terminal, whole lines otherwise.
 
-use std::io::{self, BufRead, Read};
+use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifiers};
+use std::io::{self, BufRead};
 use std::sync::mpsc::Sender;
 
 /// One thing that the watcher is asked to do.
@@ -61,110 +62,102 @@ impl Key {
             other => Key::Unknown(other.to_owned()),
         }
     }
-}
 
-/// Reads keys until nobody listens or the input ends; a script's input may end while the watcher goes on.
-pub(crate) fn listen<T: From<Key>>(single: bool, to: &Sender<T>) {
-    if single {
-        let mut keys = Decoder::default();
-        for byte in io::stdin().lock().bytes().map_while(Result::ok) {
-            if keys.push(byte).is_some_and(|key| to.send(key.into()).is_err()) {
-                return;
-            }
-        }
-    } else {
-        for line in io::stdin().lock().lines().map_while(Result::ok) {
-            if to.send(Key::of(&line).into()).is_err() {
-                return;
-            }
-        }
-    }
-}
-
-/// Makes keys of a terminal's bytes. Arrow keys and the like arrive as several bytes, which mean nothing here.
-#[derive(Default)]
-struct Decoder {
-    /// Bytes of a sequence that began with Escape, after it.
-    escape: Option<usize>,
-    /// A character of several bytes.
-    character: Vec<u8>,
-}
-
-impl Decoder {
-    fn push(&mut self, byte: u8) -> Option<Key> {
-        if let Some(seen) = self.escape {
-            // `ESC [ … letter`, or `ESC letter`; the bracket itself does not end it.
-            let introduces = seen == 0 && (byte == b'[' || byte == b'O');
-            self.escape = (introduces || !(byte.is_ascii_alphabetic() || byte == b'~')).then_some(seen + 1);
+    /// Maps a key press to a command. Esc, arrows and function keys are ignored.
+    fn from_event(event: KeyEvent) -> Option<Key> {
+        // Windows also reports releases.
+        if event.kind == KeyEventKind::Release {
             return None;
         }
-        match byte {
-            0x1b => self.escape = Some(0),
-            b'\r' | b'\n' => return Some(Key::Again),
-            // The end of the input, as typed.
-            0x04 => return Some(Key::Quit),
-            b' ' => return Some(Key::Again),
-            _ => {
-                self.character.push(byte);
-                if let Ok(text) = std::str::from_utf8(&self.character) {
-                    let key = Key::of(text);
-                    self.character.clear();
-                    return Some(key);
-                }
-                if self.character.len() >= 4 {
-                    self.character.clear();
+        // Alt is ignored, because Esc quickly followed by a letter looks the same.
+        match (event.code, event.modifiers.contains(KeyModifiers::CONTROL)) {
+            (KeyCode::Enter, _) => Some(Key::Again),
+            (KeyCode::Char('c' | 'd'), true) => Some(Key::Quit),
+            (KeyCode::Char(letter), false) => Some(Key::of(&letter.to_string())),
+            _ => None,
+        }
+    }
+}
+
+/// Forwards keys until the input ends or the receiver is dropped. Falls back to lines if key events cannot be read.
+pub(crate) fn listen<T: From<Key>>(single_keys: bool, sender: &Sender<T>) {
+    while single_keys && let Ok(event) = event::read() {
+        if let Event::Key(event) = event
+            && let Some(key) = Key::from_event(event)
+            && sender.send(key.into()).is_err()
+        {
+            return;
+        }
+    }
+    for line in io::stdin().lock().lines().map_while(Result::ok) {
+        if sender.send(Key::of(&line).into()).is_err() {
+            return;
+        }
+    }
+}
+
+/// Keeps the terminal in cbreak mode (no line buffering, no echo) until dropped.
+///
+/// Crossterm's raw mode would also disable Ctrl-C, Ctrl-Z and the newline translation that cargo's output needs.
+pub(crate) struct SingleKeyMode {
+    #[cfg(unix)]
+    original: rustix::termios::Termios,
+    #[cfg(unix)]
+    signals: signal_hook::iterator::Handle,
+}
+
+impl SingleKeyMode {
+    /// Returns `None` if standard input is not a terminal.
+    #[cfg(unix)]
+    pub(crate) fn enable() -> Option<SingleKeyMode> {
+        use rustix::termios::{LocalModes, tcgetattr};
+        use signal_hook::consts::{SIGCONT, SIGTSTP};
+
+        let original = tcgetattr(io::stdin()).ok()?;
+        let mut cbreak = original.clone();
+        cbreak.local_modes.remove(LocalModes::ICANON | LocalModes::ECHO);
+        let mut signals = signal_hook::iterator::Signals::new([SIGTSTP, SIGCONT]).ok()?;
+        let guard = SingleKeyMode { original: original.clone(), signals: signals.handle() };
+        apply(&cbreak);
+        // Give the shell its settings back on Ctrl-Z, and reapply ours on `fg`.
+        std::thread::spawn(move || {
+            for signal in &mut signals {
+                if signal == SIGTSTP {
+                    apply(&original);
+                    let _ = signal_hook::low_level::emulate_default_handler(SIGTSTP);
+                } else {
+                    apply(&cbreak);
                 }
             }
-        }
-        None
-    }
-}
-
-/// A terminal that hands over each key as it is pressed, and does not show it. Put back as it was when dropped.
-///
-/// Everything else stays as it is: output is processed as ever, so compiler messages come through untouched, and Ctrl-C and Ctrl-Z
-/// still work. Elsewhere than on Unix, or when standard input is no terminal, keys need Enter.
-pub(crate) struct Single {
-    #[cfg(unix)]
-    before: rustix::termios::Termios,
-}
-
-impl Single {
-    /// Switches the terminal over; `None` where keys need Enter.
-    #[cfg(unix)]
-    pub(crate) fn begin() -> Option<Single> {
-        use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
-        let before = tcgetattr(io::stdin()).ok()?;
-        let mut modes = before.clone();
-        modes.local_modes.remove(LocalModes::ICANON | LocalModes::ECHO);
-        tcsetattr(io::stdin(), OptionalActions::Now, &modes).ok()?;
-        Some(Single { before })
+        });
+        Some(guard)
     }
 
-    /// Keys need Enter here.
+    /// A Windows console delivers key events in any mode. Returns `None` if standard input is not a console.
     #[cfg(not(unix))]
-    pub(crate) fn begin() -> Option<Single> {
-        None
+    pub(crate) fn enable() -> Option<SingleKeyMode> {
+        use std::io::IsTerminal;
+        (io::stdin().is_terminal() && event::poll(std::time::Duration::ZERO).is_ok()).then_some(SingleKeyMode {})
     }
 }
 
 #[cfg(unix)]
-impl Drop for Single {
+impl Drop for SingleKeyMode {
     fn drop(&mut self) {
-        use rustix::termios::{OptionalActions, tcsetattr};
-        // A terminal that is gone needs no putting back.
-        let _ = tcsetattr(io::stdin(), OptionalActions::Now, &self.before);
+        self.signals.close();
+        apply(&self.original);
     }
+}
+
+#[cfg(unix)]
+fn apply(settings: &rustix::termios::Termios) {
+    // This fails only if the terminal has gone away.
+    let _ = rustix::termios::tcsetattr(io::stdin(), rustix::termios::OptionalActions::Now, settings);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn keys(bytes: &[u8]) -> Vec<Key> {
-        let mut decoder = Decoder::default();
-        bytes.iter().filter_map(|b| decoder.push(*b)).collect()
-    }
 
     #[test]
     fn no_key_stands_on_another_line_than_its_word() {
@@ -194,19 +187,16 @@ mod tests {
     }
 
     #[test]
-    fn single_keys_are_read_as_they_come() {
-        assert_eq!(keys(b"hH\r"), [Key::Hint, Key::Hint, Key::Again]);
-        assert_eq!(keys("ü".as_bytes()), [Key::Unknown("ü".into())]);
-        assert_eq!(keys(b"\x04"), [Key::Quit]);
-    }
-
-    #[test]
-    fn arrows_and_function_keys_do_nothing() {
-        assert_eq!(keys(b"\x1b[A\x1b[3~\x1bOP\x1b[1;5Cq"), [Key::Quit]);
-    }
-
-    #[test]
-    fn bytes_that_are_no_text_do_nothing() {
-        assert_eq!(keys(b"\xff\xff\xff\xffq").last(), Some(&Key::Quit));
+    fn only_presses_of_text_keys_are_commands() {
+        let press = |code, modifiers| Key::from_event(KeyEvent::new(code, modifiers));
+        assert_eq!(press(KeyCode::Char('H'), KeyModifiers::SHIFT), Some(Key::Hint));
+        assert_eq!(press(KeyCode::Char('q'), KeyModifiers::ALT), Some(Key::Quit));
+        assert_eq!(press(KeyCode::Char('d'), KeyModifiers::CONTROL), Some(Key::Quit));
+        assert_eq!(press(KeyCode::Enter, KeyModifiers::NONE), Some(Key::Again));
+        for code in [KeyCode::Esc, KeyCode::Up, KeyCode::F(1)] {
+            assert_eq!(press(code, KeyModifiers::NONE), None);
+        }
+        let release = KeyEvent::new_with_kind(KeyCode::Char('h'), KeyModifiers::NONE, KeyEventKind::Release);
+        assert_eq!(Key::from_event(release), None);
     }
 }

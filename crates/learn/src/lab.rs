@@ -14,44 +14,53 @@ use workbook::worksheet::OnDisk;
 /// Seed that the page opens with, and that the debrief's numbers come from.
 pub(crate) const SEED: u64 = 7;
 
-/// What is to be shown.
-pub(crate) struct Wish {
-    /// Design, or one of its steps.
+/// Arguments of `cargo learn lab`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Args {
+    /// A design, or one of its steps
+    #[arg(value_name = "NN[/step]")]
     pub(crate) target: String,
-    /// Knobs to turn, `name=value`.
+    /// Parameters to set; --parameters lists them
+    #[arg(value_name = "parameter=value")]
     pub(crate) knobs: Vec<String>,
-    /// A situation by name; what else is turned counts more.
-    pub(crate) scene: Option<String>,
-    /// Seed of the run.
+    /// Random seed; the default is the one that the book uses
+    #[arg(long, value_name = "N", default_value_t = SEED)]
     pub(crate) seed: u64,
-    /// Even before the predictions are committed.
+    /// Show results even if you have not committed your predictions
+    #[arg(long)]
     pub(crate) anyway: bool,
+    /// Run a named scenario; --parameters lists them
+    #[arg(long, value_name = "NAME", alias = "scene")]
+    pub(crate) scenario: Option<String>,
+    /// List the parameters and scenarios without running the lab
+    #[arg(long, alias = "knobs", conflicts_with_all = ["knobs", "seed", "anyway", "scenario"])]
+    pub(crate) parameters: bool,
 }
 
 /// `cargo learn lab`.
-pub(crate) fn lab(session: &Session, wish: &Wish) -> Result<Outcome> {
-    let design = session.catalogue.target(&wish.target)?.design();
+pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
+    let design = session.catalogue.target(&args.target)?.design();
     let entry = &session.catalogue.entries[design];
-    let pairs = pairs(&wish.knobs)?;
+    let pairs = pairs(&args.knobs)?;
     // A knob that is not there is named before anything else is asked; where none is turned, nothing is compiled for an answer
     // that may not be shown.
-    let plain = pairs.is_empty() && wish.scene.is_none();
-    if plain && !may_show(session, entry, wish.anyway)? {
+    let plain = pairs.is_empty() && args.scenario.is_none();
+    if plain && !may_show(session, entry, args.anyway)? {
         return Ok(Outcome::NotYet);
     }
     let simulator = Simulator::ready(&session.workspace)?;
     let (lab, mut turned) = read(&simulator, entry, &pairs)?;
     let mut knobs = typed(&pairs);
-    if let Some(name) = &wish.scene {
+    if let Some(name) = &args.scenario {
         let named = |knob: &String| pairs.iter().any(|(typed, _)| knob.split('=').next() == Some(typed));
         knobs.extend(scene(&lab, name)?.knobs.iter().filter(|knob| !named(knob)).cloned());
         turned = read(&simulator, entry, &self::pairs(&knobs)?)?.1;
     }
-    if !plain && !may_show(session, entry, wish.anyway)? {
+    if !plain && !may_show(session, entry, args.anyway)? {
         return Ok(Outcome::NotYet);
     }
-    let run = simulator.run(entry, &knobs, wish.seed)?;
-    say(&report(&session.term, &lab, &turned, wish.seed, &run));
+    let run = simulator.run(entry, &knobs, args.seed)?;
+    say(&report(&session.term, &lab, &turned, args.seed, &run));
     Ok(Outcome::Done)
 }
 

@@ -13,6 +13,14 @@ use design_schema::manifest::StepKind;
 use serde::Serialize;
 use std::path::Path;
 
+/// Output formats of `cargo learn list`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum Format {
+    #[default]
+    Human,
+    Json,
+}
+
 /// Version of the document.
 const SCHEMA: u32 = 1;
 

@@ -4,7 +4,7 @@
 //! temporary files start nothing, and a file that keeps growing is checked once for each content it had, one run at a time.
 
 use crate::check::{self, Checked, Session};
-use crate::keys::{self, Key, Single};
+use crate::keys::{self, Key, SingleKeyMode};
 use crate::page;
 use crate::show;
 use anyhow::{Context, Result};
@@ -57,7 +57,7 @@ pub(crate) fn resume(session: &Session, once: bool) -> Result<Outcome> {
     if once {
         say(&show::task(session, at)?);
         say("\n");
-        return check::check(session, Some(Target::Step(at)), false, "human");
+        return check::check(session, Some(Target::Step(at)), false, check::Format::Human);
     }
     if session.term.escapes && term::can_ask() {
         return watch(session, None);
@@ -83,7 +83,7 @@ pub(crate) fn watch(session: &Session, target: Option<Target>) -> Result<Outcome
         })
         .context("cannot install the Ctrl-C handler")?;
     }
-    let single = Single::begin();
+    let single = SingleKeyMode::enable();
     let (keys, one_key) = (send.clone(), single.is_some());
     thread::spawn(move || keys::listen(one_key, &keys));
     let root = session.workspace.root.join("exercises");
@@ -410,17 +410,10 @@ fn snapshot(session: &Session, at: At) -> Snapshot {
 
 fn snapshot_of(folder: &Path) -> Snapshot {
     let mut out = Snapshot::default();
-    for part in ["src", "tests"] {
-        for entry in std::fs::read_dir(folder.join(part)).into_iter().flatten().flatten() {
-            let path = entry.path();
-            if path.extension().is_some_and(|e| e == "rs") {
-                let hash = hash_of(&path);
-                out.source.insert(path, hash);
-            }
-        }
+    for path in workbook::build::sources::files(folder) {
+        let hash = hash_of(&path);
+        out.source.insert(path, hash);
     }
-    out.source
-        .insert(folder.join("Cargo.toml"), hash_of(&folder.join("Cargo.toml")));
     out.sheet = hash_of(&folder.join("worksheet.toml"));
     out
 }
@@ -464,6 +457,10 @@ mod tests {
         assert_ne!(snapshot_of(f), before);
         assert_eq!(snapshot_of(f).source, before.source);
         fs::write(f.join("src/a.rs"), "two").unwrap();
+        assert_ne!(snapshot_of(f).source, before.source);
+        let before = snapshot_of(f);
+        fs::create_dir(f.join("src/a")).unwrap();
+        fs::write(f.join("src/a/helper.rs"), "nested").unwrap();
         assert_ne!(snapshot_of(f).source, before.source);
     }
 }

@@ -159,7 +159,7 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     }
     let replaced = there.filter(|t| !reset::same(t, &starter));
     let kept = replaced.map(|t| backup::keep(&exercise, &path, &t)).transpose()?;
-    files::write_atomically(&path, &new)?;
+    worksheet::save(&path, &new)?;
 
     let answered = questions.len() - still.len();
     let text = format!(

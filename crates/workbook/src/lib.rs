@@ -2,6 +2,7 @@
 
 pub mod answers;
 pub mod backup;
+pub mod build;
 pub mod delegate;
 pub mod progress;
 pub mod runner;

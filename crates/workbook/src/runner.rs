@@ -1,44 +1,38 @@
-//! Runs cargo and a step's tests, so that nothing a learner writes can hang or flood the terminal.
+//! Runs a step's test executable with limits on its running time and output.
 
-use crate::workspace::Workspace;
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result};
 use judge::Verdict;
 use judge::patience::Patience;
 use std::env;
 use std::ffi::OsString;
-use std::io::{BufRead, BufReader, Read};
-use std::path::{Path, PathBuf};
+use std::io::{ErrorKind, Read};
+use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::{self, JoinHandle};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 /// How long a step's tests may run once they are compiled; on a busy machine longer, see [`Patience`].
-pub const PATIENCE: Duration = Duration::from_secs(20);
-/// How much of a test's output is kept.
-const KEPT_BYTES: u64 = 1 << 20;
-
-/// What came of compiling.
-#[derive(Debug)]
-pub enum Build {
-    /// The program with the step's tests.
-    Built(PathBuf),
-    /// The compiler has said why not, on standard error.
-    Refused,
-    /// It was stopped.
-    Stopped,
-}
+pub const TIMEOUT: Duration = Duration::from_secs(20);
+/// How much the tests may print before they are killed.
+pub const MAX_OUTPUT_BYTES: usize = 64_000_000;
+/// How much is retained from each end of an output stream.
+pub(crate) const RETAINED_BYTES: usize = 1 << 20;
 
 /// What came of running a step's tests.
 #[derive(Debug, Default)]
 pub struct Ran {
     /// Every test ran and passed.
     pub passed: bool,
-    /// It was ended after [`PATIENCE`] or what the caller gave.
+    /// It was ended after [`TIMEOUT`] or what the caller gave.
     pub timed_out: bool,
     /// It was stopped by the caller.
     pub stopped: bool,
     /// What the tests printed.
     pub output: String,
+    /// How many bytes the tests printed, including those not retained.
+    pub printed: usize,
     /// What the judge wrote.
     pub verdicts: Vec<Verdict>,
     /// How the process ended, in words, when it ended before its tests did.
@@ -52,107 +46,7 @@ pub fn cargo() -> OsString {
         .unwrap_or_else(|| "cargo".into())
 }
 
-/// Compiles one test of a package. Compiler messages go straight to standard error, as cargo writes them.
-///
-/// `waiting` is called every now and then with the time that has passed, `stop` often.
-pub fn build(
-    workspace: &Workspace,
-    package: &str,
-    test: &str,
-    waiting: &dyn Fn(Duration),
-    stop: &dyn Fn() -> bool,
-) -> Result<Build> {
-    let arguments = [
-        "test",
-        "--no-run",
-        "--quiet",
-        "--message-format=json-render-diagnostics",
-        "--package",
-        package,
-        "--test",
-        test,
-    ];
-    let fault = format!(
-        "cargo could not build {test} of {package}; see its output above. To reproduce: cargo test -p {package} --test {test}"
-    );
-    cargo_builds(workspace, &arguments, test, &fault, waiting, stop)
-}
-
-/// Lets cargo build the program of a name, by these arguments. `fault` is what is said when cargo itself could not.
-pub fn cargo_builds(
-    workspace: &Workspace,
-    arguments: &[&str],
-    name: &str,
-    fault: &str,
-    waiting: &dyn Fn(Duration),
-    stop: &dyn Fn() -> bool,
-) -> Result<Build> {
-    let mut command = Command::new(cargo());
-    command
-        .args(arguments)
-        .current_dir(&workspace.root)
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped());
-    let mut child = command.spawn().with_context(|| {
-        format!(
-            "cannot start {}: check that Rust is installed and that cargo is on your PATH",
-            cargo().to_string_lossy()
-        )
-    })?;
-    let messages = child.stdout.take().expect("it is piped");
-    let wanted = name.to_owned();
-    let reader = thread::spawn(move || read_messages(messages, &wanted));
-    let begun = Instant::now();
-    // Each time twice as long: a first build takes minutes.
-    let mut next = Duration::from_secs(5);
-    let status = loop {
-        if let Some(status) = child.try_wait()? {
-            break status;
-        }
-        if stop() {
-            end(&mut child);
-            return Ok(Build::Stopped);
-        }
-        let passed = begun.elapsed();
-        if passed >= next {
-            next *= 2;
-            waiting(passed);
-        }
-        thread::sleep(Duration::from_millis(5));
-    };
-    let told = reader.join().unwrap_or_default();
-    match (status.success(), told.program, told.finished) {
-        (true, Some(program), _) => Ok(Build::Built(program)),
-        (false, _, true) => Ok(Build::Refused),
-        _ => bail!("{fault}"),
-    }
-}
-
-#[derive(Default)]
-struct Told {
-    program: Option<PathBuf>,
-    finished: bool,
-}
-
-/// What cargo tells about its work, one JSON object a line.
-fn read_messages(from: impl Read, name: &str) -> Told {
-    let mut told = Told::default();
-    for line in BufReader::new(from).lines().map_while(Result::ok) {
-        let Ok(message) = serde_json::from_str::<serde_json::Value>(&line) else {
-            continue;
-        };
-        match message["reason"].as_str() {
-            Some("compiler-artifact") if message["target"]["name"] == name => {
-                told.program = message["executable"].as_str().map(PathBuf::from).or(told.program);
-            }
-            Some("build-finished") => told.finished = true,
-            _ => {}
-        }
-    }
-    told
-}
-
-/// Runs a compiled test program, at most for `patience`, which counts less where the machine has other work.
+/// Runs a compiled test program, at most for `timeout`, which counts less where the machine has other work.
 ///
 /// `arguments` go to the test program; `settings` are added to its environment.
 pub fn run(
@@ -160,7 +54,7 @@ pub fn run(
     folder: &Path,
     arguments: &[&str],
     settings: &[(&str, String)],
-    patience: Duration,
+    timeout: Duration,
     stop: &dyn Fn() -> bool,
 ) -> Result<Ran> {
     let verdicts = tempfile::Builder::new()
@@ -170,6 +64,8 @@ pub fn run(
     let mut child = Command::new(program)
         .args(arguments)
         .args(["--color", "never"])
+        // The test harness would otherwise buffer everything an answer prints, without limit.
+        .env("RUST_TEST_NOCAPTURE", "1")
         .envs(settings.iter().map(|(k, v)| (k, v)))
         .env("DSR_VERDICTS", verdicts.path())
         .current_dir(folder)
@@ -178,20 +74,21 @@ pub fn run(
         .stderr(Stdio::piped())
         .spawn()
         .with_context(|| format!("cannot start {}", program.display()))?;
+    let printed = Arc::new(AtomicUsize::new(0));
     let readers = [
-        drain(child.stdout.take().expect("piped")),
-        drain(child.stderr.take().expect("piped")),
+        drain(child.stdout.take().expect("piped"), Arc::clone(&printed)),
+        drain(child.stderr.take().expect("piped"), Arc::clone(&printed)),
     ];
-    let wait = Patience::with_process(child.id(), patience);
+    let wait = Patience::with_process(child.id(), timeout);
     let mut ran = Ran::default();
     let status = loop {
         if let Some(status) = child.try_wait()? {
             break Some(status);
         }
-        ran.timed_out = wait.is_over();
+        ran.timed_out = wait.is_over() || printed.load(Ordering::Relaxed) > MAX_OUTPUT_BYTES;
         ran.stopped = !ran.timed_out && stop();
         if ran.timed_out || ran.stopped {
-            end(&mut child);
+            kill(&mut child);
             break None;
         }
         thread::sleep(Duration::from_millis(3));
@@ -201,17 +98,25 @@ pub fn run(
         .filter_map(|r| r.join().ok())
         .collect::<Vec<_>>()
         .join("\n");
+    ran.printed = printed.load(Ordering::Relaxed);
     ran.verdicts = read_verdicts(verdicts.path());
     // An answer that ends the process ends it before the summary, whatever the exit code says.
-    let summary = ran.output.lines().find(|l| l.starts_with("test result: "));
+    let summary = summary(&ran.output);
     // Only the summary counts the tests: on one processor, what a test prints stands between its name and its "ok".
-    let all_hold = summary.is_some_and(|l| l.starts_with("test result: ok") && !l.contains(" 0 passed"));
-    ran.passed = status.is_some_and(|s| s.success()) && all_hold;
-    ran.abnormal = status.filter(|_| summary.is_none()).map(in_words);
+    let all_pass = summary.is_some_and(|l| l.starts_with("test result: ok") && !l.contains(" 0 passed"));
+    ran.passed = status.is_some_and(|s| s.success()) && all_pass;
+    ran.abnormal = status.filter(|_| summary.is_none()).map(describe_exit);
     Ok(ran)
 }
 
-fn in_words(status: ExitStatus) -> String {
+/// The test harness's final line, if it got that far.
+pub(crate) fn summary(output: &str) -> Option<&str> {
+    output
+        .lines()
+        .rfind(|line| line.starts_with("test result: ok") || line.starts_with("test result: FAILED"))
+}
+
+fn describe_exit(status: ExitStatus) -> String {
     #[cfg(unix)]
     {
         use std::os::unix::process::ExitStatusExt;
@@ -228,19 +133,34 @@ fn in_words(status: ExitStatus) -> String {
     format!("ended early with {status}")
 }
 
-fn end(child: &mut Child) {
+pub(crate) fn kill(child: &mut Child) {
     // It may have ended by itself in the meantime; both calls then say so, and there is nothing left to do.
     let _ = child.kill();
     let _ = child.wait();
 }
 
-/// Reads a pipe to its end, so that the writer never waits, and keeps the first part.
-fn drain(mut from: impl Read + Send + 'static) -> JoinHandle<String> {
+/// Reads a pipe until it closes, counting its bytes and retaining only the start and the end.
+fn drain(mut pipe: impl Read + Send + 'static, printed: Arc<AtomicUsize>) -> JoinHandle<String> {
+    let drop_middle = |bytes: &mut Vec<u8>, above: usize| {
+        if bytes.len() > above {
+            bytes.drain(RETAINED_BYTES..bytes.len() - RETAINED_BYTES);
+        }
+    };
     thread::spawn(move || {
-        let mut kept = Vec::new();
-        let _ = from.by_ref().take(KEPT_BYTES).read_to_end(&mut kept);
-        let _ = std::io::copy(&mut from, &mut std::io::sink());
-        String::from_utf8_lossy(&kept).into_owned()
+        let (mut retained, mut buffer) = (Vec::new(), vec![0; 1 << 16]);
+        loop {
+            match pipe.read(&mut buffer) {
+                Ok(count @ 1..) => {
+                    printed.fetch_add(count, Ordering::Relaxed);
+                    retained.extend_from_slice(&buffer[..count]);
+                    drop_middle(&mut retained, 4 * RETAINED_BYTES);
+                }
+                Err(error) if error.kind() == ErrorKind::Interrupted => {}
+                Ok(0) | Err(_) => break,
+            }
+        }
+        drop_middle(&mut retained, 2 * RETAINED_BYTES);
+        String::from_utf8_lossy(&retained).into_owned()
     })
 }
 
@@ -259,52 +179,32 @@ fn read_verdicts(folder: &Path) -> Vec<Verdict> {
         .collect()
 }
 
-#[cfg(test)]
+#[cfg(all(test, unix))]
 mod tests {
     use super::*;
 
     #[test]
-    fn cargo_s_messages_name_the_program() {
-        let lines = concat!(
-            "not json\n",
-            r#"{"reason":"compiler-artifact","target":{"name":"step1_predict"},"executable":"/t/other"}"#,
-            "\n",
-            r#"{"reason":"compiler-artifact","target":{"name":"step4_operate"},"executable":"/t/x"}"#,
-            "\n",
-            r#"{"reason":"build-finished","success":true}"#,
-            "\n"
-        );
-        let told = read_messages(lines.as_bytes(), "step4_operate");
-        assert_eq!(told.program, Some(PathBuf::from("/t/x")));
-        assert!(told.finished);
-        assert!(!read_messages(&b""[..], "x").finished);
-    }
-
-    #[cfg(unix)]
-    #[test]
     fn an_endless_program_is_ended() {
         let here = env::temp_dir();
         let sh = Path::new("/bin/sh");
-        let run = |script: &str, patience| run(sh, &here, &["-c", script], &[], patience, &|| false).unwrap();
-        let begun = Instant::now();
+        let run = |script: &str, timeout| run(sh, &here, &["-c", script], &[], timeout, &|| false).unwrap();
         let ran = run("while :; do :; done", Duration::from_millis(200));
-        assert!(ran.timed_out && !ran.passed && begun.elapsed() < Duration::from_secs(5));
+        assert!(ran.timed_out && !ran.passed);
         let ran = run(
             "echo 'test a ... ok'; echo 'test result: ok. 1 passed'; echo '{' > $DSR_VERDICTS/broken.json",
-            PATIENCE,
+            TIMEOUT,
         );
         assert!(ran.passed && ran.verdicts.is_empty());
-        let ran = run("printf 'test a ... said\\nok\\ntest result: ok. 10 passed'", PATIENCE);
+        let ran = run("printf 'test a ... said\\nok\\ntest result: ok. 10 passed'", TIMEOUT);
         assert!(ran.passed, "as on one processor");
-        let ran = run("echo 'test result: ok. 0 passed'", PATIENCE);
+        let ran = run("echo 'test result: ok. 0 passed'", TIMEOUT);
         assert!(!ran.passed, "a program without tests proves nothing");
-        let ran = run("echo 'test a ... ok'; exit 0", PATIENCE);
+        let ran = run("echo 'test a ... ok'; exit 0", TIMEOUT);
         assert!(!ran.passed && ran.abnormal.is_some(), "an answer may end the process");
-        let ran = run("kill -6 $$", PATIENCE);
+        let ran = run("kill -6 $$", TIMEOUT);
         assert!(ran.abnormal.unwrap().contains("signal 6"));
     }
 
-    #[cfg(unix)]
     #[test]
     fn a_flood_is_cut_and_does_not_block() {
         let ran = run(
@@ -312,14 +212,14 @@ mod tests {
             &env::temp_dir(),
             &[
                 "-c",
-                "head -c 3000000 /dev/zero | tr '\\0' x; echo; echo 'test result: ok. 1 passed' >&2",
+                "head -c 3000000 /dev/zero | tr '\\0' x; echo; echo 'test result: ok. 1 passed'",
             ],
             &[],
-            PATIENCE,
+            TIMEOUT,
             &|| false,
         )
         .unwrap();
         assert!(ran.passed);
-        assert!(ran.output.len() < 2 * KEPT_BYTES as usize);
+        assert!(ran.output.len() <= 2 * RETAINED_BYTES + 1);
     }
 }

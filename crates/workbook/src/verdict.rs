@@ -1,6 +1,6 @@
 //! Picks the test failure to report from a step's run, and renders its verdict.
 
-use crate::runner::Ran;
+use crate::runner::{self, Ran};
 use cli_support::term::{Term, Tone, columns_of};
 use judge::Verdict;
 use judge::verdict::Kind;
@@ -64,13 +64,14 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
             .iter()
             .map(|v| v.observed.clone())
             .filter(|o| !o.is_empty());
-        return Finding::Holds { tests: results(&ran.output).len(), observed: observed.collect() };
+        let tests = passed_count(&ran.output).unwrap_or_else(|| results(&ran.output).len());
+        return Finding::Holds { tests, observed: observed.collect() };
     }
     let results = results(&ran.output);
     let ended_well = |t: &String| {
         results.iter().any(|(name, ok)| name == t && *ok) || ran.verdicts.iter().any(|v| v.test == *t && v.passed)
     };
-    let holding = tests.iter().filter(|t| ended_well(t)).count();
+    let holding = passed_count(&ran.output).unwrap_or_else(|| tests.iter().filter(|t| ended_well(t)).count());
     // Prefer a test that failed to one that did not finish.
     let failed = |t: &&String| {
         results.iter().any(|(name, ok)| name == *t && !ok) || ran.verdicts.iter().any(|v| v.test == **t && !v.passed)
@@ -81,19 +82,29 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
         .or_else(|| tests.iter().find(|t| !ended_well(t)));
     let test = first.cloned().unwrap_or_else(|| "the tests".into());
     let block = block_of(&ran.output, &test);
-    let verdict = match ran.verdicts.iter().find(|v| v.test == test && !v.passed) {
+    let mut verdict = match ran.verdicts.iter().find(|v| v.test == test && !v.passed) {
         Some(v) => v.clone(),
         None => fallback_verdict(ran, design, step, &test, block),
     };
+    if verdict.kind == Kind::Timeout && ran.printed > runner::RETAINED_BYTES {
+        verdict.ask =
+            "is there a `println!` or `dbg!` in a loop, or in a function that is called for every request?".into();
+    }
     Finding::Fails(Box::new(Failure {
+        place: panic_with_message(&ran.output, &verdict.observed, step).or_else(|| panic_location(block, step)),
         verdict,
-        place: panic_location(block, step),
         holding,
         tests: tests.len(),
     }))
 }
 
-/// Parses `test name ... ok` lines.
+/// The number of passing tests according to the summary.
+fn passed_count(output: &str) -> Option<usize> {
+    let (before, _) = runner::summary(output)?.split_once(" passed")?;
+    before.rsplit(' ').next()?.parse().ok()
+}
+
+/// Parses `test name ... ok` lines. An answer's own output can garble them, so the final list of failures is read too.
 fn results(output: &str) -> Vec<(String, bool)> {
     let name = |l: &str| {
         l.rsplit("::")
@@ -102,6 +113,7 @@ fn results(output: &str) -> Vec<(String, bool)> {
             .trim_end_matches(" - should panic")
             .to_owned()
     };
+    let failures = output.rsplit_once("\nfailures:\n").map_or("", |(_, list)| list);
     output
         .lines()
         .filter_map(|l| l.strip_prefix("test ")?.split_once(" ... "))
@@ -110,17 +122,31 @@ fn results(output: &str) -> Vec<(String, bool)> {
             _ if how.starts_with("FAILED") => Some((name(t), false)),
             _ => None,
         })
+        .chain(
+            failures
+                .lines()
+                .map_while(|l| Some((name(l.strip_prefix("    ")?), false))),
+        )
         .collect()
 }
 
-/// One test's captured output, or all output if it cannot be isolated.
+/// One test's captured output. Without capture, the output from its panic onwards, or else all of it.
 fn block_of<'a>(output: &'a str, test: &str) -> &'a str {
     let head = format!("---- {test} stdout ----");
     let Some(from) = output.find(&head) else {
-        return output;
+        return &output[output.find(&format!("thread '{test}'")).unwrap_or(0)..];
     };
     let rest = &output[from + head.len()..];
     rest.find("\n---- ").map_or(rest, |end| &rest[..end])
+}
+
+/// The location of the panic that a verdict quotes. Tests run in parallel, so it need not be the first one printed.
+fn panic_with_message(output: &str, observed: &str, step: &str) -> Option<String> {
+    let observed = observed.lines().next()?;
+    let pairs = output.lines().zip(output.lines().skip(1));
+    pairs
+        .filter(|(_, message)| !message.is_empty() && observed.contains(message))
+        .find_map(|(header, _)| panic_location(header, step))
 }
 
 /// The first `panicked at path:line:column` in the step's answer file.
@@ -144,7 +170,14 @@ fn fallback_verdict(ran: &Ran, design: &str, step: &str, test: &str, block: &str
     let fail = |kind| Verdict::fail(design, &place, kind);
     if ran.timed_out {
         let mut v = fail(Kind::Timeout);
-        v.observed = format!("timed out after {} s", crate::runner::PATIENCE.as_secs());
+        v.observed = if ran.printed > runner::MAX_OUTPUT_BYTES {
+            format!(
+                "your code printed more than {} MB and was stopped",
+                runner::MAX_OUTPUT_BYTES / 1_000_000
+            )
+        } else {
+            format!("timed out after {} s", runner::TIMEOUT.as_secs())
+        };
         v.ask = "is there a loop that never ends, or a list that grows without bound?".into();
         return v;
     }

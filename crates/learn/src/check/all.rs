@@ -12,12 +12,12 @@ use cli_support::term::say;
 use design_schema::manifest::StepKind;
 use judge::worksheet::Sheet;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
+use workbook::build::Executable;
 use workbook::runner::{self, Ran};
 use workbook::steps::{At, Target};
 use workbook::verdict;
@@ -165,12 +165,12 @@ fn compile(session: &Session, steps: &[At], stop: &dyn Fn() -> bool) -> Result<O
 /// A step that has no program: its own file is to blame, or another's with which it is compiled.
 fn refused(session: &Session, at: At, builds: &Builds) -> Judged {
     let (folder, _) = name(session, at);
-    let places = builds.broken.get(&folder).map_or(&[][..], Vec::as_slice);
+    let places = builds.errors.get(&folder).map_or(&[][..], Vec::as_slice);
     Judged::without_a_run(at, State::DoesNotCompile, fault::note(session, at, places))
 }
 
 /// Runs programs side by side, as many at once as there are processors. `None` when it was stopped.
-fn run(session: &Session, programs: &[(At, PathBuf)], stop: &dyn Fn() -> bool) -> Result<Option<Vec<Judged>>> {
+fn run(session: &Session, programs: &[(At, Executable)], stop: &dyn Fn() -> bool) -> Result<Option<Vec<Judged>>> {
     if programs.is_empty() {
         return Ok(Some(Vec::new()));
     }
@@ -192,7 +192,7 @@ fn run(session: &Session, programs: &[(At, PathBuf)], stop: &dyn Fn() -> bool) -
                     let begun = Instant::now();
                     let folder = session.workspace.exercise(&session.catalogue.entry(*at).folder);
                     let ended = || stopped.load(Ordering::SeqCst);
-                    let ran = runner::run(program, &folder, &[], &[], runner::PATIENCE, &ended);
+                    let ran = runner::run(program.path(), &folder, &[], &[], runner::TIMEOUT, &ended);
                     if ended() || send.send((i, ran, begun.elapsed())).is_err() {
                         return;
                     }

@@ -1,41 +1,73 @@
-//! Compiles the test programs of many steps with one call of cargo, in which a step that does not compile hides no other.
+//! Compiles the tests of one or many steps in a single cargo run, and attributes compiler errors to exercises.
 
 use super::bar::Bar;
-use anyhow::{Context, Result, bail};
-use serde::Deserialize;
+use anyhow::{Result, bail};
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{BufRead, BufReader, IsTerminal, Read};
-use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::sync::mpsc;
-use std::thread;
-use std::time::{Duration, Instant};
-use workbook::runner;
+use std::io::IsTerminal;
+use std::path::Path;
+use workbook::build::{Build, Executable, Message, Output, Span};
 use workbook::workspace::Workspace;
 
-/// A test program: the exercise's folder, and the test's name.
+/// Identifies a test executable by exercise folder and test name.
 pub(super) type Name = (String, String);
 
-/// What came of compiling.
-#[derive(Debug, Default, PartialEq)]
+/// The executables and errors that a build produced.
+#[derive(Debug, Default)]
 pub(super) struct Builds {
-    /// The programs that there are, of those that are wanted.
-    pub(super) programs: BTreeMap<Name, PathBuf>,
-    /// The first error of each file that does not compile, by exercise: `src/step4_operate.rs:12`.
-    pub(super) broken: BTreeMap<String, Vec<String>>,
-    wanted: BTreeSet<Name>,
-    finished: bool,
+    pub(super) programs: BTreeMap<Name, Executable>,
+    /// For each exercise, the first error in each file, such as `src/step4_operate.rs:12`.
+    pub(super) errors: BTreeMap<String, Vec<String>>,
 }
 
-/// How long to wait for what is said about a fault.
-const SOON: Duration = Duration::from_secs(3);
-/// How long cargo may be gone before we hear of the Ctrl-C that ended it.
-const RUMOUR: Duration = Duration::from_millis(100);
+/// The result of compiling one step.
+pub(crate) enum Compiled {
+    Built(Executable),
+    /// The location of the first error in each file. The diagnostics have been printed.
+    Failed(Vec<String>),
+    Stopped,
+}
 
-/// Compiles what is wanted, as (package, name). `None` when it was stopped.
+/// Compiles one step's tests, calling `progress` regularly.
+pub(super) fn build_one(
+    workspace: &Workspace,
+    package: &str,
+    (folder, test): &Name,
+    progress: &dyn Fn(),
+    stop: &dyn Fn() -> bool,
+) -> Result<Compiled> {
+    let arguments = [
+        "test",
+        "--no-run",
+        "--quiet",
+        message_format(),
+        "--package",
+        package,
+        "--test",
+        test,
+    ];
+    let printer = DiagnosticPrinter::default();
+    let progress = |messages: &[Message]| {
+        printer.print_new(messages, &|| {});
+        progress();
+    };
+    let Some(output) = Build::new(&workspace.root, &[package], &arguments).run(&progress, stop)? else {
+        return Ok(Compiled::Stopped);
+    };
+    match (output.success, output.executable(test)) {
+        (true, Some(executable)) => Ok(Compiled::Built(executable)),
+        (false, _) if output.finished() => Ok(Compiled::Failed(
+            Builds::of(&output).errors.remove(folder).unwrap_or_default(),
+        )),
+        _ => bail!(
+            "cargo could not build {test} of {package}; see its output above. To reproduce: cargo test -p {package} --test {test}"
+        ),
+    }
+}
+
+/// Compiles the given (package, test) pairs. Returns `None` if stopped.
 ///
-/// `cargo build` and not `cargo test`: only the first goes on after an error. Both make the same programs, so that a plain
-/// `cargo test` has nothing left to compile.
+/// Uses `cargo build`, which produces the same executables as `cargo test` but can keep going after an error.
 pub(super) fn build(
     workspace: &Workspace,
     wanted: &[(String, Name)],
@@ -43,181 +75,92 @@ pub(super) fn build(
     stop: &dyn Fn() -> bool,
 ) -> Result<Option<Builds>> {
     let packages: BTreeSet<&str> = wanted.iter().map(|(package, _)| package.as_str()).collect();
+    let packages = Vec::from_iter(packages);
     let tests: BTreeSet<&str> = wanted.iter().map(|(_, (_, test))| test.as_str()).collect();
-    let colour = std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|v| v.is_empty());
-    let rendered = if colour { ",json-diagnostic-rendered-ansi" } else { "" };
-    let mut command = Command::new(runner::cargo());
-    command
-        .args(["build", "--keep-going", "--quiet"])
-        .arg(format!("--message-format=json{rendered}"))
-        .args(packages.iter().flat_map(|p| ["--package", p]))
-        .args(tests.iter().flat_map(|t| ["--test", t]))
-        .current_dir(&workspace.root)
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped());
-    let mut child = command.spawn().with_context(|| {
-        format!(
-            "cannot start {}: check that Rust is installed and that cargo is on your PATH",
-            runner::cargo().to_string_lossy()
-        )
-    })?;
-    let messages = child.stdout.take().expect("it is piped");
-    let (send, lines) = mpsc::channel();
-    let reader = thread::spawn(move || {
-        read(messages, &mut |line| {
-            let _ = send.send(line);
-        });
-    });
-    let mut builds = Builds { wanted: wanted.iter().map(|(_, name)| name.clone()).collect(), ..Builds::default() };
-    loop {
-        match lines.recv_timeout(Duration::from_millis(50)) {
-            Ok(message) => builds.takes(&message, bar),
-            Err(mpsc::RecvTimeoutError::Timeout) => {}
-            Err(mpsc::RecvTimeoutError::Disconnected) => break,
-        }
-        bar.shows(builds.programs.len());
-        if stop() {
-            // It may have ended by itself in the meantime; there is nothing left to do then.
-            let _ = child.kill();
-            let _ = child.wait();
-            return Ok(None);
-        }
-    }
-    let _ = reader.join();
-    let status = child.wait()?;
-    if !builds.finished && !status.success() {
-        // In a terminal Ctrl-C reaches cargo too.
-        thread::sleep(RUMOUR);
-        if stop() {
-            return Ok(None);
-        }
-        let named: Vec<&str> = packages.into_iter().collect();
+    let mut arguments = vec!["build", "--keep-going", "--quiet", message_format()];
+    arguments.extend(packages.iter().flat_map(|p| ["--package", p]));
+    arguments.extend(tests.iter().flat_map(|t| ["--test", t]));
+    let printer = DiagnosticPrinter::default();
+    // Cargo builds a named test in every selected package that has one, so some may not be wanted.
+    let progress = |messages: &[Message]| {
+        printer.print_new(messages, &|| bar.clear());
+        let built = messages.iter().filter(|m| m.executable.is_some()).map(name_of);
+        bar.shows(built.filter(|name| wanted.iter().any(|(_, w)| w == name)).count());
+    };
+    let Some(output) = Build::new(&workspace.root, &packages, &arguments).run(&progress, stop)? else {
+        return Ok(None);
+    };
+    if !output.finished() && !output.success {
         bail!(
             "cargo could not build the tests; see its output above. To reproduce: cargo test --no-run -p {}",
-            named.join(" -p ")
+            packages.join(" -p ")
         );
     }
-    Ok(Some(builds))
+    Ok(Some(Builds::of(&output)))
 }
 
-/// The first error of each file of a step's exercise, after cargo refused it and the compiler has said why in its own words.
-///
-/// This asks cargo a second time and not in the first call: there cargo itself writes the compiler's messages to the terminal,
-/// which keeps them, their colours and their order as they are everywhere else. Only what is broken is compiled again. Where no
-/// answer comes soon, another cargo for example holds the lock, none is given.
-pub(super) fn faults(workspace: &Workspace, package: &str, name: &Name, stop: &dyn Fn() -> bool) -> Vec<String> {
-    let (folder, test) = name;
-    let child = Command::new(runner::cargo())
-        .args(["test", "--no-run", "--quiet", "--message-format=json"])
-        .args(["--package", package, "--test", test])
-        .current_dir(&workspace.root)
-        .stdin(Stdio::null())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::null())
-        .spawn();
-    let Ok(mut child) = child else { return Vec::new() };
-    let messages = child.stdout.take().expect("it is piped");
-    let (send, lines) = mpsc::channel();
-    thread::spawn(move || {
-        read(messages, &mut |line| {
-            let _ = send.send(line);
-        });
-    });
-    let (mut builds, begun) = (Builds::default(), Instant::now());
-    while begun.elapsed() < SOON && !stop() {
-        match lines.recv_timeout(Duration::from_millis(20)) {
-            Ok(message) => builds.notes(&message),
-            Err(mpsc::RecvTimeoutError::Timeout) => {}
-            Err(mpsc::RecvTimeoutError::Disconnected) => break,
+fn message_format() -> &'static str {
+    let colour = match std::env::var("CARGO_TERM_COLOR").as_deref() {
+        Ok("always") => true,
+        Ok("never") => false,
+        _ => std::io::stderr().is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|v| v.is_empty()),
+    };
+    if colour {
+        "--message-format=json,json-diagnostic-rendered-ansi"
+    } else {
+        "--message-format=json"
+    }
+}
+
+/// Prints each compiler diagnostic once, even if the build is repeated.
+#[derive(Default)]
+struct DiagnosticPrinter {
+    printed: RefCell<BTreeSet<String>>,
+}
+
+impl DiagnosticPrinter {
+    fn print_new(&self, messages: &[Message], clear_line: &dyn Fn()) {
+        for text in messages.iter().filter_map(|m| m.message.as_ref()?.rendered.as_ref()) {
+            if self.printed.borrow_mut().insert(text.clone()) {
+                clear_line();
+                eprint!("{text}");
+            }
         }
     }
-    // It has ended by itself, or is not waited for any longer.
-    let _ = child.kill();
-    let _ = child.wait();
-    builds.broken.remove(folder).unwrap_or_default()
 }
 
-/// One line of what cargo tells, as far as it is of use here.
-#[derive(Deserialize)]
-struct Message {
-    reason: String,
-    #[serde(default)]
-    manifest_path: PathBuf,
-    #[serde(default)]
-    target: Target,
-    executable: Option<PathBuf>,
-    message: Option<Diagnostic>,
-}
-
-#[derive(Default, Deserialize)]
-struct Target {
-    name: String,
-    kind: Vec<String>,
-}
-
-#[derive(Deserialize)]
-struct Diagnostic {
-    level: String,
-    rendered: Option<String>,
-    spans: Vec<Span>,
-}
-
-#[derive(Deserialize)]
-struct Span {
-    file_name: String,
-    line_start: usize,
-    is_primary: bool,
-}
-
-fn read(from: impl Read, each: &mut dyn FnMut(Message)) {
-    for line in BufReader::new(from).lines().map_while(Result::ok) {
-        if let Ok(message) = serde_json::from_str(&line) {
-            each(message);
-        }
-    }
+fn name_of(message: &Message) -> Name {
+    let folder = message.manifest_path.parent().and_then(Path::file_name);
+    (
+        folder.unwrap_or_default().to_string_lossy().into_owned(),
+        message.target.name.clone(),
+    )
 }
 
 impl Builds {
-    /// Notes what a line tells, and shows what the compiler says in it.
-    fn takes(&mut self, message: &Message, bar: &Bar<'_>) {
-        if let Some(text) = message.message.as_ref().and_then(|m| m.rendered.as_ref()) {
-            bar.clear();
-            eprint!("{text}");
-        }
-        self.notes(message);
-    }
-
-    fn notes(&mut self, message: &Message) {
-        let folder = message.manifest_path.parent().and_then(Path::file_name);
-        let folder = folder.unwrap_or_default().to_string_lossy().into_owned();
-        match (message.reason.as_str(), &message.message) {
-            ("compiler-artifact", _) => {
-                let is_test = message.target.kind.iter().any(|k| k == "test");
-                let name = (folder, message.target.name.clone());
-                // A test that is wanted of one exercise is built for all that have one of that name.
-                if let (true, Some(program)) = (is_test && self.wanted.contains(&name), &message.executable) {
-                    self.programs.insert(name, program.clone());
-                }
+    fn of(output: &Output) -> Builds {
+        let tests = output.executables().filter(|(m, _)| m.target.is("test"));
+        let programs = tests.map(|(m, executable)| (name_of(m), executable)).collect();
+        let mut builds = Builds { programs, errors: BTreeMap::new() };
+        for message in &output.messages {
+            if let Some(diagnostic) = &message.message
+                && diagnostic.level.starts_with("error")
+                && let Some(span) = diagnostic.spans.iter().find(|s| s.is_primary)
+            {
+                builds.add_error(name_of(message).0, span);
             }
-            ("compiler-message", Some(said)) => {
-                let span = said.spans.iter().find(|s| s.is_primary);
-                if let (true, Some(span)) = (said.level.starts_with("error"), span) {
-                    self.breaks(folder, span);
-                }
-            }
-            ("build-finished", _) => self.finished = true,
-            _ => {}
         }
+        builds
     }
 
     /// Remembers the first error of a file.
-    fn breaks(&mut self, folder: String, span: &Span) {
+    fn add_error(&mut self, folder: String, span: &Span) {
         let path = span.file_name.replace('\\', "/");
         let file = match path.split_once(&format!("{folder}/")) {
             Some((_, below)) => below.to_owned(),
             None => path,
         };
-        let places = self.broken.entry(folder).or_default();
+        let places = self.errors.entry(folder).or_default();
         if !places.iter().any(|p| p.starts_with(&format!("{file}:"))) {
             places.push(format!("{file}:{}", span.line_start));
         }
@@ -227,7 +170,6 @@ impl Builds {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use cli_support::term::Term;
 
     #[test]
     fn programs_and_errors_are_told_apart_by_exercise() {
@@ -248,7 +190,6 @@ mod tests {
             })
         };
         let lines = [
-            "not json".to_owned(),
             artifact("02-x", "step4_operate", "test").to_string(),
             artifact("02-x", "step1_predict", "test").to_string(),
             artifact("02-x", "x", "lib").to_string(),
@@ -259,17 +200,17 @@ mod tests {
             r#"{"reason":"build-finished","success":false}"#.to_owned(),
         ];
         let program = ("02-x".to_owned(), "step4_operate".to_owned());
-        let mut builds = Builds { wanted: [program.clone()].into(), ..Builds::default() };
-        let bar = Bar::unsaid(&Term::PLAIN, "compiling", 2);
-        read(lines.join("\n").as_bytes(), &mut |m| builds.takes(&m, &bar));
+        let mut output = Output::default();
+        output
+            .messages
+            .extend(lines.map(|line| serde_json::from_str(&line).unwrap()));
+        let builds = Builds::of(&output);
+        assert_eq!(builds.programs.len(), 2);
+        assert_eq!(builds.programs[&program].path(), Path::new("/t/02-x-step4_operate"));
         assert_eq!(
-            builds.programs.into_iter().collect::<Vec<_>>(),
-            [(program, PathBuf::from("/t/02-x-step4_operate"))]
-        );
-        assert_eq!(
-            builds.broken["04-y"],
+            builds.errors["04-y"],
             ["src/step3_choose.rs:12", "src/step4_operate.rs:3"]
         );
-        assert!(builds.finished);
+        assert!(output.finished());
     }
 }

@@ -12,6 +12,7 @@ mod lines;
 mod record;
 
 pub(crate) use all::judge_until;
+pub(crate) use builds::Compiled;
 pub(crate) use judged::Judged;
 
 use crate::show;
@@ -22,13 +23,23 @@ use commit::commit;
 use design_schema::manifest::StepKind;
 use judged::State;
 use record::record;
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workbook::progress::Store;
-use workbook::runner::{self, Build};
+use workbook::runner;
 use workbook::steps::{At, Catalogue, Target};
 use workbook::verdict;
 use workbook::workspace::Workspace;
+
+/// Output formats of `cargo learn check`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum Format {
+    #[default]
+    Human,
+    Json,
+    Junit,
+}
 
 /// What every command needs.
 pub(crate) struct Session {
@@ -97,8 +108,8 @@ impl Session {
 
 /// `cargo learn check`: one step, a design's steps in order, or the current step; with `all`, every step whatever the others
 /// do. In another format than for people the document is all that goes to standard output.
-pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format: &str) -> Result<Outcome> {
-    if format != "human" {
+pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format: Format) -> Result<Outcome> {
+    if format != Format::Human {
         term::keep_output_for_a_document();
     }
     let judged = if all {
@@ -107,9 +118,9 @@ pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format
         in_order(session, target)?
     };
     match format {
-        "json" => term::hand_over(&json::document(&session.catalogue, &judged)?),
-        "junit" => term::hand_over(&junit::document(&session.catalogue, &judged)),
-        _ => {}
+        Format::Json => term::hand_over(&json::document(&session.catalogue, &judged)?),
+        Format::Junit => term::hand_over(&junit::document(&session.catalogue, &judged)),
+        Format::Human => {}
     }
     let holds = judged.iter().all(|j| j.state == State::Holds);
     Ok(if holds { Outcome::Done } else { Outcome::NotYet })
@@ -154,34 +165,39 @@ pub(crate) fn check_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> 
 }
 
 /// Compiles the tests of a step; says now and then that it still does, and when the compiler refuses.
-pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Build> {
+pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Compiled> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
-    let waiting = |passed: Duration| {
+    let (started, next_notice) = (Instant::now(), Cell::new(Duration::from_secs(5)));
+    let progress = || {
+        let elapsed = started.elapsed();
+        if elapsed < next_notice.get() {
+            return;
+        }
+        next_notice.set(elapsed * 2);
         let text = format!(
             "still compiling after {} s (the first build is the slowest; another cargo process, such as your editor's, may also be holding the build lock)",
-            passed.as_secs()
+            elapsed.as_secs()
         );
         let line = session.term.hang(&format!("· {short}  "), 2, &text);
         say(&session.term.tone(Tone::Faint, &line));
     };
-    let built = runner::build(
+    let built = builds::build_one(
         &session.workspace,
         &entry.manifest.slug,
-        &entry.test(at.step),
-        &waiting,
+        &all::name(session, at),
+        &progress,
         stop,
     )?;
-    if matches!(built, Build::Refused) {
-        let places = builds::faults(&session.workspace, &entry.manifest.slug, &all::name(session, at), stop);
+    if let Compiled::Failed(places) = &built {
         let state = State::DoesNotCompile;
         let head = format!(
             "{} {}  ",
             state.mark(&session.term),
             session.term.tone(Tone::Strong, &short)
         );
-        let mut text = lines::words(&Judged::without_a_run(at, state, fault::note(session, at, &places)));
-        if let Some(why) = fault::why_it_waits(session, at, &places) {
+        let mut text = lines::words(&Judged::without_a_run(at, state, fault::note(session, at, places)));
+        if let Some(why) = fault::why_it_waits(session, at, places) {
             text += &format!("; {why}");
         }
         say(&session.term.hang(&head, 2, &text));
@@ -205,15 +221,15 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
         .term
         .tone(Tone::Faint, &format!("· {short}  compiling and checking …\n")));
     let program = match compile(session, at, stop)? {
-        Build::Built(program) => program,
-        Build::Refused => {
+        Compiled::Built(program) => program,
+        Compiled::Failed(_) => {
             let why = "see the compiler errors".to_owned();
             return Ok(Some(unjudged(session, at, State::DoesNotCompile, why)?));
         }
-        Build::Stopped => return Ok(None),
+        Compiled::Stopped => return Ok(None),
     };
     let begun = Instant::now();
-    let ran = runner::run(&program, &folder, &[], &[], runner::PATIENCE, stop)?;
+    let ran = runner::run(program.path(), &folder, &[], &[], runner::TIMEOUT, stop)?;
     if ran.stopped {
         return Ok(None);
     }

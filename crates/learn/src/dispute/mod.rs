@@ -2,7 +2,7 @@
 
 mod scrub;
 
-use crate::check::{self, Session};
+use crate::check::{self, Compiled, Session};
 use crate::git;
 use anyhow::{Context, Result};
 use cli_support::Outcome;
@@ -13,7 +13,7 @@ use judge::Verdict;
 use judge::verdict::Kind;
 use std::path::Path;
 use std::process::Command;
-use workbook::runner::{self, Build, Ran};
+use workbook::runner::{self, Ran};
 use workbook::steps::At;
 use workbook::verdict::{self, Failure, Finding};
 use workbook::worksheet::{self, OnDisk};
@@ -96,11 +96,11 @@ fn judged(session: &Session, at: At) -> Result<Option<Ran>> {
     line(format!(
         "· {short}  compiling and checking (not counted as an attempt) …\n"
     ));
-    let Build::Built(program) = check::compile(session, at, &|| false)? else {
+    let Compiled::Built(program) = check::compile(session, at, &|| false)? else {
         return Ok(None);
     };
     let folder = session.workspace.exercise(&entry.folder);
-    runner::run(&program, &folder, &[], &[], runner::PATIENCE, &|| false).map(Some)
+    runner::run(program.path(), &folder, &[], &[], runner::TIMEOUT, &|| false).map(Some)
 }
 
 /// What the file is made of.

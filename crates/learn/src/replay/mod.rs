@@ -17,20 +17,28 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use workbook::steps::At;
 
-/// What is to be shown.
-pub(crate) struct Wish {
-    /// Test whose situation is run.
+/// Arguments of `cargo learn replay`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Args {
+    /// A design, or one of its steps
+    #[arg(value_name = "NN[/step]")]
+    pub(crate) target: String,
+    /// The test whose scenario to replay (default: the first failing test)
+    #[arg(long, value_name = "NAME")]
     pub(crate) test: Option<String>,
-    /// Seed of the run.
+    /// Random seed (default: the first seed used for the verdict)
+    #[arg(long, value_name = "N")]
     pub(crate) seed: Option<u64>,
-    /// Even before the predictions are committed.
+    /// Show results even if you have not committed your predictions
+    #[arg(long)]
     pub(crate) anyway: bool,
-    /// Open the page.
+    /// Open the page in the browser
+    #[arg(long)]
     pub(crate) open: bool,
 }
 
 /// `cargo learn replay`.
-pub(crate) fn replay(session: &Session, at: At, wish: &Wish) -> Result<Outcome> {
+pub(crate) fn replay(session: &Session, at: At, args: &Args) -> Result<Outcome> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     match session.catalogue.kind(at) {
@@ -43,18 +51,18 @@ pub(crate) fn replay(session: &Session, at: At, wish: &Wish) -> Result<Outcome> 
         ),
         StepKind::Choose | StepKind::Operate | StepKind::Attack => {}
     }
-    run::known(session, at, wish.test.as_deref())?;
-    if !lab::may_show(session, entry, wish.anyway)? {
+    run::known(session, at, args.test.as_deref())?;
+    if !lab::may_show(session, entry, args.anyway)? {
         return Ok(Outcome::NotYet);
     }
-    let Some(taken) = run::take(session, at, wish)? else {
+    let Some(taken) = run::take(session, at, args)? else {
         return Ok(Outcome::NotYet);
     };
     let drawn = taken.replay.as_ref().filter(|r| r.shown.is_some());
     let links = drawn.map(|r| Links::new(session, at, &r.lab, r.seed)).transpose()?;
     let path = write(session, at, &taken, &page::page(session, at, &taken, links.as_ref()))?;
     say(&report(session, at, &taken, links.as_ref(), &path));
-    if wish.open {
+    if args.open {
         browse::open(&file_address(&path))?;
     }
     Ok(Outcome::Done)

@@ -1,7 +1,7 @@
 //! Takes the run that a page shows: builds the step, chooses the test, runs it with the seed, and reads what it drew.
 
-use super::Wish;
-use crate::check::{self, Session};
+use super::Args;
+use crate::check::{self, Compiled, Session};
 use crate::show;
 use anyhow::{Context, Result, bail};
 use cli_support::files;
@@ -13,12 +13,12 @@ use judge::replay::Replay;
 use judge::verdict::{Kind, Place};
 use std::path::Path;
 use std::time::Duration;
-use workbook::runner::{self, Build, Ran};
+use workbook::runner::{self, Ran};
 use workbook::steps::At;
 use workbook::verdict::{self, Finding, tests_in_order};
 
 /// How long a test may take: to judge, then to draw, and to look for the least faults.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// What a page is made of.
 pub(super) struct Taken {
@@ -64,18 +64,18 @@ pub(super) fn known(session: &Session, at: At, test: Option<&str>) -> Result<()>
 }
 
 /// Takes the run. `None` when there is nothing to run yet; the reader was told why.
-pub(super) fn take(session: &Session, at: At, wish: &Wish) -> Result<Option<Taken>> {
+pub(super) fn take(session: &Session, at: At, args: &Args) -> Result<Option<Taken>> {
     let short = session.catalogue.short(at);
     say(&session
         .term
         .tone(Tone::Faint, &format!("· {short}  compiling and running …\n")));
-    let Build::Built(program) = check::compile(session, at, &|| false)? else {
+    let Compiled::Built(program) = check::compile(session, at, &|| false)? else {
         return Ok(None);
     };
     let tests = tests(session, at)?;
-    let outcome = match &wish.test {
-        Some(test) => one(session, at, &program, test, wish.seed)?,
-        None => unnamed(session, at, &program, &tests, wish.seed)?,
+    let outcome = match &args.test {
+        Some(test) => one(session, at, program.path(), test, args.seed)?,
+        None => unnamed(session, at, program.path(), &tests, args.seed)?,
     };
     if outcome.is_without_run() {
         let test = &outcome.verdict.test;
@@ -89,7 +89,7 @@ pub(super) fn take(session: &Session, at: At, wish: &Wish) -> Result<Option<Take
         say(&outcome.not_written(session, at)?);
         return Ok(None);
     }
-    Ok(Some(outcome.taken(wish.seed)))
+    Ok(Some(outcome.taken(args.seed)))
 }
 
 /// The first test that does not hold now; the first of all when every one holds, or only the claim does not.
@@ -122,7 +122,7 @@ fn unnamed(session: &Session, at: At, program: &Path, tests: &[String], seed: Op
 fn first_unkept(session: &Session, at: At, program: &Path, tests: &[String]) -> Result<Option<Box<verdict::Failure>>> {
     let entry = session.catalogue.entry(at);
     let folder = session.workspace.exercise(&entry.folder);
-    let ran = runner::run(program, &folder, &[], &[], runner::PATIENCE, &|| false)?;
+    let ran = runner::run(program, &folder, &[], &[], runner::TIMEOUT, &|| false)?;
     let source: String = tests.iter().map(|t| source_of(t)).collect();
     Ok(
         match verdict::find(&ran, &entry.folder, &entry.test(at.step), &source) {
@@ -187,7 +187,7 @@ fn one(session: &Session, at: At, program: &Path, test: &str, seed: Option<u64>)
         settings.push(("DSR_SEED", seed.to_string()));
     }
     let folder = session.workspace.exercise(&entry.folder);
-    let ran = runner::run(program, &folder, &[test, "--exact"], &settings, PATIENCE, &|| false)?;
+    let ran = runner::run(program, &folder, &[test, "--exact"], &settings, TIMEOUT, &|| false)?;
     let replay = match files::read_if_there(&judge::replay::file(drawn.path(), &step, test))? {
         Some(bytes) => Some(serde_json::from_slice(&bytes).with_context(|| {
             format!(

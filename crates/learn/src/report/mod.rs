@@ -11,6 +11,15 @@ use serde::Serialize;
 use workbook::progress::{DesignRecord, StepRecord};
 use workbook::steps::Entry;
 
+/// Output formats of `cargo learn report`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, clap::ValueEnum)]
+pub(crate) enum Format {
+    #[default]
+    Human,
+    Json,
+    Csv,
+}
+
 /// Version of the documents.
 const SCHEMA: u32 = 1;
 
@@ -57,21 +66,21 @@ struct Report {
 }
 
 /// `cargo learn report`.
-pub(crate) fn report(session: &Session, format: &str) -> Result<Outcome> {
-    if format != "human" {
+pub(crate) fn report(session: &Session, format: Format) -> Result<Outcome> {
+    if format != Format::Human {
         term::keep_output_for_a_document();
     }
     let report = read(session)?;
     match format {
-        "json" => {
+        Format::Json => {
             let text = serde_json::to_string_pretty(&report).context("the report cannot be written as JSON")?;
             term::hand_over(&(text + "\n"));
         }
-        "csv" => {
+        Format::Csv => {
             say(&format!("{RULE}\n"));
             term::hand_over(&csv::document(&report));
         }
-        _ => say(&human(&session.term, &report)),
+        Format::Human => say(&human(&session.term, &report)),
     }
     Ok(Outcome::Done)
 }

@@ -191,6 +191,7 @@ fn unpacked(path: &Path) -> Vec<(String, String)> {
         let name = entry.file_path().try_normalize().unwrap().as_ref().to_owned();
         let packed = zip.get_entry(entry.wayfinder()).unwrap();
         let text = miniz_oxide::inflate::decompress_to_vec(packed.data()).unwrap();
+        assert!(entry.last_modified().year() >= 2025, "{name} is backdated");
         assert_eq!(rawzip::crc32(&text), entry.crc32());
         out.push((name, String::from_utf8(text).unwrap()));
     }
@@ -231,10 +232,9 @@ fn an_export_holds_what_the_learner_wrote() {
     assert_eq!(pieces[2].1, "// one\n");
     assert_eq!(pieces[3].1, "// two\n");
     assert_eq!(pieces[5].1, clone.sheet());
-    // The same answers give the same bytes, and a file that is there is left alone.
+    // The same answers give the same entries, and a file that is there is left alone.
     assert_eq!(clone.learn(&["export", "b.zip"]).code, 0);
-    let first = fs::read(clone.path("my-answers.zip")).unwrap();
-    assert_eq!(fs::read(clone.path("b.zip")).unwrap(), first);
+    assert_eq!(unpacked(&clone.path("b.zip")), pieces);
     fs::write(clone.path("b.zip"), "mine").unwrap();
     let did = clone.learn(&["export", "b.zip"]);
     assert!(did.code == 2 && did.err.contains("already exists"), "{}", did.err);

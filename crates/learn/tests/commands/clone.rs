@@ -184,7 +184,7 @@ fn simulator() -> &'static str {
 const FAKE_CARGO: &str = r#"#!/bin/sh
 case "$*" in *"--package lab-runner") echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac
 case "$*" in *"--package xtask")
-  echo "{\"reason\":\"compiler-artifact\",\"target\":{\"name\":\"authors\"},\"executable\":\"$FAKE/authors\"}"
+  echo "{\"reason\":\"compiler-artifact\",\"target\":{\"name\":\"xtask\"},\"executable\":\"$FAKE/authors\"}"
   echo '{"reason":"build-finished","success":true}'
   exit ;;
 esac

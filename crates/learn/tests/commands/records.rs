@@ -3,7 +3,6 @@
 use crate::clone::{Clone, did};
 use designs::lab::{Lab, read_knobs};
 use std::fs;
-use std::process::Command;
 
 #[test]
 fn hints_come_one_at_a_time_and_are_remembered() {
@@ -134,47 +133,16 @@ fn the_lab_prints_the_numbers_of_the_model() {
     assert!(did.out.contains("seed 3"), "{}", did.out);
 }
 
-/// The program in a target folder of its own, with what cargo would have left beside it.
-fn moved(clone: &Clone, simulator_is_there: bool) -> Command {
-    let debug = clone.path("target/debug");
-    fs::create_dir_all(&debug).unwrap();
-    // A copy and no link: the program is cargo's.
-    if !debug.join("learn").exists() {
-        fs::copy(env!("CARGO_BIN_EXE_learn"), debug.join("learn")).unwrap();
-    }
-    if simulator_is_there {
-        let source = clone.exercise("worksheet.toml");
-        fs::write(debug.join("lab-runner.d"), format!("simulate: {}\n", source.display())).unwrap();
-        fs::write(debug.join("lab-runner"), "").unwrap();
-    }
-    let mut command = Command::new(debug.join("learn"));
-    command.envs(
-        clone
-            .command(clone.folder.path(), &[])
-            .get_envs()
-            .filter_map(|(k, v)| Some((k, v?))),
-    );
-    command
-        .current_dir(clone.folder.path())
-        .args(["lab", "02", "--parameters"]);
-    command
-}
-
 #[test]
-fn who_waits_for_the_simulator_is_told_so() {
+fn a_slow_simulator_build_reports_progress() {
     let clone = Clone::new();
-    let waited = did(&mut moved(&clone, false));
-    assert_eq!(waited.code, 0, "{}", waited.err);
-    assert!(waited.err.contains("compiling the simulator"), "{}", waited.err);
-    let silent = did(&mut moved(&clone, true));
-    assert_eq!((silent.code, silent.err.as_str()), (0, ""), "it is there already");
-    assert_eq!(silent.out, waited.out);
-    assert_eq!(
-        fs::read_to_string(clone.path("fake/simulated")).unwrap(),
-        "build --message-format=json-render-diagnostics --package lab-runner\n\
-         build --message-format=json-render-diagnostics --quiet --package lab-runner\n",
-        "cargo shows how far it is only where it takes a while"
-    );
+    // This cargo finishes as soon as the notice appears.
+    let wait = r#"for _ in $(seq 300); do [ -s "$FAKE/stderr" ] || sleep 0.1; done; cat "$FAKE/simulator""#;
+    clone.script("fake/cargo", &format!("#!/bin/sh\n{wait}\n"));
+    let stderr = clone.path("fake/stderr");
+    let mut command = clone.command(clone.folder.path(), &["lab", "02", "--parameters"]);
+    assert_eq!(did(command.stderr(fs::File::create(&stderr).unwrap())).code, 0);
+    assert!(fs::read_to_string(stderr).unwrap().contains("compiling the simulator"));
 }
 
 #[test]
@@ -189,7 +157,7 @@ fn a_simulator_that_does_not_compile_or_ends_is_named() {
     let program = clone.path("fake/other");
     let built = |program: &str| {
         format!(
-            "{{\"reason\":\"compiler-artifact\",\"target\":{{\"name\":\"simulate\"}},\"executable\":\"{program}\"}}\n{{\"reason\":\"build-finished\",\"success\":true}}"
+            "{{\"reason\":\"compiler-artifact\",\"target\":{{\"name\":\"lab-runner\"}},\"executable\":\"{program}\"}}\n{{\"reason\":\"build-finished\",\"success\":true}}"
         )
     };
     let ended = cargo(&built(&program.display().to_string()));

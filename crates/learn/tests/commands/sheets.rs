@@ -203,3 +203,13 @@ fn a_sheet_that_does_not_belong_here_changes_nothing() {
     assert!(did.code == 2 && did.err.contains("none.toml"), "{}", did.err);
     assert!(!clone.exercise("kept").exists());
 }
+
+#[test]
+fn import_accepts_a_toml_txt_file() {
+    let saved = Clone::new().answer("[10, 20]");
+    let clone = Clone::new();
+    fs::write(clone.path("worksheet-02.toml.txt"), saved).unwrap();
+    let did = clone.learn(&["worksheet", "02", "--import", "worksheet-02.toml.txt"]);
+    assert_eq!(did.code, 0, "{}", did.err);
+    assert!(clone.sheet().contains("answer = [10, 20]"));
+}

@@ -147,6 +147,33 @@ fn a_check_that_takes_long_ends_with_the_q_that_is_pressed() {
 }
 
 #[test]
+fn escape_does_not_swallow_the_next_key() {
+    let clone = Clone::new();
+    let mut t = Terminal::start(&clone, 100, &[], &[]);
+    t.until("Nothing is committed");
+    t.presses("h\x1b");
+    t.until("hint 1 of 3");
+    t.presses("q");
+    assert_eq!(t.ends(), 0);
+}
+
+#[test]
+fn single_keys_work_again_after_ctrl_z_and_fg() {
+    use rustix::process::{Pid, Signal, WaitOptions, kill_process, waitpid};
+    let clone = Clone::new();
+    let mut t = Terminal::start(&clone, 100, &[], &[]);
+    t.until("Nothing is committed");
+    let pid = Pid::from_child(&t.child);
+    kill_process(pid, Signal::TSTP).unwrap();
+    assert!(waitpid(Some(pid), WaitOptions::UNTRACED).unwrap().unwrap().1.stopped());
+    assert!(t.echoes(), "the shell gets its settings back");
+    kill_process(pid, Signal::CONT).unwrap();
+    t.presses("h");
+    t.until("hint 1 of 3");
+    assert!(!t.echoes());
+}
+
+#[test]
 fn ctrl_c_leaves_the_terminal_as_it_was() {
     let clone = Clone::new();
     let mut t = Terminal::start(&clone, 100, &[], &[]);

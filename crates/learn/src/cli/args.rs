@@ -1,0 +1,250 @@
+//! The command-line grammar. Doc comments here become the `--help` text.
+
+use crate::{board, check, lab, list, replay, report};
+use clap::{Args, Parser, Subcommand};
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+const AFTER_HELP: &str = "\
+Examples:
+  cargo learn                    show the next task and, in a terminal, check it on every save
+  cargo learn check 02/operate   check one step once
+  cargo learn check --help       show help for one command
+
+Name a step by design and kind, as in 02/operate. 02/4 and fan-out-search/operate also work.
+Symbols: ✓ passes, ✗ fails, ○ not checked yet.
+Exit codes: 0 on success, 1 if a step does not pass yet, 2 for a usage error or any other error.
+Plain `cargo test -p fan-out-search` runs the same checks without recording your progress.";
+
+/// Guides you through the exercises. With no command, shows the next task and checks it on every save.
+#[derive(Debug, Parser)]
+#[command(name = "cargo learn", bin_name = "cargo learn", version, after_help = AFTER_HELP)]
+pub(super) struct Cli {
+    /// Show the task, check it once and exit
+    #[arg(long)]
+    pub(super) once: bool,
+    #[command(subcommand)]
+    pub(super) command: Option<Command>,
+}
+
+#[derive(Debug, Subcommand)]
+pub(super) enum Command {
+    /// List all designs and steps, with time estimates and your progress
+    #[command(after_help = "Examples:
+  cargo learn list
+  cargo learn list --out progress.json")]
+    List {
+        /// Output format
+        #[arg(long, value_enum, default_value_t)]
+        format: list::Format,
+        /// Write the list to a JSON file, which you can import on the book's “How to use this workbook” page
+        #[arg(long, value_name = "FILE")]
+        out: Option<PathBuf>,
+    },
+
+    /// Show the next task: what to do, which file to open and how to check it
+    #[command(after_help = "Examples:
+  cargo learn next")]
+    Next,
+
+    /// Check a step and show its verdict, or check a design's steps in order until one fails
+    #[command(after_help = "Examples:
+  cargo learn check
+  cargo learn check 02/operate
+  cargo learn check 02
+  cargo learn check --all --format junit")]
+    Check {
+        /// A design, or one of its steps (default: the next step)
+        #[arg(value_name = "NN[/step]")]
+        target: Option<String>,
+        /// Check every step of the design (or of all designs) and print one line per step; does not commit worksheets
+        #[arg(long)]
+        all: bool,
+        /// Output format
+        #[arg(long, value_enum, default_value_t)]
+        format: check::Format,
+    },
+
+    /// Show the next hint: first a question, then the idea, then most of the answer
+    #[command(after_help = "Examples:
+  cargo learn hint
+  cargo learn hint 02/operate")]
+    Hint {
+        /// A design, or one of its steps (default: the next step)
+        #[arg(value_name = "NN[/step]")]
+        target: Option<String>,
+    },
+
+    /// Check on every save, and move to the next step when this one passes
+    #[command(after_help = "Examples:
+  cargo learn watch
+  cargo learn watch 02/operate
+
+Keys: h hint, n next, t task, l list, a all steps of the design, o open the page, q quit; Enter checks again.
+Without a terminal, press Enter after each key.")]
+    Watch {
+        /// A design, or one of its steps (default: the next step)
+        #[arg(value_name = "NN[/step]")]
+        target: Option<String>,
+    },
+
+    /// Run a design's lab in the terminal, with the same parameters, seed and results as in the book
+    #[command(after_help = "Examples:
+  cargo learn lab 02
+  cargo learn lab 02 --parameters
+  cargo learn lab 02 --scenario every-leaf-slow
+  cargo learn lab 02 hedge_after=30 --seed 8")]
+    Lab(lab::Args),
+
+    /// Generate a page that compares your policy with a built-in one under the same traffic
+    #[command(after_help = "Examples:
+  cargo learn replay 02/operate --open
+  cargo learn replay 02/operate --test keeps_extra_work_within_the_limit_in_a_storm --seed 7")]
+    Replay(replay::Args),
+
+    /// Show our solution as a diff against your answer, with the reasoning (asks for confirmation if the step is
+    /// unsolved)
+    #[command(after_help = "Examples:
+  cargo learn solution 02/operate")]
+    Solution {
+        /// A design, or one of its steps
+        #[arg(value_name = "NN[/step]")]
+        target: String,
+        /// Show the solution even if the step is unsolved
+        #[arg(long)]
+        anyway: bool,
+    },
+
+    /// Restore the starter files; your version is saved in the exercise's kept/ folder
+    #[command(after_help = "Examples:
+  cargo learn reset 02/operate
+  cargo learn reset 02")]
+    Reset {
+        /// A design, or one of its steps
+        #[arg(value_name = "NN[/step]")]
+        target: String,
+    },
+
+    /// Show the status of a design's worksheet, or import one exported from the book
+    #[command(after_help = "Examples:
+  cargo learn worksheet 02
+  cargo learn worksheet 02 --import worksheet-02.toml")]
+    Worksheet {
+        /// A design
+        #[arg(value_name = "NN")]
+        target: String,
+        /// Import this worksheet; if you have already committed predictions, those are still the ones scored
+        #[arg(long, value_name = "FILE")]
+        import: Option<PathBuf>,
+    },
+
+    /// Show how often your 90% intervals contained the result, and your interval score (lower is better), across all
+    /// designs
+    #[command(after_help = "Examples:
+  cargo learn calibration
+  cargo learn calibration --svg calibration.svg")]
+    Calibration {
+        /// Also write a chart to this file
+        #[arg(long, value_name = "FILE")]
+        svg: Option<PathBuf>,
+    },
+
+    /// Build a page that compares a group's worksheets, with the most disputed questions first
+    #[command(after_help = "Examples:
+  cargo learn board worksheets/
+  cargo learn board a.toml b.toml --out board.html
+  cargo learn board worksheets/ --reveal")]
+    Board(board::Args),
+
+    /// Show your course points; a solved step earns one point per minute of its time estimate
+    #[command(after_help = "Examples:
+  cargo learn report
+  cargo learn report --format csv > points.csv")]
+    Report {
+        /// Output format
+        #[arg(long, value_enum, default_value_t)]
+        format: report::Format,
+    },
+
+    /// Draft a bug report about a verdict you think is wrong, including your answer and tool versions
+    #[command(after_help = "Examples:
+  cargo learn dispute 02/operate")]
+    Dispute {
+        /// A design, or one of its steps
+        #[arg(value_name = "NN[/step]")]
+        target: String,
+    },
+
+    /// Export your answers, worksheets and progress as a zip file
+    #[command(after_help = "Examples:
+  cargo learn export
+  cargo learn export my-answers.zip")]
+    Export {
+        /// The zip file to create; an existing file is never overwritten
+        #[arg(default_value = "my-answers.zip")]
+        file: PathBuf,
+    },
+
+    /// Check your setup (Rust, disk space, editor) and suggest fixes
+    #[command(after_help = "Examples:
+  cargo learn doctor
+  cargo learn doctor --branch my-answers")]
+    Doctor {
+        /// Also create a git branch with this name for your answers, or switch to it
+        #[arg(long, value_name = "NAME")]
+        branch: Option<String>,
+    },
+
+    /// Evaluate your own system, described in a file, with the method's seven questions
+    #[command(
+        disable_help_flag = true,
+        after_help = "Examples:
+  cargo learn system --new
+  cargo learn system --help"
+    )]
+    System(Forwarded),
+
+    /// For authors: verify starters, solutions, misconceptions, alternative solutions, hints and text
+    #[command(
+        disable_help_flag = true,
+        after_help = "Examples:
+  cargo learn verify 02
+  cargo learn verify --help"
+    )]
+    Verify(Forwarded),
+
+    /// For authors: create the files for a new design
+    #[command(
+        hide = true,
+        disable_help_flag = true,
+        after_help = "Examples:
+  cargo learn new-design 18-rate-limiter"
+    )]
+    NewDesign(Forwarded),
+}
+
+/// Arguments that another binary parses, including `--help`.
+#[derive(Debug, Args)]
+pub(super) struct Forwarded {
+    #[arg(hide = true, trailing_var_arg = true, allow_hyphen_values = true)]
+    pub(super) arguments: Vec<OsString>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use clap::CommandFactory;
+
+    #[test]
+    fn the_command_line_is_consistent_and_every_command_has_an_example() {
+        Cli::command().debug_assert();
+        for command in Cli::command().get_subcommands() {
+            let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+            assert!(
+                help.contains(&format!("cargo learn {}", command.get_name())),
+                "{}",
+                command.get_name()
+            );
+        }
+    }
+}

@@ -1,0 +1,255 @@
+//! Builds and runs a two-crate workspace with the real cargo, to show that results depend only on file contents.
+
+use std::cell::Cell;
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::thread;
+use std::time::{Duration, SystemTime};
+use tempfile::TempDir;
+use workbook::build::{Build, Message, Output};
+use workbook::runner::{self, Ran};
+use workbook::verdict::{self, Finding};
+
+const ARGUMENTS: &[&str] = &[
+    "test",
+    "--no-run",
+    "--quiet",
+    "--message-format=json",
+    "--package=exercise",
+    "--test=step",
+];
+const ANSWER: &str = "exercise/src/nested/answer.rs";
+const LIBRARY: &str = "library/src/lib.rs";
+const TEST: &str = "exercise/tests/step.rs";
+const RIGHT: &str = "pub fn value() -> u8 { 1 }";
+const WRONG: &str = "pub fn value() -> u8 { 2 }";
+
+fn long_ago() -> SystemTime {
+    SystemTime::UNIX_EPOCH + Duration::from_secs(400_000_000)
+}
+
+struct Fixture {
+    root: TempDir,
+    target: PathBuf,
+}
+
+impl Fixture {
+    /// A workspace whose test passes.
+    fn new() -> Fixture {
+        let root = tempfile::tempdir().unwrap();
+        let fixture = Fixture { target: root.path().join("target"), root };
+        let package = |name: &str| format!("[package]\nname = '{name}'\nedition = '2024'\n");
+        fixture.write(
+            "Cargo.toml",
+            "[workspace]\nresolver = '3'\nmembers = ['exercise']\n[profile.dev]\ndebug = false\nincremental = false",
+        );
+        fixture.write("library/Cargo.toml", &package("library"));
+        fixture.write(LIBRARY, RIGHT);
+        fixture.write(
+            "exercise/Cargo.toml",
+            &(package("exercise") + "[dependencies]\nlibrary.path = '../library'"),
+        );
+        fixture.write(
+            "exercise/src/lib.rs",
+            "mod nested { pub mod answer; } pub use nested::answer::*;",
+        );
+        fixture.write(ANSWER, RIGHT);
+        fixture.write(
+            TEST,
+            "#[test] fn agrees() { assert_eq!(exercise::value(), library::value()); }",
+        );
+        fixture
+    }
+
+    /// A second workspace with the same target directory.
+    fn sibling(&self) -> Fixture {
+        Fixture { target: self.target.clone(), ..Fixture::new() }
+    }
+
+    /// Writes a backdated file, so that cargo alone would never notice the change.
+    fn write(&self, file: &str, text: &str) {
+        let path = self.root.path().join(file);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(&path, text).unwrap();
+        File::options()
+            .write(true)
+            .open(path)
+            .unwrap()
+            .set_modified(long_ago())
+            .unwrap();
+    }
+
+    fn build_with(&self, arguments: &[&str], progress: &dyn Fn(&[Message])) -> Output {
+        let build = Build { target_dir: Some(&self.target), ..Build::new(self.root.path(), &["exercise"], arguments) };
+        build.run(progress, &|| false).unwrap().unwrap()
+    }
+
+    fn build(&self) -> Output {
+        self.build_with(ARGUMENTS, &|_| {})
+    }
+
+    fn passes(&self) -> bool {
+        run(&self.build()).passed
+    }
+
+    fn plain_cargo(&self) {
+        let mut command = Command::new(runner::cargo());
+        command
+            .args(ARGUMENTS)
+            .current_dir(&self.root)
+            .env("CARGO_TARGET_DIR", &self.target);
+        assert!(command.output().unwrap().status.success());
+    }
+
+    fn finding(&self, tests: &str) -> Finding {
+        self.write(TEST, tests);
+        let ran = run(&self.build());
+        assert!(ran.output.len() < 5 << 20);
+        verdict::find(&ran, "01-x", "step", tests)
+    }
+}
+
+fn run(output: &Output) -> Ran {
+    let executable = output.executable("step").expect("the test compiles");
+    runner::run(executable.path(), Path::new("."), &[], &[], runner::TIMEOUT, &|| false).unwrap()
+}
+
+fn compiled(output: &Output) -> Vec<&str> {
+    let artifacts = output
+        .messages
+        .iter()
+        .filter(|m| m.reason == "compiler-artifact" && !m.fresh);
+    artifacts.map(|m| m.target.name.as_str()).collect()
+}
+
+#[test]
+fn backdated_answers_libraries_and_tests_are_recompiled() {
+    let fixture = Fixture::new();
+    assert!(fixture.passes());
+    fixture.write(ANSWER, WRONG);
+    assert!(!fixture.passes());
+    fixture.write(LIBRARY, r#"pub fn value() -> u8 { include!("../value.toml") }"#);
+    for (value, passes) in [("3", false), ("2", true)] {
+        fixture.write("library/value.toml", value);
+        assert_eq!(fixture.passes(), passes);
+    }
+    fixture.write(TEST, "#[test] fn fails() { panic!() }");
+    assert!(!fixture.passes());
+    fixture.write(ANSWER, "not Rust");
+    assert!(!fixture.build().success);
+    assert_eq!(
+        fixture.root.path().join(ANSWER).metadata().unwrap().modified().unwrap(),
+        long_ago()
+    );
+}
+
+#[test]
+fn only_changed_packages_are_recompiled() {
+    let fixture = Fixture::new();
+    fixture.build();
+    fixture.write("exercise/worksheet.toml", "answer = [1, 2]");
+    fixture.write("exercise/src/.lib.rs.swp", "");
+    fixture.plain_cargo();
+    assert_eq!(compiled(&fixture.build()), [""; 0]);
+    fixture.write(ANSWER, WRONG);
+    assert_eq!(compiled(&fixture.build()), ["exercise", "step"]);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_library_from_plain_cargo_is_reused_only_if_untouched() {
+    let fixture = Fixture::new();
+    fixture.plain_cargo();
+    assert_eq!(compiled(&fixture.build()), ["exercise", "step"]);
+    fixture.write("target/learn/artifacts.json", "{ truncated");
+    fixture.write(LIBRARY, WRONG);
+    assert!(!fixture.passes());
+}
+
+#[test]
+fn artifacts_replaced_by_plain_cargo_in_another_folder_are_not_trusted() {
+    let ours = Fixture::new();
+    assert!(ours.passes());
+    for file in [ANSWER, LIBRARY] {
+        let theirs = ours.sibling();
+        fs::write(theirs.root.path().join(file), WRONG).unwrap();
+        theirs.plain_cargo();
+        assert!(ours.passes(), "{file}");
+    }
+}
+
+#[test]
+fn folders_that_share_a_target_directory_can_check_concurrently() {
+    let right = Fixture::new();
+    let wrong = right.sibling();
+    wrong.write(ANSWER, WRONG);
+    let builds = thread::scope(|scope| {
+        [&right, &wrong]
+            .map(|fixture| scope.spawn(|| fixture.build()))
+            .map(|build| build.join().unwrap())
+    });
+    assert_eq!(builds.map(|output| run(&output).passed), [true, false]);
+}
+
+#[test]
+fn a_save_during_the_build_is_compiled() {
+    let fixture = Fixture::new();
+    let saved = Cell::new(false);
+    let output = fixture.build_with(ARGUMENTS, &|messages| {
+        if messages.iter().any(|m| m.target.name == "exercise") && !saved.replace(true) {
+            fixture.write(ANSWER, WRONG);
+        }
+    });
+    assert!(!run(&output).passed);
+}
+
+#[test]
+fn a_binary_follows_a_backdated_included_file() {
+    let fixture = Fixture::new();
+    fixture.write(
+        "exercise/src/main.rs",
+        r#"fn main() { print!(include_str!("data.txt")) }"#,
+    );
+    for text in ["one", "two"] {
+        fixture.write("exercise/src/data.txt", text);
+        let output = fixture.build_with(
+            &["build", "--quiet", "--message-format=json", "--package=exercise"],
+            &|_| {},
+        );
+        let printed = Command::new(output.executable("exercise").unwrap().path())
+            .output()
+            .unwrap();
+        assert_eq!(printed.stdout, text.as_bytes());
+    }
+}
+
+#[test]
+fn printing_in_an_endless_loop_gets_a_verdict() {
+    let tests = r#"#[test] fn prints() { let line = "x".repeat(9999); loop { println!("{line}") } }"#;
+    let Finding::Fails(failure) = Fixture::new().finding(tests) else {
+        panic!("it passed")
+    };
+    assert_eq!(
+        failure.verdict.observed,
+        "your code printed more than 64 MB and was stopped"
+    );
+}
+
+#[test]
+fn debug_output_does_not_change_a_verdict() {
+    let fixture = Fixture::new();
+    let noisy = r#"#[test] fn a() { print!("\ntest result: mine\n{}", "x".repeat(5 << 20)) }
+        #[test] fn b() { print!("no newline") }
+    "#;
+    assert_eq!(fixture.finding(noisy), Finding::Holds { tests: 2, observed: vec![] });
+    let failing = r#"#[test] fn z() { print!("x"); panic!("first") }
+        #[test] fn c() { panic!("second") }"#;
+    let Finding::Fails(failure) = fixture.finding(&format!("{noisy}{failing}")) else {
+        panic!("it passed")
+    };
+    assert_eq!(
+        (failure.holding, &*failure.verdict.observed),
+        (2, "your code panicked: first")
+    );
+}
