@@ -30,7 +30,7 @@ pub(crate) struct Args {
 
 /// `cargo learn board`.
 pub(crate) fn board(session: &Session, args: &Args) -> Result<Outcome> {
-    let markdown = beside(&args.out)?;
+    let markdown = markdown_path(&args.out)?;
     for path in [&args.out, &markdown] {
         generated::may_replace(path, MARK, "choose another file with --out, or move this one")?;
     }
@@ -77,7 +77,7 @@ pub(crate) fn board(session: &Session, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Adds what the simulator gives, and says how long that took.
+/// Adds the simulated results and reports how long they took.
 fn reveal(session: &Session, board: &mut Board) -> Result<()> {
     let simulator = Simulator::ready(&session.workspace)?;
     let begin = Instant::now();
@@ -87,8 +87,8 @@ fn reveal(session: &Session, board: &mut Board) -> Result<()> {
     Ok(())
 }
 
-/// The path of the Markdown beside the page.
-fn beside(out: &Path) -> Result<PathBuf> {
+/// The path of the Markdown version of the page.
+fn markdown_path(out: &Path) -> Result<PathBuf> {
     let html = out
         .extension()
         .is_some_and(|e| e.eq_ignore_ascii_case("html") || e.eq_ignore_ascii_case("htm"));

@@ -1,6 +1,6 @@
-//! How often the learner's 90 % intervals held, over all designs.
+//! `cargo learn calibration`: scores how often the learner's 90% intervals contained the result.
 
-mod picture;
+mod chart;
 mod report;
 
 use crate::check::Session;
@@ -18,31 +18,31 @@ use workbook::worksheet::OnDisk;
 /// One design's first commit.
 struct Committed<'a> {
     entry: &'a Entry,
-    /// To the questions that were asked.
+    /// The intervals, paired with the version of the question they answered.
     first: Vec<(&'a Question, Interval)>,
 }
 
-/// One interval that counts.
-struct Held {
+/// A scored interval.
+struct ScoredInterval {
     /// `02 busy_slots`.
     name: String,
-    /// Where the truth lies.
+    /// Where the result falls relative to the interval.
     side: Side,
-    /// The ends of the interval, as multiples of the truth.
+    /// The interval's bounds as multiples of the result.
     relative: (f64, f64),
 }
 
-/// One design's part of the result; nothing was held for a design without a commit.
-struct Part<'a> {
+/// One design's scores, which are empty until its worksheet is committed.
+struct DesignScore<'a> {
     entry: &'a Entry,
     counted: Calibration,
-    held: Vec<Held>,
+    scored: Vec<ScoredInterval>,
 }
 
 /// `cargo learn calibration`.
 pub(crate) fn calibration(session: &Session, svg: Option<&Path>) -> Result<Outcome> {
     if let Some(path) = svg {
-        picture::may_write(path)?;
+        chart::may_write(path)?;
     }
     let commits = commits(session)?;
     let asked: Vec<String> = commits
@@ -57,18 +57,21 @@ pub(crate) fn calibration(session: &Session, svg: Option<&Path>) -> Result<Outco
     let text = format!("· running the simulator for {} …\n\n", asked.join(", "));
     say(&session.term.tone(Tone::Faint, &text));
     let simulator = Simulator::ready(&session.workspace)?;
-    let parts: Vec<Part> = commits.iter().map(|c| hold(c, &simulator)).collect::<Result<_>>()?;
+    let parts: Vec<DesignScore> = commits
+        .iter()
+        .map(|c| score_commit(c, &simulator))
+        .collect::<Result<_>>()?;
     let mut all = Calibration::default();
     parts.iter().for_each(|p| all.join(&p.counted));
     say(&report::report(&session.term, &parts, &all));
     if let Some(path) = svg {
-        picture::write(path, &parts, &all)?;
+        chart::write(path, &parts, &all)?;
         say(&format!("\nSaved the chart to {}.\n", path.display()));
     }
     Ok(Outcome::Done)
 }
 
-/// The first commits of every design whose sheet can be read, or is remembered; what cannot be read is named.
+/// Collects first commits from worksheets and saved progress, reporting unreadable worksheets.
 fn commits(session: &Session) -> Result<Vec<Committed<'_>>> {
     let progress = session.store.read()?;
     let mut commits = Vec::new();
@@ -93,7 +96,7 @@ fn commits(session: &Session) -> Result<Vec<Committed<'_>>> {
                 None
             }
         };
-        // The record is the older witness: a sheet can be written by hand.
+        // Saved progress takes precedence, because a worksheet can be edited by hand.
         let first = |id: &str| remembered.first_of(id).or_else(|| written.as_ref()?.answer(id)?.first);
         let first = asked(&entry.manifest.questions, |id| first(id).is_some())
             .into_iter()
@@ -109,9 +112,9 @@ fn commits(session: &Session) -> Result<Vec<Committed<'_>>> {
     Ok(commits)
 }
 
-/// Holds a commit against the simulator, which runs only where there is something to hold.
-fn hold<'a>(commit: &Committed<'a>, simulator: &Simulator) -> Result<Part<'a>> {
-    let mut part = Part { entry: commit.entry, counted: Calibration::default(), held: Vec::new() };
+/// Scores a commit, running the simulator only if it has intervals.
+fn score_commit<'a>(commit: &Committed<'a>, simulator: &Simulator) -> Result<DesignScore<'a>> {
+    let mut part = DesignScore { entry: commit.entry, counted: Calibration::default(), scored: Vec::new() };
     if commit.first.is_empty() {
         return Ok(part);
     }
@@ -119,9 +122,10 @@ fn hold<'a>(commit: &Committed<'a>, simulator: &Simulator) -> Result<Part<'a>> {
     for ((q, interval), truth) in commit.first.iter().zip(truths) {
         let name = format!("{} {}", commit.entry.number(), q.id);
         match part.counted.add(*interval, truth, q.scale) {
-            Ok(side) => part
-                .held
-                .push(Held { name, side, relative: (interval.low / truth, interval.high / truth) }),
+            Ok(side) => {
+                part.scored
+                    .push(ScoredInterval { name, side, relative: (interval.low / truth, interval.high / truth) })
+            }
             Err(why) => term::warn(&format!("note: {name} is not counted: {why}")),
         }
     }

@@ -67,14 +67,14 @@ fn resolve(session: &Session, name: Option<String>) -> Result<Option<Target>> {
     name.map(|name| session.catalogue.target(&name)).transpose()
 }
 
-/// The word that stands where a command should.
+/// The unrecognised subcommand, if that caused the error.
 fn unknown_command(error: &clap::Error) -> Option<String> {
     let word = error.get(ContextKind::InvalidSubcommand);
     let word = word.filter(|_| error.kind() == ErrorKind::InvalidSubcommand)?;
     Some(word.to_string())
 }
 
-/// What is said about a word that is no command: the one that is meant, or all.
+/// Suggests the closest subcommand, or lists them all.
 fn unknown_command_message(name: &str) -> String {
     let catalogue = Workspace::find().and_then(|workspace| Catalogue::load(&workspace.root));
     if catalogue.is_ok_and(|c| c.target(name).is_ok()) {
@@ -96,7 +96,7 @@ fn unknown_command_message(name: &str) -> String {
     )
 }
 
-/// The step that a name means; a design alone stands for its first step that is not solved, or its last.
+/// Resolves a name to a step. A design means its first unsolved step, or else its last.
 fn resolve_step(session: &Session, name: &str) -> Result<At> {
     Ok(match session.catalogue.target(name)? {
         Target::Step(at) => at,
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn what_makes_no_sense_is_refused() {
+    fn rejects_invalid_arguments() {
         for bad in [
             &["lab"][..],
             &["lab", "02", "--seed", "-1"],

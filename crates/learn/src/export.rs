@@ -1,4 +1,4 @@
-//! `cargo learn export`: what the learner wrote, in one file to take along.
+//! `cargo learn export`: writes the learner's answers and progress to a zip file.
 
 use crate::check::Session;
 use crate::reset;
@@ -31,15 +31,15 @@ Release: ", env!("CARGO_PKG_VERSION"), "\n");
 
 /// `cargo learn export`.
 pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
-    // Said before any work; the writing itself takes care, too.
+    // Fail early. `write_new` checks again.
     if fs::symlink_metadata(file).is_ok() {
         bail!(
             "{} already exists and was not overwritten; choose another name, for example `cargo learn export my-answers-2.zip`",
             file.display()
         );
     }
-    let mut pack = Pack::default();
-    pack.pieces.insert("README.txt".into(), README.into());
+    let mut contents = Archive::default();
+    contents.pieces.insert("README.txt".into(), README.into());
     for (nth, entry) in session.catalogue.entries.iter().enumerate() {
         let exercise = session.workspace.exercise(&entry.folder);
         let pristine = session.workspace.pristine(&entry.folder);
@@ -48,25 +48,26 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         answers.extend(source_files(&exercise));
         for name in answers {
             let starter = fs::read_to_string(pristine.join(&name)).ok();
-            // One sheet in any case, so that it can be graded. More blank ones would break an older clone that lacks their designs.
+            // Grading needs at least one worksheet. More blank ones would break an older clone that lacks their
+            // designs.
             let sheet = nth == 0 && name == Path::new("worksheet.toml");
-            let changed = |bytes: &[u8]| sheet || starter.as_deref().is_none_or(|s| !reset::same(bytes, s));
+            let changed = |bytes: &[u8]| sheet || starter.as_deref().is_none_or(|s| !reset::same_text(bytes, s));
             let inside = format!("{below}/{}", name.to_string_lossy().replace('\\', "/"));
-            pack.file(inside, &exercise.join(&name), &changed);
+            contents.file(inside, &exercise.join(&name), &changed);
         }
-        pack.file(format!("{below}/DECISIONS.md"), &exercise.join("DECISIONS.md"), &|_| {
+        contents.file(format!("{below}/DECISIONS.md"), &exercise.join("DECISIONS.md"), &|_| {
             true
         });
-        pack.folder(&format!("{below}/{}", backup::FOLDER), &exercise.join(backup::FOLDER));
+        contents.folder(&format!("{below}/{}", backup::FOLDER), &exercise.join(backup::FOLDER));
     }
     let records = &session.workspace.records;
-    pack.file(".learn/progress.toml".into(), &records.join("progress.toml"), &|_| true);
-    pack.folder(".learn/disputes", &records.join("disputes"));
+    contents.file(".learn/progress.toml".into(), &records.join("progress.toml"), &|_| true);
+    contents.folder(".learn/disputes", &records.join("disputes"));
 
     // Old timestamps would make plain `cargo test` ignore the unpacked files.
-    let archive = zip::write(&pack.pieces, zip::Compression::Deflated, Some(SystemTime::now()));
+    let archive = zip::write(&contents.pieces, zip::Compression::Deflated, Some(SystemTime::now()));
     files::write_new(file, &archive.context("cannot create the zip file")?)?;
-    let count = pack.pieces.len() - 1;
+    let count = contents.pieces.len() - 1;
     let pieces = if count == 1 {
         "1 file"
     } else {
@@ -76,14 +77,14 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         "{}  exported {pieces}, plus a README that describes the contents\n",
         file.display()
     ));
-    if pack.left_out.is_empty() {
+    if contents.skipped.is_empty() {
         return Ok(Outcome::Done);
     }
     let mut out = format!(
         "{} skipped the following, which could not be read:\n",
         session.term.tone(Tone::Bad, "✗")
     );
-    for (path, why) in &pack.left_out {
+    for (path, why) in &contents.skipped {
         out += &format!("  {}: {why}\n", session.workspace.shown(path));
     }
     say(&out);
@@ -102,28 +103,28 @@ fn source_files(exercise: &Path) -> impl Iterator<Item = PathBuf> {
 
 /// The files to export, by their name in the archive.
 #[derive(Default)]
-struct Pack {
+struct Archive {
     pieces: BTreeMap<String, Vec<u8>>,
-    left_out: Vec<(PathBuf, std::io::Error)>,
+    skipped: Vec<(PathBuf, std::io::Error)>,
 }
 
-impl Pack {
-    /// Takes a file in when it is there and `wanted` says so of its content.
+impl Archive {
+    /// Adds a file if it exists and `wanted` accepts its contents.
     fn file(&mut self, inside: String, path: &Path, wanted: &dyn Fn(&[u8]) -> bool) {
         match fs::read(path) {
             Ok(bytes) if wanted(&bytes) => drop(self.pieces.insert(inside, bytes)),
             Ok(_) => {}
             Err(e) if e.kind() == std::io::ErrorKind::NotFound => {}
-            Err(e) => self.left_out.push((path.to_owned(), e)),
+            Err(e) => self.skipped.push((path.to_owned(), e)),
         }
     }
 
-    /// Takes in the files of a folder, when there is one.
+    /// Adds a folder's files, if it exists.
     fn folder(&mut self, inside: &str, folder: &Path) {
         let entries = match fs::read_dir(folder) {
             Ok(entries) => entries,
             Err(e) if e.kind() == std::io::ErrorKind::NotFound => return,
-            Err(e) => return self.left_out.push((folder.to_owned(), e)),
+            Err(e) => return self.skipped.push((folder.to_owned(), e)),
         };
         let mut paths: Vec<PathBuf> = entries.flatten().map(|e| e.path()).collect();
         paths.sort();

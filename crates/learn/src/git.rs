@@ -1,9 +1,9 @@
-//! Asks git, where there is one: a download without git works just as well.
+//! Runs git, which is optional for learners.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-/// What git says in a clone: its output, or why not in its own words.
+/// Returns git's output, or its error message.
 pub(crate) fn git(root: &Path, arguments: &[&str]) -> Result<String, String> {
     let done = Command::new("git")
         .args(arguments)
@@ -23,7 +23,7 @@ pub(crate) fn git(root: &Path, arguments: &[&str]) -> Result<String, String> {
     })
 }
 
-/// Is this folder a clone of its own, and not a download that may lie in somebody's other clone?
+/// Whether `root` is itself a clone, rather than a folder inside another repository.
 pub(crate) fn is_clone(root: &Path) -> bool {
     root.join(".git").exists()
 }

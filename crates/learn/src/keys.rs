@@ -4,32 +4,27 @@ use crossterm::event::{self, Event, KeyCode, KeyEvent, KeyEventKind, KeyModifier
 use std::io::{self, BufRead};
 use std::sync::mpsc::Sender;
 
-/// One thing that the watcher is asked to do.
+/// A watch mode command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Key {
     /// Check again.
     Again,
-    /// The next hint.
     Hint,
-    /// Go on to the next step that is not solved.
+    /// Move to the next unsolved step.
     Next,
     /// Show the task again.
     Task,
-    /// All steps.
     List,
     /// Run every step of the design.
     All,
     /// Open the exercise's page.
     Page,
-    /// What the keys do.
     Help,
-    /// End.
     Quit,
-    /// Nothing that is known.
     Unknown(String),
 }
 
-/// What the keys do, on one line; `line` is true where each needs Enter.
+/// One-line help for the keys. `line` means that each needs Enter.
 pub(crate) fn help(line: bool) -> String {
     let enter = if line { " (press Enter after each)" } else { "" };
     let keys = [
@@ -41,13 +36,13 @@ pub(crate) fn help(line: bool) -> String {
         "o open the page",
         "q quit",
     ];
-    // A line may end behind a key's word, never between the two.
+    // Non-breaking spaces keep each key with its label.
     let keys = keys.map(|k| k.replace(' ', "\u{a0}")).join(" · ");
     format!("{keys}{enter} · Enter\u{a0}checks\u{a0}again")
 }
 
 impl Key {
-    /// The key of what was typed: a letter, or its word.
+    /// Parses a letter or a full command name.
     fn of(typed: &str) -> Key {
         match typed.trim().to_lowercase().as_str() {
             "" => Key::Again,
@@ -160,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_key_stands_on_another_line_than_its_word() {
+    fn help_keeps_each_key_with_its_label() {
         let lines = help(false).split(' ').map(str::to_owned).collect::<Vec<_>>();
         assert!(
             lines.contains(&"o\u{a0}open\u{a0}the\u{a0}page".to_owned()),

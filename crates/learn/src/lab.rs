@@ -1,4 +1,4 @@
-//! A lab in the terminal, and the address of a run in the page: the same knobs, the same seed, the same numbers.
+//! `cargo learn lab`: runs a lab in the terminal and links to the same run in the book.
 
 use crate::check::Session;
 use anyhow::{Result, anyhow, bail};
@@ -11,7 +11,7 @@ use workbook::simulator::Simulator;
 use workbook::steps::Entry;
 use workbook::worksheet::OnDisk;
 
-/// Seed that the page opens with, and that the debrief's numbers come from.
+/// The seed used by the book's labs and debriefs.
 pub(crate) const SEED: u64 = 7;
 
 /// Arguments of `cargo learn lab`.
@@ -42,21 +42,26 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
     let design = session.catalogue.target(&args.target)?.design();
     let entry = &session.catalogue.entries[design];
     let pairs = pairs(&args.knobs)?;
-    // A knob that is not there is named before anything else is asked; where none is turned, nothing is compiled for an answer
-    // that may not be shown.
+    // Report unknown parameters before prompting. With none to validate, prompt before compiling the simulator.
     let plain = pairs.is_empty() && args.scenario.is_none();
-    if plain && !may_show(session, entry, args.anyway)? {
+    if plain && !confirm_spoiler(session, entry, args.anyway)? {
         return Ok(Outcome::NotYet);
     }
     let simulator = Simulator::ready(&session.workspace)?;
     let (lab, mut turned) = read(&simulator, entry, &pairs)?;
-    let mut knobs = typed(&pairs);
+    let mut knobs = to_arguments(&pairs);
     if let Some(name) = &args.scenario {
         let named = |knob: &String| pairs.iter().any(|(typed, _)| knob.split('=').next() == Some(typed));
-        knobs.extend(scene(&lab, name)?.knobs.iter().filter(|knob| !named(knob)).cloned());
+        knobs.extend(
+            find_scenario(&lab, name)?
+                .knobs
+                .iter()
+                .filter(|knob| !named(knob))
+                .cloned(),
+        );
         turned = read(&simulator, entry, &self::pairs(&knobs)?)?.1;
     }
-    if !plain && !may_show(session, entry, args.anyway)? {
+    if !plain && !confirm_spoiler(session, entry, args.anyway)? {
         return Ok(Outcome::NotYet);
     }
     let run = simulator.run(entry, &knobs, args.seed)?;
@@ -64,7 +69,7 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// `cargo learn lab NN --knobs`: what can be turned. Shows no result.
+/// `cargo learn lab NN --parameters`: lists parameters and scenarios without showing results.
 pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
     let design = session.catalogue.target(name)?.design();
     let entry = &session.catalogue.entries[design];
@@ -93,7 +98,7 @@ pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
         out += &session.term.hang(&format!("  {:<30} ", s.key), 33, &knobs);
     }
     out += "\n";
-    // A scene's knobs, since they turn something.
+    // Take the example from a scenario, so that it differs from the defaults.
     if let Some(turned) = lab.scenes.iter().find(|s| !s.knobs.is_empty()) {
         let text = format!(
             "To set parameters: cargo learn lab {} {}",
@@ -106,8 +111,8 @@ pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// The scene of this name, typed with spaces or with hyphens.
-fn scene<'a>(lab: &'a Lab, name: &str) -> Result<&'a Scene> {
+/// Finds a scenario by name, written with spaces or hyphens.
+fn find_scenario<'a>(lab: &'a Lab, name: &str) -> Result<&'a Scene> {
     let key = name.trim().to_lowercase().replace([' ', '_'], "-");
     let matches = |s: &&Scene| s.key == key || s.former_key.as_ref() == Some(&key);
     if let Some(scene) = lab.scenes.iter().find(matches) {
@@ -123,7 +128,7 @@ fn scene<'a>(lab: &'a Lab, name: &str) -> Result<&'a Scene> {
     }
 }
 
-/// `name=value` words as pairs.
+/// Parses `name=value` arguments.
 fn pairs(words: &[String]) -> Result<Vec<(&str, &str)>> {
     words.iter().map(|w| pair(w)).collect()
 }
@@ -135,21 +140,21 @@ fn pair(text: &str) -> Result<(&str, &str)> {
     }
 }
 
-/// Pairs as `name=value` words again.
-fn typed(pairs: &[(&str, &str)]) -> Vec<String> {
+/// Formats pairs as `name=value` arguments.
+fn to_arguments(pairs: &[(&str, &str)]) -> Vec<String> {
     pairs.iter().map(|(name, value)| format!("{name}={value}")).collect()
 }
 
-/// The design's lab, and the knobs that do not stand at their default.
-fn read(simulator: &Simulator, entry: &Entry, pairs: &[(&str, &str)]) -> Result<(Lab, Vec<Override>)> {
-    let mut lab = simulator.lab(entry, &typed(pairs))?;
-    meant(&lab, pairs)?;
+/// Loads the lab and the settings that differ from its defaults.
+fn read(simulator: &Simulator, entry: &Entry, pairs: &[(&str, &str)]) -> Result<(Lab, Vec<Turned>)> {
+    let mut lab = simulator.lab(entry, &to_arguments(pairs))?;
+    validate_names(&lab, pairs)?;
     let turned = std::mem::replace(&mut lab.turned, Ok(Vec::new())).map_err(|why| anyhow!(why))?;
     Ok((lab, turned))
 }
 
-/// Refuses a knob that is given twice, and one that another is meant by.
-fn meant(lab: &Lab, pairs: &[(&str, &str)]) -> Result<()> {
+/// Rejects duplicate and misspelt parameter names.
+fn validate_names(lab: &Lab, pairs: &[(&str, &str)]) -> Result<()> {
     for (i, (name, _)) in pairs.iter().enumerate() {
         if pairs[..i].iter().any(|(other, _)| other == name) {
             bail!("{name} is set twice; set each parameter only once");
@@ -164,7 +169,7 @@ fn meant(lab: &Lab, pairs: &[(&str, &str)]) -> Result<()> {
     Ok(())
 }
 
-/// Where the same run is in the page's lab: `designs/…/evaluate.html#lab=02&seed=7&storm_factor=5`. `knobs` are `name=value` words.
+/// The URL of this run in the book, such as `designs/…/evaluate.html#lab=02&seed=7&storm_factor=5`.
 pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: u64) -> Result<String> {
     let pairs = pairs(knobs)?;
     let turned = if pairs.is_empty() {
@@ -181,10 +186,10 @@ pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: 
     ))
 }
 
-/// Asks once before results are seen by someone whose predictions are not committed.
-pub(crate) fn may_show(session: &Session, entry: &Entry, anyway: bool) -> Result<bool> {
+/// Asks for confirmation, once, before showing results to a learner who has not committed.
+pub(crate) fn confirm_spoiler(session: &Session, entry: &Entry, anyway: bool) -> Result<bool> {
     let record = session.store.read()?.design(&entry.folder);
-    // A sheet that cannot be read is not committed; what is wrong with it is said by the check.
+    // An unreadable worksheet counts as uncommitted; `check` explains the error.
     let committed = || OnDisk::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
     if anyway || record.shown_anyway || record.committed.is_some() || committed() {
         return Ok(true);
@@ -225,14 +230,14 @@ fn report(term: &Term, lab: &Lab, turned: &[Override], seed: u64, run: &Run) -> 
     out += &term.hang("", 2, &run.summary);
     if !run.facts.is_empty() {
         out += "\n";
-        let wide = run
+        let column_width = run
             .facts
             .iter()
             .map(|[label, _]| label.chars().count())
             .max()
             .unwrap_or(0);
         for [label, value] in &run.facts {
-            let pad = " ".repeat(wide - label.chars().count());
+            let pad = " ".repeat(column_width - label.chars().count());
             out += &format!("  {label}{pad}   {value}\n");
         }
     }
@@ -244,7 +249,7 @@ fn report(term: &Term, lab: &Lab, turned: &[Override], seed: u64, run: &Run) -> 
     out
 }
 
-/// A table in columns: the first to the left, the others to the right.
+/// Formats a table with the first column left-aligned and the rest right-aligned.
 fn grid(head: &[String], rows: &[Vec<String>]) -> String {
     let lines: Vec<&[String]> = std::iter::once(head).chain(rows.iter().map(Vec::as_slice)).collect();
     let columns = lines.iter().map(|l| l.len()).max().unwrap_or(0);
@@ -288,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn a_knob_is_given_once_and_by_its_name() {
+    fn rejects_duplicate_and_misspelt_parameters() {
         let knob = |name: &str| design_schema::lab::Knob {
             name: name.into(),
             assumed: false,
@@ -308,23 +313,23 @@ mod tests {
             }],
             turned: Ok(Vec::new()),
         };
-        let said = |pairs: &[(&str, &str)]| meant(&lab, pairs).err().map(|e| e.to_string());
+        let said = |pairs: &[(&str, &str)]| validate_names(&lab, pairs).err().map(|e| e.to_string());
         assert_eq!(said(&[("leaves", "3"), ("hedge_after", "18")]), None);
         assert!(said(&[("leaves", "3"), ("leaves", "3")]).unwrap().contains("twice"));
         assert!(said(&[("leavs", "3")]).unwrap().contains("did you mean leaves?"));
         assert_eq!(said(&[("dance", "3")]), None, "the simulator lists what there is");
-        assert_eq!(typed(&pairs(&["a = b".into()]).unwrap()), ["a=b"]);
+        assert_eq!(to_arguments(&pairs(&["a = b".into()]).unwrap()), ["a=b"]);
         for name in ["every-leaf-slow", "Every leaf slow", "a-storm"] {
-            assert_eq!(scene(&lab, name).unwrap().name, "every leaf slow");
+            assert_eq!(find_scenario(&lab, name).unwrap().name, "every leaf slow");
         }
         assert!(
-            scene(&lab, "every-leaf-slo")
+            find_scenario(&lab, "every-leaf-slo")
                 .unwrap_err()
                 .to_string()
                 .contains("did you mean every-leaf-slow?")
         );
         assert!(
-            scene(&lab, "night")
+            find_scenario(&lab, "night")
                 .unwrap_err()
                 .to_string()
                 .contains("its scenarios are every-leaf-slow")

@@ -1,7 +1,7 @@
-//! `cargo learn`: the guided path through the exercises.
+//! `cargo learn`: the command-line guide to the exercises.
 //!
-//! It finds the learner's place, runs one step, shows one verdict, and remembers. It never judges: that is done by the
-//! exercise's own tests, which work just as well with `cargo test`. See `docs/decisions/0004-learner-interface.md`.
+//! It finds the current step, runs its tests, shows one verdict and records progress. Verdicts come from the exercises'
+//! own tests, which also run under `cargo test`. Subcommands are declared in `cli/args.rs` and dispatched in `cli.rs`.
 
 mod board;
 mod calibration;
@@ -27,15 +27,14 @@ use cli_support::{Outcome, term};
 use std::process::ExitCode;
 use workbook::progress;
 
-/// Does what the command line says.
+/// Runs the command line and returns the exit code.
 pub fn run() -> ExitCode {
     match cli::run() {
-        // It did what was asked, with a record that began anew: the message stands above.
+        // The command succeeded, but a damaged progress file was replaced and reported.
         Ok(Outcome::Done) if progress::was_damaged() => ExitCode::from(2),
         Ok(outcome) => outcome.into(),
         Err(error) => {
-            // The cause stands on the same line, unless a terminal is too narrow for it: a reader who pastes one line
-            // into an issue pastes all of it.
+            // Keep the causes on one line, so that they are pasted into bug reports together.
             term::warn(&format!("error: {error:#}"));
             ExitCode::from(2)
         }

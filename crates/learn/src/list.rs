@@ -1,8 +1,9 @@
-//! `cargo learn list --format json`, or `--out FILE`: every step for programs.
+//! `cargo learn list --format json` and `--out FILE`: progress in machine-readable form.
 //!
-//! One object: `schema` (1; it changes when a field goes or changes its meaning) and `steps`, each with `design`, `step` (its name
-//! on the command line), `kind`, `minutes`, `day_step` (it is done in the taught day), `state` (`open`, `begun` or `solved`),
-//! `solved` (when, or `null`), `tries`, `hints`, and `current` (plain `cargo learn` goes on there).
+//! The document has `schema` (1; incremented when a field is removed or changes meaning) and `steps`. Each step has
+//! `design`, `step` (its command-line name), `kind`, `minutes`, `day_step` (part of the taught day), `state` (`open`,
+//! `begun` or `solved`), `solved` (a timestamp or `null`), `tries`, `hints` and `current` (where `cargo learn`
+//! resumes).
 
 use crate::check::Session;
 use anyhow::{Context, Result};
@@ -21,7 +22,7 @@ pub(crate) enum Format {
     Json,
 }
 
-/// Version of the document.
+/// Version of the JSON format.
 const SCHEMA: u32 = 1;
 
 #[derive(Serialize)]
@@ -44,14 +45,14 @@ struct Row<'a> {
     current: bool,
 }
 
-/// Hands over the list as JSON.
+/// Prints the list as JSON.
 pub(crate) fn json(session: &Session) -> Result<Outcome> {
     term::keep_output_for_a_document();
     term::hand_over(&document(session)?);
     Ok(Outcome::Done)
 }
 
-/// Writes the same to a file, which the book imports. A shell's `>` would do, were it not that one of them writes UTF-16.
+/// Writes the JSON to a file for the book to import. Redirecting in Windows PowerShell would produce UTF-16.
 pub(crate) fn file(session: &Session, path: &Path) -> Result<Outcome> {
     files::write_atomically(path, &document(session)?)?;
     term::say(&format!(

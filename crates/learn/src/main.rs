@@ -1,4 +1,4 @@
-//! `cargo learn`.
+//! Entry point of `cargo learn`.
 
 fn main() -> std::process::ExitCode {
     learn::run()

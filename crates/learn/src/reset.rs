@@ -1,4 +1,4 @@
-//! `cargo learn reset`: the pristine starter again, and the learner's version kept.
+//! `cargo learn reset`: restores starter files and backs up the learner's versions.
 
 use crate::check::Session;
 use anyhow::{Context, Result};
@@ -12,9 +12,7 @@ use workbook::backup;
 use workbook::steps::{At, Entry, Target};
 use workbook::worksheet;
 
-/// `cargo learn reset`.
-///
-/// Nothing asks, since nothing is lost: the learner's version is on the disk before the starter takes its place.
+/// Resets a step or design. It needs no confirmation, because the backup is written first.
 pub(crate) fn reset(session: &Session, target: Target) -> Result<Outcome> {
     let entry = &session.catalogue.entries[target.design()];
     let starter = session.workspace.pristine(&entry.folder);
@@ -29,7 +27,7 @@ pub(crate) fn reset(session: &Session, target: Target) -> Result<Outcome> {
         );
     }
     for file in &files {
-        one(session, target, entry, file)?;
+        reset_file(session, target, entry, file)?;
     }
     if let Target::Design(_) = target {
         for own in answers::of(&session.workspace.exercise(&entry.folder)) {
@@ -45,15 +43,15 @@ pub(crate) fn reset(session: &Session, target: Target) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Puts one file back, and says what became of it.
-fn one(session: &Session, target: Target, entry: &Entry, file: &Path) -> Result<()> {
+/// Resets one file and describes the result.
+fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> Result<()> {
     let at = session
         .catalogue
         .of_design(target.design())
         .find(|at| entry.file(at.step) == file);
-    let back = put_back(session, entry, file)?;
+    let back = restore_starter(session, entry, file)?;
     let again = match at {
-        Some(at) => to_be_solved_again(session, at)?,
+        Some(at) => mark_unsolved(session, at)?,
         None => false,
     };
     let path = session.workspace.exercise(&entry.folder).join(file);
@@ -62,16 +60,16 @@ fn one(session: &Session, target: Target, entry: &Entry, file: &Path) -> Result<
         session.term.tone(Tone::Strong, &session.catalogue.short(at)) + "  "
     });
     let mut out = match &back {
-        Back::WasPristine => {
+        ResetResult::WasPristine => {
             let text = format!("nothing to reset: {shown} already matches the starter");
             session.term.hang(&name, 2, &text)
         }
-        Back::Put { .. } => {
+        ResetResult::Restored { .. } => {
             let text = format!("restored the starter in {}", session.term.file(&path, &shown));
             session.term.hang(&name, 2, &text)
         }
     };
-    if let Back::Put { kept, notes } = &back {
+    if let ResetResult::Restored { kept, notes } = &back {
         if let Some(kept) = kept {
             let shown = session.workspace.shown(kept);
             let back = backup::way_back(&session.workspace, kept, &path);
@@ -93,20 +91,19 @@ fn one(session: &Session, target: Target, entry: &Entry, file: &Path) -> Result<
     Ok(())
 }
 
-/// What became of one file.
-enum Back {
-    /// It was the starter already.
+/// The result of resetting one file.
+enum ResetResult {
+    /// The file already matched the starter.
     WasPristine,
-    /// The starter stands there again.
-    Put {
-        /// Where the learner's version is, when there was one.
+    /// The starter was restored.
+    Restored {
+        /// The backup of the learner's version, if there was one.
         kept: Option<PathBuf>,
-        /// What else there is to say.
         notes: Vec<String>,
     },
 }
 
-fn put_back(session: &Session, entry: &Entry, file: &Path) -> Result<Back> {
+fn restore_starter(session: &Session, entry: &Entry, file: &Path) -> Result<ResetResult> {
     let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join(file);
     let starter = workbook::read_text(&session.workspace.pristine(&entry.folder).join(file))?;
@@ -117,16 +114,16 @@ fn put_back(session: &Session, entry: &Entry, file: &Path) -> Result<Back> {
     } else {
         starter.clone()
     };
-    if there.as_deref().is_some_and(|t| same(t, &wanted)) {
-        return Ok(Back::WasPristine);
+    if there.as_deref().is_some_and(|t| same_text(t, &wanted)) {
+        return Ok(ResetResult::WasPristine);
     }
-    let own = there.filter(|t| !same(t, &starter));
+    let own = there.filter(|t| !same_text(t, &starter));
     let kept = own.map(|own| backup::keep(&exercise, &path, &own)).transpose()?;
     files::write_atomically(&path, &wanted)?;
-    Ok(Back::Put { kept, notes })
+    Ok(ResetResult::Restored { kept, notes })
 }
 
-/// The starter's sheet with the first commit in it: a reset is no way to predict a second time.
+/// The starter worksheet with the first commit preserved, so that a reset does not allow a second prediction.
 fn with_first_commits(
     session: &Session,
     entry: &Entry,
@@ -157,14 +154,14 @@ fn with_first_commits(
         .context("the starter worksheet has no fields for your first commit; nothing was changed")
 }
 
-/// The same text; line ends may differ between systems.
-pub(crate) fn same(bytes: &[u8], text: &str) -> bool {
+/// Compares text, ignoring differences in line endings.
+pub(crate) fn same_text(bytes: &[u8], text: &str) -> bool {
     let lines = |b: &[u8]| b.iter().copied().filter(|b| *b != b'\r').collect::<Vec<u8>>();
     lines(bytes) == lines(text.as_bytes())
 }
 
-/// The record no longer says that the step is solved. False when it did not say so before.
-fn to_be_solved_again(session: &Session, at: At) -> Result<bool> {
+/// Marks the step unsolved. Returns false if it already was.
+fn mark_unsolved(session: &Session, at: At) -> Result<bool> {
     let key = session.catalogue.key(at);
     if session.store.read()?.step(&key).solved.is_none() {
         return Ok(false);

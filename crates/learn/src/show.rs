@@ -1,4 +1,4 @@
-//! What the learner is told between two checks: the list, the task, the hints, what comes next.
+//! Formats the step list, tasks, hints and next-step messages.
 
 use crate::check::Session;
 use anyhow::Result;
@@ -73,7 +73,7 @@ pub(crate) fn list(session: &Session) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// `cargo learn next`: the task that is next.
+/// `cargo learn next`.
 pub(crate) fn next(session: &Session) -> Result<Outcome> {
     match session.current(None)? {
         Some(at) => say(&task(session, at)?),
@@ -82,15 +82,15 @@ pub(crate) fn next(session: &Session) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// How to go on from a task, where nothing waits for a save.
-pub(crate) fn how_to_go_on(session: &Session, at: At) -> String {
+/// Instructions that follow a task outside watch mode.
+pub(crate) fn how_to_continue(session: &Session, at: At) -> String {
     let short = session.catalogue.short(at);
     format!(
         "\n  cargo learn watch          check {short} on every save\n  cargo learn hint           show the next hint\n  cargo learn list           list all steps\n  cargo learn --help         show all commands\n"
     )
 }
 
-/// The task of a step: what, where, and the command.
+/// A step's task, file and check command.
 pub(crate) fn task(session: &Session, at: At) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let step = session.catalogue.step(at);
@@ -118,12 +118,12 @@ pub(crate) fn task(session: &Session, at: At) -> Result<String> {
     Ok(out)
 }
 
-/// The file of a step, and the line where something is still to be written.
+/// A step's file and its first unfinished line.
 fn open_at(session: &Session, at: At) -> Result<(PathBuf, usize)> {
     let entry = session.catalogue.entry(at);
     let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
     if session.catalogue.kind(at) == StepKind::Predict {
-        // A sheet that cannot be read is reported by the check; here its first line is where to look.
+        // Point at line 1 of an unreadable worksheet; `check` explains the error.
         let line = OnDisk::read(&session.workspace, entry).map_or(1, |disk| {
             let open = disk
                 .sheet
@@ -140,7 +140,7 @@ fn open_at(session: &Session, at: At) -> Result<(PathBuf, usize)> {
     Ok((path, line))
 }
 
-/// The lines with a `todo!` outside a comment, counted from 1, with what each says.
+/// The line number and message of each `todo!` outside a comment.
 fn todos(text: &str) -> Vec<(usize, String)> {
     let said = |line: &str| {
         let code = line.split("//").next()?;
@@ -153,7 +153,7 @@ fn todos(text: &str) -> Vec<(usize, String)> {
         .collect()
 }
 
-/// A step that is not written yet: every place that waits for the learner, in the order of the file.
+/// Lists the remaining `todo!`s of an unwritten step.
 pub(crate) fn not_written(session: &Session, at: At, failure: &Failure) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
@@ -177,7 +177,7 @@ pub(crate) fn not_written(session: &Session, at: At, failure: &Failure) -> Resul
         out += &session.term.beside(&place, what);
     }
     if places.is_empty() {
-        // A `todo!` that is built by other means, or stands elsewhere.
+        // The `todo!` comes from a macro or another file.
         let place = failure.place.as_deref().unwrap_or(&shown);
         out += &session.term.beside(place, &failure.verdict.observed);
     }
@@ -230,12 +230,12 @@ pub(crate) fn hint(session: &Session, target: Option<Target>) -> Result<Outcome>
     Ok(Outcome::Done)
 }
 
-/// What there is to read about a step that was solved just now.
+/// Suggests further reading for a newly solved step.
 pub(crate) fn just_solved(session: &Session, at: At) -> String {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let line = match session.catalogue.kind(at) {
-        // A prediction has no solution; what is open now is the run that it was about.
+        // A prediction has no solution, so point to the lab.
         StepKind::Predict => format!(
             "Now explore the lab at designs/{}/evaluate.html (`cargo book`), or in the terminal: cargo learn lab {}",
             entry.folder,
@@ -246,7 +246,7 @@ pub(crate) fn just_solved(session: &Session, at: At) -> String {
     session.term.hang("  ", 2, &line)
 }
 
-/// What to do after a step holds.
+/// Suggests what to do after a pass.
 pub(crate) fn after_pass(session: &Session, at: At) -> Result<String> {
     let mut out = String::from("\n");
     let own = session.current(Some(at.design))?;
@@ -260,7 +260,7 @@ pub(crate) fn after_pass(session: &Session, at: At) -> Result<String> {
     Ok(out)
 }
 
-/// Nothing of a design is left.
+/// The message for a completed design.
 pub(crate) fn design_solved(session: &Session, design: usize) -> String {
     let entry = &session.catalogue.entries[design];
     let text = format!(
@@ -271,7 +271,7 @@ pub(crate) fn design_solved(session: &Session, design: usize) -> String {
     session.term.hang("", 0, &text)
 }
 
-/// There is nothing left.
+/// The message for a completed workbook.
 pub(crate) fn all_solved(session: &Session) -> String {
     let steps = session.catalogue.all().count();
     let text = format!(
@@ -285,7 +285,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_not_written_is_found_outside_comments() {
+    fn finds_todos_outside_comments() {
         let text = "//! write the todo!\nfn a() {\n    todo!(\"x y\")\n}\nfn b() { todo!() }\n";
         assert_eq!(todos(text), [(3, "x y".to_owned()), (5, String::new())]);
         assert_eq!(todos("fn a() {} // todo!()\n"), []);

@@ -1,4 +1,4 @@
-//! `cargo learn solution`: what differs from the learner's answer, and why.
+//! `cargo learn solution`: shows the reference solution as a diff, with its reasoning.
 
 mod packed;
 
@@ -14,8 +14,8 @@ use std::path::{Path, PathBuf};
 use workbook::answers;
 use workbook::steps::At;
 
-/// Lines that stay the same and are shown around a change.
-const AROUND: usize = 3;
+/// Unchanged lines to show around each change.
+const CONTEXT_LINES: usize = 3;
 
 /// `cargo learn solution`.
 pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcome> {
@@ -32,7 +32,7 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     let file = entry.file(at.step);
     let folder = session.workspace.root.join("solutions").join(&entry.folder);
     let path = folder.join(&file);
-    // Before the question: what cannot be shown was not seen either.
+    // Load it before prompting, so that a missing solution is not recorded as viewed.
     let packed = packed::of_step(&session.workspace, entry, at.step)?;
     let Some(solution) = packed.get(&path).cloned().or(files::read_if_there(&path)?) else {
         bail!(
@@ -41,12 +41,12 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
         );
     };
     let solution = String::from_utf8_lossy(&solution);
-    if !may_show(session, at, anyway)? {
+    if !confirm_spoiler(session, at, anyway)? {
         return Ok(Outcome::NotYet);
     }
-    packed::lay_out(&session.workspace.exercise(&entry.folder), &packed)?;
+    packed::extract(&session.workspace.exercise(&entry.folder), &packed)?;
     let own = session.workspace.exercise(&entry.folder).join(&file);
-    // An answer need not be valid text to be compared with.
+    // Tolerate invalid UTF-8 in the answer.
     let yours = files::read_if_there(&own)?.unwrap_or_default();
     let yours = String::from_utf8_lossy(&yours);
     let starter = files::read_if_there(&session.workspace.pristine(&entry.folder).join(&file))?.unwrap_or_default();
@@ -54,12 +54,12 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
 
     let short = session.catalogue.short(at);
     let mut out = format!("{}  reference solution\n\n", session.term.tone(Tone::Strong, &short));
-    for line in head(&solution) {
+    for line in module_comment(&solution) {
         out += &session.term.hang("", 2, line);
     }
     let names = (session.workspace.shown(&own), session.workspace.shown(&path));
     out.push('\n');
-    out += &difference(
+    out += &unified_diff(
         &session.term,
         (&names.0, &names.1),
         &without_comments_of(&starter, &yours),
@@ -69,14 +69,14 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     out += &session
         .term
         .whole("  full file    ", &session.term.file(&path, &names.1));
-    out += &other_ways(session, &folder.join("styles").join(entry.test(at.step)))?;
-    out += &read_on(session, at)?;
+    out += &alternatives(session, &folder.join("styles").join(entry.test(at.step)))?;
+    out += &further_reading(session, at)?;
     say(&out);
     Ok(Outcome::Done)
 }
 
-/// Asks once before the solution of a step that is not solved is seen; remembers the answer.
-fn may_show(session: &Session, at: At, anyway: bool) -> Result<bool> {
+/// Asks for confirmation, once, before showing the solution to an unsolved step.
+fn confirm_spoiler(session: &Session, at: At, anyway: bool) -> Result<bool> {
     let key = session.catalogue.key(at);
     let record = session.store.read()?.step(&key);
     if record.solved.is_some() || record.solution_shown {
@@ -98,14 +98,13 @@ fn may_show(session: &Session, at: At, anyway: bool) -> Result<bool> {
     Ok(true)
 }
 
-/// What the head of a file says, line by line.
-fn head(source: &str) -> Vec<&str> {
+/// The lines of a file's module comment.
+fn module_comment(source: &str) -> Vec<&str> {
     let lines = source.lines().map_while(|l| l.strip_prefix("//!"));
     lines.map(str::trim).filter(|l| !l.is_empty()).collect()
 }
 
-/// The learner's lines, each with its number in the file, without the comments that came with the starter: a solution does not
-/// repeat the task, and nobody wants to read it as a difference.
+/// The learner's numbered lines, minus the starter's comments, which would clutter the diff.
 fn without_comments_of<'a>(starter: &str, yours: &'a str) -> Vec<(usize, &'a str)> {
     let comment = |l: &str| l.trim_start().starts_with("//");
     let given: HashSet<&str> = starter.lines().filter(|l| comment(l)).collect();
@@ -113,12 +112,12 @@ fn without_comments_of<'a>(starter: &str, yours: &'a str) -> Vec<(usize, &'a str
     lines.filter(|(_, l)| !given.contains(l)).collect()
 }
 
-/// A unified difference from the learner's lines to the solution's.
-fn difference(term: &Term, names: (&str, &str), yours: &[(usize, &str)], solution: &str) -> String {
+/// A unified diff from the answer to the solution.
+fn unified_diff(term: &Term, names: (&str, &str), yours: &[(usize, &str)], solution: &str) -> String {
     let old: Vec<&str> = yours.iter().map(|(_, l)| *l).collect();
     let new: Vec<&str> = solution.lines().collect();
     let diff = TextDiff::from_slices(&old, &new);
-    let groups = diff.grouped_ops(AROUND);
+    let groups = diff.grouped_ops(CONTEXT_LINES);
     if groups.iter().flatten().all(|op| op.tag() == similar::DiffTag::Equal) {
         return "Your answer is identical to the solution.\n".into();
     }
@@ -147,13 +146,13 @@ fn difference(term: &Term, names: (&str, &str), yours: &[(usize, &str)], solutio
     out
 }
 
-/// The other right answers, each with what its head says first.
-fn other_ways(session: &Session, folder: &Path) -> Result<String> {
+/// Lists the alternative solutions with their summaries.
+fn alternatives(session: &Session, folder: &Path) -> Result<String> {
     let ways: Vec<PathBuf> = answers::rust_files(folder);
     let mut out = String::new();
     for (i, path) in ways.iter().enumerate() {
         let text = workbook::read_text(path)?;
-        let says = head(&text).first().copied().unwrap_or_default().to_owned();
+        let says = module_comment(&text).first().copied().unwrap_or_default().to_owned();
         if i == 0 {
             out += "  alternative solutions\n";
         }
@@ -163,8 +162,8 @@ fn other_ways(session: &Session, folder: &Path) -> Result<String> {
     Ok(out)
 }
 
-/// Where the whole design is explained.
-fn read_on(session: &Session, at: At) -> Result<String> {
+/// Points to the design's debrief.
+fn further_reading(session: &Session, at: At) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let text = match session.current(Some(at.design))? {
         None => format!("the debrief: designs/{}/debrief.html (`cargo book`)", entry.folder),
@@ -185,24 +184,24 @@ mod tests {
     const SOLUTION: &str = "//! The idea.\n\nuse a;\n\nfn f() {\n    // Since two is more.\n    2\n}\n";
 
     #[test]
-    fn a_difference_leaves_out_the_starter_s_comments_and_keeps_the_learner_s() {
+    fn the_diff_omits_only_starter_comments() {
         let yours = without_comments_of(STARTER, YOURS);
         assert_eq!(yours[0], (3, ""));
-        let text = difference(&Term::PLAIN, ("a.rs", "b.rs"), &yours, SOLUTION);
+        let text = unified_diff(&Term::PLAIN, ("a.rs", "b.rs"), &yours, SOLUTION);
         assert_eq!(
             text,
             "--- a.rs   (starter comments omitted)\n+++ b.rs\n@@ line 3 of your answer, line 1 of the solution @@\n+//! The idea.\n \n use a;\n \n fn f() {\n-    // mine\n-    1\n+    // Since two is more.\n+    2\n }\n"
         );
         let same = without_comments_of("", SOLUTION);
-        assert!(difference(&Term::PLAIN, ("a", "b"), &same, SOLUTION).starts_with("Your answer is identical"));
-        let nothing = difference(&Term::PLAIN, ("a", "b"), &[], SOLUTION);
+        assert!(unified_diff(&Term::PLAIN, ("a", "b"), &same, SOLUTION).starts_with("Your answer is identical"));
+        let nothing = unified_diff(&Term::PLAIN, ("a", "b"), &[], SOLUTION);
         assert!(nothing.contains("+fn f() {"), "{nothing}");
     }
 
     #[test]
-    fn a_head_is_what_comes_first() {
+    fn reads_the_leading_module_comment() {
         assert_eq!(
-            head("//! One.\n//!\n//! Two.\nfn f() {}\n//! not this\n"),
+            module_comment("//! One.\n//!\n//! Two.\nfn f() {}\n//! not this\n"),
             ["One.", "Two."]
         );
     }

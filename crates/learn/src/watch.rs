@@ -1,7 +1,7 @@
-//! Checks on every save.
+//! `cargo learn watch`: checks the current step on every save.
 //!
-//! What counts is what the files hold, not when they were written: our own writes, a touched file or an editor's
-//! temporary files start nothing, and a file that keeps growing is checked once for each content it had, one run at a time.
+//! File notifications are debounced and confirmed by content hashes, so our own writes, `touch` and editors' temporary
+//! files do not trigger a check.
 
 use crate::check::{self, Checked, Session};
 use crate::keys::{self, Key, SingleKeyMode};
@@ -23,22 +23,21 @@ use std::thread;
 use std::time::{Duration, Instant};
 use workbook::steps::{At, Target};
 
-/// Quiet time after a change before it counts: many editors write a file in several steps, empty it first, or move it away.
-const SETTLE: Duration = Duration::from_millis(100);
-/// Longest wait for that quiet; it is part of the time from a save to its verdict.
-const SETTLE_AT_MOST: Duration = Duration::from_millis(300);
-/// How often the files are looked at while a check runs.
-const LOOK_MEANWHILE: Duration = Duration::from_millis(150);
-/// How often the files are looked at where the system reports no changes (network folders, some containers).
-const LOOK: Duration = Duration::from_secs(1);
+/// Quiet period after a change. Many editors truncate or rename a file while saving it.
+const DEBOUNCE: Duration = Duration::from_millis(100);
+/// Upper limit on debouncing, which adds to the save-to-verdict latency.
+const MAX_DEBOUNCE: Duration = Duration::from_millis(300);
+/// How often to poll the files during a check.
+const BUSY_POLL_INTERVAL: Duration = Duration::from_millis(150);
+/// How often to poll when idle. Network folders and some containers send no notifications.
+const IDLE_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// What can wake the watcher.
 enum Event {
-    /// Something below the exercise changed.
+    /// A file under `exercises` changed.
     Changed,
-    /// A key, or a line.
     Key(Key),
-    /// Ctrl-C, or the system asks to end.
+    /// Ctrl-C.
     Quit,
 }
 
@@ -48,7 +47,7 @@ impl From<Key> for Event {
     }
 }
 
-/// Plain `cargo learn`: the task that is next; then it watches, where there is a terminal to watch from.
+/// Plain `cargo learn`: shows the next task and, on a terminal, starts watching.
 pub(crate) fn resume(session: &Session, once: bool) -> Result<Outcome> {
     let Some(at) = session.current(None)? else {
         say(&show::all_solved(session));
@@ -63,7 +62,7 @@ pub(crate) fn resume(session: &Session, once: bool) -> Result<Outcome> {
         return watch(session, None);
     }
     say(&show::task(session, at)?);
-    say(&show::how_to_go_on(session, at));
+    say(&show::how_to_continue(session, at));
     Ok(Outcome::Done)
 }
 
@@ -84,38 +83,38 @@ pub(crate) fn watch(session: &Session, target: Option<Target>) -> Result<Outcome
         .context("cannot install the Ctrl-C handler")?;
     }
     let single = SingleKeyMode::enable();
-    let (keys, one_key) = (send.clone(), single.is_some());
-    thread::spawn(move || keys::listen(one_key, &keys));
+    let (keys, single_keys) = (send.clone(), single.is_some());
+    thread::spawn(move || keys::listen(single_keys, &keys));
     let root = session.workspace.root.join("exercises");
     let mut watcher = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
         if event.is_ok_and(|e| !matches!(e.kind, notify::EventKind::Access(_))) {
             let _ = send.send(Event::Changed);
         }
     });
-    // Where the system cannot tell, the look once a second does.
-    let told = match &mut watcher {
+    // Polling takes over if notifications are unavailable.
+    let has_notifications = match &mut watcher {
         Ok(w) => w.watch(&root, RecursiveMode::Recursive).is_ok(),
         Err(_) => false,
     };
     let inbox = Inbox { events, waiting: RefCell::default(), quit };
-    let mut watch = Watch { session, target, one_key, told, inbox, at, answers: answers(session) };
-    watch.shows_task()?;
+    let mut watch = Watch { session, target, single_keys, has_notifications, inbox, at, answers: answers(session) };
+    watch.show_task()?;
     watch.run()?;
     say("\nYour progress is saved. Run `cargo learn` to continue from here.\n");
     Ok(Outcome::Done)
 }
 
-/// What has happened and was not looked at yet.
+/// Unprocessed events.
 struct Inbox {
     events: Receiver<Event>,
-    /// Came while a check was running.
+    /// Events that arrived during a check.
     waiting: RefCell<VecDeque<Event>>,
     quit: Arc<AtomicBool>,
 }
 
 impl Inbox {
-    /// Should everything end? What else came is kept for later.
-    fn quits(&self) -> bool {
+    /// Whether the user asked to quit. Other events stay queued.
+    fn should_quit(&self) -> bool {
         for event in self.events.try_iter() {
             if matches!(event, Event::Quit | Event::Key(Key::Quit)) {
                 self.quit.store(true, Ordering::SeqCst);
@@ -125,12 +124,12 @@ impl Inbox {
         self.quit.load(Ordering::SeqCst)
     }
 
-    /// The next event, or `None` after this time.
-    fn next(&self, patience: Duration) -> Option<Event> {
+    /// The next event, or `None` on timeout.
+    fn next(&self, timeout: Duration) -> Option<Event> {
         if let Some(event) = self.waiting.borrow_mut().pop_front() {
             return Some(event);
         }
-        match self.events.recv_timeout(patience) {
+        match self.events.recv_timeout(timeout) {
             Ok(event) => Some(event),
             Err(RecvTimeoutError::Timeout) => None,
             Err(RecvTimeoutError::Disconnected) => Some(Event::Quit),
@@ -139,53 +138,52 @@ impl Inbox {
 }
 
 /// What ended a wait.
-enum Woken {
+enum WakeReason {
     /// The files changed, or a check was asked for.
     Check,
-    /// Another step was asked for.
+    /// The user moved to another step.
     Moved,
-    /// The end.
     Quit,
 }
 
-/// A watcher at work.
+/// The state of watch mode.
 struct Watch<'a> {
     session: &'a Session,
-    /// What was asked for.
+    /// The design or step named on the command line.
     target: Option<Target>,
     /// Keys need no Enter.
-    one_key: bool,
-    /// The system reports changes.
-    told: bool,
+    single_keys: bool,
+    /// Whether file change notifications work.
+    has_notifications: bool,
     inbox: Inbox,
     /// The step that is watched.
     at: At,
-    /// What the answers of all steps held when they were looked at last.
+    /// The last seen hash of each step's answer.
     answers: Vec<(At, u64)>,
 }
 
 impl Watch<'_> {
-    /// Shows the task, and below it what the keys do: whoever begins with a step need not look further up.
-    fn shows_task(&self) -> Result<()> {
+    /// Prints the task, followed by the key help.
+    fn show_task(&self) -> Result<()> {
         say(&show::task(self.session, self.at)?);
-        let how = if self.told {
+        let how = if self.has_notifications {
             ""
         } else {
             " (polling once a second, because file change notifications do not work here)"
         };
-        let keys = format!("watching{how}: {}", keys::help(!self.one_key));
+        let keys = format!("watching{how}: {}", keys::help(!self.single_keys));
         let keys = self.session.term.hang("", 0, &keys);
         say(&format!("\n{}", self.session.term.tone(Tone::Faint, &keys)));
         Ok(())
     }
 
-    /// What the files hold once they are quiet, or have been restless for long enough.
+    /// Takes a snapshot once the files stop changing, or the debounce limit is reached.
     fn settled(&self) -> Snapshot {
-        let begun = Instant::now();
+        let started = Instant::now();
         let mut seen = snapshot(self.session, self.at);
-        let mut since = begun;
-        while since.elapsed() < SETTLE && begun.elapsed() < SETTLE_AT_MOST && !self.inbox.quits() {
-            thread::sleep(SETTLE / 10);
+        let mut since = started;
+        while since.elapsed() < DEBOUNCE && started.elapsed() < MAX_DEBOUNCE && !self.inbox.should_quit() {
+            thread::sleep(DEBOUNCE / 10);
             let now = snapshot(self.session, self.at);
             if now != seen {
                 (seen, since) = (now, Instant::now());
@@ -200,13 +198,13 @@ impl Watch<'_> {
             self.answers = answers(self.session);
             let (checked, seen) = self.check_now()?;
             let mut seen = seen;
-            // A check may write into the answer: a first commit.
+            // Committing a worksheet modifies it.
             let (own, now) = (self.at, answer(self.session, self.at));
             self.answers.iter_mut().filter(|a| a.0 == own).for_each(|a| a.1 = now);
-            if self.inbox.quits() {
+            if self.inbox.should_quit() {
                 return Ok(());
             }
-            if checked == Checked::Holds {
+            if checked == Checked::Passes {
                 match next_after(self.session, self.target)? {
                     Some(next) => {
                         if next.design != self.at.design {
@@ -214,11 +212,11 @@ impl Watch<'_> {
                         }
                         if next != self.at {
                             self.at = next;
-                            // Its file may be as the learner left it: nothing to check before a save, which may follow at once.
+                            // Take the baseline before showing the task, so that an immediate save is noticed.
                             seen = snapshot(self.session, next);
                         }
                         say("\nnext: ");
-                        self.shows_task()?;
+                        self.show_task()?;
                     }
                     None => {
                         say(&show::after_pass(self.session, self.at)?);
@@ -228,19 +226,19 @@ impl Watch<'_> {
             }
             loop {
                 match self.wait(&seen)? {
-                    Woken::Check => break,
-                    Woken::Moved => {
+                    WakeReason::Check => break,
+                    WakeReason::Moved => {
                         seen = snapshot(self.session, self.at);
                         say("\n");
-                        self.shows_task()?;
+                        self.show_task()?;
                     }
-                    Woken::Quit => return Ok(()),
+                    WakeReason::Quit => return Ok(()),
                 }
             }
         }
     }
 
-    /// Another step whose answer was saved, and not this one's: whoever edits it works on it.
+    /// The step to switch to, if its answer changed and the current one did not.
     fn saved_elsewhere(&mut self) -> Option<At> {
         let changed = |session| -> Vec<At> {
             let now = answers(session);
@@ -254,62 +252,61 @@ impl Watch<'_> {
         if first.is_empty() || first.contains(&self.at) {
             return None;
         }
-        thread::sleep(SETTLE);
+        thread::sleep(DEBOUNCE);
         // An editor may have moved the file away for a moment.
         let other = changed(self.session).into_iter().find(|at| first.contains(at));
         self.answers = answers(self.session);
         other
     }
 
-    /// Waits until the files differ from `seen` and are quiet, or something is asked for.
-    fn wait(&mut self, seen: &Snapshot) -> Result<Woken> {
+    /// Waits for a command, or for the files to settle on contents other than `seen`.
+    fn wait(&mut self, seen: &Snapshot) -> Result<WakeReason> {
         loop {
-            match self.inbox.next(LOOK) {
-                Some(Event::Quit) => return Ok(Woken::Quit),
+            match self.inbox.next(IDLE_POLL_INTERVAL) {
+                Some(Event::Quit) => return Ok(WakeReason::Quit),
                 Some(Event::Key(key)) => {
-                    if let Some(woken) = self.does(key)? {
+                    if let Some(woken) = self.handle_key(key)? {
                         return Ok(woken);
                     }
                 }
                 Some(Event::Changed) | None => {
-                    if self.inbox.quits() {
-                        return Ok(Woken::Quit);
+                    if self.inbox.should_quit() {
+                        return Ok(WakeReason::Quit);
                     }
                     if let Some(other) = self.saved_elsewhere() {
                         self.at = other;
                         say("\n");
-                        self.shows_task()?;
-                        return Ok(Woken::Check);
+                        self.show_task()?;
+                        return Ok(WakeReason::Check);
                     }
-                    // An editor may put back what was there.
+                    // The save may turn out to change nothing.
                     if snapshot(self.session, self.at) != *seen && self.settled() != *seen {
-                        return Ok(Woken::Check);
+                        return Ok(WakeReason::Check);
                     }
                 }
             }
         }
     }
 
-    /// Does what a key asks for.
-    fn does(&mut self, key: Key) -> Result<Option<Woken>> {
+    fn handle_key(&mut self, key: Key) -> Result<Option<WakeReason>> {
         let session = self.session;
-        // What is shown stands apart from the verdict above it.
+        // Separate the output from the previous verdict.
         if !matches!(key, Key::Again | Key::Quit | Key::Next) {
             say("\n");
         }
         match key {
-            Key::Again => return Ok(Some(Woken::Check)),
-            Key::Quit => return Ok(Some(Woken::Quit)),
+            Key::Again => return Ok(Some(WakeReason::Check)),
+            Key::Quit => return Ok(Some(WakeReason::Quit)),
             Key::Hint => show::hint(session, Some(Target::Step(self.at))).map(drop)?,
-            Key::Task => self.shows_task()?,
+            Key::Task => self.show_task()?,
             Key::List => show::list(session).map(drop)?,
             Key::Next => {
                 return Ok(match session.next_open(self.at)? {
                     Some(next) => {
                         self.at = next;
-                        // `cargo learn` goes on from here.
+                        // The next `cargo learn` resumes here.
                         session.store.update(|p| p.go_on_at(&session.catalogue.key(next)))?;
-                        Some(Woken::Moved)
+                        Some(WakeReason::Moved)
                     }
                     None => {
                         say("There are no other unsolved steps.\n");
@@ -319,57 +316,57 @@ impl Watch<'_> {
             }
             Key::All => {
                 let design = Target::Design(self.at.design);
-                match check::judge_until(session, Some(design), &|| self.inbox.quits()) {
-                    // It may have put first commits back.
+                match check::judge_until(session, Some(design), &|| self.inbox.should_quit()) {
+                    // The check may have restored first commits.
                     Ok(Some(_)) => self.answers = answers(session),
-                    Ok(None) => return Ok(Some(Woken::Quit)),
+                    Ok(None) => return Ok(Some(WakeReason::Quit)),
                     Err(error) => say(&session.term.message(&format!("error: {error:#}"))),
                 }
             }
             Key::Page => page::open(session, self.at),
-            Key::Help => say(&session.term.hang("", 0, &keys::help(!self.one_key))),
+            Key::Help => say(&session.term.hang("", 0, &keys::help(!self.single_keys))),
             Key::Unknown(typed) => {
-                let text = format!("unknown key {typed:?}; the keys are: {}", keys::help(!self.one_key));
+                let text = format!("unknown key {typed:?}; the keys are: {}", keys::help(!self.single_keys));
                 say(&session.term.hang("", 0, &text));
             }
         }
         Ok(None)
     }
 
-    /// Checks the step as its files are now; a save while it runs ends the run, and it begins anew with what was saved.
+    /// Checks the step, restarting if its source is saved in the meantime.
     fn check_now(&self) -> Result<(Checked, Snapshot)> {
         let (session, at) = (self.session, self.at);
         loop {
             let before = snapshot(session, at);
-            let next_look = Cell::new(Instant::now() + LOOK_MEANWHILE);
-            // What the sheet holds once the check has written its first commit, which is before it first asks here.
+            let next_poll = Cell::new(Instant::now() + BUSY_POLL_INTERVAL);
+            // The worksheet's hash after any commit, which happens before the first call to `stop`.
             let sheet = Cell::new(None);
-            // Only what the compiler reads ends a run.
+            // Only source changes cancel a check.
             let stop = || {
                 if sheet.get().is_none() {
                     sheet.set(Some(snapshot(session, at).sheet));
                 }
-                if self.inbox.quits() {
+                if self.inbox.should_quit() {
                     return true;
                 }
-                if Instant::now() < next_look.get() {
+                if Instant::now() < next_poll.get() {
                     return false;
                 }
                 let changed = |seen: Snapshot| seen.source != before.source;
-                // A file that is emptied or moved away for a moment is not another answer: what it comes to counts.
+                // Debounce, in case the editor has only briefly truncated or renamed the file.
                 let stops = changed(snapshot(session, at)) && changed(self.settled());
-                next_look.set(Instant::now() + LOOK_MEANWHILE);
+                next_poll.set(Instant::now() + BUSY_POLL_INTERVAL);
                 stops
             };
             let checked = match check::check_step(session, at, &stop) {
                 Ok(checked) => checked,
-                // A sheet that cannot be read is part of learning: it is said, and the next save is waited for.
+                // Errors such as a malformed worksheet are routine, so report them and keep watching.
                 Err(error) => {
                     say(&session.term.message(&format!("error: {error:#}")));
                     Checked::NotYet
                 }
             };
-            if checked == Checked::Stopped && !self.inbox.quits() {
+            if checked == Checked::Stopped && !self.inbox.should_quit() {
                 say(&session.term.tone(Tone::Faint, "· saved again; restarting the check\n"));
                 continue;
             }
@@ -390,17 +387,15 @@ fn first(session: &Session, target: Option<Target>) -> Result<Option<At>> {
     })
 }
 
-/// The step to go on with after a pass, of the design that was asked for; none when nothing is left.
+/// The next unsolved step, within the requested design if there is one.
 fn next_after(session: &Session, target: Option<Target>) -> Result<Option<At>> {
     session.current(target.map(Target::design))
 }
 
-/// What the files of an exercise hold.
+/// Content hashes of an exercise's files.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Snapshot {
-    /// What the compiler reads.
     source: BTreeMap<PathBuf, u64>,
-    /// The worksheet.
     sheet: u64,
 }
 
@@ -418,12 +413,12 @@ fn snapshot_of(folder: &Path) -> Snapshot {
     out
 }
 
-/// What the answers of all steps hold.
+/// Hashes every step's answer.
 fn answers(session: &Session) -> Vec<(At, u64)> {
     session.catalogue.all().map(|at| (at, answer(session, at))).collect()
 }
 
-/// What a step's answer holds.
+/// Hashes one step's answer.
 fn answer(session: &Session, at: At) -> u64 {
     let entry = session.catalogue.entry(at);
     hash_of(&session.workspace.exercise(&entry.folder).join(entry.file(at.step)))
@@ -431,7 +426,7 @@ fn answer(session: &Session, at: At) -> u64 {
 
 fn hash_of(path: &Path) -> u64 {
     let mut hasher = DefaultHasher::new();
-    // A file that is being replaced is not there for a moment; that differs too, and the next look sees the new one.
+    // A file can be missing in the middle of a save; the next poll sees its replacement.
     std::fs::read(path).ok().hash(&mut hasher);
     hasher.finish()
 }

@@ -1,4 +1,4 @@
-//! `cargo learn worksheet`: the state of a sheet, and a sheet of the page taken over.
+//! `cargo learn worksheet`: shows a worksheet's status, or imports one saved from the book or the room.
 
 use crate::check::Session;
 use crate::reset;
@@ -17,24 +17,24 @@ use workbook::worksheet::{self, OnDisk};
 pub(crate) fn worksheet(session: &Session, design: usize, import: Option<&Path>) -> Result<Outcome> {
     let entry = &session.catalogue.entries[design];
     match import {
-        Some(file) => take_over(session, entry, file),
+        Some(file) => import_file(session, entry, file),
         None => state(session, entry),
     }
 }
 
-/// What is answered and committed. No result: those come with the check.
+/// Shows which questions are answered and committed, without revealing results.
 fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
     let disk = OnDisk::read(&session.workspace, entry)?;
     let questions = disk.sheet.asked(&entry.manifest.questions);
     let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
     let shown = session.workspace.shown(&disk.path);
-    let wide = questions.iter().map(|q| q.id.chars().count()).max().unwrap_or(0);
+    let column_width = questions.iter().map(|q| q.id.chars().count()).max().unwrap_or(0);
     let head = format!("{}  {}", entry.number(), entry.manifest.title);
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &head));
     let mut lines = Vec::new();
     for (a, q) in disk.sheet.answers.iter().zip(&questions) {
         let refused = refusals.iter().find_map(|r| r.strip_prefix(&format!("{}: ", q.id)));
-        // Words and no ticks: a tick would read as “right”, and nothing is judged here.
+        // A tick would suggest that the answer is correct, so use words.
         let state = match (a.first, a.answer, refused) {
             (Some(_), _, _) => "committed",
             (None, None, _) => "blank",
@@ -54,10 +54,14 @@ fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
             (_, Some(now), Some(why)) => format!("{}: {why}", with_unit(now, &q.unit)),
             (None, None, _) => "no answer yet".into(),
         };
-        lines.push(("", disk.line_of(&q.id), format!("{:<wide$}  {state:<9}  {says}", q.id)));
+        lines.push((
+            "",
+            disk.line_of(&q.id),
+            format!("{:<column_width$}  {state:<9}  {says}", q.id),
+        ));
     }
     out += &session.term.places(&disk.path, &shown, &lines);
-    // Answers that stand and say something; before a commit one that is refused is none.
+    // Before a commit, invalid answers count as unanswered.
     let standing = if disk.committed() {
         disk.standing()
     } else {
@@ -96,26 +100,26 @@ fn with_unit(interval: Interval, unit: &str) -> String {
     format!("[{}, {}] {unit}", interval.low, interval.high)
 }
 
-/// Puts the values of an exported sheet into the clone's.
-fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
+/// Merges an exported worksheet into the local one.
+fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     let questions = &entry.manifest.questions;
     let refused = || format!("{} was not imported, so nothing was changed", file.display());
     let text = workbook::read_text(file).with_context(refused)?;
     let text = plain_blanks(&text);
     let mut wanted = worksheet::parse(&text, entry).with_context(refused)?;
-    // The page keeps what is no interval yet in a note.
+    // The book exports invalid input as a comment.
     let as_typed = text.lines().filter_map(|line| Some(line.split_once("# as typed: ")?.1));
 
     let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join("worksheet.toml");
-    let there = files::read_if_there(&path)?;
-    // One that cannot be read is kept beside the new one, and is no base for it.
-    let there_text = there
+    let existing = files::read_if_there(&path)?;
+    // An unreadable worksheet is backed up rather than merged.
+    let existing_text = existing
         .clone()
         .and_then(|t| judge::text::decode(t).ok())
         .unwrap_or_default();
-    let there_text = plain_blanks(&there_text);
-    let old = Sheet::read(&there_text, &entry.folder, questions).ok();
+    let existing_text = plain_blanks(&existing_text);
+    let old = Sheet::read(&existing_text, &entry.folder, questions).ok();
     let remembered = session.store.read()?.design(&entry.folder);
     let own = worksheet::first_commits(entry, old.as_ref(), &remembered);
     let in_file = |id: &str| wanted.answer(id)?.first;
@@ -127,14 +131,14 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     let starter =
         files::read_if_there(&session.workspace.pristine(&entry.folder).join("worksheet.toml"))?.unwrap_or_default();
     let starter = String::from_utf8_lossy(&starter);
-    // The learner's own text first, for the notes in it; then the starter's, which explains each question.
-    let new = [&*there_text, &*starter, &*text]
+    // Prefer the learner's text, to keep their comments, then the starter's, which explains each question.
+    let new = [&*existing_text, &*starter, &*text]
         .into_iter()
         .find_map(|base| worksheet::with_values(base, &wanted, entry))
         .ok_or_else(|| anyhow!("its values cannot be saved: every interval needs two finite numbers"))
         .with_context(refused)?;
 
-    // A number is written anew, so what it could also have meant would be forgotten.
+    // Reformatting an ambiguous number would silently pick one reading.
     let still = wanted.refusals_in(&new, questions);
     if let Some(doubt) = wanted
         .refusals_in(&text, questions)
@@ -145,7 +149,7 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     }
 
     let shown = session.workspace.shown(&path);
-    if there.as_deref() == Some(new.as_bytes()) {
+    if existing.as_deref() == Some(new.as_bytes()) {
         let text = if other.is_empty() {
             format!("{shown} is already up to date; nothing was changed")
         } else {
@@ -153,11 +157,11 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
         };
         say(&session.term.hang("", 0, &text));
         if !other.is_empty() {
-            say(&first_stays(session, &own, &other));
+            say(&first_commit_notice(session, &own, &other));
         }
         return Ok(Outcome::Done);
     }
-    let replaced = there.filter(|t| !reset::same(t, &starter));
+    let replaced = existing.filter(|t| !reset::same_text(t, &starter));
     let kept = replaced.map(|t| backup::keep(&exercise, &path, &t)).transpose()?;
     worksheet::save(&path, &new)?;
 
@@ -188,14 +192,14 @@ fn take_over(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
         );
         out += &session.term.hang("", 2, &left);
     }
-    out += &first_stays(session, &own, &other);
+    out += &first_commit_notice(session, &own, &other);
     out += &format!("  next              cargo learn check {}/predict\n", entry.number());
     say(&out);
     Ok(Outcome::Done)
 }
 
-/// What is said of the first commit, when there is one: it stays, and where the file's is another one.
-fn first_stays(session: &Session, own: &[(String, Interval)], other: &[&str]) -> String {
+/// Explains that an existing first commit is kept, and where the imported one differs.
+fn first_commit_notice(session: &Session, own: &[(String, Interval)], other: &[&str]) -> String {
     let text = match (own, other) {
         ([], _) => return String::new(),
         (_, []) => "your first commit is unchanged and is still the one that is scored".to_owned(),

@@ -13,42 +13,40 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
-/// How long a step's tests may run once they are compiled; on a busy machine longer, see [`Patience`].
+/// Time limit for a step's tests, excluding compilation. It is extended on a busy machine.
 pub const TIMEOUT: Duration = Duration::from_secs(20);
 /// How much the tests may print before they are killed.
 pub const MAX_OUTPUT_BYTES: usize = 64_000_000;
 /// How much is retained from each end of an output stream.
 pub(crate) const RETAINED_BYTES: usize = 1 << 20;
 
-/// What came of running a step's tests.
+/// The result of running a test executable.
 #[derive(Debug, Default)]
 pub struct Ran {
     /// Every test ran and passed.
     pub passed: bool,
-    /// It was ended after [`TIMEOUT`] or what the caller gave.
+    /// The process was killed for exceeding the time limit or [`MAX_OUTPUT_BYTES`].
     pub timed_out: bool,
-    /// It was stopped by the caller.
+    /// The caller cancelled the run.
     pub stopped: bool,
-    /// What the tests printed.
+    /// The start and end of standard output, then of standard error.
     pub output: String,
     /// How many bytes the tests printed, including those not retained.
     pub printed: usize,
-    /// What the judge wrote.
+    /// The verdicts that the tests wrote.
     pub verdicts: Vec<Verdict>,
-    /// How the process ended, in words, when it ended before its tests did.
+    /// How the process exited, if it did so before its tests finished.
     pub abnormal: Option<String>,
 }
 
-/// The cargo that runs us, or the one of that name.
+/// The cargo that launched this process, or else the one on `PATH`.
 pub fn cargo() -> OsString {
     env::var_os("CARGO")
         .filter(|c| !c.is_empty())
         .unwrap_or_else(|| "cargo".into())
 }
 
-/// Runs a compiled test program, at most for `timeout`, which counts less where the machine has other work.
-///
-/// `arguments` go to the test program; `settings` are added to its environment.
+/// Runs a test executable with `settings` added to its environment. Time spent waiting for a CPU extends `timeout`.
 pub fn run(
     program: &Path,
     folder: &Path,
@@ -100,9 +98,9 @@ pub fn run(
         .join("\n");
     ran.printed = printed.load(Ordering::Relaxed);
     ran.verdicts = read_verdicts(verdicts.path());
-    // An answer that ends the process ends it before the summary, whatever the exit code says.
+    // An answer can call `exit(0)`, so the exit code alone proves nothing.
     let summary = summary(&ran.output);
-    // Only the summary counts the tests: on one processor, what a test prints stands between its name and its "ok".
+    // Use the summary, because an answer's output can split the per-test lines.
     let all_pass = summary.is_some_and(|l| l.starts_with("test result: ok") && !l.contains(" 0 passed"));
     ran.passed = status.is_some_and(|s| s.success()) && all_pass;
     ran.abnormal = status.filter(|_| summary.is_none()).map(describe_exit);
@@ -134,7 +132,7 @@ fn describe_exit(status: ExitStatus) -> String {
 }
 
 pub(crate) fn kill(child: &mut Child) {
-    // It may have ended by itself in the meantime; both calls then say so, and there is nothing left to do.
+    // The process may already have exited.
     let _ = child.kill();
     let _ = child.wait();
 }
@@ -172,7 +170,7 @@ fn read_verdicts(folder: &Path) -> Vec<Verdict> {
         .map(|e| e.path())
         .collect();
     files.sort();
-    // A verdict that is cut off (its process was ended while writing) counts as none.
+    // Skip verdicts that were truncated when the process was killed.
     files
         .iter()
         .filter_map(|f| serde_json::from_slice(&std::fs::read(f).ok()?).ok())
@@ -184,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_endless_program_is_ended() {
+    fn an_endless_program_times_out() {
         let here = env::temp_dir();
         let sh = Path::new("/bin/sh");
         let run = |script: &str, timeout| run(sh, &here, &["-c", script], &[], timeout, &|| false).unwrap();
@@ -206,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn a_flood_is_cut_and_does_not_block() {
+    fn long_output_is_truncated_but_keeps_the_summary() {
         let ran = run(
             Path::new("/bin/sh"),
             &env::temp_dir(),

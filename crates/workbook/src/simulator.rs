@@ -1,6 +1,6 @@
-//! The simulator, which is a program of its own: asked only where a simulation is wanted, and compiled then.
+//! Client for the `lab-runner` binary, which is compiled on demand and responds in JSON.
 //!
-//! All else in `cargo learn` needs no design's code, so nobody who starts waits for it to be compiled.
+//! Using a subprocess keeps the designs out of the first build of `cargo learn`.
 
 use crate::build::Executable;
 use crate::delegate;
@@ -13,33 +13,33 @@ use serde::de::DeserializeOwned;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-/// Its package, and its program.
+/// The name of both the package and its binary.
 const NAME: &str = "lab-runner";
 
-/// The simulator, compiled.
+/// A compiled `lab-runner`.
 pub struct Simulator {
     program: Executable,
     root: PathBuf,
 }
 
 impl Simulator {
-    /// Sees to it that it is compiled. Where that takes time a line says so, and cargo shows how far it is, on standard error.
+    /// Builds the simulator if necessary.
     pub fn ready(workspace: &Workspace) -> Result<Simulator> {
         let program = delegate::compile(workspace, NAME, "the simulator")?;
         Ok(Simulator { program, root: workspace.root.clone() })
     }
 
-    /// A design's lab, with `name=value` words turned.
+    /// Describes a design's lab with the `name=value` settings applied.
     pub fn lab(&self, entry: &Entry, knobs: &[String]) -> Result<Lab> {
         self.query(&["lab", &entry.number()], knobs)
     }
 
-    /// A complete run of it.
+    /// Runs a design's lab to completion.
     pub fn run(&self, entry: &Entry, knobs: &[String], seed: u64) -> Result<Run> {
         self.query(&["run", &entry.number(), &seed.to_string()], knobs)
     }
 
-    /// What it gives for each of a design's questions, in their order and units; not a number where it gives nothing.
+    /// The simulated result for each question, in its unit, or NaN if there is none.
     pub fn truths<'q>(&self, entry: &Entry, questions: impl IntoIterator<Item = &'q Question>) -> Result<Vec<f64>> {
         let told: Vec<Truth> = self.query(&["truths", &entry.number()], &[])?;
         let of = |id: &str| told.iter().find(|t| t.id == id)?.value.parse().ok();

@@ -1,15 +1,15 @@
-//! The result in words and plain characters.
+//! Formats the calibration report for the terminal.
 
-use super::{Held, Part};
+use super::{DesignScore, ScoredInterval};
 use cli_support::term::{Term, Tone};
 use judge::calibration::{Calibration, Reading, SURE, expected, score};
 use judge::worksheet::{Interval, Scale, Side};
 use workbook::steps::Entry;
 
 /// Width of a bar in characters.
-const BAR: usize = 40;
+const BAR_WIDTH: usize = 40;
 
-/// There is nothing to count yet.
+/// The message shown before any worksheet is committed.
 pub(super) fn no_commit(term: &Term, entry: Option<&Entry>) -> String {
     let number = entry.map_or_else(|| "02".into(), Entry::number);
     let text =
@@ -17,12 +17,12 @@ pub(super) fn no_commit(term: &Term, entry: Option<&Entry>) -> String {
     format!("No committed worksheets to score yet.\n\n{}", term.hang("", 0, &text))
 }
 
-/// Everything that standard output gets.
-pub(super) fn report(term: &Term, parts: &[Part], all: &Calibration) -> String {
+/// The complete report.
+pub(super) fn report(term: &Term, parts: &[DesignScore], all: &Calibration) -> String {
     let mut out = table(term, parts, all);
     out += "\n";
     out += &bars(parts, all);
-    let missed: Vec<String> = parts.iter().flat_map(|p| &p.held).filter_map(miss).collect();
+    let missed: Vec<String> = parts.iter().flat_map(|p| &p.scored).filter_map(miss).collect();
     if !missed.is_empty() {
         out += "\n";
         out += &term.hang("  missed  ", 10, &missed.join(", "));
@@ -33,15 +33,15 @@ pub(super) fn report(term: &Term, parts: &[Part], all: &Calibration) -> String {
     out
 }
 
-/// A line a design, and one for all.
-fn table(term: &Term, parts: &[Part], all: &Calibration) -> String {
+/// One row per design, plus a total.
+fn table(term: &Term, parts: &[DesignScore], all: &Calibration) -> String {
     let together = "all designs";
-    let wide = parts
+    let column_width = parts
         .iter()
         .map(|p| p.entry.manifest.title.chars().count())
         .max()
         .unwrap_or(0);
-    let wide = wide.max(together.len());
+    let column_width = column_width.max(together.len());
     let mut out = String::new();
     for p in parts {
         let (number, title) = (p.entry.number(), &p.entry.manifest.title);
@@ -53,10 +53,10 @@ fn table(term: &Term, parts: &[Part], all: &Calibration) -> String {
         if n > 0 && n < questions {
             line += &format!("   {n} of {questions} scored");
         }
-        out += &term.beside(&format!("{number}  {title:<wide$}"), &line);
+        out += &term.beside(&format!("{number}  {title:<column_width$}"), &line);
     }
     let counts = counts(all).unwrap_or_else(|| "nothing to score".into());
-    let line = term.beside(&format!("    {together:<wide$}"), &counts);
+    let line = term.beside(&format!("    {together:<column_width$}"), &counts);
     out += &format!("{}\n", term.tone(Tone::Strong, line.trim_end()));
     out + "\n  Target: 90% inside. A lower score is better.\n"
 }
@@ -67,15 +67,15 @@ fn counts(c: &Calibration) -> Option<String> {
     Some(format!("{inside:<15}  score {score:>5.2}"))
 }
 
-/// The share inside as a bar for each design; the number stands behind it.
-fn bars(parts: &[Part], all: &Calibration) -> String {
+/// A bar chart of each design's hit rate.
+fn bars(parts: &[DesignScore], all: &Calibration) -> String {
     let mut out = String::from("  results inside your intervals\n");
     let bar = |name: &str, share: f64| {
-        let full = (share * BAR as f64).round() as usize;
+        let full = (share * BAR_WIDTH as f64).round() as usize;
         format!(
             "  {name:<3}  {}{}  {:.0}%\n",
             "#".repeat(full),
-            ".".repeat(BAR - full),
+            ".".repeat(BAR_WIDTH - full),
             share * 100.0
         )
     };
@@ -87,19 +87,19 @@ fn bars(parts: &[Part], all: &Calibration) -> String {
     if let Some(share) = all.share() {
         out += &bar("all", share);
     }
-    let aim = (SURE * BAR as f64).round() as usize;
+    let aim = (SURE * BAR_WIDTH as f64).round() as usize;
     out + &format!("       {}^ 90%\n", " ".repeat(aim - 1))
 }
 
-fn miss(held: &Held) -> Option<String> {
-    match held.side {
+fn miss(scored: &ScoredInterval) -> Option<String> {
+    match scored.side {
         Side::Inside => None,
-        Side::Below => Some(format!("{} (result was lower)", held.name)),
-        Side::Above => Some(format!("{} (result was higher)", held.name)),
+        Side::Below => Some(format!("{} (result was lower)", scored.name)),
+        Side::Above => Some(format!("{} (result was higher)", scored.name)),
     }
 }
 
-/// What the numbers mean.
+/// Interprets the scores.
 fn meaning(all: &Calibration) -> String {
     let range = expected(all.count);
     let (least, most) = (range.start(), range.end());
@@ -144,8 +144,8 @@ fn were(n: usize) -> String {
     }
 }
 
-/// What to do.
-fn next(parts: &[Part], all: &Calibration) -> String {
+/// Suggests what to do next.
+fn next(parts: &[DesignScore], all: &Calibration) -> String {
     let how = match all.reading() {
         Reading::TooSure => "Next time, widen each interval until a miss would surprise you",
         Reading::TooWide => "Next time, narrow each interval until you would expect to miss 10% of the time",
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn few_intervals_are_called_few_and_many_misses_too_sure() {
+    fn reports_small_samples_and_overconfidence() {
         assert!(
             meaning(&of(5, 0, 1)).contains("get 4 to 6 of 6 in 95% of cases"),
             "{}",
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_is_as_long_as_its_share_and_the_aim_stands_below_it() {
+    fn bars_show_the_hit_rate_above_the_target() {
         let text = bars(&[], &of(3, 1, 0));
         let lines: Vec<&str> = text.lines().collect();
         assert_eq!(lines[1], format!("  all  {}{}  75%", "#".repeat(30), ".".repeat(10)));

@@ -1,12 +1,11 @@
-//! Every step at once: compile all test programs, run them side by side, one line a step.
+//! `cargo learn check --all`: compiles every step, runs the tests in parallel and prints one line per step.
 //!
-//! Nothing is frozen here: a worksheet is judged by its recorded first commit, which is put back where the sheet says something
-//! else, as for a single step. A sheet without a whole first commit is not run at all, so that nobody sees on which side a guess
-//! lies before it counts.
+//! This never commits a worksheet, though it does restore a recorded first commit. Uncommitted worksheets are skipped,
+//! so that learners get no feedback on a prediction before it counts.
 
 use super::bar::Bar;
 use super::builds::{self, Builds, Name};
-use super::{Judged, Session, State, fault, lines, record};
+use super::{Session, State, StepResult, compile_error, lines, record};
 use anyhow::{Context, Result, bail};
 use cli_support::term::say;
 use design_schema::manifest::StepKind;
@@ -23,8 +22,8 @@ use workbook::steps::{At, Target};
 use workbook::verdict;
 use workbook::worksheet::{self, OnDisk};
 
-/// Judges every step of what is named, or of everything, and shows a line for each, until Ctrl-C.
-pub(super) fn judge(session: &Session, target: Option<Target>) -> Result<Vec<Judged>> {
+/// Like [`judge_until`], stopping on Ctrl-C.
+pub(super) fn judge(session: &Session, target: Option<Target>) -> Result<Vec<StepResult>> {
     let quit = Arc::new(AtomicBool::new(false));
     {
         let quit = Arc::clone(&quit);
@@ -36,27 +35,26 @@ pub(super) fn judge(session: &Session, target: Option<Target>) -> Result<Vec<Jud
     }
 }
 
-/// Judges every step of what is named, or of everything, and shows a line for each. `None` when it was stopped: then nothing
-/// is recorded.
+/// Checks every step of `target`, or of all designs. If stopped, records nothing and returns `None`.
 pub(crate) fn judge_until(
     session: &Session,
     target: Option<Target>,
     stop: &dyn Fn() -> bool,
-) -> Result<Option<Vec<Judged>>> {
+) -> Result<Option<Vec<StepResult>>> {
     let steps: Vec<At> = match target {
         Some(Target::Step(at)) => vec![at],
         Some(Target::Design(design)) => session.catalogue.of_design(design).collect(),
         None => session.catalogue.all().collect(),
     };
     let mut sheets = BTreeMap::new();
-    let mut told: Vec<Option<Judged>> = Vec::new();
+    let mut results: Vec<Option<StepResult>> = Vec::new();
     for at in &steps {
-        told.push(before_a_run(session, *at, &mut sheets)?);
+        results.push(precheck(session, *at, &mut sheets)?);
     }
     let to_run: Vec<At> = steps
         .iter()
-        .zip(&told)
-        .filter(|(_, told)| told.is_none())
+        .zip(&results)
+        .filter(|(_, results)| results.is_none())
         .map(|(at, _)| *at)
         .collect();
     let Some(builds) = compile(session, &to_run, stop)? else {
@@ -68,7 +66,7 @@ pub(crate) fn judge_until(
             Some(program) => programs.push((at, program.clone())),
             None => {
                 let place = steps.iter().position(|a| *a == at).expect("it came from there");
-                told[place] = Some(refused(session, at, &builds));
+                results[place] = Some(compile_failure(session, at, &builds));
             }
         }
     }
@@ -76,9 +74,13 @@ pub(crate) fn judge_until(
         return Ok(None);
     };
     let mut ran = ran.into_iter();
-    let mut all: Vec<Judged> = told
+    let mut all: Vec<StepResult> = results
         .into_iter()
-        .map(|told| told.or_else(|| ran.next()).expect("what was not told before was run"))
+        .map(|results| {
+            results
+                .or_else(|| ran.next())
+                .expect("what was not told before was run")
+        })
         .collect();
 
     let recorded = record(session, &mut all, &sheets);
@@ -87,22 +89,22 @@ pub(crate) fn judge_until(
     Ok(Some(all))
 }
 
-/// The name of a step's test program.
+/// Identifies a step's test executable.
 pub(super) fn name(session: &Session, at: At) -> Name {
     let entry = session.catalogue.entry(at);
     (entry.folder.clone(), entry.test(at.step))
 }
 
-/// What is known of a step without running it, if that is all that can be done. A whole commit goes to `sheets`.
-fn before_a_run(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>) -> Result<Option<Judged>> {
+/// Returns a result if the step cannot be run. Adds committed worksheets to `sheets`.
+fn precheck(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>) -> Result<Option<StepResult>> {
     let entry = session.catalogue.entry(at);
     let folder = session.workspace.exercise(&entry.folder);
-    let told = |state, note| Ok(Some(Judged::without_a_run(at, state, note)));
+    let results = |state, note| Ok(Some(StepResult::not_run(at, state, note)));
     for file in ["Cargo.toml".into(), format!("tests/{}.rs", entry.test(at.step))] {
         let path = folder.join(file);
         if !path.is_file() {
             let shown = session.workspace.shown(&path);
-            return told(
+            return results(
                 State::Unreadable,
                 format!("{shown} is missing; restore it from git or a fresh download"),
             );
@@ -128,7 +130,7 @@ fn before_a_run(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>)
             }
             disk
         }
-        Err(why) => return told(State::Unreadable, worksheet::on_one_line(&format!("{why:#}"))),
+        Err(why) => return results(State::Unreadable, worksheet::on_one_line(&format!("{why:#}"))),
     };
     if disk.committed() {
         sheets.insert(entry.folder.clone(), disk.sheet);
@@ -139,17 +141,16 @@ fn before_a_run(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>)
     let note = if refusals == 0 {
         format!("every question is answered; run `cargo learn check {short}` to commit")
     } else {
-        // An answer that says nothing, or cannot be, is none.
+        // Invalid answers count as unanswered.
         format!(
             "{} of {} questions answered",
             questions.len() - refusals,
             questions.len()
         )
     };
-    told(State::NotCommitted, note)
+    results(State::NotCommitted, note)
 }
 
-/// Compiles the programs of these steps.
 fn compile(session: &Session, steps: &[At], stop: &dyn Fn() -> bool) -> Result<Option<Builds>> {
     if steps.is_empty() {
         return Ok(Some(Builds::default()));
@@ -162,15 +163,15 @@ fn compile(session: &Session, steps: &[At], stop: &dyn Fn() -> bool) -> Result<O
     builds::build(&session.workspace, &wanted, &bar, stop)
 }
 
-/// A step that has no program: its own file is to blame, or another's with which it is compiled.
-fn refused(session: &Session, at: At, builds: &Builds) -> Judged {
+/// The result for a step whose exercise did not compile.
+fn compile_failure(session: &Session, at: At, builds: &Builds) -> StepResult {
     let (folder, _) = name(session, at);
     let places = builds.errors.get(&folder).map_or(&[][..], Vec::as_slice);
-    Judged::without_a_run(at, State::DoesNotCompile, fault::note(session, at, places))
+    StepResult::not_run(at, State::DoesNotCompile, compile_error::note(session, at, places))
 }
 
-/// Runs programs side by side, as many at once as there are processors. `None` when it was stopped.
-fn run(session: &Session, programs: &[(At, Executable)], stop: &dyn Fn() -> bool) -> Result<Option<Vec<Judged>>> {
+/// Runs the executables with one worker per CPU. Returns `None` if stopped.
+fn run(session: &Session, programs: &[(At, Executable)], stop: &dyn Fn() -> bool) -> Result<Option<Vec<StepResult>>> {
     if programs.is_empty() {
         return Ok(Some(Vec::new()));
     }
@@ -203,16 +204,16 @@ fn run(session: &Session, programs: &[(At, Executable)], stop: &dyn Fn() -> bool
         let mut count = 0;
         loop {
             match done.recv_timeout(Duration::from_millis(100)) {
-                Ok((i, ran, took)) => {
-                    // The others need not go on for nothing.
+                Ok((i, ran, duration)) => {
+                    // Cancel the other workers after an error.
                     let ran = ran.inspect_err(|_| stopped.store(true, Ordering::SeqCst));
-                    all[i] = Some((ran?, took));
+                    all[i] = Some((ran?, duration));
                     count += 1;
                 }
                 Err(mpsc::RecvTimeoutError::Timeout) => {}
                 Err(mpsc::RecvTimeoutError::Disconnected) => return Ok(()),
             }
-            bar.shows(count);
+            bar.update(count);
             if stop() {
                 stopped.store(true, Ordering::SeqCst);
             }
@@ -220,12 +221,16 @@ fn run(session: &Session, programs: &[(At, Executable)], stop: &dyn Fn() -> bool
     })?;
     let mut judged = Vec::new();
     for ((at, _), ran) in programs.iter().zip(all) {
-        let Some((ran, took)) = ran.filter(|_| !stop()) else {
+        let Some((ran, duration)) = ran.filter(|_| !stop()) else {
             return Ok(None);
         };
         let (folder, test) = name(session, *at);
         let source = workbook::read_text(&session.workspace.exercise(&folder).join(format!("tests/{test}.rs")))?;
-        judged.push(Judged::of(*at, verdict::find(&ran, &folder, &test, &source), took));
+        judged.push(StepResult::of(
+            *at,
+            verdict::find(&ran, &folder, &test, &source),
+            duration,
+        ));
     }
     Ok(Some(judged))
 }

@@ -85,7 +85,7 @@ pub(super) fn build(
     let progress = |messages: &[Message]| {
         printer.print_new(messages, &|| bar.clear());
         let built = messages.iter().filter(|m| m.executable.is_some()).map(name_of);
-        bar.shows(built.filter(|name| wanted.iter().any(|(_, w)| w == name)).count());
+        bar.update(built.filter(|name| wanted.iter().any(|(_, w)| w == name)).count());
     };
     let Some(output) = Build::new(&workspace.root, &packages, &arguments).run(&progress, stop)? else {
         return Ok(None);
@@ -153,7 +153,7 @@ impl Builds {
         builds
     }
 
-    /// Remembers the first error of a file.
+    /// Records an error if it is the first in its file.
     fn add_error(&mut self, folder: String, span: &Span) {
         let path = span.file_name.replace('\\', "/");
         let file = match path.split_once(&format!("{folder}/")) {
@@ -172,7 +172,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn programs_and_errors_are_told_apart_by_exercise() {
+    fn groups_executables_and_errors_by_exercise() {
         let artifact = |folder: &str, name: &str, kind: &str| {
             serde_json::json!({
                 "reason": "compiler-artifact", "manifest_path": format!("/c/exercises/{folder}/Cargo.toml"),

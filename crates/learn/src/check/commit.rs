@@ -1,15 +1,14 @@
-//! The first commit of a worksheet, which is frozen.
+//! Commits a worksheet, freezing the predictions that will be scored.
 
 use super::Session;
-use super::record::remember;
+use super::record::record_commit;
 use anyhow::{Context, Result};
 use cli_support::term::{Tone, say};
 use judge::worksheet::Interval;
 use workbook::steps::At;
 use workbook::worksheet::{self, OnDisk};
 
-/// Freezes the first commit of a sheet that is whole and valid. Where there is something left to answer nothing is frozen, the
-/// reader is told what is missing, and a line about it is returned.
+/// Commits a complete, valid worksheet. Otherwise prints what is missing and returns a one-line summary.
 pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
     let entry = session.catalogue.entry(at);
     let questions = &entry.manifest.questions;
@@ -25,7 +24,7 @@ pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
 
     let refusals = disk.sheet.refusals_in(&disk.text, questions);
     if !refusals.is_empty() {
-        // An answer that says nothing, or cannot be, is none.
+        // Invalid answers count as unanswered.
         let answered = questions.len() - refusals.len();
         let mut out = format!(
             "○ {}  not committed: {answered} of {} questions answered\n\n",
@@ -33,10 +32,10 @@ pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
             questions.len()
         );
         let parts: Vec<(&str, &str)> = refusals.iter().map(|r| r.split_once(": ").unwrap_or((r, ""))).collect();
-        let wide = parts.iter().map(|(id, _)| id.chars().count()).max().unwrap_or(0);
+        let column_width = parts.iter().map(|(id, _)| id.chars().count()).max().unwrap_or(0);
         let lines: Vec<(&str, usize, String)> = parts
             .into_iter()
-            .map(|(id, why)| ("", disk.line_of(id), format!("{id:<wide$}  {why}")))
+            .map(|(id, why)| ("", disk.line_of(id), format!("{id:<column_width$}  {why}")))
             .collect();
         out += &session.term.places(&disk.path, &shown, &lines);
         out.push('\n');
@@ -67,7 +66,7 @@ pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
     }
     session
         .store
-        .update(|p| remember(p, &entry.folder, &disk.sheet))
+        .update(|p| record_commit(p, &entry.folder, &disk.sheet))
         .context("your answers are committed in worksheet.toml, but the date could not be recorded")?;
     if disk
         .sheet

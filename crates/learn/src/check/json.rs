@@ -1,29 +1,26 @@
-//! What a check came to, for programs: `cargo learn check --format json`.
+//! `cargo learn check --format json`: results in machine-readable form.
 //!
-//! One object. `schema` changes when a field goes or changes its meaning; fields may be added without that.
+//! The document has `schema` (1; incremented when a field is removed or changes meaning), `holds` (every checked step
+//! passes) and `steps`, each with:
 //!
-//! | Field | What it holds |
-//! |---|---|
-//! | `schema` | 1 |
-//! | `holds` | every step that was checked holds |
-//! | `steps[].design` | `02-fan-out-search` |
-//! | `steps[].step` | the step's name on the command line: `02/operate` |
-//! | `steps[].minutes` | planned minutes |
-//! | `steps[].kind` | `predict`, `calculate`, `choose`, `operate` or `attack` |
-//! | `steps[].state` | `holds`, `fails`, `not-written`, `not-committed`, `does-not-compile` or `unreadable` |
-//! | `steps[].tests`, `holding` | tests that were run, and how many of them hold |
-//! | `steps[].tries` | recorded tries, this one among them |
-//! | `steps[].note` | in one line, why nothing was run; otherwise empty |
-//! | `steps[].verdict` | `null`, or the first test that does not hold: `test`, `kind`, `belief` (a key, or `null`) and the five lines `observed`, `assumes`, `instead`, `ask`, `replay` |
+//! - `design`, such as `02-fan-out-search`, and `step`, such as `02/operate`.
+//! - `minutes`: the time estimate.
+//! - `kind`: `predict`, `calculate`, `choose`, `operate` or `attack`.
+//! - `state`: `holds`, `fails`, `not-written`, `not-committed`, `does-not-compile` or `unreadable`.
+//! - `tests` and `holding`: how many tests ran, and how many passed.
+//! - `tries`: recorded attempts, including this one.
+//! - `note`: why the tests did not run, or empty.
+//! - `verdict`: `null`, or the first failure's `test`, `kind`, `belief` (a misconception's key, or `null`), `observed`,
+//!   `assumes`, `instead`, `ask` and `replay`.
 
-use super::{Judged, State};
+use super::{State, StepResult};
 use anyhow::{Context, Result};
 use design_schema::manifest::StepKind;
 use judge::verdict::Kind;
 use serde::Serialize;
 use workbook::steps::Catalogue;
 
-/// Version of the document.
+/// Version of the JSON format.
 const SCHEMA: u32 = 1;
 
 #[derive(Serialize)]
@@ -59,18 +56,18 @@ struct Lines<'a> {
     replay: &'a str,
 }
 
-/// The document about these steps.
-pub(super) fn document(catalogue: &Catalogue, all: &[Judged]) -> Result<String> {
+/// Serialises the results.
+pub(super) fn document(catalogue: &Catalogue, all: &[StepResult]) -> Result<String> {
     let document = Document {
         schema: SCHEMA,
-        holds: all.iter().all(|j| j.state == State::Holds),
+        holds: all.iter().all(|j| j.state == State::Passes),
         steps: all.iter().map(|judged| row(catalogue, judged)).collect(),
     };
     let text = serde_json::to_string_pretty(&document).context("the result cannot be written as JSON")?;
     Ok(text + "\n")
 }
 
-fn row<'a>(catalogue: &'a Catalogue, judged: &'a Judged) -> Row<'a> {
+fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
     Row {
         design: &catalogue.entry(judged.at).folder,
         step: catalogue.short(judged.at),

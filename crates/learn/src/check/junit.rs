@@ -1,15 +1,14 @@
-//! What a check came to, as the XML that forges and build servers show: `cargo learn check --format junit`.
+//! `cargo learn check --format junit`: JUnit XML for CI systems.
 //!
-//! A suite a design, a case a step. A step that does not hold is a failure, one that does not compile an error, and one that
-//! nobody has begun is skipped. Written by hand: the format is five elements, and the work is in the escaping.
+//! Each design is a suite and each step a test case. Compile errors are errors, and unattempted steps are skipped.
 
-use super::{Judged, State, lines};
+use super::{State, StepResult, lines};
 use std::fmt::Write;
 use workbook::steps::Catalogue;
 
-/// The document about these steps.
-pub(super) fn document(catalogue: &Catalogue, all: &[Judged]) -> String {
-    let mut suites: Vec<&[Judged]> = Vec::new();
+/// Serialises the results.
+pub(super) fn document(catalogue: &Catalogue, all: &[StepResult]) -> String {
+    let mut suites: Vec<&[StepResult]> = Vec::new();
     suites.extend(all.chunk_by(|a, b| a.at.design == b.at.design));
     let mut out = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     writeln!(out, "<testsuites name=\"cargo learn\" {}>", counts(all)).expect(WRITES);
@@ -27,9 +26,9 @@ pub(super) fn document(catalogue: &Catalogue, all: &[Judged]) -> String {
 /// Writing to a string cannot fail.
 const WRITES: &str = "a string takes whatever is written";
 
-fn counts(all: &[Judged]) -> String {
+fn counts(all: &[StepResult]) -> String {
     let count = |is: &dyn Fn(State) -> bool| all.iter().filter(|j| is(j.state)).count();
-    let seconds: f64 = all.iter().map(|j| j.took.as_secs_f64()).sum();
+    let seconds: f64 = all.iter().map(|j| j.duration.as_secs_f64()).sum();
     format!(
         "tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\" time=\"{seconds:.3}\"",
         all.len(),
@@ -43,15 +42,15 @@ fn is_error(state: State) -> bool {
     matches!(state, State::DoesNotCompile | State::Unreadable)
 }
 
-fn case(out: &mut String, short: &str, folder: &str, judged: &Judged) {
+fn case(out: &mut String, short: &str, folder: &str, judged: &StepResult) {
     let head = format!(
         "    <testcase name=\"{}\" classname=\"{}\" time=\"{:.3}\"",
         attribute(short),
         attribute(folder),
-        judged.took.as_secs_f64()
+        judged.duration.as_secs_f64()
     );
     let element = match judged.state {
-        State::Holds => {
+        State::Passes => {
             writeln!(out, "{head}/>").expect(WRITES);
             return;
         }
@@ -59,7 +58,7 @@ fn case(out: &mut String, short: &str, folder: &str, judged: &Judged) {
         s if is_error(s) => "error",
         _ => "failure",
     };
-    let message = attribute(&lines::words(judged));
+    let message = attribute(&lines::describe(judged));
     let body = if element == "skipped" {
         format!("<skipped message=\"{message}\"/>")
     } else {
@@ -73,33 +72,20 @@ fn case(out: &mut String, short: &str, folder: &str, judged: &Judged) {
     writeln!(out, "{head}>\n      {body}\n    </testcase>").expect(WRITES);
 }
 
-/// Text between two tags.
+/// Escapes element content.
 fn text(plain: &str) -> String {
-    let mut out = String::with_capacity(plain.len());
-    for c in plain.chars() {
-        match c {
-            '&' => out += "&amp;",
-            '<' => out += "&lt;",
-            // Not only for looks: `]]>` may not stand in text.
-            '>' => out += "&gt;",
-            // A bare carriage return would be read as a line feed.
-            '\r' => out += "&#13;",
-            c if allowed(c) => out.push(c),
-            _ => out.push(char::REPLACEMENT_CHARACTER),
-        }
-    }
-    out
+    // A bare carriage return would be read as a line feed.
+    cli_support::text::html(plain)
+        .replace('\r', "&#13;")
+        .replace(|c| !allowed(c), "\u{fffd}")
 }
 
-/// Text between double quotes, where white space other than a space would be lost.
+/// Escapes an attribute value, preserving tabs and newlines.
 fn attribute(plain: &str) -> String {
-    text(plain)
-        .replace('"', "&quot;")
-        .replace('\t', "&#9;")
-        .replace('\n', "&#10;")
+    text(plain).replace('\t', "&#9;").replace('\n', "&#10;")
 }
 
-/// May it stand in an XML 1.0 document at all?
+/// Whether XML 1.0 permits this character.
 fn allowed(c: char) -> bool {
     matches!(c, '\t' | '\n' | '\r' | ' '..='\u{d7ff}' | '\u{e000}'..='\u{fffd}' | '\u{10000}'..)
 }
@@ -114,7 +100,7 @@ mod tests {
     use workbook::verdict::{Failure, Finding};
 
     #[test]
-    fn whatever_a_learner_s_program_says_stays_text() {
+    fn escapes_test_output() {
         assert_eq!(text("a<b> & ]]>"), "a&lt;b&gt; &amp; ]]&gt;");
         assert_eq!(
             text("\u{0}\u{8}\u{1b}[31m\u{fffe}ü\u{1f600}"),
@@ -124,19 +110,19 @@ mod tests {
     }
 
     #[test]
-    fn a_suite_a_design_and_a_case_a_step() {
+    fn has_a_suite_per_design_and_a_case_per_step() {
         let catalogue = Catalogue::chosen(&workbook::workspace::here(), "02, 04, 08").unwrap();
         let at = |design, step| At { design, step };
         let place = Place { step: "step4_operate".into(), test: "t".into() };
         let mut verdict = Verdict::fail("02-x", &place, Kind::Crash);
         verdict.observed = "your code panicked: a < \u{1}b".into();
         let failure = Failure { verdict, place: None, holding: 0, tests: 1 };
-        let took = Duration::from_millis(1500);
+        let duration = Duration::from_millis(1500);
         let all = [
-            Judged::without_a_run(at(0, 0), State::NotCommitted, "0 of 6".into()),
-            Judged::of(at(0, 3), Finding::Fails(Box::new(failure)), took),
-            Judged::of(at(1, 1), Finding::Holds { tests: 4, observed: vec![] }, took),
-            Judged::without_a_run(at(1, 2), State::DoesNotCompile, "see \"x\"".into()),
+            StepResult::not_run(at(0, 0), State::NotCommitted, "0 of 6".into()),
+            StepResult::of(at(0, 3), Finding::Fails(Box::new(failure)), duration),
+            StepResult::of(at(1, 1), Finding::Holds { tests: 4, observed: vec![] }, duration),
+            StepResult::not_run(at(1, 2), State::DoesNotCompile, "see \"x\"".into()),
         ];
         let xml = document(&catalogue, &all);
         for line in [

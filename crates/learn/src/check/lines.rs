@@ -1,25 +1,27 @@
-//! A line a step, and how many came to what.
+//! Formats one-line results and their summary.
 
-use super::{Judged, Session, State};
+use super::{Session, State, StepResult};
 use cli_support::term::Term;
 use judge::verdict::Kind;
 use workbook::verdict::{self, Failure};
 
 /// Every step in order, and a summary.
-pub(super) fn all(session: &Session, all: &[Judged]) -> String {
+pub(super) fn all(session: &Session, all: &[StepResult]) -> String {
     let names: Vec<String> = all.iter().map(|j| session.catalogue.short(j.at)).collect();
-    let wide = names.iter().map(String::len).max().unwrap_or(0);
+    let column_width = names.iter().map(String::len).max().unwrap_or(0);
     let mut out = String::new();
     for (judged, short) in all.iter().zip(&names) {
         let mark = judged.state.mark(&session.term);
-        out += &session
-            .term
-            .hang(&format!("{mark} {short:<wide$}  "), wide + 4, &words(judged));
+        out += &session.term.hang(
+            &format!("{mark} {short:<column_width$}  "),
+            column_width + 4,
+            &describe(judged),
+        );
     }
     out + "\n" + &summary(session, all)
 }
 
-/// How many of a step's tests hold, in brackets; nothing where it has one.
+/// The pass count in brackets, or nothing for a single test.
 fn count(failure: &Failure) -> String {
     if failure.tests > 1 {
         format!(" ({} of {} tests pass)", failure.holding, failure.tests)
@@ -28,13 +30,13 @@ fn count(failure: &Failure) -> String {
     }
 }
 
-/// What a step came to, in a line.
-pub(super) fn words(judged: &Judged) -> String {
+/// Describes a result in one line.
+pub(super) fn describe(judged: &StepResult) -> String {
     match (judged.state, &judged.failure) {
-        (State::Holds, _) => "passes".into(),
+        (State::Passes, _) => "passes".into(),
         (State::Fails, Some(failure)) => {
             let v = &failure.verdict;
-            // What the judge measured is in the verdict; that something ended is not said anywhere else.
+            // Measurements are left to the full verdict, but crashes and timeouts are mentioned here.
             let how = match v.kind {
                 Kind::Timeout | Kind::Crash => format!(": {}", v.observed.lines().next().unwrap_or_default()),
                 _ => String::new(),
@@ -42,7 +44,7 @@ pub(super) fn words(judged: &Judged) -> String {
             format!("{}{}{how}", v.test, count(failure))
         }
         (State::Fails, None) => "fails".into(),
-        // What is written and holds is said, so that nobody looks for a fault in it.
+        // Mention passing tests, so that the learner knows that part is right.
         (State::NotWritten, Some(failure)) if failure.holding > 0 => {
             format!("partly written{}", count(failure))
         }
@@ -58,17 +60,17 @@ fn first_line(text: &str) -> String {
     text.lines().next().unwrap_or_default().to_owned()
 }
 
-/// The verdict of a step that does not hold, as a learner is shown it, without colours.
-pub(super) fn verdict_text(short: &str, judged: &Judged) -> String {
+/// The full verdict of a failing step, without colour.
+pub(super) fn verdict_text(short: &str, judged: &StepResult) -> String {
     match &judged.failure {
         Some(failure) => verdict::render(&Term::PLAIN, short, failure),
-        None => format!("{short}  {}\n", words(judged)),
+        None => format!("{short}  {}\n", describe(judged)),
     }
 }
 
-fn summary(session: &Session, all: &[Judged]) -> String {
-    let count = |is: fn(&Judged) -> bool| all.iter().filter(|j| is(j)).count();
-    let holding = count(|j| j.state == State::Holds);
+fn summary(session: &Session, all: &[StepResult]) -> String {
+    let count = |is: fn(&StepResult) -> bool| all.iter().filter(|j| is(j)).count();
+    let holding = count(|j| j.state == State::Passes);
     let steps = if all.len() == 1 { "step" } else { "steps" };
     let mut parts = vec![format!(
         "{holding} of {} {steps} {}",
@@ -113,16 +115,16 @@ mod tests {
 
     const AT: At = At { design: 0, step: 0 };
 
-    fn failing(kind: Kind, observed: &str) -> Judged {
+    fn failing(kind: Kind, observed: &str) -> StepResult {
         let place = Place { step: "step4_operate".into(), test: "stays_within".into() };
         let mut verdict = Verdict::fail("02-x", &place, kind);
         verdict.observed = observed.into();
         let failure = Failure { verdict, place: None, holding: 2, tests: 5 };
-        Judged::of(AT, Finding::Fails(Box::new(failure)), Duration::ZERO)
+        StepResult::of(AT, Finding::Fails(Box::new(failure)), Duration::ZERO)
     }
 
     #[test]
-    fn a_line_says_what_a_step_came_to() {
+    fn describes_each_state_in_one_line() {
         for (judged, says) in [
             (failing(Kind::Belief, "38 %"), "stays_within (2 of 5 tests pass)"),
             (
@@ -135,11 +137,11 @@ mod tests {
                 "not committed: 0 of 6",
             ),
             (
-                Judged::without_a_run(AT, State::DoesNotCompile, "see a.rs:3".into()),
+                StepResult::not_run(AT, State::DoesNotCompile, "see a.rs:3".into()),
                 "does not compile: see a.rs:3",
             ),
         ] {
-            assert_eq!(words(&judged), says);
+            assert_eq!(describe(&judged), says);
         }
         assert!(verdict_text("02/operate", &failing(Kind::Belief, "38 %")).contains("observed                38 %"));
     }

@@ -1,19 +1,19 @@
-//! Checking a step: compile it, run its tests, show one verdict, remember it.
+//! `cargo learn check`: compiles a step, runs its tests, prints one verdict and records it.
 
 mod all;
 mod bar;
 mod builds;
 mod commit;
-mod fault;
+mod compile_error;
 mod json;
-mod judged;
 mod junit;
 mod lines;
 mod record;
+mod result;
 
 pub(crate) use all::judge_until;
 pub(crate) use builds::Compiled;
-pub(crate) use judged::Judged;
+pub(crate) use result::StepResult;
 
 use crate::show;
 use anyhow::{Context, Result};
@@ -21,8 +21,8 @@ use cli_support::Outcome;
 use cli_support::term::{self, Term, Tone, say};
 use commit::commit;
 use design_schema::manifest::StepKind;
-use judged::State;
 use record::record;
+use result::State;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -41,31 +41,28 @@ pub(crate) enum Format {
     Junit,
 }
 
-/// What every command needs.
+/// The context shared by all subcommands.
 pub(crate) struct Session {
-    /// Where the clone is.
     pub(crate) workspace: Workspace,
-    /// Designs and steps.
     pub(crate) catalogue: Catalogue,
-    /// The record.
+    /// Saved progress.
     pub(crate) store: Store,
-    /// The terminal.
     pub(crate) term: Term,
 }
 
 /// How a check of one step ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Checked {
-    /// Every test holds.
-    Holds,
-    /// One does not, or there is nothing to judge yet.
+    /// Every test passes.
+    Passes,
+    /// A test fails, or the step cannot be checked yet.
     NotYet,
     /// The caller stopped it.
     Stopped,
 }
 
 impl Session {
-    /// Finds the clone and reads what there is to learn.
+    /// Finds the workspace and loads the design manifests.
     pub(crate) fn open() -> Result<Session> {
         let workspace = Workspace::find()?;
         let store = Store::new(&workspace.records);
@@ -73,8 +70,7 @@ impl Session {
         Ok(Session { workspace, catalogue, store, term: Term::detect() })
     }
 
-    /// The step to go on with: the one that was worked on last while it is not solved, then the first such of its design, then of all;
-    /// or the first of one design.
+    /// The first unsolved step of `design`. Without one, prefers the step last worked on, then its design, then any.
     pub(crate) fn current(&self, design: Option<usize>) -> Result<Option<At>> {
         let progress = self.store.read()?;
         let open = |at: &At| progress.step(&self.catalogue.key(*at)).is_open();
@@ -93,7 +89,7 @@ impl Session {
         })
     }
 
-    /// The next step after this one that is not solved, from the beginning again after the last.
+    /// The next unsolved step, wrapping around at the end.
     pub(crate) fn next_open(&self, at: At) -> Result<Option<At>> {
         let progress = self.store.read()?;
         let all: Vec<At> = self.catalogue.all().collect();
@@ -106,8 +102,8 @@ impl Session {
     }
 }
 
-/// `cargo learn check`: one step, a design's steps in order, or the current step; with `all`, every step whatever the others
-/// do. In another format than for people the document is all that goes to standard output.
+/// Checks `target` or the current step; `all` continues past failures. In machine-readable formats, standard output
+/// contains only the document.
 pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format: Format) -> Result<Outcome> {
     if format != Format::Human {
         term::keep_output_for_a_document();
@@ -122,12 +118,12 @@ pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format
         Format::Junit => term::hand_over(&junit::document(&session.catalogue, &judged)),
         Format::Human => {}
     }
-    let holds = judged.iter().all(|j| j.state == State::Holds);
+    let holds = judged.iter().all(|j| j.state == State::Passes);
     Ok(if holds { Outcome::Done } else { Outcome::NotYet })
 }
 
-/// One step, or a design's until the first that does not hold.
-fn in_order(session: &Session, target: Option<Target>) -> Result<Vec<Judged>> {
+/// Checks steps in order, stopping at the first that does not pass.
+fn in_order(session: &Session, target: Option<Target>) -> Result<Vec<StepResult>> {
     let never = || false;
     let steps: Vec<At> = match target {
         Some(Target::Step(at)) => vec![at],
@@ -143,7 +139,7 @@ fn in_order(session: &Session, target: Option<Target>) -> Result<Vec<Judged>> {
     let mut all = Vec::new();
     for at in &steps {
         let judged = judge_step(session, *at, &never)?.expect("nobody stops it");
-        let holds = judged.state == State::Holds;
+        let holds = judged.state == State::Passes;
         all.push(judged);
         if !holds {
             return Ok(all);
@@ -159,12 +155,12 @@ fn in_order(session: &Session, target: Option<Target>) -> Result<Vec<Judged>> {
 pub(crate) fn check_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Checked> {
     Ok(match judge_step(session, at, stop)? {
         None => Checked::Stopped,
-        Some(judged) if judged.state == State::Holds => Checked::Holds,
+        Some(judged) if judged.state == State::Passes => Checked::Passes,
         Some(_) => Checked::NotYet,
     })
 }
 
-/// Compiles the tests of a step; says now and then that it still does, and when the compiler refuses.
+/// Compiles a step's tests, reporting progress and compile errors.
 pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Compiled> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
@@ -196,8 +192,12 @@ pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Res
             state.mark(&session.term),
             session.term.tone(Tone::Strong, &short)
         );
-        let mut text = lines::words(&Judged::without_a_run(at, state, fault::note(session, at, places)));
-        if let Some(why) = fault::why_it_waits(session, at, places) {
+        let mut text = lines::describe(&StepResult::not_run(
+            at,
+            state,
+            compile_error::note(session, at, places),
+        ));
+        if let Some(why) = compile_error::why_blocked(session, at, places) {
             text += &format!("; {why}");
         }
         say(&session.term.hang(&head, 2, &text));
@@ -206,7 +206,7 @@ pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Res
 }
 
 /// Checks one step and shows the verdict; `None` when it was stopped.
-fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Option<Judged>> {
+fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Option<StepResult>> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let test = entry.test(at.step);
@@ -216,7 +216,7 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
     {
         return Ok(Some(unjudged(session, at, State::NotCommitted, why)?));
     }
-    // Said before cargo begins: nobody looks at an empty line.
+    // Acknowledge the command before cargo starts.
     say(&session
         .term
         .tone(Tone::Faint, &format!("· {short}  compiling and checking …\n")));
@@ -235,7 +235,7 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
     }
     let source = workbook::read_text(&folder.join(entry.tests(at.step)))?;
     let finding = verdict::find(&ran, &entry.folder, &test, &source);
-    let mut judged = Judged::of(at, finding, begun.elapsed());
+    let mut judged = StepResult::of(at, finding, begun.elapsed());
     let recorded = record(session, std::slice::from_mut(&mut judged), &BTreeMap::new());
     if let Some(failure) = &judged.failure {
         let text = match judged.state {
@@ -262,13 +262,13 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
     Ok(Some(judged))
 }
 
-/// A step that nothing was run of, with the tries that it took so far.
-fn unjudged(session: &Session, at: At, state: State, note: String) -> Result<Judged> {
+/// The result for a step that did not run, with its attempt count.
+fn unjudged(session: &Session, at: At, state: State, note: String) -> Result<StepResult> {
     let tries = session.store.read()?.step(&session.catalogue.key(at)).tries;
-    Ok(Judged { tries, ..Judged::without_a_run(at, state, note) })
+    Ok(StepResult { tries, ..StepResult::not_run(at, state, note) })
 }
 
-fn passed_line(session: &Session, short: &str, judged: &Judged) -> String {
+fn passed_line(session: &Session, short: &str, judged: &StepResult) -> String {
     let count = match judged.tests {
         1 => "the test passes".to_owned(),
         n => format!("all {n} tests pass"),

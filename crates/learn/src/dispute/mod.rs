@@ -1,4 +1,4 @@
-//! `cargo learn dispute`: all that somebody needs who is to look at a verdict, in one file.
+//! `cargo learn dispute`: drafts a bug report with everything needed to reproduce a verdict.
 
 mod scrub;
 
@@ -18,16 +18,16 @@ use workbook::steps::At;
 use workbook::verdict::{self, Failure, Finding};
 use workbook::worksheet::{self, OnDisk};
 
-/// How much of what the tests printed goes into the file, in bytes.
-const MOST_OUTPUT: usize = 16 * 1024;
+/// Maximum test output to include, in bytes.
+const MAX_OUTPUT_BYTES: usize = 16 * 1024;
 
-/// `cargo learn dispute`. It judges as a check does, and records nothing.
+/// Checks the step without recording an attempt, and writes the report.
 pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     if session.catalogue.kind(at) == StepKind::Predict {
         let mut disk = OnDisk::read(&session.workspace, entry)?;
-        // Judged as a check judges it: by the recorded commit.
+        // Use the recorded commit, as `check` does.
         let back = disk.put_back(entry, &session.store.read()?.design(&entry.folder))?;
         if !back.is_empty() {
             say(&worksheet::back_again(
@@ -44,7 +44,7 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
             return Ok(Outcome::NotYet);
         }
     }
-    let Some(ran) = judged(session, at)? else {
+    let Some(ran) = run_tests(session, at)? else {
         return Ok(Outcome::NotYet);
     };
     let test = entry.test(at.step);
@@ -88,8 +88,8 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-/// Compiles the step and runs its tests. `None` when the compiler refuses.
-fn judged(session: &Session, at: At) -> Result<Option<Ran>> {
+/// Compiles the step and runs its tests. Returns `None` on a compile error.
+fn run_tests(session: &Session, at: At) -> Result<Option<Ran>> {
     let entry = session.catalogue.entry(at);
     let short = session.catalogue.short(at);
     let line = |text: String| say(&session.term.tone(Tone::Faint, &text));
@@ -103,7 +103,7 @@ fn judged(session: &Session, at: At) -> Result<Option<Ran>> {
     runner::run(program.path(), &folder, &[], &[], runner::TIMEOUT, &|| false).map(Some)
 }
 
-/// What the file is made of.
+/// The contents of a dispute report.
 struct Report<'a> {
     session: &'a Session,
     at: At,
@@ -136,7 +136,7 @@ impl Report<'_> {
         );
         out += &format!("\nAll verdicts for this step:\n\n{}", fenced("json", &self.verdicts()));
         if !self.ran.passed {
-            out += &format!("\nTest output:\n\n{}", fenced("text", &beginning(&self.ran.output)));
+            out += &format!("\nTest output:\n\n{}", fenced("text", &truncate(&self.ran.output)));
         }
         out += &format!("\n## The answer\n\n`{file}`:\n\n{}", fenced(language, self.answer));
         out += &format!(
@@ -159,7 +159,7 @@ impl Report<'_> {
         }
     }
 
-    /// What the judge wrote, and what was made of the output where it could not.
+    /// The judge's verdicts, plus any inferred from the test output.
     fn verdicts(&self) -> String {
         let mut all: Vec<&Verdict> = self.ran.verdicts.iter().collect();
         if let Finding::Fails(failure) = self.finding {
@@ -168,13 +168,13 @@ impl Report<'_> {
                 all.push(verdict);
             }
         }
-        as_shown(&all)
+        without_measurements(&all)
     }
 }
 
-/// Verdicts as a learner may read them: what each test measured is left out, since the verdict on a claim withholds it. Whoever
-/// looks into the dispute has it again from the answer and the seeds.
-fn as_shown(all: &[&Verdict]) -> String {
+/// Serialises verdicts without their measurements, which would give away the answer to a claim. A maintainer can
+/// reproduce them from the answer and the seeds.
+fn without_measurements(all: &[&Verdict]) -> String {
     let mut json = serde_json::json!(all);
     for verdict in json.as_array_mut().into_iter().flatten() {
         if let Some(fields) = verdict.as_object_mut() {
@@ -191,12 +191,12 @@ fn fenced(language: &str, text: &str) -> String {
     format!("{fence}{language}\n{}\n{fence}\n", text.trim_end())
 }
 
-/// The beginning of a long output.
-fn beginning(output: &str) -> String {
-    if output.len() <= MOST_OUTPUT {
+/// Truncates long output at a character boundary.
+fn truncate(output: &str) -> String {
+    if output.len() <= MAX_OUTPUT_BYTES {
         return output.to_owned();
     }
-    let end = (0..=MOST_OUTPUT)
+    let end = (0..=MAX_OUTPUT_BYTES)
         .rev()
         .find(|i| output.is_char_boundary(*i))
         .unwrap_or(0);
@@ -228,16 +228,16 @@ fn versions(root: &Path, folder: &str) -> String {
     format!(
         "learn {}\ncommit {commit}\n{}\n{}",
         env!("CARGO_PKG_VERSION"),
-        said(
+        tool_version(
             Command::new(runner::cargo()).arg("--version").current_dir(root),
             "cargo"
         ),
-        said(Command::new(rustc).arg("-vV").current_dir(root), "rustc")
+        tool_version(Command::new(rustc).arg("-vV").current_dir(root), "rustc")
     )
 }
 
-/// What a tool says of itself.
-fn said(command: &mut Command, name: &str) -> String {
+/// Runs a tool's version command.
+fn tool_version(command: &mut Command, name: &str) -> String {
     let done = command.output().context("cannot be started");
     match done {
         Ok(done) if done.status.success() => String::from_utf8_lossy(&done.stdout).trim().to_owned(),
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_claim_withholds_is_not_told_here() {
+    fn omits_measurements_that_would_reveal_a_claim() {
         let place = judge::verdict::Place { step: "step4_operate".into(), test: "t".into() };
         let mut verdict = Verdict::pass("02-x", &place);
         verdict.measured.push(judge::Measured {
@@ -268,7 +268,7 @@ mod tests {
             at_most: true,
             success_share: false,
         });
-        let json = as_shown(&[&verdict]);
+        let json = without_measurements(&[&verdict]);
         assert!(!json.contains("measured") && !json.contains("61.25"), "{json}");
         assert!(
             json.contains("\"test\": \"t\"") && json.contains("\"passed\": true"),
@@ -277,10 +277,10 @@ mod tests {
     }
 
     #[test]
-    fn a_long_output_is_cut_at_a_letter() {
-        let text = "ü".repeat(MOST_OUTPUT);
-        let cut = beginning(&text);
-        assert!(cut.len() < MOST_OUTPUT + 40 && cut.contains("more bytes"));
-        assert_eq!(beginning("short"), "short");
+    fn truncates_at_a_character_boundary() {
+        let text = "ü".repeat(MAX_OUTPUT_BYTES);
+        let cut = truncate(&text);
+        assert!(cut.len() < MAX_OUTPUT_BYTES + 40 && cut.contains("more bytes"));
+        assert_eq!(truncate("short"), "short");
     }
 }

@@ -1,12 +1,12 @@
-//! Takes folders and the user's name out of a text that is meant for others.
+//! Redacts local paths and the user's name from a report.
 
 use std::env;
 use std::path::Path;
 
-/// The text without folders of this machine: paths are relative to the clone, the home folder is `~`.
+/// Makes paths relative to the workspace and replaces the home folder with `~`.
 pub(super) fn scrub(text: &str, root: &Path) -> String {
     let variable = |name: &str| env::var(name).ok().filter(|v| !v.is_empty());
-    // The clone's folder comes first: it usually lies in the home folder.
+    // The workspace comes first, because it is usually inside the home folder.
     let mut folders = vec![(root.to_string_lossy().into_owned(), ".")];
     if let Ok(real) = root.canonicalize() {
         folders.push((real.to_string_lossy().into_owned(), "."));
@@ -27,7 +27,7 @@ fn without(text: &str, folders: &[(String, &str)], user: Option<&str>) -> String
     let mut out = text.to_owned();
     for (folder, with) in folders {
         let folder = folder.trim_end_matches(['/', '\\']);
-        // As it is; with slashes, as a panic may show it; and as it stands in JSON.
+        // Native, with forward slashes as in panics, and JSON-escaped.
         let mut forms = vec![
             folder.replace('\\', "\\\\"),
             folder.to_owned(),
@@ -38,7 +38,7 @@ fn without(text: &str, folders: &[(String, &str)], user: Option<&str>) -> String
             out = replaced(&out, &form, with);
         }
     }
-    // A name that is part of a path elsewhere: /scratch/name/target.
+    // The user name can also appear in other paths, such as /scratch/name/target.
     if let Some(user) = user.filter(|u| *u != "root") {
         for separator in ["/", "\\"] {
             out = out.replace(
@@ -50,7 +50,7 @@ fn without(text: &str, folders: &[(String, &str)], user: Option<&str>) -> String
     out
 }
 
-/// Replaces a folder where it stands as one, and not as the end or the beginning of a longer name.
+/// Replaces `folder` except where it is part of a longer name.
 fn replaced(text: &str, folder: &str, with: &str) -> String {
     if folder.len() < 2 {
         return text.to_owned();
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn folders_and_names_go() {
+    fn redacts_paths_and_user_names() {
         for (text, want) in [
             ("at /home/ada/clone/src/a.rs:3", "at ./src/a.rs:3"),
             ("/home/ada/.cargo/x and (/home/ada)", "~/.cargo/x and (~)"),
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn what_only_looks_alike_stays() {
+    fn keeps_partial_matches() {
         for text in ["/home/adam/x", "x/home/ada", "ada wrote it", "leaf/root", "1 / 2"] {
             assert_eq!(clean(text), text);
         }

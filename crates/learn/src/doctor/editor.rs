@@ -1,11 +1,11 @@
-//! The editor's settings that come with the project.
+//! Checks the VS Code settings that ship with the workbook.
 
-use super::{Line, get_back};
+use super::{Diagnosis, restore_advice};
 use crate::check::Session;
 use cli_support::files;
 
-/// Settings that matter, each with what it is good for.
-const WANTED: &[(&str, &str, &str)] = &[
+/// Recommended settings and the reason for each.
+const RECOMMENDED: &[(&str, &str, &str)] = &[
     (
         "rust-analyzer.check.workspace",
         "false",
@@ -23,28 +23,28 @@ const WANTED: &[(&str, &str, &str)] = &[
     ),
 ];
 
-/// `.vscode/settings.json`: is it there, and does it still say what matters?
-pub(super) fn settings(session: &Session) -> Line {
+/// Checks that `.vscode/settings.json` exists and has the recommended settings.
+pub(super) fn settings(session: &Session) -> Diagnosis {
     let about = "editor";
     let name = ".vscode/settings.json";
-    let mend = get_back(session, name);
+    let fix = restore_advice(session, name);
     let text = match files::read_if_there(&session.workspace.root.join(name)) {
         Ok(Some(bytes)) => String::from_utf8_lossy(&bytes).into_owned(),
-        Ok(None) => return Line::note(about, format!("{name} is missing; VS Code needs it"), mend),
-        Err(e) => return Line::note(about, format!("{e:#}"), mend),
+        Ok(None) => return Diagnosis::note(about, format!("{name} is missing; VS Code needs it"), fix),
+        Err(e) => return Diagnosis::note(about, format!("{e:#}"), fix),
     };
     match problems(&text) {
-        Err(why) => Line::note(about, format!("{name} cannot be read: {why}"), mend),
-        Ok(problems) if problems.is_empty() => Line::good(about, format!("{name} has the recommended settings")),
-        Ok(problems) => Line::note(about, format!("{name}: {}", problems.join("; ")), mend),
+        Err(why) => Diagnosis::note(about, format!("{name} cannot be read: {why}"), fix),
+        Ok(problems) if problems.is_empty() => Diagnosis::good(about, format!("{name} has the recommended settings")),
+        Ok(problems) => Diagnosis::note(about, format!("{name}: {}", problems.join("; ")), fix),
     }
 }
 
-/// What differs from what matters.
+/// Lists deviations from the recommended settings.
 fn problems(text: &str) -> Result<Vec<String>, String> {
     let settings: serde_json::Value = serde_json::from_str(&plain_json(text)).map_err(|e| e.to_string())?;
     let mut out = Vec::new();
-    for (key, wanted, why) in WANTED {
+    for (key, wanted, why) in RECOMMENDED {
         let found = settings.get(key).map(ToString::to_string);
         if found.as_deref() != Some(wanted) {
             let found = found.map_or("is missing".into(), |f| format!("is {f}"));
@@ -57,7 +57,7 @@ fn problems(text: &str) -> Result<Vec<String>, String> {
     Ok(out)
 }
 
-/// An editor's JSON without its comments and its last commas.
+/// Converts JSONC to JSON by removing comments and trailing commas.
 fn plain_json(text: &str) -> String {
     let mut out = String::new();
     let mut rest = text.chars().peekable();
@@ -102,12 +102,12 @@ mod tests {
     const SHIPPED: &str = include_str!("../../../../.vscode/settings.json");
 
     #[test]
-    fn what_is_shipped_is_as_it_should_be() {
+    fn the_shipped_settings_pass() {
         assert_eq!(problems(SHIPPED), Ok(Vec::new()));
     }
 
     #[test]
-    fn what_is_changed_is_named() {
+    fn reports_changed_settings() {
         let changed = SHIPPED.replace("\"rust-analyzer.cargo.targetDir\": true,", "");
         assert!(problems(&changed).unwrap()[0].starts_with("rust-analyzer.cargo.targetDir is missing"));
         let changed = SHIPPED.replace("check.workspace\": false", "check.workspace\": true");
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn comments_go_and_strings_stay() {
+    fn strips_comments_but_not_strings() {
         let text = "{ // one\n \"a\": \"http://x/*y*/ \\\" // z\", /* two, */ \"b\": [1, 2,],\n}";
         let value: serde_json::Value = serde_json::from_str(&plain_json(text)).unwrap();
         assert_eq!(value, serde_json::json!({"a": "http://x/*y*/ \" // z", "b": [1, 2]}));

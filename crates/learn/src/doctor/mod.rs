@@ -1,8 +1,8 @@
-//! `cargo learn doctor`: what could stand in the way, and how to mend it.
+//! `cargo learn doctor`: diagnoses setup problems and suggests fixes.
 
 mod branch;
 mod editor;
-mod places;
+mod filesystem;
 mod tools;
 
 use crate::check::Session;
@@ -11,52 +11,49 @@ use anyhow::Result;
 use cli_support::Outcome;
 use cli_support::term::{Term, Tone, say};
 
-/// How serious it is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Mark {
-    /// As it should be.
+enum Severity {
     Good,
-    /// It works, and could be better.
+    /// Works, but could be improved.
     Note,
-    /// It stands in the way.
+    /// Prevents the learner from working.
     Bad,
 }
 
-/// What was found in one place.
+/// The result of one diagnostic check.
 #[derive(Debug, PartialEq)]
-struct Line {
-    mark: Mark,
-    /// What was looked at.
+struct Diagnosis {
+    mark: Severity,
+    /// What was checked.
     about: &'static str,
-    /// What was found.
     found: String,
-    /// How to mend it, a line each.
-    mend: Vec<String>,
+    /// Suggested fixes, one per line.
+    fix: Vec<String>,
 }
 
-impl Line {
-    fn good(about: &'static str, found: impl Into<String>) -> Line {
-        Line { mark: Mark::Good, about, found: found.into(), mend: Vec::new() }
+impl Diagnosis {
+    fn good(about: &'static str, found: impl Into<String>) -> Diagnosis {
+        Diagnosis { mark: Severity::Good, about, found: found.into(), fix: Vec::new() }
     }
 
-    fn note(about: &'static str, found: impl Into<String>, mend: impl Into<String>) -> Line {
-        Line { mark: Mark::Note, mend: vec![mend.into()], ..Line::good(about, found) }
+    fn note(about: &'static str, found: impl Into<String>, fix: impl Into<String>) -> Diagnosis {
+        Diagnosis { mark: Severity::Note, fix: vec![fix.into()], ..Diagnosis::good(about, found) }
     }
 
-    fn bad(about: &'static str, found: impl Into<String>, mend: impl Into<String>) -> Line {
-        Line { mark: Mark::Bad, ..Line::note(about, found, mend) }
+    fn bad(about: &'static str, found: impl Into<String>, fix: impl Into<String>) -> Diagnosis {
+        Diagnosis { mark: Severity::Bad, ..Diagnosis::note(about, found, fix) }
     }
 
     fn text(&self, term: &Term) -> String {
         let mark = match self.mark {
-            Mark::Good => term.tone(Tone::Good, "✓"),
-            Mark::Note => "!".into(),
-            Mark::Bad => term.tone(Tone::Bad, "✗"),
+            Severity::Good => term.tone(Tone::Good, "✓"),
+            Severity::Note => "!".into(),
+            Severity::Bad => term.tone(Tone::Bad, "✗"),
         };
         let head = term.hang(&format!("  {}", self.about), 18, &self.found);
-        // The mark goes in front after the columns were counted.
+        // Add the symbol after wrapping, so that it does not affect the width.
         let mut out = format!("{mark}{}", head.strip_prefix(' ').unwrap_or(&head));
-        for line in &self.mend {
+        for line in &self.fix {
             out += &term.hang("                →", 18, line);
         }
         out
@@ -69,31 +66,31 @@ pub(crate) fn doctor(session: &Session, branch: Option<&str>) -> Result<Outcome>
         branch::check_name(name)?;
     }
     let mut bad = 0;
-    let mut tell = |lines: Vec<Line>| {
+    let mut report = |lines: Vec<Diagnosis>| {
         for line in lines {
             say(&line.text(&session.term));
-            bad += usize::from(line.mark == Mark::Bad);
+            bad += usize::from(line.mark == Severity::Bad);
         }
     };
-    // Each is said as it is found: some take a second.
-    tell(vec![tools::rust(session)]);
-    tell(vec![tools::linker()]);
-    tell(tools::other_cargo());
-    tell(vec![tools::crates(session)]);
-    tell(places::room());
-    tell(places::writable(session));
-    tell(vec![places::record(session)]);
-    tell(vec![places::starters(session)]);
-    tell(vec![places::changes(session)]);
-    tell(places::clock());
-    tell(vec![editor::settings(session)]);
+    // Print results as they arrive, because some checks are slow.
+    report(vec![tools::rust(session)]);
+    report(vec![tools::linker()]);
+    report(tools::other_cargo());
+    report(vec![tools::crates(session)]);
+    report(filesystem::disk_space());
+    report(filesystem::writable(session));
+    report(vec![filesystem::record(session)]);
+    report(vec![filesystem::starters(session)]);
+    report(vec![filesystem::changes(session)]);
+    report(filesystem::clock());
+    report(vec![editor::settings(session)]);
     let git = match branch {
-        Some(name) => branch::begin(session, name),
+        Some(name) => branch::create_or_switch(session, name),
         None => branch::state(session),
     };
-    // Nothing stands in the way, and yet what was asked for was not done.
-    let undone = branch.is_some() && git.mark != Mark::Good;
-    tell(vec![git]);
+    // The setup can be healthy even though the requested branch was not created.
+    let undone = branch.is_some() && git.mark != Severity::Good;
+    report(vec![git]);
     Ok(match bad {
         0 if undone => Outcome::NotYet,
         0 => Outcome::Done,
@@ -106,8 +103,8 @@ pub(crate) fn doctor(session: &Session, branch: Option<&str>) -> Result<Outcome>
     })
 }
 
-/// How to get back a file of the project that is missing or broken.
-fn get_back(session: &Session, path: &str) -> String {
+/// Explains how to restore a missing or damaged project file.
+fn restore_advice(session: &Session, path: &str) -> String {
     if git::is_clone(&session.workspace.root) {
         format!("git checkout -- {path}")
     } else {
@@ -120,12 +117,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_says_what_was_found_and_how_to_mend_it() {
-        let line = Line::bad("Rust", "1.80.0; 1.95 or newer is required", "rustup update stable");
+    fn a_diagnosis_includes_its_fix() {
+        let line = Diagnosis::bad("Rust", "1.80.0; 1.95 or newer is required", "rustup update stable");
         assert_eq!(
             line.text(&Term::PLAIN),
             "✗ Rust            1.80.0; 1.95 or newer is required\n                → rustup update stable\n"
         );
-        assert_eq!(Line::good("clock", "set").text(&Term::PLAIN), "✓ clock           set\n");
+        assert_eq!(
+            Diagnosis::good("clock", "set").text(&Term::PLAIN),
+            "✓ clock           set\n"
+        );
     }
 }

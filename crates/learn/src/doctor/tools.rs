@@ -1,6 +1,6 @@
-//! The tools that compile: Rust, a linker, cargo and what it has downloaded.
+//! Checks the toolchain: rustc, cargo, the linker and downloaded dependencies.
 
-use super::Line;
+use super::Diagnosis;
 use crate::check::Session;
 use std::env;
 use std::fs::{self, File, TryLockError};
@@ -10,46 +10,49 @@ use std::thread;
 use std::time::{Duration, Instant};
 use workbook::runner;
 
-/// The oldest Rust that compiles this.
-const OLDEST: &str = env!("CARGO_PKG_RUST_VERSION");
-/// How long a tool may take to answer.
-const PATIENCE: Duration = Duration::from_secs(20);
+/// The minimum supported Rust version.
+const MIN_RUST_VERSION: &str = env!("CARGO_PKG_RUST_VERSION");
+/// Time limit for each tool.
+const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Compiler and cargo, and whether they are new enough.
-pub(super) fn rust(session: &Session) -> Line {
+/// Checks the versions of rustc and cargo.
+pub(super) fn rust(session: &Session) -> Diagnosis {
     let about = "Rust";
     let mut found = Vec::new();
     for (name, program) in [("rustc", rustc()), ("cargo", runner::cargo())] {
         let mut command = Command::new(program);
         command.arg("--version").current_dir(&session.workspace.root);
-        let Ok(said) = answer(&mut command) else {
-            return Line::bad(
+        let Ok(output) = run_tool(&mut command) else {
+            return Diagnosis::bad(
                 about,
                 format!("{name} cannot be started"),
                 "install Rust: https://rustup.rs",
             );
         };
-        let said = String::from_utf8_lossy(&said.stdout);
-        let Some(version) = said.split_whitespace().nth(1) else {
-            return Line::bad(
+        let output = String::from_utf8_lossy(&output.stdout);
+        let Some(version) = output.split_whitespace().nth(1) else {
+            return Diagnosis::bad(
                 about,
                 format!("{name} did not report its version"),
                 "rustup update stable",
             );
         };
-        if !at_least(version, OLDEST) {
-            return Line::bad(
+        if !at_least(version, MIN_RUST_VERSION) {
+            return Diagnosis::bad(
                 about,
-                format!("{name} is {version}; {OLDEST} or newer is required"),
+                format!("{name} is {version}; {MIN_RUST_VERSION} or newer is required"),
                 "rustup update stable",
             );
         }
         found.push(format!("{name} {version}"));
     }
-    Line::good(about, format!("{} ({OLDEST} or newer is required)", found.join(", ")))
+    Diagnosis::good(
+        about,
+        format!("{} ({MIN_RUST_VERSION} or newer is required)", found.join(", ")),
+    )
 }
 
-/// Is `1.95.0-nightly` at least `1.95`?
+/// Compares versions numerically, ignoring suffixes such as `-nightly`.
 fn at_least(version: &str, oldest: &str) -> bool {
     let numbers = |v: &str| -> Vec<u32> {
         let v = v.split('-').next().unwrap_or(v);
@@ -62,10 +65,10 @@ fn at_least(version: &str, oldest: &str) -> bool {
         != Some(std::cmp::Ordering::Less)
 }
 
-/// A linker: the proof is a program that was linked.
-pub(super) fn linker() -> Line {
+/// Checks the linker by building a trivial program.
+pub(super) fn linker() -> Diagnosis {
     let about = "linker";
-    let mend = if cfg!(windows) {
+    let fix = if cfg!(windows) {
         "install the Visual Studio Build Tools with “Desktop development with C++”: https://visualstudio.microsoft.com/visual-cpp-build-tools/"
     } else if cfg!(target_os = "macos") {
         "xcode-select --install"
@@ -75,7 +78,7 @@ pub(super) fn linker() -> Line {
     let folder = match tempfile::Builder::new().prefix("dsr-doctor-").tempdir() {
         Ok(folder) => folder,
         Err(e) => {
-            return Line::bad(
+            return Diagnosis::bad(
                 about,
                 format!("not tested, because {} is not writable: {e}", env::temp_dir().display()),
                 "free up space there, or set TMPDIR (TEMP on Windows) to another folder",
@@ -84,7 +87,7 @@ pub(super) fn linker() -> Line {
     };
     let source = folder.path().join("hello.rs");
     if let Err(e) = fs::write(&source, "fn main() {}\n") {
-        return Line::bad(
+        return Diagnosis::bad(
             about,
             format!("not tested: {e}"),
             "free up space in the temporary folder",
@@ -95,27 +98,27 @@ pub(super) fn linker() -> Line {
         .args(["--edition", "2024", "-o"])
         .arg(folder.path().join("hello.exe"))
         .arg(source);
-    match answer(command.current_dir(folder.path())) {
-        Ok(done) if done.status.success() => Line::good(about, "compiled and linked a test program"),
+    match run_tool(command.current_dir(folder.path())) {
+        Ok(done) if done.status.success() => Diagnosis::good(about, "compiled and linked a test program"),
         Ok(done) => {
-            let said = String::from_utf8_lossy(&done.stderr);
-            let why = said
+            let output = String::from_utf8_lossy(&done.stderr);
+            let why = output
                 .lines()
                 .find(|l| l.starts_with("error"))
                 .unwrap_or("rustc failed without an error message");
-            Line::bad(about, why, mend)
+            Diagnosis::bad(about, why, fix)
         }
-        Err(why) => Line::bad(about, why, mend),
+        Err(why) => Diagnosis::bad(about, why, fix),
     }
 }
 
-/// A cargo that is at work in the same target folder: a check waits until it ends.
-pub(super) fn other_cargo() -> Vec<Line> {
+/// Reports another cargo process that holds the build lock.
+pub(super) fn other_cargo() -> Vec<Diagnosis> {
     let Some(target) = target_folder() else {
         return Vec::new();
     };
     if is_locked(&target.join("debug")) {
-        return vec![Line::note(
+        return vec![Diagnosis::note(
             "cargo",
             format!(
                 "another cargo process is using {}; checks will wait until it finishes",
@@ -127,43 +130,43 @@ pub(super) fn other_cargo() -> Vec<Line> {
     Vec::new()
 }
 
-/// Does someone hold the lock of a folder of builds?
+/// Whether a build directory is locked.
 fn is_locked(folder: &Path) -> bool {
     [".cargo-lock", ".cargo-build-lock"].iter().any(|name| {
-        // Opened for reading: a lock that is not there is not made.
+        // Open read-only to avoid creating the lock file.
         let file = File::open(folder.join(name));
         file.is_ok_and(|f| matches!(f.try_lock(), Err(TryLockError::WouldBlock)))
     })
 }
 
-/// Everything that cargo has to download once for this system.
-pub(super) fn crates(session: &Session) -> Line {
+/// Checks that all dependencies for this platform are downloaded.
+pub(super) fn crates(session: &Session) -> Diagnosis {
     let about = "downloads";
     let mut command = Command::new(runner::cargo());
     command
         .args(["fetch", "--locked", "--offline", "--quiet", "--target", "host-tuple"])
         .current_dir(&session.workspace.root);
-    match answer(&mut command) {
+    match run_tool(&mut command) {
         Ok(done) if done.status.success() => {
-            Line::good(about, "all dependencies are downloaded, so you can work offline")
+            Diagnosis::good(about, "all dependencies are downloaded, so you can work offline")
         }
         Ok(done) => {
-            let said = String::from_utf8_lossy(&done.stderr);
-            let why = said
+            let output = String::from_utf8_lossy(&done.stderr);
+            let why = output
                 .lines()
                 .find(|l| l.starts_with("error"))
                 .unwrap_or("cargo failed without an error message");
-            Line::note(
+            Diagnosis::note(
                 about,
                 format!("some dependencies are missing ({why})"),
                 "run `cargo fetch --locked` while you are online. Behind a proxy, set HTTPS_PROXY first",
             )
         }
-        Err(why) => Line::note(about, why, "try again later, or run: cargo fetch --locked --offline"),
+        Err(why) => Diagnosis::note(about, why, "try again later, or run: cargo fetch --locked --offline"),
     }
 }
 
-/// The target folder that this program was built in: what a check uses, too.
+/// The target directory that contains this executable.
 pub(super) fn target_folder() -> Option<PathBuf> {
     let program = env::current_exe().ok()?;
     Some(program.parent()?.parent()?.to_owned())
@@ -175,8 +178,8 @@ fn rustc() -> std::ffi::OsString {
         .unwrap_or_else(|| "rustc".into())
 }
 
-/// Runs a tool that says little and should be quick.
-fn answer(command: &mut Command) -> Result<Output, String> {
+/// Runs a tool with a timeout. Its output must fit in the pipe buffer.
+fn run_tool(command: &mut Command) -> Result<Output, String> {
     let name = command.get_program().to_string_lossy().into_owned();
     let begun = Instant::now();
     let mut child = command
@@ -186,10 +189,10 @@ fn answer(command: &mut Command) -> Result<Output, String> {
         .spawn()
         .map_err(|e| format!("{name} cannot be started: {e}"))?;
     while child.try_wait().map_err(|e| e.to_string())?.is_none() {
-        if begun.elapsed() > PATIENCE {
+        if begun.elapsed() > TIMEOUT {
             let _ = child.kill();
             let _ = child.wait();
-            return Err(format!("{name} did not respond within {} s", PATIENCE.as_secs()));
+            return Err(format!("{name} did not respond within {} s", TIMEOUT.as_secs()));
         }
         thread::sleep(Duration::from_millis(5));
     }
@@ -223,14 +226,14 @@ mod tests {
         assert!(!is_locked(folder.path()));
         held.lock().unwrap();
         assert!(is_locked(folder.path()));
-        // Not `drop`: a program that another test starts at this moment holds the file, and with it the lock, until it runs.
+        // Unlock explicitly: a child forked by another test shares the descriptor until it calls exec.
         held.unlock().unwrap();
         assert!(!is_locked(folder.path()));
     }
 
     #[test]
-    fn a_tool_that_is_not_there_is_named() {
-        let why = answer(&mut Command::new("no-such-tool-here")).unwrap_err();
+    fn reports_a_missing_tool() {
+        let why = run_tool(&mut Command::new("no-such-tool-here")).unwrap_err();
         assert!(why.contains("no-such-tool-here cannot be started"), "{why}");
     }
 }

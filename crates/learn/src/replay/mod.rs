@@ -1,6 +1,6 @@
-//! `cargo learn replay`: one run of an answer beside a built-in one, as a page of its own.
+//! `cargo learn replay`: generates a page that compares one run of an answer with a built-in policy.
 
-mod numbers;
+mod metrics;
 mod page;
 mod run;
 
@@ -12,7 +12,7 @@ use cli_support::term::{Tone, file_address, say};
 use cli_support::{browse, files, generated};
 use design_schema::manifest::StepKind;
 use judge::replay::Lab;
-use run::Taken;
+use run::Recording;
 use std::fs;
 use std::path::{Path, PathBuf};
 use workbook::steps::At;
@@ -51,28 +51,33 @@ pub(crate) fn replay(session: &Session, at: At, args: &Args) -> Result<Outcome> 
         ),
         StepKind::Choose | StepKind::Operate | StepKind::Attack => {}
     }
-    run::known(session, at, args.test.as_deref())?;
-    if !lab::may_show(session, entry, args.anyway)? {
+    run::validate_test_name(session, at, args.test.as_deref())?;
+    if !lab::confirm_spoiler(session, entry, args.anyway)? {
         return Ok(Outcome::NotYet);
     }
-    let Some(taken) = run::take(session, at, args)? else {
+    let Some(recording) = run::record(session, at, args)? else {
         return Ok(Outcome::NotYet);
     };
-    let drawn = taken.replay.as_ref().filter(|r| r.shown.is_some());
+    let drawn = recording.replay.as_ref().filter(|r| r.shown.is_some());
     let links = drawn.map(|r| Links::new(session, at, &r.lab, r.seed)).transpose()?;
-    let path = write(session, at, &taken, &page::page(session, at, &taken, links.as_ref()))?;
-    say(&report(session, at, &taken, links.as_ref(), &path));
+    let path = write(
+        session,
+        at,
+        &recording,
+        &page::page(session, at, &recording, links.as_ref()),
+    )?;
+    say(&report(session, at, &recording, links.as_ref(), &path));
     if args.open {
         browse::open(&file_address(&path))?;
     }
     Ok(Outcome::Done)
 }
 
-/// Where the lab shows such a situation, with the same seed and built-in policies.
+/// Links to the same scenario and seed in the lab.
 struct Links {
-    /// In the book, and in the terminal; `None` when it cannot show the situation.
+    /// The URL and the command, or `None` if the lab cannot show this scenario.
     there: Option<(String, String)>,
-    /// What is otherwise there, as a sentence; may be empty.
+    /// How the lab's version differs. May be empty.
     otherwise: String,
 }
 
@@ -96,16 +101,16 @@ impl Links {
     }
 }
 
-/// What a page is known by as ours.
-const OURS: &str = "<meta name=\"generator\" content=\"cargo learn replay\">";
+/// Marks the page as generated, and so safe to overwrite.
+const MARKER: &str = "<meta name=\"generator\" content=\"cargo learn replay\">";
 
-/// Writes the page beside the records, or into the folder for temporary files where that cannot be.
-fn write(session: &Session, at: At, taken: &Taken, page: &str) -> Result<PathBuf> {
+/// Writes the page next to the progress file, falling back to the temporary folder.
+fn write(session: &Session, at: At, recording: &Recording, page: &str) -> Result<PathBuf> {
     let short = session.catalogue.short(at).replace('/', "-");
-    let name = format!("{short}-{}-{}.html", taken.verdict.test, taken.seed);
+    let name = format!("{short}-{}-{}.html", recording.verdict.test, recording.seed);
     let folder = session.workspace.records.join("replays");
     let path = folder.join(&name);
-    generated::may_replace(&path, OURS, "move it elsewhere")?;
+    generated::may_replace(&path, MARKER, "move it elsewhere")?;
     let written = fs::create_dir_all(&folder)
         .with_context(|| format!("cannot create {}", folder.display()))
         .and_then(|()| files::write_atomically(&path, page));
@@ -125,10 +130,10 @@ fn write(session: &Session, at: At, taken: &Taken, page: &str) -> Result<PathBuf
     Ok(other.join(name))
 }
 
-/// What is said when the page is there.
-fn report(session: &Session, at: At, taken: &Taken, links: Option<&Links>, path: &Path) -> String {
+/// The message printed after writing the page.
+fn report(session: &Session, at: At, recording: &Recording, links: Option<&Links>, path: &Path) -> String {
     let term = &session.term;
-    let mark = if taken.verdict.passed {
+    let mark = if recording.verdict.passed {
         term.tone(Tone::Good, "✓")
     } else {
         term.tone(Tone::Bad, "✗")
@@ -137,12 +142,18 @@ fn report(session: &Session, at: At, taken: &Taken, links: Option<&Links>, path:
     let mut out = format!(
         "{mark} {}  {}   seed {}\n\n",
         term.tone(Tone::Strong, &short),
-        taken.verdict.test,
-        taken.seed
+        recording.verdict.test,
+        recording.seed
     );
-    match taken.shown() {
+    match recording.shown() {
         Some(shown) => out += &term.hang("", 2, &shown.summary),
-        None => out += &term.hang("", 2, &format!("There is no run to show: {}", taken.verdict.observed)),
+        None => {
+            out += &term.hang(
+                "",
+                2,
+                &format!("There is no run to show: {}", recording.verdict.observed),
+            )
+        }
     }
     let shown = session.workspace.shown(path);
     out.push('\n');

@@ -1,8 +1,8 @@
-//! The page: one file that asks for nothing, for a phone, a wide screen and paper, in light and dark.
+//! Renders a replay as a self-contained HTML page.
 
-use super::numbers::besides;
-use super::run::Taken;
-use super::{Links, OURS};
+use super::metrics::additional_facts;
+use super::run::Recording;
+use super::{Links, MARKER};
 use crate::check::Session;
 use crate::page::served;
 use cli_support::term::together;
@@ -11,7 +11,7 @@ use design_schema::replay::{Figure, MinimalFailure, RunComparison, Table};
 use std::fmt::Write as _;
 use workbook::steps::At;
 
-/// How the page looks: the book's tokens, the places of its figures, the figures, and the page itself.
+/// The inlined style sheets.
 const STYLE: [&str; 5] = [
     include_str!("../../../../theme/css/tokens.css"),
     include_str!("../../../../theme/css/figures.css"),
@@ -20,21 +20,20 @@ const STYLE: [&str; 5] = [
     include_str!("page.css"),
 ];
 
-/// What plays the run.
+/// The inlined scripts of the animation player.
 const SCRIPT: [&str; 3] = [
     include_str!("../../../../theme/js/make.js"),
     include_str!("../../../../theme/js/stage.js"),
     include_str!("../../../../theme/js/player.js"),
 ];
 
-/// The page of a run.
-pub(super) fn page(session: &Session, at: At, taken: &Taken, links: Option<&Links>) -> String {
+pub(super) fn page(session: &Session, at: At, recording: &Recording, links: Option<&Links>) -> String {
     let short = session.catalogue.short(at);
     let design = &session.catalogue.entry(at).manifest.title;
-    let test = taken.verdict.test.replace('_', " ");
-    let (seed, title) = (taken.seed, format!("{short}, {test}, seed {}", taken.seed));
+    let test = recording.verdict.test.replace('_', " ");
+    let (seed, title) = (recording.seed, format!("{short}, {test}, seed {}", recording.seed));
     let mut out = format!(
-        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<meta name=\"color-scheme\" content=\"light dark\">\n{OURS}\n<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'nonce-player'; style-src 'unsafe-inline'; img-src data:\">\n<link rel=\"icon\" href=\"data:,\">\n<title>{}</title>\n<style>\n{}</style>\n</head>\n<body>\n<main>\n",
+        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<meta name=\"color-scheme\" content=\"light dark\">\n{MARKER}\n<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'nonce-player'; style-src 'unsafe-inline'; img-src data:\">\n<link rel=\"icon\" href=\"data:,\">\n<title>{}</title>\n<style>\n{}</style>\n</head>\n<body>\n<main>\n",
         html(&title),
         STYLE.concat()
     );
@@ -46,25 +45,25 @@ pub(super) fn page(session: &Session, at: At, taken: &Taken, links: Option<&Link
         html(&short)
     )
     .expect("writing to a string");
-    out += &verdict(taken);
-    match taken.shown() {
+    out += &verdict(recording);
+    match recording.shown() {
         Some(shown) => out += &run(shown, seed),
         None => out += "<h2>The run</h2>\n<p>There is no run to show; the verdict explains why.</p>\n",
     }
     if let Some(links) = links {
         out += &in_the_lab(links);
     }
-    out += &footer(session, at, taken);
+    out += &footer(session, at, recording);
     out
 }
 
-fn verdict(taken: &Taken) -> String {
-    let v = &taken.verdict;
+fn verdict(recording: &Recording) -> String {
+    let v = &recording.verdict;
     if v.passed {
         return "<section class=\"verdict holds\">\n<h2>✓ Passes</h2>\n<p>This test passes, based on all the runs used for the verdict.</p>\n</section>\n".into();
     }
     let mut out = String::from("<section class=\"verdict\">\n<h2>✗ Fails</h2>\n<dl>\n");
-    let place = taken.place.clone().unwrap_or_default();
+    let place = recording.place.clone().unwrap_or_default();
     for (head, text) in [
         ("observed", &v.observed),
         (v.kind.head(), &v.assumes),
@@ -93,17 +92,17 @@ fn run(shown: &RunComparison, seed: u64) -> String {
         out += &figure(f);
     }
     if let Some(least) = &shown.least {
-        out += &least_faults(least);
+        out += &minimal_faults(least);
     }
     out += "<h2>Results</h2>\n";
     out += &table(&shown.table, "");
-    out += &table(&besides(&shown.table, &shown.facts), "");
+    out += &table(&additional_facts(&shown.table, &shown.facts), "");
     out
 }
 
-/// Both runs as one can watch them, from the moment on that the figures mark. Without a script nothing stands there: the figures say the same.
-fn watch(shown: &RunComparison) -> String {
-    // No text in it can end the element that it stands in.
+/// Animates both runs from the moment marked in the figures. Without JavaScript, only the figures appear.
+fn watch(shown: &Shown) -> String {
+    // Escape the data so that it cannot close its script element.
     let data = serde_json::to_string(&(&shown.watched, &shown.sides, &shown.marked)).expect("a run is plain text");
     let data = data.replace('<', "\\u003c");
     format!(
@@ -139,7 +138,7 @@ fn figure(f: &Figure) -> String {
     out + "</details>\n</figure>\n"
 }
 
-fn least_faults(least: &MinimalFailure) -> String {
+fn minimal_faults(least: &Least) -> String {
     let list = |faults: &[String]| -> String { faults.iter().map(|f| format!("<li>{}</li>\n", html(f))).collect() };
     let count = |n: usize| {
         if n == 1 {
@@ -179,29 +178,32 @@ fn in_the_lab(links: &Links) -> String {
     out
 }
 
-/// The command that made the page, and what the verdict rests on.
-fn footer(session: &Session, at: At, taken: &Taken) -> String {
+/// The command that generated the page, and the basis of the verdict.
+fn footer(session: &Session, at: At, recording: &Recording) -> String {
     let command = format!(
         "cargo learn replay {} --test {} --seed {}",
         session.catalogue.short(at),
-        taken.verdict.test,
-        taken.seed
+        recording.verdict.test,
+        recording.seed
     );
-    let pool = taken.replay.as_ref().map_or_else(String::new, |r| match &r.pool[..] {
-        [] => String::new(),
-        [only] => format!(" The verdict is based on the run with seed {only}."),
-        [first, .., last] => {
-            let part = if r.pool.contains(&r.seed) {
-                "this run is one of them"
-            } else {
-                "this run is not one of them"
-            };
-            format!(
-                " The verdict is based on {} runs combined, with seeds {first} to {last}; {part}.",
-                r.pool.len()
-            )
-        }
-    });
+    let pool = recording
+        .replay
+        .as_ref()
+        .map_or_else(String::new, |r| match &r.pool[..] {
+            [] => String::new(),
+            [only] => format!(" The verdict is based on the run with seed {only}."),
+            [first, .., last] => {
+                let part = if r.pool.contains(&r.seed) {
+                    "this run is one of them"
+                } else {
+                    "this run is not one of them"
+                };
+                format!(
+                    " The verdict is based on {} runs combined, with seeds {first} to {last}; {part}.",
+                    r.pool.len()
+                )
+            }
+        });
     format!(
         "</main>\n<footer>\n<p>Generated by <code>{}</code>.{pool} The same command produces the same page as long as your answer and the workbook are unchanged.</p>\n</footer>\n</body>\n</html>\n",
         html(&command)
@@ -220,7 +222,7 @@ fn table(t: &Table, class: &str) -> String {
         out += &if head.is_empty() {
             "<td></td>".into()
         } else {
-            // `time, s`: a unit stays with what it is the unit of.
+            // Keep a unit on the same line as its label, as in `time, s`.
             let head = together(head).replace(", ", ",\u{a0}");
             format!("<th scope=\"col\">{}</th>", html(&head))
         };

@@ -1,4 +1,4 @@
-//! Takes the run that a page shows: builds the step, chooses the test, runs it with the seed, and reads what it drew.
+//! Records a replay: builds the step, chooses a test, runs it with the seed and reads its output.
 
 use super::Args;
 use crate::check::{self, Compiled, Session};
@@ -17,24 +17,22 @@ use workbook::runner::{self, Ran};
 use workbook::steps::At;
 use workbook::verdict::{self, Finding, tests_in_order};
 
-/// How long a test may take: to judge, then to draw, and to look for the least faults.
+/// Time limit for checking, drawing and minimising the fault schedule.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What a page is made of.
-pub(super) struct Taken {
-    /// The verdict on the test.
+/// The data behind a replay page.
+pub(super) struct Recording {
     pub(super) verdict: Verdict,
-    /// Where the learner's code stopped, as `path:line`.
+    /// Where the learner's code panicked, as `path:line`.
     pub(super) place: Option<String>,
-    /// What the test drew; `None` when its process ended before.
-    pub(super) replay: Option<Replay<RunComparison>>,
-    /// Seed of the run.
+    /// `None` if the process exited before writing the replay.
+    pub(super) replay: Option<Replay<Shown>>,
     pub(super) seed: u64,
 }
 
-impl Taken {
-    /// What the run shows, when there is one.
-    pub(super) fn shown(&self) -> Option<&RunComparison> {
+impl Recording {
+    /// The comparison to display, if there is one.
+    pub(super) fn shown(&self) -> Option<&Shown> {
         self.replay.as_ref()?.shown.as_ref()
     }
 }
@@ -50,8 +48,8 @@ fn tests(session: &Session, at: At) -> Result<Vec<String>> {
     Ok(tests)
 }
 
-/// Refuses the name of a test that the step has not.
-pub(super) fn known(session: &Session, at: At, test: Option<&str>) -> Result<()> {
+/// Rejects an unknown test name.
+pub(super) fn validate_test_name(session: &Session, at: At, test: Option<&str>) -> Result<()> {
     let tests = tests(session, at)?;
     let Some(name) = test.filter(|name| !tests.iter().any(|t| t == name)) else {
         return Ok(());
@@ -63,8 +61,8 @@ pub(super) fn known(session: &Session, at: At, test: Option<&str>) -> Result<()>
     bail!("{short} has no test {name:?}; its tests are {}", tests.join(", "))
 }
 
-/// Takes the run. `None` when there is nothing to run yet; the reader was told why.
-pub(super) fn take(session: &Session, at: At, args: &Args) -> Result<Option<Taken>> {
+/// Records the run. If there is nothing to run yet, prints why and returns `None`.
+pub(super) fn record(session: &Session, at: At, args: &Args) -> Result<Option<Recording>> {
     let short = session.catalogue.short(at);
     say(&session
         .term
@@ -74,8 +72,8 @@ pub(super) fn take(session: &Session, at: At, args: &Args) -> Result<Option<Take
     };
     let tests = tests(session, at)?;
     let outcome = match &args.test {
-        Some(test) => one(session, at, program.path(), test, args.seed)?,
-        None => unnamed(session, at, program.path(), &tests, args.seed)?,
+        Some(test) => run_test(session, at, program.path(), test, args.seed)?,
+        None => run_default_test(session, at, program.path(), &tests, args.seed)?,
     };
     if outcome.is_without_run() {
         let test = &outcome.verdict.test;
@@ -89,37 +87,36 @@ pub(super) fn take(session: &Session, at: At, args: &Args) -> Result<Option<Take
         say(&outcome.not_written(session, at)?);
         return Ok(None);
     }
-    Ok(Some(outcome.taken(args.seed)))
+    Ok(Some(outcome.recording(args.seed)))
 }
 
-/// The first test that does not hold now; the first of all when every one holds, or only the claim does not.
-fn unnamed(session: &Session, at: At, program: &Path, tests: &[String], seed: Option<u64>) -> Result<Outcome> {
+/// Replays the first failing test, or the first test if all pass or only the claim fails.
+fn run_default_test(session: &Session, at: At, program: &Path, tests: &[String], seed: Option<u64>) -> Result<Outcome> {
     let first = &tests[0];
-    let unkept = if tests.len() > 1 {
-        first_unkept(session, at, program, tests)?
+    let failing = if tests.len() > 1 {
+        first_failure(session, at, program, tests)?
     } else {
         None
     };
-    let Some(failure) = unkept else {
-        return one(session, at, program, first, seed);
+    let Some(failure) = failing else {
+        return run_test(session, at, program, first, seed);
     };
-    // An endless loop has no end the second time either, and takes its time.
+    // Running it again would only time out again.
     if failure.verdict.kind == Kind::Timeout {
         let verdict = failure.verdict.clone();
         return Ok(Outcome { verdict, failure: Some(failure), judged: false, replay: None });
     }
     let test = &failure.verdict.test;
-    let outcome = one(session, at, program, test, seed)?;
+    let outcome = run_test(session, at, program, test, seed)?;
     if !outcome.is_without_run() || test == first {
         return Ok(outcome);
     }
     let text = format!("· {test} has no single run to replay; showing {first} instead\n");
     say(&session.term.tone(Tone::Faint, &text));
-    one(session, at, program, first, seed)
+    run_test(session, at, program, first, seed)
 }
 
-/// The first test that does not hold now.
-fn first_unkept(session: &Session, at: At, program: &Path, tests: &[String]) -> Result<Option<Box<verdict::Failure>>> {
+fn first_failure(session: &Session, at: At, program: &Path, tests: &[String]) -> Result<Option<Box<verdict::Failure>>> {
     let entry = session.catalogue.entry(at);
     let folder = session.workspace.exercise(&entry.folder);
     let ran = runner::run(program, &folder, &[], &[], runner::TIMEOUT, &|| false)?;
@@ -132,22 +129,22 @@ fn first_unkept(session: &Session, at: At, program: &Path, tests: &[String]) -> 
     )
 }
 
-/// The source of a test as far as its name is read from it.
+/// A stub test file, from which `verdict::find` reads the name.
 fn source_of(test: &str) -> String {
     format!("#[test]\nfn {test}() {{}}\n")
 }
 
-/// What one test came to.
+/// The result of one test.
 struct Outcome {
     verdict: Verdict,
     failure: Option<Box<verdict::Failure>>,
-    /// Did the judge write the verdict, so that the test came to its end?
+    /// Whether the test got as far as writing a verdict.
     judged: bool,
     replay: Option<Replay<RunComparison>>,
 }
 
 impl Outcome {
-    /// Did the test come to its end without a run that could be shown?
+    /// Whether the test finished without producing a replay.
     fn is_without_run(&self) -> bool {
         self.judged && self.replay.is_none()
     }
@@ -159,23 +156,23 @@ impl Outcome {
         }
     }
 
-    fn taken(self, wished: Option<u64>) -> Taken {
-        let seed = self.replay.as_ref().map(|r| r.seed).or(wished);
-        // A process that ended by itself has named no seed.
+    fn recording(self, requested: Option<u64>) -> Recording {
+        let seed = self.replay.as_ref().map(|r| r.seed).or(requested);
+        // A process that crashed has not reported its seed.
         let seed = seed.or_else(|| judge::pool::seeds(1).next()).unwrap_or(1);
-        // Code that panics with this seed alone passes its pool: then this is what is to be said.
+        // Report a panic on this seed even if the seeds used for the verdict pass.
         let fault = self.replay.as_ref().and_then(|r| r.fault.clone());
         let verdict = if self.verdict.passed {
             fault.unwrap_or(self.verdict)
         } else {
             self.verdict
         };
-        Taken { verdict, place: self.failure.and_then(|f| f.place), replay: self.replay, seed }
+        Recording { verdict, place: self.failure.and_then(|f| f.place), replay: self.replay, seed }
     }
 }
 
 /// Runs one test with a seed.
-fn one(session: &Session, at: At, program: &Path, test: &str, seed: Option<u64>) -> Result<Outcome> {
+fn run_test(session: &Session, at: At, program: &Path, test: &str, seed: Option<u64>) -> Result<Outcome> {
     let entry = session.catalogue.entry(at);
     let step = entry.test(at.step);
     let drawn = tempfile::Builder::new()

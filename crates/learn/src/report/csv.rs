@@ -1,4 +1,4 @@
-//! The report for spreadsheets: a row a step, a row for each design's total, and one for all.
+//! Formats the report as CSV, with a row per step, a subtotal per design and a total.
 
 use super::Report;
 
@@ -15,7 +15,7 @@ const HEAD: [&str; 10] = [
     "of",
 ];
 
-/// The document. Rows end as RFC 4180 has it, so that every spreadsheet reads them.
+/// Serialises the report with RFC 4180 line endings.
 pub(super) fn document(report: &Report) -> String {
     let mut out = line(&HEAD.map(str::to_owned));
     for d in &report.designs {
@@ -38,7 +38,7 @@ pub(super) fn document(report: &Report) -> String {
     out + &total("all designs", report.points, report.of)
 }
 
-/// A row of its own kind, so that a filter keeps it out of a sum.
+/// Totals have their own kind, so that they can be filtered out of sums.
 fn total(design: &str, points: u32, of: u32) -> String {
     let empty = String::new;
     let (points, of) = (points.to_string(), of.to_string());
@@ -60,7 +60,7 @@ fn line(cells: &[String]) -> String {
     cells.iter().map(|c| cell(c)).collect::<Vec<_>>().join(",") + "\r\n"
 }
 
-/// A cell that no spreadsheet takes for a formula. A record can be edited by hand before it is handed in.
+/// Quotes a cell and prevents formula injection, since learners can edit their progress file.
 fn cell(text: &str) -> String {
     let text = if text.starts_with(['=', '+', '-', '@', '\t', '\r', '\n']) {
         format!("'{text}")
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cell_is_text_and_stays_one_cell() {
+    fn escapes_formulas_and_separators() {
         assert_eq!(cell("02/operate"), "02/operate");
         assert_eq!(cell("=HYPERLINK(\"x\",1)"), "\"'=HYPERLINK(\"\"x\"\",1)\"");
         for start in ["=", "+", "-", "@", "\t"] {

@@ -1,4 +1,4 @@
-//! `cargo learn report`: points a step, for a course, from the record alone. Nothing is compiled.
+//! `cargo learn report`: computes course points from saved progress, without running any tests.
 
 mod csv;
 
@@ -20,10 +20,10 @@ pub(crate) enum Format {
     Csv,
 }
 
-/// Version of the documents.
+/// Version of the JSON format.
 const SCHEMA: u32 = 1;
 
-/// The rule, as it is printed with the points.
+/// The scoring rule, printed with the points.
 const RULE: &str = "A solved step earns one point per minute of its time estimate. A prediction earns its points when you commit it, whether it is right or wrong. Attempts, hints and solutions viewed early are reported but cost nothing, because a penalty would encourage guessing instead of asking and experimenting. The accuracy of your intervals is measured separately, by `cargo learn calibration`.";
 
 /// One step's points.
@@ -31,7 +31,7 @@ const RULE: &str = "A solved step earns one point per minute of its time estimat
 struct Row {
     step: String,
     kind: StepKind,
-    /// `open`, `begun`, `committed` (a sheet whose misses are not explained yet) or `solved`.
+    /// `open`, `begun`, `committed` (a worksheet with unexplained misses) or `solved`.
     state: &'static str,
     /// When it was solved, or committed.
     when: String,
@@ -55,7 +55,7 @@ struct Design {
     steps: Vec<Row>,
 }
 
-/// Everything.
+/// The points for all designs.
 #[derive(Debug, PartialEq, Serialize)]
 struct Report {
     schema: u32,
@@ -125,7 +125,7 @@ fn design(entry: &Entry, record: &DesignRecord, steps: Vec<Row>) -> Design {
 
 fn row(short: String, step: &Step, done: &StepRecord, design: &DesignRecord) -> Row {
     let committed = design.committed.as_ref().filter(|_| step.kind == StepKind::Predict);
-    // A step that was put back to its starter was solved all the same.
+    // Resetting a solved step does not forfeit its points.
     let (state, when) = match (committed, done.solved.as_ref().or(done.before_reset.as_ref())) {
         (committed, Some(solved)) => ("solved", committed.unwrap_or(solved).clone()),
         (Some(committed), None) => ("committed", committed.clone()),
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn tries_and_hints_cost_nothing_and_a_commit_is_enough() {
+    fn attempts_and_hints_are_free_and_a_commit_earns_points() {
         let when = Some("2026-01-02T03:04:05Z".to_owned());
         let solved = StepRecord { tries: 9, hints: 3, solved: when.clone(), ..StepRecord::default() };
         let put_back = StepRecord { solved: None, before_reset: when, ..solved.clone() };

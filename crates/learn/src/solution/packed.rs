@@ -1,4 +1,4 @@
-//! The solutions of a folder that `dsr new` laid out. They lie in a zip, where no search stumbles over them, until one is shown.
+//! Extracts solutions on demand in a `dsr new` folder, where they are zipped to keep them out of search results.
 
 use anyhow::{Context, Result, ensure};
 use cli_support::files;
@@ -11,10 +11,10 @@ use workbook::workspace::Workspace;
 
 const ZIP: &str = ".dsr/solutions.zip";
 
-/// Files by the place where a clone has them.
+/// File contents by destination path.
 pub(super) type Packed = BTreeMap<PathBuf, Vec<u8>>;
 
-/// A step's solution and its other right answers; none in a clone.
+/// A step's solution and its alternatives. Empty in a clone.
 pub(super) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Result<Packed> {
     let Some(zip) = files::read_if_there(&workspace.root.join(ZIP))? else {
         return Ok(Packed::new());
@@ -31,7 +31,7 @@ pub(super) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Resu
             let file = file?;
             let name = PathBuf::from(file.file_path().try_normalize()?.as_ref());
             if name == solution || name.parent() == Some(&styles) {
-                // They are stored as they are.
+                // The entries are not compressed.
                 let held = zip.get_entry(file.wayfinder())?.data();
                 ensure!(
                     rawzip::crc32(held) == file.crc32(),
@@ -45,8 +45,8 @@ pub(super) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Resu
     read().with_context(|| format!("{ZIP} is damaged; delete it and run `dsr update` to restore it"))
 }
 
-/// Puts them in their places. Whatever else stands there may hold somebody's notes, and is kept with the exercise.
-pub(super) fn lay_out(exercise: &Path, packed: &Packed) -> Result<()> {
+/// Writes the files, backing up any that differ in case they contain notes.
+pub(super) fn extract(exercise: &Path, packed: &Packed) -> Result<()> {
     for (path, held) in packed {
         match files::read_if_there(path)? {
             Some(there) if there == *held => continue,
@@ -54,7 +54,7 @@ pub(super) fn lay_out(exercise: &Path, packed: &Packed) -> Result<()> {
                 let name = format!("solution_{}", path.file_name().unwrap_or_default().to_string_lossy());
                 backup::keep(exercise, Path::new(&name), &there)?;
             }
-            // Where that fails, writing says why.
+            // If this fails, the write reports the error.
             None => drop(fs::create_dir_all(path.parent().unwrap_or(path))),
         }
         files::write_atomically(path, &String::from_utf8_lossy(held))?;

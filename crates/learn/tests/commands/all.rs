@@ -1,12 +1,12 @@
-//! Every step at once, and what a check hands to programs.
+//! Tests of `check --all` and the JSON and JUnit formats.
 
-use crate::clone::{Clone, DESIGN, Did, results, tests_of, verdict};
+use crate::fixture::{CommandOutput, DESIGN, Fixture, results, tests_of, verdict};
 use serde_json::Value;
 use std::fs;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// Builds every step of every exercise, but for those that are broken.
+/// A fake cargo that builds every exercise not marked as broken.
 pub(crate) const CARGO: &str = r#"#!/bin/sh
 echo "$@" >> "$FAKE/log"
 if [ -f "$FAKE/sleeps" ]; then echo $$ >> "$FAKE/pids"; exec sleep 60; fi
@@ -31,26 +31,26 @@ echo "{\"reason\":\"build-finished\",\"success\":$success}"
 
 const OTHERS: [&str; 2] = ["04-retry-storm", "08-coast-to-coast-failover"];
 
-/// All designs, every sheet committed but the first one's, and every program passes.
-fn clone() -> Clone {
-    let clone = Clone::new();
+/// A fixture in which all tests pass and all worksheets but the first are committed.
+fn fixture() -> Fixture {
+    let fixture = Fixture::new();
     for folder in OTHERS {
-        clone.adds(folder);
-        let sheet = clone.path("exercises").join(folder).join("worksheet.toml");
+        fixture.add_exercise(folder);
+        let sheet = fixture.path("exercises").join(folder).join("worksheet.toml");
         let text = fs::read_to_string(&sheet).unwrap();
         fs::write(sheet, text.replace("first = []", "first = [10, 20]")).unwrap();
     }
     for folder in OTHERS.iter().chain([&DESIGN]) {
-        fs::write(clone.path("exercises").join(folder).join("Cargo.toml"), "").unwrap();
+        fs::write(fixture.path("exercises").join(folder).join("Cargo.toml"), "").unwrap();
     }
-    clone.script("fake/cargo", CARGO);
-    clone.plays("test a ... ok\ntest result: ok.\n", 0, &[]);
-    clone
+    fixture.script("fake/cargo", CARGO);
+    fixture.stub_tests("test a ... ok\ntest result: ok.\n", 0, &[]);
+    fixture
 }
 
-impl Clone {
-    /// What one step of the first design prints, and its verdict.
-    fn step_plays(&self, step: &str, output: &str, verdict: Option<(String, String)>) {
+impl Fixture {
+    /// Stubs the output and verdict of one step of the first design.
+    fn stub_step(&self, step: &str, output: &str, verdict: Option<(String, String)>) {
         fs::write(self.path(&format!("fake/{step}.output")), output).unwrap();
         let mut script = format!("#!/bin/sh\ncat \"$FAKE/{step}.output\"\n");
         if let Some((name, text)) = verdict {
@@ -61,11 +61,11 @@ impl Clone {
         self.script(&format!("fake/{DESIGN}.{step}"), &script);
     }
 
-    /// A belief in `operate`, a `todo!` in `attack`, a crash in `choose`, and 04 does not compile.
-    fn has_every_state(&self) {
+    /// Stubs a misconception in `operate`, a `todo!` in `attack`, a crash in `choose` and a compile error in 04.
+    fn stub_every_state(&self) {
         let tests = tests_of(self, "step4_operate");
         let failed = results(&tests, &[&tests[2]]);
-        self.step_plays(
+        self.stub_step(
             "step4_operate",
             &failed,
             Some(verdict("step4_operate", &tests[2], "extra <38 %>\u{1b}[31m")),
@@ -73,12 +73,12 @@ impl Clone {
         let panics = |step: &str, what: &str| {
             let tests = tests_of(self, step);
             let all: Vec<&String> = tests.iter().collect();
-            let said = format!(
+            let printed = format!(
                 "{}\n---- {} stdout ----\n\nthread 'x' (1) panicked at exercises/{DESIGN}/src/{step}.rs:9:9:\n{what}\n",
                 results(&tests, &all),
                 tests[0]
             );
-            self.step_plays(step, &said, None);
+            self.stub_step(step, &printed, None);
         };
         panics("step5_attack", "not yet implemented: step 5");
         panics("step3_choose", "attempt to divide by zero");
@@ -93,20 +93,20 @@ impl Clone {
     }
 }
 
-fn json(did: &Did) -> Value {
-    serde_json::from_str(&did.out).unwrap_or_else(|e| panic!("{e}: {}", did.out))
+fn json(result: &CommandOutput) -> Value {
+    serde_json::from_str(&result.out).unwrap_or_else(|e| panic!("{e}: {}", result.out))
 }
 
 #[test]
 fn every_step_gets_a_line_and_none_hides_another() {
-    let clone = clone();
-    clone.has_every_state();
-    let did = clone.learn(&["check", "--all"]);
-    assert_eq!(did.code, 1, "{}", did.err);
-    let third = &tests_of(&clone, "step4_operate")[2];
-    let first = &tests_of(&clone, "step3_choose")[0];
-    let all = tests_of(&clone, "step4_operate").len();
-    let lines: Vec<&str> = did.out.lines().filter(|l| l.starts_with(['✓', '✗', '○'])).collect();
+    let fixture = fixture();
+    fixture.stub_every_state();
+    let result = fixture.learn(&["check", "--all"]);
+    assert_eq!(result.code, 1, "{}", result.err);
+    let third = &tests_of(&fixture, "step4_operate")[2];
+    let first = &tests_of(&fixture, "step3_choose")[0];
+    let all = tests_of(&fixture, "step4_operate").len();
+    let lines: Vec<&str> = result.out.lines().filter(|l| l.starts_with(['✓', '✗', '○'])).collect();
     let fault = format!("the error is in exercises/{}/src/step3_choose.rs:53", OTHERS[0]);
     let other = format!("{fault}, which belongs to step 3 (04/choose)");
     let wanted = [
@@ -126,42 +126,47 @@ fn every_step_gets_a_line_and_none_hides_another() {
         "✓ 08/operate    passes".into(),
         "✓ 08/attack     passes".into(),
     ];
-    assert_eq!(lines, wanted, "{}", did.out);
+    assert_eq!(lines, wanted, "{}", result.out);
     assert!(
-        did.out
+        result
+            .out
             .contains("6 of 15 steps pass, 2 fail, 5 do not compile, 2 not started\n"),
         "{}",
-        did.out
+        result.out
     );
     assert!(
-        did.out.contains("`cargo learn check 02/choose` to see its verdict"),
+        result.out.contains("`cargo learn check 02/choose` to see its verdict"),
         "{}",
-        did.out
+        result.out
     );
-    assert!(!did.out.contains(['\x1b', '\r']), "plain lines without a terminal");
+    assert!(!result.out.contains(['\x1b', '\r']), "plain lines without a terminal");
     assert!(
-        did.out
+        result
+            .out
             .contains("· compiling 14 test programs …\n· running 9 test programs …\n"),
         "{}",
-        did.out
+        result.out
     );
-    assert_eq!(did.err, "error: unclosed delimiter\n", "the compiler speaks for itself");
+    assert_eq!(
+        result.err, "error: unclosed delimiter\n",
+        "the compiler speaks for itself"
+    );
 
-    // One call of cargo, which does not run what nothing is committed to.
-    let log = fs::read_to_string(clone.path("fake/log")).unwrap();
+    // Cargo runs once, and uncommitted worksheets are skipped.
+    let log = fs::read_to_string(fixture.path("fake/log")).unwrap();
     assert_eq!(log.lines().count(), 1, "{log}");
     assert!(
         log.contains("--keep-going") && log.contains("--package retry-storm"),
         "{log}"
     );
 
-    // Tries and passes are remembered; what is not written or compiled was no try, nor is the same answer again.
-    clone.learn(&["check", "02", "--all"]);
-    let operate = clone.exercise("src/step4_operate.rs");
+    // Unwritten, uncompilable and unchanged answers do not count as attempts.
+    fixture.learn(&["check", "02", "--all"]);
+    let operate = fixture.exercise("src/step4_operate.rs");
     let other = fs::read_to_string(&operate).unwrap() + "// another\n";
     fs::write(&operate, other).unwrap();
-    clone.learn(&["check", "02", "--all"]);
-    let list = clone.learn(&["list"]).out;
+    fixture.learn(&["check", "02", "--all"]);
+    let list = fixture.learn(&["list"]).out;
     let line = |step: &str| list.lines().find(|l| l.contains(step)).unwrap().to_owned();
     assert!(line("02/operate").ends_with("in progress, 2 attempts"), "{list}");
     assert!(
@@ -173,65 +178,71 @@ fn every_step_gets_a_line_and_none_hides_another() {
         "{list}"
     );
     assert!(
-        clone.progress().contains("[designs.08-coast-to-coast-failover.first]"),
+        fixture
+            .progress()
+            .contains("[designs.08-coast-to-coast-failover.first]"),
         "{}",
-        clone.progress()
+        fixture.progress()
     );
 }
 
 #[test]
-fn a_sheet_is_never_committed_in_passing() {
-    let clone = clone();
-    let answered = clone.answer("[10, 20]");
-    let did = clone.learn(&["check", "02", "--all"]);
-    assert_eq!(did.code, 1);
+fn check_all_never_commits_a_worksheet() {
+    let fixture = fixture();
+    let answered = fixture.answer("[10, 20]");
+    let result = fixture.learn(&["check", "02", "--all"]);
+    assert_eq!(result.code, 1);
     assert!(
-        did.out.contains(
+        result.out.contains(
             "○ 02/predict    not committed: every question is answered; run `cargo learn check 02/predict` to commit"
         ),
         "{}",
-        did.out
+        result.out
     );
-    assert_eq!(clone.sheet(), answered);
-    let log = fs::read_to_string(clone.path("fake/log")).unwrap();
+    assert_eq!(fixture.sheet(), answered);
+    let log = fs::read_to_string(fixture.path("fake/log")).unwrap();
     assert!(
         !log.contains("step1_predict"),
         "nobody sees on which side a guess lies: {log}"
     );
     fs::write(
-        clone.exercise("worksheet.toml"),
+        fixture.exercise("worksheet.toml"),
         answered.replace("first = []", "first = [10, 20]"),
     )
     .unwrap();
-    let did = clone.learn(&["check", "02", "--all"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
+    let result = fixture.learn(&["check", "02", "--all"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
     assert!(
-        did.out.contains("5 of 5 steps pass\n") && clone.progress().contains("committed = "),
+        result.out.contains("5 of 5 steps pass\n") && fixture.progress().contains("committed = "),
         "{}",
-        did.out
+        result.out
     );
-    // A sheet that was put back, or whose commit was changed by hand, gets the recorded one again, as from `check` alone.
-    let committed = clone.sheet();
+    // A reset or edited first commit is restored, as in a single check.
+    let committed = fixture.sheet();
     for other in [
         answered.clone(),
         committed.replacen("first = [10, 20]", "first = [600, 700]", 1),
     ] {
-        fs::write(clone.exercise("worksheet.toml"), &other).unwrap();
-        let did = clone.learn(&["check", "02", "--all"]);
-        assert!(did.out.contains("a first commit cannot be changed"), "{}", did.out);
-        assert_eq!((did.code, clone.sheet()), (0, committed.clone()));
+        fs::write(fixture.exercise("worksheet.toml"), &other).unwrap();
+        let result = fixture.learn(&["check", "02", "--all"]);
+        assert!(
+            result.out.contains("a first commit cannot be changed"),
+            "{}",
+            result.out
+        );
+        assert_eq!((result.code, fixture.sheet()), (0, committed.clone()));
     }
 }
 
 #[test]
-fn what_is_broken_or_missing_is_named_and_hides_nothing() {
-    let clone = clone();
-    let broken = clone.sheet().replace("answer = []", "answer = [1 2]");
-    fs::write(clone.exercise("worksheet.toml"), broken).unwrap();
-    fs::remove_file(clone.exercise("tests/step4_operate.rs")).unwrap();
-    fs::remove_dir_all(clone.path("exercises").join(OTHERS[1])).unwrap();
-    let did = clone.learn(&["check", "--all"]);
-    assert_eq!(did.code, 1, "{}", did.err);
+fn broken_files_do_not_hide_other_results() {
+    let fixture = fixture();
+    let broken = fixture.sheet().replace("answer = []", "answer = [1 2]");
+    fs::write(fixture.exercise("worksheet.toml"), broken).unwrap();
+    fs::remove_file(fixture.exercise("tests/step4_operate.rs")).unwrap();
+    fs::remove_dir_all(fixture.path("exercises").join(OTHERS[1])).unwrap();
+    let result = fixture.learn(&["check", "--all"]);
+    assert_eq!(result.code, 1, "{}", result.err);
     for line in [
         "○ 02/predict    cannot be checked: exercises/02-fan-out-search/worksheet.toml cannot be read, so nothing was changed: line 20: `answer = [1 2]`: a comma is missing",
         "✓ 02/calculate  passes",
@@ -239,19 +250,19 @@ fn what_is_broken_or_missing_is_named_and_hides_nothing() {
         "✓ 04/attack     passes",
         "○ 08/attack     cannot be checked: exercises/08-coast-to-coast-failover/Cargo.toml is missing",
     ] {
-        assert!(did.out.contains(line), "{line}\n{}", did.out);
+        assert!(result.out.contains(line), "{line}\n{}", result.out);
     }
-    let log = fs::read_to_string(clone.path("fake/log")).unwrap();
+    let log = fs::read_to_string(fixture.path("fake/log")).unwrap();
     assert!(!log.contains("coast-to-coast"), "{log}");
 }
 
 #[test]
-fn json_is_all_that_standard_output_holds() {
-    let clone = clone();
-    clone.has_every_state();
-    let did = clone.learn(&["check", "--all", "--format", "json"]);
-    assert_eq!(did.code, 1);
-    let document = json(&did);
+fn stdout_contains_only_json() {
+    let fixture = fixture();
+    fixture.stub_every_state();
+    let result = fixture.learn(&["check", "--all", "--format", "json"]);
+    assert_eq!(result.code, 1);
+    let document = json(&result);
     assert_eq!(
         (&document["schema"], &document["holds"]),
         (&Value::from(1), &Value::from(false))
@@ -293,45 +304,45 @@ fn json_is_all_that_standard_output_holds() {
     }
     assert!(steps[1]["verdict"].is_null());
     assert!(
-        did.err.contains("✓ 02/calculate  passes"),
+        result.err.contains("✓ 02/calculate  passes"),
         "people read it on standard error: {}",
-        did.err
+        result.err
     );
 }
 
 #[test]
-fn a_single_step_and_a_design_in_order_have_documents_too() {
-    let clone = clone();
-    let did = clone.learn(&["check", "02/operate", "--format", "json"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    let document = json(&did);
+fn formats_also_work_without_all() {
+    let fixture = fixture();
+    let result = fixture.learn(&["check", "02/operate", "--format", "json"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    let document = json(&result);
     assert_eq!(document["holds"], true);
     assert_eq!(document["steps"].as_array().unwrap().len(), 1);
-    assert!(did.err.contains("✓ 02/operate"), "{}", did.err);
-    let did = clone.learn(&["check", "02", "--format", "json"]);
-    let document = json(&did);
+    assert!(result.err.contains("✓ 02/operate"), "{}", result.err);
+    let result = fixture.learn(&["check", "02", "--format", "json"]);
+    let document = json(&result);
     assert_eq!(
-        (did.code, &document["steps"][0]["state"]),
+        (result.code, &document["steps"][0]["state"]),
         (1, &Value::from("not-committed"))
     );
     assert_eq!(document["steps"].as_array().unwrap().len(), 1, "it stops at the first");
     assert_eq!(document["steps"][0]["note"], "0 of 6 questions answered");
-    let did = clone.learn(&["check", "02/predict", "--format", "junit"]);
+    let result = fixture.learn(&["check", "02/predict", "--format", "junit"]);
     assert!(
-        did.out.starts_with("<?xml") && did.out.contains("<skipped "),
+        result.out.starts_with("<?xml") && result.out.contains("<skipped "),
         "{}",
-        did.out
+        result.out
     );
-    assert_eq!(clone.learn(&["check", "--format", "yaml"]).code, 2);
+    assert_eq!(fixture.learn(&["check", "--format", "yaml"]).code, 2);
 }
 
 #[test]
 fn junit_is_valid_whatever_a_program_prints() {
-    let clone = clone();
-    clone.has_every_state();
-    let did = clone.learn(&["check", "--all", "--format", "junit"]);
-    assert_eq!(did.code, 1);
-    assert!(!did.out.contains('\x1b'), "XML has no place for it");
+    let fixture = fixture();
+    fixture.stub_every_state();
+    let result = fixture.learn(&["check", "--all", "--format", "junit"]);
+    assert_eq!(result.code, 1);
+    assert!(!result.out.contains('\x1b'), "XML has no place for it");
     for part in [
         "<testsuites name=\"cargo learn\" tests=\"15\" failures=\"2\" errors=\"5\" skipped=\"2\" ",
         "<testsuite name=\"02-fan-out-search\" tests=\"5\" failures=\"2\" errors=\"0\" skipped=\"2\" ",
@@ -339,11 +350,11 @@ fn junit_is_valid_whatever_a_program_prints() {
         "<skipped message=\"not written yet\"/>",
         "<testcase name=\"08/attack\" classname=\"08-coast-to-coast-failover\" ",
     ] {
-        assert!(did.out.contains(part), "{part}\n{}", did.out);
+        assert!(result.out.contains(part), "{part}\n{}", result.out);
     }
     // Every element that is opened is closed, in order.
     let mut open: Vec<&str> = Vec::new();
-    for tag in did.out.split('<').skip(1).map(|t| t.split_once('>').unwrap().0) {
+    for tag in result.out.split('<').skip(1).map(|t| t.split_once('>').unwrap().0) {
         let name = tag.split(' ').next().unwrap();
         if let Some(closed) = name.strip_prefix('/') {
             assert_eq!(open.pop(), Some(closed));
@@ -357,23 +368,23 @@ fn junit_is_valid_whatever_a_program_prints() {
 #[test]
 fn ctrl_c_leaves_no_child_and_records_nothing() {
     for compiling in [true, false] {
-        let clone = clone();
+        let fixture = fixture();
         if compiling {
-            fs::write(clone.path("fake/sleeps"), "").unwrap();
+            fs::write(fixture.path("fake/sleeps"), "").unwrap();
         } else {
-            clone.script("fake/program", "#!/bin/sh\necho $$ >> \"$FAKE/pids\"\nexec sleep 60\n");
+            fixture.script("fake/program", "#!/bin/sh\necho $$ >> \"$FAKE/pids\"\nexec sleep 60\n");
         }
-        let child = clone
-            .command(clone.folder.path(), &["check", "08", "--all"])
+        let child = fixture
+            .command(fixture.folder.path(), &["check", "08", "--all"])
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
-        let pids = || fs::read_to_string(clone.path("fake/pids")).unwrap_or_default();
-        let begun = Instant::now();
+        let pids = || fs::read_to_string(fixture.path("fake/pids")).unwrap_or_default();
+        let started = Instant::now();
         while !pids().ends_with('\n') {
-            assert!(begun.elapsed() < Duration::from_secs(15), "nothing was started");
+            assert!(started.elapsed() < Duration::from_secs(15), "nothing was started");
             std::thread::sleep(Duration::from_millis(20));
         }
         let kill = |how: &str, id: &str| {
@@ -386,29 +397,32 @@ fn ctrl_c_leaves_no_child_and_records_nothing() {
         };
         assert!(kill("-INT", &child.id().to_string()));
         let done = child.wait_with_output().unwrap();
-        assert!(begun.elapsed() < Duration::from_secs(15), "it waited for its children");
+        assert!(
+            started.elapsed() < Duration::from_secs(15),
+            "it waited for its children"
+        );
         assert_eq!(done.status.code(), Some(2));
-        let said = String::from_utf8(done.stderr).unwrap();
-        assert_eq!(said, "error: interrupted; nothing was recorded\n");
+        let printed = String::from_utf8(done.stderr).unwrap();
+        assert_eq!(printed, "error: interrupted; nothing was recorded\n");
         for id in pids().lines() {
             assert!(!kill("-0", id), "{id} still runs");
         }
-        assert!(!clone.path(".learn/progress.toml").exists());
+        assert!(!fixture.path(".learn/progress.toml").exists());
     }
 }
 
 #[test]
-fn a_fault_in_another_step_s_file_is_said_where_it_is() {
-    let clone = clone();
-    clone.has_every_state();
-    let check = |step: &str| clone.learn(&["check", step]);
+fn locates_a_compile_error_in_another_step() {
+    let fixture = fixture();
+    fixture.stub_every_state();
+    let check = |step: &str| fixture.learn(&["check", step]);
     let fault = format!("the error is in exercises/{}/src/step3_choose.rs:53", OTHERS[0]);
-    let did = check("04/operate");
-    assert_eq!(did.code, 1, "{}", did.err);
+    let result = check("04/operate");
+    assert_eq!(result.code, 1, "{}", result.err);
     let wanted = format!(
         "○ 04/operate  does not compile: {fault}, which belongs to step 3 (04/choose); cargo compiles the whole crate, so fix that before checking 04/operate\n"
     );
-    assert!(did.out.ends_with(&wanted), "{}", did.out);
+    assert!(result.out.ends_with(&wanted), "{}", result.out);
     // In its own step there is nothing to explain.
     let own = check("04/choose");
     let wanted = format!("○ 04/choose  does not compile: {fault}\n");

@@ -1,26 +1,30 @@
-//! What is done with an answer: a solution beside it, a dispute about it, an export of it.
+//! Tests of `solution`, `dispute` and `export`.
 
-use crate::clone::{Clone, DESIGN, OPERATE, did, results, tests_of, verdict};
+use crate::fixture::{DESIGN, Fixture, OPERATE, execute, results, tests_of, verdict};
 use std::fs;
 use std::path::Path;
 
 #[test]
 fn a_solution_is_not_shown_before_a_pass_unless_asked_for_twice() {
-    let clone = Clone::with_solution();
-    let did = clone.learn(&["solution", "02/operate"]);
-    assert_eq!((did.code, did.out.as_str()), (2, ""));
-    assert!(did.err.contains("--anyway") && did.err.contains("hint"), "{}", did.err);
-    let did = clone.learn(&["solution", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let fixture = Fixture::with_solution();
+    let result = fixture.learn(&["solution", "02/operate"]);
+    assert_eq!((result.code, result.out.as_str()), (2, ""));
     assert!(
-        did.out.contains("-    todo!") || did.out.contains("-        todo!"),
+        result.err.contains("--anyway") && result.err.contains("hint"),
         "{}",
-        did.out
+        result.err
     );
-    // The answer is remembered for this step, and for no other.
-    assert_eq!(clone.learn(&["solution", "02/operate"]).code, 0);
-    assert_eq!(clone.learn(&["solution", "02/choose"]).code, 2);
-    let predict = clone.learn(&["solution", "02/predict"]);
+    let result = fixture.learn(&["solution", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    assert!(
+        result.out.contains("-    todo!") || result.out.contains("-        todo!"),
+        "{}",
+        result.out
+    );
+    // The confirmation applies to this step only.
+    assert_eq!(fixture.learn(&["solution", "02/operate"]).code, 0);
+    assert_eq!(fixture.learn(&["solution", "02/choose"]).code, 2);
+    let predict = fixture.learn(&["solution", "02/predict"]);
     assert!(
         predict.code == 0 && predict.out.contains("debrief.html") && !predict.out.contains("answer ="),
         "{}",
@@ -29,8 +33,8 @@ fn a_solution_is_not_shown_before_a_pass_unless_asked_for_twice() {
 }
 
 #[test]
-fn a_packed_solution_is_laid_out_when_it_is_shown_and_no_other() {
-    let clone = Clone::new();
+fn extracts_only_the_requested_solution() {
+    let fixture = Fixture::new();
     let name = |file: &str| format!("solutions/{DESIGN}/{file}");
     let (style, other) = ("styles/step4_operate/other.rs", "src/step3_choose.rs");
     let mut zip = rawzip::ZipArchiveWriter::new(Vec::new());
@@ -41,49 +45,54 @@ fn a_packed_solution_is_laid_out_when_it_is_shown_and_no_other() {
         let what = rawzip::DataDescriptorOutput::new(rawzip::crc32(text.as_bytes()), text.len() as u64);
         inside.finish(what).unwrap();
     }
-    fs::create_dir(clone.path(".dsr")).unwrap();
-    fs::write(clone.path(".dsr/solutions.zip"), zip.finish().unwrap()).unwrap();
+    fs::create_dir(fixture.path(".dsr")).unwrap();
+    fs::write(fixture.path(".dsr/solutions.zip"), zip.finish().unwrap()).unwrap();
 
-    assert_eq!(clone.learn(&["solution", "02/operate"]).code, 2);
-    assert!(!clone.path("solutions").exists());
-    let did = clone.learn(&["solution", "02/operate", "--anyway"]);
-    assert!(did.out.contains(&format!("It is {style}.")), "{}{}", did.out, did.err);
-    let there = |file| clone.path(&name(file)).is_file();
+    assert_eq!(fixture.learn(&["solution", "02/operate"]).code, 2);
+    assert!(!fixture.path("solutions").exists());
+    let result = fixture.learn(&["solution", "02/operate", "--anyway"]);
+    assert!(
+        result.out.contains(&format!("It is {style}.")),
+        "{}{}",
+        result.out,
+        result.err
+    );
+    let there = |file| fixture.path(&name(file)).is_file();
     assert_eq!((there(OPERATE), there(style), there(other)), (true, true, false));
 
-    // Somebody's notes in it, or an older release's.
-    fs::write(clone.path(&name(OPERATE)), "// my notes").unwrap();
-    let did = clone.learn(&["solution", "02/operate"]);
-    assert!(did.out.contains(&format!("It is {OPERATE}.")), "{}", did.out);
-    assert_eq!(clone.read("kept/solution_step4_operate.1.rs"), "// my notes");
+    // The file may contain notes or come from an older release.
+    fs::write(fixture.path(&name(OPERATE)), "// my notes").unwrap();
+    let result = fixture.learn(&["solution", "02/operate"]);
+    assert!(result.out.contains(&format!("It is {OPERATE}.")), "{}", result.out);
+    assert_eq!(fixture.read("kept/solution_step4_operate.1.rs"), "// my notes");
 }
 
 #[test]
-fn a_copy_without_solutions_says_so_and_counts_none_as_seen() {
-    let clone = Clone::new();
-    let did = clone.learn(&["solution", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 2, "{}", did.out);
-    assert!(did.err.contains("restore the solutions/ folder"), "{}", did.err);
-    assert!(!clone.progress().contains("solution_shown"), "{}", clone.progress());
+fn a_missing_solution_is_not_recorded_as_viewed() {
+    let fixture = Fixture::new();
+    let result = fixture.learn(&["solution", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 2, "{}", result.out);
+    assert!(result.err.contains("restore the solutions/ folder"), "{}", result.err);
+    assert!(!fixture.progress().contains("solution_shown"), "{}", fixture.progress());
 }
 
 #[test]
 fn a_solution_is_shown_with_its_reasons_after_a_pass() {
-    let clone = Clone::with_solution();
-    let tests = tests_of(&clone, "step4_operate");
-    clone.plays(&results(&tests, &[]), 0, &[]);
-    let style = fs::read_to_string(clone.path(&format!("solutions/{DESIGN}/styles/step4_operate/token_bucket.rs")));
-    fs::write(clone.exercise(OPERATE), style.unwrap()).unwrap();
-    let did = clone.learn(&["check", "02/operate"]);
-    assert!(did.out.contains("cargo learn solution 02/operate"), "{}", did.out);
-    let did = clone.learn(&["check", "02/operate"]);
+    let fixture = Fixture::with_solution();
+    let tests = tests_of(&fixture, "step4_operate");
+    fixture.stub_tests(&results(&tests, &[]), 0, &[]);
+    let style = fs::read_to_string(fixture.path(&format!("solutions/{DESIGN}/styles/step4_operate/token_bucket.rs")));
+    fs::write(fixture.exercise(OPERATE), style.unwrap()).unwrap();
+    let result = fixture.learn(&["check", "02/operate"]);
+    assert!(result.out.contains("cargo learn solution 02/operate"), "{}", result.out);
+    let result = fixture.learn(&["check", "02/operate"]);
     assert!(
-        !did.out.contains("cargo learn solution"),
+        !result.out.contains("cargo learn solution"),
         "only when it was just solved: {}",
-        did.out
+        result.out
     );
-    let did = clone.learn(&["solution", "02/operate"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let result = fixture.learn(&["solution", "02/operate"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     for says in [
         &format!("--- exercises/{DESIGN}/{OPERATE}"),
         &format!("+++ solutions/{DESIGN}/{OPERATE}"),
@@ -93,39 +102,41 @@ fn a_solution_is_shown_with_its_reasons_after_a_pass() {
         "Another way: use the delay as the limit.",
         "once the design is solved; the next step is 02/predict",
     ] {
-        assert!(did.out.contains(says), "{says}: {}", did.out);
+        assert!(result.out.contains(says), "{says}: {}", result.out);
     }
-    assert!(!did.out.contains('\x1b'), "no colour without a terminal");
+    assert!(!result.out.contains('\x1b'), "no colour without a terminal");
 }
 
 #[test]
-fn a_dispute_holds_what_is_needed_and_nothing_personal() {
-    let clone = Clone::with_solution();
-    let tests = tests_of(&clone, "step4_operate");
-    fs::write(clone.exercise(OPERATE), "// mine\n//! ````\nfn f() {}\n").unwrap();
+fn a_dispute_is_complete_and_redacted() {
+    let fixture = Fixture::with_solution();
+    let tests = tests_of(&fixture, "step4_operate");
+    fs::write(fixture.exercise(OPERATE), "// mine\n//! ````\nfn f() {}\n").unwrap();
     let (name, json) = verdict("step4_operate", &tests[0], "extra 38 %");
-    let home = clone.path("home/ada");
+    let home = fixture.path("home/ada");
     let output = format!(
         "{}\n---- {} stdout ----\nthread 'x' panicked at {}/.cargo/x.rs:1:1:\n",
         results(&tests, &[&tests[0]]),
         tests[0],
         home.display()
     );
-    clone.plays(&output, 101, &[(&name, json)]);
+    fixture.stub_tests(&output, 101, &[(&name, json)]);
     let dispute = || {
-        did(clone
-            .command(clone.folder.path(), &["dispute", "02/operate"])
-            .env("HOME", &home)
-            .env("USER", "ada"))
+        execute(
+            fixture
+                .command(fixture.folder.path(), &["dispute", "02/operate"])
+                .env("HOME", &home)
+                .env("USER", "ada"),
+        )
     };
-    let did = dispute();
-    assert_eq!(did.code, 0, "{}", did.err);
+    let result = dispute();
+    assert_eq!(result.code, 0, "{}", result.err);
     assert!(
-        did.out.contains(".learn/disputes/02-operate-1.md") && did.out.contains("errata"),
+        result.out.contains(".learn/disputes/02-operate-1.md") && result.out.contains("errata"),
         "{}",
-        did.out
+        result.out
     );
-    let text = fs::read_to_string(clone.path(".learn/disputes/02-operate-1.md")).unwrap();
+    let text = fs::read_to_string(fixture.path(".learn/disputes/02-operate-1.md")).unwrap();
     for says in [
         "## Why the verdict is wrong",
         "observed                extra 38 %",
@@ -139,49 +150,57 @@ fn a_dispute_holds_what_is_needed_and_nothing_personal() {
     ] {
         assert!(text.contains(says), "{says}: {text}");
     }
-    let folder = clone.folder.path().display().to_string();
+    let folder = fixture.folder.path().display().to_string();
     assert!(!text.contains(&folder) && !text.contains("ada"), "{text}");
-    assert_eq!(clone.progress(), "", "nothing is recorded");
+    assert_eq!(fixture.progress(), "", "nothing is recorded");
     // What was filled in is not overwritten.
-    fs::write(clone.path(".learn/disputes/02-operate-1.md"), "filled in").unwrap();
+    fs::write(fixture.path(".learn/disputes/02-operate-1.md"), "filled in").unwrap();
     assert!(dispute().out.contains("02-operate-2.md"));
     assert_eq!(
-        fs::read_to_string(clone.path(".learn/disputes/02-operate-1.md")).unwrap(),
+        fs::read_to_string(fixture.path(".learn/disputes/02-operate-1.md")).unwrap(),
         "filled in"
     );
-    // An answer that passes, and should not, is disputed just as well.
-    clone.plays(&results(&tests, &[]), 0, &[]);
+    // A wrong pass can be disputed too.
+    fixture.stub_tests(&results(&tests, &[]), 0, &[]);
     assert!(dispute().out.contains("02-operate-3.md"));
-    let text = fs::read_to_string(clone.path(".learn/disputes/02-operate-3.md")).unwrap();
+    let text = fs::read_to_string(fixture.path(".learn/disputes/02-operate-3.md")).unwrap();
     assert!(text.contains("passes ("), "{text}");
 }
 
 #[test]
 fn without_a_verdict_there_is_nothing_to_dispute() {
-    let clone = Clone::new();
-    let did = clone.learn(&["dispute", "02/predict"]);
+    let fixture = Fixture::new();
+    let result = fixture.learn(&["dispute", "02/predict"]);
     assert!(
-        did.code == 1 && did.out.contains("not committed"),
+        result.code == 1 && result.out.contains("not committed"),
         "{}{}",
-        did.out,
-        did.err
+        result.out,
+        result.err
     );
-    let tests = tests_of(&clone, "step4_operate");
+    let tests = tests_of(&fixture, "step4_operate");
     let todo = format!(
         "{}\n---- {} stdout ----\n\nthread 'x' (1) panicked at exercises/{DESIGN}/{OPERATE}:9:9:\nnot yet implemented: step 4\n",
         results(&tests, &tests.iter().collect::<Vec<_>>()),
         tests[0]
     );
-    clone.plays(&todo, 101, &[]);
-    let did = clone.learn(&["dispute", "02/operate"]);
-    assert!(did.code == 1 && did.out.contains("not written yet"), "{}", did.out);
-    fs::write(clone.path("fake/refuses"), "").unwrap();
-    let did = clone.learn(&["dispute", "02/operate"]);
-    assert!(did.code == 1 && did.out.contains("does not compile"), "{}", did.out);
-    assert!(!clone.path(".learn").exists());
+    fixture.stub_tests(&todo, 101, &[]);
+    let result = fixture.learn(&["dispute", "02/operate"]);
+    assert!(
+        result.code == 1 && result.out.contains("not written yet"),
+        "{}",
+        result.out
+    );
+    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    let result = fixture.learn(&["dispute", "02/operate"]);
+    assert!(
+        result.code == 1 && result.out.contains("does not compile"),
+        "{}",
+        result.out
+    );
+    assert!(!fixture.path(".learn").exists());
 }
 
-/// What a zip holds, by name.
+/// The names and contents of a zip's entries.
 fn unpacked(path: &Path) -> Vec<(String, String)> {
     let bytes = fs::read(path).unwrap();
     let zip = rawzip::ZipArchive::from_slice(&bytes).unwrap();
@@ -199,23 +218,23 @@ fn unpacked(path: &Path) -> Vec<(String, String)> {
 }
 
 #[test]
-fn an_export_holds_what_the_learner_wrote() {
-    let clone = Clone::with_solution();
-    clone.answer("[10, 20]");
-    fs::write(clone.exercise(OPERATE), "// one\n").unwrap();
-    clone.learn(&["reset", "02/operate"]);
-    fs::write(clone.exercise(OPERATE), "// two\n").unwrap();
-    fs::create_dir(clone.exercise("src/step4_operate")).unwrap();
-    fs::write(clone.exercise("src/step4_operate/table.csv"), "1,2\n").unwrap();
-    clone.learn(&["hint", "02/operate"]);
+fn an_export_contains_the_learners_files() {
+    let fixture = Fixture::with_solution();
+    fixture.answer("[10, 20]");
+    fs::write(fixture.exercise(OPERATE), "// one\n").unwrap();
+    fixture.learn(&["reset", "02/operate"]);
+    fs::write(fixture.exercise(OPERATE), "// two\n").unwrap();
+    fs::create_dir(fixture.exercise("src/step4_operate")).unwrap();
+    fs::write(fixture.exercise("src/step4_operate/table.csv"), "1,2\n").unwrap();
+    fixture.learn(&["hint", "02/operate"]);
     for untouched in ["", ".starter/"] {
-        let folder = clone.path("exercises/04-retry-storm").join(untouched);
+        let folder = fixture.path("exercises/04-retry-storm").join(untouched);
         fs::create_dir_all(&folder).unwrap();
         fs::write(folder.join("worksheet.toml"), "answer = []\n").unwrap();
     }
-    let did = clone.learn(&["export"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    let pieces = unpacked(&clone.path("my-answers.zip"));
+    let result = fixture.learn(&["export"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    let pieces = unpacked(&fixture.path("my-answers.zip"));
     let names: Vec<&str> = pieces.iter().map(|(n, _)| n.as_str()).collect();
     let below = |name: &str| format!("exercises/{DESIGN}/{name}");
     assert_eq!(
@@ -231,29 +250,37 @@ fn an_export_holds_what_the_learner_wrote() {
     );
     assert_eq!(pieces[2].1, "// one\n");
     assert_eq!(pieces[3].1, "// two\n");
-    assert_eq!(pieces[5].1, clone.sheet());
+    assert_eq!(pieces[5].1, fixture.sheet());
     // The same answers give the same entries, and a file that is there is left alone.
-    assert_eq!(clone.learn(&["export", "b.zip"]).code, 0);
-    assert_eq!(unpacked(&clone.path("b.zip")), pieces);
-    fs::write(clone.path("b.zip"), "mine").unwrap();
-    let did = clone.learn(&["export", "b.zip"]);
-    assert!(did.code == 2 && did.err.contains("already exists"), "{}", did.err);
-    assert_eq!(fs::read(clone.path("b.zip")).unwrap(), b"mine");
-    let did = clone.learn(&["export", "no/folder.zip"]);
-    assert!(did.code == 2 && did.err.contains("no/folder.zip"), "{}", did.err);
+    assert_eq!(fixture.learn(&["export", "b.zip"]).code, 0);
+    assert_eq!(unpacked(&fixture.path("b.zip")), pieces);
+    fs::write(fixture.path("b.zip"), "mine").unwrap();
+    let result = fixture.learn(&["export", "b.zip"]);
+    assert!(
+        result.code == 2 && result.err.contains("already exists"),
+        "{}",
+        result.err
+    );
+    assert_eq!(fs::read(fixture.path("b.zip")).unwrap(), b"mine");
+    let result = fixture.learn(&["export", "no/folder.zip"]);
+    assert!(
+        result.code == 2 && result.err.contains("no/folder.zip"),
+        "{}",
+        result.err
+    );
 }
 
 #[test]
-fn what_cannot_be_packed_is_named() {
-    let clone = Clone::with_solution();
-    // A folder in place of a file cannot be read, not even by who may read everything.
-    fs::create_dir_all(clone.path(".learn/progress.toml")).unwrap();
-    let did = clone.learn(&["export", "a.zip"]);
-    assert_eq!(did.code, 1, "{}{}", did.out, did.err);
+fn export_reports_unreadable_files() {
+    let fixture = Fixture::with_solution();
+    // Even root cannot read a directory as a file.
+    fs::create_dir_all(fixture.path(".learn/progress.toml")).unwrap();
+    let result = fixture.learn(&["export", "a.zip"]);
+    assert_eq!(result.code, 1, "{}{}", result.out, result.err);
     assert!(
-        did.out.contains("skipped") && did.out.contains(".learn/progress.toml"),
+        result.out.contains("skipped") && result.out.contains(".learn/progress.toml"),
         "{}",
-        did.out
+        result.out
     );
-    assert!(unpacked(&clone.path("a.zip")).iter().any(|(n, _)| n == "README.txt"));
+    assert!(unpacked(&fixture.path("a.zip")).iter().any(|(n, _)| n == "README.txt"));
 }

@@ -1,6 +1,6 @@
-//! The group's page: good sheets are all on it, bad ones are all named, and nothing that learners wrote does anything.
+//! Tests of `board`, including invalid worksheets and escaping.
 
-use crate::clone::{Clone, DESIGN, Did};
+use crate::fixture::{CommandOutput, DESIGN, Fixture};
 use std::collections::BTreeSet;
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -8,19 +8,19 @@ use std::os::unix::fs::symlink;
 const OTHER: &str = "04-retry-storm";
 
 struct Group {
-    clone: Clone,
+    fixture: Fixture,
     starter: String,
 }
 
 impl Group {
     fn new() -> Group {
-        let clone = Clone::new();
-        let starter = clone.sheet();
-        fs::create_dir_all(clone.path("sheets/deep/er")).unwrap();
-        Group { clone, starter }
+        let fixture = Fixture::new();
+        let starter = fixture.sheet();
+        fs::create_dir_all(fixture.path("sheets/deep/er")).unwrap();
+        Group { fixture, starter }
     }
 
-    /// A sheet in which every answer is `[low, low * 2]`, with a reason and a decision.
+    /// A worksheet with `[low, low * 2]` for every answer, a reason and a decision.
     fn filled(&self, low: f64, words: &str) -> String {
         let quoted = toml::Value::from(words).to_string();
         self.starter
@@ -29,21 +29,21 @@ impl Group {
             .replace("decision = \"\"", &format!("decision = {quoted}"))
     }
 
-    fn puts(&self, name: &str, text: impl AsRef<[u8]>) {
-        fs::write(self.clone.path("sheets").join(name), text).unwrap();
+    fn write(&self, name: &str, text: impl AsRef<[u8]>) {
+        fs::write(self.fixture.path("sheets").join(name), text).unwrap();
     }
 
-    fn board(&self, arguments: &[&str]) -> Did {
+    fn board(&self, arguments: &[&str]) -> CommandOutput {
         let all: Vec<&str> = ["board"].iter().chain(arguments).copied().collect();
-        self.clone.learn(&all)
+        self.fixture.learn(&all)
     }
 
     fn page(&self) -> String {
-        fs::read_to_string(self.clone.path("board.html")).unwrap()
+        fs::read_to_string(self.fixture.path("board.html")).unwrap()
     }
 
     fn markdown(&self) -> String {
-        fs::read_to_string(self.clone.path("board.md")).unwrap()
+        fs::read_to_string(self.fixture.path("board.md")).unwrap()
     }
 }
 
@@ -57,11 +57,11 @@ fn tags(page: &str) -> BTreeSet<String> {
 
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
-fn a_hundred_good_sheets_among_as_many_bad_ones_are_all_there() {
+fn invalid_worksheets_do_not_hide_valid_ones() {
     let group = Group::new();
     for i in 0..100 {
         let folder = ["", "deep/", "deep/er/"][i % 3];
-        group.puts(
+        group.write(
             &format!("{folder}good{i}.toml"),
             group.filled(1.0 + i as f64, &format!("reason number {i}.")),
         );
@@ -107,17 +107,16 @@ fn a_hundred_good_sheets_among_as_many_bad_ones_are_all_there() {
             ),
         ] {
             let name = format!("{kind}{i}.toml");
-            group.puts(&name, text);
+            group.write(&name, text);
             bad.push((name, why));
         }
     }
-    // How long it takes (a third of a second) is in docs/performance.md; a limit here would judge what else the machine does.
-    let did = group.board(&["sheets"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let result = group.board(&["sheets"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     assert!(
-        did.out.contains("100 worksheets") && did.out.contains("110 files skipped"),
+        result.out.contains("100 worksheets") && result.out.contains("110 files skipped"),
         "{}",
-        did.err
+        result.err
     );
     let (page, markdown) = (group.page(), group.markdown());
     for i in 0..100 {
@@ -125,13 +124,13 @@ fn a_hundred_good_sheets_among_as_many_bad_ones_are_all_there() {
         assert!(page.contains(&reason) && markdown.contains(&reason), "{i}");
     }
     for (name, why) in bad {
-        let line = did
+        let line = result
             .err
             .lines()
             .find(|l| l.contains(&name))
-            .unwrap_or_else(|| panic!("{name}: {}", did.err));
+            .unwrap_or_else(|| panic!("{name}: {}", result.err));
         assert!(line.contains(why), "{line}");
-        // A file's name may be a person's, and nobody asked for names.
+        // File names can identify people, so they are hidden by default.
         assert!(!page.contains(&name) && !markdown.contains(&name), "{name}");
         assert!(page.lines().any(|l| l.contains(">a file<") && l.contains(why)), "{why}");
     }
@@ -141,9 +140,9 @@ fn a_hundred_good_sheets_among_as_many_bad_ones_are_all_there() {
 }
 
 #[test]
-fn hostile_words_do_nothing() {
+fn escapes_learner_text() {
     let group = Group::new();
-    group.puts("plain.toml", group.filled(3.0, "calm"));
+    group.write("plain.toml", group.filled(3.0, "calm"));
     assert_eq!(group.board(&["sheets"]).code, 0);
     let calm = tags(&group.page());
     let words = [
@@ -159,20 +158,20 @@ fn hostile_words_do_nothing() {
         "{{7*7}} ${alert(1)}",
     ];
     for (i, w) in words.iter().enumerate() {
-        group.puts(&format!("hostile{i}.toml"), group.filled(2.0 + i as f64, w));
+        group.write(&format!("hostile{i}.toml"), group.filled(2.0 + i as f64, w));
     }
-    group.puts("long.toml", group.filled(30.0, &"w".repeat(20_000)));
-    group.puts(
+    group.write("long.toml", group.filled(30.0, &"w".repeat(20_000)));
+    group.write(
         "bad <script>alert(1)\u{1b}[31m\u{202e}.toml",
         "<script>alert(2)</script> = [",
     );
-    group.puts(
+    group.write(
         "names<img src=x onerror=alert(1)>\u{1b}[1m.toml",
         group.filled(9.0, "named"),
     );
     for names in [&["sheets"][..], &["sheets", "--names"]] {
-        let did = group.board(names);
-        assert_eq!(did.code, 0, "{}", did.err);
+        let result = group.board(names);
+        assert_eq!(result.code, 0, "{}", result.err);
         let (page, markdown) = (group.page(), group.markdown());
         let mut allowed = calm.clone();
         allowed.insert("a".into());
@@ -181,14 +180,14 @@ fn hostile_words_do_nothing() {
             "{:?}",
             tags(&page).difference(&allowed)
         );
-        for text in [&page, &markdown, &did.out, &did.err] {
+        for text in [&page, &markdown, &result.out, &result.err] {
             let odd = |c: &char| {
                 c.is_control() && *c != '\n'
                     || matches!(*c, '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
             };
             assert_eq!(text.chars().find(odd), None);
         }
-        // Markdown lets HTML through, so there is none of it but our own mark; and no heading or list item is the learners'.
+        // Learners' text must not become HTML, headings or list items in the Markdown.
         assert_eq!(markdown.matches('<').count(), 1, "{markdown}");
         assert!(
             !markdown.replace("\\](", "").contains("](")
@@ -215,22 +214,22 @@ fn hostile_words_do_nothing() {
 
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
-fn the_truth_is_hidden_until_it_is_revealed() {
+fn results_are_hidden_without_reveal() {
     let group = Group::new();
-    group.puts("a.toml", group.filled(10.0, "x"));
-    group.puts("b.toml", group.filled(100.0, "y"));
+    group.write("a.toml", group.filled(10.0, "x"));
+    group.write("b.toml", group.filled(100.0, "y"));
     let hidden = group.board(&["sheets"]);
     assert!(hidden.out.contains("--reveal"), "{}", hidden.out);
     let (design, manifest) = designs::find(DESIGN).unwrap();
     let truths = design.truths(&manifest.questions);
     assert!(!group.page().contains("The simulated result is") && !group.page().contains(">result"));
     assert!(!group.markdown().contains("The simulated result is"));
-    let did = group.board(&["sheets", "--reveal"]);
+    let result = group.board(&["sheets", "--reveal"]);
     assert!(
-        did.code == 0 && did.out.contains("the simulator took"),
+        result.code == 0 && result.out.contains("the simulator took"),
         "{}{}",
-        did.out,
-        did.err
+        result.out,
+        result.err
     );
     for text in [group.page(), group.markdown()] {
         assert_eq!(text.matches("The simulated result is").count(), truths.len());
@@ -251,7 +250,7 @@ fn the_truth_is_hidden_until_it_is_revealed() {
 #[test]
 fn names_are_shown_only_when_asked_for() {
     let group = Group::new();
-    fs::create_dir_all(group.clone.path("sheets/carla")).unwrap();
+    fs::create_dir_all(group.fixture.path("sheets/carla")).unwrap();
     for (name, low) in [
         ("aaron.toml", 3.0),
         ("bettina.toml", 4.0),
@@ -259,7 +258,7 @@ fn names_are_shown_only_when_asked_for() {
         ("carla/worksheet.toml", 6.0),
     ] {
         let mechanism = "mechanism = \"bursts\"";
-        group.puts(
+        group.write(
             name,
             group.filled(low, "because").replacen("mechanism = \"\"", mechanism, 1),
         );
@@ -292,25 +291,25 @@ fn names_are_shown_only_when_asked_for() {
 }
 
 #[test]
-fn questions_stand_in_order_of_disagreement_and_first_commits_count() {
+fn sorts_questions_by_disagreement_between_first_commits() {
     let group = Group::new();
     let calm = group.filled(10.0, "x");
     let alter = |text: &str, id: &str, answer: &str| {
         let at = text.find(&format!("[answers.{id}]")).unwrap();
         text[..at].to_owned() + &text[at..].replacen("answer = [10, 20]", answer, 1)
     };
-    group.puts("a.toml", &calm);
-    // Of two sheets one differs: on one question by its first commit, and on one its interval is too wide to be drawn.
+    group.write("a.toml", &calm);
+    // The second worksheet has one different first commit and one interval too wide to draw.
     let other = alter(&calm, "machine_off", "answer = [10, 20]\nfirst = [50, 60]");
     let other = other.replacen(
         "first = [50, 60]\nreason = \"x\"\nmechanism = \"\"\nfirst = []",
         "first = [50, 60]",
         1,
     );
-    group.puts("b.toml", alter(&other, "p90_wait", "answer = [10, 2000]"));
-    let did = group.board(&["sheets"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    assert!(did.err.is_empty(), "{}", did.err);
+    group.write("b.toml", alter(&other, "p90_wait", "answer = [10, 2000]"));
+    let result = group.board(&["sheets"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    assert!(result.err.is_empty(), "{}", result.err);
     let markdown = group.markdown();
     let first = markdown.split("\n### ").nth(1).unwrap();
     assert!(
@@ -323,20 +322,20 @@ fn questions_stand_in_order_of_disagreement_and_first_commits_count() {
 }
 
 #[test]
-fn several_designs_are_several_parts() {
+fn each_design_gets_a_section() {
     let group = Group::new();
-    group.clone.adds(OTHER);
-    let other = fs::read_to_string(group.clone.path("exercises").join(OTHER).join("worksheet.toml")).unwrap();
-    group.puts("a.toml", group.filled(3.0, "x"));
-    group.puts("b.toml", &other);
-    // The same file twice counts once, also through a link and as a file of its own.
-    symlink(group.clone.path("sheets/b.toml"), group.clone.path("sheets/c.toml")).unwrap();
-    let did = group.board(&["sheets", "sheets/b.toml", "sheets"]);
+    group.fixture.add_exercise(OTHER);
+    let other = fs::read_to_string(group.fixture.path("exercises").join(OTHER).join("worksheet.toml")).unwrap();
+    group.write("a.toml", group.filled(3.0, "x"));
+    group.write("b.toml", &other);
+    // A file counts once, even if it is also linked or named directly.
+    symlink(group.fixture.path("sheets/b.toml"), group.fixture.path("sheets/c.toml")).unwrap();
+    let result = group.board(&["sheets", "sheets/b.toml", "sheets"]);
     assert!(
-        did.out.contains("2 worksheets for designs 02, 04"),
+        result.out.contains("2 worksheets for designs 02, 04"),
         "{}{}",
-        did.out,
-        did.err
+        result.out,
+        result.err
     );
     let page = group.page();
     assert!(page.contains("id=\"design-02\"") && page.contains("href=\"#design-04\""));
@@ -350,11 +349,11 @@ fn several_designs_are_several_parts() {
 }
 
 #[test]
-fn links_in_circles_pipes_and_what_is_not_there_are_named() {
+fn reports_symlink_loops_pipes_and_missing_files() {
     let group = Group::new();
-    group.puts("good.toml", group.filled(3.0, "x"));
-    let at = |name: &str| group.clone.path("sheets").join(name);
-    symlink(group.clone.path("sheets"), at("deep/circle")).unwrap();
+    group.write("good.toml", group.filled(3.0, "x"));
+    let at = |name: &str| group.fixture.path("sheets").join(name);
+    symlink(group.fixture.path("sheets"), at("deep/circle")).unwrap();
     symlink("one.toml", at("two.toml")).unwrap();
     symlink("two.toml", at("one.toml")).unwrap();
     assert!(
@@ -365,10 +364,10 @@ fn links_in_circles_pipes_and_what_is_not_there_are_named() {
             .success()
     );
     for passed_over in [".hidden.toml", "Cargo.toml", "notes.txt"] {
-        group.puts(passed_over, "x");
+        group.write(passed_over, "x");
     }
-    let did = group.board(&["sheets", "nowhere.toml"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let result = group.board(&["sheets", "nowhere.toml"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     for (name, why) in [
         ("circle", "already been read"),
         ("one.toml", "cannot be read"),
@@ -377,50 +376,54 @@ fn links_in_circles_pipes_and_what_is_not_there_are_named() {
         ("nowhere.toml", "cannot be read"),
     ] {
         assert!(
-            did.err.lines().any(|l| l.contains(name) && l.contains(why)),
+            result.err.lines().any(|l| l.contains(name) && l.contains(why)),
             "{name}: {}",
-            did.err
+            result.err
         );
     }
-    assert_eq!(did.err.lines().count(), 5, "{}", did.err);
+    assert_eq!(result.err.lines().count(), 5, "{}", result.err);
 }
 
 #[test]
-fn without_a_good_sheet_there_is_no_board() {
+fn requires_a_valid_worksheet() {
     let group = Group::new();
     for arguments in [&["sheets"][..], &["nowhere"], &["sheets/bad.toml"]] {
-        group.puts("bad.toml", "nonsense");
-        let did = group.board(arguments);
-        assert_eq!((did.code, did.out.as_str()), (2, ""), "{}", did.err);
-        assert!(did.err.contains("no usable worksheets"), "{}", did.err);
-        assert!(!group.clone.path("board.html").exists() && !group.clone.path("board.md").exists());
+        group.write("bad.toml", "nonsense");
+        let result = group.board(arguments);
+        assert_eq!((result.code, result.out.as_str()), (2, ""), "{}", result.err);
+        assert!(result.err.contains("no usable worksheets"), "{}", result.err);
+        assert!(!group.fixture.path("board.html").exists() && !group.fixture.path("board.md").exists());
     }
 }
 
 #[test]
 fn only_our_own_pages_are_replaced() {
     let group = Group::new();
-    group.puts("good.toml", group.filled(3.0, "x"));
+    group.write("good.toml", group.filled(3.0, "x"));
     for (name, kept) in [
         ("mine.html", "mine.html"),
         ("board.html", "board.md"),
         ("sheets/good.toml", "sheets/good.toml"),
     ] {
-        let path = group.clone.path(kept);
+        let path = group.fixture.path(kept);
         if !path.exists() {
             fs::write(&path, "<!doctype html><p>mine").unwrap();
         }
         let before = fs::read_to_string(&path).unwrap();
-        let did = group.board(&["sheets", "--out", name]);
-        assert_eq!((did.code, did.out.as_str()), (2, ""), "{}", did.err);
-        assert!(did.err.contains("--out"), "{}", did.err);
+        let result = group.board(&["sheets", "--out", name]);
+        assert_eq!((result.code, result.out.as_str()), (2, ""), "{}", result.err);
+        assert!(result.err.contains("--out"), "{}", result.err);
         assert_eq!(fs::read_to_string(&path).unwrap(), before);
     }
-    fs::remove_file(group.clone.path("board.md")).unwrap();
+    fs::remove_file(group.fixture.path("board.md")).unwrap();
     for _ in 0..2 {
-        let did = group.board(&["sheets"]);
-        assert_eq!(did.code, 0, "{}", did.err);
+        let result = group.board(&["sheets"]);
+        assert_eq!(result.code, 0, "{}", result.err);
     }
-    let did = group.board(&["sheets", "--out", "no/such/board.html"]);
-    assert!(did.code == 2 && did.err.contains("no/such/board.html"), "{}", did.err);
+    let result = group.board(&["sheets", "--out", "no/such/board.html"]);
+    assert!(
+        result.code == 2 && result.err.contains("no/such/board.html"),
+        "{}",
+        result.err
+    );
 }

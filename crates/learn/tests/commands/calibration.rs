@@ -1,6 +1,6 @@
-//! How often the intervals held: from the first commits of several designs to words and a picture.
+//! Tests of the `calibration` report and chart.
 
-use crate::clone::{Clone, DESIGN};
+use crate::fixture::{DESIGN, Fixture};
 use judge::calibration::Calibration;
 use judge::worksheet::{Interval, Question, Scale};
 use std::collections::BTreeMap;
@@ -9,7 +9,7 @@ use std::sync::Mutex;
 
 const OTHER: &str = "04-retry-storm";
 
-/// A design's questions, and what the simulator gives for each. It is asked once.
+/// A design's questions and cached simulated results.
 fn questions(folder: &str) -> (Vec<Question>, Vec<f64>) {
     static KNOWN: Mutex<BTreeMap<String, Vec<f64>>> = Mutex::new(BTreeMap::new());
     let (design, manifest) = designs::find(folder).unwrap();
@@ -21,13 +21,13 @@ fn questions(folder: &str) -> (Vec<Question>, Vec<f64>) {
     (manifest.questions.into_iter().map(|q| q.question).collect(), truths)
 }
 
-/// Intervals around the truths, in the order of the questions: every third one above its truth.
+/// Intervals that contain the results, except that every third is too high.
 fn around(folder: &str) -> Vec<(Question, Interval, f64)> {
     let (questions, truths) = questions(folder);
     let rows = questions.into_iter().zip(truths).enumerate();
     rows.map(|(i, (q, truth))| {
         let (low, high) = if i % 3 == 2 { (1.05, 1.1) } else { (0.9, 1.1) };
-        // No share is above 100 %.
+        // Percentages cannot exceed 100.
         let most = if q.scale == Scale::Share { 100.0 } else { f64::INFINITY };
         let interval = Interval { low: truth * low, high: (truth * high).min(most) };
         (q, interval, truth)
@@ -36,9 +36,9 @@ fn around(folder: &str) -> Vec<(Question, Interval, f64)> {
 }
 
 /// Commits these intervals by writing them as `first`.
-fn commit(clone: &Clone, folder: &str) -> Calibration {
-    clone.adds(folder);
-    let path = clone.path("exercises").join(folder).join("worksheet.toml");
+fn commit(fixture: &Fixture, folder: &str) -> Calibration {
+    fixture.add_exercise(folder);
+    let path = fixture.path("exercises").join(folder).join("worksheet.toml");
     let mut text = fs::read_to_string(&path).unwrap();
     let mut counted = Calibration::default();
     for (q, interval, truth) in around(folder) {
@@ -54,42 +54,42 @@ fn commit(clone: &Clone, folder: &str) -> Calibration {
 
 #[test]
 fn without_a_commit_it_says_how_to_get_one() {
-    let clone = Clone::new();
-    clone.answer("[10, 20]");
-    let did = clone.learn(&["calibration"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    assert!(did.out.contains("cargo learn check 02/predict"), "{}", did.out);
+    let fixture = Fixture::new();
+    fixture.answer("[10, 20]");
+    let result = fixture.learn(&["calibration"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    assert!(result.out.contains("cargo learn check 02/predict"), "{}", result.out);
 }
 
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
-fn all_designs_are_counted_and_no_truth_is_told() {
-    let clone = Clone::new();
-    let (one, other) = (commit(&clone, DESIGN), commit(&clone, OTHER));
+fn scores_all_designs_without_revealing_results() {
+    let fixture = Fixture::new();
+    let (one, other) = (commit(&fixture, DESIGN), commit(&fixture, OTHER));
     let mut all = one;
     all.join(&other);
     assert!(one.above + one.below > 0 && one.inside() > 0);
-    let svg = clone.path("picture.svg");
-    let did = clone.learn(&["calibration", "--svg", "picture.svg"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let svg = fixture.path("picture.svg");
+    let result = fixture.learn(&["calibration", "--svg", "picture.svg"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     for (head, c) in [("02", one), ("04", other), ("all designs", all)] {
         let want = [
             format!("{} of {} inside", c.inside(), c.count),
             format!("{:.2}", c.score().unwrap()),
         ];
-        let line = did
+        let line = result
             .out
             .lines()
             .find(|l| l.trim_start().starts_with(head) && l.contains("inside"));
-        let line = line.unwrap_or_else(|| panic!("{head}: {}", did.out));
+        let line = line.unwrap_or_else(|| panic!("{head}: {}", result.out));
         assert!(want.iter().all(|w| line.contains(w)), "{line}: {want:?}");
     }
     assert!(
-        did.out.contains("####") && did.out.contains("^ 90%") && !did.out.contains('\x1b'),
+        result.out.contains("####") && result.out.contains("^ 90%") && !result.out.contains('\x1b'),
         "{}",
-        did.out
+        result.out
     );
-    let missed = did.out.lines().find(|l| l.contains("missed")).unwrap();
+    let missed = result.out.lines().find(|l| l.contains("missed")).unwrap();
     for (number, folder) in [("02", DESIGN), ("04", OTHER)] {
         for (i, (q, _, _)) in around(folder).iter().enumerate() {
             let named = missed.contains(&format!("{number} {} (result was lower)", q.id));
@@ -101,7 +101,7 @@ fn all_designs_are_counted_and_no_truth_is_told() {
         picture.contains("role=\"img\"") && picture.contains("<desc ") && !picture.contains("var("),
         "{picture}"
     );
-    let shown = did.out + &picture;
+    let shown = result.out + &picture;
     for (q, _, truth) in around(DESIGN).iter().chain(&around(OTHER)) {
         for digits in [3, 4, 6] {
             let told = format!("{truth:.digits$}");
@@ -112,60 +112,70 @@ fn all_designs_are_counted_and_no_truth_is_told() {
 
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
-fn a_sheet_that_cannot_be_read_is_named_and_the_others_count() {
-    let clone = Clone::new();
-    let one = commit(&clone, DESIGN);
-    commit(&clone, OTHER);
-    fs::write(clone.path("exercises").join(OTHER).join("worksheet.toml"), "design = [").unwrap();
-    let did = clone.learn(&["calibration"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+fn reports_and_skips_an_unreadable_worksheet() {
+    let fixture = Fixture::new();
+    let one = commit(&fixture, DESIGN);
+    commit(&fixture, OTHER);
+    fs::write(
+        fixture.path("exercises").join(OTHER).join("worksheet.toml"),
+        "design = [",
+    )
+    .unwrap();
+    let result = fixture.learn(&["calibration"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     assert!(
-        did.err.contains("design 04") && did.err.contains("line 1"),
+        result.err.contains("design 04") && result.err.contains("line 1"),
         "{}",
-        did.err
+        result.err
     );
     assert!(
-        did.out.contains(&format!("{} of {} inside", one.inside(), one.count)),
+        result
+            .out
+            .contains(&format!("{} of {} inside", one.inside(), one.count)),
         "{}",
-        did.out
+        result.out
     );
 
-    // What was committed once is remembered, and counts without the sheet.
+    // A recorded commit counts even without the worksheet.
     let (questions, _) = questions(OTHER);
     let first: Vec<String> = questions.iter().map(|q| format!("{} = [0.001, 0.002]", q.id)).collect();
-    fs::create_dir_all(clone.path(".learn")).unwrap();
+    fs::create_dir_all(fixture.path(".learn")).unwrap();
     let record = format!("schema = 1\n[designs.{OTHER}.first]\n{}\n", first.join("\n"));
-    fs::write(clone.path(".learn/progress.toml"), record).unwrap();
-    let did = clone.learn(&["calibration"]);
+    fs::write(fixture.path(".learn/progress.toml"), record).unwrap();
+    let result = fixture.learn(&["calibration"]);
     assert!(
-        did.out.contains(&format!("0 of {} inside", questions.len())),
+        result.out.contains(&format!("0 of {} inside", questions.len())),
         "{}{}",
-        did.out,
-        did.err
+        result.out,
+        result.err
     );
-    assert!(did.err.contains("using the first commit recorded"), "{}", did.err);
+    assert!(result.err.contains("using the first commit recorded"), "{}", result.err);
 }
 
 #[test]
-fn nothing_that_can_be_read_is_an_error() {
-    let clone = Clone::new();
-    fs::write(clone.exercise("worksheet.toml"), b"\xff\xfe").unwrap();
-    let did = clone.learn(&["calibration"]);
-    assert_eq!((did.code, did.out.as_str()), (2, ""), "{}", did.err);
-    assert!(did.err.contains("no worksheet can be read"), "{}", did.err);
+fn fails_if_no_worksheet_is_readable() {
+    let fixture = Fixture::new();
+    fs::write(fixture.exercise("worksheet.toml"), b"\xff\xfe").unwrap();
+    let result = fixture.learn(&["calibration"]);
+    assert_eq!((result.code, result.out.as_str()), (2, ""), "{}", result.err);
+    assert!(result.err.contains("no worksheet can be read"), "{}", result.err);
 }
 
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
-fn only_our_own_picture_is_replaced() {
-    let clone = Clone::new();
-    commit(&clone, DESIGN);
-    fs::write(clone.path("mine.svg"), "<svg>mine</svg>").unwrap();
-    let did = clone.learn(&["calibration", "--svg", "mine.svg"]);
-    assert_eq!((did.code, did.out.as_str()), (2, ""));
-    assert!(did.err.contains("mine.svg") && did.err.contains("--svg"), "{}", did.err);
-    assert_eq!(fs::read_to_string(clone.path("mine.svg")).unwrap(), "<svg>mine</svg>");
+fn overwrites_only_generated_charts() {
+    let fixture = Fixture::new();
+    commit(&fixture, DESIGN);
+    fs::write(fixture.path("mine.svg"), "<svg>mine</svg>").unwrap();
+    let result = fixture.learn(&["calibration", "--svg", "mine.svg"]);
+    assert_eq!((result.code, result.out.as_str()), (2, ""));
+    assert!(
+        result.err.contains("mine.svg") && result.err.contains("--svg"),
+        "{}",
+        result.err
+    );
+    assert_eq!(fs::read_to_string(fixture.path("mine.svg")).unwrap(), "<svg>mine</svg>");
     for _ in 0..2 {
-        assert_eq!(clone.learn(&["calibration", "--svg", "ours.svg"]).code, 0);
+        assert_eq!(fixture.learn(&["calibration", "--svg", "ours.svg"]).code, 0);
     }
 }

@@ -1,11 +1,11 @@
-//! The scripts that judge other people's answers, with a cargo that compiles as the real one does: only what is newer than its last build.
+//! Tests of the grading scripts, with a fake cargo that rebuilds by modification time.
 
-use crate::clone::{Clone, DESIGN, Did, did};
+use crate::fixture::{CommandOutput, DESIGN, Fixture, execute};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// What the scripts call: the program is built already.
+/// The cargo that the scripts call, which runs the prebuilt `learn`.
 const CARGO: &str = r#"#!/bin/sh
 [ "$1" = run ] || exit 0
 while [ "$1" != -- ]; do shift; done
@@ -13,7 +13,7 @@ shift
 exec "$LEARN" "$@"
 "#;
 
-/// What the program calls. A step whose file says `broken` does not compile.
+/// The cargo that `learn` calls. A file containing `broken` does not compile.
 const COMPILER: &str = r#"#!/bin/sh
 made=${CARGO_TARGET_DIR:-$PWD/target}/made
 mkdir -p "$made"
@@ -43,18 +43,18 @@ echo "{\"reason\":\"build-finished\",\"success\":$success}"
 "#;
 
 /// A clone with the scripts, and everything in one commit.
-fn clone() -> Clone {
-    let clone = Clone::new();
-    fs::write(clone.exercise("Cargo.toml"), "").unwrap();
-    fs::write(clone.path(".gitignore"), "/target\n/fake\n/handed-in\n").unwrap();
+fn fixture() -> Fixture {
+    let fixture = Fixture::new();
+    fs::write(fixture.exercise("Cargo.toml"), "").unwrap();
+    fs::write(fixture.path(".gitignore"), "/target\n/fake\n/handed-in\n").unwrap();
     let scripts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../.ci");
-    fs::create_dir_all(clone.path(".ci")).unwrap();
+    fs::create_dir_all(fixture.path(".ci")).unwrap();
     for name in ["grade", "grades", "learner"] {
-        clone.script(&format!(".ci/{name}"), &fs::read_to_string(scripts.join(name)).unwrap());
+        fixture.script(&format!(".ci/{name}"), &fs::read_to_string(scripts.join(name)).unwrap());
     }
-    fs::create_dir_all(clone.path("fake/path")).unwrap();
-    clone.script("fake/path/cargo", CARGO);
-    clone.script("fake/cargo", COMPILER);
+    fs::create_dir_all(fixture.path("fake/path")).unwrap();
+    fixture.script("fake/path/cargo", CARGO);
+    fixture.script("fake/cargo", COMPILER);
     for arguments in [
         &["init", "--quiet"][..],
         &["add", "."],
@@ -70,16 +70,16 @@ fn clone() -> Clone {
     ] {
         let git = Command::new("git")
             .args(arguments)
-            .current_dir(clone.folder.path())
+            .current_dir(fixture.folder.path())
             .status();
         assert!(git.unwrap().success(), "git {arguments:?}");
     }
-    clone
+    fixture
 }
 
-impl Clone {
-    /// Somebody's export with these steps in it.
-    fn hands_in(&self, who: &str, steps: &[(&str, &str)]) {
+impl Fixture {
+    /// Creates a learner's submission with these steps.
+    fn submit(&self, who: &str, steps: &[(&str, &str)]) {
         let folder = self
             .path("handed-in")
             .join(who)
@@ -92,7 +92,7 @@ impl Clone {
         }
     }
 
-    fn runs(&self, script: &str, arguments: &[&str]) -> Did {
+    fn runs(&self, script: &str, arguments: &[&str]) -> CommandOutput {
         let path = std::env::var("PATH").unwrap();
         let mut command = Command::new(self.path(".ci").join(script));
         command
@@ -105,11 +105,11 @@ impl Clone {
             .env("CI", "true")
             .env("GITHUB_STEP_SUMMARY", self.path("fake/summary"))
             .env_remove("CARGO_TARGET_DIR");
-        did(&mut command)
+        execute(&mut command)
     }
 }
 
-/// A step's state and points in a sheet.
+/// A step's state and points in the CSV.
 fn of<'a>(sheet: &'a str, who: &str, step: &str) -> (&'a str, &'a str) {
     let start = format!("\"handed-in/{who}\",{DESIGN},02/{step},");
     let row = sheet
@@ -122,28 +122,37 @@ fn of<'a>(sheet: &'a str, who: &str, step: &str) -> (&'a str, &'a str) {
 
 #[test]
 fn everybody_gets_their_own_points() {
-    let clone = clone();
-    clone.hands_in("right", &[("step3_choose", "right"), ("step4_operate", "right")]);
-    clone.hands_in("wrong", &[("step3_choose", "right"), ("step4_operate", "wrong")]);
-    clone.hands_in("less", &[("step3_choose", "right")]);
-    clone.hands_in("broken", &[("step3_choose", "right"), ("step4_operate", "broken")]);
-    fs::create_dir_all(clone.path("handed-in/nothing")).unwrap();
+    let fixture = fixture();
+    fixture.submit("right", &[("step3_choose", "right"), ("step4_operate", "right")]);
+    fixture.submit("wrong", &[("step3_choose", "right"), ("step4_operate", "wrong")]);
+    fixture.submit("less", &[("step3_choose", "right")]);
+    fixture.submit("broken", &[("step3_choose", "right"), ("step4_operate", "broken")]);
+    fs::create_dir_all(fixture.path("handed-in/nothing")).unwrap();
     let everybody = ["right", "wrong", "right", "less", "wrong", "broken", "less", "nothing"];
     let answers: Vec<String> = everybody.iter().map(|who| format!("handed-in/{who}")).collect();
-    // The folder of all is the same as each by its name.
-    let did = clone.runs("grades", &["all.csv", "handed-in"]);
-    assert!(did.out.contains("4 graded, 1 not graded"), "{}{}", did.out, did.err);
+    // Passing the parent folder is equivalent to listing each submission.
+    let result = fixture.runs("grades", &["all.csv", "handed-in"]);
+    assert!(
+        result.out.contains("4 graded, 1 not graded"),
+        "{}{}",
+        result.out,
+        result.err
+    );
     let mut arguments = vec!["grades.csv"];
     arguments.extend(answers.iter().map(String::as_str));
-    let did = clone.runs("grades", &arguments);
-    assert_eq!(did.code, 1, "one has handed in nothing: {}{}", did.out, did.err);
+    let result = fixture.runs("grades", &arguments);
+    assert_eq!(
+        result.code, 1,
+        "one has handed in nothing: {}{}",
+        result.out, result.err
+    );
     assert!(
-        did.err.contains("handed-in/nothing has no exercises/ folder"),
+        result.err.contains("handed-in/nothing has no exercises/ folder"),
         "{}",
-        did.err
+        result.err
     );
 
-    let sheet = fs::read_to_string(clone.path("grades.csv")).unwrap();
+    let sheet = fs::read_to_string(fixture.path("grades.csv")).unwrap();
     assert!(sheet.starts_with("learner,design,step,kind,state,"), "{sheet}");
     let (right, wrong) = sheet.split_once("\"handed-in/wrong\"").unwrap();
     assert_eq!(of(right, "right", "operate").0, "solved");
@@ -166,22 +175,22 @@ fn everybody_gets_their_own_points() {
 }
 
 #[test]
-fn a_fork_is_green_only_when_what_was_begun_holds() {
+fn a_fork_is_green_only_if_attempted_steps_pass() {
     for (text, code, says) in [
         ("todo", 0, "| 02/operate | ○ not written yet |"),
         ("right", 0, "| 02/operate | ✓ passes |"),
         ("wrong", 1, "| 02/operate | ✗ "),
         ("broken", 1, "| 02/operate | ✗ does not compile: "),
     ] {
-        let clone = clone();
-        fs::write(clone.exercise("src/step4_operate.rs"), text).unwrap();
-        let did = clone.runs("learner", &[]);
-        let summary = fs::read_to_string(clone.path("fake/summary")).unwrap();
-        assert_eq!(did.code, code, "{text}: {}{summary}", did.err);
+        let fixture = fixture();
+        fs::write(fixture.exercise("src/step4_operate.rs"), text).unwrap();
+        let result = fixture.runs("learner", &[]);
+        let summary = fs::read_to_string(fixture.path("fake/summary")).unwrap();
+        assert_eq!(result.code, code, "{text}: {}{summary}", result.err);
         assert!(summary.contains(says), "{text}: {summary}");
         assert!(summary.contains("| 02/predict | ○ not committed"), "{summary}");
     }
-    let clone = clone();
-    fs::write(clone.exercise("worksheet.toml"), "[[").unwrap();
-    assert_eq!(clone.runs("learner", &[]).code, 1, "a sheet that cannot be read");
+    let fixture = fixture();
+    fs::write(fixture.exercise("worksheet.toml"), "[[").unwrap();
+    assert_eq!(fixture.runs("learner", &[]).code, 1, "a sheet that cannot be read");
 }

@@ -1,44 +1,44 @@
-//! What could stand in the way, and a branch for one's answers.
+//! Tests of `doctor`.
 
-use crate::clone::{Clone, DESIGN, Did, copy, did, offered};
+use crate::fixture::{CommandOutput, DESIGN, Fixture, copy, execute, offered};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// A cargo that says its version and has everything downloaded.
+/// A fake cargo that reports a version and has all dependencies.
 const CARGO: &str = "#!/bin/sh\ncase \"$1\" in --version) echo 'cargo 1.99.0 (x)';; fetch) exit 0;; *) exit 9;; esac\n";
 
-/// A clone in which nothing is amiss.
-fn clone() -> Clone {
-    let clone = Clone::new();
+/// A healthy workspace.
+fn fixture() -> Fixture {
+    let fixture = Fixture::new();
     let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     for design in offered() {
         let folder = design.manifest().unwrap().folder();
-        clone.adds(&folder);
+        fixture.add_exercise(&folder);
         let starter = Path::new("exercises").join(folder).join(".starter");
-        copy(&here.join(&starter), &clone.folder.path().join(&starter));
+        copy(&here.join(&starter), &fixture.folder.path().join(&starter));
     }
-    copy(&here.join(".vscode"), &clone.path(".vscode"));
-    clone.script("fake/cargo", CARGO);
-    clone
+    copy(&here.join(".vscode"), &fixture.path(".vscode"));
+    fixture.script("fake/cargo", CARGO);
+    fixture
 }
 
-/// The line about something, with how to mend it.
-fn line<'a>(did: &'a Did, about: &str) -> Vec<&'a str> {
+/// The diagnosis for one topic, with its fix.
+fn line<'a>(result: &'a CommandOutput, about: &str) -> Vec<&'a str> {
     let names = |l: &str| l.chars().skip(2).collect::<String>().starts_with(about);
-    let mut lines = did.out.lines().skip_while(|l| !names(l));
-    let first = lines.next().unwrap_or_else(|| panic!("{about}: {}", did.out));
+    let mut lines = result.out.lines().skip_while(|l| !names(l));
+    let first = lines.next().unwrap_or_else(|| panic!("{about}: {}", result.out));
     std::iter::once(first)
         .chain(lines.take_while(|l| l.trim_start().starts_with('→')))
         .collect()
 }
 
 #[test]
-fn nothing_amiss() {
-    let clone = clone();
-    let did = clone.learn(&["doctor"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(!did.out.contains('✗'), "{}", did.out);
+fn a_healthy_setup_passes() {
+    let fixture = fixture();
+    let result = fixture.learn(&["doctor"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
+    assert!(!result.out.contains('✗'), "{}", result.out);
     for about in [
         "Rust",
         "linker",
@@ -49,36 +49,40 @@ fn nothing_amiss() {
         "editor",
         "git",
     ] {
-        assert!(line(&did, about)[0].starts_with('✓'), "{about}: {}", did.out);
+        assert!(line(&result, about)[0].starts_with('✓'), "{about}: {}", result.out);
     }
-    assert!(line(&did, "git")[0].contains("downloaded without git"), "{}", did.out);
-    assert!(!clone.path(".learn").exists(), "looking writes nothing");
+    assert!(
+        line(&result, "git")[0].contains("downloaded without git"),
+        "{}",
+        result.out
+    );
+    assert!(!fixture.path(".learn").exists(), "looking writes nothing");
     assert_eq!(
-        fs::read_dir(clone.exercise("src")).unwrap().count(),
+        fs::read_dir(fixture.exercise("src")).unwrap().count(),
         5,
         "nothing is left behind"
     );
 }
 
 #[test]
-fn each_thing_amiss_says_how_to_mend_it() {
-    let clone = clone();
-    clone.script(
+fn each_problem_has_a_fix() {
+    let fixture = fixture();
+    fixture.script(
         "fake/cargo",
         &CARGO
             .replace("1.99.0", "1.80.1")
             .replace("exit 0", "echo 'error: offline' >&2; exit 1"),
     );
-    fs::remove_file(clone.exercise(".starter/worksheet.toml")).unwrap();
-    fs::remove_dir_all(clone.path(".vscode")).unwrap();
-    fs::create_dir_all(clone.path(".learn")).unwrap();
-    fs::write(clone.path(".learn/progress.toml"), "schema = 99\n").unwrap();
-    let sheet = clone.exercise("worksheet.toml");
+    fs::remove_file(fixture.exercise(".starter/worksheet.toml")).unwrap();
+    fs::remove_dir_all(fixture.path(".vscode")).unwrap();
+    fs::create_dir_all(fixture.path(".learn")).unwrap();
+    fs::write(fixture.path(".learn/progress.toml"), "schema = 99\n").unwrap();
+    let sheet = fixture.exercise("worksheet.toml");
     let mut locked = fs::metadata(&sheet).unwrap().permissions();
     locked.set_readonly(true);
     fs::set_permissions(&sheet, locked).unwrap();
-    let did = clone.learn(&["doctor"]);
-    assert_eq!(did.code, 1, "{}{}", did.out, did.err);
+    let result = fixture.learn(&["doctor"]);
+    assert_eq!(result.code, 1, "{}{}", result.out, result.err);
     for (about, mark, says, mend) in [
         ("Rust", '✗', "cargo is 1.80.1; 1.95 or newer", "rustup update"),
         ("downloads", '!', "error: offline", "cargo fetch --locked"),
@@ -87,42 +91,46 @@ fn each_thing_amiss_says_how_to_mend_it() {
         ("starters", '✗', DESIGN, "fresh download"),
         ("editor", '!', "settings.json is missing", "fresh download"),
     ] {
-        let lines = line(&did, about);
+        let lines = line(&result, about);
         assert!(
             lines[0].starts_with(mark) && lines[0].contains(says),
             "{about}: {}",
-            did.out
+            result.out
         );
-        assert!(lines[1].contains(mend), "{about}: {}", did.out);
+        assert!(lines[1].contains(mend), "{about}: {}", result.out);
     }
-    assert!(did.out.contains("Found 4 problems"), "{}", did.out);
+    assert!(result.out.contains("Found 4 problems"), "{}", result.out);
 }
 
 #[test]
-fn folders_that_cannot_be_written_are_named() {
-    let clone = clone();
-    // A file where a folder belongs stops even who may write everywhere.
-    fs::remove_dir_all(clone.exercise("src")).unwrap();
-    fs::write(clone.exercise("src"), "").unwrap();
-    fs::write(clone.path("file"), "").unwrap();
-    let did = did(clone
-        .command(clone.folder.path(), &["doctor"])
-        .env("DSR_LEARN_DIR", clone.path("file/records"))
-        .env("TMPDIR", clone.path("file")));
-    assert_eq!(did.code, 1, "{}", did.err);
+fn reports_unwritable_folders() {
+    let fixture = fixture();
+    // A file in place of a directory blocks even root.
+    fs::remove_dir_all(fixture.exercise("src")).unwrap();
+    fs::write(fixture.exercise("src"), "").unwrap();
+    fs::write(fixture.path("file"), "").unwrap();
+    let result = execute(
+        fixture
+            .command(fixture.folder.path(), &["doctor"])
+            .env("DSR_LEARN_DIR", fixture.path("file/records"))
+            .env("TMPDIR", fixture.path("file")),
+    );
+    assert_eq!(result.code, 1, "{}", result.err);
     for says in [&format!("exercises/{DESIGN}/src is missing"), "DSR_LEARN_DIR", "TMPDIR"] {
-        assert!(did.out.contains(says), "{says}: {}", did.out);
+        assert!(result.out.contains(says), "{says}: {}", result.out);
     }
 }
 
 #[test]
-fn without_a_compiler_or_linker_that_is_said() {
-    let clone = clone();
-    clone.script("fake/rustc", "#!/bin/sh\n[ \"$1\" = --version ] && echo 'rustc 1.95.0' && exit\necho 'error: linker `cc` not found' >&2; exit 1\n");
+fn reports_a_missing_compiler_or_linker() {
+    let fixture = fixture();
+    fixture.script("fake/rustc", "#!/bin/sh\n[ \"$1\" = --version ] && echo 'rustc 1.95.0' && exit\necho 'error: linker `cc` not found' >&2; exit 1\n");
     let run = |rustc: &str| {
-        did(clone
-            .command(clone.folder.path(), &["doctor"])
-            .env("RUSTC", clone.path(rustc)))
+        execute(
+            fixture
+                .command(fixture.folder.path(), &["doctor"])
+                .env("RUSTC", fixture.path(rustc)),
+        )
     };
     let broken = run("fake/rustc");
     assert_eq!(broken.code, 1);
@@ -135,11 +143,11 @@ fn without_a_compiler_or_linker_that_is_said() {
     assert!(line(&none, "Rust")[1].contains("https://rustup.rs"), "{}", none.out);
 }
 
-fn git(clone: &Clone, arguments: &[&str]) -> String {
+fn git(fixture: &Fixture, arguments: &[&str]) -> String {
     let out = Command::new("git")
         .args(["-c", "user.name=x", "-c", "user.email=x@example.org"])
         .args(arguments)
-        .current_dir(clone.folder.path())
+        .current_dir(fixture.folder.path())
         .output()
         .unwrap();
     assert!(
@@ -152,8 +160,8 @@ fn git(clone: &Clone, arguments: &[&str]) -> String {
 
 #[test]
 fn a_branch_for_answers() {
-    let clone = clone();
-    let without = clone.learn(&["doctor", "--branch", "mine"]);
+    let fixture = fixture();
+    let without = fixture.learn(&["doctor", "--branch", "mine"]);
     assert_eq!(without.code, 1);
     assert!(
         without.out.contains("! git ")
@@ -165,43 +173,43 @@ fn a_branch_for_answers() {
     );
     assert!(!without.out.contains("suggested fix"), "{}", without.out);
 
-    git(&clone, &["init", "--quiet", "--initial-branch", "main"]);
-    git(&clone, &["add", "--all"]);
-    git(&clone, &["commit", "--quiet", "--message", "all"]);
-    assert!(line(&clone.learn(&["doctor"]), "git")[1].contains("--branch my-answers"));
+    git(&fixture, &["init", "--quiet", "--initial-branch", "main"]);
+    git(&fixture, &["add", "--all"]);
+    git(&fixture, &["commit", "--quiet", "--message", "all"]);
+    assert!(line(&fixture.learn(&["doctor"]), "git")[1].contains("--branch my-answers"));
     for bad in ["a..b", "-x", ""] {
-        let did = clone.learn(&["doctor", &format!("--branch={bad}")]);
+        let result = fixture.learn(&["doctor", &format!("--branch={bad}")]);
         assert!(
-            did.code == 2 && did.err.contains("my-answers"),
+            result.code == 2 && result.err.contains("my-answers"),
             "{bad}: {}{}",
-            did.out,
-            did.err
+            result.out,
+            result.err
         );
     }
     // Uncommitted changes come along.
-    clone.answer("[10, 20]");
-    let did = clone.learn(&["doctor", "--branch", "mine"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
+    fixture.answer("[10, 20]");
+    let result = fixture.learn(&["doctor", "--branch", "mine"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
     assert!(
-        line(&did, "git")[0].contains("created branch mine and carried over 1 uncommitted change"),
+        line(&result, "git")[0].contains("created branch mine and carried over 1 uncommitted change"),
         "{}",
-        did.out
+        result.out
     );
-    assert_eq!(git(&clone, &["branch", "--show-current"]), "mine");
-    assert!(clone.sheet().contains("[10, 20]"));
+    assert_eq!(git(&fixture, &["branch", "--show-current"]), "mine");
+    assert!(fixture.sheet().contains("[10, 20]"));
     assert!(
-        clone
+        fixture
             .learn(&["doctor", "--branch", "mine"])
             .out
             .contains("already on branch mine")
     );
-    // To a branch that is there, only with everything committed.
-    let did = clone.learn(&["doctor", "--branch", "main"]);
-    assert_eq!(did.code, 1);
-    assert!(line(&did, "git")[1].contains("git commit"), "{}", did.out);
-    assert_eq!(git(&clone, &["branch", "--show-current"]), "mine");
-    git(&clone, &["commit", "--quiet", "--all", "--message", "answers"]);
-    let did = clone.learn(&["doctor", "--branch", "main"]);
-    assert_eq!(did.code, 0, "{}", did.out);
-    assert_eq!(git(&clone, &["branch", "--show-current"]), "main");
+    // Switching to an existing branch requires a clean working tree.
+    let result = fixture.learn(&["doctor", "--branch", "main"]);
+    assert_eq!(result.code, 1);
+    assert!(line(&result, "git")[1].contains("git commit"), "{}", result.out);
+    assert_eq!(git(&fixture, &["branch", "--show-current"]), "mine");
+    git(&fixture, &["commit", "--quiet", "--all", "--message", "answers"]);
+    let result = fixture.learn(&["doctor", "--branch", "main"]);
+    assert_eq!(result.code, 0, "{}", result.out);
+    assert_eq!(git(&fixture, &["branch", "--show-current"]), "main");
 }

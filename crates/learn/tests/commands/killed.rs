@@ -1,10 +1,10 @@
-//! Whatever ends the program, and whenever: no answer is lost and the record is whole.
+//! Crash safety: killing the process must not lose answers or corrupt progress.
 
-use crate::clone::Clone;
+use crate::fixture::Fixture;
 use std::process::Stdio;
 use std::time::{Duration, Instant};
 
-/// Moments within `longest`: they differ, and their order is the same in every run.
+/// A deterministic spread of delays up to `longest`.
 fn moments(n: u64, longest: Duration) -> impl Iterator<Item = Duration> {
     let mut state = 1_u64;
     (0..n).map(move |_| {
@@ -18,29 +18,29 @@ fn moments(n: u64, longest: Duration) -> impl Iterator<Item = Duration> {
 #[test]
 #[ignore = "a slow proof: .ci/run runs it"]
 fn killed_at_200_moments_no_answer_is_lost_and_no_record_is_damaged() {
-    let clone = Clone::new();
-    let answered = clone.answer("[10, 20.5]");
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
+    let fixture = Fixture::new();
+    let answered = fixture.answer("[10, 20.5]");
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
     let work: [&[&str]; 4] = [
         &["check", "02/predict"],
         &["hint", "02/operate"],
         &["check", "02/calculate"],
         &["hint", "02/choose"],
     ];
-    // A slow machine needs longer: some runs are to end by themselves, most are not.
-    let begun = Instant::now();
+    // Calibrate to this machine, so that most runs are killed but some finish.
+    let started = Instant::now();
     for arguments in work {
-        clone.learn(arguments);
+        fixture.learn(arguments);
     }
-    let longest = begun.elapsed() / work.len() as u32 * 3 / 2;
+    let longest = started.elapsed() / work.len() as u32 * 3 / 2;
     let (mut ended, mut hints) = (0, 0);
     for (i, wait) in moments(200, longest).enumerate() {
-        // Now and then the sheet is as it was before its commit, so that the commit is what is interrupted.
+        // Periodically undo the commit, so that committing gets interrupted too.
         if i % 20 == 0 {
-            std::fs::write(clone.exercise("worksheet.toml"), &answered).unwrap();
+            std::fs::write(fixture.exercise("worksheet.toml"), &answered).unwrap();
         }
-        let mut child = clone
-            .command(clone.folder.path(), work[i % work.len()])
+        let mut child = fixture
+            .command(fixture.folder.path(), work[i % work.len()])
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(Stdio::null())
@@ -50,42 +50,42 @@ fn killed_at_200_moments_no_answer_is_lost_and_no_record_is_damaged() {
         ended += i32::from(child.try_wait().unwrap().is_some());
         child.kill().unwrap();
         child.wait().unwrap();
-        let sheet = clone.sheet();
+        let sheet = fixture.sheet();
         assert!(
             sheet == answered || sheet == answered.replace("first = []", "first = [10, 20.5]"),
             "after {i}: {sheet}"
         );
-        let names: Vec<String> = std::fs::read_dir(clone.path(".learn"))
+        let names: Vec<String> = std::fs::read_dir(fixture.path(".learn"))
             .into_iter()
             .flatten()
             .map(|e| e.unwrap().file_name().into_string().unwrap())
             .collect();
         assert!(!names.iter().any(|n| n.contains("damaged")), "after {i}: {names:?}");
-        // What was recorded stays: hints never become fewer.
-        let now = clone.progress().matches("hints = ").count();
-        assert!(now >= hints, "after {i}: {}", clone.progress());
+        // The recorded hint count never decreases.
+        let now = fixture.progress().matches("hints = ").count();
+        assert!(now >= hints, "after {i}: {}", fixture.progress());
         hints = now;
     }
     assert!(
         (1..200).contains(&ended),
         "{ended} of 200 had ended by themselves: the moments prove nothing"
     );
-    // Everything goes on from there, and what killed programs left is swept.
-    let did = clone.learn(&["check", "02/predict"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(did.err.is_empty(), "{}", did.err);
-    let left = std::fs::read_dir(clone.path(".learn")).unwrap();
+    // The next run succeeds and removes leftover temporary files.
+    let result = fixture.learn(&["check", "02/predict"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
+    assert!(result.err.is_empty(), "{}", result.err);
+    let left = std::fs::read_dir(fixture.path(".learn")).unwrap();
     let left: Vec<String> = left.map(|e| e.unwrap().file_name().into_string().unwrap()).collect();
     assert!(!left.iter().any(|n| n.ends_with(".tmp")), "{left:?}");
 }
 
 #[test]
-fn where_nothing_can_be_written_nothing_is_lost_and_it_is_said() {
-    let clone = Clone::new();
-    let answered = clone.answer("[10, 20.5]");
+fn a_full_disk_is_reported_and_loses_nothing() {
+    let fixture = Fixture::new();
+    let answered = fixture.answer("[10, 20.5]");
     // As on a full disk: every write to a file fails; pipes and the terminal still work.
     let learn = env!("CARGO_BIN_EXE_learn");
-    let mut command = clone.command(clone.folder.path(), &[]);
+    let mut command = fixture.command(fixture.folder.path(), &[]);
     let environment: Vec<_> = command
         .get_envs()
         .map(|(k, v)| (k.to_owned(), v.map(ToOwned::to_owned)))
@@ -96,7 +96,7 @@ fn where_nothing_can_be_written_nothing_is_lost_and_it_is_said() {
             "-c",
             &format!("trap '' XFSZ; ulimit -f 0; exec '{learn}' check 02/predict"),
         ])
-        .current_dir(clone.folder.path())
+        .current_dir(fixture.folder.path())
         .stdin(Stdio::null());
     for (key, value) in environment {
         match value {
@@ -104,11 +104,11 @@ fn where_nothing_can_be_written_nothing_is_lost_and_it_is_said() {
             None => command.env_remove(key),
         };
     }
-    let did = crate::clone::did(&mut command);
-    assert_eq!(did.code, 2, "{}{}", did.out, did.err);
-    assert!(did.err.contains("the disk is not full"), "{}", did.err);
-    assert_eq!(clone.sheet(), answered);
-    let left = std::fs::read_dir(clone.exercise("")).unwrap();
+    let result = crate::fixture::execute(&mut command);
+    assert_eq!(result.code, 2, "{}{}", result.out, result.err);
+    assert!(result.err.contains("the disk is not full"), "{}", result.err);
+    assert_eq!(fixture.sheet(), answered);
+    let left = std::fs::read_dir(fixture.exercise("")).unwrap();
     assert!(
         left.flatten()
             .all(|e| !e.file_name().to_string_lossy().ends_with(".tmp"))

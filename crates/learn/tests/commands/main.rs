@@ -1,29 +1,29 @@
-//! The real program, on a small clone, with a cargo that answers at once.
+//! End-to-end tests of the `learn` binary in a temporary workspace.
 //!
-//! What cargo and the tests of an exercise do with a learner's code is proven by `cargo learn verify`; here it is played, so
-//! that every way in which a check can end is tried in a second. That cargo is a shell script, so these tests run on Unix.
+//! Cargo and the exercises' tests are faked with shell scripts, so these tests are fast but Unix-only. Real builds are
+//! covered by `crates/workbook/tests/builds.rs` and `cargo learn verify`.
 
 #![cfg(unix)]
 
 mod all;
 mod answers;
-mod authors;
 mod board;
 mod calibration;
 mod checks;
-mod clone;
 mod course;
+mod delegation;
 mod doctor;
-mod former;
+mod fixture;
 mod killed;
 mod names;
 mod records;
+mod replaced_questions;
 mod replays;
 mod report;
 mod resets;
-mod sheets;
 mod terminal;
 mod watching;
+mod worksheets;
 
-/// The program that a clone runs.
+/// The binary under test.
 const PROGRAM: &str = env!("CARGO_BIN_EXE_learn");

@@ -1,11 +1,11 @@
-//! Where one is, and what one calls things.
+//! Tests of step names, working directories and usage errors.
 
-use crate::clone::{Clone, DESIGN};
+use crate::fixture::{DESIGN, Fixture};
 
 #[test]
-fn the_task_stands_in_a_few_lines_from_any_folder() {
-    let clone = Clone::new();
-    let plain = clone.learn(&[]);
+fn shows_the_task_from_any_subfolder() {
+    let fixture = Fixture::new();
+    let plain = fixture.learn(&[]);
     assert_eq!(plain.code, 0, "{}", plain.err);
     assert!(
         plain.out.contains("02/predict") && plain.out.contains("cargo learn watch"),
@@ -17,21 +17,21 @@ fn the_task_stands_in_a_few_lines_from_any_folder() {
         "{}",
         plain.out
     );
-    let below = clone.learn_in(&clone.exercise("src"), &["next"]);
+    let below = fixture.learn_in(&fixture.exercise("src"), &["next"]);
     assert!(below.out.contains("open   ../worksheet.toml:"), "{}", below.out);
     assert!(!below.out.contains('\x1b'), "no escapes without a terminal");
-    let list = clone.learn(&["list"]);
+    let list = fixture.learn(&["list"]);
     assert!(
         list.out.contains("→ 02/predict") && list.out.contains("in class"),
         "{}",
         list.out
     );
-    assert!(!clone.path(".learn").exists(), "looking writes nothing");
+    assert!(!fixture.path(".learn").exists(), "looking writes nothing");
 }
 
 #[test]
 fn an_unknown_name_is_refused_and_nothing_is_written() {
-    let clone = Clone::new();
+    let fixture = Fixture::new();
     for (arguments, says) in [
         (&["check", "00"][..], "02 (fan-out-search)"),
         (&["check", "02/nope"], "predict, calculate"),
@@ -55,20 +55,20 @@ fn an_unknown_name_is_refused_and_nothing_is_written() {
             "did you mean keeps_extra_work_within",
         ),
     ] {
-        let did = clone.learn(arguments);
-        assert_eq!(did.code, 2, "{arguments:?}: {}{}", did.out, did.err);
-        assert!(did.err.contains(says), "{arguments:?}: {}", did.err);
+        let result = fixture.learn(arguments);
+        assert_eq!(result.code, 2, "{arguments:?}: {}{}", result.out, result.err);
+        assert!(result.err.contains(says), "{arguments:?}: {}", result.err);
     }
-    assert!(!clone.path(".learn").exists());
+    assert!(!fixture.path(".learn").exists());
 }
 
 #[test]
-fn programs_get_the_list_too() {
-    let clone = Clone::new();
-    clone.learn(&["hint", "02/operate"]);
-    let did = clone.learn(&["list", "--format", "json"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    let list: serde_json::Value = serde_json::from_str(&did.out).unwrap();
+fn list_supports_json() {
+    let fixture = Fixture::new();
+    fixture.learn(&["hint", "02/operate"]);
+    let result = fixture.learn(&["list", "--format", "json"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    let list: serde_json::Value = serde_json::from_str(&result.out).unwrap();
     assert_eq!(list["schema"], 1);
     let steps = list["steps"].as_array().unwrap();
     let operate = steps.iter().find(|s| s["step"] == "02/operate").unwrap();
@@ -80,41 +80,51 @@ fn programs_get_the_list_too() {
     assert!(operate["day_step"] == true && operate["minutes"].as_u64().unwrap() > 0);
     assert_eq!(steps.iter().filter(|s| s["current"] == true).count(), 1);
 
-    // The same in a file, for the book; written again without asking.
+    // `--out` writes the same JSON and can overwrite its own file.
     for _ in 0..2 {
-        let did = clone.learn(&["list", "--out", "progress.json"]);
+        let result = fixture.learn(&["list", "--out", "progress.json"]);
         assert!(
-            did.code == 0 && did.out.starts_with("progress.json  "),
+            result.code == 0 && result.out.starts_with("progress.json  "),
             "{}{}",
-            did.out,
-            did.err
+            result.out,
+            result.err
         );
     }
-    assert_eq!(std::fs::read_to_string(clone.path("progress.json")).unwrap(), {
-        clone.learn(&["list", "--format", "json"]).out
+    assert_eq!(std::fs::read_to_string(fixture.path("progress.json")).unwrap(), {
+        fixture.learn(&["list", "--format", "json"]).out
     });
-    let did = clone.learn(&["list", "--out", "nowhere/progress.json"]);
-    assert!(did.code != 0 && did.err.contains("nowhere"), "{}{}", did.out, did.err);
+    let result = fixture.learn(&["list", "--out", "nowhere/progress.json"]);
+    assert!(
+        result.code != 0 && result.err.contains("nowhere"),
+        "{}{}",
+        result.out,
+        result.err
+    );
 }
 
 #[test]
-fn bad_input_is_one_clear_line_and_a_code_of_its_own() {
-    let clone = Clone::new();
+fn bad_input_prints_one_line_and_exits_with_2() {
+    let fixture = Fixture::new();
     let one_line = |arguments: &[&str], says: &str| {
-        let did = clone.learn(arguments);
-        assert_eq!((did.code, did.out.as_str()), (2, ""), "{arguments:?}: {}", did.err);
-        assert!(
-            did.err.contains(says) && did.err.lines().count() == 1,
+        let result = fixture.learn(arguments);
+        assert_eq!(
+            (result.code, result.out.as_str()),
+            (2, ""),
             "{arguments:?}: {}",
-            did.err
+            result.err
+        );
+        assert!(
+            result.err.contains(says) && result.err.lines().count() == 1,
+            "{arguments:?}: {}",
+            result.err
         );
     };
     one_line(&["check", "02/nope"], "no step");
     one_line(&["check", "77"], "no design");
     one_line(&["check", "77", "--all"], "no design");
     one_line(&["check", "77", "--format", "json"], "no design");
-    std::fs::create_dir_all(clone.path(".learn")).unwrap();
-    std::fs::write(clone.path(".learn/progress.toml"), "schema = 99\n").unwrap();
+    std::fs::create_dir_all(fixture.path(".learn")).unwrap();
+    std::fs::write(fixture.path(".learn/progress.toml"), "schema = 99\n").unwrap();
     for verb in [
         &["list"][..],
         &["list", "--format", "json"],
@@ -125,5 +135,5 @@ fn bad_input_is_one_clear_line_and_a_code_of_its_own() {
     ] {
         one_line(verb, "schema = 99");
     }
-    assert_eq!(clone.progress(), "schema = 99\n", "left alone");
+    assert_eq!(fixture.progress(), "schema = 99\n", "left alone");
 }

@@ -1,6 +1,6 @@
-//! One run of an answer, as a page.
+//! Tests of `replay`.
 
-use crate::clone::{Clone, DESIGN, did, results, tests_of, verdict};
+use crate::fixture::{DESIGN, Fixture, execute, results, tests_of, verdict};
 use std::fs;
 
 const STEP: &str = "step4_operate";
@@ -9,7 +9,7 @@ fn table(caption: &str) -> serde_json::Value {
     serde_json::json!({ "caption": caption, "head": ["", "wait for all", "your policy"], "rows": [["users' <p99>", "1 ms", "2 ms"]] })
 }
 
-/// What the judge writes about a run.
+/// A replay file as the judge would write it.
 fn run(knobs: Option<&str>) -> serde_json::Value {
     let figure = |events: bool| {
         serde_json::json!({
@@ -32,10 +32,10 @@ fn run(knobs: Option<&str>) -> serde_json::Value {
     })
 }
 
-/// A clone in which the step's tests are played, `failed` of them unkept, and `drawn` tests draw a run.
-fn clone(failed: &[usize], drawn: &[usize], run: &serde_json::Value) -> (Clone, Vec<String>) {
-    let clone = Clone::new();
-    let tests = tests_of(&clone, STEP);
+/// A fixture in which the `failed` tests fail and the `drawn` tests write a replay.
+fn fixture(failed: &[usize], drawn: &[usize], run: &serde_json::Value) -> (Fixture, Vec<String>) {
+    let fixture = Fixture::new();
+    let tests = tests_of(&fixture, STEP);
     let unkept: Vec<&String> = failed.iter().map(|i| &tests[*i]).collect();
     let mut verdicts: Vec<(String, String)> = Vec::new();
     for test in &tests {
@@ -51,32 +51,32 @@ fn clone(failed: &[usize], drawn: &[usize], run: &serde_json::Value) -> (Clone, 
         ));
     }
     let verdicts: Vec<(&str, String)> = verdicts.iter().map(|(n, t)| (n.as_str(), t.clone())).collect();
-    clone.plays(
+    fixture.stub_tests(
         &results(&tests, &unkept),
         if failed.is_empty() { 0 } else { 101 },
         &verdicts,
     );
-    fs::create_dir_all(clone.path("fake/runs")).unwrap();
+    fs::create_dir_all(fixture.path("fake/runs")).unwrap();
     for i in drawn {
         fs::write(
-            clone.path(&format!("fake/runs/{STEP}.{}.json", tests[*i])),
+            fixture.path(&format!("fake/runs/{STEP}.{}.json", tests[*i])),
             run.to_string(),
         )
         .unwrap();
     }
-    (clone, tests)
+    (fixture, tests)
 }
 
-fn page(clone: &Clone, test: &str, seed: u64) -> String {
-    let path = clone.path(&format!(".learn/replays/02-operate-{test}-{seed}.html"));
+fn page(fixture: &Fixture, test: &str, seed: u64) -> String {
+    let path = fixture.path(&format!(".learn/replays/02-operate-{test}-{seed}.html"));
     fs::read_to_string(&path).unwrap_or_else(|e| panic!("{}: {e}", path.display()))
 }
 
 #[test]
-fn the_first_test_that_does_not_hold_is_shown_as_a_page() {
-    let (clone, tests) = clone(&[1, 2], &[0, 1, 2], &run(Some("storm_factor=5")));
-    let did = clone.learn(&["replay", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
+fn replays_the_first_failing_test() {
+    let (fixture, tests) = fixture(&[1, 2], &[0, 1, 2], &run(Some("storm_factor=5")));
+    let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
     let name = format!(".learn/replays/02-operate-{}-5.html", tests[1]);
     let address = format!("designs/{DESIGN}/evaluate.html#lab=02&seed=5&storm_factor=5");
     for says in [
@@ -86,9 +86,9 @@ fn the_first_test_that_does_not_hold_is_shown_as_a_page() {
         "It runs a built-in rule.",
         "was slower",
     ] {
-        assert!(did.out.contains(says), "{says}: {}", did.out);
+        assert!(result.out.contains(says), "{says}: {}", result.out);
     }
-    let page = page(&clone, &tests[1], 5);
+    let page = page(&fixture, &tests[1], 5);
     for holds in [
         "extra 38 %",
         "you seem to assume",
@@ -114,146 +114,156 @@ fn the_first_test_that_does_not_hold_is_shown_as_a_page() {
         assert!(!outside.contains(asks), "the page asks for something: {asks}");
     }
     assert_eq!(
-        fs::read_to_string(clone.path("fake/replayed")).unwrap(),
+        fs::read_to_string(fixture.path("fake/replayed")).unwrap(),
         format!("seed : {} --exact --color never\n", tests[1])
     );
-    assert_eq!(clone.progress(), "", "to look is no try");
+    assert_eq!(fixture.progress(), "", "to look is no try");
 }
 
 #[test]
 fn test_and_seed_can_be_named() {
-    let (clone, tests) = clone(&[], &[0, 1, 2], &run(None));
-    let did = clone.learn(&["replay", "02/4", "--anyway", "--test", &tests[2], "--seed", "5"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(did.out.contains("The lab cannot run this scenario"), "{}", did.out);
-    assert!(page(&clone, &tests[2], 5).contains("✓ Passes"));
+    let (fixture, tests) = fixture(&[], &[0, 1, 2], &run(None));
+    let result = fixture.learn(&["replay", "02/4", "--anyway", "--test", &tests[2], "--seed", "5"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
+    assert!(
+        result.out.contains("The lab cannot run this scenario"),
+        "{}",
+        result.out
+    );
+    assert!(page(&fixture, &tests[2], 5).contains("✓ Passes"));
     assert_eq!(
-        fs::read_to_string(clone.path("fake/replayed")).unwrap(),
+        fs::read_to_string(fixture.path("fake/replayed")).unwrap(),
         format!("seed 5: {} --exact --color never\n", tests[2])
     );
-    let did = clone.learn(&["replay", "02/operate", "--anyway", "--test", "nope"]);
-    assert_eq!(did.code, 2);
-    assert!(tests.iter().all(|t| did.err.contains(t.as_str())), "{}", did.err);
+    let result = fixture.learn(&["replay", "02/operate", "--anyway", "--test", "nope"]);
+    assert_eq!(result.code, 2);
+    assert!(tests.iter().all(|t| result.err.contains(t.as_str())), "{}", result.err);
 }
 
 #[test]
 fn a_claim_has_no_run() {
-    let claim = tests_of(&Clone::new(), STEP).len() - 1;
-    let (clone, tests) = clone(&[claim], &[0], &run(None));
-    let did = clone.learn(&["replay", "02/operate", "--anyway", "--test", &tests[claim]]);
-    assert_eq!(did.code, 2, "{}", did.out);
+    let claim = tests_of(&Fixture::new(), STEP).len() - 1;
+    let (fixture, tests) = fixture(&[claim], &[0], &run(None));
+    let result = fixture.learn(&["replay", "02/operate", "--anyway", "--test", &tests[claim]]);
+    assert_eq!(result.code, 2, "{}", result.out);
     assert!(
-        did.err.contains("no single run to replay") && did.err.contains(&tests[0]),
+        result.err.contains("no single run to replay") && result.err.contains(&tests[0]),
         "{}",
-        did.err
+        result.err
     );
-    // Unnamed, the first situation is shown.
-    let did = clone.learn(&["replay", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(did.out.contains("has no single run to replay; showing"), "{}", did.out);
-    page(&clone, &tests[0], 5);
+    // Without `--test`, the first scenario is shown.
+    let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
+    assert!(
+        result.out.contains("has no single run to replay; showing"),
+        "{}",
+        result.out
+    );
+    page(&fixture, &tests[0], 5);
 }
 
 #[test]
 fn steps_without_a_run_say_so_and_what_to_do() {
-    let clone = Clone::new();
+    let fixture = Fixture::new();
     for (step, says) in [
         ("predict", "cargo learn lab 02"),
         ("calculate", "cargo learn check 02/calculate"),
     ] {
-        let did = clone.learn(&["replay", &format!("02/{step}"), "--anyway"]);
-        assert_eq!((did.code, did.err.lines().count()), (2, 1), "{}", did.err);
-        assert!(did.err.contains(says), "{}", did.err);
+        let result = fixture.learn(&["replay", &format!("02/{step}"), "--anyway"]);
+        assert_eq!((result.code, result.err.lines().count()), (2, 1), "{}", result.err);
+        assert!(result.err.contains(says), "{}", result.err);
     }
-    assert_eq!(clone.calls(), 0);
+    assert_eq!(fixture.calls(), 0);
 }
 
 #[test]
 fn code_that_gives_no_run_still_gets_a_page_with_its_verdict() {
-    let tests = tests_of(&Clone::new(), STEP);
+    let tests = tests_of(&Fixture::new(), STEP);
     let (_, text) = verdict(STEP, &tests[0], "your code panicked: no");
     let fault: serde_json::Value =
         serde_json::from_str(&text.replace("\"belief\",\"belief\"", "\"crash\",\"belief\"")).unwrap();
     let mut none = run(None);
     (none["shown"], none["fault"]) = (serde_json::Value::Null, fault);
-    // It holds for the pool, and panics with the seed that was asked for.
-    let (clone, tests) = clone(&[], &[0], &none);
-    let did = clone.learn(&["replay", "02/operate", "--anyway", "--seed", "5"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
+    // The answer passes on the usual seeds but panics on the requested one.
+    let (fixture, tests) = fixture(&[], &[0], &none);
+    let result = fixture.learn(&["replay", "02/operate", "--anyway", "--seed", "5"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
     assert!(
-        did.out.contains("✗") && did.out.contains("your code panicked: no"),
+        result.out.contains("✗") && result.out.contains("your code panicked: no"),
         "{}",
-        did.out
+        result.out
     );
-    let page = page(&clone, &tests[0], 5);
+    let page = page(&fixture, &tests[0], 5);
     assert!(page.contains("your code panicked: no") && page.contains("There is no run to show"));
 
-    // A process that ends by itself draws nothing and writes no verdict.
-    clone.plays("", 134, &[]);
-    fs::remove_dir_all(clone.path("fake/runs")).unwrap();
-    let did = clone.learn(&["replay", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(did.out.contains("There is no run to show"), "{}", did.out);
+    // A crashed process writes neither a replay nor a verdict.
+    fixture.stub_tests("", 134, &[]);
+    fs::remove_dir_all(fixture.path("fake/runs")).unwrap();
+    let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
+    assert!(result.out.contains("There is no run to show"), "{}", result.out);
 }
 
 #[test]
-fn what_is_not_written_or_does_not_compile_has_no_run_yet() {
-    let (clone, tests) = clone(&[0], &[], &run(None));
+fn unwritten_or_uncompilable_steps_have_no_replay() {
+    let (fixture, tests) = fixture(&[0], &[], &run(None));
     let (name, text) = verdict(STEP, &tests[0], "not yet implemented: the policy");
     let text = text
         .replace("\"belief\",\"belief\"", "\"todo\",\"belief\"")
         .replace("\"kind\":\"belief\"", "\"kind\":\"todo\"");
-    clone.plays(&results(&tests, &[&tests[0]]), 101, &[(&name, text)]);
-    fs::create_dir_all(clone.path("fake/runs")).unwrap();
+    fixture.stub_tests(&results(&tests, &[&tests[0]]), 101, &[(&name, text)]);
+    fs::create_dir_all(fixture.path("fake/runs")).unwrap();
     let mut none = run(None);
     none["shown"] = serde_json::Value::Null;
     fs::write(
-        clone.path(&format!("fake/runs/{STEP}.{}.json", tests[0])),
+        fixture.path(&format!("fake/runs/{STEP}.{}.json", tests[0])),
         none.to_string(),
     )
     .unwrap();
-    let did = clone.learn(&["replay", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 1, "{}{}", did.out, did.err);
-    assert!(did.out.contains("not written yet"), "{}", did.out);
-    fs::write(clone.path("fake/refuses"), "").unwrap();
-    let did = clone.learn(&["replay", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 1);
+    let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 1, "{}{}", result.out, result.err);
+    assert!(result.out.contains("not written yet"), "{}", result.out);
+    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 1);
     assert!(
-        did.out.contains("does not compile: see the compiler errors above"),
+        result.out.contains("does not compile: see the compiler errors above"),
         "{}",
-        did.out
+        result.out
     );
-    assert!(!clone.path(".learn/replays").exists());
+    assert!(!fixture.path(".learn/replays").exists());
 }
 
 #[test]
-fn a_page_that_cannot_stand_beside_the_records_goes_elsewhere_and_is_named() {
-    let (clone, _) = clone(&[], &[0], &run(None));
-    fs::create_dir_all(clone.path(".learn")).unwrap();
-    fs::write(clone.path(".learn/replays"), "").unwrap();
-    let done = did(clone
-        .command(clone.folder.path(), &["replay", "02/operate", "--anyway"])
-        .env("TMPDIR", clone.path("fake")));
+fn falls_back_to_the_temporary_folder() {
+    let (fixture, _) = fixture(&[], &[0], &run(None));
+    fs::create_dir_all(fixture.path(".learn")).unwrap();
+    fs::write(fixture.path(".learn/replays"), "").unwrap();
+    let done = execute(
+        fixture
+            .command(fixture.folder.path(), &["replay", "02/operate", "--anyway"])
+            .env("TMPDIR", fixture.path("fake")),
+    );
     assert_eq!(done.code, 0, "{}{}", done.out, done.err);
     assert!(done.out.contains("a temporary folder instead"), "{}", done.out);
     let line = done.out.lines().find_map(|l| l.strip_prefix("  page   ")).unwrap();
-    assert!(fs::read_to_string(clone.path(line)).unwrap().contains("</html>"));
+    assert!(fs::read_to_string(fixture.path(line)).unwrap().contains("</html>"));
 }
 
 #[test]
 fn a_file_that_is_not_ours_is_left_alone() {
-    let (clone, tests) = clone(&[], &[0], &run(None));
-    let path = clone.path(&format!(".learn/replays/02-operate-{}-5.html", tests[0]));
+    let (fixture, tests) = fixture(&[], &[0], &run(None));
+    let path = fixture.path(&format!(".learn/replays/02-operate-{}-5.html", tests[0]));
     fs::create_dir_all(path.parent().unwrap()).unwrap();
     fs::write(&path, "mine").unwrap();
-    let did = clone.learn(&["replay", "02/operate", "--anyway"]);
-    assert_eq!(did.code, 2, "{}", did.out);
-    assert!(did.err.contains("move it elsewhere"), "{}", did.err);
+    let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
+    assert_eq!(result.code, 2, "{}", result.out);
+    assert!(result.err.contains("move it elsewhere"), "{}", result.err);
     assert_eq!(fs::read_to_string(&path).unwrap(), "mine");
     fs::remove_file(&path).unwrap();
     for _ in 0..2 {
         assert_eq!(
-            clone.learn(&["replay", "02/operate", "--anyway"]).code,
+            fixture.learn(&["replay", "02/operate", "--anyway"]).code,
             0,
             "our own page is regenerated"
         );

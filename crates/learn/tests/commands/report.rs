@@ -1,17 +1,17 @@
-//! Points for a course.
+//! Tests of `report`.
 
-use crate::clone::{Clone, offered};
+use crate::fixture::{Fixture, offered};
 use serde_json::Value;
 use std::fs;
 
-fn clone_with(record: &str) -> Clone {
-    let clone = Clone::new();
-    fs::create_dir_all(clone.path(".learn")).unwrap();
-    fs::write(clone.path(".learn/progress.toml"), format!("schema = 1\n{record}")).unwrap();
-    clone
+fn fixture_with(record: &str) -> Fixture {
+    let fixture = Fixture::new();
+    fs::create_dir_all(fixture.path(".learn")).unwrap();
+    fs::write(fixture.path(".learn/progress.toml"), format!("schema = 1\n{record}")).unwrap();
+    fixture
 }
 
-/// Solved after many tries and hints; committed and not explained; tried; and a record that was edited by hand.
+/// Progress with solved, committed, attempted and hand-edited entries.
 const RECORD: &str = r#"
 [steps."02-fan-out-search/operate"]
 tries = 7
@@ -38,10 +38,10 @@ fn minutes(design: &str, kind: &str) -> u32 {
 }
 
 #[test]
-fn points_come_from_the_record_alone_and_asking_costs_nothing() {
-    let clone = clone_with(RECORD);
-    let did = clone.learn(&["report"]);
-    assert_eq!((did.code, clone.calls()), (0, 0), "{}", did.err);
+fn points_come_from_saved_progress_and_hints_are_free() {
+    let fixture = fixture_with(RECORD);
+    let result = fixture.learn(&["report"]);
+    assert_eq!((result.code, fixture.calls()), (0, 0), "{}", result.err);
     let own = minutes("02", "predict") + minutes("02", "operate");
     for part in [
         format!(
@@ -63,16 +63,16 @@ fn points_come_from_the_record_alone_and_asking_costs_nothing() {
         "one point per minute of its time estimate".into(),
         "are reported but cost nothing".into(),
     ] {
-        assert!(did.out.contains(&part), "{part}\n{}", did.out);
+        assert!(result.out.contains(&part), "{part}\n{}", result.out);
     }
-    assert!(!clone.path(".learn/lock").exists(), "looking writes nothing");
+    assert!(!fixture.path(".learn/lock").exists(), "looking writes nothing");
 }
 
 #[test]
-fn programs_get_the_same_points() {
-    let clone = clone_with(RECORD);
-    let did = clone.learn(&["report", "--format", "json"]);
-    let report: Value = serde_json::from_str(&did.out).unwrap();
+fn json_has_the_same_points() {
+    let fixture = fixture_with(RECORD);
+    let result = fixture.learn(&["report", "--format", "json"]);
+    let report: Value = serde_json::from_str(&result.out).unwrap();
     let own = minutes("02", "predict") + minutes("02", "operate");
     assert_eq!(report["schema"], 1);
     assert_eq!(report["points"], own + minutes("04", "operate"));
@@ -88,15 +88,15 @@ fn programs_get_the_same_points() {
         (&7.into(), &3.into(), &"solved".into())
     );
     assert!(report["rule"].as_str().unwrap().contains("cost nothing"));
-    assert_eq!(did.err, "");
+    assert_eq!(result.err, "");
 }
 
 #[test]
 fn a_spreadsheet_gets_cells_and_no_formulas() {
-    let clone = clone_with(RECORD);
-    let did = clone.learn(&["report", "--format", "csv"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    let lines: Vec<&str> = did.out.split("\r\n").collect();
+    let fixture = fixture_with(RECORD);
+    let result = fixture.learn(&["report", "--format", "csv"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    let lines: Vec<&str> = result.out.split("\r\n").collect();
     assert_eq!(
         lines[0],
         "design,step,kind,state,when,tries,hints,solution_first,points,of"
@@ -108,39 +108,40 @@ fn a_spreadsheet_gets_cells_and_no_formulas() {
         1 + steps + designs.len() + 1 + 1,
         "a head, steps, totals, and the last line's end"
     );
-    assert!(did.out.contains(&format!(
+    assert!(result.out.contains(&format!(
         "02-fan-out-search,02/operate,operate,solved,2026-03-04T05:06:07Z,7,3,no,{0},{0}\r\n",
         minutes("02", "operate")
     )));
     assert!(
-        did.out
+        result
+            .out
             .contains(r#"04/operate,operate,solved,"'=HYPERLINK(""http://example.org"",""x"")",1,0,yes,"#),
         "{}",
-        did.out
+        result.out
     );
     assert!(
         lines[lines.len() - 2].starts_with("all designs,,total,,,,,,"),
         "{}",
-        did.out
+        result.out
     );
     assert!(
-        did.err.contains("one point per minute of its time estimate"),
+        result.err.contains("one point per minute of its time estimate"),
         "the rule is said beside it: {}",
-        did.err
+        result.err
     );
 }
 
 #[test]
 fn a_record_of_another_version_is_refused() {
-    let clone = clone_with("");
-    fs::write(clone.path(".learn/progress.toml"), "schema = 99\n").unwrap();
+    let fixture = fixture_with("");
+    fs::write(fixture.path(".learn/progress.toml"), "schema = 99\n").unwrap();
     for format in ["human", "json", "csv"] {
-        let did = clone.learn(&["report", "--format", format]);
-        assert_eq!((did.code, did.out.as_str()), (2, ""));
+        let result = fixture.learn(&["report", "--format", format]);
+        assert_eq!((result.code, result.out.as_str()), (2, ""));
         assert!(
-            did.err.contains("schema = 99") && did.err.lines().count() == 1,
+            result.err.contains("schema = 99") && result.err.lines().count() == 1,
             "{}",
-            did.err
+            result.err
         );
     }
 }

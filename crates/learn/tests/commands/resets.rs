@@ -1,146 +1,147 @@
-//! `reset`: the starter again, and what was there is kept.
+//! Tests of `reset` and its backups.
 
-use crate::clone::{Clone, DESIGN, OPERATE, results, tests_of};
+use crate::fixture::{DESIGN, Fixture, OPERATE, results, tests_of};
 use std::fs;
 
-/// Writes an answer and has it pass.
-fn solve(clone: &Clone, answer: &str) {
-    fs::write(clone.exercise(OPERATE), answer).unwrap();
-    let tests = tests_of(clone, "step4_operate");
-    clone.plays(&results(&tests, &[]), 0, &[]);
-    let did = clone.learn(&["check", "02/operate"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
+/// Writes an answer and records a pass.
+fn solve(fixture: &Fixture, answer: &str) {
+    fs::write(fixture.exercise(OPERATE), answer).unwrap();
+    let tests = tests_of(fixture, "step4_operate");
+    fixture.stub_tests(&results(&tests, &[]), 0, &[]);
+    let result = fixture.learn(&["check", "02/operate"]);
+    assert_eq!(result.code, 0, "{}{}", result.out, result.err);
 }
 
 #[test]
-fn a_reset_keeps_what_was_there_each_time() {
-    let clone = Clone::with_solution();
-    let starter = clone.read(OPERATE);
-    let did = clone.learn(&["reset", "02/operate"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    assert!(did.out.contains("nothing to reset"), "{}", did.out);
-    assert!(!clone.exercise("kept").exists());
+fn every_reset_makes_a_backup() {
+    let fixture = Fixture::with_solution();
+    let starter = fixture.read(OPERATE);
+    let result = fixture.learn(&["reset", "02/operate"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    assert!(result.out.contains("nothing to reset"), "{}", result.out);
+    assert!(!fixture.exercise("kept").exists());
     for (n, answer) in [(1, &b"// one\n"[..]), (2, b"// \xff is no text\n"), (1, b"// one\n")] {
-        fs::write(clone.exercise(OPERATE), answer).unwrap();
-        let did = clone.learn(&["reset", "02/operate"]);
-        assert_eq!(did.code, 0, "{}", did.err);
+        fs::write(fixture.exercise(OPERATE), answer).unwrap();
+        let result = fixture.learn(&["reset", "02/operate"]);
+        assert_eq!(result.code, 0, "{}", result.err);
         let kept = format!("kept/step4_operate.{n}.rs");
         assert!(
-            did.out
+            result
+                .out
                 .contains(&format!("cp exercises/{DESIGN}/{kept} exercises/{DESIGN}/{OPERATE}")),
             "{}",
-            did.out
+            result.out
         );
-        assert_eq!(fs::read(clone.exercise(&kept)).unwrap(), answer);
-        assert_eq!(clone.read(OPERATE), starter);
+        assert_eq!(fs::read(fixture.exercise(&kept)).unwrap(), answer);
+        assert_eq!(fixture.read(OPERATE), starter);
     }
-    assert_eq!(fs::read_dir(clone.exercise("kept")).unwrap().count(), 2);
-    assert!(!clone.path(".learn").exists(), "there was nothing to record");
+    assert_eq!(fs::read_dir(fixture.exercise("kept")).unwrap().count(), 2);
+    assert!(!fixture.path(".learn").exists(), "there was nothing to record");
 }
 
 #[test]
-fn a_reset_step_comes_back_and_keeps_its_first_date() {
-    let clone = Clone::with_solution();
-    solve(&clone, "// solved\n");
-    let first = clone.progress();
-    let did = clone.learn(&["reset", "02/operate"]);
-    assert!(did.out.contains("now unsolved"), "{}", did.out);
-    let list = clone.learn(&["list"]).out;
+fn a_reset_step_reopens_and_keeps_its_first_date() {
+    let fixture = Fixture::with_solution();
+    solve(&fixture, "// solved\n");
+    let first = fixture.progress();
+    let result = fixture.learn(&["reset", "02/operate"]);
+    assert!(result.out.contains("now unsolved"), "{}", result.out);
+    let list = fixture.learn(&["list"]).out;
     assert!(
         !list.contains("✓ 02/operate") && list.contains("in progress, 1 attempt"),
         "{list}"
     );
-    solve(&clone, "// solved again\n");
-    assert_eq!(clone.progress(), first, "date and tries are those of the first time");
+    solve(&fixture, "// solved again\n");
+    assert_eq!(fixture.progress(), first, "date and tries are those of the first time");
 }
 
 #[test]
 fn a_whole_design_is_reset_and_its_first_commit_stays() {
-    let clone = Clone::with_solution();
-    let starter = clone.sheet();
-    clone.answer("[10, 20.5]");
+    let fixture = Fixture::with_solution();
+    let starter = fixture.sheet();
+    fixture.answer("[10, 20.5]");
     let any = vec!["a".to_owned()];
-    clone.plays(&results(&any, &[]), 0, &[]);
-    assert_eq!(clone.learn(&["check", "02"]).code, 0);
-    let committed = clone.sheet();
-    fs::write(clone.exercise("src/lib.rs"), "pub mod mine;\n").unwrap();
-    fs::write(clone.exercise("src/mine.rs"), "// mine\n").unwrap();
-    fs::write(clone.exercise(OPERATE), "// operate\n").unwrap();
-    fs::remove_file(clone.exercise("src/step5_attack.rs")).unwrap();
-    let did = clone.learn(&["reset", "02"]);
-    assert_eq!(did.code, 0, "{}", did.err);
-    assert_eq!(clone.sheet(), starter.replace("first = []", "first = [10, 20.5]"));
-    assert_eq!(clone.read("kept/worksheet.1.toml"), committed);
-    assert_eq!(clone.read("kept/lib.1.rs"), "pub mod mine;\n");
+    fixture.stub_tests(&results(&any, &[]), 0, &[]);
+    assert_eq!(fixture.learn(&["check", "02"]).code, 0);
+    let committed = fixture.sheet();
+    fs::write(fixture.exercise("src/lib.rs"), "pub mod mine;\n").unwrap();
+    fs::write(fixture.exercise("src/mine.rs"), "// mine\n").unwrap();
+    fs::write(fixture.exercise(OPERATE), "// operate\n").unwrap();
+    fs::remove_file(fixture.exercise("src/step5_attack.rs")).unwrap();
+    let result = fixture.learn(&["reset", "02"]);
+    assert_eq!(result.code, 0, "{}", result.err);
+    assert_eq!(fixture.sheet(), starter.replace("first = []", "first = [10, 20.5]"));
+    assert_eq!(fixture.read("kept/worksheet.1.toml"), committed);
+    assert_eq!(fixture.read("kept/lib.1.rs"), "pub mod mine;\n");
     assert_eq!(
-        clone.read("src/step5_attack.rs"),
-        clone.read(".starter/src/step5_attack.rs")
+        fixture.read("src/step5_attack.rs"),
+        fixture.read(".starter/src/step5_attack.rs")
     );
-    assert_eq!(clone.read("src/mine.rs"), "// mine\n");
+    assert_eq!(fixture.read("src/mine.rs"), "// mine\n");
     assert!(
-        did.out.contains("src/mine.rs is a file you added") && did.out.contains("first commit was preserved"),
+        result.out.contains("src/mine.rs is a file you added") && result.out.contains("first commit was preserved"),
         "{}",
-        did.out
+        result.out
     );
-    assert!(!clone.learn(&["list"]).out.contains('✓'));
-    let again = clone.learn(&["reset", "02"]);
+    assert!(!fixture.learn(&["list"]).out.contains('✓'));
+    let again = fixture.learn(&["reset", "02"]);
     assert_eq!(again.out.matches("nothing to reset").count(), 6, "{}", again.out);
-    // A sheet that is no sheet any more: the record has the first commit.
-    fs::write(clone.exercise("worksheet.toml"), "answer = [").unwrap();
-    assert_eq!(clone.learn(&["reset", "02/predict"]).code, 0);
-    assert_eq!(clone.sheet(), starter.replace("first = []", "first = [10, 20.5]"));
-    assert_eq!(clone.read("kept/worksheet.2.toml"), "answer = [");
+    // If the worksheet is corrupt, the first commit comes from saved progress.
+    fs::write(fixture.exercise("worksheet.toml"), "answer = [").unwrap();
+    assert_eq!(fixture.learn(&["reset", "02/predict"]).code, 0);
+    assert_eq!(fixture.sheet(), starter.replace("first = []", "first = [10, 20.5]"));
+    assert_eq!(fixture.read("kept/worksheet.2.toml"), "answer = [");
 }
 
 #[test]
-fn without_room_for_the_copy_nothing_is_reset() {
-    let clone = Clone::with_solution();
-    fs::write(clone.exercise(OPERATE), "// mine\n").unwrap();
-    // A file where the folder of copies belongs stops even who may write everywhere.
-    fs::write(clone.exercise("kept"), "").unwrap();
-    let did = clone.learn(&["reset", "02/operate"]);
-    assert_eq!(did.code, 2, "{}", did.out);
+fn nothing_is_reset_if_the_backup_fails() {
+    let fixture = Fixture::with_solution();
+    fs::write(fixture.exercise(OPERATE), "// mine\n").unwrap();
+    // A file in place of the backup directory blocks even root.
+    fs::write(fixture.exercise("kept"), "").unwrap();
+    let result = fixture.learn(&["reset", "02/operate"]);
+    assert_eq!(result.code, 2, "{}", result.out);
     assert!(
-        did.err.contains("kept") && did.err.contains("Nothing was changed"),
+        result.err.contains("kept") && result.err.contains("Nothing was changed"),
         "{}",
-        did.err
+        result.err
     );
-    assert_eq!(clone.read(OPERATE), "// mine\n");
-    fs::remove_file(clone.exercise("kept")).unwrap();
-    // A file that its owner has locked stays, and the copy is no harm.
-    let mut locked = fs::metadata(clone.exercise(OPERATE)).unwrap().permissions();
+    assert_eq!(fixture.read(OPERATE), "// mine\n");
+    fs::remove_file(fixture.exercise("kept")).unwrap();
+    // A read-only file is left unchanged.
+    let mut locked = fs::metadata(fixture.exercise(OPERATE)).unwrap().permissions();
     locked.set_readonly(true);
-    fs::set_permissions(clone.exercise(OPERATE), locked).unwrap();
-    let did = clone.learn(&["reset", "02/operate"]);
-    assert!(did.code == 2 && did.err.contains("read-only"), "{}", did.err);
-    assert_eq!(clone.read(OPERATE), "// mine\n");
-    fs::remove_dir_all(clone.exercise(".starter")).unwrap();
-    let did = clone.learn(&["reset", "02/operate"]);
+    fs::set_permissions(fixture.exercise(OPERATE), locked).unwrap();
+    let result = fixture.learn(&["reset", "02/operate"]);
+    assert!(result.code == 2 && result.err.contains("read-only"), "{}", result.err);
+    assert_eq!(fixture.read(OPERATE), "// mine\n");
+    fs::remove_dir_all(fixture.exercise(".starter")).unwrap();
+    let result = fixture.learn(&["reset", "02/operate"]);
     assert!(
-        did.code == 2 && did.err.contains("does not contain the starter files"),
+        result.code == 2 && result.err.contains("does not contain the starter files"),
         "{}",
-        did.err
+        result.err
     );
 }
 
 #[test]
 fn a_reset_that_is_killed_loses_nothing() {
-    let clone = Clone::with_solution();
-    let starter = clone.read(OPERATE);
+    let fixture = Fixture::with_solution();
+    let starter = fixture.read(OPERATE);
     for n in 0..40_u64 {
         let answer = format!("// answer {n}\n");
-        fs::write(clone.exercise(OPERATE), &answer).unwrap();
-        let mut child = clone
-            .command(clone.folder.path(), &["reset", "02/operate"])
+        fs::write(fixture.exercise(OPERATE), &answer).unwrap();
+        let mut child = fixture
+            .command(fixture.folder.path(), &["reset", "02/operate"])
             .stdout(std::process::Stdio::null())
             .spawn()
             .unwrap();
         std::thread::sleep(std::time::Duration::from_micros(250 * n));
         let _ = child.kill();
         child.wait().unwrap();
-        let stands = clone.read(OPERATE);
+        let stands = fixture.read(OPERATE);
         assert!(stands == answer || stands == starter, "{stands}");
-        let kept = fs::read_dir(clone.exercise("kept")).into_iter().flatten().flatten();
+        let kept = fs::read_dir(fixture.exercise("kept")).into_iter().flatten().flatten();
         let kept = kept.filter(|e| e.file_name().to_string_lossy().starts_with("step4"));
         let safe = kept.map(|e| fs::read_to_string(e.path()).unwrap()).any(|t| t == answer);
         assert!(stands == answer || safe, "answer {n} is lost");

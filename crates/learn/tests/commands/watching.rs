@@ -1,13 +1,13 @@
-//! A check on every save, and none without one.
+//! Tests of watch mode.
 
 use crate::all::CARGO;
-use crate::clone::{Clone, DESIGN};
+use crate::fixture::{DESIGN, Fixture};
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// A watcher whose output can be waited for.
+/// A running `cargo learn watch`.
 struct Watcher {
     child: Child,
     lines: std::sync::mpsc::Receiver<String>,
@@ -15,9 +15,9 @@ struct Watcher {
 }
 
 impl Watcher {
-    fn start(clone: &Clone, arguments: &[&str]) -> Watcher {
-        let mut child = clone
-            .command(clone.folder.path(), arguments)
+    fn start(fixture: &Fixture, arguments: &[&str]) -> Watcher {
+        let mut child = fixture
+            .command(fixture.folder.path(), arguments)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
@@ -33,10 +33,10 @@ impl Watcher {
         Watcher { child, lines, seen: Vec::new() }
     }
 
-    /// Waits for a line that holds `text`.
+    /// Waits for a line containing `text`.
     fn until(&mut self, text: &str) {
-        let begun = Instant::now();
-        while begun.elapsed() < Duration::from_secs(20) {
+        let started = Instant::now();
+        while started.elapsed() < Duration::from_secs(20) {
             if let Ok(line) = self.lines.recv_timeout(Duration::from_millis(100)) {
                 let found = line.contains(text);
                 self.seen.push(line);
@@ -54,13 +54,13 @@ impl Watcher {
         self.lines.try_iter().collect()
     }
 
-    fn types(&mut self, line: &str) {
+    fn type_line(&mut self, line: &str) {
         writeln!(self.child.stdin.as_mut().unwrap(), "{line}").unwrap();
     }
 
-    fn ends(mut self) -> i32 {
-        let begun = Instant::now();
-        while begun.elapsed() < Duration::from_secs(10) {
+    fn wait_for_exit(mut self) -> i32 {
+        let started = Instant::now();
+        while started.elapsed() < Duration::from_secs(10) {
             if let Some(status) = self.child.try_wait().unwrap() {
                 return status.code().unwrap_or(-1);
             }
@@ -79,87 +79,87 @@ impl Drop for Watcher {
 
 #[test]
 fn a_watcher_checks_each_save_once() {
-    let clone = Clone::new();
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
-    let mut watcher = Watcher::start(&clone, &["watch"]);
+    let fixture = Fixture::new();
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    let mut watcher = Watcher::start(&fixture, &["watch"]);
     watcher.until("Nothing is committed");
-    assert_eq!(clone.calls(), 0);
-    clone.answer("[10, 20]");
+    assert_eq!(fixture.calls(), 0);
+    fixture.answer("[10, 20]");
     watcher.until("committed: your");
     watcher.until("next: 02/calculate");
     watcher.until("cargo learn check 02/calculate");
-    // Its own write of the first commit, a touched file and noise beside the sources start nothing.
-    let source = clone.exercise("src/step2_calculate.rs");
+    // Committing, touching a file and writing unrelated files do not trigger a check.
+    let source = fixture.exercise("src/step2_calculate.rs");
     let text = fs::read_to_string(&source).unwrap();
     fs::write(&source, &text).unwrap();
     for _ in 0..10 {
         let mut log = fs::OpenOptions::new()
             .create(true)
             .append(true)
-            .open(clone.exercise("log.txt"))
+            .open(fixture.exercise("log.txt"))
             .unwrap();
         writeln!(log, "growing").unwrap();
         std::thread::sleep(Duration::from_millis(50));
     }
     let mut noise = watcher.within(Duration::from_millis(1_500));
     noise.retain(|l| !l.is_empty() && !l.contains("h\u{a0}hint"));
-    assert_eq!((clone.calls(), noise.len()), (1, 0), "{noise:?}");
-    // A save of content is one check.
+    assert_eq!((fixture.calls(), noise.len()), (1, 0), "{noise:?}");
+    // A content change triggers exactly one check.
     fs::write(&source, format!("{text}\n// mine\n")).unwrap();
     watcher.until("next: 02/choose");
-    assert_eq!(clone.calls(), 2);
-    watcher.types("h");
+    assert_eq!(fixture.calls(), 2);
+    watcher.type_line("h");
     watcher.until("02/choose  hint 1 of 3");
-    watcher.types("l");
+    watcher.type_line("l");
     watcher.until("✓ 02/calculate");
-    watcher.types("");
+    watcher.type_line("");
     watcher.until("next: 02/operate");
-    watcher.types("q");
-    assert_eq!(watcher.ends(), 0);
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
 }
 
 #[test]
-fn a_watcher_goes_on_after_a_broken_sheet_and_ends_at_ctrl_c() {
-    let clone = Clone::new();
-    let mut watcher = Watcher::start(&clone, &["watch", "02/predict"]);
+fn survives_a_malformed_worksheet_and_exits_on_ctrl_c() {
+    let fixture = Fixture::new();
+    let mut watcher = Watcher::start(&fixture, &["watch", "02/predict"]);
     watcher.until("Nothing is committed");
-    let good = clone.sheet();
+    let good = fixture.sheet();
     fs::write(
-        clone.exercise("worksheet.toml"),
+        fixture.exercise("worksheet.toml"),
         good.replacen("answer = []", "answer = [1,", 1),
     )
     .unwrap();
     watcher.until("error: ");
-    fs::write(clone.exercise("worksheet.toml"), good).unwrap();
+    fs::write(fixture.exercise("worksheet.toml"), good).unwrap();
     watcher.until("Nothing is committed");
     let id = watcher.child.id().to_string();
     assert!(Command::new("kill").args(["-INT", &id]).status().unwrap().success());
-    assert_eq!(watcher.ends(), 0);
+    assert_eq!(watcher.wait_for_exit(), 0);
 }
 
 #[test]
-fn a_watcher_judges_all_steps_and_goes_on() {
-    let clone = Clone::new();
-    fs::write(clone.exercise("Cargo.toml"), "").unwrap();
-    clone.script("fake/cargo", CARGO);
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
-    let mut watcher = Watcher::start(&clone, &["watch"]);
+fn keeps_watching_after_checking_all_steps() {
+    let fixture = Fixture::new();
+    fs::write(fixture.exercise("Cargo.toml"), "").unwrap();
+    fixture.script("fake/cargo", CARGO);
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    let mut watcher = Watcher::start(&fixture, &["watch"]);
     watcher.until("Nothing is committed");
-    watcher.types("a");
+    watcher.type_line("a");
     watcher.until("4 of 5 steps pass, 1 not started");
-    // A second time, and with a cargo that is of no use: it says so and goes on.
-    watcher.types("a");
+    // Watch mode reports a cargo failure and keeps running.
+    watcher.type_line("a");
     watcher.until("4 of 5 steps pass, 1 not started");
-    clone.script("fake/cargo", "#!/bin/sh\nexit 101\n");
-    watcher.types("a");
+    fixture.script("fake/cargo", "#!/bin/sh\nexit 101\n");
+    watcher.type_line("a");
     watcher.until("error: cargo could not build the tests");
-    watcher.types("l");
+    watcher.type_line("l");
     watcher.until("✓ 02/operate");
-    watcher.types("q");
-    assert_eq!(watcher.ends(), 0);
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
 }
 
-/// A cargo that takes its time before it answers.
+/// A slow fake cargo.
 const SLOW_CARGO: &str = r#"#!/bin/sh
 echo "$@" >> "$FAKE/log"
 sleep 1
@@ -170,16 +170,16 @@ echo '{"reason":"build-finished","success":true}'
 
 #[test]
 fn one_save_is_one_check_however_an_editor_writes() {
-    let clone = Clone::new();
-    clone.script("fake/cargo", SLOW_CARGO);
-    clone.plays("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
-    let source = clone.exercise("src/step4_operate.rs");
+    let fixture = Fixture::new();
+    fixture.script("fake/cargo", SLOW_CARGO);
+    fixture.stub_tests("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
+    let source = fixture.exercise("src/step4_operate.rs");
     let text = fs::read_to_string(&source).unwrap();
-    let mut watcher = Watcher::start(&clone, &["watch", "02/operate"]);
-    // The check with which it begins: an editor that moves the file away for a moment, or empties it, changes no answer.
+    let mut watcher = Watcher::start(&fixture, &["watch", "02/operate"]);
+    // Briefly renaming or truncating the file does not restart the initial check.
     watcher.until("compiling and checking");
     std::thread::sleep(Duration::from_millis(300));
-    let away = clone.exercise("src/step4_operate.rs~");
+    let away = fixture.exercise("src/step4_operate.rs~");
     let gap = || std::thread::sleep(Duration::from_millis(50));
     fs::rename(&source, &away).unwrap();
     gap();
@@ -187,7 +187,7 @@ fn one_save_is_one_check_however_an_editor_writes() {
     gap();
     fs::write(&source, &text).unwrap();
     watcher.until("failed without an error message");
-    assert_eq!(clone.calls(), 1, "{:#?}", watcher.seen);
+    assert_eq!(fixture.calls(), 1, "{:#?}", watcher.seen);
     // One save in several steps while nothing runs.
     let saves = |n: usize| {
         fs::rename(&source, &away).unwrap();
@@ -196,12 +196,12 @@ fn one_save_is_one_check_however_an_editor_writes() {
         gap();
         fs::write(&source, format!("{text}\n// {n}\n")).unwrap();
     };
-    let begun = Instant::now();
+    let started = Instant::now();
     saves(1);
     watcher.until("failed without an error message");
-    // The sleep of that cargo is no part of what a save waits for.
-    assert!(begun.elapsed() < Duration::from_millis(3_000));
-    assert_eq!(clone.calls(), 2, "{:#?}", watcher.seen);
+    // The fake cargo's delay does not count towards the latency.
+    assert!(started.elapsed() < Duration::from_millis(3_000));
+    assert_eq!(fixture.calls(), 2, "{:#?}", watcher.seen);
     assert!(
         !watcher.seen.iter().any(|l| l.contains("saved again")),
         "{:#?}",
@@ -214,94 +214,94 @@ fn one_save_is_one_check_however_an_editor_writes() {
     saves(3);
     watcher.until("saved again");
     watcher.until("failed without an error message");
-    assert_eq!(clone.calls(), 4, "{:#?}", watcher.seen);
-    watcher.types("q");
-    assert_eq!(watcher.ends(), 0);
+    assert_eq!(fixture.calls(), 4, "{:#?}", watcher.seen);
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
 }
 
 #[test]
-fn the_keys_stand_below_each_task_once() {
-    let clone = Clone::new();
-    let mut watcher = Watcher::start(&clone, &["watch"]);
+fn key_help_follows_each_task_once() {
+    let fixture = Fixture::new();
+    let mut watcher = Watcher::start(&fixture, &["watch"]);
     watcher.until("h\u{a0}hint");
     watcher.until("Nothing is committed");
     for step in ["02/calculate", "02/choose"] {
-        watcher.types("n");
+        watcher.type_line("n");
         watcher.until(&format!("cargo learn check {step}"));
         watcher.until("h\u{a0}hint");
         let more = watcher.within(Duration::from_millis(200));
         assert!(!more.iter().any(|l| l.contains("h\u{a0}hint")), "{more:?}");
     }
-    watcher.types("q");
-    assert_eq!(watcher.ends(), 0);
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
 }
 
 #[test]
-fn a_save_of_another_step_goes_there() {
-    let clone = Clone::new();
-    clone.plays("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
-    let mut watcher = Watcher::start(&clone, &["watch", "02/operate"]);
+fn saving_another_step_switches_to_it() {
+    let fixture = Fixture::new();
+    fixture.stub_tests("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
+    let mut watcher = Watcher::start(&fixture, &["watch", "02/operate"]);
     watcher.until("failed without an error message");
-    let source = clone.exercise("src/step2_calculate.rs");
+    let source = fixture.exercise("src/step2_calculate.rs");
     let text = fs::read_to_string(&source).unwrap();
     fs::write(&source, format!("{text}\n// mine\n")).unwrap();
     watcher.until("cargo learn check 02/calculate");
     watcher.until("✗ 02/calculate");
-    // From there it goes on as ever.
+    // Watching continues on that step.
     fs::write(&source, format!("{text}\n// mine again\n")).unwrap();
     watcher.until("✗ 02/calculate");
-    watcher.types("q");
-    assert_eq!(watcher.ends(), 0);
-    assert!(clone.progress().contains("calculate\""), "{}", clone.progress());
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
+    assert!(fixture.progress().contains("calculate\""), "{}", fixture.progress());
 }
 
 #[test]
-fn the_last_step_of_a_design_says_that_it_is_solved_and_what_is_open_now() {
-    let clone = Clone::new();
+fn announces_a_completed_design() {
+    let fixture = Fixture::new();
     let solved: String = ["predict", "calculate", "choose", "operate"]
         .iter()
         .map(|step| format!("[steps.\"{DESIGN}/{step}\"]\nsolved = \"2026-01-02T03:04:05Z\"\n"))
         .collect();
-    fs::create_dir_all(clone.path(".learn")).unwrap();
-    fs::write(clone.path(".learn/progress.toml"), format!("schema = 1\n{solved}")).unwrap();
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
+    fs::create_dir_all(fixture.path(".learn")).unwrap();
+    fs::write(fixture.path(".learn/progress.toml"), format!("schema = 1\n{solved}")).unwrap();
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
     for arguments in [&["watch"][..], &["watch", "02/attack"]] {
-        let mut watcher = Watcher::start(&clone, arguments);
+        let mut watcher = Watcher::start(&fixture, arguments);
         watcher.until("✓ 02/attack");
         watcher.until("Design 02 is solved. Now read the debrief");
         watcher.until("next: 04/predict");
-        watcher.types("q");
-        assert_eq!(watcher.ends(), 0);
-        fs::write(clone.path(".learn/progress.toml"), format!("schema = 1\n{solved}")).unwrap();
+        watcher.type_line("q");
+        assert_eq!(watcher.wait_for_exit(), 0);
+        fs::write(fixture.path(".learn/progress.toml"), format!("schema = 1\n{solved}")).unwrap();
     }
 }
 
 #[test]
-fn a_step_that_was_asked_for_leads_on_to_the_next() {
-    let clone = Clone::new();
-    clone.answer("[10, 20]");
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
-    let mut watcher = Watcher::start(&clone, &["watch", "02/predict"]);
+fn advances_from_a_named_step() {
+    let fixture = Fixture::new();
+    fixture.answer("[10, 20]");
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    let mut watcher = Watcher::start(&fixture, &["watch", "02/predict"]);
     watcher.until("✓ 02/predict");
     watcher.until("next: 02/calculate");
-    watcher.types("q");
-    assert_eq!(watcher.ends(), 0);
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
 }
 
 #[test]
-fn a_solved_step_that_falls_is_open_again() {
-    let clone = Clone::new();
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
-    assert_eq!(clone.learn(&["check", "02/operate"]).code, 0);
-    let when = clone.progress();
-    clone.plays("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
-    assert_eq!(clone.learn(&["check", "02/operate"]).code, 1);
-    let list = clone.learn(&["list"]).out;
+fn a_solved_step_reopens_when_it_fails() {
+    let fixture = Fixture::new();
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    assert_eq!(fixture.learn(&["check", "02/operate"]).code, 0);
+    let when = fixture.progress();
+    fixture.stub_tests("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
+    assert_eq!(fixture.learn(&["check", "02/operate"]).code, 1);
+    let list = fixture.learn(&["list"]).out;
     let line = list.lines().find(|l| l.contains("02/operate")).unwrap();
     assert!(line.contains("✗") && line.contains("now failing"), "{line}");
-    assert!(clone.learn(&["next"]).out.contains("02/operate"));
-    // It holds again: the record is as it was.
-    clone.plays("test a ... ok\ntest result: ok\n", 0, &[]);
-    assert_eq!(clone.learn(&["check", "02/operate"]).code, 0);
-    assert_eq!(clone.progress(), when);
+    assert!(fixture.learn(&["next"]).out.contains("02/operate"));
+    // Passing again restores the original progress.
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    assert_eq!(fixture.learn(&["check", "02/operate"]).code, 0);
+    assert_eq!(fixture.progress(), when);
 }

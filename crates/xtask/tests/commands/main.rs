@@ -2,9 +2,9 @@
 
 #![cfg(unix)]
 
-#[path = "../../../learn/tests/commands/clone.rs"]
+#[path = "../../../learn/tests/commands/fixture.rs"]
 #[allow(dead_code, reason = "the learner's tests use the rest of it")]
-mod clone;
+mod fixture;
 mod new_design;
 mod verify;
 

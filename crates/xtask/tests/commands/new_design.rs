@@ -1,6 +1,6 @@
 //! Tests for `new-design`.
 
-use crate::clone::Clone;
+use crate::fixture::Fixture;
 use std::fs;
 
 /// The source of a registry that lists the existing designs.
@@ -18,8 +18,8 @@ const SUMMARY: &str = "# Designs\n\n- [02 Fan-out](designs/02-fan-out-search/REA
 
 const MEMBERS: &str = "[workspace]\nmembers = [\n    \"exercises/02-fan-out-search\",\n]\ndefault-members = []\n";
 
-fn clone() -> Clone {
-    let clone = Clone::new();
+fn clone() -> Fixture {
+    let clone = Fixture::new();
     fs::create_dir_all(clone.path("crates/designs/src")).unwrap();
     fs::create_dir_all(clone.path("src")).unwrap();
     fs::write(clone.path("crates/designs/src/lib.rs"), registry()).unwrap();

@@ -1,12 +1,12 @@
 //! What authors prove without compiling, and how the work is shared out.
 
-use crate::clone::{Clone, DESIGN, copy, offered};
+use crate::fixture::{DESIGN, Fixture, copy, offered};
 use std::fs;
 use std::path::Path;
 
 /// Exercises in their pristine state, solutions, and what a manifest names.
-fn clone() -> Clone {
-    let clone = Clone::new();
+fn clone() -> Fixture {
+    let clone = Fixture::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     for room in ["solutions", "exercises", "src/blocks"] {
         copy(&root.join(room), &clone.path(room));
@@ -111,7 +111,7 @@ fn all_shards_together_do_the_whole_and_nothing_twice() {
 
 #[test]
 fn a_share_that_there_cannot_be_is_one_clear_line() {
-    let clone = Clone::new();
+    let clone = Fixture::new();
     for bad in ["0/3", "4/3", "x", "1/0", "3"] {
         let did = clone.learn(&["verify", "--texts", "--shard", bad]);
         assert_eq!((did.code, did.out.as_str()), (2, ""), "{bad}");
@@ -134,7 +134,7 @@ fn seeds_are_another_name_for_pools() {
 
 #[test]
 fn a_wrong_word_is_refused() {
-    let clone = Clone::new();
+    let clone = Fixture::new();
     for (words, says) in [
         (&["verify", "77"][..], "no design"),
         (&["verify", "02", "--pools", "0"], "--pools"),

@@ -1,25 +1,25 @@
-//! A question was replaced: a sheet that was committed before it stays whole, and is scored as it was asked.
+//! Tests that worksheets committed before a question was replaced are scored against the original question.
 
-use crate::clone::{Clone, Did, did};
+use crate::fixture::{CommandOutput, Fixture, execute};
 use judge::verdict::Kind;
 use std::fs;
 use std::path::PathBuf;
 
 const FOLDER: &str = "03-front-door";
-/// A sheet as it was filled in and committed when the design asked `busy_slots`.
+/// A worksheet committed when the design still asked `busy_slots`.
 const BEFORE: &str = include_str!("before/03-front-door.toml");
 
-struct Learner(Clone);
+struct Learner(Fixture);
 
 impl Learner {
     fn new(sheet: &str) -> Learner {
-        let clone = Clone::new();
-        clone.adds(FOLDER);
-        let learner = Learner(clone);
+        let fixture = Fixture::new();
+        fixture.add_exercise(FOLDER);
+        let learner = Learner(fixture);
         let starter = learner.path(".starter");
         fs::create_dir_all(&starter).unwrap();
         fs::write(starter.join("worksheet.toml"), learner.starter()).unwrap();
-        learner.puts(sheet);
+        learner.write(sheet);
         learner
     }
 
@@ -32,7 +32,7 @@ impl Learner {
         fs::read_to_string(here.join(FOLDER).join(".starter/worksheet.toml")).unwrap()
     }
 
-    fn puts(&self, sheet: &str) {
+    fn write(&self, sheet: &str) {
         fs::write(self.path("worksheet.toml"), sheet).unwrap();
     }
 
@@ -40,14 +40,14 @@ impl Learner {
         fs::read_to_string(self.path("worksheet.toml")).unwrap()
     }
 
-    fn learn(&self, arguments: &[&str]) -> Did {
+    fn learn(&self, arguments: &[&str]) -> CommandOutput {
         let mut command = self.0.command(self.0.folder.path(), arguments);
-        did(command.env("DSR_DESIGNS", "03"))
+        execute(command.env("DSR_DESIGNS", "03"))
     }
 }
 
 #[test]
-fn it_is_read_whole_and_scored_as_it_was_asked() {
+fn an_old_worksheet_is_scored_against_its_own_questions() {
     let learner = Learner::new(BEFORE);
     let state = learner.learn(&["worksheet", "03"]);
     assert!(
@@ -61,8 +61,8 @@ fn it_is_read_whole_and_scored_as_it_was_asked() {
         (judged.kind, &*judged.observed),
         (Kind::Pass, "5 of 6 intervals contained the simulated value")
     );
-    // The miss is that of the former question, and so are its mechanisms.
-    learner.puts(&BEFORE.replace("only_what_is_answered", "all_full"));
+    // The miss and its mechanisms refer to the original question.
+    learner.write(&BEFORE.replace("only_what_is_answered", "all_full"));
     let judged = designs::front_door::predict::worksheet(path.to_str().unwrap());
     assert!(
         judged.observed.contains("busy_slots: the simulated value is below")
@@ -79,15 +79,15 @@ fn it_is_read_whole_and_scored_as_it_was_asked() {
 }
 
 #[test]
-fn it_stands_on_a_board_beside_a_new_one() {
+fn old_and_new_worksheets_share_a_board() {
     let learner = Learner::new("");
     let sheets = learner.0.path("sheets");
     fs::create_dir_all(&sheets).unwrap();
     fs::write(sheets.join("before.toml"), BEFORE).unwrap();
     let new = learner.starter().replace("answer = []", "answer = [20, 40]");
     fs::write(sheets.join("new.toml"), new).unwrap();
-    let did = learner.learn(&["board", "sheets", "--names", "--reveal"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let result = learner.learn(&["board", "sheets", "--names", "--reveal"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     let board = fs::read_to_string(learner.0.path("board.md")).unwrap();
     let about = |words: &str| {
         board
@@ -113,20 +113,20 @@ fn it_stands_on_a_board_beside_a_new_one() {
 }
 
 #[test]
-fn its_questions_come_back_with_its_commit() {
+fn restoring_a_commit_restores_its_questions() {
     let learner = Learner::new(BEFORE);
     learner.learn(&["check", "03/predict"]);
     assert_eq!(learner.sheet(), BEFORE);
     // An update, or a reset, puts the new starter there.
     let half = learner.starter().replacen("answer = []", "answer = [1, 2]", 1);
     let half = half.replacen("# Cost:", "# My note.\n# Cost: as an earlier release worded it,", 1);
-    learner.puts(&half);
-    let did = learner.learn(&["check", "03/predict"]);
+    learner.write(&half);
+    let result = learner.learn(&["check", "03/predict"]);
     assert!(
-        did.out.contains("first commit for busy_slots"),
+        result.out.contains("first commit for busy_slots"),
         "{}{}",
-        did.out,
-        did.err
+        result.out,
+        result.err
     );
     let asks = |sheet: &str| {
         let running = sheet.replace("\n#", "");
@@ -146,22 +146,22 @@ fn its_questions_come_back_with_its_commit() {
     asks(&learner.sheet());
     assert!(learner.sheet().contains("# My note.\n# Cost: One server"));
     assert_eq!(fs::read_to_string(learner.path("kept/worksheet.1.toml")).unwrap(), half);
-    let did = learner.learn(&["reset", "03/predict"]);
-    assert_eq!(did.code, 0, "{}", did.err);
+    let result = learner.learn(&["reset", "03/predict"]);
+    assert_eq!(result.code, 0, "{}", result.err);
     asks(&learner.sheet());
 }
 
 #[test]
-fn an_import_takes_no_other_question_in_its_place() {
+fn import_does_not_replace_a_committed_question() {
     let learner = Learner::new(BEFORE);
     let new = learner.starter().replace("answer = []", "answer = [20, 30]");
     fs::write(learner.0.path("page.toml"), new).unwrap();
-    let did = learner.learn(&["worksheet", "03", "--import", "page.toml"]);
+    let result = learner.learn(&["worksheet", "03", "--import", "page.toml"]);
     assert!(
-        did.out.contains("not imported: the answer to in_vain"),
+        result.out.contains("not imported: the answer to in_vain"),
         "{}{}",
-        did.out,
-        did.err
+        result.out,
+        result.err
     );
     let sheet = learner.sheet();
     assert!(
@@ -172,7 +172,7 @@ fn an_import_takes_no_other_question_in_its_place() {
 }
 
 #[test]
-fn what_was_typed_to_a_former_question_is_read_and_can_be_committed() {
+fn an_answer_to_a_replaced_question_can_be_committed() {
     let typed = BEFORE
         .lines()
         .map(|l| if l.starts_with("first") { "first = []" } else { l });
@@ -181,8 +181,13 @@ fn what_was_typed_to_a_former_question_is_read_and_can_be_committed() {
         .join("\n")
         .replace("\"only_what_is_answered\"", "\"\"");
     let learner = Learner::new(&typed);
-    let did = learner.learn(&["check", "03/predict"]);
-    assert!(did.out.contains("committed: your 6 answers"), "{}{}", did.out, did.err);
+    let result = learner.learn(&["check", "03/predict"]);
+    assert!(
+        result.out.contains("committed: your 6 answers"),
+        "{}{}",
+        result.out,
+        result.err
+    );
     assert_eq!(
         learner.sheet().trim(),
         BEFORE.replace("\"only_what_is_answered\"", "\"\"").trim()

@@ -1,6 +1,6 @@
-//! The result as a picture: every interval on one axis, as a multiple of what the run gave, which is never printed.
+//! Draws the calibration chart. Intervals are shown as multiples of the result, so that it is not revealed.
 
-use super::Part;
+use super::DesignScore;
 use anyhow::Result;
 use board::theme;
 use cli_support::{files, generated};
@@ -9,18 +9,17 @@ use judge::calibration::{Calibration, expected};
 use judge::worksheet::Side;
 use std::path::Path;
 
-/// The first line of the file, by which it is known again.
-const MARK: &str = "<!-- made by `cargo learn calibration`, which replaces it -->";
+/// Marks the file as generated, and so safe to overwrite.
+const MARKER: &str = "<!-- made by `cargo learn calibration`, which replaces it -->";
 const WIDTH: f64 = 720.0;
 
-/// May the picture be written there?
+/// Fails if writing the chart would overwrite an unrelated file.
 pub(super) fn may_write(path: &Path) -> Result<()> {
-    generated::may_replace(path, MARK, "choose another file with --svg")
+    generated::may_replace(path, MARKER, "choose another file with --svg")
 }
 
-/// Writes the picture.
-pub(super) fn write(path: &Path, parts: &[Part], all: &Calibration) -> Result<()> {
-    files::write_atomically(path, &theme::alone(&draw(parts, all), MARK, &head(all)))
+pub(super) fn write(path: &Path, parts: &[DesignScore], all: &Calibration) -> Result<()> {
+    files::write_atomically(path, &theme::alone(&draw(parts, all), MARKER, &head(all)))
 }
 
 fn head(all: &Calibration) -> Vec<String> {
@@ -41,10 +40,10 @@ fn head(all: &Calibration) -> Vec<String> {
     ]
 }
 
-fn draw(parts: &[Part], all: &Calibration) -> Svg {
-    let held = || parts.iter().flat_map(|p| &p.held);
+fn draw(parts: &[DesignScore], all: &Calibration) -> Svg {
+    let scored = || parts.iter().flat_map(|p| &p.scored);
     let missed = |side: Side| -> String {
-        let names: Vec<&str> = held().filter(|h| h.side == side).map(|h| h.name.as_str()).collect();
+        let names: Vec<&str> = scored().filter(|h| h.side == side).map(|h| h.name.as_str()).collect();
         if names.is_empty() {
             "none".into()
         } else {
@@ -59,7 +58,7 @@ fn draw(parts: &[Part], all: &Calibration) -> Svg {
     );
     let about = About::new("calibration", "Calibration of your first commits", description);
     let figure = Intervals::new(about, "×").truth("simulated result =", 1.0);
-    held()
+    scored()
         .fold(figure, |f, h| f.row(&h.name, h.relative.0, h.relative.1))
         .draw(WIDTH)
 }

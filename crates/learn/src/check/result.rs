@@ -1,4 +1,4 @@
-//! What a check found about one step.
+//! The result of checking one step.
 
 use cli_support::term::{Term, Tone};
 use judge::verdict::Kind;
@@ -9,25 +9,25 @@ use workbook::verdict::{Failure, Finding};
 /// The state of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum State {
-    /// Every test holds.
-    Holds,
-    /// A test does not hold.
+    /// Every test passes.
+    Passes,
+    /// At least one test fails.
     Fails,
-    /// It still is a `todo!`.
+    /// The answer still contains a `todo!`.
     NotWritten,
-    /// Its worksheet has no whole first commit.
+    /// The worksheet has no complete first commit.
     NotCommitted,
-    /// The compiler refuses it, or another step of the same exercise that it is compiled with.
+    /// This step, or another in the same crate, has a compile error.
     DoesNotCompile,
     /// A file that it needs is missing or cannot be read.
     Unreadable,
 }
 
 impl State {
-    /// The word for programs.
+    /// The name used in JSON and JUnit output.
     pub(crate) fn word(self) -> &'static str {
         match self {
-            State::Holds => "holds",
+            State::Passes => "holds",
             State::Fails => "fails",
             State::NotWritten => "not-written",
             State::NotCommitted => "not-committed",
@@ -36,55 +36,53 @@ impl State {
         }
     }
 
-    /// The sign of it, everywhere: ✓ it holds, ✗ it was judged and does not, ○ nothing was judged yet.
+    /// ✓ for a pass, ✗ for a failure, ○ if there is no verdict yet.
     pub(crate) fn mark(self, term: &Term) -> String {
         match self {
-            State::Holds => term.tone(Tone::Good, "✓"),
+            State::Passes => term.tone(Tone::Good, "✓"),
             State::Fails => term.tone(Tone::Bad, "✗"),
             State::NotWritten | State::NotCommitted | State::DoesNotCompile | State::Unreadable => "○".to_owned(),
         }
     }
 
-    /// Nobody has begun it, which is no fault.
+    /// Whether the step has not been attempted.
     pub(crate) fn is_open(self) -> bool {
         matches!(self, State::NotWritten | State::NotCommitted)
     }
 }
 
-/// One step, judged.
+/// A step's state and the details needed to report it.
 #[derive(Debug)]
-pub(crate) struct Judged {
-    /// Which step.
+pub(crate) struct StepResult {
     pub(crate) at: At,
-    /// What it came to.
     pub(crate) state: State,
-    /// Its tests; 0 when none were run.
+    /// Number of tests, or 0 if none ran.
     pub(crate) tests: usize,
-    /// Of these, how many hold.
+    /// Number of passing tests.
     pub(crate) holding: usize,
-    /// Recorded tries, this one among them.
+    /// Recorded attempts, including this one.
     pub(crate) tries: u32,
-    /// This run was recorded as a try.
+    /// Whether this run counted as an attempt.
     pub(crate) counted: bool,
-    /// This run solved it, be it again.
+    /// Whether this run changed the step to solved.
     pub(crate) just_solved: bool,
-    /// What a judge observed although the answer holds, a line each.
+    /// Observations to show with a pass.
     pub(crate) observed: Vec<String>,
-    /// The first test that does not hold.
+    /// The first failing test.
     pub(crate) failure: Option<Box<Failure>>,
-    /// Why nothing was run, in a line.
+    /// Why the tests did not run.
     pub(crate) note: String,
     /// How long its tests ran.
-    pub(crate) took: Duration,
+    pub(crate) duration: Duration,
 }
 
-impl Judged {
-    /// What the run of a step's tests came to.
-    pub(crate) fn of(at: At, finding: Finding, took: Duration) -> Judged {
-        let judged = Judged { took, ..Judged::without_a_run(at, State::Holds, String::new()) };
+impl StepResult {
+    /// The result for a step whose tests ran.
+    pub(crate) fn of(at: At, finding: Finding, duration: Duration) -> StepResult {
+        let judged = StepResult { duration, ..StepResult::not_run(at, State::Passes, String::new()) };
         match finding {
-            Finding::Holds { tests, observed } => Judged { tests, holding: tests, observed, ..judged },
-            Finding::Fails(failure) => Judged {
+            Finding::Holds { tests, observed } => StepResult { tests, holding: tests, observed, ..judged },
+            Finding::Fails(failure) => StepResult {
                 state: match failure.verdict.kind {
                     Kind::Todo => State::NotWritten,
                     Kind::Uncommitted => State::NotCommitted,
@@ -98,9 +96,9 @@ impl Judged {
         }
     }
 
-    /// A step that nothing was run of.
-    pub(crate) fn without_a_run(at: At, state: State, note: String) -> Judged {
-        Judged {
+    /// The result for a step whose tests did not run.
+    pub(crate) fn not_run(at: At, state: State, note: String) -> StepResult {
+        StepResult {
             at,
             state,
             tests: 0,
@@ -111,7 +109,7 @@ impl Judged {
             observed: Vec::new(),
             failure: None,
             note,
-            took: Duration::ZERO,
+            duration: Duration::ZERO,
         }
     }
 }

@@ -1,12 +1,10 @@
-//! The numbers of both runs, each said once: what was counted, and the facts that are not among it.
+//! Deduplicates the metrics shown on a replay page.
 
 use design_schema::replay::Table;
 use std::collections::BTreeSet;
 
-/// The facts that `table` does not say already, in other words or the same.
-///
-/// A fact is there already when a row has its values and speaks of the same thing. Each row speaks for one fact at most.
-pub(super) fn besides(table: &Table, facts: &Table) -> Table {
+/// The facts that `table` does not already contain, matched by value and label. Each row matches at most one fact.
+pub(super) fn additional_facts(table: &Table, facts: &Table) -> Table {
     if table.rows.is_empty() || table.head != facts.head {
         return facts.clone();
     }
@@ -21,7 +19,7 @@ pub(super) fn besides(table: &Table, facts: &Table) -> Table {
         let nearest = same
             .map(|(i, row)| (shared(fact, row), std::cmp::Reverse(i)))
             .max()
-            // Two values that differ are hardly there by chance; two zeros may be, and then a word must be the same.
+            // Equal values, such as two zeros, can match by chance, so they also need a word in common.
             .filter(|(words, _)| *words > 0 || fact.get(1) != fact.get(2));
         match nearest {
             Some((_, std::cmp::Reverse(i))) => drop(spoken.insert(i)),
@@ -36,7 +34,7 @@ pub(super) fn besides(table: &Table, facts: &Table) -> Table {
     Table { caption, head: facts.head.clone(), rows: left }
 }
 
-/// How many words the names of two rows have in common; short ones say nothing.
+/// Counts the words that two row labels share, ignoring short ones.
 fn shared(one: &[String], other: &[String]) -> usize {
     let words = |row: &[String]| -> BTreeSet<String> {
         let name = row.first().map(|n| n.to_lowercase()).unwrap_or_default();
@@ -63,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_counted_is_not_said_again_as_a_fact() {
+    fn omits_facts_already_in_the_table() {
         let counted = table(&[
             ["queries", "1,987", "1,987"],
             ["half of the users within", "78 ms", "32 ms"],
@@ -77,20 +75,20 @@ mod tests {
             ["Changes of the primary", "0", "0"],
             ["The mean page", "321 ms", "321 ms"],
         ]);
-        let left = besides(&counted, &facts);
+        let left = additional_facts(&counted, &facts);
         assert_eq!(names(&left), ["Changes of the primary", "The mean page"]);
         assert_eq!(left.caption, "Other metrics for both runs");
     }
 
     #[test]
-    fn what_cannot_be_compared_stays() {
+    fn keeps_facts_that_cannot_be_compared() {
         let facts = table(&[["Users' p50", "78 ms", "32 ms"]]);
-        assert_eq!(besides(&table(&[]), &facts), facts);
+        assert_eq!(additional_facts(&table(&[]), &facts), facts);
         let mut other = table(&[["half of the users within", "78 ms", "32 ms"]]);
         other.head[1] = "x".into();
-        assert_eq!(besides(&other, &facts), facts);
+        assert_eq!(additional_facts(&other, &facts), facts);
         let strangers = table(&[["users", "0", "0"]]);
         let zero = table(&[["Retries", "0", "0"]]);
-        assert_eq!(besides(&strangers, &zero), zero);
+        assert_eq!(additional_facts(&strangers, &zero), zero);
     }
 }

@@ -1,4 +1,4 @@
-//! A small clone with a cargo that answers at once.
+//! A temporary workspace with a fake cargo.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,49 +7,49 @@ use std::sync::OnceLock;
 use tempfile::TempDir;
 
 pub(crate) const DESIGN: &str = "02-fan-out-search";
-/// The file of its step 4.
+/// The answer file of step 4.
 pub(crate) const OPERATE: &str = "src/step4_operate.rs";
 
-/// The designs that the clone offers, so that what these tests say stays true when the book grows.
+/// A fixed set of designs, so that adding one to the book does not affect these tests.
 const OFFERED: &str = "02,04,08";
 
-/// The same.
+/// The designs in [`OFFERED`].
 pub(crate) fn offered() -> impl Iterator<Item = &'static designs::Design> {
     OFFERED
         .split(',')
         .map(|number| designs::find(number).expect("a design").0)
 }
 
-/// A clone with one exercise in its pristine state.
-pub(crate) struct Clone {
+/// A workspace with one untouched exercise.
+pub(crate) struct Fixture {
     pub(crate) folder: TempDir,
 }
 
-/// What a command did.
-pub(crate) struct Did {
+/// A command's exit code and output.
+pub(crate) struct CommandOutput {
     pub(crate) code: i32,
     pub(crate) out: String,
     pub(crate) err: String,
 }
 
-impl Clone {
-    pub(crate) fn new() -> Clone {
+impl Fixture {
+    pub(crate) fn new() -> Fixture {
         let folder = tempfile::tempdir().unwrap();
-        let clone = Clone { folder };
-        clone.adds(DESIGN);
-        clone.knows_its_designs();
-        fs::create_dir_all(clone.path("crates/learn")).unwrap();
-        fs::write(clone.path("crates/learn/Cargo.toml"), "").unwrap();
-        fs::create_dir_all(clone.path("fake/tmp")).unwrap();
-        clone.script("fake/cargo", FAKE_CARGO);
-        fs::write(clone.path("fake/simulator"), simulator()).unwrap();
-        clone.script("fake/program", FAKE_PROGRAM);
-        clone.plays("", 0, &[]);
-        clone
+        let fixture = Fixture { folder };
+        fixture.add_exercise(DESIGN);
+        fixture.write_manifests();
+        fs::create_dir_all(fixture.path("crates/learn")).unwrap();
+        fs::write(fixture.path("crates/learn/Cargo.toml"), "").unwrap();
+        fs::create_dir_all(fixture.path("fake/tmp")).unwrap();
+        fixture.script("fake/cargo", FAKE_CARGO);
+        fs::write(fixture.path("fake/simulator"), simulator()).unwrap();
+        fixture.script("fake/program", FAKE_PROGRAM);
+        fixture.stub_tests("", 0, &[]);
+        fixture
     }
 
-    /// Puts an exercise into the clone; one but the first has its sheet filled in.
-    pub(crate) fn adds(&self, folder: &str) {
+    /// Adds an exercise, filling in its worksheet unless it is [`DESIGN`].
+    pub(crate) fn add_exercise(&self, folder: &str) {
         let to = self.path("exercises").join(folder);
         if to.exists() {
             return;
@@ -66,8 +66,7 @@ impl Clone {
         }
     }
 
-    /// Every design's manifest, where the clone has it.
-    fn knows_its_designs(&self) {
+    fn write_manifests(&self) {
         for design in designs::DESIGNS {
             let name = design.manifest().unwrap().slug.replace('-', "_");
             let folder = self.path("crates/designs/src").join(name);
@@ -90,8 +89,8 @@ impl Clone {
         fs::set_permissions(self.path(name), fs::Permissions::from_mode(0o755)).unwrap();
     }
 
-    /// What the test program prints, how it ends, and the verdicts that the judge writes, as (file, JSON).
-    pub(crate) fn plays(&self, output: &str, code: i32, verdicts: &[(&str, String)]) {
+    /// Stubs the test executable's output, exit code and verdicts, given as (file, JSON).
+    pub(crate) fn stub_tests(&self, output: &str, code: i32, verdicts: &[(&str, String)]) {
         fs::write(self.path("fake/output"), output).unwrap();
         fs::write(self.path("fake/code"), code.to_string()).unwrap();
         let folder = self.path("fake/verdicts");
@@ -114,30 +113,30 @@ impl Clone {
             .current_dir(folder)
             .env("CARGO", self.path("fake/cargo"))
             .env("FAKE", self.path("fake"))
-            // What a killed program leaves behind goes with the clone.
+            // Files left by a killed process are deleted with the fixture.
             .env("TMPDIR", self.path("fake/tmp"))
             .env("DSR_DESIGNS", OFFERED)
             .env_remove("DSR_LEARN_DIR");
         command
     }
 
-    pub(crate) fn learn(&self, arguments: &[&str]) -> Did {
+    pub(crate) fn learn(&self, arguments: &[&str]) -> CommandOutput {
         self.learn_in(self.folder.path(), arguments)
     }
 
-    pub(crate) fn learn_in(&self, folder: &Path, arguments: &[&str]) -> Did {
-        did(self.command(folder, arguments).stdin(Stdio::null()))
+    pub(crate) fn learn_in(&self, folder: &Path, arguments: &[&str]) -> CommandOutput {
+        execute(self.command(folder, arguments).stdin(Stdio::null()))
     }
 
-    /// A clone whose exercise has its pristine starter and its solution beside it.
-    pub(crate) fn with_solution() -> Clone {
-        let clone = Clone::new();
+    /// A fixture that also has the starter files and the solution.
+    pub(crate) fn with_solution() -> Fixture {
+        let fixture = Fixture::new();
         let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let starter = here.join("exercises").join(DESIGN).join(".starter");
-        copy(&starter, &clone.exercise(".starter"));
+        copy(&starter, &fixture.exercise(".starter"));
         let solution = Path::new("solutions").join(DESIGN);
-        copy(&here.join(&solution), &clone.folder.path().join(&solution));
-        clone
+        copy(&here.join(&solution), &fixture.folder.path().join(&solution));
+        fixture
     }
 
     /// The text of a file in the exercise's folder.
@@ -163,15 +162,15 @@ impl Clone {
     }
 }
 
-/// What cargo says when it has built the simulator: the real one, since nothing but a simulation gives its numbers.
+/// Builds the real simulator once and returns cargo's messages.
 fn simulator() -> &'static str {
-    static SAID: OnceLock<String> = OnceLock::new();
-    SAID.get_or_init(|| {
+    static MESSAGES: OnceLock<String> = OnceLock::new();
+    MESSAGES.get_or_init(|| {
         let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
         let done = Command::new(cargo)
             .args(["build", "--quiet", "--message-format=json", "--package", "lab-runner"])
             .current_dir(env!("CARGO_MANIFEST_DIR"))
-            // Whoever shuffles the tests sets it; cargo would compile everything anew.
+            // Set when shuffling tests; it would make cargo rebuild everything.
             .env_remove("RUSTC_BOOTSTRAP")
             .stderr(Stdio::inherit())
             .output()
@@ -222,9 +221,9 @@ pub(crate) fn copy(from: &Path, to: &Path) {
     }
 }
 
-pub(crate) fn did(command: &mut Command) -> Did {
+pub(crate) fn execute(command: &mut Command) -> CommandOutput {
     let done = command.output().unwrap();
-    Did {
+    CommandOutput {
         code: done.status.code().unwrap_or(-1),
         out: String::from_utf8(done.stdout).unwrap(),
         err: String::from_utf8(done.stderr).unwrap(),
@@ -232,8 +231,8 @@ pub(crate) fn did(command: &mut Command) -> Did {
 }
 
 /// The tests of a step's file, in order.
-pub(crate) fn tests_of(clone: &Clone, step: &str) -> Vec<String> {
-    let text = fs::read_to_string(clone.exercise(&format!("tests/{step}.rs"))).unwrap();
+pub(crate) fn tests_of(fixture: &Fixture, step: &str) -> Vec<String> {
+    let text = fs::read_to_string(fixture.exercise(&format!("tests/{step}.rs"))).unwrap();
     let names = text
         .split("#[test]\nfn ")
         .skip(1)

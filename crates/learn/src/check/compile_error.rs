@@ -1,11 +1,10 @@
-//! Whose file it is that the compiler refuses.
+//! Explains which step a compile error belongs to.
 
 use super::Session;
 use std::path::Path;
 use workbook::steps::At;
 
-/// Where the fault is that keeps a step from being compiled, in a line. `places` are the first errors of the exercise's files, as
-/// `src/step4_operate.rs:12`.
+/// Describes the most relevant of `places`, which are error locations such as `src/step4_operate.rs:12`.
 pub(super) fn note(session: &Session, at: At, places: &[String]) -> String {
     let folder = session.workspace.exercise(&session.catalogue.entry(at).folder);
     let shown = |place: &str| session.workspace.shown(&folder.join(place));
@@ -28,14 +27,14 @@ pub(super) fn note(session: &Session, at: At, places: &[String]) -> String {
     }
 }
 
-/// Why that keeps this step from being judged, where the fault is in no file of its own: cargo compiles an exercise as a whole.
-pub(super) fn why_it_waits(session: &Session, at: At, places: &[String]) -> Option<String> {
+/// Explains why an error in another file blocks this step.
+pub(super) fn why_blocked(session: &Session, at: At, places: &[String]) -> Option<String> {
     let elsewhere = !places.is_empty() && !places.iter().any(|p| belongs(session, at, p));
     let short = session.catalogue.short(at);
     elsewhere.then(|| format!("cargo compiles the whole crate, so fix that before checking {short}"))
 }
 
-/// Is this place in the step's own file, or in its tests?
+/// Whether a location is in the step's answer or its tests.
 fn belongs(session: &Session, at: At, place: &str) -> bool {
     let entry = session.catalogue.entry(at);
     let file = Path::new(place.rsplit_once(':').map_or(place, |(file, _)| file));

@@ -1,0 +1,30 @@
+//! Tests of the commands delegated to xtask.
+
+use crate::fixture::Fixture;
+use std::fs;
+
+#[test]
+fn forwards_arguments_to_xtask_unchanged() {
+    let fixture = Fixture::new();
+    let result = fixture.learn(&["verify", "02"]);
+    assert!(
+        result.code == 2 && result.err.contains("does not include the authoring tools"),
+        "{}",
+        result.err
+    );
+    fs::create_dir_all(fixture.path("crates/xtask")).unwrap();
+    fixture.script("fake/authors", "#!/bin/sh\necho \"$@\"\nexit 1\n");
+    for words in [
+        &["verify", "02", "--pools", "3"][..],
+        &["verify", "--help"],
+        &["new-design", "99-x"],
+    ] {
+        let result = fixture.learn(words);
+        assert_eq!(
+            (result.code, result.out.trim()),
+            (1, words.join(" ").as_str()),
+            "{}",
+            result.err
+        );
+    }
+}
