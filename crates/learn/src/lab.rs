@@ -146,7 +146,7 @@ fn to_arguments(pairs: &[(&str, &str)]) -> Vec<String> {
 }
 
 /// Loads the lab and the settings that differ from its defaults.
-fn read(simulator: &Simulator, entry: &Entry, pairs: &[(&str, &str)]) -> Result<(Lab, Vec<Turned>)> {
+fn read(simulator: &Simulator, entry: &Entry, pairs: &[(&str, &str)]) -> Result<(Lab, Vec<Override>)> {
     let mut lab = simulator.lab(entry, &to_arguments(pairs))?;
     validate_names(&lab, pairs)?;
     let turned = std::mem::replace(&mut lab.turned, Ok(Vec::new())).map_err(|why| anyhow!(why))?;

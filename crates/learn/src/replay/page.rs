@@ -101,7 +101,7 @@ fn run(shown: &RunComparison, seed: u64) -> String {
 }
 
 /// Animates both runs from the moment marked in the figures. Without JavaScript, only the figures appear.
-fn watch(shown: &Shown) -> String {
+fn watch(shown: &RunComparison) -> String {
     // Escape the data so that it cannot close its script element.
     let data = serde_json::to_string(&(&shown.watched, &shown.sides, &shown.marked)).expect("a run is plain text");
     let data = data.replace('<', "\\u003c");
@@ -138,7 +138,7 @@ fn figure(f: &Figure) -> String {
     out + "</details>\n</figure>\n"
 }
 
-fn minimal_faults(least: &Least) -> String {
+fn minimal_faults(least: &MinimalFailure) -> String {
     let list = |faults: &[String]| -> String { faults.iter().map(|f| format!("<li>{}</li>\n", html(f))).collect() };
     let count = |n: usize| {
         if n == 1 {

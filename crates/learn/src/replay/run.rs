@@ -26,13 +26,13 @@ pub(super) struct Recording {
     /// Where the learner's code panicked, as `path:line`.
     pub(super) place: Option<String>,
     /// `None` if the process exited before writing the replay.
-    pub(super) replay: Option<Replay<Shown>>,
+    pub(super) replay: Option<Replay<RunComparison>>,
     pub(super) seed: u64,
 }
 
 impl Recording {
     /// The comparison to display, if there is one.
-    pub(super) fn shown(&self) -> Option<&Shown> {
+    pub(super) fn shown(&self) -> Option<&RunComparison> {
         self.replay.as_ref()?.shown.as_ref()
     }
 }

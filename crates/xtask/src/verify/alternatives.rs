@@ -85,7 +85,7 @@ pub(super) fn check(
     reached: &mut Reached,
 ) -> Result<CheckResult> {
     let mut part = CheckResult::default();
-    let binaries = TestBinaries::compile(&sandbox.root, &sandbox.wrong, Some(&sandbox.target))?;
+    let binaries = TestBinaries::compile(sandbox, &sandbox.wrong)?;
     if !binaries.errors.is_empty() {
         part.problems
             .push("the alternative solutions, or the wrong answers in the same crate, do not compile; the compiler's errors are under the previous check, or in another shard's output".into());

@@ -1,12 +1,12 @@
 //! Builds a package's test binaries and collects diagnostics from cargo's JSON messages.
 
+use super::sandbox::Sandbox;
 use crate::runner::{self, Ran};
 use anyhow::{Context, Result};
-use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 use std::time::Duration;
+use workbook::build::{Build, Executable, Output};
 
 /// The timeout for one step's tests.
 const TIMEOUT: Duration = Duration::from_secs(600);
@@ -17,7 +17,7 @@ const BULK_TIMEOUT: Duration = Duration::from_secs(3 * 3600);
 /// A package's test binaries.
 #[derive(Debug, Default)]
 pub(super) struct TestBinaries {
-    by_test: BTreeMap<String, PathBuf>,
+    by_test: BTreeMap<String, Executable>,
     timeout: Duration,
     /// Warnings in the package, as the compiler renders them.
     pub(super) warnings: Vec<String>,
@@ -26,41 +26,36 @@ pub(super) struct TestBinaries {
 }
 
 impl TestBinaries {
-    /// Compiles the tests of `package` in the workspace at `root`; `target` is the target folder, if not the usual one.
-    pub(super) fn compile(root: &Path, package: &str, target: Option<&Path>) -> Result<TestBinaries> {
-        TestBinaries::compile_as("test", root, package, target)
+    /// Compiles the tests of one of the sandbox's packages.
+    pub(super) fn compile(sandbox: &Sandbox, package: &str) -> Result<TestBinaries> {
+        TestBinaries::compile_as("test", &sandbox.root, package, Some(&sandbox.target), &sandbox.sources)
     }
 
-    /// Like [`Self::compile`], with a specific cargo profile.
-    pub(super) fn compile_as(profile: &str, root: &Path, package: &str, target: Option<&Path>) -> Result<TestBinaries> {
-        let mut command = Command::new(runner::cargo());
-        command
-            .args([
-                "test",
-                "--no-run",
-                "--quiet",
-                "--tests",
-                "--message-format=json",
-                "--package",
-                package,
-                "--profile",
-                profile,
-            ])
-            .current_dir(root)
-            .stdin(Stdio::null())
-            .stderr(Stdio::piped());
-        if let Some(target) = target {
-            command.env("CARGO_TARGET_DIR", target);
-        }
-        let done = command
-            .output()
-            .with_context(|| format!("cannot start {}", runner::cargo().to_string_lossy()))?;
-        let mut binaries = read(&String::from_utf8_lossy(&done.stdout), package);
+    /// Compiles the tests of `package` with a cargo profile. See [`Build`] for the other arguments.
+    pub(super) fn compile_as(
+        profile: &str,
+        root: &Path,
+        package: &str,
+        target_dir: Option<&Path>,
+        extra_sources: &[PathBuf],
+    ) -> Result<TestBinaries> {
+        let arguments = &[
+            "test",
+            "--no-run",
+            "--quiet",
+            "--tests",
+            "--message-format=json",
+            "--package",
+            package,
+            "--profile",
+            profile,
+        ];
+        let build = Build { root, packages: &[package], arguments, target_dir, extra_sources };
+        let output = build.run(&|_| {}, &|| false)?.unwrap_or_default();
+        let mut binaries = read(&output, package);
         binaries.timeout = if profile == BULK_PROFILE { BULK_TIMEOUT } else { TIMEOUT };
-        if !done.status.success() && binaries.errors.is_empty() {
-            binaries
-                .errors
-                .push(String::from_utf8_lossy(&done.stderr).trim().to_owned());
+        if !output.success && binaries.errors.is_empty() {
+            binaries.errors.push("cargo failed; see its output above".into());
         }
         Ok(binaries)
     }
@@ -77,7 +72,9 @@ impl TestBinaries {
             .by_test
             .get(test)
             .with_context(|| format!("cargo built no test binary for tests/{test}.rs"))?;
-        let run = || runner::run(program, folder, arguments, settings, self.timeout, &|| false);
+        // One binary tests many answers, so their output has to be captured separately.
+        let settings = [settings, &[("RUST_TEST_NOCAPTURE", "0".into())]].concat();
+        let run = || runner::run(program.path(), folder, arguments, &settings, self.timeout, &|| false);
         let ran = run()?;
         // Retry a timeout once, since a loaded machine can cause one. An infinite loop will time out again.
         let given_up = ran.verdicts.iter().any(|v| v.kind == judge::Kind::Timeout);
@@ -90,37 +87,25 @@ impl TestBinaries {
     }
 }
 
-fn read(messages: &str, package: &str) -> TestBinaries {
+fn read(output: &Output, package: &str) -> TestBinaries {
+    // `path+file:///…/folder#name@0.1.0`, or `…/name#0.1.0` where folder and name are the same.
+    let ours = |id: &str| id.contains(&format!("#{package}@")) || id.contains(&format!("/{package}#"));
     let mut binaries = TestBinaries::default();
-    for message in messages.lines().filter_map(|l| serde_json::from_str::<Value>(l).ok()) {
-        // `path+file:///…/folder#name@0.1.0`, or `…/name#0.1.0` where folder and name are the same.
-        let id = message["package_id"].as_str().unwrap_or_default();
-        let ours = id.contains(&format!("#{package}@")) || id.contains(&format!("/{package}#"));
-        match message["reason"].as_str() {
-            Some("compiler-artifact") if ours => {
-                let name = message["target"]["name"].as_str().unwrap_or_default();
-                let is_test = message["target"]["kind"][0] == "test";
-                if let (true, Some(program)) = (is_test, message["executable"].as_str()) {
-                    binaries.by_test.insert(name.to_owned(), program.into());
-                }
-            }
-            Some("compiler-message") => {
-                let text = message["message"]["rendered"]
-                    .as_str()
-                    .unwrap_or_default()
-                    .trim()
-                    .to_owned();
-                match message["message"]["level"].as_str() {
-                    Some("warning") if ours && !text.is_empty() && !binaries.warnings.contains(&text) => {
-                        binaries.warnings.push(text)
-                    }
-                    Some(level) if level.starts_with("error") && !binaries.errors.contains(&text) => {
-                        binaries.errors.push(text)
-                    }
-                    _ => {}
-                }
-            }
-            _ => {}
+    for (message, executable) in output.executables() {
+        if ours(&message.package_id) && message.target.is("test") {
+            binaries.by_test.insert(message.target.name.clone(), executable);
+        }
+    }
+    for message in &output.messages {
+        let Some(diagnostic) = &message.message else { continue };
+        let text = diagnostic.rendered.as_deref().unwrap_or_default().trim().to_owned();
+        let list = match diagnostic.level.as_str() {
+            "warning" if ours(&message.package_id) && !text.is_empty() => &mut binaries.warnings,
+            level if level.starts_with("error") => &mut binaries.errors,
+            _ => continue,
+        };
+        if !list.contains(&text) {
+            list.push(text);
         }
     }
     binaries
@@ -154,7 +139,11 @@ mod tests {
             line("compiler-message", "path+file:///x/other#0.1.0", &note("error")),
         ]
         .concat();
-        let p = read(&text, "wanted");
+        let mut output = Output::default();
+        output
+            .messages
+            .extend(text.lines().map(|line| serde_json::from_str(line).unwrap()));
+        let p = read(&output, "wanted");
         assert!(p.has("step1_predict") && !p.has("wanted"));
         assert_eq!((p.warnings.len(), p.errors.len()), (1, 1));
     }

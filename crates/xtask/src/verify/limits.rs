@@ -24,7 +24,13 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry, sandbox: &Sandbox) -> 
     let folder = workspace.root.join("solutions").join(&entry.folder);
     let mut by_limit = Margins::new();
     let (_, ours) = solution(workspace, entry, BULK_PROFILE)?;
-    let wrong = TestBinaries::compile_as(BULK_PROFILE, &sandbox.root, &sandbox.wrong, Some(&sandbox.target))?;
+    let wrong = TestBinaries::compile_as(
+        BULK_PROFILE,
+        &sandbox.root,
+        &sandbox.wrong,
+        Some(&sandbox.target),
+        &sandbox.sources,
+    )?;
     if let Some(error) = ours.errors.first().or(wrong.errors.first()) {
         return Ok(vec![error.clone()].into());
     }

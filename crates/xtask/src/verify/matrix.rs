@@ -155,7 +155,7 @@ struct Row {
 
 /// Runs the wrong answers and compares their verdicts with their headers.
 pub(super) fn check(entry: &Entry, sandbox: &Sandbox, answers: &[&WrongAnswer], pools: u64) -> Result<CheckResult> {
-    let binaries = TestBinaries::compile(&sandbox.root, &sandbox.wrong, Some(&sandbox.target))?;
+    let binaries = TestBinaries::compile(sandbox, &sandbox.wrong)?;
     if !binaries.errors.is_empty() {
         return Ok(binaries
             .errors

@@ -22,6 +22,8 @@ pub(super) struct Sandbox {
     pub(super) root: PathBuf,
     /// The project's own target folder.
     pub(super) target: PathBuf,
+    /// The folders whose files the generated packages include by path.
+    pub(super) sources: [PathBuf; 2],
     /// Package with the pristine starter.
     pub(super) starter: String,
     /// Package with the wrong answers and alternative solutions.
@@ -41,6 +43,7 @@ impl Sandbox {
         let sandbox = Sandbox {
             root: target.join("dsr-verify").join(&entry.folder),
             target,
+            sources: ["exercises", "solutions"].map(|parent| workspace.root.join(parent).join(&entry.folder)),
             starter: format!("starter-{}", entry.folder),
             wrong: format!("wrong-{}", entry.folder),
             answers: matrix::read(workspace, entry)?,
@@ -62,8 +65,11 @@ impl Sandbox {
         // The versions that the project itself is locked to.
         if let Some(lock) = files::read_if_there(&workspace.root.join("Cargo.lock"))? {
             let path = sandbox.root.join("Cargo.lock");
-            if !path.exists() || newer(&workspace.root.join("Cargo.lock"), &path) {
+            // Cargo prunes the sandbox's lock file, so compare with an unmodified copy.
+            let original = path.with_extension("lock.orig");
+            if !path.exists() || files::read_if_there(&original)?.as_ref() != Some(&lock) {
                 write_if_changed(&path, &String::from_utf8_lossy(&lock))?;
+                write_if_changed(&original, &String::from_utf8_lossy(&lock))?;
             }
         }
         sandbox.write_starter(workspace, entry)?;
@@ -251,11 +257,6 @@ fn table<const N: usize>(rows: [(&str, toml::Value); N]) -> toml::Value {
 /// Formats a path with forward slashes for a manifest or source file.
 fn text_of(path: &Path) -> String {
     path.to_string_lossy().replace('\\', "/")
-}
-
-fn newer(a: &Path, b: &Path) -> bool {
-    let time = |p: &Path| fs::metadata(p).and_then(|m| m.modified()).ok();
-    time(a) > time(b)
 }
 
 fn write_if_changed(path: &Path, text: &str) -> Result<()> {

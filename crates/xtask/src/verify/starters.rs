@@ -67,7 +67,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
 
 /// Compiles and runs the pristine starter: no warnings, and each step fails as it should.
 pub(super) fn run(workspace: &Workspace, entry: &Entry, sandbox: &Sandbox) -> Result<Vec<Problem>> {
-    let binaries = TestBinaries::compile(&sandbox.root, &sandbox.starter, Some(&sandbox.target))?;
+    let binaries = TestBinaries::compile(sandbox, &sandbox.starter)?;
     if !binaries.errors.is_empty() {
         return Ok(binaries
             .errors
@@ -155,7 +155,13 @@ pub(super) fn solution(workspace: &Workspace, entry: &Entry, profile: &str) -> R
         .unwrap_or_default();
     Ok((
         package.into(),
-        TestBinaries::compile_as(profile, &workspace.root, package, None)?,
+        TestBinaries::compile_as(
+            profile,
+            &workspace.root,
+            package,
+            None,
+            &[workspace.exercise(&entry.folder)],
+        )?,
     ))
 }
 
