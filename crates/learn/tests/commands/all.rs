@@ -427,5 +427,5 @@ fn locates_a_compile_error_in_another_step() {
     let own = check("04/choose");
     let wanted = format!("○ 04/choose  does not compile: {fault}\n");
     assert!(own.out.ends_with(&wanted), "{}", own.out);
-    assert_eq!(own.err, "", "what cargo was asked a second time is not shown");
+    assert_eq!(own.err, "error: unclosed delimiter\n", "the diagnostic is printed once");
 }
