@@ -78,7 +78,7 @@ pub fn worksheet(workspace: &Workspace, entry: &Entry, sheet: &Sheet) -> Result<
     worksheet::with_values(&workbook::read_text(&starter)?, sheet, entry).with_context(|| {
         format!(
             "{} does not contain the questions that were answered",
-            workspace.shown(&starter)
+            workspace.display_path(&starter)
         )
     })
 }

@@ -12,7 +12,7 @@ const LINE: f64 = 20.0;
 /// Turns a figure into a standalone SVG with light and dark styles, a background and a caption above it.
 ///
 /// Colours are inlined because many SVG viewers do not support custom properties.
-pub fn alone(svg: &Svg, mark: &str, above: &[String]) -> String {
+pub fn standalone(svg: &Svg, mark: &str, above: &[String]) -> String {
     let size = |name: &str| -> f64 {
         let value = svg
             .0
@@ -86,7 +86,7 @@ mod tests {
     fn a_standalone_figure_has_a_margin_and_a_caption() {
         let about = About::new("x", "A title", "What it shows.");
         let svg = Intervals::new(about, "ms").row("A", 1.0, 2.0).draw(340.0);
-        let file = alone(&svg, "<!-- mark -->", &["one < two".into(), "three".into()]);
+        let file = standalone(&svg, "<!-- mark -->", &["one < two".into(), "three".into()]);
         assert!(file.starts_with("<!-- mark -->\n<svg class=\"fig\" xmlns="), "{file}");
         assert!(
             file.contains("width=\"376\"") && file.contains("viewBox=\"-18 -58 376 "),

@@ -96,7 +96,7 @@ fn write_advice(path: &Path) -> String {
 }
 
 /// Reads a file, or returns `None` if it does not exist.
-pub fn read_if_there(path: &Path) -> Result<Option<Vec<u8>>> {
+pub fn read_if_exists(path: &Path) -> Result<Option<Vec<u8>>> {
     match fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
         Err(e) if e.kind() == ErrorKind::NotFound => Ok(None),
@@ -105,7 +105,7 @@ pub fn read_if_there(path: &Path) -> Result<Option<Vec<u8>>> {
 }
 
 /// The 64-bit FNV-1a hash of a file's contents, or an empty string if it is unreadable.
-pub fn mark(path: &Path) -> String {
+pub fn content_hash(path: &Path) -> String {
     fs::read(path)
         .map(|bytes| crate::hash::fnv64(&bytes))
         .unwrap_or_default()

@@ -19,14 +19,14 @@ pub enum Outcome {
     /// The command succeeded, or every test passed: exit code 0.
     Done,
     /// At least one test failed: exit code 1.
-    NotYet,
+    Failed,
 }
 
 impl From<Outcome> for ExitCode {
     fn from(outcome: Outcome) -> ExitCode {
         match outcome {
             Outcome::Done => ExitCode::SUCCESS,
-            Outcome::NotYet => ExitCode::from(1),
+            Outcome::Failed => ExitCode::from(1),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Terminal output with colour, hyperlinks and wrapping, falling back to plain text when redirected.
 
-pub use crate::wrap::{columns_of, together};
+pub use crate::wrap::{bind_units, display_width};
 
 use crate::wrap::chunks;
 use anstyle::{AnsiColor, Style};
@@ -45,7 +45,7 @@ impl Term {
     }
 
     /// Detects the capabilities of stderr.
-    pub fn of_errors() -> Term {
+    pub fn detect_stderr() -> Term {
         Term::of(io::stderr().is_terminal(), columns(Stream::Errors))
     }
 
@@ -84,7 +84,7 @@ impl Term {
 
     /// Formats a hyperlink to a file (OSC 8), if supported.
     pub fn file(&self, path: &Path, shown: &str) -> String {
-        self.link(&file_address(path), shown)
+        self.link(&file_url(path), shown)
     }
 
     /// Formats a hyperlink to a URL (OSC 8), if supported.
@@ -101,25 +101,25 @@ impl Term {
     }
 
     /// Formats a label and an unbreakable value, such as a path. The value moves to its own line if needed.
-    pub fn whole(&self, head: &str, what: &str) -> String {
-        if self.fits(columns_of(head) + columns_of(what)) {
+    pub fn labelled(&self, head: &str, what: &str) -> String {
+        if self.fits(display_width(head) + display_width(what)) {
             return format!("{head}{what}\n");
         }
         format!("{}\n    {what}\n", head.trim_end())
     }
 
     /// Formats a label and a command, using shell line continuations if the command needs several lines.
-    pub fn whole_command(&self, head: &str, command: &str) -> String {
+    pub fn labelled_command(&self, head: &str, command: &str) -> String {
         // A quoted argument cannot be split across lines.
-        if self.fits(columns_of(head) + columns_of(command)) || command.contains('"') {
-            return self.whole(head, command);
+        if self.fits(display_width(head) + display_width(command)) || command.contains('"') {
+            return self.labelled(head, command);
         }
         format!("{}\n{}", head.trim_end(), self.command("", 4, command))
     }
 
     /// Formats an unbreakable location with a description beside it, or below it if that does not fit.
-    pub fn beside(&self, place: &str, text: &str) -> String {
-        if text.is_empty() || self.fits(2 + columns_of(place) + 3 + columns_of(text)) {
+    pub fn annotated(&self, place: &str, text: &str) -> String {
+        if text.is_empty() || self.fits(2 + display_width(place) + 3 + display_width(text)) {
             return format!("  {}\n", format!("{place}   {text}").trim_end());
         }
         format!("  {}\n{}", place.trim_end(), self.hang("", 6, text))
@@ -134,7 +134,7 @@ impl Term {
     ///
     /// A trailing note in parentheses moves to its own line if needed.
     pub fn command(&self, head: &str, indent: usize, command: &str) -> String {
-        if self.fits(usize::max(indent, columns_of(head)) + columns_of(command)) {
+        if self.fits(usize::max(indent, display_width(head)) + display_width(command)) {
             return self.hang(head, indent, command);
         }
         let (command, note) = command.split_once(" (").unwrap_or((command, ""));
@@ -147,10 +147,13 @@ impl Term {
 
     /// Formats `(marker, line, message)` diagnostics as `path:12   message`. If any is too wide, prints the path once,
     /// above them all.
-    pub fn places(&self, path: &Path, shown: &str, lines: &[(&str, usize, String)]) -> String {
-        let wide = |mark: &str| columns_of(mark) + usize::from(!mark.is_empty());
-        let longest = lines.iter().map(|(mark, _, text)| wide(mark) + columns_of(text)).max();
-        let room = self.fits(2 + columns_of(shown) + 4 + 3 + longest.unwrap_or(0));
+    pub fn diagnostics(&self, path: &Path, shown: &str, lines: &[(&str, usize, String)]) -> String {
+        let wide = |mark: &str| display_width(mark) + usize::from(!mark.is_empty());
+        let longest = lines
+            .iter()
+            .map(|(mark, _, text)| wide(mark) + display_width(text))
+            .max();
+        let room = self.fits(2 + display_width(shown) + 4 + 3 + longest.unwrap_or(0));
         let mut out = String::new();
         if !room {
             out += &format!("  {}\n", self.file(path, shown));
@@ -162,7 +165,7 @@ impl Term {
             } else {
                 format!("    {mark}{space}{}   ", self.file(path, &format!("line {line:<3}")))
             };
-            out += &if self.fits(columns_of(&head) + columns_of(text)) {
+            out += &if self.fits(display_width(&head) + display_width(text)) {
                 format!("{head}{text}\n")
             } else {
                 self.hang(&head, 8, text)
@@ -178,7 +181,7 @@ impl Term {
             let words = line.trim_start_matches(' ');
             let indent = line.len() - words.len();
             let is_snippet = words.starts_with(['|', '^']) || words.contains(" | ");
-            if is_snippet || self.fits(columns_of(line)) {
+            if is_snippet || self.fits(display_width(line)) {
                 return format!("{line}\n");
             }
             let deeper = if text.contains('\n') { indent + 2 } else { indent };
@@ -190,7 +193,7 @@ impl Term {
     }
 
     fn wrap_lines(&self, head: &str, indent: usize, text: &str, continuation: &str) -> String {
-        let pad = indent.saturating_sub(columns_of(head));
+        let pad = indent.saturating_sub(display_width(head));
         let mut out = format!("{head}{}", " ".repeat(pad));
         let room = if self.terminal {
             self.width.saturating_sub(indent + continuation.len()).max(20)
@@ -198,9 +201,9 @@ impl Term {
             usize::MAX
         };
         // The label may be wider than the indent.
-        let mut column = columns_of(head).saturating_sub(indent);
+        let mut column = display_width(head).saturating_sub(indent);
         for (i, word) in chunks(text).iter().enumerate() {
-            let wide = columns_of(word);
+            let wide = display_width(word);
             if i > 0 && column + 1 + wide > room {
                 out.push_str(continuation);
                 out.push('\n');
@@ -242,7 +245,7 @@ fn columns(_of: Stream) -> Option<usize> {
 }
 
 /// The `file://` URL of a path.
-pub fn file_address(path: &Path) -> String {
+pub fn file_url(path: &Path) -> String {
     let text = path.to_string_lossy().replace('\\', "/");
     let mut out = String::from(if text.starts_with('/') { "file://" } else { "file:///" });
     for byte in text.bytes() {
@@ -255,7 +258,7 @@ pub fn file_address(path: &Path) -> String {
 }
 
 /// Reserves stdout for machine-readable output. Later messages go to stderr.
-pub fn keep_output_for_a_document() {
+pub fn reserve_stdout() {
     STDOUT_RESERVED.store(true, Ordering::Relaxed);
 }
 
@@ -270,11 +273,11 @@ pub fn say(text: &str) {
 
 /// Prints a warning or error to stderr.
 pub fn warn(text: &str) {
-    write_to(io::stderr().lock(), &Term::of_errors().message(text));
+    write_to(io::stderr().lock(), &Term::detect_stderr().message(text));
 }
 
 /// Prints machine-readable output to stdout.
-pub fn hand_over(document: &str) {
+pub fn print_document(document: &str) {
     write_to(io::stdout().lock(), document);
 }
 
@@ -290,12 +293,12 @@ fn write_to(mut out: impl Write, text: &str) {
 }
 
 /// Whether the session is interactive.
-pub fn can_ask() -> bool {
+pub fn is_interactive() -> bool {
     io::stdin().is_terminal()
 }
 
 /// Asks a yes/no question. The default is no.
-pub fn ask(question: &str) -> bool {
+pub fn confirm(question: &str) -> bool {
     say(&format!("{question} [y/N] "));
     let mut line = String::new();
     io::stdin().lock().read_line(&mut line).is_ok() && matches!(line.trim(), "y" | "Y" | "yes")
@@ -320,7 +323,7 @@ mod tests {
             term.file(Path::new("/a b/ü.rs"), "x"),
             "\x1b]8;;file:///a%20b/%C3%BC.rs\x1b\\x\x1b]8;;\x1b\\"
         );
-        assert_eq!(file_address(Path::new("C:\\x\\y.rs")), "file:///C:/x/y.rs");
+        assert_eq!(file_url(Path::new("C:\\x\\y.rs")), "file:///C:/x/y.rs");
     }
 
     #[test]
@@ -385,13 +388,13 @@ mod tests {
             ("·", 12, "b  no answer yet".to_owned()),
         ];
         let path = Path::new("/c/worksheet.toml");
-        let shown = Term::PLAIN.places(path, "worksheet.toml", &lines);
+        let shown = Term::PLAIN.diagnostics(path, "worksheet.toml", &lines);
         assert_eq!(
             shown,
             "  ✓ worksheet.toml:7     a  [1, 2] ms\n  · worksheet.toml:12    b  no answer yet\n"
         );
         let narrow = Term { width: 34, terminal: true, ..Term::PLAIN };
-        let shown = narrow.places(path, "worksheet.toml", &lines);
+        let shown = narrow.diagnostics(path, "worksheet.toml", &lines);
         let plain: String = shown
             .split("\x1b]8;;")
             .map(|p| p.split_once("\x1b\\").map_or(p, |(_, shown)| shown))
@@ -412,12 +415,12 @@ mod tests {
         );
         assert_eq!(Term::PLAIN.command("", 0, "cargo learn next"), "cargo learn next\n");
         assert_eq!(
-            narrow.whole_command("  back   ", "cp kept/step4.1.rs src/step4_operate.rs"),
+            narrow.labelled_command("  back   ", "cp kept/step4.1.rs src/step4_operate.rs"),
             "  back\n    cp kept/step4.1.rs \\\n    src/step4_operate.rs\n"
         );
         let quoted = "cp \"some where/a.1.rs\" \"some where/a.rs\"";
         assert_eq!(
-            narrow.whole_command("  back   ", quoted),
+            narrow.labelled_command("  back   ", quoted),
             format!("  back\n    {quoted}\n")
         );
     }
@@ -426,7 +429,7 @@ mod tests {
     fn a_link_and_a_colour_take_no_columns() {
         let term = Term { colour: true, terminal: true, escapes: true, width: 40 };
         let link = term.link("http://127.0.0.1:3000/a/long/address.html", "here");
-        assert_eq!(columns_of(&format!("{} {link}!", term.tone(Tone::Bad, "✗"))), 7);
+        assert_eq!(display_width(&format!("{} {link}!", term.tone(Tone::Bad, "✗"))), 7);
         assert_eq!(
             term.hang("", 0, &format!("{link} one two three four five six"))
                 .lines()
@@ -439,14 +442,14 @@ mod tests {
     fn an_unbreakable_value_moves_to_its_own_line() {
         let narrow = Term { terminal: true, width: 30, ..Term::PLAIN };
         let path = "exercises/02-x/src/step4.rs:34";
-        assert_eq!(narrow.whole("  open   ", "a.rs:3"), "  open   a.rs:3\n");
-        assert_eq!(narrow.whole("  open   ", path), format!("  open\n    {path}\n"));
-        assert_eq!(narrow.beside(path, ""), format!("  {path}\n"));
-        assert_eq!(narrow.beside("a.rs:3", "the policy"), "  a.rs:3   the policy\n");
+        assert_eq!(narrow.labelled("  open   ", "a.rs:3"), "  open   a.rs:3\n");
+        assert_eq!(narrow.labelled("  open   ", path), format!("  open\n    {path}\n"));
+        assert_eq!(narrow.annotated(path, ""), format!("  {path}\n"));
+        assert_eq!(narrow.annotated("a.rs:3", "the policy"), "  a.rs:3   the policy\n");
         assert_eq!(
-            narrow.beside(path, "write the policy that asks twice"),
+            narrow.annotated(path, "write the policy that asks twice"),
             format!("  {path}\n      write the policy that\n      asks twice\n")
         );
-        assert_eq!(Term::PLAIN.beside(path, "x y"), format!("  {path}   x y\n"));
+        assert_eq!(Term::PLAIN.annotated(path, "x y"), format!("  {path}   x y\n"));
     }
 }

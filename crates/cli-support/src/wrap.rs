@@ -26,7 +26,7 @@ pub(crate) fn chunks(text: &str) -> Vec<String> {
 }
 
 /// Joins numbers to their units with no-break spaces, for text that is wrapped elsewhere.
-pub fn together(text: &str) -> String {
+pub fn bind_units(text: &str) -> String {
     let chunks = chunks(text);
     let whole: Vec<String> = chunks.iter().map(|p| p.replace(' ', "\u{a0}")).collect();
     whole.join(" ")
@@ -49,7 +49,7 @@ fn is_unit(word: &str) -> bool {
 }
 
 /// The display width of text, ignoring colour and hyperlink escape sequences.
-pub fn columns_of(text: &str) -> usize {
+pub fn display_width(text: &str) -> usize {
     let mut rest = text;
     let mut columns = 0;
     while let Some(at) = rest.find('\x1b') {
@@ -84,13 +84,13 @@ mod tests {
         ] {
             assert_eq!(chunks(text), want, "{text}");
         }
-        assert_eq!(together("freeze after 28 s, then"), "freeze after 28\u{a0}s, then");
+        assert_eq!(bind_units("freeze after 28 s, then"), "freeze after 28\u{a0}s, then");
     }
 
     #[test]
     fn escape_sequences_have_no_width() {
-        assert_eq!(columns_of("plain ü"), 7);
-        assert_eq!(columns_of("\u{1b}[31m✗\u{1b}[0m x"), 3);
-        assert_eq!(columns_of("\u{1b}]8;;http://a/b\u{1b}\\here\u{1b}]8;;\u{1b}\\"), 4);
+        assert_eq!(display_width("plain ü"), 7);
+        assert_eq!(display_width("\u{1b}[31m✗\u{1b}[0m x"), 3);
+        assert_eq!(display_width("\u{1b}]8;;http://a/b\u{1b}\\here\u{1b}]8;;\u{1b}\\"), 4);
     }
 }

@@ -13,7 +13,7 @@ use judge::worksheet::{Interval, Question, Sheet, Side, asked};
 use std::path::Path;
 use workbook::simulator::Simulator;
 use workbook::steps::Entry;
-use workbook::worksheet::OnDisk;
+use workbook::worksheet::WorksheetFile;
 
 /// One design's first commit.
 struct Committed<'a> {
@@ -77,7 +77,7 @@ fn commits(session: &Session) -> Result<Vec<Committed<'_>>> {
     let mut commits = Vec::new();
     for entry in &session.catalogue.entries {
         let remembered = progress.design(&entry.folder);
-        let written: Option<Sheet> = match OnDisk::read(&session.workspace, entry) {
+        let written: Option<Sheet> = match WorksheetFile::read(&session.workspace, entry) {
             Ok(disk) => Some(disk.sheet),
             Err(e) => {
                 let counts = if remembered.first.is_empty() {

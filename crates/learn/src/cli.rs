@@ -12,7 +12,7 @@ use clap::{CommandFactory, Parser};
 use cli_support::Outcome;
 use cli_support::suggest::closest;
 use workbook::delegate;
-use workbook::steps::{At, Catalogue, Target};
+use workbook::steps::{Catalogue, StepId, Target};
 use workbook::workspace::Workspace;
 
 /// Runs the subcommand named on the command line.
@@ -97,7 +97,7 @@ fn unknown_command_message(name: &str) -> String {
 }
 
 /// Resolves a name to a step. A design means its first unsolved step, or else its last.
-fn resolve_step(session: &Session, name: &str) -> Result<At> {
+fn resolve_step(session: &Session, name: &str) -> Result<StepId> {
     Ok(match session.catalogue.target(name)? {
         Target::Step(at) => at,
         Target::Design(design) => {

@@ -44,7 +44,7 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         let exercise = session.workspace.exercise(&entry.folder);
         let pristine = session.workspace.pristine(&entry.folder);
         let below = format!("exercises/{}", entry.folder);
-        let mut answers = answers::of(&exercise);
+        let mut answers = answers::list(&exercise);
         answers.extend(source_files(&exercise));
         for name in answers {
             let starter = fs::read_to_string(pristine.join(&name)).ok();
@@ -85,10 +85,10 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
         session.term.tone(Tone::Bad, "✗")
     );
     for (path, why) in &contents.skipped {
-        out += &format!("  {}: {why}\n", session.workspace.shown(path));
+        out += &format!("  {}: {why}\n", session.workspace.display_path(path));
     }
     say(&out);
-    Ok(Outcome::NotYet)
+    Ok(Outcome::Failed)
 }
 
 /// Every file under `src`, including modules that the learner added. Symbolic links are not followed.

@@ -9,7 +9,7 @@ use design_schema::lab::{Lab, Override, Run};
 use design_schema::page::Scene;
 use workbook::simulator::Simulator;
 use workbook::steps::Entry;
-use workbook::worksheet::OnDisk;
+use workbook::worksheet::WorksheetFile;
 
 /// The seed used by the book's labs and debriefs.
 pub(crate) const SEED: u64 = 7;
@@ -45,7 +45,7 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
     // Report unknown parameters before prompting. With none to validate, prompt before compiling the simulator.
     let plain = pairs.is_empty() && args.scenario.is_none();
     if plain && !confirm_spoiler(session, entry, args.anyway)? {
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     }
     let simulator = Simulator::ready(&session.workspace)?;
     let (lab, mut turned) = read(&simulator, entry, &pairs)?;
@@ -62,7 +62,7 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
         turned = read(&simulator, entry, &self::pairs(&knobs)?)?.1;
     }
     if !plain && !confirm_spoiler(session, entry, args.anyway)? {
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     }
     let run = simulator.run(entry, &knobs, args.seed)?;
     say(&report(&session.term, &lab, &turned, args.seed, &run));
@@ -190,17 +190,17 @@ pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: 
 pub(crate) fn confirm_spoiler(session: &Session, entry: &Entry, anyway: bool) -> Result<bool> {
     let record = session.store.read()?.design(&entry.folder);
     // An unreadable worksheet counts as uncommitted; `check` explains the error.
-    let committed = || OnDisk::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
+    let committed = || WorksheetFile::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
     if anyway || record.shown_anyway || record.committed.is_some() || committed() {
         return Ok(true);
     }
     let number = entry.number();
-    if !term::can_ask() {
+    if !term::is_interactive() {
         bail!(
             "this would show results, but your predictions for {number} are not committed; commit them with `cargo learn check {number}/predict`, or add --anyway"
         );
     }
-    if !term::ask(&format!(
+    if !term::confirm(&format!(
         "Your predictions for {number} are not committed. Show the results anyway?"
     )) {
         say(&session.term.message(&format!(

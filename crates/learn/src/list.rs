@@ -47,8 +47,8 @@ struct Row<'a> {
 
 /// Prints the list as JSON.
 pub(crate) fn json(session: &Session) -> Result<Outcome> {
-    term::keep_output_for_a_document();
-    term::hand_over(&document(session)?);
+    term::reserve_stdout();
+    term::print_document(&document(session)?);
     Ok(Outcome::Done)
 }
 

@@ -7,7 +7,7 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::time::Duration;
-use workbook::steps::At;
+use workbook::steps::StepId;
 use workbook::workspace::Workspace;
 
 /// The default address of `cargo book`.
@@ -53,11 +53,11 @@ pub(crate) fn address(session: &Session, page: &str) -> Option<String> {
     // A workbook folder has a prebuilt book next to its exercises.
     let built = ["target/book", "book"].map(|folder| session.workspace.root.join(folder).join(page));
     let file = built.iter().find(|file| file.is_file())?;
-    Some(cli_support::term::file_address(file))
+    Some(cli_support::term::file_url(file))
 }
 
 /// Prints the URL of a step's exercise page and opens it in the browser.
-pub(crate) fn open(session: &Session, at: At) {
+pub(crate) fn open(session: &Session, at: StepId) {
     let page = format!("designs/{}/exercise.html", session.catalogue.entry(at).folder);
     let Some(address) = address(session, &page) else {
         let text = "The book has not been built yet. Run `cargo book` in another terminal; it prints the address it is serving on. The page is usually at";

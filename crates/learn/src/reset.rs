@@ -9,7 +9,7 @@ use judge::worksheet::Sheet;
 use std::path::{Path, PathBuf};
 use workbook::answers;
 use workbook::backup;
-use workbook::steps::{At, Entry, Target};
+use workbook::steps::{Entry, StepId, Target};
 use workbook::worksheet;
 
 /// Resets a step or design. It needs no confirmation, because the backup is written first.
@@ -18,24 +18,24 @@ pub(crate) fn reset(session: &Session, target: Target) -> Result<Outcome> {
     let starter = session.workspace.pristine(&entry.folder);
     let files = match target {
         Target::Step(at) => vec![entry.file(at.step)],
-        Target::Design(_) => answers::of(&starter),
+        Target::Design(_) => answers::list(&starter),
     };
     if files.is_empty() || !starter.join(&files[0]).is_file() {
         anyhow::bail!(
             "{} does not contain the starter files; restore them from a fresh clone or download. Nothing was changed",
-            session.workspace.shown(&starter)
+            session.workspace.display_path(&starter)
         );
     }
     for file in &files {
         reset_file(session, target, entry, file)?;
     }
     if let Target::Design(_) = target {
-        for own in answers::of(&session.workspace.exercise(&entry.folder)) {
+        for own in answers::list(&session.workspace.exercise(&entry.folder)) {
             if !files.contains(&own) {
                 let path = session.workspace.exercise(&entry.folder).join(&own);
                 say(&format!(
                     "{} is a file you added, so it was left unchanged\n",
-                    session.workspace.shown(&path)
+                    session.workspace.display_path(&path)
                 ));
             }
         }
@@ -55,7 +55,7 @@ fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> 
         None => false,
     };
     let path = session.workspace.exercise(&entry.folder).join(file);
-    let shown = session.workspace.shown(&path);
+    let shown = session.workspace.display_path(&path);
     let name = at.map_or(String::new(), |at| {
         session.term.tone(Tone::Strong, &session.catalogue.short(at)) + "  "
     });
@@ -71,12 +71,12 @@ fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> 
     };
     if let ResetResult::Restored { kept, notes } = &back {
         if let Some(kept) = kept {
-            let shown = session.workspace.shown(kept);
-            let back = backup::way_back(&session.workspace, kept, &path);
+            let shown = session.workspace.display_path(kept);
+            let back = backup::restore_command(&session.workspace, kept, &path);
             out += &session
                 .term
-                .whole("  your version     ", &session.term.file(kept, &shown));
-            out += &session.term.whole_command("  to restore it    ", &back);
+                .labelled("  your version     ", &session.term.file(kept, &shown));
+            out += &session.term.labelled_command("  to restore it    ", &back);
         }
         for note in notes {
             out += &session.term.hang("", 2, note);
@@ -107,7 +107,7 @@ fn restore_starter(session: &Session, entry: &Entry, file: &Path) -> Result<Rese
     let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join(file);
     let starter = workbook::read_text(&session.workspace.pristine(&entry.folder).join(file))?;
-    let there = files::read_if_there(&path)?;
+    let there = files::read_if_exists(&path)?;
     let mut notes = Vec::new();
     let wanted = if file == Path::new("worksheet.toml") {
         with_first_commits(session, entry, &starter, there.as_deref(), &mut notes)?
@@ -118,7 +118,7 @@ fn restore_starter(session: &Session, entry: &Entry, file: &Path) -> Result<Rese
         return Ok(ResetResult::WasPristine);
     }
     let own = there.filter(|t| !same_text(t, &starter));
-    let kept = own.map(|own| backup::keep(&exercise, &path, &own)).transpose()?;
+    let kept = own.map(|own| backup::save(&exercise, &path, &own)).transpose()?;
     files::write_atomically(&path, &wanted)?;
     Ok(ResetResult::Restored { kept, notes })
 }
@@ -161,7 +161,7 @@ pub(crate) fn same_text(bytes: &[u8], text: &str) -> bool {
 }
 
 /// Marks the step unsolved. Returns false if it already was.
-fn mark_unsolved(session: &Session, at: At) -> Result<bool> {
+fn mark_unsolved(session: &Session, at: StepId) -> Result<bool> {
     let key = session.catalogue.key(at);
     if session.store.read()?.step(&key).solved.is_none() {
         return Ok(false);

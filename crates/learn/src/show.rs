@@ -4,12 +4,12 @@ use crate::check::Session;
 use anyhow::Result;
 use cli_support::Outcome;
 use cli_support::files;
-use cli_support::term::{Tone, columns_of, say};
+use cli_support::term::{Tone, display_width, say};
 use design_schema::manifest::StepKind;
 use std::path::PathBuf;
-use workbook::steps::{At, Target};
+use workbook::steps::{StepId, Target};
 use workbook::verdict::Failure;
-use workbook::worksheet::OnDisk;
+use workbook::worksheet::WorksheetFile;
 
 /// `cargo learn list`.
 pub(crate) fn list(session: &Session) -> Result<Outcome> {
@@ -62,7 +62,7 @@ pub(crate) fn list(session: &Session) -> Result<Outcome> {
                 session.catalogue.short(at),
                 step.minutes
             );
-            out += &if session.term.fits(columns_of(&head) + columns_of(&state)) {
+            out += &if session.term.fits(display_width(&head) + display_width(&state)) {
                 format!("{head}{state}\n")
             } else {
                 format!("{}\n{}", head.trim_end(), session.term.hang("", 6, &state))
@@ -83,7 +83,7 @@ pub(crate) fn next(session: &Session) -> Result<Outcome> {
 }
 
 /// Instructions that follow a task outside watch mode.
-pub(crate) fn how_to_continue(session: &Session, at: At) -> String {
+pub(crate) fn how_to_continue(session: &Session, at: StepId) -> String {
     let short = session.catalogue.short(at);
     format!(
         "\n  cargo learn watch          check {short} on every save\n  cargo learn hint           show the next hint\n  cargo learn list           list all steps\n  cargo learn --help         show all commands\n"
@@ -91,7 +91,7 @@ pub(crate) fn how_to_continue(session: &Session, at: At) -> String {
 }
 
 /// A step's task, file and check command.
-pub(crate) fn task(session: &Session, at: At) -> Result<String> {
+pub(crate) fn task(session: &Session, at: StepId) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let step = session.catalogue.step(at);
     let short = session.catalogue.short(at);
@@ -111,20 +111,20 @@ pub(crate) fn task(session: &Session, at: At) -> Result<String> {
         out += &session.term.hang("", 2, line);
     }
     let (file, line) = open_at(session, at)?;
-    let shown = format!("{}:{line}", session.workspace.shown(&file));
+    let shown = format!("{}:{line}", session.workspace.display_path(&file));
     out.push('\n');
-    out += &session.term.whole("  open   ", &session.term.file(&file, &shown));
+    out += &session.term.labelled("  open   ", &session.term.file(&file, &shown));
     out += &format!("  check  cargo learn check {short}\n");
     Ok(out)
 }
 
 /// A step's file and its first unfinished line.
-fn open_at(session: &Session, at: At) -> Result<(PathBuf, usize)> {
+fn open_at(session: &Session, at: StepId) -> Result<(PathBuf, usize)> {
     let entry = session.catalogue.entry(at);
     let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
     if session.catalogue.kind(at) == StepKind::Predict {
         // Point at line 1 of an unreadable worksheet; `check` explains the error.
-        let line = OnDisk::read(&session.workspace, entry).map_or(1, |disk| {
+        let line = WorksheetFile::read(&session.workspace, entry).map_or(1, |disk| {
             let open = disk
                 .sheet
                 .answers
@@ -154,15 +154,15 @@ fn todos(text: &str) -> Vec<(usize, String)> {
 }
 
 /// Lists the remaining `todo!`s of an unwritten step.
-pub(crate) fn not_written(session: &Session, at: At, failure: &Failure) -> Result<String> {
+pub(crate) fn not_written(session: &Session, at: StepId, failure: &Failure) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
-    let shown = session.workspace.shown(&path);
-    let text = files::read_if_there(&path)?.unwrap_or_default();
-    let state = if failure.holding > 0 {
+    let shown = session.workspace.display_path(&path);
+    let text = files::read_if_exists(&path)?.unwrap_or_default();
+    let state = if failure.passing > 0 {
         format!(
             "partly written ({} of {} tests pass); still to do:",
-            failure.holding, failure.tests
+            failure.passing, failure.tests
         )
     } else {
         "not written yet".to_owned()
@@ -174,12 +174,12 @@ pub(crate) fn not_written(session: &Session, at: At, failure: &Failure) -> Resul
     let places = todos(&String::from_utf8_lossy(&text));
     for (line, what) in &places {
         let place = session.term.file(&path, &format!("{shown}:{line}"));
-        out += &session.term.beside(&place, what);
+        out += &session.term.annotated(&place, what);
     }
     if places.is_empty() {
         // The `todo!` comes from a macro or another file.
         let place = failure.place.as_deref().unwrap_or(&shown);
-        out += &session.term.beside(place, &failure.verdict.observed);
+        out += &session.term.annotated(place, &failure.verdict.observed);
     }
     Ok(out)
 }
@@ -231,7 +231,7 @@ pub(crate) fn hint(session: &Session, target: Option<Target>) -> Result<Outcome>
 }
 
 /// Suggests further reading for a newly solved step.
-pub(crate) fn just_solved(session: &Session, at: At) -> String {
+pub(crate) fn just_solved(session: &Session, at: StepId) -> String {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let line = match session.catalogue.kind(at) {
@@ -247,7 +247,7 @@ pub(crate) fn just_solved(session: &Session, at: At) -> String {
 }
 
 /// Suggests what to do after a pass.
-pub(crate) fn after_pass(session: &Session, at: At) -> Result<String> {
+pub(crate) fn after_pass(session: &Session, at: StepId) -> Result<String> {
     let mut out = String::from("\n");
     let own = session.current(Some(at.design))?;
     if own.is_none() {

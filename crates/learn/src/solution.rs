@@ -12,13 +12,13 @@ use similar::{ChangeTag, TextDiff};
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use workbook::answers;
-use workbook::steps::At;
+use workbook::steps::StepId;
 
 /// Unchanged lines to show around each change.
 const CONTEXT_LINES: usize = 3;
 
 /// `cargo learn solution`.
-pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcome> {
+pub(crate) fn solution(session: &Session, at: StepId, anyway: bool) -> Result<Outcome> {
     let entry = session.catalogue.entry(at);
     if session.catalogue.kind(at) == StepKind::Predict {
         let text = format!(
@@ -34,22 +34,22 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     let path = folder.join(&file);
     // Load it before prompting, so that a missing solution is not recorded as viewed.
     let packed = packed::of_step(&session.workspace, entry, at.step)?;
-    let Some(solution) = packed.get(&path).cloned().or(files::read_if_there(&path)?) else {
+    let Some(solution) = packed.get(&path).cloned().or(files::read_if_exists(&path)?) else {
         bail!(
             "this copy of the project is missing {}; restore the solutions/ folder from a complete copy",
-            session.workspace.shown(&path)
+            session.workspace.display_path(&path)
         );
     };
     let solution = String::from_utf8_lossy(&solution);
     if !confirm_spoiler(session, at, anyway)? {
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     }
     packed::extract(&session.workspace.exercise(&entry.folder), &packed)?;
     let own = session.workspace.exercise(&entry.folder).join(&file);
     // Tolerate invalid UTF-8 in the answer.
-    let yours = files::read_if_there(&own)?.unwrap_or_default();
+    let yours = files::read_if_exists(&own)?.unwrap_or_default();
     let yours = String::from_utf8_lossy(&yours);
-    let starter = files::read_if_there(&session.workspace.pristine(&entry.folder).join(&file))?.unwrap_or_default();
+    let starter = files::read_if_exists(&session.workspace.pristine(&entry.folder).join(&file))?.unwrap_or_default();
     let starter = String::from_utf8_lossy(&starter);
 
     let short = session.catalogue.short(at);
@@ -57,7 +57,10 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     for line in module_comment(&solution) {
         out += &session.term.hang("", 2, line);
     }
-    let names = (session.workspace.shown(&own), session.workspace.shown(&path));
+    let names = (
+        session.workspace.display_path(&own),
+        session.workspace.display_path(&path),
+    );
     out.push('\n');
     out += &unified_diff(
         &session.term,
@@ -68,7 +71,7 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
     out.push('\n');
     out += &session
         .term
-        .whole("  full file    ", &session.term.file(&path, &names.1));
+        .labelled("  full file    ", &session.term.file(&path, &names.1));
     out += &alternatives(session, &folder.join("styles").join(entry.test(at.step)))?;
     out += &further_reading(session, at)?;
     say(&out);
@@ -76,19 +79,19 @@ pub(crate) fn solution(session: &Session, at: At, anyway: bool) -> Result<Outcom
 }
 
 /// Asks for confirmation, once, before showing the solution to an unsolved step.
-fn confirm_spoiler(session: &Session, at: At, anyway: bool) -> Result<bool> {
+fn confirm_spoiler(session: &Session, at: StepId, anyway: bool) -> Result<bool> {
     let key = session.catalogue.key(at);
     let record = session.store.read()?.step(&key);
     if record.solved.is_some() || record.solution_shown {
         return Ok(true);
     }
     let short = session.catalogue.short(at);
-    if !anyway && !term::can_ask() {
+    if !anyway && !term::is_interactive() {
         bail!(
             "this would show the solution, but {short} is not solved yet; run `cargo learn hint {short}` for a hint, or add --anyway"
         );
     }
-    if !anyway && !term::ask(&format!("{short} is not solved yet. Show the solution anyway?")) {
+    if !anyway && !term::confirm(&format!("{short} is not solved yet. Show the solution anyway?")) {
         say(&format!(
             "No solution shown. For a hint, run `cargo learn hint {short}`.\n"
         ));
@@ -156,14 +159,17 @@ fn alternatives(session: &Session, folder: &Path) -> Result<String> {
         if i == 0 {
             out += "  alternative solutions\n";
         }
-        out += &format!("    {}\n", session.term.file(path, &session.workspace.shown(path)));
+        out += &format!(
+            "    {}\n",
+            session.term.file(path, &session.workspace.display_path(path))
+        );
         out += &session.term.hang("", 6, &says);
     }
     Ok(out)
 }
 
 /// Points to the design's debrief.
-fn further_reading(session: &Session, at: At) -> Result<String> {
+fn further_reading(session: &Session, at: StepId) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let text = match session.current(Some(at.design))? {
         None => format!("the debrief: designs/{}/debrief.html (`cargo book`)", entry.folder),

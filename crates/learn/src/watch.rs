@@ -21,7 +21,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
-use workbook::steps::{At, Target};
+use workbook::steps::{StepId, Target};
 
 /// Quiet period after a change. Many editors truncate or rename a file while saving it.
 const DEBOUNCE: Duration = Duration::from_millis(100);
@@ -58,7 +58,7 @@ pub(crate) fn resume(session: &Session, once: bool) -> Result<Outcome> {
         say("\n");
         return check::check(session, Some(Target::Step(at)), false, check::Format::Human);
     }
-    if session.term.escapes && term::can_ask() {
+    if session.term.escapes && term::is_interactive() {
         return watch(session, None);
     }
     say(&show::task(session, at)?);
@@ -157,9 +157,9 @@ struct Watch<'a> {
     has_notifications: bool,
     inbox: Inbox,
     /// The step that is watched.
-    at: At,
+    at: StepId,
     /// The last seen hash of each step's answer.
-    answers: Vec<(At, u64)>,
+    answers: Vec<(StepId, u64)>,
 }
 
 impl Watch<'_> {
@@ -239,8 +239,8 @@ impl Watch<'_> {
     }
 
     /// The step to switch to, if its answer changed and the current one did not.
-    fn saved_elsewhere(&mut self) -> Option<At> {
-        let changed = |session| -> Vec<At> {
+    fn saved_elsewhere(&mut self) -> Option<StepId> {
+        let changed = |session| -> Vec<StepId> {
             let now = answers(session);
             let pairs = now.iter().zip(&self.answers);
             pairs
@@ -305,7 +305,7 @@ impl Watch<'_> {
                     Some(next) => {
                         self.at = next;
                         // The next `cargo learn` resumes here.
-                        session.store.update(|p| p.go_on_at(&session.catalogue.key(next)))?;
+                        session.store.update(|p| p.set_current(&session.catalogue.key(next)))?;
                         Some(WakeReason::Moved)
                     }
                     None => {
@@ -377,7 +377,7 @@ impl Watch<'_> {
 }
 
 /// The step to begin with.
-fn first(session: &Session, target: Option<Target>) -> Result<Option<At>> {
+fn first(session: &Session, target: Option<Target>) -> Result<Option<StepId>> {
     Ok(match target {
         Some(Target::Step(at)) => Some(at),
         Some(Target::Design(design)) => session
@@ -388,7 +388,7 @@ fn first(session: &Session, target: Option<Target>) -> Result<Option<At>> {
 }
 
 /// The next unsolved step, within the requested design if there is one.
-fn next_after(session: &Session, target: Option<Target>) -> Result<Option<At>> {
+fn next_after(session: &Session, target: Option<Target>) -> Result<Option<StepId>> {
     session.current(target.map(Target::design))
 }
 
@@ -399,7 +399,7 @@ struct Snapshot {
     sheet: u64,
 }
 
-fn snapshot(session: &Session, at: At) -> Snapshot {
+fn snapshot(session: &Session, at: StepId) -> Snapshot {
     snapshot_of(&session.workspace.exercise(&session.catalogue.entry(at).folder))
 }
 
@@ -414,12 +414,12 @@ fn snapshot_of(folder: &Path) -> Snapshot {
 }
 
 /// Hashes every step's answer.
-fn answers(session: &Session) -> Vec<(At, u64)> {
+fn answers(session: &Session) -> Vec<(StepId, u64)> {
     session.catalogue.all().map(|at| (at, answer(session, at))).collect()
 }
 
 /// Hashes one step's answer.
-fn answer(session: &Session, at: At) -> u64 {
+fn answer(session: &Session, at: StepId) -> u64 {
     let entry = session.catalogue.entry(at);
     hash_of(&session.workspace.exercise(&entry.folder).join(entry.file(at.step)))
 }

@@ -11,7 +11,7 @@ use judge::worksheet::{Interval, Sheet};
 use std::path::Path;
 use workbook::backup;
 use workbook::steps::Entry;
-use workbook::worksheet::{self, OnDisk};
+use workbook::worksheet::{self, WorksheetFile};
 
 /// `cargo learn worksheet`.
 pub(crate) fn worksheet(session: &Session, design: usize, import: Option<&Path>) -> Result<Outcome> {
@@ -24,10 +24,10 @@ pub(crate) fn worksheet(session: &Session, design: usize, import: Option<&Path>)
 
 /// Shows which questions are answered and committed, without revealing results.
 fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
-    let disk = OnDisk::read(&session.workspace, entry)?;
+    let disk = WorksheetFile::read(&session.workspace, entry)?;
     let questions = disk.sheet.asked(&entry.manifest.questions);
     let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
-    let shown = session.workspace.shown(&disk.path);
+    let shown = session.workspace.display_path(&disk.path);
     let column_width = questions.iter().map(|q| q.id.chars().count()).max().unwrap_or(0);
     let head = format!("{}  {}", entry.number(), entry.manifest.title);
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &head));
@@ -60,10 +60,10 @@ fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
             format!("{:<column_width$}  {state:<9}  {says}", q.id),
         ));
     }
-    out += &session.term.places(&disk.path, &shown, &lines);
+    out += &session.term.diagnostics(&disk.path, &shown, &lines);
     // Before a commit, invalid answers count as unanswered.
     let standing = if disk.committed() {
-        disk.standing()
+        disk.answered_count()
     } else {
         questions.len() - refusals.len()
     };
@@ -88,7 +88,7 @@ fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
     out += &format!("\n{}", session.term.hang("", 2, &end));
     if disk.committed()
         && standing > 0
-        && let Some(unsaid) = worksheet::unsaid(&disk.sheet)
+        && let Some(unsaid) = worksheet::blank_fields_note(&disk.sheet)
     {
         out += &session.term.tone(Tone::Faint, &session.term.hang("", 2, &unsaid));
     }
@@ -112,7 +112,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
 
     let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join("worksheet.toml");
-    let existing = files::read_if_there(&path)?;
+    let existing = files::read_if_exists(&path)?;
     // An unreadable worksheet is backed up rather than merged.
     let existing_text = existing
         .clone()
@@ -129,7 +129,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
     let other: Vec<&str> = other.map(|(id, _)| id.as_str()).collect();
     let not_asked = worksheet::commit_as(&mut wanted, entry, &own, old.as_ref());
     let starter =
-        files::read_if_there(&session.workspace.pristine(&entry.folder).join("worksheet.toml"))?.unwrap_or_default();
+        files::read_if_exists(&session.workspace.pristine(&entry.folder).join("worksheet.toml"))?.unwrap_or_default();
     let starter = String::from_utf8_lossy(&starter);
     // Prefer the learner's text, to keep their comments, then the starter's, which explains each question.
     let new = [&*existing_text, &*starter, &*text]
@@ -148,7 +148,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
         return Err(anyhow!(doubt)).with_context(refused);
     }
 
-    let shown = session.workspace.shown(&path);
+    let shown = session.workspace.display_path(&path);
     if existing.as_deref() == Some(new.as_bytes()) {
         let text = if other.is_empty() {
             format!("{shown} is already up to date; nothing was changed")
@@ -162,7 +162,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
         return Ok(Outcome::Done);
     }
     let replaced = existing.filter(|t| !reset::same_text(t, &starter));
-    let kept = replaced.map(|t| backup::keep(&exercise, &path, &t)).transpose()?;
+    let kept = replaced.map(|t| backup::save(&exercise, &path, &t)).transpose()?;
     worksheet::save(&path, &new)?;
 
     let answered = questions.len() - still.len();
@@ -174,12 +174,12 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
     );
     let mut out = session.term.hang("", 0, &text);
     if let Some(kept) = kept {
-        let at = session.workspace.shown(&kept);
-        let back = backup::way_back(&session.workspace, &kept, &path);
+        let at = session.workspace.display_path(&kept);
+        let back = backup::restore_command(&session.workspace, &kept, &path);
         out += &session
             .term
-            .whole("  previous version  ", &session.term.file(&kept, &at));
-        out += &session.term.whole_command("  to restore it     ", &back);
+            .labelled("  previous version  ", &session.term.file(&kept, &at));
+        out += &session.term.labelled_command("  to restore it     ", &back);
     }
     for typed in as_typed {
         let left = format!("not imported: {typed} is not a valid interval; correct it and add it to the worksheet");

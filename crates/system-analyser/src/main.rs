@@ -3,7 +3,7 @@
 use anyhow::{Context, Result, anyhow};
 use clap::Parser;
 use cli_support::files;
-use cli_support::term::{self, Term, Tone, columns_of, say};
+use cli_support::term::{self, Term, Tone, display_width, say};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use system_analyser::{DescriptionError, EXAMPLES, Effort, Mark, Report, Row, Section, System};
@@ -171,11 +171,11 @@ fn section(term: &Term, number: &str, Section { title, findings }: &Section) -> 
 
 /// Lays out values side by side if they fit, and stacked otherwise.
 fn table(term: &Term, rows: &[Row]) -> String {
-    let fit = |row: &&Row| row[1..].iter().all(|cell| columns_of(cell) <= 24);
+    let fit = |row: &&Row| row[1..].iter().all(|cell| display_width(cell) <= 24);
     let width = |column: usize| {
         rows.iter()
             .filter(fit)
-            .map(|row| columns_of(&row[column]))
+            .map(|row| display_width(&row[column]))
             .max()
             .unwrap_or(0)
             + 3
@@ -184,7 +184,7 @@ fn table(term: &Term, rows: &[Row]) -> String {
         format!(
             "{}{}",
             row[column],
-            " ".repeat(width(column) - columns_of(&row[column]))
+            " ".repeat(width(column) - display_width(&row[column]))
         )
     };
     let line = |row: &Row| match fit(&row) && term.fits(width(0) + width(1) + width(2)) {

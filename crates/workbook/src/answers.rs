@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 /// The worksheet and source files, in order, relative to an exercise or starter folder.
-pub fn of(folder: &Path) -> Vec<PathBuf> {
+pub fn list(folder: &Path) -> Vec<PathBuf> {
     let sheet = PathBuf::from("worksheet.toml");
     let sheet = folder.join(&sheet).is_file().then_some(sheet);
     let sources = rust_files(&folder.join("src")).into_iter();

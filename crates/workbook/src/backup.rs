@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 pub const FOLDER: &str = "kept";
 
 /// Durably saves a numbered backup of `path`'s contents. Backups are never overwritten or duplicated.
-pub fn keep(exercise: &Path, path: &Path, contents: &[u8]) -> Result<PathBuf> {
+pub fn save(exercise: &Path, path: &Path, contents: &[u8]) -> Result<PathBuf> {
     let part = |p: Option<&std::ffi::OsStr>| p.unwrap_or_default().to_string_lossy().into_owned();
     let (stem, end) = (part(path.file_stem()), part(path.extension()));
     let kept = exercise.join(FOLDER);
@@ -23,12 +23,12 @@ pub fn keep(exercise: &Path, path: &Path, contents: &[u8]) -> Result<PathBuf> {
 }
 
 /// The shell command that restores a backup.
-pub fn way_back(workspace: &Workspace, kept: &Path, path: &Path) -> String {
+pub fn restore_command(workspace: &Workspace, kept: &Path, path: &Path) -> String {
     let copy = if cfg!(windows) { "copy" } else { "cp" };
     format!(
         "{copy} {} {}",
-        shell_quote(&workspace.shown(kept)),
-        shell_quote(&workspace.shown(path))
+        shell_quote(&workspace.display_path(kept)),
+        shell_quote(&workspace.display_path(path))
     )
 }
 
@@ -48,7 +48,7 @@ mod tests {
     #[test]
     fn the_restore_command_quotes_paths() {
         let workspace = Workspace { root: "/some where".into(), records: "/some where/.learn".into() };
-        let command = way_back(&workspace, Path::new("/some where/kept/a.1.rs"), Path::new("/x/a.rs"));
+        let command = restore_command(&workspace, Path::new("/some where/kept/a.1.rs"), Path::new("/x/a.rs"));
         assert!(command.ends_with(" \"/some where/kept/a.1.rs\" /x/a.rs"), "{command}");
     }
 }

@@ -77,7 +77,7 @@ fn run(
     drop(executable);
     match status.code() {
         Some(0) => Ok(Outcome::Done),
-        Some(1) => Ok(Outcome::NotYet),
+        Some(1) => Ok(Outcome::Failed),
         // The child has already printed its error.
         code => std::process::exit(code.unwrap_or(2)),
     }

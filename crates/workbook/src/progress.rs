@@ -62,7 +62,7 @@ impl StepRecord {
     /// Records a verdict for the answer with this hash. Returns true if the step has just become solved.
     ///
     /// Attempts after the first pass are not counted.
-    pub fn judged(&mut self, passed: bool, answer: String, now: impl FnOnce() -> String) -> bool {
+    pub fn record_verdict(&mut self, passed: bool, answer: String, now: impl FnOnce() -> String) -> bool {
         if self.solved.is_some() {
             self.fallen = !passed;
             return false;
@@ -128,17 +128,17 @@ impl Progress {
 
     /// Mutable access to a step's record. Also makes it the current step.
     pub fn step_mut(&mut self, key: &str) -> &mut StepRecord {
-        self.go_on_at(key);
-        self.step_in_passing(key)
+        self.set_current(key);
+        self.step_mut_untracked(key)
     }
 
     /// Sets the current step.
-    pub fn go_on_at(&mut self, key: &str) {
+    pub fn set_current(&mut self, key: &str) {
         self.last = Some(key.to_owned());
     }
 
     /// Mutable access to a step's record, without changing the current step.
-    pub fn step_in_passing(&mut self, key: &str) -> &mut StepRecord {
+    pub fn step_mut_untracked(&mut self, key: &str) -> &mut StepRecord {
         self.steps.entry(key.to_owned()).or_default()
     }
 
@@ -171,7 +171,7 @@ impl Store {
     /// Reads the record. A damaged file is moved aside, with a message.
     pub fn read(&self) -> Result<Progress> {
         let path = self.file();
-        let Some(bytes) = files::read_if_there(&path)? else {
+        let Some(bytes) = files::read_if_exists(&path)? else {
             return Ok(Progress { schema: SCHEMA, ..Progress::default() });
         };
         let why = match parse(&bytes) {
@@ -284,14 +284,14 @@ mod tests {
     #[test]
     fn a_reset_step_is_solved_again_and_keeps_its_first_date() {
         let mut step = StepRecord::default();
-        assert!(!step.judged(false, "a".into(), || unreachable!()));
+        assert!(!step.record_verdict(false, "a".into(), || unreachable!()));
         assert!(
-            !step.judged(false, "a".into(), || unreachable!()),
+            !step.record_verdict(false, "a".into(), || unreachable!()),
             "the same answer is no new try"
         );
-        assert!(step.judged(true, "b".into(), || "first".into()));
+        assert!(step.record_verdict(true, "b".into(), || "first".into()));
         assert!(
-            !step.judged(true, "c".into(), || "second".into()),
+            !step.record_verdict(true, "c".into(), || "second".into()),
             "it was solved already"
         );
         let solved = step.clone();
@@ -299,8 +299,8 @@ mod tests {
         step.reset();
         step.reset();
         assert_eq!(step.solved, None);
-        assert!(!step.judged(false, "d".into(), || unreachable!()));
-        assert!(step.judged(true, "b".into(), || "third".into()));
+        assert!(!step.record_verdict(false, "d".into(), || unreachable!()));
+        assert!(step.record_verdict(true, "b".into(), || "third".into()));
         assert_eq!(step, solved);
     }
 

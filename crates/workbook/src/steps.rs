@@ -21,7 +21,7 @@ pub struct Catalogue {
 
 /// One step of one design, by position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct At {
+pub struct StepId {
     /// Index into [`Catalogue::entries`].
     pub design: usize,
     /// Index into the manifest's steps.
@@ -34,14 +34,14 @@ pub enum Target {
     /// A whole design.
     Design(usize),
     /// One step.
-    Step(At),
+    Step(StepId),
 }
 
 impl Target {
     /// The index of the target's design.
     pub fn design(self) -> usize {
         match self {
-            Target::Design(design) | Target::Step(At { design, .. }) => design,
+            Target::Design(design) | Target::Step(StepId { design, .. }) => design,
         }
     }
 }
@@ -53,7 +53,7 @@ impl Entry {
     }
 
     /// Whether `name` is this design's number (`02`, `2`), slug or folder.
-    fn is_called(&self, name: &str) -> bool {
+    fn matches_name(&self, name: &str) -> bool {
         name.parse::<u32>().is_ok_and(|n| n == self.manifest.number)
             || name == self.manifest.slug
             || name == self.folder
@@ -107,7 +107,7 @@ impl Catalogue {
         let mut all = Catalogue::all_in(root)?;
         let mut numbers = Vec::new();
         for name in names.split(',').map(str::trim) {
-            let Some(entry) = all.entries.iter().find(|e| e.is_called(name)) else {
+            let Some(entry) = all.entries.iter().find(|e| e.matches_name(name)) else {
                 bail!(
                     "DSR_DESIGNS is {names:?}, but there is no design {name:?}; use comma-separated design numbers, as in DSR_DESIGNS=02,04"
                 );
@@ -154,7 +154,7 @@ impl Catalogue {
         };
         let entry = &self.entries[design];
         if let Some(step) = entry.find_step(step) {
-            return Ok(Target::Step(At { design, step }));
+            return Ok(Target::Step(StepId { design, step }));
         }
         let number = entry.number();
         let names = entry.manifest.steps.iter().map(|s| s.kind.word());
@@ -166,7 +166,7 @@ impl Catalogue {
 
     /// A design from its number, slug or folder.
     pub fn design(&self, name: &str) -> Result<usize> {
-        if let Some(found) = self.entries.iter().position(|e| e.is_called(name)) {
+        if let Some(found) = self.entries.iter().position(|e| e.matches_name(name)) {
             return Ok(found);
         }
         // A common mistake is to name a step without its design.
@@ -210,48 +210,48 @@ impl Catalogue {
     }
 
     /// The design that a step belongs to.
-    pub fn entry(&self, at: At) -> &Entry {
+    pub fn entry(&self, at: StepId) -> &Entry {
         &self.entries[at.design]
     }
 
     /// A step's manifest entry.
-    pub fn step(&self, at: At) -> &Step {
+    pub fn step(&self, at: StepId) -> &Step {
         &self.entries[at.design].manifest.steps[at.step]
     }
 
     /// A step's kind.
-    pub fn kind(&self, at: At) -> StepKind {
+    pub fn kind(&self, at: StepId) -> StepKind {
         self.step(at).kind
     }
 
     /// A step's display name, such as `02/operate`.
-    pub fn short(&self, at: At) -> String {
+    pub fn short(&self, at: StepId) -> String {
         format!("{}/{}", self.entry(at).number(), self.kind(at).word())
     }
 
     /// A step's key in the progress file, such as `02-fan-out-search/operate`.
-    pub fn key(&self, at: At) -> String {
+    pub fn key(&self, at: StepId) -> String {
         format!("{}/{}", self.entry(at).folder, self.kind(at).word())
     }
 
     /// Every step, in order.
-    pub fn all(&self) -> impl Iterator<Item = At> + '_ {
+    pub fn all(&self) -> impl Iterator<Item = StepId> + '_ {
         (0..self.entries.len()).flat_map(|design| self.of_design(design))
     }
 
     /// The steps of a design, in order.
-    pub fn of_design(&self, design: usize) -> impl Iterator<Item = At> + '_ {
-        (0..self.entries[design].manifest.steps.len()).map(move |step| At { design, step })
+    pub fn of_design(&self, design: usize) -> impl Iterator<Item = StepId> + '_ {
+        (0..self.entries[design].manifest.steps.len()).map(move |step| StepId { design, step })
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::workspace::here;
+    use crate::workspace::source_root;
 
     fn catalogue() -> Catalogue {
-        Catalogue::chosen(&here(), "02, 04, 08").expect("the manifests of this version are valid")
+        Catalogue::chosen(&source_root(), "02, 04, 08").expect("the manifests of this version are valid")
     }
 
     #[test]
@@ -279,7 +279,7 @@ mod tests {
     /// The order must match too.
     #[test]
     fn the_folders_with_a_manifest_are_the_registered_designs() {
-        let found = Catalogue::all_in(&here()).unwrap().entries;
+        let found = Catalogue::all_in(&source_root()).unwrap().entries;
         let folders: Vec<&str> = found.iter().map(|e| e.folder.as_str()).collect();
         let registered = designs::DESIGNS.iter().map(|d| d.manifest().unwrap().folder());
         assert_eq!(folders, registered.collect::<Vec<_>>());
@@ -323,11 +323,11 @@ mod tests {
     #[test]
     fn a_course_can_select_designs() {
         let numbers = |names: &str| {
-            let entries = Catalogue::chosen(&here(), names).unwrap().entries;
+            let entries = Catalogue::chosen(&source_root(), names).unwrap().entries;
             entries.iter().map(|e| e.manifest.number).collect::<Vec<_>>()
         };
         assert_eq!(numbers("04, fan-out-search,08"), [2, 4, 8]);
-        let said = Catalogue::chosen(&here(), "02,97")
+        let said = Catalogue::chosen(&source_root(), "02,97")
             .err()
             .expect("no such design")
             .to_string();

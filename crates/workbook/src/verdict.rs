@@ -1,7 +1,7 @@
 //! Picks the test failure to report from a step's run, and renders its verdict.
 
 use crate::runner::{self, Ran};
-use cli_support::term::{Term, Tone, columns_of};
+use cli_support::term::{Term, Tone, display_width};
 use judge::Verdict;
 use judge::verdict::Kind;
 
@@ -14,7 +14,7 @@ const MIN_TEXT_WIDTH: usize = 40;
 #[derive(Debug, PartialEq)]
 pub enum Finding {
     /// Every test passes.
-    Holds {
+    Passes {
         /// Number of tests.
         tests: usize,
         /// Observations to show with the pass, such as how many intervals contained the result.
@@ -32,7 +32,7 @@ pub struct Failure {
     /// Where the learner's code panicked, as `path:line`.
     pub place: Option<String>,
     /// Number of passing tests.
-    pub holding: usize,
+    pub passing: usize,
     /// Total number of tests.
     pub tests: usize,
 }
@@ -65,13 +65,13 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
             .map(|v| v.observed.clone())
             .filter(|o| !o.is_empty());
         let tests = passed_count(&ran.output).unwrap_or_else(|| results(&ran.output).len());
-        return Finding::Holds { tests, observed: observed.collect() };
+        return Finding::Passes { tests, observed: observed.collect() };
     }
     let results = results(&ran.output);
     let ended_well = |t: &String| {
         results.iter().any(|(name, ok)| name == t && *ok) || ran.verdicts.iter().any(|v| v.test == *t && v.passed)
     };
-    let holding = passed_count(&ran.output).unwrap_or_else(|| tests.iter().filter(|t| ended_well(t)).count());
+    let passing = passed_count(&ran.output).unwrap_or_else(|| tests.iter().filter(|t| ended_well(t)).count());
     // Prefer a test that failed to one that did not finish.
     let failed = |t: &&String| {
         results.iter().any(|(name, ok)| name == *t && !ok) || ran.verdicts.iter().any(|v| v.test == **t && !v.passed)
@@ -93,7 +93,7 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
     Finding::Fails(Box::new(Failure {
         place: panic_with_message(&ran.output, &verdict.observed, step).or_else(|| panic_location(block, step)),
         verdict,
-        holding,
+        passing,
         tests: tests.len(),
     }))
 }
@@ -214,8 +214,8 @@ pub fn render(term: &Term, short: &str, failure: &Failure) -> String {
     };
     out += &format!("{mark} {}  {}", term.tone(Tone::Strong, short), v.test);
     if failure.tests > 1 {
-        let count = format!("({} of {} tests pass)", failure.holding, failure.tests);
-        let gap = if term.fits(columns_of(&out) + 3 + count.len()) {
+        let count = format!("({} of {} tests pass)", failure.passing, failure.tests);
+        let gap = if term.fits(display_width(&out) + 3 + count.len()) {
             "   "
         } else {
             "\n    "
@@ -289,7 +289,7 @@ mod tests {
     fn failure(r: &Ran) -> Failure {
         match find(r, "02-x", "step4_operate", SOURCE) {
             Finding::Fails(f) => *f,
-            Finding::Holds { tests, .. } => panic!("{tests} hold"),
+            Finding::Passes { tests, .. } => panic!("{tests} hold"),
         }
     }
 
@@ -310,13 +310,13 @@ mod tests {
             vec![verdict("alpha", Kind::Belief)],
         );
         let f = failure(&one);
-        assert_eq!((f.verdict.test.as_str(), f.holding, f.tests), ("alpha", 1, 2));
+        assert_eq!((f.verdict.test.as_str(), f.passing, f.tests), ("alpha", 1, 2));
     }
 
     #[test]
     fn a_pass_counts_its_tests() {
         let all = Ran { passed: true, ..ran("test alpha ... ok\ntest m::zeta ... ok\n", vec![]) };
-        let holds = Finding::Holds { tests: 2, observed: vec![] };
+        let holds = Finding::Passes { tests: 2, observed: vec![] };
         assert_eq!(find(&all, "02-x", "step4_operate", SOURCE), holds);
     }
 
@@ -347,7 +347,7 @@ mod tests {
     fn a_list_keeps_its_indent_when_it_wraps() {
         let mut v = verdict("zeta", Kind::Unexplained);
         v.instead = "pick one:\np90:\n  key_one\n    waits for the slowest of all the hundred leaves".into();
-        let f = Failure { verdict: v, place: None, holding: 0, tests: 1 };
+        let f = Failure { verdict: v, place: None, passing: 0, tests: 1 };
         let at = |width| render(&Term { terminal: true, width, ..Term::PLAIN }, "02/predict", &f);
         let whole = "p90:\n  key_one\n    waits for the slowest of all the hundred leaves";
         let broken = "p90:\n  key_one\n    waits for the slowest of all the\n    hundred leaves";
@@ -359,7 +359,7 @@ mod tests {
 
     #[test]
     fn five_aligned_lines() {
-        let f = Failure { verdict: verdict("zeta", Kind::Belief), place: None, holding: 1, tests: 2 };
+        let f = Failure { verdict: verdict("zeta", Kind::Belief), place: None, passing: 1, tests: 2 };
         assert_eq!(
             render(&Term::PLAIN, "02/operate", &f),
             "✗ 02/operate  zeta   (1 of 2 tests pass)\n\n\

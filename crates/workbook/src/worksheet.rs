@@ -20,7 +20,7 @@ use std::path::{Path, PathBuf};
 use toml_edit::{Document, DocumentMut, Item};
 
 /// A parsed worksheet with its source.
-pub struct OnDisk {
+pub struct WorksheetFile {
     /// The file's path.
     pub path: PathBuf,
     /// The TOML source.
@@ -29,29 +29,33 @@ pub struct OnDisk {
     pub sheet: Sheet,
 }
 
-impl OnDisk {
+impl WorksheetFile {
     /// Reads a design's worksheet.
-    pub fn read(workspace: &Workspace, entry: &Entry) -> Result<OnDisk> {
+    pub fn read(workspace: &Workspace, entry: &Entry) -> Result<WorksheetFile> {
         let path = workspace.exercise(&entry.folder).join("worksheet.toml");
         let text = crate::read_text(&path).with_context(|| {
             // Suggest replacing the file only if it is missing.
             if path.exists() {
                 return "the worksheet cannot be read, so nothing was changed".into();
             }
-            let pristine = workspace.shown(&workspace.pristine(&entry.folder).join("worksheet.toml"));
+            let pristine = workspace.display_path(&workspace.pristine(&entry.folder).join("worksheet.toml"));
             format!(
                 "the worksheet is missing; replace it with one exported from the book, or with a copy of {pristine}"
             )
         })?;
         let text = plain_blanks(&text).into_owned();
-        let sheet = parse(&text, entry)
-            .with_context(|| format!("{} cannot be read, so nothing was changed", workspace.shown(&path)))?;
-        Ok(OnDisk { path, text, sheet })
+        let sheet = parse(&text, entry).with_context(|| {
+            format!(
+                "{} cannot be read, so nothing was changed",
+                workspace.display_path(&path)
+            )
+        })?;
+        Ok(WorksheetFile { path, text, sheet })
     }
 
     /// Restores first commits that are missing or differ from the progress file, and returns their question IDs. A
     /// first commit is permanent, even if the worksheet is edited or replaced.
-    pub fn put_back(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
+    pub fn restore_first_commits(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
         let mut back = self.restore_questions(entry, recorded)?;
         let lost: Vec<(String, Interval)> = self
             .sheet
@@ -81,7 +85,7 @@ impl OnDisk {
         let text = with_values(&self.text, &sheet, entry)
             .context("the worksheet has no fields for the questions in your first commit; nothing was changed")?;
         if let Some(exercise) = self.path.parent() {
-            backup::keep(exercise, &self.path, self.text.as_bytes())?;
+            backup::save(exercise, &self.path, self.text.as_bytes())?;
         }
         save(&self.path, &text)?;
         (self.text, self.sheet) = (text, sheet);
@@ -89,7 +93,7 @@ impl OnDisk {
     }
 
     /// The number of answered questions, committed or not.
-    pub fn standing(&self) -> usize {
+    pub fn answered_count(&self) -> usize {
         self.sheet.answers.iter().filter(|a| a.answer.is_some()).count()
     }
 
@@ -151,8 +155,8 @@ pub fn on_one_line(why: &str) -> String {
     lines.join("; ").replace(":; ", ": ")
 }
 
-/// The message shown after [`OnDisk::put_back`] changes the file.
-pub fn back_again(term: &Term, short: &str, shown: &str, questions: &[String]) -> String {
+/// The message shown after [`WorksheetFile::restore_first_commits`] changes the file.
+pub fn restored_message(term: &Term, short: &str, shown: &str, questions: &[String]) -> String {
     let text = format!(
         "a first commit cannot be changed: restored the recorded first commit for {} in {shown}",
         questions.join(", ")
@@ -161,7 +165,7 @@ pub fn back_again(term: &Term, short: &str, shown: &str, questions: &[String]) -
 }
 
 /// A reminder listing blank reasons and verdict fields. They are optional, but the debrief builds on them.
-pub fn unsaid(sheet: &Sheet) -> Option<String> {
+pub fn blank_fields_note(sheet: &Sheet) -> Option<String> {
     let empty = |text: &str| text.trim().is_empty();
     let reasons: Vec<&str> = sheet
         .answers
@@ -313,14 +317,14 @@ mod tests {
         let verdict = FreeText { weakest: "a storm".into(), ..FreeText::default() };
         let mut sheet = Sheet { design: "02-x".into(), answers, verdict };
         assert_eq!(
-            unsaid(&sheet).unwrap(),
+            blank_fields_note(&sheet).unwrap(),
             "no reason given for busy, off; left blank in [verdict]: strongest, swap, decision, reverses_when (you will get more out of the debrief if you fill these in)"
         );
         sheet.answers.iter_mut().for_each(|a| a.reason = "why".into());
         let said = || "so".to_owned();
         sheet.verdict =
             FreeText { strongest: said(), weakest: said(), swap: said(), decision: said(), reverses_when: said() };
-        assert_eq!(unsaid(&sheet), None);
+        assert_eq!(blank_fields_note(&sheet), None);
     }
 
     #[test]
@@ -334,7 +338,7 @@ mod tests {
 
     #[test]
     fn lines_are_found() {
-        let disk = OnDisk {
+        let disk = WorksheetFile {
             path: PathBuf::new(),
             text: SHEET.into(),
             sheet: Sheet { design: String::new(), answers: Vec::new(), verdict: Default::default() },

@@ -25,7 +25,7 @@ impl Workspace {
     }
 
     /// Whether this folder was created by `dsr new` rather than cloned.
-    pub fn is_laid_out(&self) -> bool {
+    pub fn is_dsr_folder(&self) -> bool {
         self.root.join(".dsr").is_dir()
     }
 
@@ -40,7 +40,7 @@ impl Workspace {
     }
 
     /// Formats a path relative to the current directory, such as `../worksheet.toml`.
-    pub fn shown(&self, path: &Path) -> String {
+    pub fn display_path(&self, path: &Path) -> String {
         let here = env::current_dir().unwrap_or_default();
         // Outside the workspace, an absolute path is clearer.
         if !here.starts_with(&self.root) {
@@ -64,7 +64,7 @@ fn relative(here: &Path, path: &Path) -> PathBuf {
 }
 
 /// The root of the source tree that this crate was compiled in.
-pub fn here() -> PathBuf {
+pub fn source_root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
         .nth(2)

@@ -242,14 +242,14 @@ fn debug_output_does_not_change_a_verdict() {
     let noisy = r#"#[test] fn a() { print!("\ntest result: mine\n{}", "x".repeat(5 << 20)) }
         #[test] fn b() { print!("no newline") }
     "#;
-    assert_eq!(fixture.finding(noisy), Finding::Holds { tests: 2, observed: vec![] });
+    assert_eq!(fixture.finding(noisy), Finding::Passes { tests: 2, observed: vec![] });
     let failing = r#"#[test] fn z() { print!("x"); panic!("first") }
         #[test] fn c() { panic!("second") }"#;
     let Finding::Fails(failure) = fixture.finding(&format!("{noisy}{failing}")) else {
         panic!("it passed")
     };
     assert_eq!(
-        (failure.holding, &*failure.verdict.observed),
+        (failure.passing, &*failure.verdict.observed),
         (2, "your code panicked: first")
     );
 }

@@ -19,7 +19,7 @@ pub(super) fn may_write(path: &Path) -> Result<()> {
 }
 
 pub(super) fn write(path: &Path, parts: &[DesignScore], all: &Calibration) -> Result<()> {
-    files::write_atomically(path, &theme::alone(&draw(parts, all), MARKER, &head(all)))
+    files::write_atomically(path, &theme::standalone(&draw(parts, all), MARKER, &head(all)))
 }
 
 fn head(all: &Calibration) -> Vec<String> {

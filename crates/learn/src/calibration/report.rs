@@ -53,10 +53,10 @@ fn table(term: &Term, parts: &[DesignScore], all: &Calibration) -> String {
         if n > 0 && n < questions {
             line += &format!("   {n} of {questions} scored");
         }
-        out += &term.beside(&format!("{number}  {title:<column_width$}"), &line);
+        out += &term.annotated(&format!("{number}  {title:<column_width$}"), &line);
     }
     let counts = counts(all).unwrap_or_else(|| "nothing to score".into());
-    let line = term.beside(&format!("    {together:<column_width$}"), &counts);
+    let line = term.annotated(&format!("    {together:<column_width$}"), &counts);
     out += &format!("{}\n", term.tone(Tone::Strong, line.trim_end()));
     out + "\n  Target: 90% inside. A lower score is better.\n"
 }

@@ -18,9 +18,9 @@ use std::thread;
 use std::time::{Duration, Instant};
 use workbook::build::Executable;
 use workbook::runner::{self, Ran};
-use workbook::steps::{At, Target};
+use workbook::steps::{StepId, Target};
 use workbook::verdict;
-use workbook::worksheet::{self, OnDisk};
+use workbook::worksheet::{self, WorksheetFile};
 
 /// Like [`judge_until`], stopping on Ctrl-C.
 pub(super) fn judge(session: &Session, target: Option<Target>) -> Result<Vec<StepResult>> {
@@ -41,7 +41,7 @@ pub(crate) fn judge_until(
     target: Option<Target>,
     stop: &dyn Fn() -> bool,
 ) -> Result<Option<Vec<StepResult>>> {
-    let steps: Vec<At> = match target {
+    let steps: Vec<StepId> = match target {
         Some(Target::Step(at)) => vec![at],
         Some(Target::Design(design)) => session.catalogue.of_design(design).collect(),
         None => session.catalogue.all().collect(),
@@ -51,7 +51,7 @@ pub(crate) fn judge_until(
     for at in &steps {
         results.push(precheck(session, *at, &mut sheets)?);
     }
-    let to_run: Vec<At> = steps
+    let to_run: Vec<StepId> = steps
         .iter()
         .zip(&results)
         .filter(|(_, results)| results.is_none())
@@ -90,20 +90,20 @@ pub(crate) fn judge_until(
 }
 
 /// Identifies a step's test executable.
-pub(super) fn name(session: &Session, at: At) -> Name {
+pub(super) fn name(session: &Session, at: StepId) -> Name {
     let entry = session.catalogue.entry(at);
     (entry.folder.clone(), entry.test(at.step))
 }
 
 /// Returns a result if the step cannot be run. Adds committed worksheets to `sheets`.
-fn precheck(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>) -> Result<Option<StepResult>> {
+fn precheck(session: &Session, at: StepId, sheets: &mut BTreeMap<String, Sheet>) -> Result<Option<StepResult>> {
     let entry = session.catalogue.entry(at);
     let folder = session.workspace.exercise(&entry.folder);
     let results = |state, note| Ok(Some(StepResult::not_run(at, state, note)));
     for file in ["Cargo.toml".into(), format!("tests/{}.rs", entry.test(at.step))] {
         let path = folder.join(file);
         if !path.is_file() {
-            let shown = session.workspace.shown(&path);
+            let shown = session.workspace.display_path(&path);
             return results(
                 State::Unreadable,
                 format!("{shown} is missing; restore it from git or a fresh download"),
@@ -114,17 +114,17 @@ fn precheck(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>) -> 
         return Ok(None);
     }
     let short = session.catalogue.short(at);
-    let read = OnDisk::read(&session.workspace, entry).and_then(|mut disk| {
-        let back = disk.put_back(entry, &session.store.read()?.design(&entry.folder))?;
+    let read = WorksheetFile::read(&session.workspace, entry).and_then(|mut disk| {
+        let back = disk.restore_first_commits(entry, &session.store.read()?.design(&entry.folder))?;
         Ok((disk, back))
     });
     let disk = match read {
         Ok((disk, back)) => {
             if !back.is_empty() {
-                say(&worksheet::back_again(
+                say(&worksheet::restored_message(
                     &session.term,
                     &short,
-                    &session.workspace.shown(&disk.path),
+                    &session.workspace.display_path(&disk.path),
                     &back,
                 ));
             }
@@ -151,7 +151,7 @@ fn precheck(session: &Session, at: At, sheets: &mut BTreeMap<String, Sheet>) -> 
     results(State::NotCommitted, note)
 }
 
-fn compile(session: &Session, steps: &[At], stop: &dyn Fn() -> bool) -> Result<Option<Builds>> {
+fn compile(session: &Session, steps: &[StepId], stop: &dyn Fn() -> bool) -> Result<Option<Builds>> {
     if steps.is_empty() {
         return Ok(Some(Builds::default()));
     }
@@ -164,14 +164,18 @@ fn compile(session: &Session, steps: &[At], stop: &dyn Fn() -> bool) -> Result<O
 }
 
 /// The result for a step whose exercise did not compile.
-fn compile_failure(session: &Session, at: At, builds: &Builds) -> StepResult {
+fn compile_failure(session: &Session, at: StepId, builds: &Builds) -> StepResult {
     let (folder, _) = name(session, at);
     let places = builds.errors.get(&folder).map_or(&[][..], Vec::as_slice);
     StepResult::not_run(at, State::DoesNotCompile, compile_error::note(session, at, places))
 }
 
 /// Runs the executables with one worker per CPU. Returns `None` if stopped.
-fn run(session: &Session, programs: &[(At, Executable)], stop: &dyn Fn() -> bool) -> Result<Option<Vec<StepResult>>> {
+fn run(
+    session: &Session,
+    programs: &[(StepId, Executable)],
+    stop: &dyn Fn() -> bool,
+) -> Result<Option<Vec<StepResult>>> {
     if programs.is_empty() {
         return Ok(Some(Vec::new()));
     }

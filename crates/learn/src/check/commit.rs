@@ -5,21 +5,21 @@ use super::record::record_commit;
 use anyhow::{Context, Result};
 use cli_support::term::{Tone, say};
 use judge::worksheet::Interval;
-use workbook::steps::At;
-use workbook::worksheet::{self, OnDisk};
+use workbook::steps::StepId;
+use workbook::worksheet::{self, WorksheetFile};
 
 /// Commits a complete, valid worksheet. Otherwise prints what is missing and returns a one-line summary.
-pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
+pub(super) fn commit(session: &Session, at: StepId) -> Result<Option<String>> {
     let entry = session.catalogue.entry(at);
     let questions = &entry.manifest.questions;
-    let mut disk = OnDisk::read(&session.workspace, entry)?;
+    let mut disk = WorksheetFile::read(&session.workspace, entry)?;
     let short = session.catalogue.short(at);
-    let shown = session.workspace.shown(&disk.path);
+    let shown = session.workspace.display_path(&disk.path);
     let remembered = session.store.read()?.design(&entry.folder);
 
-    let back = disk.put_back(entry, &remembered)?;
+    let back = disk.restore_first_commits(entry, &remembered)?;
     if !back.is_empty() {
-        say(&worksheet::back_again(&session.term, &short, &shown, &back));
+        say(&worksheet::restored_message(&session.term, &short, &shown, &back));
     }
 
     let refusals = disk.sheet.refusals_in(&disk.text, questions);
@@ -37,7 +37,7 @@ pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
             .into_iter()
             .map(|(id, why)| ("", disk.line_of(id), format!("{id:<column_width$}  {why}")))
             .collect();
-        out += &session.term.places(&disk.path, &shown, &lines);
+        out += &session.term.diagnostics(&disk.path, &shown, &lines);
         out.push('\n');
         let text = "Nothing is committed until you have answered every question with an interval, [low, high].";
         out += &session.term.hang("", 2, text);
@@ -59,7 +59,7 @@ pub(super) fn commit(session: &Session, at: At) -> Result<Option<String>> {
             questions.len()
         );
         say(&session.term.hang(&format!("· {short}  "), 2, &text));
-        if let Some(unsaid) = worksheet::unsaid(&disk.sheet) {
+        if let Some(unsaid) = worksheet::blank_fields_note(&disk.sheet) {
             let line = session.term.hang(&format!("· {short}  "), 2, &unsaid);
             say(&session.term.tone(Tone::Faint, &line));
         }

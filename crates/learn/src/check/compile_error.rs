@@ -2,12 +2,12 @@
 
 use super::Session;
 use std::path::Path;
-use workbook::steps::At;
+use workbook::steps::StepId;
 
 /// Describes the most relevant of `places`, which are error locations such as `src/step4_operate.rs:12`.
-pub(super) fn note(session: &Session, at: At, places: &[String]) -> String {
+pub(super) fn note(session: &Session, at: StepId, places: &[String]) -> String {
     let folder = session.workspace.exercise(&session.catalogue.entry(at).folder);
-    let shown = |place: &str| session.workspace.shown(&folder.join(place));
+    let shown = |place: &str| session.workspace.display_path(&folder.join(place));
     if let Some(own) = places.iter().find(|p| belongs(session, at, p)) {
         return format!("the error is in {}", shown(own));
     }
@@ -28,14 +28,14 @@ pub(super) fn note(session: &Session, at: At, places: &[String]) -> String {
 }
 
 /// Explains why an error in another file blocks this step.
-pub(super) fn why_blocked(session: &Session, at: At, places: &[String]) -> Option<String> {
+pub(super) fn why_blocked(session: &Session, at: StepId, places: &[String]) -> Option<String> {
     let elsewhere = !places.is_empty() && !places.iter().any(|p| belongs(session, at, p));
     let short = session.catalogue.short(at);
     elsewhere.then(|| format!("cargo compiles the whole crate, so fix that before checking {short}"))
 }
 
 /// Whether a location is in the step's answer or its tests.
-fn belongs(session: &Session, at: At, place: &str) -> bool {
+fn belongs(session: &Session, at: StepId, place: &str) -> bool {
     let entry = session.catalogue.entry(at);
     let file = Path::new(place.rsplit_once(':').map_or(place, |(file, _)| file));
     file == entry.file(at.step) || file == entry.tests(at.step)

@@ -75,7 +75,7 @@ fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
         kind: catalogue.kind(judged.at),
         state: judged.state.word(),
         tests: judged.tests,
-        holding: judged.holding,
+        holding: judged.passing,
         tries: judged.tries,
         note: &judged.note,
         verdict: judged.failure.as_ref().map(|failure| {

@@ -96,7 +96,7 @@ mod tests {
     use judge::Verdict;
     use judge::verdict::{Kind, Place};
     use std::time::Duration;
-    use workbook::steps::At;
+    use workbook::steps::StepId;
     use workbook::verdict::{Failure, Finding};
 
     #[test]
@@ -111,17 +111,17 @@ mod tests {
 
     #[test]
     fn has_a_suite_per_design_and_a_case_per_step() {
-        let catalogue = Catalogue::chosen(&workbook::workspace::here(), "02, 04, 08").unwrap();
-        let at = |design, step| At { design, step };
+        let catalogue = Catalogue::chosen(&workbook::workspace::source_root(), "02, 04, 08").unwrap();
+        let at = |design, step| StepId { design, step };
         let place = Place { step: "step4_operate".into(), test: "t".into() };
         let mut verdict = Verdict::fail("02-x", &place, Kind::Crash);
         verdict.observed = "your code panicked: a < \u{1}b".into();
-        let failure = Failure { verdict, place: None, holding: 0, tests: 1 };
+        let failure = Failure { verdict, place: None, passing: 0, tests: 1 };
         let duration = Duration::from_millis(1500);
         let all = [
             StepResult::not_run(at(0, 0), State::NotCommitted, "0 of 6".into()),
             StepResult::of(at(0, 3), Finding::Fails(Box::new(failure)), duration),
-            StepResult::of(at(1, 1), Finding::Holds { tests: 4, observed: vec![] }, duration),
+            StepResult::of(at(1, 1), Finding::Passes { tests: 4, observed: vec![] }, duration),
             StepResult::not_run(at(1, 2), State::DoesNotCompile, "see \"x\"".into()),
         ];
         let xml = document(&catalogue, &all);

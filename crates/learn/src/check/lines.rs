@@ -24,7 +24,7 @@ pub(super) fn all(session: &Session, all: &[StepResult]) -> String {
 /// The pass count in brackets, or nothing for a single test.
 fn count(failure: &Failure) -> String {
     if failure.tests > 1 {
-        format!(" ({} of {} tests pass)", failure.holding, failure.tests)
+        format!(" ({} of {} tests pass)", failure.passing, failure.tests)
     } else {
         String::new()
     }
@@ -45,7 +45,7 @@ pub(super) fn describe(judged: &StepResult) -> String {
         }
         (State::Fails, None) => "fails".into(),
         // Mention passing tests, so that the learner knows that part is right.
-        (State::NotWritten, Some(failure)) if failure.holding > 0 => {
+        (State::NotWritten, Some(failure)) if failure.passing > 0 => {
             format!("partly written{}", count(failure))
         }
         (State::NotWritten, _) => "not written yet".into(),
@@ -110,16 +110,16 @@ mod tests {
     use judge::Verdict;
     use judge::verdict::Place;
     use std::time::Duration;
-    use workbook::steps::At;
+    use workbook::steps::StepId;
     use workbook::verdict::Finding;
 
-    const AT: At = At { design: 0, step: 0 };
+    const AT: StepId = StepId { design: 0, step: 0 };
 
     fn failing(kind: Kind, observed: &str) -> StepResult {
         let place = Place { step: "step4_operate".into(), test: "stays_within".into() };
         let mut verdict = Verdict::fail("02-x", &place, kind);
         verdict.observed = observed.into();
-        let failure = Failure { verdict, place: None, holding: 2, tests: 5 };
+        let failure = Failure { verdict, place: None, passing: 2, tests: 5 };
         StepResult::of(AT, Finding::Fails(Box::new(failure)), Duration::ZERO)
     }
 

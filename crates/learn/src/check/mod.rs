@@ -28,7 +28,7 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workbook::progress::Store;
 use workbook::runner;
-use workbook::steps::{At, Catalogue, Target};
+use workbook::steps::{Catalogue, StepId, Target};
 use workbook::verdict;
 use workbook::workspace::Workspace;
 
@@ -71,9 +71,9 @@ impl Session {
     }
 
     /// The first unsolved step of `design`. Without one, prefers the step last worked on, then its design, then any.
-    pub(crate) fn current(&self, design: Option<usize>) -> Result<Option<At>> {
+    pub(crate) fn current(&self, design: Option<usize>) -> Result<Option<StepId>> {
         let progress = self.store.read()?;
-        let open = |at: &At| progress.step(&self.catalogue.key(*at)).is_open();
+        let open = |at: &StepId| progress.step(&self.catalogue.key(*at)).is_open();
         let first_of = |design: usize| self.catalogue.of_design(design).find(open);
         Ok(match design {
             Some(design) => first_of(design),
@@ -90,9 +90,9 @@ impl Session {
     }
 
     /// The next unsolved step, wrapping around at the end.
-    pub(crate) fn next_open(&self, at: At) -> Result<Option<At>> {
+    pub(crate) fn next_open(&self, at: StepId) -> Result<Option<StepId>> {
         let progress = self.store.read()?;
-        let all: Vec<At> = self.catalogue.all().collect();
+        let all: Vec<StepId> = self.catalogue.all().collect();
         let here = all.iter().position(|a| *a == at).unwrap_or_default();
         let (before, after) = all.split_at(here);
         let others = after.iter().skip(1).chain(before);
@@ -106,7 +106,7 @@ impl Session {
 /// contains only the document.
 pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format: Format) -> Result<Outcome> {
     if format != Format::Human {
-        term::keep_output_for_a_document();
+        term::reserve_stdout();
     }
     let judged = if all {
         all::judge(session, target)?
@@ -114,18 +114,18 @@ pub(crate) fn check(session: &Session, target: Option<Target>, all: bool, format
         in_order(session, target)?
     };
     match format {
-        Format::Json => term::hand_over(&json::document(&session.catalogue, &judged)?),
-        Format::Junit => term::hand_over(&junit::document(&session.catalogue, &judged)),
+        Format::Json => term::print_document(&json::document(&session.catalogue, &judged)?),
+        Format::Junit => term::print_document(&junit::document(&session.catalogue, &judged)),
         Format::Human => {}
     }
     let holds = judged.iter().all(|j| j.state == State::Passes);
-    Ok(if holds { Outcome::Done } else { Outcome::NotYet })
+    Ok(if holds { Outcome::Done } else { Outcome::Failed })
 }
 
 /// Checks steps in order, stopping at the first that does not pass.
 fn in_order(session: &Session, target: Option<Target>) -> Result<Vec<StepResult>> {
     let never = || false;
-    let steps: Vec<At> = match target {
+    let steps: Vec<StepId> = match target {
         Some(Target::Step(at)) => vec![at],
         Some(Target::Design(design)) => session.catalogue.of_design(design).collect(),
         None => match session.current(None)? {
@@ -152,7 +152,7 @@ fn in_order(session: &Session, target: Option<Target>) -> Result<Vec<StepResult>
 }
 
 /// Checks one step and shows the verdict. What comes after a pass is left to the caller.
-pub(crate) fn check_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Checked> {
+pub(crate) fn check_step(session: &Session, at: StepId, stop: &dyn Fn() -> bool) -> Result<Checked> {
     Ok(match judge_step(session, at, stop)? {
         None => Checked::Stopped,
         Some(judged) if judged.state == State::Passes => Checked::Passes,
@@ -161,7 +161,7 @@ pub(crate) fn check_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> 
 }
 
 /// Compiles a step's tests, reporting progress and compile errors.
-pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Compiled> {
+pub(crate) fn compile(session: &Session, at: StepId, stop: &dyn Fn() -> bool) -> Result<Compiled> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let (started, next_notice) = (Instant::now(), Cell::new(Duration::from_secs(5)));
@@ -206,7 +206,7 @@ pub(crate) fn compile(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Res
 }
 
 /// Checks one step and shows the verdict; `None` when it was stopped.
-fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Option<StepResult>> {
+fn judge_step(session: &Session, at: StepId, stop: &dyn Fn() -> bool) -> Result<Option<StepResult>> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let test = entry.test(at.step);
@@ -263,7 +263,7 @@ fn judge_step(session: &Session, at: At, stop: &dyn Fn() -> bool) -> Result<Opti
 }
 
 /// The result for a step that did not run, with its attempt count.
-fn unjudged(session: &Session, at: At, state: State, note: String) -> Result<StepResult> {
+fn unjudged(session: &Session, at: StepId, state: State, note: String) -> Result<StepResult> {
     let tries = session.store.read()?.step(&session.catalogue.key(at)).tries;
     Ok(StepResult { tries, ..StepResult::not_run(at, state, note) })
 }

@@ -31,7 +31,7 @@ pub(super) fn record(session: &Session, all: &mut [StepResult], sheets: &BTreeMa
             let step = if alone {
                 p.step_mut(&key)
             } else {
-                p.step_in_passing(&key)
+                p.step_mut_untracked(&key)
             };
             let before = step.tries;
             let entry = session.catalogue.entry(judged.at);
@@ -39,7 +39,8 @@ pub(super) fn record(session: &Session, all: &mut [StepResult], sheets: &BTreeMa
                 .workspace
                 .exercise(&entry.folder)
                 .join(entry.file(judged.at.step));
-            judged.just_solved = step.judged(judged.state == State::Passes, files::mark(&answer), clock::now);
+            judged.just_solved =
+                step.record_verdict(judged.state == State::Passes, files::content_hash(&answer), clock::now);
             judged.counted = step.tries > before;
             judged.tries = step.tries;
         }

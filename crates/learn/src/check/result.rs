@@ -3,7 +3,7 @@
 use cli_support::term::{Term, Tone};
 use judge::verdict::Kind;
 use std::time::Duration;
-use workbook::steps::At;
+use workbook::steps::StepId;
 use workbook::verdict::{Failure, Finding};
 
 /// The state of one step.
@@ -54,12 +54,12 @@ impl State {
 /// A step's state and the details needed to report it.
 #[derive(Debug)]
 pub(crate) struct StepResult {
-    pub(crate) at: At,
+    pub(crate) at: StepId,
     pub(crate) state: State,
     /// Number of tests, or 0 if none ran.
     pub(crate) tests: usize,
     /// Number of passing tests.
-    pub(crate) holding: usize,
+    pub(crate) passing: usize,
     /// Recorded attempts, including this one.
     pub(crate) tries: u32,
     /// Whether this run counted as an attempt.
@@ -78,10 +78,10 @@ pub(crate) struct StepResult {
 
 impl StepResult {
     /// The result for a step whose tests ran.
-    pub(crate) fn of(at: At, finding: Finding, duration: Duration) -> StepResult {
+    pub(crate) fn of(at: StepId, finding: Finding, duration: Duration) -> StepResult {
         let judged = StepResult { duration, ..StepResult::not_run(at, State::Passes, String::new()) };
         match finding {
-            Finding::Holds { tests, observed } => StepResult { tests, holding: tests, observed, ..judged },
+            Finding::Passes { tests, observed } => StepResult { tests, passing: tests, observed, ..judged },
             Finding::Fails(failure) => StepResult {
                 state: match failure.verdict.kind {
                     Kind::Todo => State::NotWritten,
@@ -89,7 +89,7 @@ impl StepResult {
                     _ => State::Fails,
                 },
                 tests: failure.tests,
-                holding: failure.holding,
+                passing: failure.passing,
                 failure: Some(failure),
                 ..judged
             },
@@ -97,12 +97,12 @@ impl StepResult {
     }
 
     /// The result for a step whose tests did not run.
-    pub(crate) fn not_run(at: At, state: State, note: String) -> StepResult {
+    pub(crate) fn not_run(at: StepId, state: State, note: String) -> StepResult {
         StepResult {
             at,
             state,
             tests: 0,
-            holding: 0,
+            passing: 0,
             tries: 0,
             counted: false,
             just_solved: false,

@@ -14,26 +14,26 @@ use judge::verdict::Kind;
 use std::path::Path;
 use std::process::Command;
 use workbook::runner::{self, Ran};
-use workbook::steps::At;
+use workbook::steps::StepId;
 use workbook::verdict::{self, Failure, Finding};
-use workbook::worksheet::{self, OnDisk};
+use workbook::worksheet::{self, WorksheetFile};
 
 /// Maximum test output to include, in bytes.
 const MAX_OUTPUT_BYTES: usize = 16 * 1024;
 
 /// Checks the step without recording an attempt, and writes the report.
-pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
+pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     if session.catalogue.kind(at) == StepKind::Predict {
-        let mut disk = OnDisk::read(&session.workspace, entry)?;
+        let mut disk = WorksheetFile::read(&session.workspace, entry)?;
         // Use the recorded commit, as `check` does.
-        let back = disk.put_back(entry, &session.store.read()?.design(&entry.folder))?;
+        let back = disk.restore_first_commits(entry, &session.store.read()?.design(&entry.folder))?;
         if !back.is_empty() {
-            say(&worksheet::back_again(
+            say(&worksheet::restored_message(
                 &session.term,
                 &short,
-                &session.workspace.shown(&disk.path),
+                &session.workspace.display_path(&disk.path),
                 &back,
             ));
         }
@@ -41,11 +41,11 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
             say(&session.term.message(&format!(
                 "○ {short}  not committed, so there is no verdict yet; run `cargo learn check {short}` to get one"
             )));
-            return Ok(Outcome::NotYet);
+            return Ok(Outcome::Failed);
         }
     }
     let Some(ran) = run_tests(session, at)? else {
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     };
     let test = entry.test(at.step);
     let exercise = session.workspace.exercise(&entry.folder);
@@ -57,17 +57,17 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
         say(&session.term.message(&format!(
             "○ {short}  not written yet, so there is no verdict to dispute"
         )));
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     }
-    let answer = files::read_if_there(&exercise.join(entry.file(at.step)))?.unwrap_or_default();
+    let answer = files::read_if_exists(&exercise.join(entry.file(at.step)))?.unwrap_or_default();
     let text = Report { session, at, ran: &ran, finding: &finding, answer: &String::from_utf8_lossy(&answer) }.text();
     let text = scrub::scrub(&text, &session.workspace.root);
     let name = |n| format!("{}-{}-{n}.md", entry.number(), session.catalogue.kind(at).word());
     let path = files::write_numbered(&session.workspace.records.join("disputes"), name, text.as_bytes())?;
-    let shown = session.workspace.shown(&path);
+    let shown = session.workspace.display_path(&path);
     let term = &session.term;
     let head = term.tone(Tone::Strong, &short);
-    let mut out = term.whole(&format!("{head}  "), &term.file(&path, &shown)) + "\n";
+    let mut out = term.labelled(&format!("{head}  "), &term.file(&path, &shown)) + "\n";
     for (n, text) in [
         (
             1,
@@ -89,7 +89,7 @@ pub(crate) fn dispute(session: &Session, at: At) -> Result<Outcome> {
 }
 
 /// Compiles the step and runs its tests. Returns `None` on a compile error.
-fn run_tests(session: &Session, at: At) -> Result<Option<Ran>> {
+fn run_tests(session: &Session, at: StepId) -> Result<Option<Ran>> {
     let entry = session.catalogue.entry(at);
     let short = session.catalogue.short(at);
     let line = |text: String| say(&session.term.tone(Tone::Faint, &text));
@@ -106,7 +106,7 @@ fn run_tests(session: &Session, at: At) -> Result<Option<Ran>> {
 /// The contents of a dispute report.
 struct Report<'a> {
     session: &'a Session,
-    at: At,
+    at: StepId,
     ran: &'a Ran,
     finding: &'a Finding,
     answer: &'a str,
@@ -151,7 +151,7 @@ impl Report<'_> {
         let short = self.session.catalogue.short(self.at);
         match self.finding {
             Finding::Fails(failure) => verdict::render(&Term::PLAIN, &short, failure),
-            Finding::Holds { tests, observed } => {
+            Finding::Passes { tests, observed } => {
                 let lines: String = observed.iter().map(|o| format!("  {o}\n")).collect();
                 let plural = if *tests == 1 { "" } else { "s" };
                 format!("✓ {short}  passes ({tests} test{plural})\n{lines}")

@@ -29,7 +29,7 @@ pub(super) fn check_name(name: &str) -> Result<()> {
 /// Reports whether this is a clone, and which branch it is on.
 pub(super) fn state(session: &Session) -> Diagnosis {
     let root = &session.workspace.root;
-    if session.workspace.is_laid_out() {
+    if session.workspace.is_dsr_folder() {
         return Diagnosis::good(
             ABOUT,
             format!("not needed: `dsr update` installs updates; {BACKUP_ADVICE}"),

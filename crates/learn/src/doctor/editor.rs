@@ -28,7 +28,7 @@ pub(super) fn settings(session: &Session) -> Diagnosis {
     let about = "editor";
     let name = ".vscode/settings.json";
     let fix = restore_advice(session, name);
-    let text = match files::read_if_there(&session.workspace.root.join(name)) {
+    let text = match files::read_if_exists(&session.workspace.root.join(name)) {
         Ok(Some(bytes)) => String::from_utf8_lossy(&bytes).into_owned(),
         Ok(None) => return Diagnosis::note(about, format!("{name} is missing; VS Code needs it"), fix),
         Err(e) => return Diagnosis::note(about, format!("{e:#}"), fix),

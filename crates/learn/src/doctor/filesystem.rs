@@ -83,7 +83,7 @@ pub(super) fn writable(session: &Session) -> Vec<Diagnosis> {
         }
         for folder in [exercise.clone(), exercise.join("src")] {
             if let Err(e) = try_writing(&folder) {
-                let shown = session.workspace.shown(&folder);
+                let shown = session.workspace.display_path(&folder);
                 lines.push(Diagnosis::bad(
                     about,
                     format!("{shown} is not writable: {e}"),
@@ -91,10 +91,10 @@ pub(super) fn writable(session: &Session) -> Vec<Diagnosis> {
                 ));
             }
         }
-        for file in answers::of(&exercise) {
+        for file in answers::list(&exercise) {
             let path = exercise.join(file);
             if fs::metadata(&path).is_ok_and(|m| m.permissions().readonly()) {
-                let shown = session.workspace.shown(&path);
+                let shown = session.workspace.display_path(&path);
                 lines.push(Diagnosis::bad(
                     about,
                     format!("{shown} is read-only"),
@@ -114,7 +114,7 @@ pub(super) fn writable(session: &Session) -> Vec<Diagnosis> {
             about,
             format!(
                 "the progress folder {} is not writable: {e}",
-                session.workspace.shown(records)
+                session.workspace.display_path(records)
             ),
             "make it writable, or set DSR_LEARN_DIR to another folder",
         ));
@@ -163,7 +163,7 @@ pub(super) fn record(session: &Session) -> Diagnosis {
             "progress",
             format!(
                 "readable, stored in {}",
-                session.workspace.shown(&session.workspace.records)
+                session.workspace.display_path(&session.workspace.records)
             ),
         ),
         Err(e) => Diagnosis::bad("progress", format!("{e:#}"), "this does not affect your answers"),

@@ -92,13 +92,13 @@ pub(crate) fn doctor(session: &Session, branch: Option<&str>) -> Result<Outcome>
     let undone = branch.is_some() && git.mark != Severity::Good;
     report(vec![git]);
     Ok(match bad {
-        0 if undone => Outcome::NotYet,
+        0 if undone => Outcome::Failed,
         0 => Outcome::Done,
         n => {
             let things = if n == 1 { "1 problem" } else { &format!("{n} problems") };
             let text = format!("Found {things}. Each ✗ above is followed by a suggested fix.");
             say(&format!("\n{}", session.term.hang("", 0, &text)));
-            Outcome::NotYet
+            Outcome::Failed
         }
     })
 }

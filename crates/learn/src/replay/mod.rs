@@ -8,14 +8,14 @@ use crate::check::Session;
 use crate::lab;
 use anyhow::{Context, Result, bail};
 use cli_support::Outcome;
-use cli_support::term::{Tone, file_address, say};
+use cli_support::term::{Tone, file_url, say};
 use cli_support::{browse, files, generated};
 use design_schema::manifest::StepKind;
 use judge::replay::Lab;
 use run::Recording;
 use std::fs;
 use std::path::{Path, PathBuf};
-use workbook::steps::At;
+use workbook::steps::StepId;
 
 /// Arguments of `cargo learn replay`.
 #[derive(Debug, clap::Args)]
@@ -38,7 +38,7 @@ pub(crate) struct Args {
 }
 
 /// `cargo learn replay`.
-pub(crate) fn replay(session: &Session, at: At, args: &Args) -> Result<Outcome> {
+pub(crate) fn replay(session: &Session, at: StepId, args: &Args) -> Result<Outcome> {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     match session.catalogue.kind(at) {
@@ -53,10 +53,10 @@ pub(crate) fn replay(session: &Session, at: At, args: &Args) -> Result<Outcome> 
     }
     run::validate_test_name(session, at, args.test.as_deref())?;
     if !lab::confirm_spoiler(session, entry, args.anyway)? {
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     }
     let Some(recording) = run::record(session, at, args)? else {
-        return Ok(Outcome::NotYet);
+        return Ok(Outcome::Failed);
     };
     let drawn = recording.replay.as_ref().filter(|r| r.shown.is_some());
     let links = drawn.map(|r| Links::new(session, at, &r.lab, r.seed)).transpose()?;
@@ -68,7 +68,7 @@ pub(crate) fn replay(session: &Session, at: At, args: &Args) -> Result<Outcome> 
     )?;
     say(&report(session, at, &recording, links.as_ref(), &path));
     if args.open {
-        browse::open(&file_address(&path))?;
+        browse::open(&file_url(&path))?;
     }
     Ok(Outcome::Done)
 }
@@ -82,7 +82,7 @@ struct Links {
 }
 
 impl Links {
-    fn new(session: &Session, at: At, lab: &Lab, seed: u64) -> Result<Links> {
+    fn new(session: &Session, at: StepId, lab: &Lab, seed: u64) -> Result<Links> {
         let entry = session.catalogue.entry(at);
         let there = match &lab.knobs {
             Some(knobs) => {
@@ -105,7 +105,7 @@ impl Links {
 const MARKER: &str = "<meta name=\"generator\" content=\"cargo learn replay\">";
 
 /// Writes the page next to the progress file, falling back to the temporary folder.
-fn write(session: &Session, at: At, recording: &Recording, page: &str) -> Result<PathBuf> {
+fn write(session: &Session, at: StepId, recording: &Recording, page: &str) -> Result<PathBuf> {
     let short = session.catalogue.short(at).replace('/', "-");
     let name = format!("{short}-{}-{}.html", recording.verdict.test, recording.seed);
     let folder = session.workspace.records.join("replays");
@@ -131,7 +131,7 @@ fn write(session: &Session, at: At, recording: &Recording, page: &str) -> Result
 }
 
 /// The message printed after writing the page.
-fn report(session: &Session, at: At, recording: &Recording, links: Option<&Links>, path: &Path) -> String {
+fn report(session: &Session, at: StepId, recording: &Recording, links: Option<&Links>, path: &Path) -> String {
     let term = &session.term;
     let mark = if recording.verdict.passed {
         term.tone(Tone::Good, "✓")
@@ -155,9 +155,9 @@ fn report(session: &Session, at: At, recording: &Recording, links: Option<&Links
             )
         }
     }
-    let shown = session.workspace.shown(path);
+    let shown = session.workspace.display_path(path);
     out.push('\n');
-    out += &term.whole("  page   ", &term.file(path, &shown));
+    out += &term.labelled("  page   ", &term.file(path, &shown));
     let Some(links) = links else { return out };
     match &links.there {
         Some((address, command)) => {

@@ -5,11 +5,11 @@ use super::run::Recording;
 use super::{Links, MARKER};
 use crate::check::Session;
 use crate::page::served;
-use cli_support::term::together;
+use cli_support::term::bind_units;
 use cli_support::text::html;
 use design_schema::replay::{Figure, MinimalFailure, RunComparison, Table};
 use std::fmt::Write as _;
-use workbook::steps::At;
+use workbook::steps::StepId;
 
 /// The inlined style sheets.
 const STYLE: [&str; 5] = [
@@ -27,7 +27,7 @@ const SCRIPT: [&str; 3] = [
     include_str!("../../../../theme/js/player.js"),
 ];
 
-pub(super) fn page(session: &Session, at: At, recording: &Recording, links: Option<&Links>) -> String {
+pub(super) fn page(session: &Session, at: StepId, recording: &Recording, links: Option<&Links>) -> String {
     let short = session.catalogue.short(at);
     let design = &session.catalogue.entry(at).manifest.title;
     let test = recording.verdict.test.replace('_', " ");
@@ -179,7 +179,7 @@ fn in_the_lab(links: &Links) -> String {
 }
 
 /// The command that generated the page, and the basis of the verdict.
-fn footer(session: &Session, at: At, recording: &Recording) -> String {
+fn footer(session: &Session, at: StepId, recording: &Recording) -> String {
     let command = format!(
         "cargo learn replay {} --test {} --seed {}",
         session.catalogue.short(at),
@@ -223,7 +223,7 @@ fn table(t: &Table, class: &str) -> String {
             "<td></td>".into()
         } else {
             // Keep a unit on the same line as its label, as in `time, s`.
-            let head = together(head).replace(", ", ",\u{a0}");
+            let head = bind_units(head).replace(", ", ",\u{a0}");
             format!("<th scope=\"col\">{}</th>", html(&head))
         };
     }
@@ -234,7 +234,7 @@ fn table(t: &Table, class: &str) -> String {
             let cell = if cell.is_empty() {
                 "–".into()
             } else {
-                html(&together(cell))
+                html(&bind_units(cell))
             };
             out += &if i == 0 {
                 format!("<th scope=\"row\">{cell}</th>")

@@ -14,7 +14,7 @@ use judge::verdict::{Kind, Place};
 use std::path::Path;
 use std::time::Duration;
 use workbook::runner::{self, Ran};
-use workbook::steps::At;
+use workbook::steps::StepId;
 use workbook::verdict::{self, Finding, tests_in_order};
 
 /// Time limit for checking, drawing and minimising the fault schedule.
@@ -38,18 +38,18 @@ impl Recording {
 }
 
 /// The names of a step's tests, in the order of the file.
-fn tests(session: &Session, at: At) -> Result<Vec<String>> {
+fn tests(session: &Session, at: StepId) -> Result<Vec<String>> {
     let entry = session.catalogue.entry(at);
     let file = session.workspace.exercise(&entry.folder).join(entry.tests(at.step));
     let tests = tests_in_order(&workbook::read_text(&file)?);
     if tests.is_empty() {
-        bail!("{} has no tests", session.workspace.shown(&file));
+        bail!("{} has no tests", session.workspace.display_path(&file));
     }
     Ok(tests)
 }
 
 /// Rejects an unknown test name.
-pub(super) fn validate_test_name(session: &Session, at: At, test: Option<&str>) -> Result<()> {
+pub(super) fn validate_test_name(session: &Session, at: StepId, test: Option<&str>) -> Result<()> {
     let tests = tests(session, at)?;
     let Some(name) = test.filter(|name| !tests.iter().any(|t| t == name)) else {
         return Ok(());
@@ -62,7 +62,7 @@ pub(super) fn validate_test_name(session: &Session, at: At, test: Option<&str>) 
 }
 
 /// Records the run. If there is nothing to run yet, prints why and returns `None`.
-pub(super) fn record(session: &Session, at: At, args: &Args) -> Result<Option<Recording>> {
+pub(super) fn record(session: &Session, at: StepId, args: &Args) -> Result<Option<Recording>> {
     let short = session.catalogue.short(at);
     say(&session
         .term
@@ -91,7 +91,13 @@ pub(super) fn record(session: &Session, at: At, args: &Args) -> Result<Option<Re
 }
 
 /// Replays the first failing test, or the first test if all pass or only the claim fails.
-fn run_default_test(session: &Session, at: At, program: &Path, tests: &[String], seed: Option<u64>) -> Result<Outcome> {
+fn run_default_test(
+    session: &Session,
+    at: StepId,
+    program: &Path,
+    tests: &[String],
+    seed: Option<u64>,
+) -> Result<Outcome> {
     let first = &tests[0];
     let failing = if tests.len() > 1 {
         first_failure(session, at, program, tests)?
@@ -116,7 +122,12 @@ fn run_default_test(session: &Session, at: At, program: &Path, tests: &[String],
     run_test(session, at, program, first, seed)
 }
 
-fn first_failure(session: &Session, at: At, program: &Path, tests: &[String]) -> Result<Option<Box<verdict::Failure>>> {
+fn first_failure(
+    session: &Session,
+    at: StepId,
+    program: &Path,
+    tests: &[String],
+) -> Result<Option<Box<verdict::Failure>>> {
     let entry = session.catalogue.entry(at);
     let folder = session.workspace.exercise(&entry.folder);
     let ran = runner::run(program, &folder, &[], &[], runner::TIMEOUT, &|| false)?;
@@ -124,7 +135,7 @@ fn first_failure(session: &Session, at: At, program: &Path, tests: &[String]) ->
     Ok(
         match verdict::find(&ran, &entry.folder, &entry.test(at.step), &source) {
             Finding::Fails(failure) => Some(failure),
-            Finding::Holds { .. } => None,
+            Finding::Passes { .. } => None,
         },
     )
 }
@@ -149,7 +160,7 @@ impl Outcome {
         self.judged && self.replay.is_none()
     }
 
-    fn not_written(&self, session: &Session, at: At) -> Result<String> {
+    fn not_written(&self, session: &Session, at: StepId) -> Result<String> {
         match &self.failure {
             Some(failure) => show::not_written(session, at, failure),
             None => Ok(format!("○ {}  not written yet\n", session.catalogue.short(at))),
@@ -172,7 +183,7 @@ impl Outcome {
 }
 
 /// Runs one test with a seed.
-fn run_test(session: &Session, at: At, program: &Path, test: &str, seed: Option<u64>) -> Result<Outcome> {
+fn run_test(session: &Session, at: StepId, program: &Path, test: &str, seed: Option<u64>) -> Result<Outcome> {
     let entry = session.catalogue.entry(at);
     let step = entry.test(at.step);
     let drawn = tempfile::Builder::new()
@@ -185,7 +196,7 @@ fn run_test(session: &Session, at: At, program: &Path, test: &str, seed: Option<
     }
     let folder = session.workspace.exercise(&entry.folder);
     let ran = runner::run(program, &folder, &[test, "--exact"], &settings, TIMEOUT, &|| false)?;
-    let replay = match files::read_if_there(&judge::replay::file(drawn.path(), &step, test))? {
+    let replay = match files::read_if_exists(&judge::replay::file(drawn.path(), &step, test))? {
         Some(bytes) => Some(serde_json::from_slice(&bytes).with_context(|| {
             format!(
                 "{test} wrote a run that cannot be read; check that the exercise and `cargo learn` were built from the same clone"

@@ -68,17 +68,17 @@ struct Report {
 /// `cargo learn report`.
 pub(crate) fn report(session: &Session, format: Format) -> Result<Outcome> {
     if format != Format::Human {
-        term::keep_output_for_a_document();
+        term::reserve_stdout();
     }
     let report = read(session)?;
     match format {
         Format::Json => {
             let text = serde_json::to_string_pretty(&report).context("the report cannot be written as JSON")?;
-            term::hand_over(&(text + "\n"));
+            term::print_document(&(text + "\n"));
         }
         Format::Csv => {
             say(&format!("{RULE}\n"));
-            term::hand_over(&csv::document(&report));
+            term::print_document(&csv::document(&report));
         }
         Format::Human => say(&human(&session.term, &report)),
     }
@@ -182,7 +182,7 @@ fn human(term: &Term, report: &Report) -> String {
                 state += ", solution viewed early";
             }
             let head = format!("  {mark} {:<14} {:>3} of {:>3}  ", s.step, s.points, s.of);
-            out += &term.hang(&head, term::columns_of(&head), &state);
+            out += &term.hang(&head, term::display_width(&head), &state);
         }
         if design.results_first {
             let text = "results were viewed before the predictions were committed";

@@ -16,7 +16,7 @@ pub(super) type Packed = BTreeMap<PathBuf, Vec<u8>>;
 
 /// A step's solution and its alternatives. Empty in a clone.
 pub(super) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Result<Packed> {
-    let Some(zip) = files::read_if_there(&workspace.root.join(ZIP))? else {
+    let Some(zip) = files::read_if_exists(&workspace.root.join(ZIP))? else {
         return Ok(Packed::new());
     };
     let folder = Path::new("solutions").join(&entry.folder);
@@ -48,11 +48,11 @@ pub(super) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Resu
 /// Writes the files, backing up any that differ in case they contain notes.
 pub(super) fn extract(exercise: &Path, packed: &Packed) -> Result<()> {
     for (path, held) in packed {
-        match files::read_if_there(path)? {
+        match files::read_if_exists(path)? {
             Some(there) if there == *held => continue,
             Some(there) => {
                 let name = format!("solution_{}", path.file_name().unwrap_or_default().to_string_lossy());
-                backup::keep(exercise, Path::new(&name), &there)?;
+                backup::save(exercise, Path::new(&name), &there)?;
             }
             // If this fails, the write reports the error.
             None => drop(fs::create_dir_all(path.parent().unwrap_or(path))),

@@ -9,7 +9,7 @@ use std::fs;
 use std::sync::LazyLock;
 use test_support::cases;
 
-static CATALOGUE: LazyLock<Catalogue> = LazyLock::new(|| Catalogue::load(&crate::workspace::here()).unwrap());
+static CATALOGUE: LazyLock<Catalogue> = LazyLock::new(|| Catalogue::load(&crate::workspace::source_root()).unwrap());
 
 fn entry() -> &'static Entry {
     &CATALOGUE.entries[0]
@@ -66,7 +66,7 @@ fn sheet() -> impl Strategy<Value = Sheet> {
 /// The starter worksheet.
 fn starter() -> String {
     fs::read_to_string(
-        crate::workspace::here()
+        crate::workspace::source_root()
             .join("exercises")
             .join(&entry().folder)
             .join("worksheet.toml"),
@@ -106,11 +106,11 @@ proptest! {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("worksheet.toml");
         fs::write(&path, &text).unwrap();
-        let mut disk = OnDisk { path: path.clone(), text: text.clone(), sheet };
+        let mut disk = WorksheetFile { path: path.clone(), text: text.clone(), sheet };
         let ids = entry().manifest.questions.iter().map(|q| q.id.clone());
         let first: BTreeMap<_, _> = ids.zip(first.iter().map(|i| [i.low, i.high])).collect();
         let recorded = DesignRecord { first, ..DesignRecord::default() };
-        let back = disk.put_back(entry(), &recorded);
+        let back = disk.restore_first_commits(entry(), &recorded);
         let written = fs::read_to_string(&path).unwrap();
         if back.is_err() {
             prop_assert_eq!(written, text);

@@ -164,7 +164,7 @@ impl Runner {
             self.suite.command(),
             rerun.join(" ")
         );
-        Outcome::NotYet
+        Outcome::Failed
     }
 }
 

@@ -108,7 +108,11 @@ pub(crate) fn new_design(session: &Session, input: &str) -> Result<Outcome> {
     // This comes after formatting, so that both copies of each starter are identical.
     verify::accept_starters(&session.place, &names.folder())?;
     for (what, folder) in &folders {
-        say(&format!("created  {:<9} {}\n", what, session.place.shown(folder)));
+        say(&format!(
+            "created  {:<9} {}\n",
+            what,
+            session.place.display_path(folder)
+        ));
     }
     let before = session
         .catalogue
@@ -160,7 +164,7 @@ fn ensure_available(workspace: &Workspace, catalogue: &Catalogue, names: &Names)
         if folder.exists() {
             bail!(
                 "{} already exists and was left unchanged; choose another name, or remove that folder first",
-                workspace.shown(&folder)
+                workspace.display_path(&folder)
             );
         }
     }
@@ -220,11 +224,11 @@ fn write_or_explain(
     match updated {
         Some(text) => {
             files::write_atomically(path, &text)?;
-            say(&format!("updated  {}\n", workspace.shown(path)));
+            say(&format!("updated  {}\n", workspace.display_path(path)));
         }
         None => say(&format!(
             "could not update {} because its layout was not recognised. Add these lines by hand:\n{instructions}",
-            workspace.shown(path)
+            workspace.display_path(path)
         )),
     }
     Ok(())

@@ -71,7 +71,7 @@ pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Proble
     out.extend(all.iter().filter(|s| s.differs.is_empty()).map(|s| {
         format!(
             "{}: the first line must be `//! Another way: …`, explaining how this solution differs",
-            workspace.shown(&s.path)
+            workspace.display_path(&s.path)
         )
     }));
     Ok(())

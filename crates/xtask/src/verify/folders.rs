@@ -23,7 +23,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>
         if fs::read_to_string(&path).is_ok_and(|t| tests_in_order(&t).is_empty()) {
             out.push(format!(
                 "{}: no #[test] found, so any answer would pass this step; add a test",
-                workspace.shown(&path)
+                workspace.display_path(&path)
             ));
         }
     }
@@ -47,7 +47,7 @@ fn missing(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Pat
         if !path.is_file() {
             out.push(format!(
                 "{} is missing; for an example, see another design or the output of `cargo learn new-design`",
-                workspace.shown(path)
+                workspace.display_path(path)
             ));
         }
     };
@@ -85,7 +85,7 @@ fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path
             if !known {
                 out.push(format!(
                     "{}: nothing reads this file; the steps are {}. Remove it, or name it after a step. If it is a personal file, verify in a clean clone",
-                    workspace.shown(&path),
+                    workspace.display_path(&path),
                     tests.join(", ")
                 ));
             }
@@ -166,7 +166,7 @@ mod tests {
 
     #[test]
     fn only_known_files_are_accepted() {
-        let catalogue = Catalogue::load(&crate::workspace::here()).unwrap();
+        let catalogue = Catalogue::load(&crate::workspace::source_root()).unwrap();
         let entry = &catalogue.entries[catalogue.design("02").unwrap()];
         let modules = ["step2_calculate".to_owned(), "step4_operate".to_owned()];
         let exercise = |name: &str| in_exercise(name, entry, &modules);

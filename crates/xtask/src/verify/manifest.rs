@@ -88,24 +88,24 @@ fn references(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> R
     for (slug, list, only_blocks) in pages.chain(m.needs.iter().map(|n| (n, "needs", false))) {
         let is_design = || designs.entries.iter().any(|e| e.manifest.slug == *slug);
         if !blocks.join(format!("{slug}.md")).is_file() && (only_blocks || !is_design()) {
-            let page = workspace.shown(&blocks.join(format!("{slug}.md")));
+            let page = workspace.display_path(&blocks.join(format!("{slug}.md")));
             out.push(format!(
                 "design.toml, {list}: {slug:?} has no page {page}; write the page, or remove the name"
             ));
         }
     }
     let path = workspace.root.join("data/sources.toml");
-    let text = files::read_if_there(&path)?.unwrap_or_default();
+    let text = files::read_if_exists(&path)?.unwrap_or_default();
     match toml::from_str::<toml::Table>(&String::from_utf8_lossy(&text)) {
         Ok(known) => out.extend(m.sources.iter().filter(|s| !known.contains_key(*s)).map(|s| {
             format!(
                 "design.toml, sources: {} has no {s:?}; add it there, or correct the key",
-                workspace.shown(&path)
+                workspace.display_path(&path)
             )
         })),
         Err(e) => out.push(format!(
             "{}: {}; fix this first, because the book build also reads the file",
-            workspace.shown(&path),
+            workspace.display_path(&path),
             e.message()
         )),
     }
@@ -120,10 +120,10 @@ pub(super) fn packages(workspace: &Workspace, entry: &Entry, out: &mut Vec<Probl
         ("solutions", format!("{}-solution", m.slug)),
     ] {
         let path = workspace.root.join(directory).join(&entry.folder).join("Cargo.toml");
-        let Some(bytes) = files::read_if_there(&path)? else {
+        let Some(bytes) = files::read_if_exists(&path)? else {
             continue; // already reported
         };
-        let shown = workspace.shown(&path);
+        let shown = workspace.display_path(&path);
         let table: toml::Table = match toml::from_str(&String::from_utf8_lossy(&bytes)) {
             Ok(table) => table,
             Err(e) => {
@@ -164,7 +164,7 @@ pub(super) fn packages(workspace: &Workspace, entry: &Entry, out: &mut Vec<Probl
 /// Checks that the solution's test binary includes the exercise's test files.
 fn same_tests(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let path = workspace.root.join("solutions").join(&entry.folder).join("steps.rs");
-    let Some(text) = files::read_if_there(&path)? else {
+    let Some(text) = files::read_if_exists(&path)? else {
         return Ok(()); // already reported
     };
     let text = String::from_utf8_lossy(&text);
@@ -177,7 +177,7 @@ fn same_tests(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> R
         {
             out.push(format!(
                 "{}: missing the lines {source} and mod {test}; add them so that the solution runs the exercise's tests",
-                workspace.shown(&path)
+                workspace.display_path(&path)
             ));
         }
     }

@@ -62,7 +62,7 @@ pub(super) fn read(workspace: &Workspace, entry: &Entry) -> Result<Vec<WrongAnsw
     let mut out = Vec::new();
     for i in 0..entry.manifest.steps.len() {
         let step = entry.test(i);
-        let source = files::read_if_there(&workspace.exercise(&entry.folder).join(entry.tests(i)))?;
+        let source = files::read_if_exists(&workspace.exercise(&entry.folder).join(entry.tests(i)))?;
         let tests = tests_in_order(&String::from_utf8_lossy(&source.unwrap_or_default()));
         for path in rust_files(&base.join(&step)) {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
@@ -112,7 +112,7 @@ pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Proble
         least(beliefs(&name), want, &format!("misconceptions for {name}"));
     }
     for wrong in &all {
-        let path = workspace.shown(&wrong.path);
+        let path = workspace.display_path(&wrong.path);
         if !wrong
             .name
             .chars()

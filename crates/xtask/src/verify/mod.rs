@@ -108,7 +108,7 @@ pub(crate) fn verify(session: &Session, design: Option<usize>, options: &Options
     }
     let noun = if wrong == 1 { "problem" } else { "problems" };
     say(&format!("\n{wrong} {noun} to fix\n"));
-    Ok(Outcome::NotYet)
+    Ok(Outcome::Failed)
 }
 
 /// Runs the checks that need compiling. Each solution step, wrong answer and alternative is one work item that covers

@@ -42,8 +42,10 @@ impl Reached {
     /// Compares the values with the recorded ones, or records them if `accept` is set.
     pub(super) fn check(&self, workspace: &Workspace, entry: &Entry, accept: bool) -> Result<CheckResult> {
         let path = file(workspace);
-        let mut all: BTreeMap<String, Tests> = match files::read_if_there(&path)? {
-            Some(text) => toml::from_str(&String::from_utf8_lossy(&text)).with_context(|| workspace.shown(&path))?,
+        let mut all: BTreeMap<String, Tests> = match files::read_if_exists(&path)? {
+            Some(text) => {
+                toml::from_str(&String::from_utf8_lossy(&text)).with_context(|| workspace.display_path(&path))?
+            }
             None => BTreeMap::new(),
         };
         if !accept {

@@ -63,11 +63,11 @@ impl Sandbox {
             &workspace_manifest(&workbook::read_text(&workspace.root.join("Cargo.toml"))?, from)?,
         )?;
         // The versions that the project itself is locked to.
-        if let Some(lock) = files::read_if_there(&workspace.root.join("Cargo.lock"))? {
+        if let Some(lock) = files::read_if_exists(&workspace.root.join("Cargo.lock"))? {
             let path = sandbox.root.join("Cargo.lock");
             // Cargo prunes the sandbox's lock file, so compare with an unmodified copy.
             let original = path.with_extension("lock.orig");
-            if !path.exists() || files::read_if_there(&original)?.as_ref() != Some(&lock) {
+            if !path.exists() || files::read_if_exists(&original)?.as_ref() != Some(&lock) {
                 write_if_changed(&path, &String::from_utf8_lossy(&lock))?;
                 write_if_changed(&original, &String::from_utf8_lossy(&lock))?;
             }
@@ -96,7 +96,7 @@ impl Sandbox {
         manifest.insert("test".into(), tests.into());
         write_if_changed(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
         let pristine = starters::folder(workspace, entry);
-        for file in answers::of(&pristine) {
+        for file in answers::list(&pristine) {
             write_if_changed(&folder.join(&file), &workbook::read_text(&pristine.join(&file))?)?;
         }
         Ok(())

@@ -26,11 +26,11 @@ pub(super) fn folder(workspace: &Workspace, entry: &Entry) -> PathBuf {
 pub(super) fn accept(workspace: &Workspace, folder: &str) -> Result<usize> {
     let (from, to) = (workspace.exercise(folder), workspace.pristine(folder));
     fs::create_dir_all(to.join("src")).with_context(|| format!("cannot create {}", to.display()))?;
-    let current = answers::of(&from);
+    let current = answers::list(&from);
     for file in &current {
         files::write_atomically(&to.join(file), &workbook::read_text(&from.join(file))?)?;
     }
-    for file in answers::of(&to).into_iter().filter(|f| !current.contains(f)) {
+    for file in answers::list(&to).into_iter().filter(|f| !current.contains(f)) {
         fs::remove_file(to.join(&file)).with_context(|| format!("cannot remove {}", file.display()))?;
     }
     Ok(current.len())
@@ -39,12 +39,12 @@ pub(super) fn accept(workspace: &Workspace, folder: &str) -> Result<usize> {
 /// Checks that the exercise matches its pristine copy.
 pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>> {
     let (exercise, pristine) = (workspace.exercise(&entry.folder), folder(workspace, entry));
-    let (a, b) = (answers::of(&exercise), answers::of(&pristine));
+    let (a, b) = (answers::list(&exercise), answers::list(&pristine));
     let number = entry.number();
     if b.is_empty() {
         return Ok(vec![format!(
             "{} is missing; run `cargo learn verify {number} --accept-starters` to create it from exercises/{}",
-            workspace.shown(&pristine),
+            workspace.display_path(&pristine),
             entry.folder
         )]);
     }
@@ -52,13 +52,13 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
     for file in a.iter().chain(b.iter().filter(|f| !a.contains(f))) {
         // Ignore differences in line endings.
         let read = |folder: &Path| {
-            files::read_if_there(&folder.join(file)).map(|b| b.map(|b| String::from_utf8_lossy(&b).replace('\r', "")))
+            files::read_if_exists(&folder.join(file)).map(|b| b.map(|b| String::from_utf8_lossy(&b).replace('\r', "")))
         };
         if read(&exercise)? != read(&pristine)? {
             out.push(format!(
                 "{} differs from its pristine copy in {}.\nIf this is your own answer, verify in a clean clone. If you meant to change the starter, run `cargo learn verify {number} --accept-starters` and commit both copies.",
-                workspace.shown(&exercise.join(file)),
-                workspace.shown(&pristine)
+                workspace.display_path(&exercise.join(file)),
+                workspace.display_path(&pristine)
             ));
         }
     }
@@ -108,7 +108,7 @@ fn starter_problem(
     questions: usize,
 ) -> Option<Problem> {
     let failure = match verdict::find(ran, &entry.folder, test, source) {
-        Finding::Holds { .. } => {
+        Finding::Passes { .. } => {
             return Some(format!(
                 "{test}: the pristine starter passes, so its tests check nothing; make each test call the learner's answer, and end the starter with todo!"
             ));
@@ -126,10 +126,10 @@ fn starter_problem(
             )
         });
     }
-    if failure.holding > 0 {
+    if failure.passing > 0 {
         return Some(format!(
             "{test}: {} of {} tests pass on the pristine starter; each must call the learner's answer",
-            failure.holding, failure.tests
+            failure.passing, failure.tests
         ));
     }
     (v.kind != Kind::Todo).then(|| {
@@ -190,7 +190,7 @@ pub(super) fn solutions(
     if !binaries.has(TESTS) {
         out.push(format!(
             "{}: the package {package} has no [[test]] with name = {TESTS:?} and path = \"steps.rs\"; add it",
-            workspace.shown(&folder.join("Cargo.toml"))
+            workspace.display_path(&folder.join("Cargo.toml"))
         ));
         return Ok(out.into());
     }

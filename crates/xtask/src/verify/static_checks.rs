@@ -25,7 +25,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
             let test = entry.test(i);
             rust(workspace, &starter, &solution, &test, &mut out)?;
             let text = |path: &Path| {
-                files::read_if_there(path).map(|b| String::from_utf8_lossy(&b.unwrap_or_default()).into_owned())
+                files::read_if_exists(path).map(|b| String::from_utf8_lossy(&b.unwrap_or_default()).into_owned())
             };
             let name = format!("src/{test}.rs");
             let (given, answer) = (text(&starter.join(&name))?, text(&solution.join(&name))?);
@@ -55,7 +55,7 @@ fn instructions(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
         if let Some((first, _)) = lines.next() {
             out.push(format!(
                 "{}:{}: this file still contains instructions to the author (AUTHOR: …), {} in total; follow each one, then remove it",
-                workspace.shown(&path),
+                workspace.display_path(&path),
                 first + 1,
                 1 + lines.count()
             ));
@@ -73,14 +73,14 @@ fn worksheets(
     let questions = &entry.manifest.questions;
     for (folder, whole) in [(starter, false), (solution, true)] {
         let path = folder.join("worksheet.toml");
-        let Some(bytes) = files::read_if_there(&path)? else {
+        let Some(bytes) = files::read_if_exists(&path)? else {
             continue;
         };
         let text = String::from_utf8_lossy(&bytes);
         let sheet = match Sheet::read(&text, &entry.folder, questions) {
             Ok(sheet) => sheet,
             Err(e) => {
-                out.push(format!("{}: {e}; fix that line", workspace.shown(&path)));
+                out.push(format!("{}: {e}; fix that line", workspace.display_path(&path)));
                 continue;
             }
         };
@@ -90,7 +90,7 @@ fn worksheets(
                 Some(at) => from += at,
                 None => out.push(format!(
                     "{}: [answers.{}] is missing or not in the same order as in design.toml; add or move it",
-                    workspace.shown(&path),
+                    workspace.display_path(&path),
                     q.id
                 )),
             }
@@ -99,11 +99,11 @@ fn worksheets(
             out.extend(sheet.refusals(questions).into_iter().map(|why| {
                 format!(
                     "{}: {why}; the reference worksheet must answer every question",
-                    workspace.shown(&path)
+                    workspace.display_path(&path)
                 )
             }));
             if sheet.answers.iter().all(|a| a.mechanism.is_empty()) {
-                out.push(format!("{}: no mechanism is selected; make the reference worksheet miss at least one question and explain the miss, so that explanations are tested too", workspace.shown(&path)));
+                out.push(format!("{}: no mechanism is selected; make the reference worksheet miss at least one question and explain the miss, so that explanations are tested too", workspace.display_path(&path)));
             }
         } else if sheet.answered() > 0
             || sheet
@@ -111,7 +111,7 @@ fn worksheets(
                 .iter()
                 .any(|a| !a.reason.is_empty() || !a.mechanism.is_empty())
         {
-            out.push(format!("{}: a pristine worksheet must have no answers; clear them in exercises/{}, then run `cargo learn verify {} --accept-starters`", workspace.shown(&path), entry.folder, entry.number()));
+            out.push(format!("{}: a pristine worksheet must have no answers; clear them in exercises/{}, then run `cargo learn verify {} --accept-starters`", workspace.display_path(&path), entry.folder, entry.number()));
         }
     }
     Ok(())
@@ -120,8 +120,8 @@ fn worksheets(
 fn rust(workspace: &Workspace, starter: &Path, solution: &Path, test: &str, out: &mut Vec<Problem>) -> Result<()> {
     let name = format!("src/{test}.rs");
     let (Some(a), Some(b)) = (
-        files::read_if_there(&starter.join(&name))?,
-        files::read_if_there(&solution.join(&name))?,
+        files::read_if_exists(&starter.join(&name))?,
+        files::read_if_exists(&solution.join(&name))?,
     ) else {
         return Ok(()); // already reported
     };
@@ -129,10 +129,10 @@ fn rust(workspace: &Workspace, starter: &Path, solution: &Path, test: &str, out:
     if !a.contains("todo!(") {
         out.push(format!(
             "{}: no todo! found; add one to mark what the learner must write",
-            workspace.shown(&starter.join(&name))
+            workspace.display_path(&starter.join(&name))
         ));
     }
-    let path = workspace.shown(&solution.join(&name));
+    let path = workspace.display_path(&solution.join(&name));
     let lines = rust_level::written_code(&a, &b);
     if lines.len() > rust_level::MAX_LINES {
         out.push(format!(
