@@ -52,9 +52,10 @@ impl Intervals {
         self
     }
 
-    /// Appends an interval. It is ignored unless its bounds are positive, finite and ordered.
+    /// Appends an interval. It is ignored unless its bounds are finite, ordered and non-negative. On a logarithmic
+    /// axis, an interval from zero runs off the left edge with an arrow.
     pub fn row(mut self, label: impl Into<String>, low: f64, high: f64) -> Self {
-        if low > 0.0 && low <= high && high.is_finite() {
+        if low >= 0.0 && low <= high && high.is_finite() {
             self.rows.push(Row { label: label.into(), low, high });
         }
         self
@@ -122,6 +123,7 @@ impl Intervals {
                 .iter()
                 .flat_map(|r| [r.low, r.high])
                 .chain(self.truth.iter().map(|t| t.1))
+                .filter(|end| *end > 0.0)
         };
         let (low, high) = (ends().fold(f64::INFINITY, f64::min), ends().fold(0.0, f64::max));
         if self.linear {
@@ -134,7 +136,7 @@ impl Intervals {
                 },
             );
         }
-        if !low.is_finite() || low <= 0.0 {
+        if !low.is_finite() {
             return (1.0, 10.0);
         }
         let log = libm::log10;
@@ -142,6 +144,7 @@ impl Intervals {
         if to - from > DECADES {
             // Centre on the median midpoint, so that an outlier doesn't squash the rest.
             let mut middles: Vec<f64> = self.rows.iter().map(|r| (log(r.low) + log(r.high)) / 2.0).collect();
+            middles.retain(|middle| middle.is_finite());
             middles.sort_by(f64::total_cmp);
             let centre = middles.get(middles.len() / 2).copied().unwrap_or(from);
             (from, to) = (from.max(centre - DECADES / 2.0), to.min(centre + DECADES / 2.0));
@@ -165,7 +168,7 @@ fn amount(value: f64, unit: &str) -> String {
     if is_prefix_unit(unit) {
         return format!("{unit} {}", amount(value, ""));
     }
-    if (1e-3..1e9).contains(&value) {
+    if value == 0.0 || (1e-3..1e9).contains(&value) {
         return short(value, unit);
     }
     let exponent = libm::floor(libm::log10(value));
@@ -184,6 +187,19 @@ mod tests {
 
     fn count(svg: &Svg, what: &str) -> usize {
         svg.0.matches(what).count()
+    }
+
+    #[test]
+    fn an_interval_from_zero_is_drawn_on_either_axis() {
+        for (figure, arrows) in [(figure().linear(), 0), (figure(), 1)] {
+            let figure = figure.row("A", 0.0, 50.0);
+            let svg = figure.draw(720.0);
+            assert_eq!(
+                (count(&svg, "<rect class=\"f-bar "), count(&svg, "<polygon")),
+                (1, arrows)
+            );
+            assert_eq!(figure.rows()[0][1], "0\u{202f}ms");
+        }
     }
 
     #[test]
@@ -241,7 +257,7 @@ mod tests {
     #[test]
     fn invalid_intervals_are_ignored() {
         let f = [
-            (0.0, 5.0),
+            (-0.001, 5.0),
             (-1.0, 5.0),
             (6.0, 5.0),
             (f64::NAN, 1.0),

@@ -18,7 +18,7 @@
 //!
 //! Build a figure from an [`About`] and render it with `draw(width)`, in CSS pixels. The page must include [`CSS`] and
 //! define `--paper --panel --rule --ink --ink-2`, `--a --b --cost --perf --fail --good`, `--font-ui` and, for heat
-//! maps, `--heat-low --heat-high`. All rules are scoped to the class `fig`.
+//! maps, `--heat-low --heat-high --heat-ink`. All rules are scoped to the class `fig`.
 //!
 //! ```
 //! use figures::{About, Bars};

@@ -201,7 +201,7 @@ fn figure(cx: &Cx<'_>, page: &mut Page, report: &Report, question: &str, caption
     for model in &answer.models {
         figure = figure.row(named(&model.model).0, model.low, model.high);
     }
-    if figure.len() < answer.models.len() {
+    if figure.len() < answer.models.len() || answer.models.iter().any(|model| model.low <= 0.0) {
         return Err(format!(
             "{name}: an interval that includes zero cannot be drawn; use the table instead"
         ));

@@ -410,4 +410,7 @@ fn full_width_digits_and_a_percentage_from_zero_are_accepted() {
     }
     let view = room.commit(&phone, sheet).to_string();
     assert!(view.contains("0 to 5%") && view.contains("1 to 5 min"), "{view}");
+    room.order(json!({ "go": { "step": "intervals", "question": "looked" } }));
+    let board = room.projector()["board"].to_string();
+    assert!(board.contains(">A</text>"), "the interval is not drawn: {board}");
 }
