@@ -87,7 +87,8 @@ pub fn dependency_closure(root: &Path, package: &str) -> Result<BTreeMap<String,
     let mut closure = BTreeMap::new();
     let mut pending = vec![package.to_owned()];
     while let Some(package) = pending.pop() {
-        if closure.contains_key(&package) {
+        // `cli-support` computes no results, and following it would make the ledger stale after any edit to `dsr`.
+        if package == "cli-support" || closure.contains_key(&package) {
             continue;
         }
         let manifest = read_manifest(&root.join("crates").join(&package).join("Cargo.toml"))?;

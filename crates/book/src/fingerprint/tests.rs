@@ -93,7 +93,7 @@ fn no_macro_turns_doc_comments_into_data() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let crates = ["labs", LAB_RUNNER, LEDGER].map(|package| dependency_closure(&root, package).unwrap());
     let crates: BTreeMap<_, _> = crates.into_iter().flatten().collect();
-    assert!(crates.contains_key("sim") && crates.contains_key("system-analyser"));
+    assert!(!crates.contains_key("dsr") && crates.contains_key("sim") && crates.contains_key("system-analyser"));
     for entry in crates
         .keys()
         .flat_map(|name| WalkDir::new(root.join("crates").join(name).join("src")))
