@@ -1,9 +1,7 @@
-//! How long does the book take, beside plain mdBook on the same pages?
+//! Benchmarks our build against plain mdBook on the same pages.
 //!
-//! `cargo bench -p book` builds the book once, as `cargo book` does when it starts, and then in turn with plain mdBook and again with ours,
-//! as a server does after each edit of text. Plain mdBook leaves directives and formulas as they are typed: it is what no build of these
-//! pages can be faster than. The first build reads the facts that an earlier `cargo book` has kept, or computes them, which takes
-//! half a minute more.
+//! `cargo bench -p book` times a first build, then alternates plain mdBook with rebuilds like those that follow an
+//! edit. Plain mdBook expands no directives or formulas, so it is a lower bound.
 
 use anyhow::Result;
 use book::build;
@@ -28,7 +26,7 @@ fn median(mut all: Vec<f64>) -> f64 {
 }
 
 fn main() -> Result<()> {
-    // Cargo adds `--bench` under `cargo bench` and nothing under `cargo test --benches`, which only wants to know that it works.
+    // Cargo passes `--bench` under `cargo bench`. Without it, this is only a smoke test.
     let rounds = if std::env::args().any(|flag| flag == "--bench") {
         7
     } else {

@@ -1,4 +1,4 @@
-//! Builds the book with mdBook in process: into a folder beside the old one, which is replaced only on success.
+//! Runs mdBook in process, building into a staging folder that replaces the old book only on success.
 
 use crate::finding::{Finding, Findings};
 use crate::math::StrictKatex;
@@ -15,65 +15,65 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-/// A file in every book that we built: only such a folder is ever replaced.
-pub const MARK: &str = ".workbook";
+/// Marks a folder as our output, which makes it safe to replace.
+pub const MARKER_FILE: &str = ".workbook";
 
-/// What a build made.
+/// The result of a successful build.
 #[derive(Clone, Debug)]
-pub struct Built {
-    /// Where the book is.
+pub struct BuildOutput {
+    /// The output folder.
     pub folder: PathBuf,
-    /// How many pages it has.
+    /// The number of pages.
     pub pages: usize,
-    /// How long it took.
+    /// The build time.
     pub took: Duration,
 }
 
-/// The folder that a build fills unless it is told otherwise: `build-dir` of `book.toml`.
+/// The default output folder: `build-dir` in `book.toml`.
 ///
 /// # Errors
-/// What is wrong with `book.toml`.
+/// Fails if `book.toml` is invalid.
 pub fn default_folder(root: &Path) -> Result<PathBuf> {
     Ok(root.join(config::read(root)?.build.build_dir))
 }
 
-/// Builds the book of a folder and puts it at `dest`.
+/// Builds the book at `root` into `dest`.
 ///
 /// # Errors
-/// Every mistake with file and line; the old book stays as it was.
-pub fn build(root: &Path, dest: &Path) -> Result<Built> {
-    build_then(root, dest, CacheMode::from_env(), |swap| swap())
+/// Returns every error with its file and line, leaving the old book intact.
+pub fn build(root: &Path, dest: &Path) -> Result<BuildOutput> {
+    build_with(root, dest, CacheMode::from_env(), |swap| swap())
 }
 
-/// The same; `around` is called with the step that replaces the old book, so that a server can hold its readers off.
+/// Like [`build`], but `around` wraps the final swap so that a server can block requests during it.
 ///
 /// # Errors
-/// Every mistake with file and line; the old book stays as it was.
-pub fn build_then(
+/// See [`build`].
+pub fn build_with(
     root: &Path,
     dest: &Path,
     cache: CacheMode,
     around: impl FnOnce(&dyn Fn() -> Result<()>) -> Result<()>,
-) -> Result<Built> {
+) -> Result<BuildOutput> {
     let start = Instant::now();
     let dest = &absolute(dest)?;
-    may_replace(root, dest)?;
-    let scratch = Scratch::beside(dest)?;
-    // A panic in a simulated design or in mdBook is a failed build; it must not take a serving program with it.
-    let built = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| into_folder(root, &scratch.0, cache)));
+    check_destination(root, dest)?;
+    let staging = StagingDir::sibling(dest)?;
+    // A panic must fail the build without taking down the server.
+    let built = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| into_folder(root, &staging.0, cache)));
     let pages = built.unwrap_or_else(|_| {
         Err(anyhow::anyhow!(
             "the build panicked; see the message above for the location"
         ))
     })?;
     around(&|| {
-        may_replace(root, dest)?;
-        swap(&scratch.0, dest)
+        check_destination(root, dest)?;
+        swap(&staging.0, dest)
     })?;
-    Ok(Built { folder: dest.clone(), pages, took: start.elapsed() })
+    Ok(BuildOutput { folder: dest.clone(), pages, took: start.elapsed() })
 }
 
-/// A path without `.` and `..`, links followed as far as it exists, so that renaming meets the folder itself.
+/// Canonicalises as much of the path as exists, so that a rename affects the folder rather than a symlink.
 fn absolute(path: &Path) -> Result<PathBuf> {
     if let Ok(real) = path.canonicalize() {
         return Ok(real);
@@ -85,8 +85,8 @@ fn absolute(path: &Path) -> Result<PathBuf> {
     Ok(absolute(parent)?.join(name))
 }
 
-/// Refuses to put a book where it would destroy something.
-fn may_replace(root: &Path, dest: &Path) -> Result<()> {
+/// Rejects a destination where the book would overwrite other files.
+fn check_destination(root: &Path, dest: &Path) -> Result<()> {
     let config = config::read(root)?;
     let inside = |folder: &Path| absolute(&root.join(folder)).is_ok_and(|f| dest.starts_with(&f));
     if inside(&config.book.src) || inside(Path::new("theme")) || inside(Path::new("crates")) {
@@ -105,7 +105,7 @@ fn may_replace(root: &Path, dest: &Path) -> Result<()> {
         .with_context(|| format!("cannot read the folder {}", dest.display()))?
         .next()
         .is_none();
-    if !empty && !dest.join(MARK).is_file() {
+    if !empty && !dest.join(MARKER_FILE).is_file() {
         bail!(
             "{} contains files that `cargo book` did not create, so nothing was written. Choose an empty or new folder with --dest",
             dest.display()
@@ -114,10 +114,10 @@ fn may_replace(root: &Path, dest: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Puts the new folder in the place of the old one.
+/// Replaces the old folder with the new one.
 fn swap(new: &Path, dest: &Path) -> Result<()> {
     let _one_at_a_time = SWAP.lock();
-    let old = beside(dest, "old");
+    let old = sibling(dest, "old");
     if old.exists() {
         fs::remove_dir_all(&old)?;
     }
@@ -127,7 +127,7 @@ fn swap(new: &Path, dest: &Path) -> Result<()> {
     }
     if let Err(e) = fs::rename(new, dest) {
         if had_one {
-            // The old book goes back to where it was.
+            // Roll back.
             let _ = fs::rename(&old, dest);
         }
         return Err(e).with_context(|| format!("cannot move the new book to {}", dest.display()));
@@ -138,8 +138,8 @@ fn swap(new: &Path, dest: &Path) -> Result<()> {
     Ok(())
 }
 
-/// `dir/.book.new-123` for `dir/book`: on the same disk, so that moving it is one step.
-fn beside(dest: &Path, what: &str) -> PathBuf {
+/// A sibling path (`dir/.book.new-123` for `dir/book`). It is on the same file system, so renames are atomic.
+fn sibling(dest: &Path, what: &str) -> PathBuf {
     let name = dest
         .file_name()
         .map(|n| n.to_string_lossy().into_owned())
@@ -147,41 +147,41 @@ fn beside(dest: &Path, what: &str) -> PathBuf {
     dest.with_file_name(format!(".{name}.{what}-{}", std::process::id()))
 }
 
-/// A folder that is gone when it is no longer needed, however the build ends.
-struct Scratch(PathBuf);
+/// A staging folder that is removed on drop or on Ctrl-C.
+struct StagingDir(PathBuf);
 
-static SCRATCH: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
+static STAGING_DIRS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 
-impl Scratch {
-    fn beside(dest: &Path) -> Result<Self> {
-        let folder = beside(dest, "new");
+impl StagingDir {
+    fn sibling(dest: &Path) -> Result<Self> {
+        let folder = sibling(dest, "new");
         if folder.exists() {
             fs::remove_dir_all(&folder)?;
         }
         fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-        if let Ok(mut all) = SCRATCH.lock() {
+        if let Ok(mut all) = STAGING_DIRS.lock() {
             all.push(folder.clone());
         }
         Ok(Self(folder))
     }
 }
 
-impl Drop for Scratch {
+impl Drop for StagingDir {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
-        if let Ok(mut all) = SCRATCH.lock() {
+        if let Ok(mut all) = STAGING_DIRS.lock() {
             all.retain(|f| *f != self.0);
         }
     }
 }
 
-/// Held while one book replaces another, so that an interruption cannot leave neither.
+/// Held during a swap, so that Ctrl-C cannot leave the destination without a book.
 static SWAP: Mutex<()> = Mutex::new(());
 
-/// Removes half-built books; called when the program is interrupted, which must exit right after.
+/// Removes staging folders after an interrupt. The program must exit immediately afterwards.
 pub fn clean_up() {
     let _after_the_swap = SWAP.lock();
-    if let Ok(all) = SCRATCH.lock() {
+    if let Ok(all) = STAGING_DIRS.lock() {
         for folder in all.iter() {
             let _ = fs::remove_dir_all(folder);
         }
@@ -196,12 +196,12 @@ fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Result<usize> {
     let mut book = MDBook::load_with_config(root, config).map_err(|e| config::summary_error(&src, e))?;
     let site = Site::of(&book.book);
     book.config.build.build_dir = folder.to_path_buf();
-    leave_out_of_search(&mut book.config, &site)?;
+    exclude_from_search(&mut book.config, &site)?;
     book.with_preprocessor(Workbook(cache));
     book.with_preprocessor(StrictKatex);
-    let ((result, warned), labs) = std::thread::scope(|threads| {
+    let ((result, warnings), labs) = std::thread::scope(|threads| {
         let labs = threads.spawn(|| (labs::Scripts::load(root), labs::stale_notice(root)));
-        (log::listen(|| book.build()), labs.join())
+        (log::capture(|| book.build()), labs.join())
     });
     result?;
     let (labs, notice) = labs.unwrap_or_else(|panic| std::panic::resume_unwind(panic));
@@ -215,18 +215,18 @@ fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Result<usize> {
         eprintln!("{notice}");
     }
     let mut all = Findings::default();
-    all.extend(warned.iter().map(|w| warning(root, &src, w)));
+    all.extend(warnings.iter().map(|w| warning(root, &src, w)));
     all.into_result()?;
 
     let printed = folder.join("print.html");
     if let Ok(html) = fs::read_to_string(&printed) {
-        let left_out: Vec<String> = site
+        let spoiler_pages: Vec<String> = site
             .pages
             .iter()
-            .filter(|p| p.left_out())
+            .filter(|p| p.has_spoilers())
             .map(|p| p.html.clone())
             .collect();
-        fs::write(&printed, print::without_left_out(&html, &left_out))?;
+        fs::write(&printed, print::without_spoilers(&html, &spoiler_pages))?;
     }
     let pages = site.pages.iter().map(|page| page.html.as_str());
     for page in pages
@@ -239,18 +239,17 @@ fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Result<usize> {
         }
     }
     fs::write(
-        folder.join(MARK),
+        folder.join(MARKER_FILE),
         "Built by `cargo book`, which replaces this entire folder on every build.\n",
     )?;
     Ok(site.pages.len())
 }
 
-/// Debriefs and instructor's pages are not searched. In `book.toml` each would have to be named, and a new design is to
-/// need no line there.
-fn leave_out_of_search(config: &mut Config, site: &Site) -> Result<()> {
+/// Excludes pages with answers from the search index, so that `book.toml` does not have to list them.
+fn exclude_from_search(config: &mut Config, site: &Site) -> Result<()> {
     let mut html = config.html_config().unwrap_or_default();
     let mut search = html.search.take().unwrap_or_default();
-    for page in site.pages.iter().filter(|p| p.left_out()) {
+    for page in site.pages.iter().filter(|p| p.has_spoilers()) {
         let mut settings = mdbook::config::SearchChapterSettings::default();
         settings.enable = Some(false);
         search
@@ -261,11 +260,10 @@ fn leave_out_of_search(config: &mut Config, site: &Site) -> Result<()> {
     config.set("output.html", html)
 }
 
-/// What mdBook warns of is a mistake here. Its text names the page in backticks; the line is looked up where the text
-/// also names a tag that stands in one line only.
-fn warning(root: &Path, src: &Path, said: &str) -> Finding {
-    let quoted: Vec<&str> = said.split('`').skip(1).step_by(2).collect();
-    let what = said
+/// Converts an mdBook warning to an error. The line is known only if the warning names a tag that occurs on one line.
+fn warning(root: &Path, src: &Path, message: &str) -> Finding {
+    let quoted: Vec<&str> = message.split('`').skip(1).step_by(2).collect();
+    let what = message
         .lines()
         .map(str::trim)
         .filter(|l| !l.is_empty())
@@ -284,7 +282,7 @@ fn warning(root: &Path, src: &Path, said: &str) -> Finding {
         .find_map(|q| q.strip_prefix("</").or_else(|| q.strip_prefix('<'))?.strip_suffix('>'));
     let lines: Vec<usize> = match tag {
         Some(tag) => {
-            let close = said.contains("end tag");
+            let close = message.contains("end tag");
             let needle = if close { format!("</{tag}") } else { format!("<{tag}") };
             text.lines()
                 .enumerate()
@@ -325,7 +323,7 @@ mod tests {
         dir
     }
 
-    fn says(result: Result<Built>) -> String {
+    fn error_of(result: Result<BuildOutput>) -> String {
         format!("{:#}", result.unwrap_err())
     }
 
@@ -340,7 +338,7 @@ mod tests {
                 .unwrap()
                 .contains("class=\"katex\"")
         );
-        assert!(dest.join(MARK).is_file());
+        assert!(dest.join(MARKER_FILE).is_file());
         build(dir.path(), &dest).unwrap();
         let left: Vec<_> = fs::read_dir(dir.path().join("target"))
             .unwrap()
@@ -356,26 +354,26 @@ mod tests {
         build(dir.path(), &dest).unwrap();
         let before = fs::read_to_string(dest.join("one.html")).unwrap();
         fs::write(dir.path().join("src/one.md"), "# One\n\nline\n$\\frac{1$\n\n{{nope}}\n").unwrap();
-        let e = says(build(dir.path(), &dest));
+        let e = error_of(build(dir.path(), &dest));
         assert!(e.contains("src/one.md:6: unknown directive “nope”"), "{e}");
         fs::write(dir.path().join("src/one.md"), "# One\n\nline\n$\\frac{1}{$\n").unwrap();
-        let e = says(build(dir.path(), &dest));
+        let e = error_of(build(dir.path(), &dest));
         assert!(e.starts_with("src/one.md:4: "), "{e}");
         assert_eq!(fs::read_to_string(dest.join("one.html")).unwrap(), before);
         assert_eq!(fs::read_dir(dir.path().join("target")).unwrap().count(), 1);
     }
 
     #[test]
-    fn a_foreign_folder_is_never_touched() {
+    fn a_folder_with_other_files_is_never_replaced() {
         let dir = small_book();
         let foreign = dir.path().join("mine");
         fs::create_dir(&foreign).unwrap();
         fs::write(foreign.join("thesis.txt"), "years of work").unwrap();
-        assert!(says(build(dir.path(), &foreign)).contains("files that `cargo book` did not create"));
+        assert!(error_of(build(dir.path(), &foreign)).contains("files that `cargo book` did not create"));
         assert_eq!(fs::read_to_string(foreign.join("thesis.txt")).unwrap(), "years of work");
-        assert!(says(build(dir.path(), &dir.path().join("src/out"))).contains("inside the book’s sources"));
-        assert!(says(build(dir.path(), &foreign.join("thesis.txt"))).contains("is a file"));
-        assert!(says(build(dir.path(), dir.path())).contains("files that `cargo book` did not create"));
+        assert!(error_of(build(dir.path(), &dir.path().join("src/out"))).contains("inside the book’s sources"));
+        assert!(error_of(build(dir.path(), &foreign.join("thesis.txt"))).contains("is a file"));
+        assert!(error_of(build(dir.path(), dir.path())).contains("files that `cargo book` did not create"));
         let empty = dir.path().join("empty");
         fs::create_dir(&empty).unwrap();
         build(dir.path(), &empty).unwrap();
@@ -383,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn missing_files_are_named_with_the_line_that_names_them() {
+    fn missing_files_are_reported_where_they_are_referenced() {
         let dir = small_book();
         fs::write(
             dir.path().join("src/SUMMARY.md"),
@@ -396,7 +394,7 @@ mod tests {
             format!("{toml}additional-css = [\"theme/none.css\"]\n"),
         )
         .unwrap();
-        let e = says(build(dir.path(), &dir.path().join("out")));
+        let e = error_of(build(dir.path(), &dir.path().join("out")));
         assert!(e.contains("book.toml:16: theme/none.css does not exist"), "{e}");
         assert!(e.contains("src/SUMMARY.md:4: src/three.md does not exist"), "{e}");
     }
@@ -409,15 +407,15 @@ mod tests {
             "# Summary\n\n- [One](one.md)\n\n[End](two.md)\n\n- [Two](two.md)\n",
         )
         .unwrap();
-        let e = says(build(dir.path(), &dir.path().join("out")));
+        let e = error_of(build(dir.path(), &dir.path().join("out")));
         assert_eq!(e, "src/SUMMARY.md:7: Suffix chapters cannot be followed by a list");
     }
 
     #[test]
-    fn what_mdbook_warns_of_is_a_mistake() {
+    fn mdbook_warnings_fail_the_build() {
         let dir = small_book();
         fs::write(dir.path().join("src/two.md"), "# Two\n\n<div>\n\ntext\n").unwrap();
-        let e = says(build(dir.path(), &dir.path().join("out")));
+        let e = error_of(build(dir.path(), &dir.path().join("out")));
         assert!(e.contains("src/two.md:3: unclosed HTML tag `<div>`"), "{e}");
     }
 
@@ -426,15 +424,15 @@ mod tests {
         let dir = small_book();
         let toml = fs::read_to_string(dir.path().join("book.toml")).unwrap();
         fs::write(dir.path().join("book.toml"), toml.replace("title =", "titel =")).unwrap();
-        let e = says(build(dir.path(), &dir.path().join("out")));
+        let e = error_of(build(dir.path(), &dir.path().join("out")));
         assert!(e.starts_with("book.toml:2: ") && e.contains("titel"), "{e}");
-        // Where mdBook itself would say nothing.
+        // mdBook itself ignores unknown keys in this table.
         fs::write(
             dir.path().join("book.toml"),
             format!("{toml}[output.html.search]\nlimit-result = 3\n"),
         )
         .unwrap();
-        let e = says(build(dir.path(), &dir.path().join("out")));
+        let e = error_of(build(dir.path(), &dir.path().join("out")));
         assert!(
             e.contains("[output.html.search] has no key “limit-result”; available: limit-results"),
             "{e}"
@@ -445,7 +443,7 @@ mod tests {
     }
 
     #[test]
-    fn builds_are_the_same_every_time() {
+    fn builds_are_reproducible() {
         let dir = small_book();
         let (a, b) = (dir.path().join("a"), dir.path().join("b"));
         build(dir.path(), &a).unwrap();

@@ -1,4 +1,4 @@
-//! What pages can refer to: designs with their manifests, models, sources.
+//! Loads everything that directives can refer to: designs, models, sources and data files.
 
 use crate::days::Days;
 use crate::finding::{Finding, Findings, suggest};
@@ -17,14 +17,14 @@ pub struct Entry {
     pub manifest: Manifest,
     /// Where the manifest was read from, relative to the folder of the workspace; `None` in tests.
     pub file: Option<PathBuf>,
-    /// The beliefs that its wrong answers hold, by the step that rejects them; empty without the folder of solutions.
-    pub beliefs: Vec<(StepKind, Header)>,
-    /// Its pictures of what stands where.
+    /// The misconceptions behind its wrong answers, by step. Empty without `solutions/`.
+    pub misconceptions: Vec<(StepKind, Header)>,
+    /// The figures defined in its `pictures.toml`.
     pub pictures: Pictures,
 }
 
 impl Entry {
-    /// `02`.
+    /// The two-digit design number.
     pub fn number(&self) -> String {
         format!("{:02}", self.manifest.number)
     }
@@ -38,25 +38,25 @@ pub struct Catalogue {
     pub models: &'static [&'static Model],
     /// Cited sources.
     pub sources: Sources,
-    /// Days that can be taught.
+    /// Course schedules.
     pub days: Days,
     /// Orders of magnitude.
     pub numbers: Vec<Number>,
-    /// What real servers answered.
+    /// Measurements of real servers.
     pub reality: Vec<Report>,
 }
 
-/// Where manifests lie in the workspace: `<this>/<name>/design.toml`.
+/// The folder of design manifests: `<this>/<name>/design.toml`.
 pub(crate) const MANIFESTS: &str = "crates/designs/src";
 
-/// Where solutions lie in the workspace, each with its wrong answers: `<this>/NN-slug/misconceptions/STEP/NAME.rs`.
+/// The folder of solutions and wrong answers: `<this>/NN-slug/misconceptions/STEP/NAME.rs`.
 pub const SOLUTIONS: &str = "solutions";
 
 impl Catalogue {
-    /// The designs of the workspace and all models, with the sources and data of the book's own folder.
+    /// Loads the workspace's designs and models, and the book's sources and data.
     ///
     /// # Errors
-    /// Every manifest or source that cannot be read, with its line.
+    /// Reports every invalid file with its line.
     pub fn load(root: &Path) -> Result<Self, Findings> {
         let mut all = Findings::default();
         let manifests = manifests(&workspace(root), &mut all);
@@ -64,10 +64,10 @@ impl Catalogue {
         Self::of(root, manifests, models::MODELS)
     }
 
-    /// The same of given designs, each with its manifest's file, and models.
+    /// Like [`Self::load`], with the designs and models supplied.
     ///
     /// # Errors
-    /// Every source that cannot be read, with its line.
+    /// Reports every invalid file with its line.
     pub fn of(
         root: &Path,
         manifests: Vec<(Option<PathBuf>, Manifest)>,
@@ -75,8 +75,8 @@ impl Catalogue {
     ) -> Result<Self, Findings> {
         let mut all = Findings::default();
         let mut entry = |(file, manifest): (Option<PathBuf>, Manifest)| Entry {
-            beliefs: beliefs_on_disk(root, &manifest),
-            pictures: pictures_on_disk(root, file.as_deref(), &mut all),
+            misconceptions: load_misconceptions(root, &manifest),
+            pictures: load_pictures(root, file.as_deref(), &mut all),
             manifest,
             file,
         };
@@ -97,10 +97,10 @@ impl Catalogue {
         })
     }
 
-    /// The design of a number (`02`).
+    /// Looks up a design by number (`02`).
     ///
     /// # Errors
-    /// The designs that exist.
+    /// Lists the available designs if there is no match.
     pub fn design(&self, number: &str) -> Result<&Entry, String> {
         self.designs.iter().find(|d| d.number() == number).ok_or_else(|| {
             let known: Vec<String> = self.designs.iter().map(Entry::number).collect();
@@ -111,15 +111,15 @@ impl Catalogue {
         })
     }
 
-    /// The design whose chapter folder this is (`02-fan-out-search`).
+    /// Looks up a design by chapter folder (`02-fan-out-search`).
     pub fn by_folder(&self, folder: &str) -> Option<&Entry> {
         self.designs.iter().find(|d| d.manifest.folder() == folder)
     }
 
-    /// The model of an id.
+    /// Looks up a model by id.
     ///
     /// # Errors
-    /// The ids that exist.
+    /// Lists the available ids if there is no match.
     pub fn model(&self, id: &str) -> Result<&'static Model, String> {
         self.models.iter().copied().find(|m| m.id == id).ok_or_else(|| {
             format!(
@@ -130,7 +130,7 @@ impl Catalogue {
     }
 }
 
-/// The folder that holds the designs of a book: its own, or for a book elsewhere the one that this program was compiled in.
+/// The workspace with the designs: `root` itself or, for an external book, the one this program was compiled in.
 pub(crate) fn workspace(root: &Path) -> PathBuf {
     let ours = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2);
     let known = [Some(root), ours].into_iter().flatten();
@@ -166,12 +166,12 @@ fn manifests(root: &Path, all: &mut Findings) -> Vec<(Option<PathBuf>, Manifest)
     out
 }
 
-/// The pictures that lie beside a manifest.
-fn pictures_on_disk(root: &Path, manifest: Option<&Path>, all: &mut Findings) -> Pictures {
+/// Loads the `pictures.toml` next to a manifest.
+fn load_pictures(root: &Path, manifest: Option<&Path>, all: &mut Findings) -> Pictures {
     let Some(file) = manifest.map(|m| m.with_file_name(pictures::FILE)) else {
         return Pictures::default();
     };
-    // A design may have none.
+    // The file is optional.
     let text = std::fs::read_to_string(workspace(root).join(&file)).unwrap_or_default();
     Pictures::parse(&text).unwrap_or_else(|e| {
         all.push(toml_finding(&file, &e.to_string()));
@@ -179,8 +179,8 @@ fn pictures_on_disk(root: &Path, manifest: Option<&Path>, all: &mut Findings) ->
     })
 }
 
-/// The heads of a design's catalogued wrong answers, in the order of its steps and of their files.
-fn beliefs_on_disk(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Header)> {
+/// Reads the headers of a design's wrong answers, sorted by step and file.
+fn load_misconceptions(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Header)> {
     let base = root.join(SOLUTIONS).join(manifest.folder()).join("misconceptions");
     let mut out = Vec::new();
     for kind in manifest.steps.iter().map(|step| step.kind) {
@@ -203,13 +203,13 @@ fn beliefs_on_disk(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Header)> 
     out
 }
 
-/// A TOML error says `at line N` in its text: turns it into a place.
+/// Extracts the line number from a TOML error message.
 fn toml_finding(file: &Path, error: &str) -> Finding {
     let line = error
         .split("at line ")
         .nth(1)
         .and_then(|r| r.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok());
-    // Of a drawn-out message only the last line says what is wrong.
+    // The last line has the message; the others show the source.
     let what = error.trim().lines().last().unwrap_or(error).trim();
     match line {
         Some(line) => Finding::at(file, line, what),
@@ -223,7 +223,7 @@ mod tests {
     use crate::fixture;
 
     #[test]
-    fn a_manifest_is_read_from_the_book_s_own_workspace() {
+    fn manifests_are_read_from_the_books_own_workspace() {
         let dir = tempfile::tempdir().unwrap();
         let folder = dir.path().join("crates/designs/src/fixture");
         std::fs::create_dir_all(&folder).unwrap();

@@ -1,4 +1,4 @@
-//! The command line of `cargo book`.
+//! Parses and dispatches the `cargo book` command line.
 
 use crate::catalogue::Catalogue;
 use crate::math::StrictKatex;
@@ -56,7 +56,8 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         dest: Option<PathBuf>,
     },
-    /// Build the book, check its links, anchors, titles, images, formulas and labs, and verify that it loads nothing from other hosts
+    /// Build the book, check its links, anchors, titles, images, formulas and labs, and verify that it loads nothing
+    /// from other hosts
     #[command(
         after_help = "Example: cargo book check\n\nEach error is printed as FILE:LINE: MESSAGE. The exit code is 1 if there are any errors."
     )]
@@ -105,10 +106,10 @@ enum Question {
     },
 }
 
-/// Does what the command line asks for.
+/// Runs the command.
 ///
 /// # Errors
-/// What went wrong, for [`report`].
+/// Returns an error to pass to [`report`].
 pub fn run(cli: Cli) -> Result<ExitCode> {
     let root = || find_root(cli.root.as_deref());
     if cli.command.is_some() && (cli.serve.open || cli.serve.server != Default::default()) {
@@ -142,19 +143,19 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Prints an error for people.
+/// Prints an error to the terminal.
 pub fn report(e: &anyhow::Error) {
     eprintln!("{}", serve::error_text(e));
 }
 
-fn build_to(root: &Path, dest: Option<PathBuf>, cache: CacheMode) -> Result<build::Built> {
+fn build_to(root: &Path, dest: Option<PathBuf>, cache: CacheMode) -> Result<build::BuildOutput> {
     let dest = match dest {
         Some(dest) => dest,
         None => build::default_folder(root)?,
     };
     println!("Building the book …");
     let built =
-        build::build_then(root, &dest, cache, |swap| swap()).inspect_err(|_| eprintln!("The book was not built:"))?;
+        build::build_with(root, &dest, cache, |swap| swap()).inspect_err(|_| eprintln!("The book was not built:"))?;
     println!("{} Output: {}", serve::summary(&built), built.folder.display());
     Ok(built)
 }
@@ -207,7 +208,7 @@ fn run_check(root: &Path) -> Result<ExitCode> {
     Ok(ExitCode::FAILURE)
 }
 
-/// mdBook's protocol: `supports RENDERER` answers by exit code; otherwise JSON comes in and goes out.
+/// Implements mdBook's preprocessor protocol: an exit code for `supports RENDERER`, otherwise JSON in and out.
 fn preprocess(name: &str, question: Option<Question>) -> Result<ExitCode> {
     let preprocessor: &dyn Preprocessor = match name {
         "workbook" => &Workbook(CacheMode::from_env()),
@@ -239,7 +240,7 @@ fn preprocess(name: &str, question: Option<Question>) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// On Ctrl-C: removes what is half-built, says so, and ends.
+/// Installs a Ctrl-C handler that removes partial builds, prints a message and exits.
 fn on_interrupt(say: &'static str, code: i32) -> Result<()> {
     ctrlc::set_handler(move || {
         build::clean_up();
@@ -249,7 +250,7 @@ fn on_interrupt(say: &'static str, code: i32) -> Result<()> {
     .context("cannot install the Ctrl-C handler")
 }
 
-/// The folder with `book.toml`: the one named, else the nearest one upwards, else that of the workspace.
+/// The folder with `book.toml`: `--root`, the nearest ancestor, or the workspace this program was compiled in.
 fn find_root(named: Option<&Path>) -> Result<PathBuf> {
     let has_book = |folder: &Path| folder.join("book.toml").is_file();
     if let Some(named) = named {
@@ -300,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn serving_needs_no_word() {
+    fn serve_is_the_default_command() {
         assert!(parse(&["--open"]).unwrap().serve.open);
         assert!(
             matches!(parse(&["serve", "--port", "1"]).unwrap().command, Some(Command::Serve(a)) if a.server.port == Some(1))

@@ -1,4 +1,4 @@
-//! `book.toml` and `SUMMARY.md`: read strictly, every mistake with its line.
+//! Validates `book.toml` and `SUMMARY.md`, reporting errors with line numbers.
 
 use crate::finding::{Finding, Findings, suggest};
 use crate::{markdown, repository_url};
@@ -10,7 +10,7 @@ use std::path::Path;
 /// Reads `book.toml`.
 ///
 /// # Errors
-/// The line that is wrong.
+/// Fails if the file is unreadable or invalid.
 pub fn read(root: &Path) -> Result<Config> {
     let file = root.join("book.toml");
     let text = fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
@@ -26,12 +26,12 @@ pub fn read(root: &Path) -> Result<Config> {
     Ok(config)
 }
 
-/// mdBook refuses unknown keys in most tables of `book.toml`, but not in those below `[output.html]`.
+/// mdBook rejects unknown keys in most tables, but not in those below `[output.html]`.
 fn known_keys(text: &str, config: &Config) -> Result<()> {
     let html: toml::Table = config.get("output.html")?.unwrap_or_default();
     let all = serde_json::to_value(mdbook::config::HtmlConfig::default())?;
     let search = serde_json::to_value(mdbook::config::Search::default())?;
-    let mut wrong = Findings::default();
+    let mut errors = Findings::default();
     for (name, table) in html.iter().filter_map(|(k, v)| v.as_table().map(|t| (k, t))) {
         let known = if name == "search" { Some(&search) } else { all.get(name) };
         let Some(known) = known.and_then(|k| k.as_object()).filter(|k| !k.is_empty()) else {
@@ -43,27 +43,27 @@ fn known_keys(text: &str, config: &Config) -> Result<()> {
                 .position(|l| l.trim_start().starts_with(key.as_str()))
                 .map_or(1, |i| i + 1);
             let what = suggest(key, known.keys().map(String::as_str));
-            wrong.push(Finding::at(
+            errors.push(Finding::at(
                 "book.toml",
                 line,
                 format!("[output.html.{name}] has no key “{key}”; {what}"),
             ));
         }
     }
-    Ok(wrong.into_result()?)
+    Ok(errors.into_result()?)
 }
 
 /// mdBook's error for a bad `book.toml`, with its line.
 fn toml_error(text: &str, parsed: Result<Config>) -> Result<Config> {
     parsed.map_err(|e| {
-        let said = e.root_cause().to_string();
-        let line = said
+        let message = e.root_cause().to_string();
+        let line = message
             .split("at line ")
             .nth(1)
             .and_then(|r| r.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok());
         let line: usize = line.unwrap_or_else(|| {
             // Some messages name only the key.
-            let key = said.split('`').nth(1).unwrap_or("\0");
+            let key = message.split('`').nth(1).unwrap_or("\0");
             text.lines()
                 .position(|l| l.trim_start().starts_with(key))
                 .map_or(1, |i| i + 1)
@@ -72,7 +72,7 @@ fn toml_error(text: &str, parsed: Result<Config>) -> Result<Config> {
         all.push(Finding::at(
             "book.toml",
             line,
-            said.trim().lines().last().unwrap_or("").trim(),
+            message.trim().lines().last().unwrap_or("").trim(),
         ));
         all.into()
     })
@@ -106,13 +106,13 @@ pub(crate) fn missing(root: &Path, config: &Config) -> Result<Findings> {
 
 /// mdBook's error for a bad `SUMMARY.md`, with its line.
 pub(crate) fn summary_error(src: &Path, e: anyhow::Error) -> anyhow::Error {
-    let said = e.root_cause().to_string();
-    let line = said
+    let message = e.root_cause().to_string();
+    let line = message
         .split("SUMMARY.md line ")
         .nth(1)
         .and_then(|r| r.split(',').next()?.parse().ok());
     let Some(line) = line else { return e };
-    let what = said.rsplit(": ").next().unwrap_or(&said).to_string();
+    let what = message.rsplit(": ").next().unwrap_or(&message).to_string();
     let mut all = Findings::default();
     all.push(Finding::at(src.join("SUMMARY.md"), line, what));
     all.into()

@@ -1,32 +1,32 @@
-//! The files of data that pages show, such as `sources.toml`: they lie in `data/`, or beside `book.toml` in a book without it.
+//! Loads data files such as `sources.toml` from `data/`, falling back to the book's root.
 
 use crate::finding::{Finding, Findings};
 use std::path::{Path, PathBuf};
 
-/// Folder of the workbook's own.
+/// The folder of data files.
 pub const FOLDER: &str = "data";
 
-/// Where a file lies, relative to the folder of `book.toml`.
-fn place(root: &Path, name: &str) -> PathBuf {
+/// A data file's path relative to the book's root.
+fn locate(root: &Path, name: &str) -> PathBuf {
     let ours = Path::new(FOLDER).join(name);
     if root.join(&ours).is_file() { ours } else { name.into() }
 }
 
-/// Reads a file; a book without it has none of what is in it.
+/// Loads a data file, or returns the default value if it is missing.
 ///
 /// # Errors
-/// What is wrong with it, with file and line.
+/// Fails if the file is unreadable or invalid.
 pub fn load<T: Default>(root: &Path, name: &str, parse: impl Fn(&str) -> Result<T, Findings>) -> Result<T, Findings> {
-    let file = place(root, name);
+    let file = locate(root, name);
     let text = match std::fs::read_to_string(root.join(&file)) {
         Ok(text) => text,
         Err(e) if e.kind() == std::io::ErrorKind::NotFound => return Ok(T::default()),
         Err(e) => return Err(Finding::of(file, format!("cannot be read: {e}")).into()),
     };
-    parse(&text).map_err(|wrong| {
+    parse(&text).map_err(|errors| {
         let mut all = Findings::default();
         all.extend(
-            wrong
+            errors
                 .iter()
                 .map(|found| Finding { file: file.clone(), ..found.clone() }),
         );
@@ -40,16 +40,16 @@ mod tests {
     use crate::sources::Sources;
 
     #[test]
-    fn data_lies_in_its_folder_or_beside_the_book() {
+    fn the_data_folder_takes_precedence_over_the_root() {
         let book = tempfile::tempdir().unwrap();
         let root = book.path();
-        let wrong = || Sources::load(root).unwrap_err().to_string();
+        let errors = || Sources::load(root).unwrap_err().to_string();
         assert!(Sources::load(root).is_ok(), "a book without sources cites nothing");
         std::fs::write(root.join("sources.toml"), "[a]\nnota = 1\n").unwrap();
-        assert!(wrong().starts_with("sources.toml:2: "), "{}", wrong());
+        assert!(errors().starts_with("sources.toml:2: "), "{}", errors());
         std::fs::create_dir(root.join(FOLDER)).unwrap();
-        assert!(wrong().starts_with("sources.toml:2: "), "{}", wrong());
+        assert!(errors().starts_with("sources.toml:2: "), "{}", errors());
         std::fs::write(root.join("data/sources.toml"), "\n[a]\nnota = 1\n").unwrap();
-        assert!(wrong().starts_with("data/sources.toml:3: "), "{}", wrong());
+        assert!(errors().starts_with("data/sources.toml:3: "), "{}", errors());
     }
 }

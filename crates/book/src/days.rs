@@ -1,5 +1,4 @@
-//! `days.toml`: the days that can be taught, block by block. It holds order and names; what a design's blocks are and how many
-//! minutes they take stands in its manifest, and the times are worked out here.
+//! Parses the course schedules in `days.toml` and computes start times from the durations in the design manifests.
 
 use crate::data;
 use crate::finding::{Finding, Findings};
@@ -8,30 +7,30 @@ use serde::Deserialize;
 use std::fmt;
 use std::path::Path;
 
-/// The file, beside `book.toml`.
+/// The file name.
 pub const FILE: &str = "days.toml";
 
-/// How many minutes a day may end before its time: more would be a block that was forgotten.
-const SPARE: u32 = 10;
+/// The most minutes a day may end early. A larger gap suggests a missing block.
+const MAX_SPARE_MINUTES: u32 = 10;
 
-/// A way to teach: one day, or a session a week.
+/// A course format: a single day or weekly sessions.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Day {
-    /// What `{{agenda NAME}}` calls it.
+    /// The name used in `{{agenda NAME}}`.
     pub name: String,
-    /// What it is called on the page.
+    /// The displayed title.
     pub title: String,
-    /// When the first block begins; none for sessions of a week each.
-    pub begins: Option<Clock>,
-    /// When the last block has to have ended; it is there when `begins` is.
-    pub ends: Option<Clock>,
-    /// Do learners have laptops? Without them the steps are done on paper, and whoever leads runs them.
+    /// The start time, or `None` for weekly sessions.
+    pub begins: Option<TimeOfDay>,
+    /// The latest end time. Required if `begins` is set.
+    pub ends: Option<TimeOfDay>,
+    /// Whether learners have laptops. If not, they work on paper and the instructor runs their answers.
     #[serde(default = "yes")]
     pub laptops: bool,
-    /// The name of another day, whose blocks and times are this one's too; then it has none of its own.
+    /// Another day to inherit all blocks and times from.
     pub like: Option<String>,
-    /// What is done, in order.
+    /// The activities, in order.
     #[serde(default)]
     pub blocks: Vec<Block>,
 }
@@ -40,50 +39,50 @@ fn yes() -> bool {
     true
 }
 
-/// One line of `days.toml`: a design by its number, a pause, or something else that takes time.
+/// A schedule entry: a design, a break or another activity.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Block {
-    /// Number of a design, whose blocks and minutes are its manifest's.
+    /// A design number. Its manifest supplies the activities and durations.
     pub design: Option<String>,
-    /// What a pause is called.
+    /// The name of a break.
     pub pause: Option<String>,
-    /// What else is done.
+    /// The name of another activity.
     pub what: Option<String>,
-    /// Minutes of a pause, or of what else is done.
+    /// The duration of a break or other activity.
     pub minutes: Option<u32>,
-    /// What has to lie ready, in Markdown.
+    /// The materials to prepare, in Markdown.
     #[serde(default)]
     pub needs: String,
 }
 
 /// A time of day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Clock {
+pub struct TimeOfDay {
     /// Minutes since midnight.
     minutes: u32,
 }
 
-impl Clock {
-    /// So many minutes later.
+impl TimeOfDay {
+    /// Adds minutes.
     #[must_use]
-    pub fn plus(self, minutes: u32) -> Clock {
-        Clock { minutes: self.minutes + minutes }
+    pub fn plus(self, minutes: u32) -> TimeOfDay {
+        TimeOfDay { minutes: self.minutes + minutes }
     }
 }
 
-impl fmt::Display for Clock {
+impl fmt::Display for TimeOfDay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:02}:{:02}", self.minutes / 60, self.minutes % 60)
     }
 }
 
-impl<'de> Deserialize<'de> for Clock {
+impl<'de> Deserialize<'de> for TimeOfDay {
     fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let text = String::deserialize(from)?;
         let read = text.split_once(':').and_then(|(hours, minutes)| {
             let (hours, minutes) = (hours.parse::<u32>().ok()?, minutes.parse::<u32>().ok()?);
-            (hours < 24 && minutes < 60).then_some(Clock { minutes: hours * 60 + minutes })
+            (hours < 24 && minutes < 60).then_some(TimeOfDay { minutes: hours * 60 + minutes })
         });
         read.ok_or_else(|| {
             serde::de::Error::custom(format!(
@@ -93,62 +92,65 @@ impl<'de> Deserialize<'de> for Clock {
     }
 }
 
-/// A block with its time.
+/// A scheduled activity.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Timed {
-    /// When it begins; none in a session of its own week.
-    pub at: Option<Clock>,
-    /// How long it takes.
+pub struct ScheduledBlock {
+    /// The start time, or `None` in a weekly session.
+    pub at: Option<TimeOfDay>,
+    /// The duration.
     pub minutes: u32,
-    /// What it is.
-    pub what: What,
+    /// The activity.
+    pub what: Activity,
 }
 
-/// What a timed block is.
+/// The kinds of scheduled activity.
 #[derive(Clone, Debug, PartialEq)]
-pub enum What {
-    /// A design begins; its own blocks follow. The minutes are all of theirs.
+pub enum Activity {
+    /// The heading above a design's activities, with their total duration.
     Design {
         /// Its number, `02`.
         number: String,
-        /// What has to lie ready.
+        /// The materials to prepare.
         needs: String,
     },
     /// One of a design's blocks.
     Part(String),
-    /// A pause.
-    Pause(String),
-    /// Anything else, with what has to lie ready.
+    /// A break.
+    Break(String),
+    /// Another activity, and the materials to prepare.
     Other(String, String),
 }
 
 impl Day {
-    /// Its blocks with their times.
+    /// Computes the day's timetable.
     ///
     /// # Errors
-    /// One sentence: a block that is none, a design that nobody knows, or a day that does not add up.
-    pub fn schedule<'a>(&self, manifest: impl Fn(&str) -> Result<&'a Manifest, String>) -> Result<Vec<Timed>, String> {
+    /// Fails if a block is invalid, a design is unknown or the durations do not fit the day.
+    pub fn schedule<'a>(
+        &self,
+        manifest: impl Fn(&str) -> Result<&'a Manifest, String>,
+    ) -> Result<Vec<ScheduledBlock>, String> {
         let fault = |what: String| format!("day “{}”: {what}", self.name);
         let mut now = self.begins;
         let mut out = Vec::new();
         let mut push = |what, minutes, takes| {
-            out.push(Timed { at: now, minutes, what });
+            out.push(ScheduledBlock { at: now, minutes, what });
             now = now.map(|t| t.plus(takes));
         };
         for (i, block) in self.blocks.iter().enumerate() {
             match block.clone() {
                 Block { design: Some(number), pause: None, what: None, minutes: None, needs } => {
                     let manifest = manifest(&number).map_err(&fault)?;
-                    push(What::Design { number, needs }, manifest.day_minutes(), 0);
+                    push(Activity::Design { number, needs }, manifest.day_minutes(), 0);
                     for part in &manifest.day {
-                        push(What::Part(self.said(&part.what)), part.minutes, part.minutes);
+                        push(Activity::Part(self.describe(&part.what)), part.minutes, part.minutes);
                     }
                 }
                 Block { design: None, pause: Some(name), what: None, minutes: Some(minutes), .. } => {
-                    push(What::Pause(name), minutes, minutes);
+                    push(Activity::Break(name), minutes, minutes);
                 }
                 Block { design: None, pause: None, what: Some(what), minutes: Some(minutes), needs } => {
-                    push(What::Other(what, needs), minutes, minutes);
+                    push(Activity::Other(what, needs), minutes, minutes);
                 }
                 _ => {
                     return Err(fault(format!(
@@ -166,9 +168,9 @@ impl Day {
                     "it runs until {over} but must end by {ends}; shorten or remove a block"
                 )));
             }
-            (Some(over), Some(ends)) if over.plus(SPARE) < ends => {
+            (Some(over), Some(ends)) if over.plus(MAX_SPARE_MINUTES) < ends => {
                 return Err(fault(format!(
-                    "it finishes at {over}, more than {SPARE} minutes before {ends}; add a block or set an earlier end"
+                    "it finishes at {over}, more than {MAX_SPARE_MINUTES} minutes before {ends}; add a block or set an earlier end"
                 )));
             }
             (Some(_), Some(_)) => {}
@@ -177,8 +179,8 @@ impl Day {
         Ok(out)
     }
 
-    /// A design's block as this day has it: without laptops what is done at a keyboard is done on paper, and shown by whoever leads.
-    fn said(&self, what: &str) -> String {
+    /// Describes a design's activity, adapted to paper if the day has no laptops.
+    fn describe(&self, what: &str) -> String {
         if self.laptops {
             return what.into();
         }
@@ -206,18 +208,18 @@ pub(crate) fn needs_keyboard(what: &str) -> bool {
 pub struct Days(Vec<Day>);
 
 impl Days {
-    /// Reads the file; without one there are none.
+    /// Loads the file, which is optional.
     ///
     /// # Errors
-    /// What is wrong with it, and in which line.
+    /// Fails if it is unreadable or invalid.
     pub fn load(root: &Path) -> Result<Days, Findings> {
         data::load(root, FILE, Days::parse)
     }
 
-    /// Reads its text.
+    /// Parses the file's contents.
     ///
     /// # Errors
-    /// What is wrong with it, and in which line.
+    /// Reports each error with its line.
     pub fn parse(text: &str) -> Result<Days, Findings> {
         #[derive(Deserialize)]
         #[serde(deny_unknown_fields)]
@@ -225,11 +227,13 @@ impl Days {
             day: Vec<Day>,
         }
         let file: File = toml::from_str(text).map_err(|e| Finding::in_toml(FILE, text, &e))?;
-        Ok(Days(file.day).filled().map_err(|what| Finding::of(FILE, what))?)
+        Ok(Days(file.day)
+            .resolve_inheritance()
+            .map_err(|what| Finding::of(FILE, what))?)
     }
 
-    /// The days, those that are like another one with its blocks and times.
-    fn filled(mut self) -> Result<Days, String> {
+    /// Resolves `like` references.
+    fn resolve_inheritance(mut self) -> Result<Days, String> {
         for i in 0..self.0.len() {
             let Some(name) = self.0[i].like.clone() else { continue };
             let Day { begins, ends, blocks, .. } = self.day(&name)?.clone();
@@ -245,10 +249,10 @@ impl Days {
         Ok(self)
     }
 
-    /// The day of a name.
+    /// Looks up a day by name.
     ///
     /// # Errors
-    /// The names that there are.
+    /// Lists the available names if there is no match.
     pub fn day(&self, name: &str) -> Result<&Day, String> {
         self.0.iter().find(|d| d.name == name).ok_or_else(|| {
             let known = self.0.iter().map(|d| d.name.as_str());
@@ -274,7 +278,7 @@ blocks = [
 ]
 "#;
 
-    fn schedule(text: &str) -> Result<Vec<Timed>, String> {
+    fn schedule(text: &str) -> Result<Vec<ScheduledBlock>, String> {
         let manifest = Manifest::parse(crate::fixture::MANIFEST).unwrap();
         let days = Days::parse(text).map_err(|e| e.to_string())?;
         days.day("short")?.schedule(|number| match number {
@@ -286,24 +290,24 @@ blocks = [
     #[test]
     fn times_follow_from_the_manifests_minutes() {
         let all = schedule(DAY).unwrap();
-        let said: Vec<String> = all
+        let descriptions: Vec<String> = all
             .iter()
             .map(|t| format!("{} {} {:?}", t.at.unwrap(), t.minutes, t.what))
             .collect();
         assert_eq!(
-            said,
+            descriptions,
             [
                 "09:50 10 Other(\"Open\", \"a clock\")",
                 "10:00 45 Design { number: \"02\", needs: \"\" }",
                 "10:00 10 Part(\"Read\")",
                 "10:10 35 Part(\"Argue\")",
-                "10:45 5 Pause(\"Break\")",
+                "10:45 5 Break(\"Break\")",
             ]
         );
     }
 
     #[test]
-    fn a_day_adds_up() {
+    fn durations_must_fit_the_day() {
         let late = schedule(&DAY.replace("11:00", "10:45")).unwrap_err();
         assert_eq!(
             late,
@@ -316,7 +320,7 @@ blocks = [
     }
 
     #[test]
-    fn what_is_no_block_is_named() {
+    fn invalid_blocks_are_reported() {
         let e = schedule(&DAY.replace("{ design = \"02\" }", "{ design = \"02\", minutes = 3 }")).unwrap_err();
         assert!(e.contains("block 2 must have either"), "{e}");
         let e = schedule(&DAY.replace("\"02\"", "\"05\"")).unwrap_err();
@@ -330,7 +334,7 @@ blocks = [
     }
 
     #[test]
-    fn a_day_can_be_like_another_one() {
+    fn a_day_can_inherit_from_another() {
         let paper = "\n[[day]]\nname = \"paper\"\ntitle = \"On paper\"\nlaptops = false\nlike = \"short\"\n";
         let days = Days::parse(&format!("{DAY}{paper}")).unwrap();
         let (short, paper_day) = (days.day("short").unwrap(), days.day("paper").unwrap());
@@ -348,23 +352,23 @@ blocks = [
     }
 
     #[test]
-    fn without_laptops_what_is_done_at_a_keyboard_is_done_on_paper() {
+    fn coding_steps_move_to_paper_without_laptops() {
         let mut day = Days::parse(DAY).unwrap().day("short").unwrap().clone();
         let step = "Step 4, operate, in pairs at one keyboard";
-        assert_eq!(day.said(step), step);
+        assert_eq!(day.describe(step), step);
         day.laptops = false;
         assert_eq!(
-            day.said(step),
+            day.describe(step),
             "Step 4, operate, on paper in pairs; the instructor runs two of the answers"
         );
         assert_eq!(
-            day.said("Step 3 (choose), in pairs: two decisions"),
+            day.describe("Step 3 (choose), in pairs: two decisions"),
             "Step 3 (choose): two decisions, on paper in pairs; the instructor runs two of the answers"
         );
         assert_eq!(
-            day.said("Lab, in pairs: bound the queue"),
+            day.describe("Lab, in pairs: bound the queue"),
             "Lab on the projector, with the class choosing the parameters: bound the queue"
         );
-        assert_eq!(day.said("Read the brief, alone"), "Read the brief, alone");
+        assert_eq!(day.describe("Read the brief, alone"), "Read the brief, alone");
     }
 }

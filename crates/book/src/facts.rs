@@ -1,22 +1,22 @@
-//! A computed number in a sentence: does it fit what the text was written for, and how is it printed?
+//! Looks up computed facts, checks them against the range that the prose assumes, and rounds them for display.
 
 use crate::catalogue::Entry;
 use crate::finding::suggest;
 use crate::simulator::Simulator;
 use design_schema::page::Fact;
 
-/// One fact of a design.
+/// Looks up one of a design's facts.
 ///
 /// # Errors
-/// When the design has none of this key.
+/// Fails if the key is unknown.
 pub fn find(simulator: &Simulator, design: &Entry, key: &str) -> Result<Fact, String> {
     pick(&simulator.facts(design)?, key, &format!("design {}", design.number()))
 }
 
-/// One fact of a design, or of a run of its lab, checked against the range and unit that the text was written for.
+/// Looks up a fact of a design or lab run and checks it against the expected range.
 ///
 /// # Errors
-/// What does not fit: the run, the key, the unit, or the value.
+/// Fails if the run or key is invalid, or the unit or value does not match.
 pub fn get(simulator: &Simulator, design: &Entry, run: Option<&str>, key: &str, range: &Range) -> Result<Fact, String> {
     let number = design.number();
     let fact = match run {
@@ -42,7 +42,7 @@ pub fn get(simulator: &Simulator, design: &Entry, run: Option<&str>, key: &str, 
     Ok(fact)
 }
 
-/// The fact of a key among those of `whose`.
+/// Finds a fact by key. `whose` names its owner in the error.
 fn pick(all: &[Fact], key: &str, whose: &str) -> Result<Fact, String> {
     all.iter().find(|f| f.key == key).cloned().ok_or_else(|| {
         let there = suggest(key, all.iter().map(|f| f.key.as_str()));
@@ -50,7 +50,7 @@ fn pick(all: &[Fact], key: &str, whose: &str) -> Result<Fact, String> {
     })
 }
 
-/// The value with no more decimals than the text's range has. What is nearly nothing or nearly all keeps its own.
+/// Rounds to the range's precision, except for values very close to zero or 100%.
 pub fn rounded(fact: &Fact, range: &Range) -> String {
     let print = |value| figures::number(value, range.decimals, &fact.unit);
     let hides = |end: f64| fact.value != end && print(fact.value.abs()) == print(end);
@@ -60,7 +60,7 @@ pub fn rounded(fact: &Fact, range: &Range) -> String {
     print(fact.value)
 }
 
-/// `600..700 ms`: what a text was written for.
+/// The range of values for which a sentence is true, such as `600..700 ms`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Range {
     /// Smallest value.
@@ -69,19 +69,19 @@ pub struct Range {
     pub high: f64,
     /// Unit; empty for a count.
     pub unit: String,
-    /// Decimals that the text was written for.
+    /// The number of decimal places in the range as written.
     pub decimals: usize,
 }
 
 impl Range {
-    /// Reads `LOW..HIGH UNIT`.
+    /// Parses `LOW..HIGH UNIT`.
     ///
     /// # Errors
-    /// How it should be written.
+    /// Describes the expected syntax.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let wrong =
+        let errors =
             || format!("“{text}” is not a valid range; write LOW..HIGH followed by the unit, for example 600..700 ms");
-        let (low, rest) = text.split_once("..").ok_or_else(wrong)?;
+        let (low, rest) = text.split_once("..").ok_or_else(errors)?;
         let rest = rest.trim_start();
         let end = rest
             .find(|c: char| !c.is_ascii_digit() && !matches!(c, '.' | ',' | '-'))
@@ -89,7 +89,7 @@ impl Range {
         let (high, unit) = rest.split_at(end);
         let number = |t: &str| t.trim().replace(',', "").parse::<f64>().ok().filter(|v| v.is_finite());
         let decimals = [low, high].map(|t| t.trim().split_once('.').map_or(0, |(_, d)| d.len()));
-        let (low, high) = (number(low).ok_or_else(wrong)?, number(high).ok_or_else(wrong)?);
+        let (low, high) = (number(low).ok_or_else(errors)?, number(high).ok_or_else(errors)?);
         if low > high {
             return Err(format!("the range {text} is empty: {low} is greater than {high}"));
         }

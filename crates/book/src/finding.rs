@@ -1,34 +1,34 @@
-//! What is wrong, and where: every mistake of a build is collected, so that one run shows them all.
+//! Diagnostics with file and line. A build collects them so that one run reports every error.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-/// One mistake with its place.
+/// An error and its location.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Finding {
     /// The file, relative to the folder of `book.toml` where possible.
     pub file: PathBuf,
-    /// The line, from 1; `None` when the mistake is the whole file's.
+    /// The one-based line, or `None` if the error applies to the whole file.
     pub line: Option<usize>,
     /// What is wrong and what to do about it.
-    pub what: String,
+    pub message: String,
 }
 
 impl Finding {
-    /// A mistake in a line of a file.
-    pub fn at(file: impl AsRef<Path>, line: usize, what: impl Into<String>) -> Self {
-        Self { file: file.as_ref().into(), line: Some(line), what: what.into() }
+    /// An error on a line.
+    pub fn at(file: impl AsRef<Path>, line: usize, message: impl Into<String>) -> Self {
+        Self { file: file.as_ref().into(), line: Some(line), message: message.into() }
     }
 
-    /// What the reader of TOML says of a file's text, at its line.
+    /// Converts a TOML parse error.
     pub fn in_toml(file: impl AsRef<Path>, text: &str, e: &toml::de::Error) -> Self {
         let line = e.span().map(|s| crate::markdown::line_of(text, s.start));
-        Self { file: file.as_ref().into(), line, what: e.message().into() }
+        Self { file: file.as_ref().into(), line, message: e.message().into() }
     }
 
-    /// A mistake of a whole file.
-    pub fn of(file: impl AsRef<Path>, what: impl Into<String>) -> Self {
-        Self { file: file.as_ref().into(), line: None, what: what.into() }
+    /// An error that applies to a whole file.
+    pub fn of(file: impl AsRef<Path>, message: impl Into<String>) -> Self {
+        Self { file: file.as_ref().into(), line: None, message: message.into() }
     }
 }
 
@@ -38,11 +38,11 @@ impl fmt::Display for Finding {
         if let Some(line) = self.line {
             write!(f, ":{line}")?;
         }
-        write!(f, ": {}", self.what)
+        write!(f, ": {}", self.message)
     }
 }
 
-/// All the mistakes of one run, in order of file and line.
+/// The errors of one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Findings(Vec<Finding>);
 
@@ -53,35 +53,35 @@ impl From<Finding> for Findings {
 }
 
 impl Findings {
-    /// Adds one.
+    /// Adds a finding.
     pub fn push(&mut self, finding: Finding) {
         self.0.push(finding);
     }
 
-    /// Adds many.
+    /// Adds several findings.
     pub fn extend(&mut self, more: impl IntoIterator<Item = Finding>) {
         self.0.extend(more);
     }
 
-    /// How many there are.
+    /// The number of findings.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Is there none?
+    /// Whether there are no findings.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Them, as they were added.
+    /// Iterates in insertion order.
     pub fn iter(&self) -> impl Iterator<Item = &Finding> {
         self.0.iter()
     }
 
-    /// Nothing found is fine; anything found is the error.
+    /// Succeeds if there are no findings.
     ///
     /// # Errors
-    /// The findings themselves, sorted, each once.
+    /// Returns the findings, sorted and deduplicated.
     pub fn into_result(mut self) -> Result<(), Findings> {
         if self.0.is_empty() {
             return Ok(());
@@ -93,8 +93,8 @@ impl Findings {
 }
 
 impl Findings {
-    /// A mistake in `book.toml`, in the line that sets a key or opens its table.
-    pub fn in_book_toml(root: &Path, key: &str, what: impl Into<String>) -> Self {
+    /// An error on the line of `book.toml` that defines `key`.
+    pub fn in_book_toml(root: &Path, key: &str, message: impl Into<String>) -> Self {
         let text = std::fs::read_to_string(root.join("book.toml")).unwrap_or_default();
         let names = |line: &str| {
             let line = line.trim_start();
@@ -103,7 +103,11 @@ impl Findings {
                 || line.starts_with(&format!("[{key}]"))
         };
         let line = text.lines().position(names).map(|i| i + 1);
-        Self(vec![Finding { file: "book.toml".into(), line, what: what.into() }])
+        Self(vec![Finding {
+            file: "book.toml".into(),
+            line,
+            message: message.into(),
+        }])
     }
 }
 
@@ -121,13 +125,13 @@ impl fmt::Display for Findings {
 
 impl std::error::Error for Findings {}
 
-/// The names nearest to a wrong one come first; the list is cut so that a message stays readable.
-pub fn suggest<'a>(wrong: &str, names: impl IntoIterator<Item = &'a str>) -> String {
+/// Lists the closest names by Levenshtein distance, truncated to keep the message readable.
+pub fn suggest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> String {
     let mut names: Vec<&str> = names.into_iter().collect();
     if names.is_empty() {
         return "none are defined yet".into();
     }
-    names.sort_by_key(|n| (strsim::levenshtein(wrong, n), *n));
+    names.sort_by_key(|n| (strsim::levenshtein(typed, n), *n));
     let shown = names.len().min(12);
     let more = if names.len() > shown {
         format!(" and {} more", names.len() - shown)
@@ -148,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn findings_are_sorted_and_said_once() {
+    fn findings_are_sorted_and_deduplicated() {
         let mut all = Findings::default();
         all.extend([
             Finding::at("b", 1, "x"),

@@ -1,4 +1,4 @@
-//! A small design and model for tests, and what its simulator would answer: what the pages of a book can refer to.
+//! Test fixtures: a small design, a model, a fake simulator and a temporary workspace.
 
 use crate::catalogue::Catalogue;
 use crate::simulator::Simulator;
@@ -7,7 +7,7 @@ use design_schema::page::{Compared, Fact, Figure, Form, Knob, KnobPlacement, Sce
 use models::{Input, Model, Output};
 use std::path::Path;
 
-/// Its manifest.
+/// The design's manifest.
 pub(crate) const MANIFEST: &str = r#"
 number = 2
 slug = "fixture-search"
@@ -85,12 +85,12 @@ pub(crate) fn catalogue() -> Catalogue {
     Catalogue::of(Path::new("/nonexistent"), vec![(None, manifest)], MODELS).unwrap()
 }
 
-/// Answers for the design, and none for the ledger.
+/// A fake simulator that knows the design but not the ledger.
 pub(crate) fn simulator() -> Simulator {
     Simulator::from_fn(answer)
 }
 
-/// What `simulate` would say.
+/// Imitates the output of `lab-runner`.
 pub(crate) fn answer(_: &str, words: &[&str]) -> Result<String, String> {
     let json = match words {
         ["form", "02"] => serde_json::to_string(&form()),
@@ -115,7 +115,7 @@ pub(crate) fn answer(_: &str, words: &[&str]) -> Result<String, String> {
         }
         ["along", "02", "p90_wait", "storm=1,2,3", ..] => serde_json::to_string(&[[1.5], [2.0], [4.0]]),
         ["compare", "02", "p90_hedge", sign, "p90_wait", knobs @ ..] => {
-            // Beyond a storm of 3 they change places.
+            // The ranking reverses above a storm factor of 3.
             let stormy = knobs.iter().any(|k| matches!(*k, "storm=4" | "storm=5"));
             serde_json::to_string(&Compared { runs: 20, held: if stormy == (*sign == ">") { 20 } else { 3 } })
         }

@@ -1,6 +1,6 @@
-//! `cargo book handouts`: what is handed out in a class, as pages to print, and as PDF where there is a Chromium.
+//! `cargo book handouts`: lists the hand-outs for a class, and prints them to PDF if Chromium is available.
 //!
-//! Every hand-out is a page of the book, which prints by its own style sheet. This adds the list: what, on which paper, and how many.
+//! Each hand-out is a page of the book with a print style sheet. The list adds paper sizes and numbers of copies.
 
 mod pdf;
 mod steps;
@@ -15,26 +15,26 @@ use std::fs;
 use std::path::Path;
 
 pub use pdf::find_chromium;
-use pdf::{print, sides_of};
+use pdf::{page_count, print};
 use steps::STEPS;
 
-/// The list, in the folder of the book that it lies in.
+/// The index page, relative to the built book.
 pub const LIST: &str = "handouts.html";
 /// The folder of the PDFs, beside the list.
 pub const PDFS: &str = "handouts";
-/// Rooms for which the list says how many copies are needed.
-const ROOMS: [u32; 3] = [8, 30, 100];
+/// The class sizes for which the list gives numbers of copies.
+const CLASS_SIZES: [u32; 3] = [8, 30, 100];
 
 /// One hand-out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Handout {
-    /// What it is.
+    /// The displayed title.
     pub title: String,
     /// Its page, relative to the built book.
     pub page: String,
-    /// The part of the page that prints alone; empty for all of it.
+    /// The section to print, or empty for the whole page.
     pub part: &'static str,
-    /// The name of its PDF, without the ending.
+    /// The PDF's file stem.
     pub name: String,
     /// `A4`, or `A3`.
     pub paper: &'static str,
@@ -44,45 +44,45 @@ pub struct Handout {
     pub set: Set,
 }
 
-/// Who gets how many.
+/// The number of copies per recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Copies {
     /// Each person.
     Person(u32),
     /// Each group of four.
     Group(u32),
-    /// Whoever leads.
-    Lead,
+    /// The instructor.
+    Instructor,
 }
 
 impl Copies {
-    /// Copies for a room of so many people.
+    /// The total for a class of this size.
     fn of(self, people: u32) -> u32 {
         match self {
             Copies::Person(n) => n * people,
             Copies::Group(n) => n * people.div_ceil(4),
-            Copies::Lead => 1,
+            Copies::Instructor => 1,
         }
     }
 }
 
-/// What belongs together in the list.
+/// A section of the list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Set {
     /// Needed for the day.
     Day,
-    /// Needed by whoever leads it.
-    Lead,
+    /// Needed by the instructor.
+    Instructor,
     /// Needed where there are no laptops.
     Paper,
-    /// Needed for the second day, or for a design of it that takes the place of another one.
+    /// Needed for the second day, or for a design substituted from it.
     Alternate,
 }
 
 impl Set {
     const ALL: [(Set, &str); 4] = [
         (Set::Day, "For the workshop day"),
-        (Set::Lead, "For the instructor"),
+        (Set::Instructor, "For the instructor"),
         (Set::Paper, "Extras for a class without laptops"),
         (
             Set::Alternate,
@@ -91,7 +91,7 @@ impl Set {
     ];
 }
 
-/// All hand-outs: those of each design that can be taught, then those of the day.
+/// Lists each design's hand-outs, followed by the general ones.
 pub fn all(catalogue: &Catalogue) -> Vec<Handout> {
     let mut out = Vec::new();
     let mut add = |set, title: String, source: &str, part, name: String, paper, copies| {
@@ -104,26 +104,26 @@ pub fn all(catalogue: &Catalogue) -> Vec<Handout> {
             Role::Day | Role::Clinic => Set::Day,
         };
         let (number, folder) = (format!("{:02}", m.number), m.folder());
-        // The capstone's sheet is filled in by a group.
+        // The capstone worksheet is filled in by a group.
         let sheets = if m.slug == CAPSTONE {
             Copies::Group(1)
         } else {
             Copies::Person(1)
         };
-        // At its own address a part prints without the rest of its page.
+        // With its fragment in the URL, a section prints without the rest of the page.
         for (file, part, title, name, copies) in [
             ("README", "#the-brief", "brief", "brief", Copies::Person(1)),
             ("evaluate", "#the-worksheet", "worksheet", "worksheet", sheets),
             ("README", "", "brief and dossier", "dossier", Copies::Group(1)),
             ("discuss", "", "prompts", "prompts", Copies::Group(1)),
-            ("facilitate", "", "teaching notes", "notes", Copies::Lead),
+            ("facilitate", "", "teaching notes", "notes", Copies::Instructor),
         ] {
             // A clinic's discussion is about what was said.
             if m.role == Role::Clinic && file == "discuss" {
                 continue;
             }
-            let set = if copies == Copies::Lead && set == Set::Day {
-                Set::Lead
+            let set = if copies == Copies::Instructor && set == Set::Day {
+                Set::Instructor
             } else {
                 set
             };
@@ -195,20 +195,26 @@ pub fn all(catalogue: &Catalogue) -> Vec<Handout> {
             "numbers",
             Copies::Group(1),
         ),
-        (Set::Lead, "instructor/day.md", "Workshop agenda", "day", Copies::Lead),
         (
-            Set::Lead,
+            Set::Instructor,
+            "instructor/day.md",
+            "Workshop agenda",
+            "day",
+            Copies::Instructor,
+        ),
+        (
+            Set::Instructor,
             "instructor/answers-key.md",
             "Answers to read aloud",
             "answers",
-            Copies::Lead,
+            Copies::Instructor,
         ),
         (
-            Set::Lead,
+            Set::Instructor,
             "instructor/check-key.md",
             "Answer key for the six questions",
             "six-questions-key",
-            Copies::Lead,
+            Copies::Instructor,
         ),
         (
             Set::Alternate,
@@ -222,14 +228,14 @@ pub fn all(catalogue: &Catalogue) -> Vec<Handout> {
             "instructor/second-day.md",
             "Second-day agenda",
             "second-day",
-            Copies::Lead,
+            Copies::Instructor,
         ),
         (
             Set::Alternate,
             "instructor/second-check-key.md",
             "Answer key for the second six questions",
             "six-more-key",
-            Copies::Lead,
+            Copies::Instructor,
         ),
     ] {
         add(set, title.into(), source, "", name.into(), "A4", copies);
@@ -240,15 +246,15 @@ pub fn all(catalogue: &Catalogue) -> Vec<Handout> {
 /// The design with proposals, cards and a form of its own.
 const CAPSTONE: &str = "capstone";
 
-/// Builds the book into `dest` with the list beside it, and prints each with a Chromium, if there is one; how many hand-outs there are.
+/// Builds the book and the list into `dest`, prints PDFs if given a Chromium, and returns the number of hand-outs.
 ///
 /// # Errors
-/// What is wrong with the book, or the hand-out that could not be printed.
+/// Fails if the book does not build or a hand-out cannot be printed.
 pub fn write(root: &Path, dest: &Path, chromium: Option<&Path>) -> Result<usize> {
     let catalogue = Catalogue::load(root)?;
     let built = build::build(root, dest)?;
     steps::write(root, &built.folder, &catalogue)?;
-    // A hand-out whose page a book does not have is left out: a book need not have them all.
+    // Skip hand-outs whose pages are not in this book.
     let list: Vec<Handout> = all(&catalogue)
         .into_iter()
         .filter(|h| built.folder.join(&h.page).is_file())
@@ -264,11 +270,11 @@ pub fn write(root: &Path, dest: &Path, chromium: Option<&Path>) -> Result<usize>
             let pdf = folder.join(format!("{}.pdf", handout.name));
             print(chromium, &built.folder.join(&handout.page), handout.part, &pdf)
                 .with_context(|| format!("cannot print “{}” with {}", handout.title, chromium.display()))?;
-            Ok(sides_of(&fs::read(&pdf)?))
+            Ok(page_count(&fs::read(&pdf)?))
         };
-        // A browser mostly waits for itself: as many at once as there are cores, and one more.
-        let at_once = std::thread::available_parallelism().map_or(2, |n| n.get() + 1);
-        for some in list.chunks(at_once) {
+        // Chromium is often idle, so run one more than there are cores.
+        let concurrency = std::thread::available_parallelism().map_or(2, |n| n.get() + 1);
+        for some in list.chunks(concurrency) {
             let printed: Vec<Result<u32>> = std::thread::scope(|scope| {
                 let all: Vec<_> = some.iter().map(|handout| scope.spawn(|| one(handout))).collect();
                 all.into_iter()
@@ -284,10 +290,10 @@ pub fn write(root: &Path, dest: &Path, chromium: Option<&Path>) -> Result<usize>
     Ok(list.len())
 }
 
-/// The list as a page that needs nothing else. With PDFs it knows their sides, and so the sheets that a room takes.
+/// Renders the list as a standalone page. With PDFs, it also totals the sheets of paper for each class size.
 fn page(list: &[Handout], sides: &[u32]) -> String {
     let pdfs = !sides.is_empty();
-    let columns = ROOMS.len() + 2 + if pdfs { 2 } else { 0 };
+    let columns = CLASS_SIZES.len() + 2 + if pdfs { 2 } else { 0 };
     let mut rows = String::new();
     for (set, name) in Set::ALL {
         let of_set = || list.iter().enumerate().filter(|(_, h)| h.set == set);
@@ -298,7 +304,7 @@ fn page(list: &[Handout], sides: &[u32]) -> String {
             "<tr><th scope=\"rowgroup\" colspan=\"{columns}\">{name}</th></tr>\n"
         ));
         for (i, h) in of_set() {
-            let copies: String = ROOMS
+            let copies: String = CLASS_SIZES
                 .iter()
                 .map(|people| format!("<td>{}</td>", h.copies.of(*people)))
                 .collect();
@@ -318,7 +324,7 @@ fn page(list: &[Handout], sides: &[u32]) -> String {
                     .map(|(i, h)| h.copies.of(people) * sides[i].div_ceil(2))
                     .sum::<u32>()
             };
-            let sums: String = ROOMS
+            let sums: String = CLASS_SIZES
                 .iter()
                 .map(|people| format!("<td>{}</td>", sheets(*people)))
                 .collect();
@@ -327,7 +333,10 @@ fn page(list: &[Handout], sides: &[u32]) -> String {
             ));
         }
     }
-    let rooms: String = ROOMS.iter().map(|people| format!("<th>{people} people</th>")).collect();
+    let rooms: String = CLASS_SIZES
+        .iter()
+        .map(|people| format!("<th>{people} people</th>"))
+        .collect();
     let (head, how) = match pdfs {
         true => (
             "<th>Pages</th><th>File</th>",
@@ -381,7 +390,7 @@ mod tests {
     }
 
     #[test]
-    fn the_list_counts_copies_for_each_room_and_sheets_where_there_are_pdfs() {
+    fn the_list_counts_copies_and_sheets_for_each_class_size() {
         let list = [
             handout("02-brief", Copies::Person(1)),
             handout("02-prompts", Copies::Group(2)),

@@ -1,9 +1,8 @@
-//! Small tools for HTML: escaping what we write, reading what mdBook wrote.
+//! Escapes HTML for embedding in Markdown, and tokenises built pages with `html5gum`.
 
 use html5gum::{DefaultEmitter, State, Tokenizer};
 
-/// Text made safe for element content and for attributes, and inert for Markdown: whatever either could take as
-/// markup becomes a numeric entity. So a piece of HTML can be put into a Markdown paragraph or a table cell.
+/// Escapes text for both HTML and Markdown, so that it is safe in an attribute, a paragraph or a table cell.
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + 16);
     for c in cli_support::text::html(text).chars() {
@@ -17,8 +16,8 @@ pub fn escape(text: &str) -> String {
     out
 }
 
-/// Finished HTML made inert for Markdown: the same characters become entities, but only between tags.
-pub fn shield(html: &str) -> String {
+/// Escapes Markdown syntax in the text of an HTML fragment, leaving its tags alone.
+pub fn escape_markdown(html: &str) -> String {
     let (mut out, mut tag, mut quote) = (String::with_capacity(html.len() + 64), false, None);
     for c in html.chars() {
         match (c, tag, quote) {
@@ -57,7 +56,7 @@ pub fn json_script(value: &serde_json::Value) -> String {
     value.to_string().replace('<', "\\u003c").replace('$', "\\u0024")
 }
 
-/// A start tag, end tag, comment or text of a page, with its offset.
+/// A start tag, an end tag or text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Token<'a> {
     /// `<name attributes>`.
@@ -87,13 +86,13 @@ impl Tag<'_> {
         self.attrs().find(|(n, _)| n.eq_ignore_ascii_case(name)).map(|(_, v)| v)
     }
 
-    /// Has it this class?
+    /// Whether the tag has this class.
     pub fn has_class(&self, class: &str) -> bool {
         self.attr("class")
             .is_some_and(|c| c.split_ascii_whitespace().any(|one| one == class))
     }
 
-    /// Does it end itself: void elements of HTML, and `<path/>` in SVG?
+    /// Whether the element has no end tag: an HTML void element, or self-closing like `<path/>`.
     pub fn is_void(&self) -> bool {
         const VOID: [&str; 14] = [
             "area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "param", "source", "track",
@@ -161,7 +160,7 @@ pub fn tokens(html: &str) -> Vec<Token<'_>> {
     out
 }
 
-/// Offset after the end tag that belongs to the element opened at `tags[i]`.
+/// The offset just past the end tag that matches `tokens[i]`.
 pub fn element_end(tokens: &[Token<'_>], i: usize) -> Option<usize> {
     let Token::Open(tag) = &tokens[i] else { return None };
     let mut depth = 0usize;
@@ -192,16 +191,19 @@ mod tests {
     }
 
     #[test]
-    fn escaped_text_means_nothing_to_html_or_markdown() {
+    fn escaping_covers_html_and_markdown() {
         assert_eq!(escape("a<b> & \"c\""), "a&lt;b&gt; &amp; &quot;c&quot;");
         assert_eq!(escape("$1 | *x* [y]_z"), "&#36;1 &#124; &#42;x&#42; &#91;y&#93;&#95;z");
     }
 
     #[test]
-    fn shield_leaves_tags_alone() {
-        assert_eq!(shield("<a b='_*>'>x_*&lt;</a>"), "<a b='_*>'>x&#95;&#42;&lt;</a>");
+    fn markdown_escaping_leaves_tags_alone() {
         assert_eq!(
-            shield(r"<m>\frac{{a}}{b}</m>"),
+            escape_markdown("<a b='_*>'>x_*&lt;</a>"),
+            "<a b='_*>'>x&#95;&#42;&lt;</a>"
+        );
+        assert_eq!(
+            escape_markdown(r"<m>\frac{{a}}{b}</m>"),
             "<m>&#92;frac&#123;&#123;a&#125;&#125;&#123;b&#125;</m>"
         );
     }
@@ -226,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn comments_and_scripts_hold_no_tags() {
+    fn tags_in_comments_and_scripts_are_ignored() {
         let tags = opens("<!-- <b> --><script>if (a<b) '<i>'</script><p>x</p>");
         assert_eq!(tags.iter().map(|t| t.name).collect::<Vec<_>>(), ["script", "p"]);
     }

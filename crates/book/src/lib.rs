@@ -1,8 +1,8 @@
 //! `cargo book`: builds, serves and checks the book.
 //!
-//! mdBook runs in process. Two preprocessors of ours run in it: [`preprocess::Workbook`] expands what pages derive from
-//! manifests, models, sources and simulated runs; [`math::StrictKatex`] renders formulas. The same two answer to a
-//! plain `mdbook build` through `cargo book preprocess NAME`.
+//! mdBook runs in process with two preprocessors: [`preprocess::Workbook`] expands directives from manifests, models,
+//! sources and simulated results, and [`math::StrictKatex`] renders formulas. A plain `mdbook build` calls them through
+//! `cargo book preprocess NAME`.
 
 pub mod build;
 pub mod catalogue;

@@ -1,5 +1,4 @@
-//! mdBook and KaTeX say what is odd through `tracing` and go on. Here their warnings are caught, so that a build can
-//! treat them as mistakes.
+//! A `tracing` subscriber that captures warnings from mdBook and KaTeX, so that the build can treat them as errors.
 
 use std::fmt::Write;
 use std::sync::{Arc, Mutex};
@@ -8,9 +7,9 @@ use tracing::span::{Attributes, Id, Record};
 use tracing::{Event, Level, Metadata, Subscriber};
 
 /// Collects the messages of warnings and errors.
-struct Listener(Arc<Mutex<Vec<String>>>);
+struct WarningCollector(Arc<Mutex<Vec<String>>>);
 
-impl Subscriber for Listener {
+impl Subscriber for WarningCollector {
     fn enabled(&self, metadata: &Metadata<'_>) -> bool {
         *metadata.level() <= Level::WARN
     }
@@ -30,7 +29,7 @@ impl Subscriber for Listener {
     fn exit(&self, _: &Id) {}
 }
 
-/// The message of an event, and its other fields behind it.
+/// An event's message, followed by its other fields.
 struct Text(String);
 
 impl Visit for Text {
@@ -43,10 +42,10 @@ impl Visit for Text {
     }
 }
 
-/// Runs something on this thread and returns what it warned of.
-pub fn listen<T>(run: impl FnOnce() -> T) -> (T, Vec<String>) {
+/// Runs a closure and returns its result with the warnings logged on this thread.
+pub fn capture<T>(run: impl FnOnce() -> T) -> (T, Vec<String>) {
     let heard = Arc::new(Mutex::new(Vec::new()));
-    let value = tracing::subscriber::with_default(Listener(heard.clone()), run);
+    let value = tracing::subscriber::with_default(WarningCollector(heard.clone()), run);
     let heard = heard.lock().map(|h| h.clone()).unwrap_or_default();
     (value, heard)
 }
@@ -56,8 +55,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn warnings_are_heard_and_chatter_is_not() {
-        let (value, heard) = listen(|| {
+    fn only_warnings_and_errors_are_captured() {
+        let (value, heard) = capture(|| {
             tracing::info!("chatter");
             tracing::warn!("odd: {}", 7);
             42
@@ -66,10 +65,10 @@ mod tests {
     }
 
     #[test]
-    fn listening_can_be_nested() {
-        let ((_, inner), outer) = listen(|| {
+    fn captures_can_be_nested() {
+        let ((_, inner), outer) = capture(|| {
             tracing::warn!("outer");
-            listen(|| tracing::warn!("inner"))
+            capture(|| tracing::warn!("inner"))
         });
         assert_eq!((inner, outer), (vec!["inner".to_string()], vec!["outer".to_string()]));
     }

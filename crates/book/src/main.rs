@@ -1,4 +1,4 @@
-//! `cargo book`; see the library for what it does.
+//! The `cargo book` entry point.
 
 use clap::Parser;
 use std::process::ExitCode;

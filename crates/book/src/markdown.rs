@@ -1,4 +1,4 @@
-//! Markdown as mdBook reads it: where code is, where a line is, and short texts of manifests as HTML.
+//! Markdown helpers built on `pulldown-cmark`: locating code, headings and links, and rendering manifest text.
 
 use crate::html;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
@@ -14,7 +14,7 @@ pub const OPTIONS: Options = Options::ENABLE_TABLES
     .union(Options::ENABLE_GFM)
     .union(Options::ENABLE_MATH);
 
-/// The parts of a text that no directive is looked for in: code, formulas and HTML comments, in order.
+/// The sorted ranges in which directives are not expanded: code, formulas and HTML comments.
 pub fn protected(text: &str) -> Vec<Range<usize>> {
     let mut out: Vec<Range<usize>> = Vec::new();
     for (event, range) in Parser::new_ext(text, OPTIONS).into_offset_iter() {
@@ -38,14 +38,14 @@ pub fn protected(text: &str) -> Vec<Range<usize>> {
     out
 }
 
-/// Is an offset inside one of the ranges?
+/// Whether an offset is inside one of the ranges.
 pub fn inside(ranges: &[Range<usize>], at: usize) -> bool {
     let after = ranges.partition_point(|r| r.start <= at);
     ranges[..after].iter().rev().take(8).any(|r| r.contains(&at))
 }
 
-/// A comment that says which line of the source comes next. The page's frame adds lines to a chapter; the marks keep
-/// the line numbers of later steps right, and the last step takes them out.
+/// A comment that gives the next line's source line number, like C's `#line`. It keeps diagnostics accurate after lines
+/// are inserted, and the last preprocessor removes it.
 pub fn line_mark(line: usize) -> String {
     format!("<!--@line {line}-->\n")
 }
@@ -58,7 +58,7 @@ fn read_mark(line: &str) -> Option<usize> {
         .ok()
 }
 
-/// The line of the source that an offset stands for, line marks taken into account.
+/// Maps an offset to its source line, honouring line marks.
 pub fn line_of(text: &str, offset: usize) -> usize {
     let (mut line, mut at) = (1, 0);
     for piece in text.split_inclusive('\n') {
@@ -76,7 +76,7 @@ pub fn without_marks(text: &str) -> String {
     text.split_inclusive('\n').filter(|l| read_mark(l).is_none()).collect()
 }
 
-/// A first heading of level one that opens the text: its range.
+/// The range of the level-one heading that starts the text, if any.
 pub fn title(text: &str) -> Option<Range<usize>> {
     let (event, range) = Parser::new_ext(text, OPTIONS).into_offset_iter().next()?;
     matches!(
@@ -88,8 +88,8 @@ pub fn title(text: &str) -> Option<Range<usize>> {
 
 /// The anchor that mdBook gives a heading.
 pub fn anchor(heading: &str) -> String {
-    let kept = heading.to_lowercase().replace(char::is_whitespace, "-");
-    kept.chars()
+    let slug = heading.to_lowercase().replace(char::is_whitespace, "-");
+    slug.chars()
         .filter(|c| c.is_alphanumeric() || ['-', '_'].contains(c))
         .collect()
 }
@@ -116,16 +116,16 @@ pub fn section(text: &str, wanted: &str) -> Option<(usize, String)> {
     None
 }
 
-/// A link or picture in a text.
+/// A link or image.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// Address as written.
+    /// The URL as written.
     pub to: String,
-    /// Line, from 1.
+    /// The one-based line.
     pub line: usize,
 }
 
-/// Every link and picture of a text.
+/// Every link and image in the text.
 pub fn links(text: &str) -> Vec<Link> {
     Parser::new_ext(text, OPTIONS)
         .into_offset_iter()
@@ -138,7 +138,7 @@ pub fn links(text: &str) -> Vec<Link> {
         .collect()
 }
 
-/// Places where a link to `README.md` is written: mdBook calls that page `index.html` but leaves links to it alone.
+/// Finds links to `README.md`. mdBook renames that page to `index.html` but does not update links to it.
 pub fn readme_links(text: &str) -> Vec<Range<usize>> {
     const NAME: &str = "README.md";
     let mut out = Vec::new();
@@ -161,7 +161,7 @@ pub fn readme_links(text: &str) -> Vec<Range<usize>> {
         }
     }
     for span in spans {
-        // The address is what follows the label: its last mention, unless a title in quotes mentions it too.
+        // The URL follows the label, so take its last occurrence, unless a quoted title repeats it.
         let part = &text[span.clone()];
         let label_end = part.rfind("](").or_else(|| part.find("]:")).unwrap_or(0);
         if let Some(i) = part[label_end..].find(NAME) {
@@ -173,7 +173,7 @@ pub fn readme_links(text: &str) -> Vec<Range<usize>> {
     out
 }
 
-/// What stands between a number and its unit, as in computed values: narrow, and no line ends there.
+/// The narrow no-break space between a number and its unit.
 pub const BEFORE_UNIT: &str = "\u{202f}";
 
 /// Units that follow a typed number after a space.
@@ -194,7 +194,7 @@ fn spaces_in(text: &str) -> impl Iterator<Item = usize> {
     })
 }
 
-/// Where a text for readers has a plain space between a number and its unit. Headings stay as they are typed: people search for them.
+/// Finds plain spaces between numbers and units. Headings are skipped so that they stay searchable.
 pub fn unit_spaces(text: &str) -> Vec<Range<usize>> {
     let mut out = Vec::new();
     let mut as_typed = false;
@@ -211,17 +211,16 @@ pub fn unit_spaces(text: &str) -> Vec<Range<usize>> {
     out
 }
 
-/// A short text of a manifest as HTML on one line. `block` keeps paragraphs and lists; otherwise a lone paragraph's
-/// wrapping is taken off, so that the text can stand in a table cell or a label.
+/// Renders manifest text as one line of HTML. Unless `block` is set, a single paragraph is unwrapped for use inline.
 ///
 /// # Errors
-/// The formula that KaTeX rejects, and why.
+/// Fails if KaTeX rejects a formula.
 pub fn to_html(
     text: &str,
     block: bool,
     mut math: impl FnMut(&str, bool) -> Result<String, String>,
 ) -> Result<String, String> {
-    let mut wrong = None;
+    let mut error = None;
     let mut events = Vec::new();
     for event in Parser::new_ext(text, OPTIONS) {
         let (tex, display) = match event {
@@ -248,15 +247,15 @@ pub fn to_html(
         };
         match math(&tex, display) {
             Ok(done) => events.push(Event::InlineHtml(done.into())),
-            Err(e) => wrong = Some(e),
+            Err(e) => error = Some(e),
         }
     }
-    if let Some(e) = wrong {
+    if let Some(e) = error {
         return Err(e);
     }
     let mut out = String::new();
     pulldown_cmark::html::push_html(&mut out, events.into_iter());
-    Ok(html::shield(&html::one_line(&out)))
+    Ok(html::escape_markdown(&html::one_line(&out)))
 }
 
 #[cfg(test)]

@@ -1,5 +1,5 @@
-//! KaTeX through mdbook-katex's library, but strict: mathematics is where Markdown says it is, a bad formula or option
-//! stops the build, and the TeX kept for screen readers cannot be read as Markdown again.
+//! Renders formulas at build time with `mdbook-katex`. The Markdown parser locates them, an invalid formula or option
+//! fails the build, and the output is escaped so that it is not parsed as Markdown again.
 
 use crate::finding::{Finding, Findings, suggest};
 use crate::{html, log, markdown};
@@ -13,10 +13,10 @@ use std::collections::HashMap;
 use std::path::Path;
 use std::sync::{LazyLock, Mutex};
 
-/// The preprocessor `katex`. It has the name of the command in `book.toml`, so that in process it takes its place.
+/// The `katex` preprocessor. In process, it replaces the command of the same name in `book.toml`.
 pub struct StrictKatex;
 
-/// mdbook-katex's own options; whatever else stands in the table is a mistake that it would swallow in silence.
+/// The options of `mdbook-katex`, which would silently ignore a misspelt one.
 const OPTIONS: &[&str] = &[
     "output",
     "leqno",
@@ -35,13 +35,13 @@ const OPTIONS: &[&str] = &[
     "pre-render",
 ];
 
-/// What every preprocessor table may hold besides.
+/// Keys that mdBook allows in every preprocessor table.
 pub const COMMON: &[&str] = &["command", "before", "after", "renderers", "optional"];
 
-/// Formulas rendered before, by TeX and options: a rebuild renders only what changed.
-static DONE: LazyLock<Mutex<HashMap<Formula, Result<String, String>>>> = LazyLock::new(Mutex::default);
+/// Memoises rendered formulas across rebuilds.
+static RENDERED: LazyLock<Mutex<HashMap<Formula, Result<String, String>>>> = LazyLock::new(Mutex::default);
 
-/// TeX, whether it stands on a line of its own, and the options it is rendered with.
+/// The TeX source, whether it is in display mode, and the rendering options.
 type Formula = (String, bool, String);
 
 type Render = dyn Fn(&str, bool) -> String + Send + Sync;
@@ -56,9 +56,9 @@ impl Math {
     /// Reads `[preprocessor.katex]`.
     ///
     /// # Errors
-    /// The option that is unknown, has the wrong type, or would load something from outside.
+    /// Fails if an option is unknown, has the wrong type or would load an external resource.
     pub fn new(config: &Config, root: &Path) -> Result<Self> {
-        let wrong = |key: &str, what: String| {
+        let errors = |key: &str, what: String| {
             anyhow::Error::from(Findings::in_book_toml(
                 root,
                 key,
@@ -68,7 +68,7 @@ impl Math {
         let table: toml::Table = config.get("preprocessor.katex")?.unwrap_or_default();
         let known = |k: &str| OPTIONS.contains(&k) || COMMON.contains(&k);
         if let Some(key) = table.keys().find(|k| !known(k)) {
-            return Err(wrong(
+            return Err(errors(
                 key,
                 format!("has no option “{key}”; {}", suggest(key, OPTIONS.iter().copied())),
             ));
@@ -77,26 +77,26 @@ impl Math {
         let cfg: KatexConfig = match config.get("preprocessor.katex") {
             Ok(cfg) => cfg.unwrap_or_default(),
             Err(e) => {
-                let said = e.root_cause().to_string();
-                let key = said.split('`').nth(1).unwrap_or("preprocessor.katex").to_string();
-                return Err(wrong(&key, said.trim().replace('\n', " ")));
+                let diagnostic = e.root_cause().to_string();
+                let key = diagnostic.split('`').nth(1).unwrap_or("preprocessor.katex").to_string();
+                return Err(errors(&key, diagnostic.trim().replace('\n', " ")));
             }
         };
         if !cfg.no_css {
             let what = "no-css must be true: the book bundles its own copy of KaTeX’s style sheet";
-            return Err(wrong("preprocessor.katex", what.into()));
+            return Err(errors("preprocessor.katex", what.into()));
         }
         if !["html", "mathml", "htmlAndMathml"].contains(&cfg.output.as_str()) {
             let what = format!(
                 "output = “{}” is not valid; use html, mathml or htmlAndMathml",
                 cfg.output
             );
-            return Err(wrong("output", what));
+            return Err(errors("output", what));
         }
         if let Some(macros) = &cfg.macros
             && !root.join(macros).is_file()
         {
-            return Err(wrong("macros", format!("macros: there is no file {macros}")));
+            return Err(errors("macros", format!("macros: there is no file {macros}")));
         }
         let (inline, display) = cfg.build_opts(root);
         let extra = cfg.build_extra_opts();
@@ -107,19 +107,19 @@ impl Math {
         Ok(Self { render: Box::new(render), options })
     }
 
-    /// A formula as HTML on one line that Markdown leaves alone.
+    /// Renders a formula as one line of Markdown-safe HTML.
     ///
     /// # Errors
-    /// What KaTeX says is wrong.
+    /// Returns KaTeX's error message.
     pub fn tex(&self, tex: &str, display: bool) -> Result<String, String> {
         let key = (tex.to_string(), display, self.options.clone());
-        if let Some(done) = DONE.lock().ok().and_then(|d| d.get(&key).cloned()) {
+        if let Some(done) = RENDERED.lock().ok().and_then(|d| d.get(&key).cloned()) {
             return done;
         }
-        let (html, said) = log::listen(|| (self.render)(tex, display));
+        let (html, diagnostic) = log::capture(|| (self.render)(tex, display));
         // On failure the source comes back between its delimiters, and the reason goes to the log.
         let result = if html.starts_with('$') {
-            let why = said
+            let why = diagnostic
                 .iter()
                 .find_map(|s| s.split("ParseError: ").nth(1))
                 .unwrap_or("KaTeX cannot render it");
@@ -129,15 +129,15 @@ impl Math {
                 why.split('\n').next().unwrap_or(why).trim()
             ))
         } else if html.contains("<mo>\u{2061}</mo></msub>") || html.contains("<mo>\u{2061}</mo></msup>") {
-            // Three parts where MathML has two: Firefox complains, and a screen reader may say nonsense.
+            // This is invalid MathML (three children instead of two), which screen readers may misread.
             Err(format!(
                 "bad formula “{}”: KaTeX produces invalid MathML for a function name in a subscript or superscript; write \\mathrm{{max}} instead of \\max",
                 tex.trim()
             ))
         } else {
-            Ok(html::shield(&html::one_line(&html)))
+            Ok(html::escape_markdown(&html::one_line(&html)))
         };
-        if let Ok(mut done) = DONE.lock() {
+        if let Ok(mut done) = RENDERED.lock() {
             done.insert(key, result.clone());
         }
         result
@@ -155,8 +155,8 @@ impl Preprocessor for StrictKatex {
         book.for_each_chapter_mut(|chapter| {
             let Some(path) = &chapter.source_path else { return };
             let file = ctx.config.book.src.join(path);
-            let (text, wrong) = expand(&chapter.content, |tex, display| math.tex(tex, display));
-            all.extend(wrong.into_iter().map(|(line, what)| Finding::at(&file, line, what)));
+            let (text, errors) = expand(&chapter.content, |tex, display| math.tex(tex, display));
+            all.extend(errors.into_iter().map(|(line, what)| Finding::at(&file, line, what)));
             chapter.content = markdown::without_marks(&text);
         });
         all.into_result()?;
@@ -164,10 +164,10 @@ impl Preprocessor for StrictKatex {
     }
 }
 
-/// A text with its formulas rendered, and what is wrong in which line.
+/// Renders the formulas in a text, and returns any errors with their lines.
 pub fn expand(md: &str, mut math: impl FnMut(&str, bool) -> Result<String, String>) -> (String, Vec<(usize, String)>) {
     let (mut out, mut at, mut code) = (String::with_capacity(md.len() * 2), 0, false);
-    let mut wrong = Vec::new();
+    let mut errors = Vec::new();
     for (event, range) in Parser::new_ext(md, markdown::OPTIONS).into_offset_iter() {
         let (tex, display) = match &event {
             Event::InlineMath(t) => (t, false),
@@ -192,7 +192,7 @@ pub fn expand(md: &str, mut math: impl FnMut(&str, bool) -> Result<String, Strin
                     let what = format!(
                         "“{near}” is not a complete formula; write \\$ for a dollar sign, or close the formula"
                     );
-                    wrong.push((markdown::line_of(md, i), what));
+                    errors.push((markdown::line_of(md, i), what));
                 }
                 continue;
             }
@@ -204,11 +204,11 @@ pub fn expand(md: &str, mut math: impl FnMut(&str, bool) -> Result<String, Strin
                 out.push_str(&html);
                 at = range.end;
             }
-            Err(e) => wrong.push((markdown::line_of(md, range.start), e)),
+            Err(e) => errors.push((markdown::line_of(md, range.start), e)),
         }
     }
     out.push_str(&md[at..]);
-    (out, wrong)
+    (out, errors)
 }
 
 #[cfg(test)]
@@ -217,8 +217,8 @@ mod tests {
     use std::str::FromStr;
 
     fn run(md: &str) -> Result<String, Vec<(usize, String)>> {
-        let (text, wrong) = expand(md, |t, b| Ok(format!("<{}{t}>", if b { "D:" } else { "I:" })));
-        if wrong.is_empty() { Ok(text) } else { Err(wrong) }
+        let (text, errors) = expand(md, |t, b| Ok(format!("<{}{t}>", if b { "D:" } else { "I:" })));
+        if errors.is_empty() { Ok(text) } else { Err(errors) }
     }
 
     fn math(options: &str) -> Result<Math> {
@@ -262,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bad_formula_says_what_katex_says() {
+    fn a_bad_formula_reports_the_katex_error() {
         let e = math("").unwrap().tex(r"\frac{1", false).unwrap_err();
         assert!(e.starts_with("bad formula “\\frac{1”: "), "{e}");
         assert!(e.contains("Expected") || e.contains("Unexpected"), "{e}");

@@ -1,4 +1,4 @@
-//! `numbers.toml`: orders of magnitude that every designer should know, each with its year and its source.
+//! Parses `numbers.toml`: orders of magnitude that every designer should know, each with a year and a source.
 
 use crate::data;
 use crate::finding::{Finding, Findings};
@@ -8,21 +8,21 @@ use std::path::Path;
 /// The file's name.
 pub const FILE: &str = "numbers.toml";
 
-/// What a number is about, in the order of the table.
+/// A category of numbers, in display order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Group {
-    /// How long something takes on its way.
+    /// Latencies.
     Latency,
-    /// How much in a second.
+    /// Rates.
     Throughput,
-    /// How many bytes.
+    /// Sizes in bytes.
     Size,
-    /// How often it breaks, and how long.
+    /// Failure rates and durations.
     Failure,
-    /// What people take.
+    /// Human response times.
     People,
-    /// What it costs.
+    /// Prices.
     Price,
 }
 
@@ -50,13 +50,13 @@ impl Group {
     }
 }
 
-/// Where the number was seen.
+/// Where the number was verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Seen {
+pub enum Provenance {
     /// In the source itself.
     Primary,
-    /// Where others quote it.
+    /// In a secondary source.
     Quoted,
 }
 
@@ -64,11 +64,11 @@ pub enum Seen {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Number {
-    /// Its name.
+    /// A unique key.
     pub key: String,
-    /// What it is about.
+    /// The category.
     pub group: Group,
-    /// What it is.
+    /// The description.
     pub what: String,
     /// The value, in `unit`; none where the source gives a range.
     pub value: Option<f64>,
@@ -84,11 +84,11 @@ pub struct Number {
     pub source: String,
     /// Section, table or page.
     pub place: String,
-    /// Where it was seen.
-    pub seen: Seen,
+    /// Where it was verified.
+    pub seen: Provenance,
     /// Designs (`07`) and building blocks (their slug) that use it.
     pub used: Vec<String>,
-    /// What it is not.
+    /// A caveat.
     pub note: Option<String>,
 }
 
@@ -142,10 +142,10 @@ pub(crate) fn with_unit(number: &str, unit: &str) -> String {
     format!("{number}{space}{unit}")
 }
 
-/// All of them, as the file has them; without a file none.
+/// Loads the numbers in file order. The file is optional.
 ///
 /// # Errors
-/// What is wrong with the file, and in which line.
+/// Fails if it is unreadable or invalid.
 pub fn load(root: &Path) -> Result<Vec<Number>, Findings> {
     data::load(root, FILE, parse)
 }
@@ -189,16 +189,16 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_number_is_named() {
-        let wrong = |text: &str| parse(text).unwrap_err().to_string();
-        assert!(wrong(&ONE.replace("0.025", "-1")).contains("number “x”: set a positive `value`"));
-        assert!(wrong(&ONE.replace("value = 0.025", "low = 3\nhigh = 2")).contains("low below high"));
-        assert!(wrong(&ONE.replace("\"x\"", "\"a b\"")).contains("“a b” must be in snake_case"));
-        assert!(wrong(&format!("{ONE}{ONE}")).contains("two numbers have the key “x”"));
+    fn invalid_entries_are_reported() {
+        let errors = |text: &str| parse(text).unwrap_err().to_string();
+        assert!(errors(&ONE.replace("0.025", "-1")).contains("number “x”: set a positive `value`"));
+        assert!(errors(&ONE.replace("value = 0.025", "low = 3\nhigh = 2")).contains("low below high"));
+        assert!(errors(&ONE.replace("\"x\"", "\"a b\"")).contains("“a b” must be in snake_case"));
+        assert!(errors(&format!("{ONE}{ONE}")).contains("two numbers have the key “x”"));
         assert!(
-            wrong(&ONE.replace("size", "sise")).starts_with("numbers.toml:3:"),
+            errors(&ONE.replace("size", "sise")).starts_with("numbers.toml:3:"),
             "{}",
-            wrong(&ONE.replace("size", "sise"))
+            errors(&ONE.replace("size", "sise"))
         );
     }
 }

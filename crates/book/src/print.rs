@@ -1,17 +1,15 @@
-//! The printed book leaves out what stands in `<div class="not-in-print">`: debriefs and the instructor's pages.
+//! Post-processes `print.html` to remove the pages with answers, marked `<div class="not-in-print">`.
 //!
-//! mdBook joins all chapters into `print.html` after the preprocessors have run, so only a step after it can leave some
-//! out. A plain `mdbook build` keeps them there, and the style sheet hides them.
+//! mdBook assembles that page after the preprocessors have run. In a plain `mdbook build`, CSS hides them instead.
 
 use crate::html::{Token, element_end, tokens};
 use std::collections::HashMap;
 
-/// What mdBook puts between two chapters.
+/// mdBook's chapter separator.
 const BREAK: &str = "<div style=\"break-before: page; page-break-before: always;\"></div>";
 
-/// The page without the chapters that are not for print. Links into one of them lead to its own page: `address` gives
-/// that for the id of a chapter's title in print, in the order in which the chapters were left out.
-pub fn without_left_out(html: &str, left_out: &[String]) -> String {
+/// Removes the marked chapters and redirects links into them. `spoiler_pages` lists their URLs in order.
+pub fn without_spoilers(html: &str, spoiler_pages: &[String]) -> String {
     let all = tokens(html);
     let (mut out, mut at, mut n) = (String::with_capacity(html.len()), 0, 0);
     let mut moved: HashMap<String, String> = HashMap::new();
@@ -21,7 +19,7 @@ pub fn without_left_out(html: &str, left_out: &[String]) -> String {
             continue;
         }
         let end = element_end(&all, i).unwrap_or(html.len());
-        let page = left_out.get(n).cloned().unwrap_or_default();
+        let page = spoiler_pages.get(n).cloned().unwrap_or_default();
         n += 1;
         let tags = all[i..]
             .iter()
@@ -38,7 +36,7 @@ pub fn without_left_out(html: &str, left_out: &[String]) -> String {
     if moved.is_empty() { out } else { retarget(&out, &moved) }
 }
 
-/// Links to ids that are gone lead to the page that had them.
+/// Points links to removed ids at the standalone pages.
 fn retarget(html: &str, moved: &HashMap<String, String>) -> String {
     const HEAD: &str = "href=\"#";
     let (mut out, mut rest) = (String::with_capacity(html.len()), html);
@@ -60,12 +58,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn left_out_chapters_vanish_and_links_to_them_leave_the_page() {
+    fn excluded_chapters_are_removed_and_their_links_redirected() {
         let html = format!(
             "<main><h1 id=\"a\">A</h1><a href=\"#d\">d</a> <a href=\"#d-2\">e</a> <a href=\"#b\">b</a>{BREAK}\
              <div class=\"not-in-print\"><h1 id=\"d\">D</h1><div id=\"d-2\">secret</div></div>{BREAK}<h1 id=\"b\">B</h1></main>"
         );
-        let out = without_left_out(&html, &["designs/02/debrief.html".into()]);
+        let out = without_spoilers(&html, &["designs/02/debrief.html".into()]);
         assert!(!out.contains("secret"), "{out}");
         assert!(out.contains("<a href=\"designs/02/debrief.html\">d</a> <a href=\"designs/02/debrief.html\">e</a> <a href=\"#b\">b</a>"), "{out}");
         assert_eq!(out.matches(BREAK).count(), 1, "{out}");
@@ -73,8 +71,8 @@ mod tests {
     }
 
     #[test]
-    fn a_book_without_any_is_unchanged() {
+    fn a_book_without_spoilers_is_unchanged() {
         let html = format!("<h1 id=\"a\">A</h1>{BREAK}<h1>B</h1>");
-        assert_eq!(without_left_out(&html, &[]), html);
+        assert_eq!(without_spoilers(&html, &[]), html);
     }
 }

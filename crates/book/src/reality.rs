@@ -1,14 +1,14 @@
-//! What the reality checks found on a machine: the reports that `cargo reality run R1 --json` printed, shown as data.
+//! Loads the reference measurements that `cargo reality run R1 --json` produced.
 
 use crate::finding::{Finding, Findings};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// Where the reports lie: `<this>/R1.json`.
+/// The folder of reports: `<this>/R1.json`.
 pub const FOLDER: &str = "crates/reality/reference";
 
-/// A report, as far as a page shows it.
+/// The fields of a report that the book shows.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Report {
     /// Its check: `R1`.
@@ -19,78 +19,78 @@ pub struct Report {
     pub machine: Machine,
     /// The servers' versions, by name.
     pub versions: BTreeMap<String, String>,
-    /// What was repeated, `trials` times.
+    /// A description of one trial.
     pub trial: String,
-    /// What the models take for granted.
+    /// The models' assumptions.
     pub assumes: Vec<String>,
-    /// What a run cannot show.
+    /// The experiment's limitations.
     pub silent: String,
-    /// What it was set to, by name.
+    /// The parameters, by name.
     pub setting: BTreeMap<String, f64>,
-    /// What was compared.
+    /// The predictions and measurements.
     pub answers: Vec<Answer>,
     /// Everything that was measured, by name.
     pub samples: BTreeMap<String, Vec<f64>>,
 }
 
-/// A machine, as far as a page shows it.
+/// The machine that a check ran on.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Machine {
-    /// `linux`.
+    /// The operating system.
     pub system: String,
-    /// How many cores.
+    /// The number of cores.
     pub cores: u32,
 }
 
-/// One number: where models expected it, and what it was.
+/// A measurement and its predictions.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Answer {
     /// Its key in the report.
     pub question: String,
-    /// What it is.
+    /// The description.
     pub text: String,
     /// Its unit.
     pub unit: String,
-    /// Digits after the point.
+    /// The number of decimal places.
     pub digits: usize,
-    /// Is the first model held against it?
+    /// Whether the first model must match the measurement.
     pub judged: bool,
-    /// Where models expected it, the one that decides first.
+    /// The predictions, with the deciding model first.
     pub models: Vec<Expected>,
-    /// What the machine answered.
+    /// The measured value.
     pub machine: f64,
-    /// The name of the values that it sums up, if there are several.
+    /// The name of the samples that it summarises, if any.
     pub values: String,
 }
 
-/// Where a model expected a number.
+/// A model's predicted interval.
 #[derive(Clone, Debug, Deserialize)]
 pub struct Expected {
-    /// The model: its name, a colon, and what it says.
+    /// The model, as `name: description`.
     pub model: String,
-    /// The least value that it allows.
+    /// The lower bound.
     pub low: f64,
-    /// The largest.
+    /// The upper bound.
     pub high: f64,
 }
 
 impl Answer {
-    /// A value of it, with its unit.
+    /// Formats a value with the unit.
     pub fn amount(&self, value: f64) -> String {
         figures::number(value, self.digits, &self.unit)
     }
 
-    /// Does an interval hold what the machine answered? To the rounding of a sum.
-    pub fn held_by(&self, model: &Expected) -> bool {
+    /// Whether an interval contains the measurement, allowing for rounding error.
+    pub fn is_within(&self, model: &Expected) -> bool {
         let grain = 1e-6 * (1.0 + self.machine.abs());
         model.low - grain <= self.machine && self.machine <= model.high + grain
     }
 }
 
-/// All reports, in order of their checks; without the folder none.
+/// Loads the reports, sorted by check. The folder is optional.
 ///
 /// # Errors
-/// Every file that is no report.
+/// Reports every invalid file.
 pub fn load(root: &Path) -> Result<Vec<Report>, Findings> {
     let (mut reports, mut all) = (Vec::new(), Findings::default());
     let entries = std::fs::read_dir(root.join(FOLDER)).into_iter().flatten().flatten();

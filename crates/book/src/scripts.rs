@@ -1,13 +1,13 @@
-//! Which pages load which scripts. mdBook gives every page all that `book.toml` names; a page keeps those that it can use.
+//! Removes unused script tags from built pages, because mdBook adds every script to every page.
 
-/// What stands in a page's HTML, and the scripts of `theme/js` that have nothing to do without it.
+/// Each marker in a page's HTML, and the scripts in `theme/js` that are needed only with it.
 const ONLY_WITH: [(&str, &[&str]); 3] = [
     ("<design-worksheet", &["worksheet"]),
     ("<design-lab", &["front", "map", "stage", "player", "watch"]),
     ("data-page=\"own-system.md\"", &["system"]),
 ];
 
-/// A page without the scripts that it has no use for. Each script stands on a line of its own, with a dash and a hash after its name.
+/// Removes unused scripts. Each tag must be on its own line, with a dash and a hash after the script's name.
 pub fn without_unused(html: &str) -> String {
     let absent = ONLY_WITH.iter().filter(|(mark, _)| !html.contains(mark));
     let unused: Vec<String> = absent
@@ -23,18 +23,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_page_keeps_the_scripts_of_what_stands_in_it() {
+    fn a_page_keeps_only_the_scripts_it_needs() {
         let tags = |names: &[&str]| -> String {
             let tag = |name| format!("<script defer src=\"../theme/js/{name}-1a2b3c4d.js\"></script>\n");
             names.iter().map(tag).collect()
         };
         let all = tags(&["book", "worksheet", "map", "system-form", "system"]);
-        for (body, kept) in [
+        for (body, expected) in [
             ("<p>See theme/js/map-1a2b3c4d.js</p>", &["book"][..]),
             ("<design-lab>", &["book", "map"]),
             ("<html data-page=\"own-system.md\">", &["book", "system-form", "system"]),
         ] {
-            assert_eq!(without_unused(&(all.clone() + body)), tags(kept) + body);
+            assert_eq!(without_unused(&(all.clone() + body)), tags(expected) + body);
         }
     }
 }

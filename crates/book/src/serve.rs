@@ -1,6 +1,6 @@
-//! Serves the book on the loopback address, builds it again when something changes, and tells open pages.
+//! The development server: serves the book on loopback, rebuilds on changes and live-reloads pages by long polling.
 
-use crate::build::{self, Built};
+use crate::build::{self, BuildOutput};
 use crate::config;
 use crate::finding::Findings;
 use crate::simulator::CacheMode;
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Condvar, Mutex, RwLock, mpsc};
 use std::time::{Duration, SystemTime};
 
-/// What open pages are told.
+/// The build status that open pages poll for.
 struct State {
     /// Changes with every build that succeeded.
     book: u64,
@@ -24,8 +24,8 @@ struct State {
 }
 
 /// The book being served.
-pub struct Shared {
-    /// Tells this run of the server from an earlier one on the same port.
+pub struct ServerState {
+    /// Distinguishes this server process from an earlier one on the same port.
     run: u128,
     folder: PathBuf,
     /// Held for writing while one book replaces another.
@@ -34,8 +34,8 @@ pub struct Shared {
     changed: Condvar,
 }
 
-impl Shared {
-    /// A server's view of the book in a folder.
+impl ServerState {
+    /// Creates the state for serving `folder`.
     pub fn new(folder: PathBuf) -> Self {
         let run = SystemTime::now()
             .duration_since(SystemTime::UNIX_EPOCH)
@@ -49,8 +49,8 @@ impl Shared {
         }
     }
 
-    /// Tells open pages how a build ended.
-    pub fn tell(&self, error: Option<String>) {
+    /// Notifies open pages of a build's outcome.
+    pub fn notify(&self, error: Option<String>) {
         if let Ok(mut state) = self.state.lock() {
             state.seen += 1;
             if error.is_none() {
@@ -61,14 +61,14 @@ impl Shared {
         self.changed.notify_all();
     }
 
-    /// The state as JSON; waits up to `patience` while it is the one that the page has seen.
-    fn wait(&self, seen: &str, patience: Duration) -> String {
+    /// Returns the state as JSON once it differs from `seen`, or after `timeout`.
+    fn wait(&self, seen: &str, timeout: Duration) -> String {
         let Ok(state) = self.state.lock() else {
             return "{}".into();
         };
         let name = |s: &State| format!("{}.{}", self.run, s.seen);
         let known = |s: &mut State| name(s) == seen;
-        let Ok((state, _)) = self.changed.wait_timeout_while(state, patience, known) else {
+        let Ok((state, _)) = self.changed.wait_timeout_while(state, timeout, known) else {
             return "{}".into();
         };
         serde_json::json!({"seen": name(&state), "book": format!("{}.{}", self.run, state.book), "error": state.error})
@@ -76,23 +76,23 @@ impl Shared {
     }
 }
 
-/// Builds and serves the book of a folder until the program is interrupted.
+/// Builds and serves the book until interrupted. A failed build does not stop the server.
 ///
 /// # Errors
-/// When no port can be had or files cannot be watched; a book that does not build is no reason to stop.
+/// Fails if no port is available or files cannot be watched.
 pub fn serve(root: &Path, options: &server::Options, open: bool) -> Result<()> {
     let folder = build::default_folder(root)?;
     let src = config::read(root)?.book.src;
     let listener = listen(options.port)?;
     let url = format!("http://{}/", listener.local_addr()?);
-    let shared = Arc::new(Shared::new(folder.clone()));
-    // From here on changes are noted, so that one made during the first build is not lost.
+    let shared = Arc::new(ServerState::new(folder.clone()));
+    // Start watching now, so that a change during the first build is not lost.
     let (tx, rx) = mpsc::channel();
     let mut _watcher = watch::start(root, &src, tx.clone())?;
 
     println!("Building the book …");
     rebuild(root, &shared);
-    // Where `cargo learn` looks for a page. Without this note it tries the usual port only.
+    // `cargo learn` reads this file to find a server on a non-default port.
     let _ = std::fs::write(folder.with_extension("address"), listener.local_addr()?.to_string());
     accept(listener, options.allowed_hosts.clone(), shared.clone())?;
     println!("Serving {url}  (press Ctrl-C to stop)");
@@ -115,43 +115,43 @@ pub fn serve(root: &Path, options: &server::Options, open: bool) -> Result<()> {
     Ok(())
 }
 
-/// Answers connections on threads of their own.
+/// Accepts connections in the background, one thread each.
 ///
 /// # Errors
-/// When no thread can be started.
-pub fn accept(listener: TcpListener, allowed_hosts: Vec<String>, shared: Arc<Shared>) -> Result<()> {
+/// Fails if the thread cannot be spawned.
+pub fn accept(listener: TcpListener, allowed_hosts: Vec<String>, shared: Arc<ServerState>) -> Result<()> {
     let accept = move || server::accept(&listener, &allowed_hosts, move |request| reply(request, &shared));
     std::thread::Builder::new().name("accept".into()).spawn(accept)?;
     Ok(())
 }
 
-/// Builds, and says how it went here and in open pages.
-fn rebuild(root: &Path, shared: &Shared) {
-    let result = build::build_then(root, &shared.folder, CacheMode::from_env(), |swap| {
+/// Rebuilds, and reports the outcome to the terminal and to open pages.
+fn rebuild(root: &Path, shared: &ServerState) {
+    let result = build::build_with(root, &shared.folder, CacheMode::from_env(), |swap| {
         let _no_reader = shared.swap.write();
         swap()
     });
     match result {
         Ok(built) => {
             println!("{}", summary(&built));
-            shared.tell(None);
+            shared.notify(None);
         }
         Err(e) => {
             let text = error_text(&e);
             eprintln!("{text}");
-            let kept = if shared.folder.join("index.html").is_file() {
+            let status = if shared.folder.join("index.html").is_file() {
                 "Still serving the last successful build."
             } else {
                 "There is no earlier build to serve."
             };
-            eprintln!("The book was not built. {kept}");
-            shared.tell(Some(text));
+            eprintln!("The book was not built. {status}");
+            shared.notify(Some(text));
         }
     }
 }
 
 /// `Built 31 pages in 0.42 s.`
-pub fn summary(built: &Built) -> String {
+pub fn summary(built: &BuildOutput) -> String {
     format!(
         "Built {} in {:.2} s.",
         plural(built.pages, "page"),
@@ -159,7 +159,7 @@ pub fn summary(built: &Built) -> String {
     )
 }
 
-/// An error for people: the list of mistakes if it is one, otherwise the chain of causes.
+/// Formats an error as its list of findings, or else its chain of causes.
 pub fn error_text(e: &anyhow::Error) -> String {
     match e.chain().find_map(|c| c.downcast_ref::<Findings>()) {
         Some(all) => format!("{all}\n{}", plural(all.len(), "error")),
@@ -167,7 +167,7 @@ pub fn error_text(e: &anyhow::Error) -> String {
     }
 }
 
-fn reply(request: &Request, shared: &Shared) -> Reply {
+fn reply(request: &Request, shared: &ServerState) -> Reply {
     match request.path() {
         "/__book/reload.js" => Reply::new("200 OK", "text/javascript; charset=utf-8", include_str!("reload.js")),
         STATE => {
@@ -186,12 +186,12 @@ fn reply(request: &Request, shared: &Shared) -> Reply {
     }
 }
 
-/// Shown while there is no book at all: the notice on it says why.
+/// Served until the first successful build. The reload script adds the errors.
 const NO_BOOK: &str = "<!DOCTYPE html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>No book yet</title></head>\
     <body><main><h1>No book yet</h1><p>The book failed to build. The errors are in the terminal and in the notice on this page. \
     This page will reload automatically once you fix them.</p></main></body></html>";
 
-/// The page with the reload script. It is a file of the same origin, so that a strict content security policy holds.
+/// Injects the reload script as a same-origin file, which the content security policy allows.
 fn with_reload(page: &[u8]) -> Vec<u8> {
     let page = String::from_utf8_lossy(page);
     let at = page.rfind("</body>").unwrap_or(page.len());
@@ -200,5 +200,4 @@ fn with_reload(page: &[u8]) -> Vec<u8> {
 }
 
 #[cfg(test)]
-#[path = "serve_tests.rs"]
 mod tests;

@@ -226,7 +226,7 @@ impl pictures::Lab for (&Simulator, &Entry) {
             .query_design(self.1, "drawn", &format!("{name} {} {} {knobs}", widths[0], widths[1]))
     }
 
-    fn along(&self, results: &str, knobs: &str) -> Result<Vec<Vec<Option<f64>>>, String> {
+    fn sweep(&self, results: &str, knobs: &str) -> Result<Vec<Vec<Option<f64>>>, String> {
         self.0.query_design(self.1, "along", &format!("{results} {knobs}"))
     }
 }

@@ -1,4 +1,4 @@
-//! `sources.toml`: every cited source once, by key.
+//! Parses the bibliography in `sources.toml` and formats citations.
 
 use crate::data;
 use crate::finding::{Finding, Findings, suggest};
@@ -17,17 +17,17 @@ pub struct Source {
     pub title: String,
     /// Journal and volume, conference, publisher, or site.
     pub venue: String,
-    /// Year of publication; none where the source bears no date.
+    /// The year of publication, or `None` if undated.
     pub year: Option<u32>,
     /// Pages in the venue.
     pub pages: Option<String>,
     /// Where it can be read.
     pub url: Option<String>,
-    /// What a reader should know about it.
+    /// A note for the reader.
     pub note: Option<String>,
 }
 
-/// What stands in a list of authors for those that are not named.
+/// Ends a truncated list of authors.
 const OTHERS: &str = "and others";
 
 impl Source {
@@ -46,11 +46,11 @@ impl Source {
             [one, two] => format!("{} & {}", family(one), family(two)),
             [first, ..] => format!("{} et al.", family(first)),
         };
-        format!("{who} {}", self.when())
+        format!("{who} {}", self.year_text())
     }
 
-    /// The year, or the word for none.
-    fn when(&self) -> String {
+    /// The year, or "undated".
+    fn year_text(&self) -> String {
         self.year.map_or_else(|| "undated".into(), |year| year.to_string())
     }
 
@@ -72,7 +72,7 @@ impl Source {
         };
         let mut out = format!(
             "{who}({}). <cite>{}</cite>. {}",
-            self.when(),
+            self.year_text(),
             escape(&self.title),
             escape(&self.venue)
         );
@@ -82,7 +82,11 @@ impl Source {
         }
         out.push('.');
         if let Some(url) = &self.url {
-            out.push_str(&format!(" <a href=\"{}\">{}</a>", escape(url), escape(shown(url))));
+            out.push_str(&format!(
+                " <a href=\"{}\">{}</a>",
+                escape(url),
+                escape(display_url(url))
+            ));
         }
         if let Some(note) = &self.note {
             out.push_str(&format!(" <span class=\"source-note\">{}</span>", escape(note.trim())));
@@ -91,8 +95,8 @@ impl Source {
     }
 }
 
-/// An address without its scheme and trailing slash.
-fn shown(url: &str) -> &str {
+/// A URL without its scheme and trailing slash.
+fn display_url(url: &str) -> &str {
     url.trim_start_matches("https://")
         .trim_start_matches("http://")
         .trim_end_matches('/')
@@ -106,18 +110,18 @@ impl Sources {
     /// Name of the file.
     pub const FILE: &str = "sources.toml";
 
-    /// Reads the file of a book; one without it cites nothing.
+    /// Loads the file, which is optional.
     ///
     /// # Errors
-    /// Every entry that is wrong, with its line.
+    /// Reports every invalid entry with its line.
     pub fn load(root: &Path) -> Result<Self, Findings> {
         data::load(root, Self::FILE, Self::parse)
     }
 
-    /// Reads the text of the file.
+    /// Parses the file's contents.
     ///
     /// # Errors
-    /// Every entry that is wrong, with its line.
+    /// Reports every invalid entry with its line.
     pub fn parse(text: &str) -> Result<Self, Findings> {
         let mut all = Findings::default();
         let parsed: BTreeMap<String, Source> = match toml::from_str(text) {
@@ -129,7 +133,7 @@ impl Sources {
             }
         };
         for (key, source) in &parsed {
-            let mut wrong = |what: &str| {
+            let mut report_error = |what: &str| {
                 let head = format!("[{key}]");
                 let line = text
                     .lines()
@@ -138,14 +142,14 @@ impl Sources {
                 all.push(Finding::at(Self::FILE, line, format!("{key}: {what}")));
             };
             if !is_key(key) {
-                wrong("a key may contain only lower-case letters, digits and hyphens");
+                report_error("a key may contain only lower-case letters, digits and hyphens");
             }
             if source.authors.is_empty() || source.authors.iter().any(|a| a.trim().is_empty()) {
-                wrong("authors is empty or has a blank name; name a person or an organisation");
+                report_error("authors is empty or has a blank name; name a person or an organisation");
             }
             match source.year {
-                Some(year) if !(1900..=2100).contains(&year) => wrong("the year must be between 1900 and 2100"),
-                None if source.note.is_none() => wrong("a source without a year needs a note explaining why"),
+                Some(year) if !(1900..=2100).contains(&year) => report_error("the year must be between 1900 and 2100"),
+                None if source.note.is_none() => report_error("a source without a year needs a note explaining why"),
                 _ => {}
             }
             if source
@@ -153,16 +157,16 @@ impl Sources {
                 .as_ref()
                 .is_some_and(|u| !u.starts_with("https://") && !u.starts_with("http://"))
             {
-                wrong("the url must start with https:// or http://");
+                report_error("the url must start with https:// or http://");
             }
         }
         all.into_result().map(|()| Self(parsed))
     }
 
-    /// The source of a key.
+    /// Looks up a source by key.
     ///
     /// # Errors
-    /// The keys that come nearest.
+    /// Lists the closest keys if there is no match.
     pub fn get(&self, key: &str) -> Result<&Source, String> {
         self.0.get(key).ok_or_else(|| {
             format!(
@@ -179,7 +183,7 @@ impl Sources {
     }
 }
 
-/// Can this be a key?
+/// Whether the text is a valid key.
 pub fn is_key(text: &str) -> bool {
     !text.is_empty()
         && text
@@ -209,7 +213,7 @@ note = "Read in 2024."
 "#;
 
     #[test]
-    fn authors_who_are_not_named_are_others() {
+    fn a_truncated_author_list_becomes_et_al() {
         let mut some = Sources::parse(TWO).unwrap().get("dean2013").unwrap().clone();
         some.authors = vec!["Pan, Satadru".into(), OTHERS.into()];
         assert_eq!(some.short(), "Pan et al. 2013");
@@ -274,7 +278,7 @@ note = "Read in 2024."
     }
 
     #[test]
-    fn mistakes_name_their_line() {
+    fn errors_have_line_numbers() {
         let bad = TWO.replace("year = 2020", "year = 20");
         assert_eq!(
             Sources::parse(&bad).unwrap_err().to_string(),

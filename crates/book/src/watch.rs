@@ -1,4 +1,4 @@
-//! What a served book is built from, and being told when it changes.
+//! Watches the book's inputs with `notify` and debounces the events. It never compares modification times.
 
 use crate::fingerprint::{LAB_RUNNER, LEDGER, dependency_closure};
 use anyhow::{Context, Result};
@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, Sender};
 use std::time::{Duration, Instant};
 
-/// Does the book depend on this file? `path` is relative to the folder of `book.toml`.
-pub fn matters(path: &Path, src: &Path, crates: &[PathBuf]) -> bool {
+/// Whether the book depends on `path`, which is relative to the book's root.
+pub fn is_input(path: &Path, src: &Path, crates: &[PathBuf]) -> bool {
     let name = path
         .file_name()
         .map(|n| n.to_string_lossy().into_owned())
@@ -51,10 +51,10 @@ fn crate_folders(root: &Path) -> Vec<PathBuf> {
     crates.chain(modules).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
-/// Reports changed files that matter, relative to `root`, until the watcher is dropped.
+/// Sends the paths of changed inputs, relative to `root`, until the watcher is dropped.
 ///
 /// # Errors
-/// When the system cannot watch files.
+/// Fails if the system cannot watch files.
 pub fn start(root: &Path, src: &Path, changed: Sender<PathBuf>) -> Result<RecommendedWatcher> {
     let (root, src) = (root.canonicalize()?, src.to_path_buf());
     let (base, text) = (root.clone(), root.join(&src));
@@ -71,14 +71,14 @@ pub fn start(root: &Path, src: &Path, changed: Sender<PathBuf>) -> Result<Recomm
         }
         for path in event.paths {
             let path = path.strip_prefix(&base).unwrap_or(&path);
-            if matters(path, &src, &crates) {
+            if is_input(path, &src, &crates) {
                 // The receiver is gone only when the server stops.
                 let _ = changed.send(path.to_path_buf());
             }
         }
     })
     .context("cannot watch files for changes")?;
-    // The root itself, not `book.toml`: a file that an editor replaces would fall out of sight.
+    // Watch the folder, because a watch on `book.toml` would be lost when an editor replaces the file.
     watcher
         .watch(&root, RecursiveMode::NonRecursive)
         .context("cannot watch the book’s folder")?;
@@ -99,8 +99,7 @@ pub fn start(root: &Path, src: &Path, changed: Sender<PathBuf>) -> Result<Recomm
     Ok(watcher)
 }
 
-/// Waits for a change, and then until nothing has changed for a moment: saving all files is one change. Returns the
-/// first file, or `None` when no more changes can come.
+/// Waits for a burst of changes to settle and returns its first path, or `None` if the channel is closed.
 pub fn next(changes: &Receiver<PathBuf>) -> Option<PathBuf> {
     let first = changes.recv().ok()?;
     let start = Instant::now();
@@ -114,7 +113,7 @@ mod tests {
     use std::sync::mpsc;
 
     #[test]
-    fn text_theme_settings_and_manifests_matter() {
+    fn only_inputs_trigger_a_rebuild() {
         let src = Path::new("src");
         let crates = crate_folders(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
         for path in [
@@ -136,7 +135,7 @@ mod tests {
             "crates/sim/Cargo.toml",
             "crates/labs/prebuilt/02.wasm",
         ] {
-            assert!(matters(Path::new(path), src, &crates), "{path}");
+            assert!(is_input(Path::new(path), src, &crates), "{path}");
         }
         for path in [
             "src/.a.md.swp",
@@ -147,12 +146,12 @@ mod tests {
             "crates/designs/src/x/notes.md",
             "crates/book/src/a.rs",
         ] {
-            assert!(!matters(Path::new(path), src, &crates), "{path}");
+            assert!(!is_input(Path::new(path), src, &crates), "{path}");
         }
     }
 
     #[test]
-    fn many_changes_at_once_are_one() {
+    fn a_burst_of_changes_is_debounced() {
         let (tx, rx) = mpsc::channel();
         for file in ["a", "b", "c"] {
             tx.send(PathBuf::from(file)).unwrap();
@@ -173,7 +172,7 @@ mod tests {
         let seen = |file: &str| rx.iter().any(|path| path == Path::new(file));
         std::fs::write(dir.path().join("src/a.md"), "one").unwrap();
         assert!(seen("src/a.md"));
-        // As many editors save: a new file takes the old one's name.
+        // Many editors save by renaming a new file over the old one.
         std::fs::write(dir.path().join(".new"), "x").unwrap();
         std::fs::rename(dir.path().join(".new"), dir.path().join("book.toml")).unwrap();
         assert!(seen("book.toml"));

@@ -1,7 +1,6 @@
-//! Prints a hash of every result of a fixed list of runs, as `.ci/labs-node.mjs` does for the WebAssembly module.
+//! The native half of a differential test: prints result hashes that must match those of `.ci/labs-node.mjs`.
 //!
-//! The two lists must be the same, line by line: one knob setting and one seed mean one result, natively and in a page.
-//! With `DSR_SEEDS=1000` the list is another one: every lab's first picture with each of the seeds 1 to 1000.
+//! With `DSR_SEEDS=1000`, it hashes every lab's first picture for seeds 1 to 1000 instead.
 
 use serde_json::{Value, json};
 
@@ -47,26 +46,26 @@ fn main() -> Result<(), String> {
         }
     }
     for (name, text) in system_analyser::EXAMPLES {
-        println!("system {name} {}", judged(text)?);
+        println!("system {name} {}", analysis_hashes(text)?);
     }
     Ok(())
 }
 
-/// The hashes of a description's form and picture, and of its whole answer from short runs.
-fn judged(text: &str) -> Result<String, String> {
+/// Hashes a system's form and diagram, and its full analysis from short runs.
+fn analysis_hashes(text: &str) -> Result<String, String> {
     let mut page = system_analyser::Page::default();
     let mut ask = |request: Value| page.handle(&request.to_string());
     let look = ask(json!({"look": {"text": text, "width": 360}}));
-    let mut said = ask(json!({"judge": {"text": text, "seed": 7, "width": 480, "effort": 0.01}}));
-    while let Some(due @ 1..) = read(&said)?["due"].as_u64() {
+    let mut response = ask(json!({"judge": {"text": text, "seed": 7, "width": 480, "effort": 0.01}}));
+    while let Some(due @ 1..) = read(&response)?["due"].as_u64() {
         let results = (0..due).map(|case| Ok(read(&ask(json!({"run": {"case": case}})))?["result"].take()));
         let results: Vec<Value> = results.collect::<Result<_, String>>()?;
-        said = ask(json!({"take": {"results": results}}));
+        response = ask(json!({"take": {"results": results}}));
     }
-    if read(&said)?["answer"].is_null() {
-        return Err(format!("there is no answer: {said}"));
+    if read(&response)?["answer"].is_null() {
+        return Err(format!("there is no answer: {response}"));
     }
-    Ok(format!("{} {}", hash(&look), hash(&said)))
+    Ok(format!("{} {}", hash(&look), hash(&response)))
 }
 
 /// The hashes of a picture early in the run and of one after at most `slices` slices.
@@ -108,7 +107,7 @@ fn word(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-/// FNV-1a, 64 bits, over the answer's very bytes.
+/// Hashes the exact bytes of a response.
 fn hash(text: &str) -> String {
     cli_support::hash::fnv64(text.as_bytes())
 }

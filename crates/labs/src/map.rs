@@ -1,5 +1,5 @@
-//! A map of one result over two knobs of a lab: the page asks for the grid, hands in the cells that it has, and gets figure, words
-//! and table back. Which values stand in the grid is the knobs' matter alone ([`Knob::grid`]).
+//! Draws a heat map of one result over two knobs. The page requests the grid ([`Knob::grid`]), runs its cells, and
+//! sends back the values to get a figure, a summary and a table.
 
 use designs::lab::{Knob, Lab, MOST_OF_A_MAP};
 use figures::{About, Cell, Heatmap, Svg, number};
@@ -8,15 +8,15 @@ use serde::{Deserialize, Serialize};
 /// Two knobs of a lab, by name.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Pair {
+pub struct KnobPair {
     /// The lab's number.
     pub(crate) lab: String,
-    /// The knob that grows to the right, and the one that grows downwards.
+    /// The knob on the horizontal axis.
     across: String,
     down: String,
 }
 
-/// The values of a map, without results.
+/// The axis values of a heat map.
 #[derive(Serialize)]
 pub struct Grid {
     across: Values,
@@ -27,11 +27,11 @@ pub struct Grid {
 #[derive(Serialize)]
 struct Values {
     values: Vec<f64>,
-    /// The same as phrases: "the East freezes after 4 s".
+    /// The values as phrases: "the East freezes after 4 s".
     said: Vec<String>,
 }
 
-/// What is to be drawn.
+/// A request to draw a heat map.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Map {
@@ -39,52 +39,52 @@ pub struct Map {
     pub(crate) lab: String,
     across: String,
     down: String,
-    /// What the cells hold.
+    /// The name of the plotted result.
     quantity: String,
     unit: String,
     digits: usize,
     /// Row by row; `null` where there is nothing to show.
     values: Vec<Option<f64>>,
-    /// Where the two knobs stand, if the rest stands as it did.
+    /// The current values of the two knobs, if the other settings are unchanged.
     here: Option<(f64, f64)>,
     /// In CSS pixels.
     width: f64,
 }
 
-/// A map as the page shows it.
+/// A rendered heat map.
 #[derive(Serialize)]
-pub struct Drawn {
+pub struct Rendered {
     svg: Svg,
-    /// Where it is lowest and highest, in words.
+    /// A description of the minimum and maximum.
     summary: String,
     head: Vec<String>,
     rows: Vec<Vec<String>>,
 }
 
 /// A knob with its values.
-struct Side<'a> {
+struct KnobAxis<'a> {
     knob: &'a Knob,
     values: Vec<f64>,
 }
 
-impl<'a> Side<'a> {
-    fn of(lab: &'a dyn Lab, name: &str, most: usize) -> Result<Side<'a>, String> {
+impl<'a> KnobAxis<'a> {
+    fn of(lab: &'a dyn Lab, name: &str, max_values: usize) -> Result<KnobAxis<'a>, String> {
         let knob = lab
             .knobs()
             .iter()
             .find(|k| k.name == name)
             .ok_or_else(|| format!("this lab has no parameter “{name}”"))?;
-        Ok(Side { knob, values: knob.grid(most) })
+        Ok(KnobAxis { knob, values: knob.grid(max_values) })
     }
 
-    fn both(lab: &'a dyn Lab, across: &str, down: &str) -> Result<[Side<'a>; 2], String> {
+    fn both(lab: &'a dyn Lab, across: &str, down: &str) -> Result<[KnobAxis<'a>; 2], String> {
         Ok([
-            Side::of(lab, across, MOST_OF_A_MAP.0)?,
-            Side::of(lab, down, MOST_OF_A_MAP.1)?,
+            KnobAxis::of(lab, across, MOST_OF_A_MAP.0)?,
+            KnobAxis::of(lab, down, MOST_OF_A_MAP.1)?,
         ])
     }
 
-    /// What stands along its axis, with the unit where all values have it.
+    /// The axis label, with the unit if all values share it.
     fn label(&self) -> String {
         if self.knob.unit.is_empty() {
             self.knob.label.to_owned()
@@ -103,24 +103,24 @@ impl<'a> Side<'a> {
     }
 }
 
-impl Pair {
-    /// The values of a map over these two knobs.
+impl KnobPair {
+    /// The grid over these two knobs.
     ///
     /// # Errors
-    /// Names the knob that the lab does not have.
+    /// Fails if a knob is unknown.
     pub(crate) fn grid(&self, lab: &dyn Lab) -> Result<Grid, String> {
-        let [across, down] = Side::both(lab, &self.across, &self.down)?;
+        let [across, down] = KnobAxis::both(lab, &self.across, &self.down)?;
         Ok(Grid { across: across.values(), down: down.values() })
     }
 }
 
 impl Map {
-    /// Draws it, within these widths.
+    /// Draws the heat map, clamping its width to the given range.
     ///
     /// # Errors
-    /// Says what does not fit together.
-    pub(crate) fn draw(self, lab: &dyn Lab, widths: (f64, f64)) -> Result<Drawn, String> {
-        let [across, down] = Side::both(lab, &self.across, &self.down)?;
+    /// Fails if the request does not match the grid.
+    pub(crate) fn draw(self, lab: &dyn Lab, widths: (f64, f64)) -> Result<Rendered, String> {
+        let [across, down] = KnobAxis::both(lab, &self.across, &self.down)?;
         let (columns, rows) = (across.values.len(), down.values.len());
         if self.values.len() != columns * rows {
             return Err(format!(
@@ -153,7 +153,7 @@ impl Map {
         if let Some((x, y)) = here {
             map = map.here(across.knob.place(&across.values, x), down.knob.place(&down.values, y));
         }
-        Ok(Drawn {
+        Ok(Rendered {
             svg: map.draw(width.clamp(widths.0, widths.1)),
             summary,
             head: map.head(),
@@ -162,12 +162,12 @@ impl Map {
     }
 }
 
-/// Where it is lowest and highest, as a person would say it.
+/// Describes where the minimum and maximum are.
 fn words(
     ends: Option<(Cell, Cell)>,
     values: &[Option<f64>],
     (digits, unit): (usize, &str),
-    [across, down]: [&Side<'_>; 2],
+    [across, down]: [&KnobAxis<'_>; 2],
 ) -> String {
     let Some((low, high)) = ends else {
         return "No cell has a value yet.".into();

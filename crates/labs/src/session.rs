@@ -1,6 +1,6 @@
-//! A session: the labs that exist, the runs under way, and one function that answers requests.
+//! Dispatches JSON requests to labs and calculators, and tracks the active runs.
 
-use crate::map::{Drawn, Grid, Map, Pair};
+use crate::map::{Grid, KnobPair, Map, Rendered};
 use crate::module::LabEntry;
 use designs::lab::{Fact, Glance, Knob, Lab, Picture, Run, glance, read_knobs};
 use designs::playback::{Length, Stretch};
@@ -9,33 +9,33 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// More runs than a page with every lab open keeps alive; beyond it someone forgets to drop.
-const MOST_RUNS: usize = 64;
-/// One `advance` is one slice: a caller that wants to stop a run must get a word in.
-const MOST_EVENTS: u64 = 50_000_000;
-/// Seconds of a run that are told at once to whoever watches.
-const LONGEST_STRETCH: f64 = 60.0;
+/// More runs than any page needs, so exceeding this indicates a leak.
+const MAX_RUNS: usize = 64;
+/// Bounds one `advance`, so that the caller can cancel between slices.
+const MAX_EVENTS: u64 = 50_000_000;
+/// The most simulated seconds in one playback response.
+const MAX_PLAYBACK_SECONDS: f64 = 60.0;
 /// Figures are drawn for this range of widths, in CSS pixels.
 const WIDTHS: (f64, f64) = (240.0, 1600.0);
 
-/// Runs under way over a list of labs, and a list of closed forms.
+/// The available labs and calculators, and the active runs.
 pub struct Session {
     labs: Vec<LabEntry>,
     models: &'static [&'static Model],
-    runs: BTreeMap<u32, UnderWay>,
+    runs: BTreeMap<u32, ActiveRun>,
     last_run: u32,
 }
 
-/// A run, and what it is a run of.
-struct UnderWay {
+/// An active run and its lab.
+struct ActiveRun {
     run: Box<dyn Run>,
     lab: &'static (dyn Lab + Sync),
     values: Vec<f64>,
-    /// What its last picture held: its numbers, and the heads of their columns.
+    /// The facts and column headings of its latest picture.
     drawn: (Vec<Fact>, Vec<String>),
 }
 
-impl UnderWay {
+impl ActiveRun {
     fn picture(&mut self, width: f64) -> Picture {
         let picture = self.run.picture(width);
         let sides = picture.table.head.iter().skip(1).cloned().collect();
@@ -76,7 +76,7 @@ enum Request {
     Facts {
         run: u32,
     },
-    Grid(Pair),
+    Grid(KnobPair),
     Map(Map),
     Drop {
         run: u32,
@@ -90,7 +90,7 @@ enum Request {
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Answer {
+enum Response {
     Labs {
         labs: Vec<LabInfo>,
         models: &'static [&'static Model],
@@ -113,7 +113,7 @@ enum Answer {
         sides: Vec<String>,
     },
     Grid(Grid),
-    Map(Drawn),
+    Map(Rendered),
     Outputs {
         outputs: Vec<OutputValue>,
     },
@@ -138,68 +138,68 @@ struct OutputValue {
 }
 
 impl Session {
-    /// A session over these labs and closed forms, with nothing running.
+    /// Creates a session with no active runs.
     pub fn new(labs: Vec<LabEntry>, models: &'static [&'static Model]) -> Self {
         Session { labs, models, runs: BTreeMap::new(), last_run: 0 }
     }
 
-    /// Answers one request: JSON in, JSON out, an error as `{"error":"…"}`.
+    /// Handles one JSON request. An error is returned as `{"error":"…"}`.
     pub fn handle(&mut self, request: &str) -> String {
         let answer = serde_json::from_str(request)
             .map_err(|e| format!("invalid request: {e}"))
             .and_then(|r| self.answer(r))
-            .unwrap_or_else(|error| Answer::Error { error });
+            .unwrap_or_else(|error| Response::Error { error });
         serde_json::to_string(&answer)
             .unwrap_or_else(|e| format!(r#"{{"error":"the answer could not be written: {e}"}}"#))
     }
 
-    fn answer(&mut self, request: Request) -> Result<Answer, String> {
+    fn answer(&mut self, request: Request) -> Result<Response, String> {
         match request {
             Request::Labs => {
                 let info = |e: &LabEntry| LabInfo { name: e.name(), title: e.lab.title(), knobs: e.lab.knobs() };
-                Ok(Answer::Labs { labs: self.labs.iter().map(info).collect(), models: self.models })
+                Ok(Response::Labs { labs: self.labs.iter().map(info).collect(), models: self.models })
             }
             Request::Start { lab, knobs, seed } => self.start(&lab, &knobs, seed),
             Request::Advance { run, events } => {
-                let under_way = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                Ok(Answer::More { more: under_way.run.advance(events.clamp(1, MOST_EVENTS)) })
+                let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
+                Ok(Response::More { more: active.run.advance(events.clamp(1, MAX_EVENTS)) })
             }
             Request::Picture { run, width } => {
-                let under_way = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                Ok(Answer::Picture(Box::new(
-                    under_way.picture(width.clamp(WIDTHS.0, WIDTHS.1)),
+                let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
+                Ok(Response::Picture(Box::new(
+                    active.picture(width.clamp(WIDTHS.0, WIDTHS.1)),
                 )))
             }
             Request::Glance { run } => {
-                let under_way = self.runs.get(&run).ok_or_else(|| no_run(run))?;
-                let (facts, sides) = &under_way.drawn;
-                Ok(Answer::Glance(glance(under_way.lab, &under_way.values, facts, sides)))
+                let active = self.runs.get(&run).ok_or_else(|| no_run(run))?;
+                let (facts, sides) = &active.drawn;
+                Ok(Response::Glance(glance(active.lab, &active.values, facts, sides)))
             }
             Request::Length { run } => {
-                let under_way = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                let length = under_way.run.length().ok_or("playback is not available for this run")?;
-                Ok(Answer::Length(length))
+                let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
+                let length = active.run.length().ok_or("playback is not available for this run")?;
+                Ok(Response::Length(length))
             }
             Request::Stretch { run, from, until } => {
-                let under_way = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                let sides = under_way.run.stretch(from, until.min(from + LONGEST_STRETCH));
-                Ok(Answer::Stretch { sides })
+                let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
+                let sides = active.run.stretch(from, until.min(from + MAX_PLAYBACK_SECONDS));
+                Ok(Response::Stretch { sides })
             }
             Request::Facts { run } => {
-                let under_way = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                let done = under_way.picture(WIDTHS.0).done;
-                let (facts, sides) = under_way.drawn.clone();
-                Ok(Answer::Facts { done, facts, sides })
+                let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
+                let done = active.picture(WIDTHS.0).done;
+                let (facts, sides) = active.drawn.clone();
+                Ok(Response::Facts { done, facts, sides })
             }
-            Request::Grid(pair) => Ok(Answer::Grid(pair.grid(self.lab(&pair.lab)?)?)),
+            Request::Grid(pair) => Ok(Response::Grid(pair.grid(self.lab(&pair.lab)?)?)),
             Request::Map(map) => {
                 let lab = self.lab(&map.lab)?;
-                Ok(Answer::Map(map.draw(lab, WIDTHS)?))
+                Ok(Response::Map(map.draw(lab, WIDTHS)?))
             }
             Request::Drop { run } => self
                 .runs
                 .remove(&run)
-                .map(|_| Answer::Done {})
+                .map(|_| Response::Done {})
                 .ok_or_else(|| no_run(run)),
             Request::Calculate { model, inputs } => self.calculate(&model, &inputs),
         }
@@ -213,21 +213,21 @@ impl Session {
         })
     }
 
-    fn start(&mut self, name: &str, knobs: &BTreeMap<String, Value>, seed: u64) -> Result<Answer, String> {
+    fn start(&mut self, name: &str, knobs: &BTreeMap<String, Value>, seed: u64) -> Result<Response, String> {
         let lab = self.lab(name)?;
         let texts: Vec<(&str, String)> = knobs.iter().map(|(k, v)| (k.as_str(), plain(v))).collect();
         let values = read_knobs(lab, texts.iter().map(|(k, v)| (*k, v.as_str())))?;
-        if self.runs.len() >= MOST_RUNS {
-            return Err(format!("{MOST_RUNS} runs are already in progress; drop one first"));
+        if self.runs.len() >= MAX_RUNS {
+            return Err(format!("{MAX_RUNS} runs are already in progress; drop one first"));
         }
         self.last_run += 1;
         let run = lab.start(&values, seed);
-        let under_way = UnderWay { run, lab, values, drawn: Default::default() };
-        self.runs.insert(self.last_run, under_way);
-        Ok(Answer::Run { run: self.last_run })
+        let active = ActiveRun { run, lab, values, drawn: Default::default() };
+        self.runs.insert(self.last_run, active);
+        Ok(Response::Run { run: self.last_run })
     }
 
-    fn calculate(&self, id: &str, given: &BTreeMap<String, f64>) -> Result<Answer, String> {
+    fn calculate(&self, id: &str, given: &BTreeMap<String, f64>) -> Result<Response, String> {
         let model = self
             .models
             .iter()
@@ -257,7 +257,7 @@ impl Session {
                 Ok(OutputValue { name: o.name, value, text: figures::number(value, o.digits, o.unit) })
             })
             .collect::<Result<Vec<_>, _>>()?;
-        Ok(Answer::Outputs { outputs })
+        Ok(Response::Outputs { outputs })
     }
 }
 
@@ -265,7 +265,7 @@ fn no_run(run: u32) -> String {
     format!("run {run} is not in progress")
 }
 
-/// A knob's value as a person would type it: words without quotation marks, numbers as they are.
+/// Formats a knob's value as it would be typed, without JSON's quotation marks.
 fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_string)
 }

@@ -1,16 +1,16 @@
-//! Whatever a page asks, or an address makes it ask, gets an answer: a panic would end the module for good.
+//! Property tests: no request may panic, because a panic aborts the WebAssembly instance.
 //!
-//! The same cases come each time; `ROUNDS=1000` tries a thousand times as many.
+//! The cases are seeded. `ROUNDS=1000` runs a thousand times as many.
 
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use std::sync::LazyLock;
 use test_support::cases;
 
-/// What there is to ask for.
+/// The available labs.
 static LABS: LazyLock<Vec<Value>> = LazyLock::new(|| asked(&json!({"op": "labs"}))["labs"].as_array().unwrap().clone());
 
-/// The answer to a text: JSON, and words where it is an error.
+/// Sends a request and checks that the response is JSON, with a message if it is an error.
 fn answered(request: &str) -> Value {
     let answer: Value = serde_json::from_str(&labs::handle(request)).unwrap();
     if let Some(error) = answer.get("error") {
@@ -52,7 +52,7 @@ fn value() -> impl Strategy<Value = Value> {
     prop_oneof![4 => known, 1 => any::<f64>().prop_map(|n| json!(n)), 1 => any::<String>().prop_map(|s| json!(s))]
 }
 
-/// Some lab with the names of two of its knobs.
+/// Generates a lab and the names of two of its knobs.
 fn lab() -> impl Strategy<Value = (Value, [Value; 2])> {
     any::<[prop::sample::Index; 3]>().prop_map(|[lab, a, b]| {
         let lab = &LABS[lab.index(LABS.len())];
@@ -68,7 +68,7 @@ proptest! {
     #![proptest_config(cases(250))]
 
     #[test]
-    fn a_lab_starts_with_its_knobs_where_they_can_stand_or_says_why_not(
+    fn a_lab_starts_with_valid_settings_or_returns_an_error(
         (lab, knobs) in lab(),
         at in prop::array::uniform2(prop_oneof![value(), Just(json!("min")), Just(json!("max"))]),
         other in prop::option::weighted(0.1, (any::<String>(), value())),
@@ -92,7 +92,7 @@ proptest! {
     }
 
     #[test]
-    fn a_map_is_drawn_whatever_its_cells_hold(
+    fn a_map_is_drawn_for_any_cell_values(
         (lab, [across, down]) in lab(),
         cells in prop::collection::vec(prop::option::of(prop_oneof![any::<f64>(), -10.0..10.0, Just(0.0)]), 42),
         here in prop::option::of(any::<(f64, f64)>()),
@@ -115,7 +115,7 @@ proptest! {
     #![proptest_config(cases(1_000))]
 
     #[test]
-    fn any_request_is_answered(
+    fn every_request_gets_a_response(
         op in prop::sample::select(vec!["start", "advance", "picture", "glance", "facts", "grid", "map", "drop", "calculate", "fly"]),
         fields in prop::collection::btree_map(
             prop::sample::select(vec!["lab", "knobs", "seed", "run", "events", "width", "across", "down", "model", "inputs", "values", "x"]),

@@ -1,6 +1,6 @@
 //! Checks that every page and anchor of an earlier release still exists, so that readers' links keep working.
 
-use super::Built;
+use super::BuiltBook;
 use crate::data;
 use crate::finding::{Finding, Findings};
 use std::path::Path;
@@ -8,7 +8,7 @@ use std::path::Path;
 /// One line per page: its address, then its anchors, separated by spaces. Lines starting with `#` are comments.
 const FILE: &str = "released-anchors.txt";
 
-pub(super) fn check(root: &Path, book: &Built, all: &mut Findings) -> Result<(), Findings> {
+pub(super) fn check(root: &Path, book: &BuiltBook, all: &mut Findings) -> Result<(), Findings> {
     let list = data::load(root, FILE, |text| Ok(text.to_owned()))?;
     for line in list.lines().filter(|line| !line.starts_with('#')) {
         let mut words = line.split_whitespace();

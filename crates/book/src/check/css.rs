@@ -1,12 +1,12 @@
-//! Style sheets: what they load must be in the book.
+//! Checks that style sheets load only files that are in the book.
 
 use super::links::join;
-use super::{Built, Html, slashed, walk};
+use super::{BuiltBook, HtmlPage, slash_path, walk};
 use crate::finding::{Finding, Findings};
 use crate::html::Token;
 
 /// Checks every `url(…)` and `@import` of the book's style sheets and returns how many there are.
-pub(super) fn check_sheets(book: &Built, all: &mut Findings) -> std::io::Result<usize> {
+pub(super) fn check_sheets(book: &BuiltBook, all: &mut Findings) -> std::io::Result<usize> {
     let (mut n, mut files) = (0, Vec::new());
     walk(&book.folder, &mut |file| {
         if file.extension().is_some_and(|e| e == "css") {
@@ -14,12 +14,12 @@ pub(super) fn check_sheets(book: &Built, all: &mut Findings) -> std::io::Result<
         }
     })?;
     for file in files {
-        let name = slashed(file.strip_prefix(&book.folder).unwrap_or(&file));
+        let name = slash_path(file.strip_prefix(&book.folder).unwrap_or(&file));
         let base = name.rsplit_once('/').map_or("", |(folder, _)| folder).to_string();
         let text = std::fs::read_to_string(&file)?;
         for (line, url) in urls(&text) {
             n += 1;
-            if let Some(what) = wrong(book, &base, &url) {
+            if let Some(what) = errors(book, &base, &url) {
                 all.push(Finding::at(&name, line, what));
             }
         }
@@ -27,8 +27,8 @@ pub(super) fn check_sheets(book: &Built, all: &mut Findings) -> std::io::Result<
     Ok(n)
 }
 
-/// Checks the styles written into a page and returns how many addresses they hold.
-pub(super) fn check_page(page: &Html, tokens: &[Token<'_>], all: &mut Findings) -> usize {
+/// Checks a page's inline styles and returns the number of URLs in them.
+pub(super) fn check_page(page: &HtmlPage, tokens: &[Token<'_>], all: &mut Findings) -> usize {
     let (mut n, mut in_style) = (0, false);
     for token in tokens {
         let part = match token {
@@ -41,7 +41,7 @@ pub(super) fn check_page(page: &Html, tokens: &[Token<'_>], all: &mut Findings) 
         };
         for (_, url) in part.iter().flat_map(|p| urls(p)) {
             n += 1;
-            if is_outside(&url) {
+            if is_external(&url) {
                 all.push(page.finding(
                     page.line_with(&url),
                     format!("loads {url} from another host; the book must not make external requests"),
@@ -52,15 +52,15 @@ pub(super) fn check_page(page: &Html, tokens: &[Token<'_>], all: &mut Findings) 
     n
 }
 
-fn is_outside(url: &str) -> bool {
+fn is_external(url: &str) -> bool {
     url.starts_with("//") || url.starts_with("http://") || url.starts_with("https://")
 }
 
-fn wrong(book: &Built, base: &str, url: &str) -> Option<String> {
+fn errors(book: &BuiltBook, base: &str, url: &str) -> Option<String> {
     if url.starts_with("data:") || url.starts_with('#') || url.is_empty() {
         return None;
     }
-    if is_outside(url) {
+    if is_external(url) {
         return Some(format!(
             "loads {url} from another host; the book must not make external requests"
         ));
@@ -71,7 +71,7 @@ fn wrong(book: &Built, base: &str, url: &str) -> Option<String> {
     }
 }
 
-/// The addresses in a style sheet with their lines; comments are passed over.
+/// The URLs in a style sheet with their line numbers, ignoring comments.
 fn urls(css: &str) -> Vec<(usize, String)> {
     let mut bare = String::with_capacity(css.len());
     let mut rest = css;
@@ -86,7 +86,7 @@ fn urls(css: &str) -> Vec<(usize, String)> {
     for (head, ends) in [("url(", ")"), ("@import \"", "\""), ("@import '", "'")] {
         for (i, _) in bare.match_indices(head) {
             let body = &bare[i + head.len()..];
-            // An address in quotes may itself hold a bracket, as pictures written into the sheet do.
+            // A quoted URL, such as a data URL, may contain parentheses.
             let quote = body
                 .chars()
                 .next()
@@ -107,7 +107,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_are_found_with_their_lines() {
+    fn urls_are_found_with_their_lines() {
         let css = "/* url(no) \n */ a{b:url(x.png)}\n@import \"y.css\";\nc{d:url(\"data:image/svg+xml,(z)\")}";
         let found = urls(css);
         assert_eq!(

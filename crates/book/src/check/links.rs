@@ -1,17 +1,17 @@
-//! Links and whatever a page loads: they must exist, in the book, also when the book lies below a sub-path.
+//! The link checker: links and resources must resolve, even when the book is served from a sub-path.
 
-use super::{Built, Html};
+use super::{BuiltBook, HtmlPage};
 use crate::finding::Findings;
 use crate::html::{Tag, Token};
 use crate::markdown;
 use crate::preprocess::site::Site;
 use dsr::http::percent_decode;
 
-/// Checks every address on a page and returns how many there are.
-pub(super) fn check(book: &Built, page: &Html, tokens: &[Token<'_>], site: &Site, all: &mut Findings) -> usize {
+/// Checks every URL on a page and returns how many there are.
+pub(super) fn check(book: &BuiltBook, page: &HtmlPage, tokens: &[Token<'_>], site: &Site, all: &mut Findings) -> usize {
     let mut n = 0;
     let mut base = page.name.rsplit_once('/').map_or("", |(folder, _)| folder).to_string();
-    // The page for "not found" is shown at any address; its <base> says where the book begins.
+    // The 404 page is served at any URL, so its <base> points to the book's root.
     let mut from_root = false;
     for token in tokens {
         let Token::Open(tag) = token else { continue };
@@ -20,11 +20,11 @@ pub(super) fn check(book: &Built, page: &Html, tokens: &[Token<'_>], site: &Site
             from_root = true;
             continue;
         }
-        for (url, loads) in addresses(tag) {
+        for (url, loads) in urls(tag) {
             n += 1;
             let line = line_of(page, &url);
-            if let Some(what) = wrong(book, page, &base, from_root, &url, loads) {
-                all.push(page.finding(line, what));
+            if let Some(message) = link_error(book, page, &base, from_root, &url, loads) {
+                all.push(page.finding(line, message));
             }
         }
         if tag
@@ -32,7 +32,7 @@ pub(super) fn check(book: &Built, page: &Html, tokens: &[Token<'_>], site: &Site
             .is_some_and(|r| r.split(' ').any(|r| r == "prev" || r == "next"))
             && let Some(to) = tag.attr("href")
             && let Some((target, _)) = join(&base, to)
-            && site.pages.iter().any(|p| p.html == target && !p.on_path())
+            && site.pages.iter().any(|p| p.html == target && !p.on_reading_path())
         {
             all.push(page.finding(None, format!("a previous or next link points to {target}, which is not on the reading path; the template must not use mdBook’s own previous and next links")));
         }
@@ -40,8 +40,8 @@ pub(super) fn check(book: &Built, page: &Html, tokens: &[Token<'_>], site: &Site
     n
 }
 
-/// The addresses in a tag, and whether the browser fetches them by itself.
-fn addresses(tag: &Tag<'_>) -> Vec<(String, bool)> {
+/// The URLs in a tag, and whether the browser fetches each automatically.
+fn urls(tag: &Tag<'_>) -> Vec<(String, bool)> {
     let mut out = Vec::new();
     let mut take = |name: &str, loads: bool| {
         if let Some(url) = tag.attr(name) {
@@ -51,7 +51,7 @@ fn addresses(tag: &Tag<'_>) -> Vec<(String, bool)> {
     match tag.name {
         "a" | "area" => take("href", false),
         "link" => {
-            // These describe; every other kind of link is fetched.
+            // These relations are metadata; all others are fetched.
             let rel = tag.attr("rel").unwrap_or_default();
             take(
                 "href",
@@ -76,7 +76,14 @@ fn addresses(tag: &Tag<'_>) -> Vec<(String, bool)> {
     out
 }
 
-fn wrong(book: &Built, page: &Html, base: &str, from_root: bool, url: &str, loads: bool) -> Option<String> {
+fn link_error(
+    book: &BuiltBook,
+    page: &HtmlPage,
+    base: &str,
+    from_root: bool,
+    url: &str,
+    loads: bool,
+) -> Option<String> {
     if url.starts_with("//") || url.starts_with("http://") || url.starts_with("https://") {
         return loads.then(|| format!("loads {url} from another host; the book must not make external requests"));
     }
@@ -94,7 +101,7 @@ fn wrong(book: &Built, page: &Html, base: &str, from_root: bool, url: &str, load
     let Some((target, fragment)) = join(base, url) else {
         return Some(format!("dead link {url}: it points outside the book"));
     };
-    // An address of the same page.
+    // A link within the page.
     let target = if url.starts_with('#') || url.starts_with('?') {
         page.name.clone()
     } else {
@@ -112,7 +119,7 @@ fn wrong(book: &Built, page: &Html, base: &str, from_root: bool, url: &str, load
         None if book.folder.join(&target).is_file() => None,
         None => Some(format!("dead link {url}: {target} does not exist")),
         Some(to) => {
-            // A lab reads its state from the address: #lab=02&hedge_after=20.
+            // A lab reads its state from the fragment: #lab=02&hedge_after=20.
             let lab = fragment.strip_prefix("lab=").map(|state| {
                 let number = state.split('&').next().unwrap_or_default();
                 format!("lab-{number}-title")
@@ -123,7 +130,7 @@ fn wrong(book: &Built, page: &Html, base: &str, from_root: bool, url: &str, load
     }
 }
 
-/// An address relative to a folder of the book, and its fragment; `None` when it points outside the book.
+/// Resolves a URL against a folder into a path and a fragment. Returns `None` if it leaves the book.
 pub(super) fn join(base: &str, url: &str) -> Option<(String, String)> {
     let (path, fragment) = url.split_once('#').unwrap_or((url, ""));
     let path = percent_decode(path.split('?').next().unwrap_or(""))?;
@@ -144,8 +151,8 @@ pub(super) fn join(base: &str, url: &str) -> Option<(String, String)> {
     Some((parts.join("/"), percent_decode(fragment)?))
 }
 
-/// The line of the Markdown source that an address on the page comes from.
-fn line_of(page: &Html, url: &str) -> Option<usize> {
+/// The Markdown line that a URL comes from.
+fn line_of(page: &HtmlPage, url: &str) -> Option<usize> {
     let (_, source) = page.source.as_ref()?;
     let written = |to: &str| {
         let (path, rest) = to.split_at(to.find(['#', '?']).unwrap_or(to.len()));

@@ -1,10 +1,10 @@
-//! `cargo book check`: everything that can be wrong with a built book and that a build does not notice.
+//! `cargo book check`: lints the built HTML for problems that the build does not detect.
 
 mod anchors;
 mod css;
 mod links;
 mod page;
-mod repository;
+mod structure;
 #[cfg(test)]
 mod tests;
 mod wording;
@@ -18,21 +18,21 @@ use mdbook::MDBook;
 use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 
-/// What was looked at, and what is wrong.
+/// The result of a check.
 #[derive(Debug, Default)]
 pub struct Report {
-    /// Pages read.
+    /// The number of pages checked.
     pub pages: usize,
-    /// Links, pictures, scripts and style sheets followed.
+    /// The number of links, images, scripts and style sheets checked.
     pub links: usize,
-    /// The mistakes.
+    /// The problems found.
     pub findings: Findings,
 }
 
 /// Checks the book built from `root` into `folder`.
 ///
 /// # Errors
-/// When something cannot be read; mistakes are in the report.
+/// Fails if a file cannot be read. Problems in the book go in the report.
 pub fn check(root: &Path, folder: &Path) -> Result<Report> {
     let config = crate::config::read(root)?;
     let catalogue = Catalogue::load(root)?;
@@ -42,16 +42,16 @@ pub fn check(root: &Path, folder: &Path) -> Result<Report> {
 fn check_with(root: &Path, folder: &Path, catalogue: &Catalogue, config: mdbook::config::Config) -> Result<Report> {
     let src = config.book.src.clone();
     let site = Site::of(&MDBook::load_with_config(root, config)?.book);
-    let book = Built::read(root, folder, &src, &site)?;
+    let book = BuiltBook::read(root, folder, &src, &site)?;
     let mut report = Report { pages: book.pages.len(), ..Report::default() };
     let mut all = Findings::default();
-    let mut look_at = |page: &Html, all: &mut Findings| {
+    let mut inspect = |page: &HtmlPage, all: &mut Findings| {
         let tokens = tokens(&page.text);
         page::check(page, &tokens, catalogue, &site, all);
         report.links += links::check(&book, page, &tokens, &site, all) + css::check_page(page, &tokens, all);
     };
-    // The front page is the first chapter once more, at the same depth unless that lies in a folder.
-    let is_copy = |page: &Html| {
+    // The front page duplicates the first chapter, with the same links unless that chapter is in a subfolder.
+    let is_copy = |page: &HtmlPage| {
         page.name == "index.html"
             && site
                 .pages
@@ -59,16 +59,16 @@ fn check_with(root: &Path, folder: &Path, catalogue: &Catalogue, config: mdbook:
                 .is_some_and(|p| !p.html.contains('/') && p.html != page.name)
     };
     for page in book.pages.values().filter(|p| !p.is_print() && !is_copy(p)) {
-        look_at(page, &mut all);
+        inspect(page, &mut all);
     }
-    // All chapters on one page: what is wrong in one is wrong here again, so it is said only once.
+    // The print page repeats every chapter, so it would repeat their errors too.
     if all.is_empty()
         && let Some(print) = book.pages.get("print.html")
     {
-        look_at(print, &mut all);
+        inspect(print, &mut all);
     }
     report.links += css::check_sheets(&book, &mut all)?;
-    repository::check(root, &src, &book, &site, catalogue, &mut all)?;
+    structure::check(root, &src, &book, &site, catalogue, &mut all)?;
     anchors::check(root, &book, &mut all)?;
     wording::check(root, &mut all)?;
     report.findings = match all.into_result() {
@@ -79,8 +79,8 @@ fn check_with(root: &Path, folder: &Path, catalogue: &Catalogue, config: mdbook:
 }
 
 /// One page of the built book.
-struct Html {
-    /// Address relative to the book's root, with slashes.
+struct HtmlPage {
+    /// The URL relative to the book's root.
     name: String,
     text: String,
     ids: HashSet<String>,
@@ -88,17 +88,17 @@ struct Html {
     source: Option<(PathBuf, String)>,
 }
 
-impl Html {
-    /// Where a mistake of this page is mended: the Markdown file, or the page itself when it has none.
-    fn finding(&self, line: Option<usize>, what: String) -> Finding {
+impl HtmlPage {
+    /// A finding in the page's Markdown source, or in the HTML if it has no source.
+    fn finding(&self, line: Option<usize>, message: String) -> Finding {
         let file = match &self.source {
             Some((file, _)) => file.clone(),
             None => PathBuf::from(&self.name),
         };
-        Finding { file, line, what }
+        Finding { file, line, message }
     }
 
-    /// The first line of the source that holds a text.
+    /// The first source line that contains `text`.
     fn line_with(&self, text: &str) -> Option<usize> {
         let (_, source) = self.source.as_ref()?;
         source.lines().position(|l| l.contains(text)).map(|i| i + 1)
@@ -110,12 +110,12 @@ impl Html {
 }
 
 /// A built book in memory.
-struct Built {
+struct BuiltBook {
     folder: PathBuf,
-    pages: BTreeMap<String, Html>,
+    pages: BTreeMap<String, HtmlPage>,
 }
 
-impl Built {
+impl BuiltBook {
     fn read(root: &Path, folder: &Path, src: &Path, site: &Site) -> Result<Self> {
         let mut files = Vec::new();
         walk(folder, &mut |file| {
@@ -125,7 +125,7 @@ impl Built {
         })?;
         let mut pages = BTreeMap::new();
         for file in files {
-            let name = slashed(file.strip_prefix(folder)?);
+            let name = slash_path(file.strip_prefix(folder)?);
             let text = std::fs::read_to_string(&file)?;
             let of_page = site.pages.iter().find(|p| p.html == name);
             // mdBook writes the first chapter a second time as the front page.
@@ -135,13 +135,13 @@ impl Built {
                 std::fs::read_to_string(root.join(&file)).ok().map(|t| (file, t))
             });
             let ids = ids(&tokens(&text)).into_iter().collect();
-            pages.insert(name.clone(), Html { name, text, ids, source });
+            pages.insert(name.clone(), HtmlPage { name, text, ids, source });
         }
         Ok(Self { folder: folder.to_path_buf(), pages })
     }
 }
 
-/// Every id of a page, as often as it is given.
+/// Every id on a page, including duplicates.
 fn ids(tokens: &[Token<'_>]) -> Vec<String> {
     tokens
         .iter()
@@ -153,7 +153,7 @@ fn ids(tokens: &[Token<'_>]) -> Vec<String> {
         .collect()
 }
 
-/// Every file below a folder, in order of name.
+/// Visits every file below a folder, sorted by name.
 fn walk(folder: &Path, visit: &mut impl FnMut(&Path)) -> std::io::Result<()> {
     for entry in walkdir::WalkDir::new(folder).sort_by_file_name() {
         let path = entry?.into_path();
@@ -164,8 +164,8 @@ fn walk(folder: &Path, visit: &mut impl FnMut(&Path)) -> std::io::Result<()> {
     Ok(())
 }
 
-/// A path with slashes on every system.
-fn slashed(path: &Path) -> String {
+/// Formats a path with forward slashes on every platform.
+fn slash_path(path: &Path) -> String {
     path.components()
         .map(|c| c.as_os_str().to_string_lossy())
         .collect::<Vec<_>>()

@@ -1,6 +1,6 @@
-//! One page on its own: headings, ids, pictures, leftovers, names of labs, and no answer before a judgement.
+//! Checks a single page: headings, ids, alt text, unexpanded markup, widget names and spoilers.
 
-use super::{Html, ids};
+use super::{HtmlPage, ids};
 use crate::catalogue::Catalogue;
 use crate::finding::Findings;
 use crate::html::{Tag, Token, element_end};
@@ -8,7 +8,7 @@ use crate::preprocess::site::{Site, Tab};
 use std::collections::HashSet;
 
 /// Checks a page.
-pub(super) fn check(page: &Html, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
+pub(super) fn check(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
     let is_redirect = tokens.iter().any(|t| {
         matches!(t, Token::Open(tag) if tag.name == "meta" && tag.attr("http-equiv").is_some())
             && page.text.contains("url=")
@@ -17,7 +17,7 @@ pub(super) fn check(page: &Html, tokens: &[Token<'_>], catalogue: &Catalogue, si
         return;
     }
     duplicate_ids(page, tokens, all);
-    morals(page, tokens, catalogue, site, all);
+    takeaway_spoilers(page, tokens, catalogue, site, all);
     if page.is_print() || page.name == "toc.html" {
         return;
     }
@@ -29,10 +29,10 @@ pub(super) fn check(page: &Html, tokens: &[Token<'_>], catalogue: &Catalogue, si
             name(page, tag, catalogue, all);
         }
     }
-    leftovers(page, tokens, all);
+    unexpanded_markup(page, tokens, all);
 }
 
-fn duplicate_ids(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
+fn duplicate_ids(page: &HtmlPage, tokens: &[Token<'_>], all: &mut Findings) {
     let mut seen = HashSet::new();
     for id in ids(tokens) {
         if !seen.insert(id.clone()) {
@@ -44,13 +44,13 @@ fn duplicate_ids(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
     }
 }
 
-fn headings(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
+fn headings(page: &HtmlPage, tokens: &[Token<'_>], all: &mut Findings) {
     let n = tokens
         .iter()
         .filter(|t| matches!(t, Token::Open(tag) if tag.name == "h1"))
         .count();
     if n != 1 {
-        // The second title is the one to mend.
+        // Point to the second title.
         let line = page.source.as_ref().and_then(|(_, text)| {
             let titles = text.lines().enumerate().filter(|(_, l)| l.starts_with("# "));
             titles.map(|(i, _)| i + 1).nth(1)
@@ -62,7 +62,7 @@ fn headings(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
     }
 }
 
-fn picture(page: &Html, tokens: &[Token<'_>], i: usize, tag: &Tag<'_>, all: &mut Findings) {
+fn picture(page: &HtmlPage, tokens: &[Token<'_>], i: usize, tag: &Tag<'_>, all: &mut Findings) {
     let hidden = tag.attr("aria-hidden").is_some_and(|h| h == "true");
     if tag.name == "img" && !hidden && tag.attr("alt").is_none_or(|a| a.trim().is_empty()) {
         let src = tag.attr("src").unwrap_or_default();
@@ -80,8 +80,8 @@ fn picture(page: &Html, tokens: &[Token<'_>], i: usize, tag: &Tag<'_>, all: &mut
     }
 }
 
-/// The pages' content security policy lets only script files run. Data in a script element is fine.
-fn script(page: &Html, tag: &Tag<'_>, all: &mut Findings) {
+/// The content security policy allows script files and inline data, but no inline code.
+fn script(page: &HtmlPage, tag: &Tag<'_>, all: &mut Findings) {
     let is_code = tag
         .attr("type")
         .is_none_or(|t| t.is_empty() || t.contains("javascript") || t == "module");
@@ -102,39 +102,39 @@ fn script(page: &Html, tag: &Tag<'_>, all: &mut Findings) {
     }
 }
 
-/// Labs, worksheets and calculators written as HTML by hand go past the directives, so their names are checked here.
-fn name(page: &Html, tag: &Tag<'_>, catalogue: &Catalogue, all: &mut Findings) {
+/// Checks widget names, because hand-written HTML bypasses the directives' validation.
+fn name(page: &HtmlPage, tag: &Tag<'_>, catalogue: &Catalogue, all: &mut Findings) {
     let name = tag.attr("name").unwrap_or_default();
-    let wrong = match tag.name {
+    let error = match tag.name {
         "design-lab" | "design-worksheet" => catalogue.design(name).err(),
         "block-calculator" => catalogue.model(name).err(),
         _ => None,
     };
-    if let Some(what) = wrong {
+    if let Some(message) = error {
         all.push(page.finding(
             page.line_with(&format!("<{}", tag.name)),
-            format!("<{}>: {what}", tag.name),
+            format!("<{}>: {message}", tag.name),
         ));
     }
 }
 
-/// Text that a preprocessor should have turned into something.
-fn leftovers(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
-    const QUIET: [&str; 7] = ["code", "pre", "script", "style", "annotation", "textarea", "title"];
-    let mut quiet: Vec<&str> = Vec::new();
+/// Reports markup that a preprocessor should have expanded.
+fn unexpanded_markup(page: &HtmlPage, tokens: &[Token<'_>], all: &mut Findings) {
+    const VERBATIM: [&str; 7] = ["code", "pre", "script", "style", "annotation", "textarea", "title"];
+    let mut verbatim: Vec<&str> = Vec::new();
     for token in tokens {
         match token {
             Token::Open(tag) if tag.has_class("katex-error") => {
                 all.push(page.finding(None, "a formula was not rendered".into()));
             }
-            Token::Open(tag) if QUIET.contains(&tag.name) && !tag.is_void() => quiet.push(tag.name),
-            Token::Close(name, _) if quiet.last() == Some(name) => {
-                quiet.pop();
+            Token::Open(tag) if VERBATIM.contains(&tag.name) && !tag.is_void() => verbatim.push(tag.name),
+            Token::Close(name, _) if verbatim.last() == Some(name) => {
+                verbatim.pop();
             }
-            Token::Text(text) if quiet.is_empty() => {
-                for (found, what) in leftover(text) {
+            Token::Text(text) if verbatim.is_empty() => {
+                for (found, message) in find_unexpanded(text) {
                     let line = page.line_with(found.lines().next().unwrap_or(""));
-                    all.push(page.finding(line, format!("{what}: {found}")));
+                    all.push(page.finding(line, format!("{message}: {found}")));
                 }
             }
             _ => {}
@@ -142,7 +142,7 @@ fn leftovers(page: &Html, tokens: &[Token<'_>], all: &mut Findings) {
     }
 }
 
-fn leftover(text: &str) -> Vec<(String, &'static str)> {
+fn find_unexpanded(text: &str) -> Vec<(String, &'static str)> {
     let mut out = Vec::new();
     let from = |i: usize| -> String { text[i..].chars().take(40).collect::<String>().trim().to_string() };
     for (i, _) in text.match_indices("{{") {
@@ -168,7 +168,7 @@ fn leftover(text: &str) -> Vec<(String, &'static str)> {
         let rest = text[i + 1..].trim_start_matches('$');
         let Some(end) = rest.find('$') else { break };
         let inner = &rest[..end];
-        // Sums of money can stand between two dollar signs; formulas have one of these.
+        // Two prices also enclose text in dollar signs, so look for TeX syntax.
         let tight = !inner.starts_with(char::is_whitespace) && !inner.ends_with(char::is_whitespace);
         if tight && inner.contains(['\\', '^', '_', '=', '{']) {
             out.push((from(i), "a formula was not rendered"));
@@ -183,8 +183,8 @@ fn leftover(text: &str) -> Vec<(String, &'static str)> {
     out
 }
 
-/// What a design teaches is said in its debrief, and to the instructor, but nowhere on the way in.
-fn morals(page: &Html, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
+/// A design's takeaway may appear only in its debrief and facilitation notes.
+fn takeaway_spoilers(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
     let plain = |text: &str| -> String {
         let words = text.replace(['*', '_', '`', '’', '\''], "");
         words.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -228,9 +228,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn leftovers_are_told_from_ordinary_text() {
+    fn unexpanded_markup_is_distinguished_from_prose() {
         for fine in ["costs $5 or $6", "$5–$6", "{ {", "{{", "[x]", "a [@ b", "1 < 2", "\\$"] {
-            assert_eq!(leftover(fine), [], "{fine}");
+            assert_eq!(find_unexpanded(fine), [], "{fine}");
         }
         for bad in [
             "{{fact x}}",
@@ -242,7 +242,7 @@ mod tests {
             "cost $5 and $a_1$",
             "\\(x\\)",
         ] {
-            assert_eq!(leftover(bad).len(), 1, "{bad}: {:?}", leftover(bad));
+            assert_eq!(find_unexpanded(bad).len(), 1, "{bad}: {:?}", find_unexpanded(bad));
         }
     }
 }

@@ -1,35 +1,35 @@
-//! One planted mistake of each kind: the check finds it, with the place where it is mended, and finds nothing else.
+//! Injects one error of each kind and verifies that only that error is reported, at the right line.
 
 use super::*;
 use crate::{build, config, fixture};
 use std::fs;
 
-/// A book that is in order, built into `out`.
-struct Planted(tempfile::TempDir);
+/// A valid book, built into `out`.
+struct TestBook(tempfile::TempDir);
 
-impl Planted {
+impl TestBook {
     fn new() -> Self {
         let dir = tempfile::tempdir().unwrap();
-        let planted = Self(dir);
-        planted.write(
+        let test_book = Self(dir);
+        test_book.write(
             "book.toml",
             "[book]\ntitle = \"Small\"\n[preprocessor.workbook]\ncommand = \"x\"\nbefore = [\"katex\", \"links\"]\n\
              [preprocessor.katex]\ncommand = \"x\"\nbefore = [\"links\"]\nno-css = true\n[output.html]\nplayground = { runnable = false }\n\
              additional-css = [\"theme/own.css\"]\n",
         );
-        planted.write("theme/own.css", "a { color: red }\n");
-        // mdBook's own template has a second title and its own way on: ours has neither.
-        planted.write("theme/index.hbs", "<!DOCTYPE html><html lang=\"en\"><head><title>{{ title }}</title>{{#each additional_css}}<link rel=\"stylesheet\" href=\"{{ resource this }}\">{{/each}}</head><body><main>{{{ content }}}</main></body></html>");
-        planted.write(
+        test_book.write("theme/own.css", "a { color: red }\n");
+        // Unlike ours, mdBook's template has a second title and its own navigation links.
+        test_book.write("theme/index.hbs", "<!DOCTYPE html><html lang=\"en\"><head><title>{{ title }}</title>{{#each additional_css}}<link rel=\"stylesheet\" href=\"{{ resource this }}\">{{/each}}</head><body><main>{{{ content }}}</main></body></html>");
+        test_book.write(
             "src/SUMMARY.md",
             "# Summary\n\n- [One](one.md)\n- [Sub](sub/README.md)\n",
         );
-        planted.write("src/one.md", "# One\n\n[sub](sub/README.md#part)\n");
-        planted.write(
+        test_book.write("src/one.md", "# One\n\n[sub](sub/README.md#part)\n");
+        test_book.write(
             "src/sub/README.md",
             "# Sub\n\n## Part\n\n[one](../one.md) costs \\$5 or \\$6\n",
         );
-        planted
+        test_book
     }
 
     fn write(&self, name: &str, text: &str) {
@@ -42,7 +42,7 @@ impl Planted {
         build::build(self.0.path(), &self.0.path().join("out")).unwrap();
     }
 
-    /// The findings, a line each; the names of the built style sheets without their hash.
+    /// The findings, one per line.
     fn findings(&self) -> String {
         let root = self.0.path();
         let mut catalogue = fixture::catalogue();
@@ -55,7 +55,7 @@ impl Planted {
         report.findings.to_string()
     }
 
-    /// Plants text at the end of `one.md` and returns what is found.
+    /// Appends text to `one.md`, rebuilds and returns the findings.
     fn one(&self, text: &str) -> String {
         self.write("src/one.md", &format!("# One\n\n[sub](sub/README.md#part)\n\n{text}\n"));
         self.build();
@@ -64,15 +64,15 @@ impl Planted {
 }
 
 #[test]
-fn a_book_in_order_has_no_findings() {
-    let p = Planted::new();
+fn a_valid_book_has_no_findings() {
+    let p = TestBook::new();
     p.build();
     assert_eq!(p.findings(), "");
 }
 
 #[test]
 fn dead_links_and_anchors_name_the_markdown_line() {
-    let p = Planted::new();
+    let p = TestBook::new();
     assert_eq!(
         p.one(
             "[a](none.md)\n[b](sub/README.md#nope) [c](#nowhere) [d](../../out.md)\n[e](/one.html)\n[f](javascript:x)"
@@ -88,7 +88,7 @@ fn dead_links_and_anchors_name_the_markdown_line() {
 
 #[test]
 fn a_link_to_a_labs_state_needs_the_lab() {
-    let p = Planted::new();
+    let p = TestBook::new();
     let lab = "<h3 id=\"lab-02-title\">A lab</h3>\n\n";
     assert_eq!(p.one(&format!("{lab}[a run](#lab=02&hedge_after=20)")), "");
     assert_eq!(
@@ -98,8 +98,8 @@ fn a_link_to_a_labs_state_needs_the_lab() {
 }
 
 #[test]
-fn what_is_loaded_from_outside_is_found_and_links_out_are_not() {
-    let p = Planted::new();
+fn external_resources_are_rejected_but_external_links_are_allowed() {
+    let p = TestBook::new();
     assert_eq!(
         p.one("[fine](https://example.org)\n\n<script src=\"https://evil.example/x.js\"></script>\n\n<img src=\"//evil.example/x.png\" alt=\"x\">\n\n<p style=\"background: url(http://evil.example/y.png)\">x</p>"),
         "src/one.md:7: loads https://evil.example/x.js from another host; the book must not make external requests\n\
@@ -109,8 +109,8 @@ fn what_is_loaded_from_outside_is_found_and_links_out_are_not() {
 }
 
 #[test]
-fn style_sheets_load_only_what_is_there() {
-    let p = Planted::new();
+fn style_sheet_resources_must_exist() {
+    let p = TestBook::new();
     p.write(
         "theme/own.css",
         "a{}\nb { background: url(none.png) }\nc { src: url(\"https://evil.example/f.woff2\") }\n",
@@ -129,8 +129,8 @@ fn style_sheets_load_only_what_is_there() {
 }
 
 #[test]
-fn ids_stand_once() {
-    let p = Planted::new();
+fn ids_must_be_unique() {
+    let p = TestBook::new();
     assert_eq!(
         p.one("<p id=\"x\">a</p>\n\n<p id=\"x\">b</p>"),
         "src/one.md:5: the id “x” appears more than once on the page"
@@ -139,7 +139,7 @@ fn ids_stand_once() {
 
 #[test]
 fn a_page_has_one_title() {
-    let p = Planted::new();
+    let p = TestBook::new();
     assert_eq!(
         p.one("# Two"),
         "src/one.md:5: the page has 2 titles (h1); it must have exactly one, in its Markdown source"
@@ -147,8 +147,8 @@ fn a_page_has_one_title() {
 }
 
 #[test]
-fn pictures_have_words() {
-    let p = Planted::new();
+fn images_need_alt_text() {
+    let p = TestBook::new();
     p.write("src/x.png", "");
     let found = p.one("![](x.png)\n\n![words](x.png)\n\n<svg role=\"img\"><path d=\"M0 0\" /></svg>");
     assert_eq!(
@@ -159,8 +159,8 @@ fn pictures_have_words() {
 }
 
 #[test]
-fn scripts_stand_in_files() {
-    let p = Planted::new();
+fn inline_scripts_are_rejected() {
+    let p = TestBook::new();
     assert_eq!(
         p.one("<script>alert(1)</script>\n\n<p onclick=\"x()\">x</p>\n\n<script type=\"application/json\">{}</script>"),
         "src/one.md:5: the content security policy blocks inline scripts; move this script to a file\n\
@@ -169,8 +169,8 @@ fn scripts_stand_in_files() {
 }
 
 #[test]
-fn leftovers_are_found_in_text_and_not_in_code() {
-    let p = Planted::new();
+fn unexpanded_markup_is_reported_except_in_code() {
+    let p = TestBook::new();
     assert_eq!(p.one("`{{fact x}}` `[@a]` `$x^2$`"), "");
     // As if a preprocessor had not run.
     let page = p.0.path().join("out/one.html");
@@ -191,7 +191,7 @@ fn leftovers_are_found_in_text_and_not_in_code() {
 
 #[test]
 fn names_of_labs_and_calculators_are_known() {
-    let p = Planted::new();
+    let p = TestBook::new();
     for name in ["02", "99", "calculators"] {
         p.write(&format!("src/assets/labs/{name}.js"), "");
     }
@@ -205,7 +205,7 @@ fn names_of_labs_and_calculators_are_known() {
 
 #[test]
 fn a_missing_lab_is_an_error_unless_the_modules_are_stale() {
-    let p = Planted::new();
+    let p = TestBook::new();
     let lab = "<design-lab name=\"02\"></design-lab>";
     let missing =
         |name: &str| format!("assets/labs/{name}.js: does not exist, but a page needs it; run `cargo xtask labs`");
@@ -222,15 +222,15 @@ fn a_missing_lab_is_an_error_unless_the_modules_are_stale() {
 
 #[test]
 fn a_page_that_summary_does_not_name_is_found() {
-    let p = Planted::new();
+    let p = TestBook::new();
     p.write("src/lost.md", "# Lost\n");
     p.build();
     assert_eq!(p.findings(), "src/lost.md: this page is not listed in SUMMARY.md");
 }
 
 #[test]
-fn a_moral_is_found_outside_its_debrief() {
-    let p = Planted::new();
+fn a_takeaway_outside_its_debrief_is_reported() {
+    let p = TestBook::new();
     assert_eq!(
         p.one("They say: the slowest of *many* decides."),
         "",
@@ -244,9 +244,9 @@ fn a_moral_is_found_outside_its_debrief() {
 
 #[test]
 fn a_design_with_a_page_needs_all_six_and_its_blocks() {
-    let p = Planted::new();
+    let p = TestBook::new();
     p.build();
-    // The design of the fixture is known only to the catalogue of the test, so its page is added after the build.
+    // Only the test's catalogue knows the fixture design, so its page is added after the build.
     p.write("src/designs/02-fixture-search/README.md", "# F\n");
     p.write(
         "src/SUMMARY.md",
@@ -274,8 +274,8 @@ fn a_design_with_a_page_needs_all_six_and_its_blocks() {
 }
 
 #[test]
-fn a_key_is_found_neither_by_search_nor_from_a_page_of_the_learners() {
-    let p = Planted::new();
+fn answer_keys_are_not_searchable_or_linked_for_learners() {
+    let p = TestBook::new();
     p.write(
         "src/SUMMARY.md",
         "# Summary\n\n- [One](one.md)\n- [Sub](sub/README.md)\n- [Key](instructor/check-key.md)\n- [Plan](instructor/plan.md)\n",
@@ -309,8 +309,8 @@ fn a_key_is_found_neither_by_search_nor_from_a_page_of_the_learners() {
 }
 
 #[test]
-fn the_way_on_and_the_search_do_not_lead_to_answers() {
-    let p = Planted::new();
+fn navigation_and_search_do_not_lead_to_answers() {
+    let p = TestBook::new();
     p.build();
     p.write("src/designs/02-fixture-search/debrief.md", "# D\n");
     p.write(
@@ -344,7 +344,7 @@ fn the_way_on_and_the_search_do_not_lead_to_answers() {
 
 #[test]
 fn a_released_page_or_anchor_must_still_exist() {
-    let book = Planted::new();
+    let book = TestBook::new();
     book.write("released-anchors.txt", "# A comment\none.html one old-name\n");
     assert_eq!(book.one("## New name {#old-name}"), "");
     let found = book.one("## New name");

@@ -1,6 +1,6 @@
 //! A prose linter: flags the retired terms in `data/retired-terms.toml` wherever readers would see them.
 
-use super::{slashed, walk};
+use super::{slash_path, walk};
 use crate::data;
 use crate::finding::{Finding, Findings};
 use crate::markdown::line_of;
@@ -14,7 +14,8 @@ use std::sync::LazyLock;
 
 const FILE: &str = "retired-terms.toml";
 
-/// Text that is not prose: inline code, link targets, anchors, format arguments, and directives up to their quoted words.
+/// Text that is not prose: inline code, link targets, anchors, format arguments, and directives up to their quoted
+/// words.
 static NOT_PROSE: LazyLock<Regex> =
     LazyLock::new(|| Regex::new(r#"`[^`\n]*`|\]\([^)\n]*\)|\{\{[^"}\n]*|\{#?[\w-]+[:}]"#).expect("a valid pattern"));
 
@@ -63,7 +64,7 @@ pub(super) fn check(root: &Path, all: &mut Findings) -> Result<()> {
             walk(&root.join(folder), &mut |file| files.push(file.to_path_buf()))?;
         }
         for file in files {
-            let name = slashed(file.strip_prefix(root)?);
+            let name = slash_path(file.strip_prefix(root)?);
             if config.skip.iter().any(|skipped| name.starts_with(skipped)) {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! Pages as PDF, printed by a Chromium.
+//! Prints pages to PDF with headless Chromium.
 
 use anyhow::{Result, bail};
 use std::fs;
@@ -18,11 +18,11 @@ pub fn find_chromium() -> Option<PathBuf> {
         .find(|program| program.is_file())
 }
 
-/// The longest that one page may take.
-const PATIENCE: Duration = Duration::from_secs(60);
+/// The timeout for printing one page.
+const TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The address of a file on this machine. Whatever an address gives a meaning to, as `#`, `?` and `%`, is escaped.
-fn file_address(path: &Path) -> String {
+/// A percent-encoded `file://` URL.
+fn file_url(path: &Path) -> String {
     let byte = |b: u8| match b {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'/' | b'.' | b'-' | b'_' | b'~' => char::from(b).to_string(),
         b => format!("%{b:02X}"),
@@ -34,7 +34,7 @@ fn file_address(path: &Path) -> String {
 }
 
 pub(super) fn print(chromium: &Path, page: &Path, part: &str, pdf: &Path) -> Result<()> {
-    // A browser that is run by root, as in a container, refuses its sandbox; what it shows is our own page.
+    // Chromium's sandbox does not start as root, as in a container. Retrying without it is safe for our own pages.
     let tries: [&[&str]; 2] = [&[], &["--no-sandbox"]];
     for more in tries {
         let profile = tempfile::tempdir()?;
@@ -48,17 +48,17 @@ pub(super) fn print(chromium: &Path, page: &Path, part: &str, pdf: &Path) -> Res
             .args(more)
             .arg(format!("--user-data-dir={}", profile.path().display()))
             .arg(format!("--print-to-pdf={}", pdf.display()))
-            .arg(file_address(page) + part)
+            .arg(file_url(page) + part)
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(Stdio::null())
             .spawn()?;
         let begun = Instant::now();
         while child.try_wait()?.is_none() {
-            if begun.elapsed() > PATIENCE {
+            if begun.elapsed() > TIMEOUT {
                 let _ = child.kill();
                 let _ = child.wait();
-                bail!("the browser timed out after {} s", PATIENCE.as_secs());
+                bail!("the browser timed out after {} s", TIMEOUT.as_secs());
             }
             std::thread::sleep(Duration::from_millis(50));
         }
@@ -74,8 +74,8 @@ pub(super) fn print(chromium: &Path, page: &Path, part: &str, pdf: &Path) -> Res
     bail!("the browser produced no PDF")
 }
 
-/// The pages of a PDF.
-pub(super) fn sides_of(pdf: &[u8]) -> u32 {
+/// Counts the pages of a PDF.
+pub(super) fn page_count(pdf: &[u8]) -> u32 {
     const PAGE: &[u8] = b"/Type /Page";
     let ends = |w: &&[u8]| w.starts_with(PAGE) && w[PAGE.len()] != b's';
     pdf.windows(PAGE.len() + 1).filter(ends).count() as u32
@@ -88,22 +88,22 @@ mod tests {
     #[test]
     fn the_pages_of_a_pdf_are_counted() {
         assert_eq!(
-            sides_of(b"<</Type /Pages /Count 2>> <</Type /Page\n>> <</Type /Page /Parent 1>>"),
+            page_count(b"<</Type /Pages /Count 2>> <</Type /Page\n>> <</Type /Page /Parent 1>>"),
             2
         );
     }
 
     #[test]
-    fn a_folder_may_be_called_as_one_likes() {
+    fn special_characters_in_paths_are_encoded() {
         let page = Path::new("/home/ä b/C# 50%/is it?/a~1_b.html");
         assert_eq!(
-            file_address(page),
+            file_url(page),
             "file:///home/%C3%A4%20b/C%23%2050%25/is%20it%3F/a~1_b.html"
         );
     }
 
     #[test]
-    fn a_program_that_prints_nothing_is_named() {
+    fn a_browser_that_produces_no_pdf_is_reported() {
         let folder = tempfile::tempdir().unwrap();
         let program = Path::new(if cfg!(windows) { "where.exe" } else { "/bin/true" });
         let e = print(program, &folder.path().join("a.html"), "", &folder.path().join("a.pdf")).unwrap_err();

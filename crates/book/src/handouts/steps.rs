@@ -1,4 +1,4 @@
-//! Steps on paper, for rooms without laptops.
+//! Renders exercise steps as printable pages for classes without laptops.
 
 use crate::catalogue::Catalogue;
 use crate::html::escape;
@@ -7,15 +7,14 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::Path;
 
-/// The folder of the steps that are done on paper, beside the list.
+/// The output folder, relative to the built book.
 pub(super) const STEPS: &str = "steps";
 
-/// The day's step of each design as a page of its own, for rooms without laptops: the head of the file in which it is solved, which says
-/// what is given and what is judged, and lines to write on.
+/// Writes a page for each design's in-class step, with the task from its starter file and lines to write on.
 pub(super) fn write(root: &Path, book: &Path, catalogue: &Catalogue) -> Result<()> {
     let folder = book.join(STEPS);
     fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    // The sheets look like the book: they take its style sheets, whose names change with their content.
+    // Reuse the book's style sheets, whose names contain content hashes.
     let index = fs::read_to_string(book.join("index.html")).unwrap_or_default();
     let styles: String = index
         .lines()
@@ -36,7 +35,7 @@ pub(super) fn write(root: &Path, book: &Path, catalogue: &Catalogue) -> Result<(
     Ok(())
 }
 
-/// One step on paper.
+/// Renders one step.
 fn step_sheet(design: &str, source: &str, styles: &str) -> String {
     let head: Vec<&str> = source
         .lines()
@@ -67,7 +66,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_step_on_paper_has_the_head_of_its_file() {
+    fn a_printed_step_includes_its_starters_header() {
         let source = "//! Step 4 · operate: a rule.\n//!\n//! | you return | then |\n//! |---|---|\n//! | `Wait` | nothing |\n\nuse a;\n//! no\n";
         let sheet = step_sheet("02 Search", source, "");
         assert!(sheet.contains("<h1>Step 4 · operate: a rule.</h1>"), "{sheet}");

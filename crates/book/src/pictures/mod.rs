@@ -1,14 +1,14 @@
-//! A design's pictures: data beside its manifest. What stands where is drawn without the simulator; what a run shows is asked of it.
+//! Renders the figures declared in a design's `pictures.toml`: static diagrams, and charts of simulated results.
 
-mod places;
-mod runs;
+mod charts;
+mod diagram;
 #[cfg(test)]
 mod tests;
 
+use charts::{LabFigure, Sweep};
 use design_schema::page::Figure;
+use diagram::Diagram;
 use figures::About;
-use places::Places;
-use runs::{Over, Own};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -20,19 +20,19 @@ pub(crate) const FILE: &str = "pictures.toml";
 #[serde(transparent)]
 pub struct Pictures(BTreeMap<String, Picture>);
 
-/// What a picture asks of a design's lab.
+/// The lab queries that charts need.
 pub trait Lab {
-    /// One of its figures, for two widths, with these knobs turned.
+    /// Draws one of the lab's figures at two widths with the given knob settings.
     ///
     /// # Errors
-    /// What the simulator says.
+    /// Returns the simulator's error message.
     fn figure(&self, name: &str, widths: [f64; 2], knobs: &str) -> Result<[Figure; 2], String>;
 
-    /// Results of several runs, a row for each.
+    /// Runs a parameter sweep and returns one row per run.
     ///
     /// # Errors
-    /// What the simulator says.
-    fn along(&self, results: &str, knobs: &str) -> Result<Vec<Vec<Option<f64>>>, String>;
+    /// Returns the simulator's error message.
+    fn sweep(&self, results: &str, knobs: &str) -> Result<Vec<Vec<Option<f64>>>, String>;
 }
 
 /// One picture.
@@ -40,16 +40,16 @@ pub trait Lab {
 #[serde(try_from = "toml::Table")]
 struct Picture {
     title: String,
-    /// The picture in words, for whoever does not see it. The lab has words of its own for what it draws.
-    told: Option<String>,
-    shows: Shows,
+    /// The alt text. A lab's figures have a default.
+    alt_text: Option<String>,
+    content: Content,
 }
 
 #[derive(Debug)]
-enum Shows {
-    Places(Places),
-    Own(Own),
-    Over(Over),
+enum Content {
+    Diagram(Diagram),
+    LabFigure(LabFigure),
+    Sweep(Sweep),
 }
 
 impl TryFrom<toml::Table> for Picture {
@@ -61,31 +61,31 @@ impl TryFrom<toml::Table> for Picture {
             _ => None,
         };
         let missing = serde::de::Error::missing_field;
-        let (title, told) = (words("title").ok_or_else(|| missing("title"))?, words("told"));
-        // What only one kind of picture has says which it is.
-        let shows = match &table {
-            t if t.contains_key("figure") => Shows::Own(table.try_into()?),
-            _ if told.is_none() => return Err(missing("told")),
-            t if t.contains_key("turned") => Shows::Over(table.try_into()?),
-            _ => Shows::Places(table.try_into()?),
+        let (title, alt_text) = (words("title").ok_or_else(|| missing("title"))?, words("told"));
+        // Infer the kind from a key that only that kind has.
+        let content = match &table {
+            t if t.contains_key("figure") => Content::LabFigure(table.try_into()?),
+            _ if alt_text.is_none() => return Err(missing("told")),
+            t if t.contains_key("turned") => Content::Sweep(table.try_into()?),
+            _ => Content::Diagram(table.try_into()?),
         };
-        Ok(Picture { title, told, shows })
+        Ok(Picture { title, alt_text, content })
     }
 }
 
 impl Pictures {
-    /// Reads the file's text.
+    /// Parses the file's contents.
     ///
     /// # Errors
-    /// What is wrong, and in which line.
+    /// Reports the error with its line.
     pub fn parse(text: &str) -> Result<Self, toml::de::Error> {
         toml::from_str(text)
     }
 
-    /// A picture, wide and narrow; `None` if there is none of that name.
+    /// Draws the wide and narrow versions of a figure, or returns `None` if the name is unknown.
     ///
     /// # Errors
-    /// What is unknown, does not fit, or is no rectangle; and what the simulator says.
+    /// Fails if the definition is invalid or the simulator fails.
     pub fn draw(
         &self,
         lab: &dyn Lab,
@@ -95,21 +95,23 @@ impl Pictures {
     ) -> Option<Result<[Figure; 2], String>> {
         let picture = self.0.get(name)?;
         let id = format!("design-{number}-{}", name.replace('_', "-"));
-        let about = || About::new(&*id, &*picture.title, picture.told.as_deref().unwrap_or_default());
-        let drawn = match &picture.shows {
-            Shows::Places(places) => places.draw(&about(), widths),
-            Shows::Over(over) => over.draw(lab, &about(), widths),
-            Shows::Own(own) => own.draw(lab, (&id, &picture.title, picture.told.as_deref()), widths),
+        let about = || About::new(&*id, &*picture.title, picture.alt_text.as_deref().unwrap_or_default());
+        let drawn = match &picture.content {
+            Content::Diagram(diagram) => diagram.draw(&about(), widths),
+            Content::Sweep(sweep) => sweep.draw(lab, &about(), widths),
+            Content::LabFigure(lab_figure) => {
+                lab_figure.draw(lab, (&id, &picture.title, picture.alt_text.as_deref()), widths)
+            }
         };
         Some(drawn.map_err(|e| format!("{FILE} of design {number}, “{name}”: {e}")))
     }
 
-    /// The run of the lab that a picture shows, as knobs that differ from how it opens; `None` if it shows none.
+    /// The non-default knob settings of the lab run that a figure shows, if any.
     pub fn run(&self, name: &str) -> Option<String> {
-        match &self.0.get(name)?.shows {
-            Shows::Places(_) => None,
-            Shows::Own(own) => Some(own.run.clone()),
-            Shows::Over(over) => Some(over.run()),
+        match &self.0.get(name)?.content {
+            Content::Diagram(_) => None,
+            Content::LabFigure(lab_figure) => Some(lab_figure.run.clone()),
+            Content::Sweep(sweep) => Some(sweep.run()),
         }
     }
 }

@@ -1,3 +1,5 @@
+//! Tests the parsing and rendering of `pictures.toml`.
+
 use super::*;
 use crate::fixture;
 
@@ -20,7 +22,7 @@ fn placed(grid: &str, arrows: &str) -> Result<[Figure; 2], String> {
 }
 
 #[test]
-fn words_stand_once_and_places_twice() {
+fn both_layouts_share_their_labels() {
     let [wide, narrow] = placed("root a\nroot more\n", "\"root ~> a\"").unwrap();
     assert!(wide.svg.contains("design-02-search-720") && narrow.svg.contains("design-02-search-340"));
     assert_eq!(wide.rows[0], ["root", "merges", "leaf (dashed)"]);
@@ -28,7 +30,7 @@ fn words_stand_once_and_places_twice() {
 }
 
 #[test]
-fn what_is_wrong_is_named() {
+fn invalid_definitions_are_reported() {
     for (grid, arrows, says) in [
         ("root b", "", "“b” is in the grid but not in `parts`"),
         ("root a\na root", "", "“root” do not form a rectangle"),
@@ -55,7 +57,7 @@ fn what_is_wrong_is_named() {
 }
 
 #[test]
-fn a_run_of_the_lab_has_the_words_of_the_page() {
+fn a_lab_figure_uses_the_pages_title_and_alt_text() {
     let text = "[storm]\ntitle = \"T & T\"\ntold = \"Told.\"\nfigure = \"times\"\nrun = \"storm=2\"";
     let [wide, narrow] = drawn(text, "storm").unwrap();
     for (figure, width) in [(wide, 720), (narrow, 340)] {
@@ -72,7 +74,7 @@ fn a_run_of_the_lab_has_the_words_of_the_page() {
 }
 
 #[test]
-fn results_over_a_knob_are_a_line_each() {
+fn a_sweep_draws_one_line_per_result() {
     let text = "[waits]\ntitle = \"T\"\ntold = \"D\"\nturned = \"storm=1,2,3 leaves=5\"\nacross = \"storm\"\nup = [\"p90\", \"ms\"]\nto = 9\nlines = [[\"wait\", \"p90_wait\"]]";
     let [wide, _] = drawn(text, "waits").unwrap();
     assert_eq!(wide.rows.len(), 3);

@@ -1,10 +1,10 @@
-//! `{{agenda NAME}}`: a day of `days.toml` as a table, with the times worked out; and whether what is read in it can be read in time.
+//! Renders `{{agenda NAME}}` as a timetable, and checks that each brief can be read in its scheduled time.
 
 use super::blocks::command;
 use super::site::Tab;
 use super::{Cx, Page};
 use crate::catalogue::Catalogue;
-use crate::days::{FILE, Timed, What};
+use crate::days::{Activity, FILE, ScheduledBlock};
 use crate::finding::Finding;
 use crate::html::escape;
 use cli_support::text::plural;
@@ -20,9 +20,9 @@ pub(super) fn agenda(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
     let timed = day.begins.is_some();
     let (mut rows, mut work, mut pauses, mut sessions) = (String::new(), 0, 0, 0);
     let mut now = None;
-    for Timed { at, minutes, what } in &schedule {
+    for ScheduledBlock { at, minutes, what } in &schedule {
         let time = at.map_or_else(String::new, |at| at.to_string());
-        // Without times a design, or anything else that is not a part of one, is a session of its own.
+        // In a weekly course, each design or standalone activity is one session.
         let mut session = || {
             sessions += 1;
             if timed {
@@ -32,13 +32,13 @@ pub(super) fn agenda(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
             }
         };
         let (class, cells) = match what {
-            What::Design { number, needs } => {
+            Activity::Design { number, needs } => {
                 now = Some(&cx.catalogue.design(number)?.manifest);
                 let head = design(cx, page, number, *minutes, needs)?;
                 let head = format!("<th scope=\"rowgroup\" colspan=\"3\">{}{head}</th>", session());
                 ("group", head)
             }
-            What::Part(text) => {
+            Activity::Part(text) => {
                 work += minutes;
                 let run = now.map_or_else(String::new, |m| command(m, text));
                 (
@@ -46,11 +46,11 @@ pub(super) fn agenda(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
                     cells(&time, *minutes, &format!("{}{run}", page.text(cx, text, false)?)),
                 )
             }
-            What::Pause(name) => {
+            Activity::Break(name) => {
                 pauses += minutes;
                 ("pause", cells(&time, *minutes, &escape(name)))
             }
-            What::Other(text, needs) => {
+            Activity::Other(text, needs) => {
                 work += minutes;
                 let (text, ready) = (page.text(cx, text, false)?, ready(cx, page, needs)?);
                 let text = format!("{}{text}{ready}", session());
@@ -80,7 +80,7 @@ fn cells(time: &str, minutes: u32, what: &str) -> String {
     format!("<td class=\"time\">{time}</td><td class=\"minutes\">{minutes}</td><td>{what}</td>")
 }
 
-/// What has to lie ready, behind a block.
+/// Renders the materials to prepare for an activity.
 fn ready(cx: &Cx<'_>, page: &mut Page, needs: &str) -> Result<String, String> {
     match needs {
         "" => Ok(String::new()),
@@ -91,11 +91,11 @@ fn ready(cx: &Cx<'_>, page: &mut Page, needs: &str) -> Result<String, String> {
     }
 }
 
-/// A design's name and minutes, with links to what is handed out, shown and said, and what else has to lie ready.
+/// Renders a design's title and duration, with links to its materials.
 fn design(cx: &Cx<'_>, page: &mut Page, number: &str, minutes: u32, needs: &str) -> Result<String, String> {
     let design = cx.catalogue.design(number)?;
     let folder = design.manifest.folder();
-    // At these addresses the brief and the sheet print as they are handed out.
+    // These fragments print the brief and the worksheet as hand-outs.
     let link = |tab: Tab, part: &str, word: &str| {
         let target = cx.site.page(&format!("designs/{folder}/{}", tab.file()))?;
         Some(format!("<a href=\"{}{part}\">{word}</a>", page.href(target)))
@@ -119,11 +119,10 @@ fn design(cx: &Cx<'_>, page: &mut Page, number: &str, minutes: u32, needs: &str)
     ))
 }
 
-/// Words a minute that nobody is asked to read faster than: half the pace of ordinary prose, since a brief is read with a pencil.
-const PACE: usize = 120;
+/// The assumed reading speed in words per minute: half the usual rate, because learners annotate a brief.
+const WORDS_PER_MINUTE: usize = 120;
 
-/// Briefs that cannot be read in the minutes that their manifests give for it. What a design hands out besides its brief stands
-/// between the brief and the worksheet, and is read with it.
+/// Reports briefs that are too long for their scheduled time. Pages between the brief and the worksheet count too.
 pub(super) fn too_long(catalogue: &Catalogue, pages: &[(&Path, &str)]) -> Vec<Finding> {
     let mut all = Vec::new();
     for d in &catalogue.designs {
@@ -139,12 +138,12 @@ pub(super) fn too_long(catalogue: &Catalogue, pages: &[(&Path, &str)]) -> Vec<Fi
                 false => words(text),
             })
             .sum();
-        if words > PACE * reading.minutes as usize {
+        if words > WORDS_PER_MINUTE * reading.minutes as usize {
             let file = d.file.clone().unwrap_or_else(|| "design.toml".into());
             all.push(Finding::of(
                 file,
                 format!(
-                    "“{}” allows {} min for {words} words, which is more than {PACE} words per minute; shorten the brief or allow more time",
+                    "“{}” allows {} min for {words} words, which is more than {WORDS_PER_MINUTE} words per minute; shorten the brief or allow more time",
                     reading.what, reading.minutes
                 ),
             ));
@@ -153,12 +152,12 @@ pub(super) fn too_long(catalogue: &Catalogue, pages: &[(&Path, &str)]) -> Vec<Fi
     all
 }
 
-/// Where the brief stands on its page: up to the dossier.
+/// The part of the page before the dossier.
 fn brief(text: &str) -> Range<usize> {
     0..super::frame::dossier(text).unwrap_or(text.len())
 }
 
-/// Words that are read: no markup, no directives.
+/// Counts words, excluding markup and directives.
 fn words(text: &str) -> usize {
     let markup = |w: &str| w.starts_with("{{") || w.ends_with("}}") || w.starts_with("{#");
     let spoken = |w: &&str| w.chars().any(char::is_alphanumeric) && !markup(w);
@@ -177,7 +176,7 @@ mod tests {
     const README: &str = "designs/02-fixture-search/README.md";
 
     #[test]
-    fn a_brief_is_read_in_its_minutes_and_the_dossier_is_not_counted() {
+    fn reading_time_covers_the_brief_but_not_the_dossier() {
         let text = |n: usize| {
             format!(
                 "# T {{#title}}\n\n{}\n\n## Details {{#the-dossier}}\n\n{}",
@@ -203,9 +202,9 @@ mod tests {
         let long = found(1_199, "another");
         assert_eq!(long.len(), 1);
         assert!(
-            long[0].what.contains("allows 10 min for 1201 words"),
+            long[0].message.contains("allows 10 min for 1201 words"),
             "{}",
-            long[0].what
+            long[0].message
         );
     }
 
@@ -230,15 +229,15 @@ mod tests {
         ] {
             assert!(out.contains(part), "{part} in {out}");
         }
-        let wrong = super::super::tests::book_of(&catalogue, &[("a.md", "# A\n\n{{agenda y}}\n")]).unwrap_err();
+        let errors = super::super::tests::book_of(&catalogue, &[("a.md", "# A\n\n{{agenda y}}\n")]).unwrap_err();
         assert!(
-            wrong.contains("src/a.md:3: days.toml has no day “y”; available: x"),
-            "{wrong}"
+            errors.contains("src/a.md:3: days.toml has no day “y”; available: x"),
+            "{errors}"
         );
     }
 
     #[test]
-    fn a_step_at_a_keyboard_says_what_to_type() {
+    fn a_coding_step_shows_its_command() {
         let catalogue = catalogue();
         let m = &catalogue.designs[0].manifest;
         let typed = format!("cargo learn watch 02/{}</code>", m.day_step.word());
@@ -249,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn sessions_of_a_week_are_counted_and_have_no_times() {
+    fn weekly_sessions_are_numbered_and_have_no_times() {
         let day = "[[day]]\nname = \"w\"\ntitle = \"Weeks\"\nblocks = [{ design = \"02\" }, { what = \"Own system\", minutes = 60 }]\n";
         let mut catalogue = catalogue();
         catalogue.days = Days::parse(day).unwrap();

@@ -1,4 +1,4 @@
-//! `{{answers}}`: what the questions of every worksheet come to, to be read aloud when all have committed. On a key only.
+//! Renders `{{answers}}`: the answers to every worksheet. It is allowed only in an answer key.
 
 use super::{Cx, Page};
 use crate::catalogue::Entry;
@@ -6,7 +6,7 @@ use crate::facts;
 use crate::html::escape;
 use crate::numbers::with_unit;
 
-/// Every design's questions with their answers, a table each.
+/// Renders one table of questions and answers per design.
 pub(super) fn answers(cx: &Cx<'_>, page: &Page) -> Result<String, String> {
     if !cx.site.pages[page.index()].key {
         return Err("{{answers}} gives away every worksheet; use it only on a page named instructor/…-key.md".into());
@@ -50,17 +50,17 @@ mod tests {
     use super::super::tests::book;
 
     #[test]
-    fn answers_stand_on_a_key_and_nowhere_else() {
+    fn answers_are_allowed_only_in_an_answer_key() {
         let out = book(&[("instructor/answers-key.md", "# A\n\n{{answers}}\n")]).unwrap();
         assert!(out.contains("<caption>02 Fixture search</caption>"), "{out}");
         assert_eq!(
             out.matches("<th scope=\"row\">").count(),
             out.matches("</td></tr>").count()
         );
-        let wrong = book(&[("a.md", "# A\n\n{{answers}}\n")]).unwrap_err();
+        let errors = book(&[("a.md", "# A\n\n{{answers}}\n")]).unwrap_err();
         assert!(
-            wrong.contains("use it only on a page named instructor/…-key.md"),
-            "{wrong}"
+            errors.contains("use it only on a page named instructor/…-key.md"),
+            "{errors}"
         );
     }
 }

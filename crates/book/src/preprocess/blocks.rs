@@ -1,4 +1,4 @@
-//! Blocks that are derived from the manifests: typed there once, shown wherever a page asks for them.
+//! Renders the block directives that show manifest data: figures, givens, objectives, steps and the design map.
 
 use super::site::Tab;
 use super::{Cx, Page, inline};
@@ -7,7 +7,7 @@ use crate::html::{escape, one_line};
 use design_schema::manifest::{Manifest, Role};
 use design_schema::page::Figure;
 
-/// Widths, in CSS pixels, that a figure is drawn for: one for a page, one for a phone.
+/// Figure widths in CSS pixels, for desktop and phone.
 pub(super) const WIDE: f64 = 720.0;
 pub(super) const NARROW: f64 = 340.0;
 
@@ -15,7 +15,7 @@ pub(super) const NARROW: f64 = 340.0;
 pub(super) fn figure(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let (name, caption) = args.split_once(' ').unwrap_or((args, ""));
     let (design, key) = inline::dotted(cx, name)?;
-    // A drawing's ids hold its width, so that both can stand on one page.
+    // SVG ids include the width, so both versions can be on one page.
     let widths = [WIDE, NARROW];
     let drawn = design
         .pictures
@@ -23,7 +23,7 @@ pub(super) fn figure(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
     let [figure, narrow] = drawn.unwrap_or_else(|| cx.simulator.figure(design, key, widths))?;
     let caption = page.text(cx, caption, false)?;
     let run = design.pictures.run(key).map_or_else(String::new, |knobs| {
-        let run = inline::to_run(
+        let run = inline::link_to_run(
             cx,
             page,
             &design.number(),
@@ -42,7 +42,7 @@ pub(super) fn figure(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
     ))
 }
 
-/// A figure's two drawings, its caption, and what stands below it.
+/// Renders both versions of a figure with its caption and footer.
 pub(super) fn drawing(name: &str, wide: &str, narrow: &str, caption: &str, below: &str) -> String {
     let caption = if caption.is_empty() {
         String::new()
@@ -57,12 +57,12 @@ pub(super) fn drawing(name: &str, wide: &str, narrow: &str, caption: &str, below
     )
 }
 
-/// What a figure shows, for those who do not see it or want the numbers.
+/// Renders a figure's data as an accessible table.
 pub(super) fn as_table(figure: &Figure) -> String {
     let cells = |tag: &str, row: &[String]| -> String {
         let cell = |(i, text): (usize, &String)| {
             let (name, scope) = match (tag, i) {
-                // A heading without words is none.
+                // An empty cell must not be marked up as a header.
                 ("head", _) if text.is_empty() => ("td", ""),
                 ("head", _) => ("th", " scope=\"col\""),
                 (_, 0) => ("th", " scope=\"row\""),
@@ -111,7 +111,7 @@ pub(super) fn objectives(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Str
     Ok(format!("<ul class=\"objectives\">{items}</ul>"))
 }
 
-/// `{{moral 02}}`: in that design's debrief, and on the page of whoever reads it aloud.
+/// `{{moral 02}}`: the takeaway, allowed only in that design's debrief and facilitation notes.
 pub(super) fn moral(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let design = cx.catalogue.design(args)?;
     let here = &cx.site.pages[page.index()];
@@ -136,7 +136,7 @@ pub(super) fn steps(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, 
     let mut items = String::new();
     for (i, step) in design.manifest.steps.iter().enumerate() {
         let (n, word) = (i + 1, step.kind.word());
-        // In a clinic the day evaluates the design aloud; its exercise is for afterwards.
+        // A clinic is discussed in class, and its exercise is homework.
         let in_the_day = design.manifest.role != Role::Clinic;
         let day = if in_the_day && step.kind == design.manifest.day_step {
             " <span class=\"day-step\">in-class step</span>"
@@ -153,7 +153,7 @@ pub(super) fn steps(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, 
     Ok(format!("<ol class=\"steps\">{items}</ol>"))
 }
 
-/// What a pair types for a block that is done at a keyboard; nothing for the others.
+/// The command for a coding activity; other activities have none.
 pub(super) fn command(m: &Manifest, what: &str) -> String {
     if !crate::days::needs_keyboard(what) {
         return String::new();
@@ -218,7 +218,7 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
     let (mut rows, mut list) = (String::new(), String::new());
     for d in designs {
         let (title, minutes) = (title(cx, page, d), d.manifest.self_study_minutes);
-        // For the script that shows how far the reader is.
+        // Used by the progress script.
         let data = format!(
             "data-design=\"{}\" data-steps=\"{}\"",
             d.number(),
@@ -248,13 +248,13 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
     )
 }
 
-/// The words of a design's steps, in order.
+/// The names of a design's steps, in order.
 fn steps_of(d: &Entry) -> Vec<&'static str> {
     d.manifest.steps.iter().map(|s| s.kind.word()).collect()
 }
 
-/// `{{progress}}`: the place of the panel in which a reader imports, saves and forgets what the browser keeps. The script
-/// fills it, and checks imported steps against those that stand here.
+/// `{{progress}}`: the container for the panel that imports, exports and clears browser storage. It lists the valid
+/// steps so that the script can validate an import.
 pub(super) fn progress(cx: &Cx<'_>) -> String {
     let designs = cx.catalogue.designs.iter();
     let steps: Vec<String> = designs

@@ -1,4 +1,4 @@
-//! What surrounds a page's text: kicker, tabs and gate of a design's pages, sources, date, and the way on.
+//! Adds each page's header and footer: kicker, tabs, spoiler gate, sources, date and navigation links.
 
 use super::site::Tab;
 use super::{Cx, Page};
@@ -6,17 +6,17 @@ use crate::finding::Finding;
 use crate::html::escape;
 use crate::markdown;
 
-/// Puts the frame around an expanded text.
+/// Wraps an expanded page in its header and footer.
 ///
 /// # Errors
-/// What the page lacks.
+/// Fails if a required part of the page is missing.
 pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Finding> {
     let here = &cx.site.pages[page.index()];
     let Some((folder, tab)) = &here.design else {
-        // What each `{{guess}}` opened.
+        // Close the element that each `{{guess}}` opened.
         let close = "</details>\n\n".repeat(here.guesses);
         let out = format!("{}\n\n{}", text.trim_end(), foot(cx, page, cx.as_of, &close));
-        return Ok(match here.left_out() {
+        return Ok(match here.has_spoilers() {
             true => format!(
                 "<div class=\"not-in-print\">\n\n{}{out}</div>\n",
                 markdown::line_mark(1)
@@ -24,10 +24,10 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
             false => out,
         });
     };
-    let wrong = |line, what: String| Finding::at(page.file(), line, what);
+    let errors = |line, what: String| Finding::at(page.file(), line, what);
     let design = cx.catalogue.by_folder(folder).ok_or_else(|| {
         let known: Vec<String> = cx.catalogue.designs.iter().map(|d| d.manifest.folder()).collect();
-        wrong(
+        errors(
             1,
             format!(
                 "no design uses the folder {folder}; {}",
@@ -36,13 +36,13 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
         )
     })?;
     let title =
-        markdown::title(text).ok_or_else(|| wrong(1, "a design’s page must begin with its title (`# …`)".into()))?;
+        markdown::title(text).ok_or_else(|| errors(1, "a design’s page must begin with its title (`# …`)".into()))?;
     let end = title.start + text[title].trim_end().len();
     let (head, body) = (text[..end].trim_start(), text[end..].trim_start_matches('\n'));
     let body_line = markdown::line_of(text, text.len() - body.len());
 
     let mut out = String::new();
-    if here.left_out() {
+    if here.has_spoilers() {
         out.push_str("<div class=\"not-in-print\">\n\n");
     }
     if *tab != Tab::Facilitate {
@@ -68,7 +68,7 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
         format!("<a href=\"{}\">worksheet</a>", page.href(p))
     });
     if *tab == Tab::Facilitate {
-        // No gate: who leads the room needs the page at a glance.
+        // There is no gate, because the instructor needs the page at a glance.
         out.push_str(&format!(
             "<p class=\"gate-note\" data-design=\"{number}\">This page is for instructors. It reveals typical answers and common mistakes, so if you are working through the design yourself, commit your {sheet} first.</p>\n\n"
         ));
@@ -97,13 +97,13 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
     out.push_str("\n\n");
     let close = if here.is_debrief() { "</details>\n\n" } else { "" };
     out.push_str(&foot(cx, page, Some(&design.manifest.as_of), close));
-    if here.left_out() {
+    if here.has_spoilers() {
         out.push_str("</div>\n");
     }
     Ok(out)
 }
 
-/// What the line under a number means, on a page that has one.
+/// Explains the underline on given numbers, if the page has any.
 fn given_note(text: &str) -> &'static str {
     if text.contains("<a class=\"given\"") {
         "<p class=\"given-note\"><span>A number with a dashed underline</span> is an assumption of the brief.</p>\n\n"
@@ -117,7 +117,7 @@ pub(super) fn dossier(body: &str) -> Option<usize> {
     markdown::section(body, "the-dossier").map(|(at, _)| at)
 }
 
-/// Between brief and dossier: that the second can wait.
+/// Tells the reader that the dossier can wait.
 const BRIEF_ENDS: &str = "<p class=\"brief-end\">In class, you can stop reading here. The <a href=\"#the-dossier\">dossier</a> \
      below has the details, the sources and the full list of assumptions.</p>\n\n";
 
@@ -153,7 +153,7 @@ fn tabs(cx: &Cx<'_>, page: &Page, folder: &str, current: Tab) -> String {
     format!("<nav class=\"tabs\" aria-label=\"Pages of design {number}\"><ul>{items}</ul></nav>")
 }
 
-/// Sources, then whatever closes before the date (the gate), date, and the reading path.
+/// Renders the footer: sources, the end of any gate, the date and navigation links.
 fn foot(cx: &Cx<'_>, page: &Page, as_of: Option<&str>, close: &str) -> String {
     let mut out = String::new();
     if !page.cited().is_empty() {
@@ -214,7 +214,7 @@ fn path(cx: &Cx<'_>, page: &Page) -> String {
     format!("<nav class=\"reading-path\" aria-label=\"Reading path\">{previous} {next}</nav>\n\n")
 }
 
-/// `2026-11` in words; `None` if it is not a month.
+/// Formats `2026-11` as `November 2026`, or returns `None` if it is invalid.
 pub(super) fn date(text: &str) -> Option<String> {
     const MONTHS: [&str; 12] = [
         "January",

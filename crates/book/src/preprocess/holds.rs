@@ -1,12 +1,14 @@
-//! A sentence that compares, held against many runs: `{{holds 02 p50_hedge < p50_wait storm_factor=2 "the best of the three"}}`, and where two
-//! rules change places: `{{holds 02 complete_hedge > complete_wait storm_factor=3..3.5 "between 3 and 3.5"}}`.
+//! Verifies comparisons in the prose against many seeds.
+//!
+//! `{{holds 02 p50_hedge < p50_wait storm_factor=2 "the best of the three"}}` asserts a ranking. A range, such as
+//! `storm_factor=3..3.5`, asserts a crossover between its ends.
 
 use super::{Cx, Page, inline};
 use crate::html::escape;
 
-/// The words, linked to the run in the lab; without words, nothing. The build stops where the comparison fails on any seed.
+/// Renders the quoted text, if any, as a link to the lab run. Fails if the comparison is false on any seed.
 pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
-    let (rest, words) = inline::with_words("holds", args)?;
+    let (rest, words) = inline::split_quoted_text("holds", args)?;
     let asked: Vec<&str> = rest.split_whitespace().collect();
     let [number, one, sign @ ("<" | ">"), other, knobs @ ..] = &asked[..] else {
         return Err(format!(
@@ -14,10 +16,10 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
         ));
     };
     let design = cx.catalogue.design(number)?;
-    if !cx.site.pages[page.index()].left_out() {
+    if !cx.site.pages[page.index()].has_spoilers() {
         return Err("a comparison of runs would give the answer away here; move it to the debrief".into());
     }
-    // What is turned after `with` is so for the second result alone.
+    // Settings after `with` apply only to the second result.
     let both = knobs.split(|word| *word == "with").next().unwrap_or_default();
     let mut tries = vec![(*sign, 0)];
     if ends(knobs, 0) != ends(knobs, 1) {
@@ -37,7 +39,7 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
         }
     }
     Ok(words.map_or_else(String::new, |words| {
-        inline::to_run(
+        inline::link_to_run(
             cx,
             page,
             number,
@@ -48,7 +50,8 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     }))
 }
 
-/// Knobs as typed, and of a range `storm_factor=3..3.5` one end: the first value, where a comparison holds, or the second, where the opposite does.
+/// Replaces a range in the settings with one of its ends. The comparison must be true at the first end and reversed at
+/// the second.
 fn ends(knobs: &[&str], end: usize) -> String {
     let one = |word: &&str| match word.split_once('=').map(|(name, range)| (name, range.split_once(".."))) {
         Some((name, Some((first, second)))) => format!("{name}={}", [first, second][end]),

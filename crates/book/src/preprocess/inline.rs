@@ -1,4 +1,4 @@
-//! Facts, givens and citations: the three ways in which a number may enter a sentence.
+//! Renders the inline directives that give a number its provenance: facts, givens and citations.
 
 use super::scan::{Found, Kind};
 use super::{Cx, Page};
@@ -7,21 +7,21 @@ use crate::finding::suggest;
 use crate::html::escape;
 use design_schema::manifest::{Given, ever};
 
-/// What a `fact` directive asks for.
-struct Asked<'a> {
-    /// `02`.
+/// The arguments of a `fact` directive.
+struct FactArgs<'a> {
+    /// The design number.
     design: &'a str,
-    /// Knobs of the lab's run that it comes from; without them it is one of the design's own facts.
+    /// The settings of a lab run, or `None` for one of the design's own facts.
     run: Option<String>,
     key: &'a str,
     range: Range,
-    /// What the text says in place of the value.
+    /// Text to show instead of the value.
     words: Option<&'a str>,
 }
 
-impl<'a> Asked<'a> {
+impl<'a> FactArgs<'a> {
     fn parse(args: &'a str) -> Result<Self, String> {
-        let (rest, words) = with_words("fact", args)?;
+        let (rest, words) = split_quoted_text("fact", args)?;
         let (name, rest) = rest.split_once(' ').unwrap_or((rest, ""));
         let (design, run, key, range) = if let Some((design, key)) = name.split_once('.') {
             (design, None, key, rest)
@@ -44,8 +44,8 @@ impl<'a> Asked<'a> {
     }
 }
 
-/// What a directive asks for, and the words between quotation marks that may stand at its end.
-pub(super) fn with_words<'a>(name: &str, args: &'a str) -> Result<(&'a str, Option<&'a str>), String> {
+/// Splits a directive's arguments from its optional trailing quoted text.
+pub(super) fn split_quoted_text<'a>(name: &str, args: &'a str) -> Result<(&'a str, Option<&'a str>), String> {
     let Some((rest, words)) = args.split_once('"') else {
         return Ok((args, None));
     };
@@ -58,8 +58,8 @@ pub(super) fn with_words<'a>(name: &str, args: &'a str) -> Result<(&'a str, Opti
     Ok((rest, Some(words)))
 }
 
-/// What leads to a run of a design's lab, with these knobs turned; without a page that has the lab, it leads nowhere.
-pub(super) fn to_run(cx: &Cx<'_>, page: &Page, number: &str, knobs: &str, title: &str, shown: String) -> String {
+/// Links to a lab run with these settings, if the book has a page for that lab.
+pub(super) fn link_to_run(cx: &Cx<'_>, page: &Page, number: &str, knobs: &str, title: &str, shown: String) -> String {
     let Some(lab) = cx.site.lab(number) else { return shown };
     let knobs: String = knobs
         .split_whitespace()
@@ -72,17 +72,18 @@ pub(super) fn to_run(cx: &Cx<'_>, page: &Page, number: &str, knobs: &str, title:
     )
 }
 
-/// `{{fact 02.p90_wait 600..700 ms}}`, or `{{fact 02 hedge_after=20 p99_hedge 50..60 ms "less than 60 ms"}}`: from a run of the
-/// lab, to which it leads, and in words that hold as long as the value is in its range. What answers a question of the worksheet,
-/// and what a lab's run gives, is printed in the debrief and for the instructor only.
+/// Renders `{{fact 02.p90_wait 600..700 ms}}`, or a linked lab result such as
+/// `{{fact 02 hedge_after=20 p99_hedge 50..60 ms "less than 60 ms"}}`.
+///
+/// Worksheet answers and lab results are allowed only in the debrief and on instructors' pages.
 pub(super) fn fact(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
-    let asked = Asked::parse(args)?;
-    let design = cx.catalogue.design(asked.design)?;
-    let (name, key) = (format!("{}.{}", asked.design, asked.key), asked.key);
+    let parsed = FactArgs::parse(args)?;
+    let design = cx.catalogue.design(parsed.design)?;
+    let (name, key) = (format!("{}.{}", parsed.design, parsed.key), parsed.key);
     let questions = &design.manifest.questions;
-    let question = ever(questions).find(|q| asked.run.is_none() && q.fact == key);
-    if !cx.site.pages[page.index()].left_out() {
-        let why = match (&asked.run, question) {
+    let question = ever(questions).find(|q| parsed.run.is_none() && q.fact == key);
+    if !cx.site.pages[page.index()].has_spoilers() {
+        let why = match (&parsed.run, question) {
             (Some(_), _) => "comes from a lab run",
             (_, Some(_)) => "answers a worksheet question",
             _ => "",
@@ -93,8 +94,8 @@ pub(super) fn fact(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Strin
             ));
         }
     }
-    let fact = facts::get(cx.simulator, design, asked.run.as_deref(), key, &asked.range)?;
-    // In the debrief the script holds it against the reader's interval.
+    let fact = facts::get(cx.simulator, design, parsed.run.as_deref(), key, &parsed.range)?;
+    // In the debrief, a script compares the value with the reader's interval.
     let of_question = question
         .filter(|_| cx.site.pages[page.index()].is_debrief())
         .map_or(String::new(), |q| {
@@ -109,10 +110,10 @@ pub(super) fn fact(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Strin
                 escape(&q.unit)
             )
         });
-    // Words may be wrapped over lines, a number and its unit not.
-    let (class, shown) = match asked.words {
+    // Text may wrap, but a number stays with its unit.
+    let (class, shown) = match parsed.words {
         Some(words) => ("said", words.to_string()),
-        None => ("fact", facts::rounded(&fact, &asked.range)),
+        None => ("fact", facts::rounded(&fact, &parsed.range)),
     };
     let data = format!(
         "<data class=\"{class}\" data-fact=\"{}\"{of_question} value=\"{}\">{}</data>",
@@ -120,15 +121,15 @@ pub(super) fn fact(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Strin
         fact.value,
         escape(&shown)
     );
-    let Some(run) = asked.run.or(fact.run) else {
+    let Some(run) = parsed.run.or(fact.run) else {
         return Ok(data);
     };
-    let title = if asked.words.is_some() {
+    let title = if parsed.words.is_some() {
         format!("{}. Open this run in the lab", fact.text)
     } else {
         "Open this run in the lab".into()
     };
-    Ok(to_run(cx, page, &design.number(), &run, &title, data))
+    Ok(link_to_run(cx, page, &design.number(), &run, &title, data))
 }
 
 /// `{{given 02.leaves}}`.
@@ -155,8 +156,8 @@ pub(super) fn given(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     ))
 }
 
-/// Where a sentence, or a row of a table, both marks a number as given and cites a source: then a reader cannot tell which
-/// of the two the number is.
+/// Finds sentences and table rows with both a given and a citation, where an assumption could be mistaken for a sourced
+/// number.
 pub(super) fn given_as_cited(text: &str, found: &[Found]) -> Vec<usize> {
     let givens = found
         .iter()
@@ -177,7 +178,7 @@ pub(super) fn given_as_cited(text: &str, found: &[Found]) -> Vec<usize> {
     givens.filter(cited).map(|f| f.range.start).collect()
 }
 
-/// Does a sentence, a paragraph, an item or a row end in this text?
+/// Whether the text contains the end of a sentence, paragraph, list item or row.
 fn ends_between(text: &str) -> bool {
     let sentence = |(i, c): (usize, char)| {
         matches!(c, '.' | '?' | '!' | ':')
@@ -189,13 +190,13 @@ fn ends_between(text: &str) -> bool {
     text.char_indices().any(sentence) || text.lines().skip(1).any(line)
 }
 
-/// The value of a given as printed: as many decimals as it was written with.
+/// Formats a given with the precision it was written with.
 pub(super) fn given_text(given: &Given) -> String {
     let digits = given.value.to_string().split_once('.').map_or(0, |(_, d)| d.len());
     figures::number(given.value, digits, &given.unit)
 }
 
-/// `[@dean2013 p. 77; @barroso2003]`: a short form in brackets, linked to the list at the page's foot.
+/// Renders `[@dean2013 p. 77; @barroso2003]` as short citations linked to the page's source list.
 pub(super) fn citation(cx: &Cx<'_>, page: &mut Page, cites: &[(String, String)]) -> Result<String, String> {
     let mut parts = Vec::new();
     for (key, place) in cites {
@@ -228,27 +229,27 @@ mod tests {
     use super::*;
     use crate::preprocess::scan;
 
-    fn wrong(text: &str) -> usize {
+    fn errors(text: &str) -> usize {
         given_as_cited(text, &scan::scan(text).0).len()
     }
 
     #[test]
     fn a_number_is_given_or_cited_and_not_both() {
-        assert_eq!(wrong("Back after {{given 02.cut}} [@dean2013 p. 7]."), 1);
-        assert_eq!(wrong("| For {{given 02.cut}} | the real evening [@dean2013] |"), 1);
+        assert_eq!(errors("Back after {{given 02.cut}} [@dean2013 p. 7]."), 1);
+        assert_eq!(errors("| For {{given 02.cut}} | the real evening [@dean2013] |"), 1);
         assert_eq!(
-            wrong("As in [@dean2013 p. 7], wrapped\nhere, {{given 02.cut}} and {{given 02.lag}}."),
+            errors("As in [@dean2013 p. 7], wrapped\nhere, {{given 02.cut}} and {{given 02.lag}}."),
             2
         );
     }
 
     #[test]
-    fn a_given_may_stand_beside_a_citation_of_something_else() {
-        assert_eq!(wrong("Ours is {{given 02.cut}}. Theirs is 5 s [@dean2013]."), 0);
-        assert_eq!(wrong("Theirs is 5 s [@dean2013 p. 7]. Is ours *{{given 02.cut}}?*"), 0);
-        assert_eq!(wrong("| {{given 02.cut}} | ours |\n| 5 s | theirs [@dean2013] |"), 0);
+    fn a_given_may_be_near_an_unrelated_citation() {
+        assert_eq!(errors("Ours is {{given 02.cut}}. Theirs is 5 s [@dean2013]."), 0);
+        assert_eq!(errors("Theirs is 5 s [@dean2013 p. 7]. Is ours *{{given 02.cut}}?*"), 0);
+        assert_eq!(errors("| {{given 02.cut}} | ours |\n| 5 s | theirs [@dean2013] |"), 0);
         assert_eq!(
-            wrong("- {{given 02.cut}}\n- 5 s [@dean2013]\n\nAnd {{given 02.lag}}"),
+            errors("- {{given 02.cut}}\n- 5 s [@dean2013]\n\nAnd {{given 02.lag}}"),
             0
         );
     }

@@ -1,4 +1,4 @@
-//! `{{ledger}}`: published numbers beside what our models make of the same inputs.
+//! Renders `{{ledger}}`, which compares published numbers with our models' results for the same inputs.
 
 use super::{Cx, Page, inline, site};
 use crate::finding::suggest;
@@ -9,13 +9,13 @@ use design_schema::published::{Compared, Outcome, Provenance, Recomputed, Report
 /// `{{ledger}}` shows every entry; `{{ledger 04}}` and `{{ledger queues-and-tails}}` list those that a page uses.
 pub(super) fn ledger(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     if args.is_empty() {
-        whole(cx, page)
+        full_ledger(cx, page)
     } else {
         list(cx, page, args)
     }
 }
 
-fn whole(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
+fn full_ledger(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
     let report = cx.simulator.published()?;
     let entries = &report.entries;
     if entries.is_empty() {
@@ -27,7 +27,7 @@ fn whole(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
             entry.id
         ));
     }
-    // Each entry stands once, with the page that uses it first.
+    // Each entry appears once, under the first page that uses it.
     let mut homes: Vec<&str> = entries
         .iter()
         .filter_map(|e| e.used_by.first())
@@ -205,7 +205,7 @@ fn amount(text: &str) -> String {
     attached.replace(' ', "&nbsp;")
 }
 
-/// A tolerance for a reader.
+/// Formats a tolerance.
 fn within(words: &str) -> String {
     match words.split_once(' ') {
         Some(("relative", share)) => format!("± {} (relative)", amount(share)),
@@ -263,7 +263,7 @@ fn list(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
         Ok(design) => format!("designs/{}", design.manifest.folder()),
         Err(_) => format!("blocks/{args}"),
     };
-    let open = cx.site.pages[page.index()].left_out();
+    let open = cx.site.pages[page.index()].has_spoilers();
     let uses = |e: &&Outcome| e.used_by.contains(&name) && (open || e.after.is_none());
     let report = cx.simulator.published()?;
     let items: String = report

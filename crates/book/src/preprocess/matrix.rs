@@ -1,4 +1,4 @@
-//! `{{matrix}}`: for each design, which step exercises which objective, and which beliefs it refuses. For those who teach it.
+//! Renders `{{matrix}}`, which shows instructors the objectives and misconceptions that each step covers.
 
 use super::{Cx, Page};
 use crate::catalogue::Entry;
@@ -44,7 +44,7 @@ fn of_design(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<String, Str
             "<tr><th scope=\"row\">{} · {}</th>{marks}<td>{}</td></tr>",
             i + 1,
             step.kind.word(),
-            beliefs(cx, page, design, step)?
+            misconceptions(cx, page, design, step)?
         ));
     }
     Ok(format!(
@@ -55,8 +55,8 @@ fn of_design(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<String, Str
     ))
 }
 
-/// The beliefs that a step refuses, as a list. A worksheet's are the mechanisms that it offers beside the right one.
-fn beliefs(cx: &Cx<'_>, page: &mut Page, design: &Entry, step: &Step) -> Result<String, String> {
+/// Lists the misconceptions that a step catches. For a worksheet, these are the incorrect mechanisms it offers.
+fn misconceptions(cx: &Cx<'_>, page: &mut Page, design: &Entry, step: &Step) -> Result<String, String> {
     let mut items = String::new();
     if step.kind == StepKind::Predict {
         let offered = design.manifest.questions.iter().flat_map(|q| &q.mechanisms);
@@ -64,7 +64,7 @@ fn beliefs(cx: &Cx<'_>, page: &mut Page, design: &Entry, step: &Step) -> Result<
             items.push_str(&format!("<li>{}</li>", page.text(cx, &mechanism.text, false)?));
         }
     }
-    for (_, head) in design.beliefs.iter().filter(|(kind, _)| *kind == step.kind) {
+    for (_, head) in design.misconceptions.iter().filter(|(kind, _)| *kind == step.kind) {
         items.push_str(&format!("<li>{}", escape(&head.believes)));
         if !head.must_hear.is_empty() {
             items.push_str(&format!(" <i>{}</i>", escape(&head.must_hear)));
@@ -81,14 +81,14 @@ mod tests {
     use design_schema::manifest::StepKind;
 
     #[test]
-    fn a_step_shows_its_objectives_and_the_beliefs_that_it_refuses() {
+    fn a_step_shows_its_objectives_and_misconceptions() {
         let mut catalogue = catalogue();
         let head = Header {
             believes: "a second request is free.".into(),
             must_hear: "who pays?".into(),
             ..Header::default()
         };
-        catalogue.designs[0].beliefs = vec![(StepKind::Operate, head)];
+        catalogue.designs[0].misconceptions = vec![(StepKind::Operate, head)];
         let out = book_of(&catalogue, &[("instructor/matrix-key.md", "# M\n\n{{matrix}}\n")]).unwrap();
         let row = |step: &str| {
             let from = out
@@ -110,7 +110,7 @@ mod tests {
             "the wrong mechanisms of the worksheet: {predict}"
         );
         assert!(!attack.contains("<li>"), "{attack}");
-        let wrong = book_of(&catalogue, &[("a.md", "# A\n\n{{matrix 02}}\n")]).unwrap_err();
-        assert!(wrong.contains("it covers every design"), "{wrong}");
+        let errors = book_of(&catalogue, &[("a.md", "# A\n\n{{matrix 02}}\n")]).unwrap_err();
+        assert!(errors.contains("it covers every design"), "{errors}");
     }
 }

@@ -1,6 +1,6 @@
-//! The preprocessor `workbook`: everything in a page that is derived rather than typed.
+//! The `workbook` preprocessor: expands directives, citations and glossary terms.
 //!
-//! It runs on the text as it was written, before mdBook's own `links`, so that every mistake names its line.
+//! It runs before mdBook's `links` preprocessor, so that line numbers in errors match the source.
 
 mod agenda;
 mod answers;
@@ -50,7 +50,7 @@ impl Preprocessor for Workbook {
         let catalogue = Catalogue::load(&ctx.root)?;
         let simulator = Simulator::new(&ctx.root, self.0);
         let expanded = expand_book(ctx, &mut book, &catalogue, &simulator);
-        // A book elsewhere only reads.
+        // An external book must not write to the workspace's cache.
         if workspace(&ctx.root) == ctx.root {
             simulator.save(expanded.is_ok())?;
         }
@@ -61,7 +61,7 @@ impl Preprocessor for Workbook {
 /// Expands every page of a book.
 ///
 /// # Errors
-/// All the mistakes of all pages.
+/// Returns the errors from all pages.
 pub fn expand_book(
     ctx: &PreprocessorContext,
     book: &mut Book,
@@ -124,31 +124,31 @@ pub fn expand_book(
         let index = chapter.source_path.as_ref().and_then(|source| site.find(source));
         match index.and_then(|index| expanded[index].take()) {
             Some(Ok(text)) => chapter.content = text,
-            Some(Err(wrong)) => all.extend(wrong),
+            Some(Err(errors)) => all.extend(errors),
             None => {}
         }
     });
     if !all.is_empty() {
-        // The build stops here: what the next step would say about formulas is said at once.
+        // KaTeX will not run after a failure, so report its errors now too.
         for (page, text) in site.pages.iter().zip(&as_written) {
-            let wrong = math::expand(text, |tex, display| math.tex(tex, display)).1;
+            let errors = math::expand(text, |tex, display| math.tex(tex, display)).1;
             let file = cx.src.join(&page.source);
-            all.extend(wrong.into_iter().map(|(line, what)| Finding::at(&file, line, what)));
+            all.extend(errors.into_iter().map(|(line, what)| Finding::at(&file, line, what)));
         }
     }
     all.into_result()?;
     Ok(())
 }
 
-/// The glossary of a book; without that page, an empty one.
+/// Parses the glossary, which is empty if the book has no such page.
 fn glossary(book: &Book, src: &Path, all: &mut Findings) -> Glossary {
     let page = book
         .chapters()
         .find(|c| c.source_path.as_deref() == Some(Path::new(terms::SOURCE)));
     let Some(page) = page else { return Glossary::default() };
-    Glossary::parse(&page.content).unwrap_or_else(|wrong| {
+    Glossary::parse(&page.content).unwrap_or_else(|errors| {
         let file = src.join(terms::SOURCE);
-        all.extend(wrong.into_iter().map(|(line, what)| Finding::at(&file, line, what)));
+        all.extend(errors.into_iter().map(|(line, what)| Finding::at(&file, line, what)));
         Glossary::default()
     })
 }
@@ -173,19 +173,19 @@ fn as_of(config: &Config, root: &Path) -> Result<Option<String>> {
     }
 }
 
-/// What the directives of a build can see.
+/// The context shared by all directives in a build.
 struct Cx<'a> {
     catalogue: &'a Catalogue,
     simulator: &'a Simulator,
     math: &'a Math,
     site: &'a Site,
     glossary: &'a Glossary,
-    /// Folder of the text, relative to `book.toml`.
+    /// The source folder, relative to `book.toml`.
     src: &'a Path,
     as_of: Option<&'a str>,
 }
 
-/// The page at work: where it is, and what it has cited so far.
+/// The page being expanded, and the sources it has cited so far.
 struct Page {
     index: usize,
     html: String,
@@ -212,7 +212,7 @@ impl Page {
         }
     }
 
-    /// The address of another page as seen from this one.
+    /// The relative URL of another page.
     fn href(&self, to: &site::Page) -> String {
         site::href(&self.html, &to.html)
     }
@@ -225,10 +225,10 @@ impl Page {
         }
     }
 
-    /// A text of a manifest as HTML; it may cite, and use facts and givens.
+    /// Renders manifest text as HTML, expanding citations, facts and givens.
     fn text(&mut self, cx: &Cx<'_>, text: &str, block: bool) -> Result<String, String> {
-        let (found, wrong) = scan::scan(text);
-        if let Some((_, e)) = wrong.first() {
+        let (found, errors) = scan::scan(text);
+        if let Some((_, e)) = errors.first() {
             return Err(e.clone());
         }
         let (mut out, mut at) = (String::new(), 0);
@@ -289,11 +289,10 @@ impl Page {
     }
 }
 
-/// What became of a page; taken when it is put into its chapter.
+/// A page's result, until it is moved into its chapter.
 type Expanded = Option<Result<String, Vec<Finding>>>;
 
-/// Every page expanded, in order. Pages wait for simulations, so all processors take one after the other; the last pages, which
-/// show the most, begin.
+/// Expands the pages in parallel. Workers start from the end, where the pages need the most simulation.
 fn expand_pages(cx: &Cx<'_>, texts: &[String]) -> Vec<Expanded> {
     let left = AtomicUsize::new(texts.len());
     let out: Vec<Mutex<Expanded>> = texts.iter().map(|_| Mutex::new(None)).collect();
@@ -314,7 +313,7 @@ fn expand_pages(cx: &Cx<'_>, texts: &[String]) -> Vec<Expanded> {
         .collect()
 }
 
-/// One page with directives and citations expanded and its frame around it.
+/// Expands one page and adds its header and footer.
 fn expand_page(cx: &Cx<'_>, index: usize, text: &str) -> Result<String, Vec<Finding>> {
     let site_page = &cx.site.pages[index];
     let mut page = Page {
@@ -324,8 +323,8 @@ fn expand_page(cx: &Cx<'_>, index: usize, text: &str) -> Result<String, Vec<Find
         cited: Vec::new(),
     };
     let text = &text.replace("\r\n", "\n");
-    let (found, wrong) = scan::scan(text);
-    let mut findings: Vec<Finding> = wrong
+    let (found, errors) = scan::scan(text);
+    let mut findings: Vec<Finding> = errors
         .into_iter()
         .map(|(at, what)| Finding::at(&page.file, markdown::line_of(text, at), what))
         .collect();
@@ -340,7 +339,7 @@ fn expand_page(cx: &Cx<'_>, index: usize, text: &str) -> Result<String, Vec<Find
         )
     }));
 
-    // What replaces what: terms, expanded items, and links to README.md, in order.
+    // Collect the replacements: glossary terms, directives and links to README.md.
     let taken: Vec<_> = found.iter().map(|item| item.range.clone()).collect();
     let mut changes = terms::marks(cx, &page, text, &taken);
     for item in found {
@@ -387,7 +386,7 @@ fn expand_page(cx: &Cx<'_>, index: usize, text: &str) -> Result<String, Vec<Find
     frame::frame(cx, &page, &out).map_err(|e| vec![e])
 }
 
-/// A block's HTML. It fills one line; a blank one must follow, or Markdown would take the next lines for HTML too.
+/// Ensures that a blank line follows a block's HTML, or Markdown would treat the next lines as HTML too.
 fn block(text: &str, item: &scan::Found, html: String, lines: usize) -> String {
     let html = html + &"\n".repeat(lines);
     let after = text[item.range.end..].strip_prefix('\n').unwrap_or("");
@@ -399,8 +398,7 @@ fn block(text: &str, item: &scan::Found, html: String, lines: usize) -> String {
     format!("{html}\n\n{}", markdown::line_mark(next_line).trim_end())
 }
 
-/// Keeps the number of lines: a directive that was wrapped gives its line ends to the spaces of its first tag, where
-/// they mean nothing.
+/// Preserves the line count of a wrapped directive by moving its newlines inside the first tag.
 fn with_newlines(html: &str, lines: usize) -> String {
     let (mut left, mut quoted, mut done) = (lines, false, false);
     html.chars()

@@ -1,10 +1,10 @@
-//! `{{numbers}}`: the orders of magnitude of `numbers.toml` as tables, with sources, and with the pages that use them.
+//! Renders `{{numbers}}`: the entries of `numbers.toml`, with their sources and the pages that use them.
 
 use super::{Cx, Page, inline};
 use crate::html::escape;
-use crate::numbers::{FILE, Group, Number, Seen};
+use crate::numbers::{FILE, Group, Number, Provenance};
 
-/// All of them, a table for each group.
+/// Renders one table per category.
 pub(super) fn numbers(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
     if cx.catalogue.numbers.is_empty() {
         return Err(format!("{FILE} is missing or has no [[number]] entries"));
@@ -43,8 +43,8 @@ fn row(cx: &Cx<'_>, page: &mut Page, number: &Number) -> Result<String, String> 
     };
     let cite = inline::citation(cx, page, &[(number.source.clone(), number.place.clone())])?;
     let seen = match number.seen {
-        Seen::Primary => "",
-        Seen::Quoted => ", quoted second-hand",
+        Provenance::Primary => "",
+        Provenance::Quoted => ", quoted second-hand",
     };
     Ok(format!(
         "<tr id=\"{}\"><th scope=\"row\">{}{note}</th><td>{}</td><td>{}{seen} {cite}{used}</td></tr>",
@@ -72,7 +72,7 @@ fn link(cx: &Cx<'_>, page: &Page, user: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::super::tests::{book_of, catalogue};
-    use crate::numbers::{Group, Number, Seen};
+    use crate::numbers::{Group, Number, Provenance};
 
     fn number() -> Number {
         Number {
@@ -86,14 +86,14 @@ mod tests {
             year: 2013,
             source: "dean2013".into(),
             place: "p. 7".into(),
-            seen: Seen::Quoted,
+            seen: Provenance::Quoted,
             used: vec!["02".into()],
             note: Some("No mean.".into()),
         }
     }
 
     #[test]
-    fn a_number_has_its_year_its_source_and_who_uses_it() {
+    fn a_number_shows_its_year_source_and_uses() {
         let mut catalogue = catalogue();
         let pages = [
             ("numbers.md", "# N\n\n{{numbers}}\n"),
@@ -115,10 +115,10 @@ mod tests {
             assert!(out.contains(part), "{part} in {out}");
         }
         catalogue.numbers[0].used = vec!["no-such-block".into()];
-        let wrong = book_of(&catalogue, &pages).unwrap_err();
+        let errors = book_of(&catalogue, &pages).unwrap_err();
         assert!(
-            wrong.contains("number “round_trip”: there is no building block “no-such-block”"),
-            "{wrong}"
+            errors.contains("number “round_trip”: there is no building block “no-such-block”"),
+            "{errors}"
         );
     }
 }

@@ -1,5 +1,6 @@
-//! The prompts of a discuss page. They are written as plain Markdown, `## N. Title` with text, question and tension, and
-//! `## Change one thing` with its variations; each becomes a section that a room can be shown one at a time.
+//! Validates a discussion page and wraps its prompts in sections that can be projected one at a time.
+//!
+//! A prompt is a `## N. Title` heading with text, a question and a tension. `## Change one thing` lists variations.
 
 use super::{Cx, Page};
 use crate::finding::Finding;
@@ -15,14 +16,14 @@ const VARIATIONS: &str = "change-one-thing";
 /// How a tension line begins.
 const TENSION: &str = "Tension:";
 
-/// The axes, and the classes that mark them as everywhere in the book.
+/// The evaluation axes and their CSS classes.
 const AXES: [(Axis, &str); 3] = [
     (Axis::Cost, "cost"),
     (Axis::Performance, "perf"),
     (Axis::Failure, "fail"),
 ];
 
-/// What stands at the left edge of a page.
+/// A top-level Markdown block.
 struct Block {
     range: Range<usize>,
     kind: Kind,
@@ -31,18 +32,18 @@ struct Block {
 enum Kind {
     Heading(HeadingLevel),
     Paragraph {
-        /// Places of what is emphasised, its marks included.
+        /// The ranges of emphasised text, including the delimiters.
         emphasised: Vec<Range<usize>>,
-        /// What the paragraph begins with, when that is bold.
+        /// The paragraph's bold lead-in, if any.
         lead: Option<Range<usize>>,
     },
     Other,
 }
 
-/// An expanded discuss page with its prompts laid out.
+/// Lays out the prompts of an expanded discussion page.
 ///
 /// # Errors
-/// Every prompt that lacks its question or its tension, or is out of order.
+/// Reports prompts that are out of order or lack a question or a tension.
 pub(super) fn lay_out(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Vec<Finding>> {
     let blocks = blocks(text);
     let starts: Vec<usize> = (0..blocks.len()).filter(|i| opens(&blocks[*i])).collect();
@@ -53,7 +54,7 @@ pub(super) fn lay_out(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Ve
         (&blocks[i..end], blocks.get(end).map_or(text.len(), |b| b.range.start))
     };
 
-    let (mut changes, mut wrong) = (Vec::new(), Vec::new());
+    let (mut changes, mut errors) = (Vec::new(), Vec::new());
     if let Some(first) = prompts.first() {
         changes.push(insert(text, blocks[*first].range.start, &room(cx, page)));
     }
@@ -61,7 +62,7 @@ pub(super) fn lay_out(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Ve
         let (blocks, end) = section(*i);
         match prompt(cx, text, blocks, n + 1, prompts.len()) {
             Ok(more) => changes.extend(more),
-            Err((at, what)) => wrong.push(Finding::at(page.file(), markdown::line_of(text, at), what)),
+            Err((at, what)) => errors.push(Finding::at(page.file(), markdown::line_of(text, at), what)),
         }
         changes.push(insert(text, end, "</section>\n\n"));
     }
@@ -71,10 +72,10 @@ pub(super) fn lay_out(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Ve
         let (blocks, end) = section(*i);
         changes.extend(variations(text, &title, blocks, end));
     }
-    if wrong.is_empty() {
+    if errors.is_empty() {
         Ok(apply(text, changes))
     } else {
-        Err(wrong)
+        Err(errors)
     }
 }
 
@@ -114,7 +115,7 @@ fn blocks(text: &str) -> Vec<Block> {
     out
 }
 
-/// Does a prompt, or whatever follows the last one, begin here?
+/// Whether this block starts a prompt or the section after the last prompt.
 fn opens(block: &Block) -> bool {
     matches!(block.kind, Kind::Heading(HeadingLevel::H1 | HeadingLevel::H2))
 }
@@ -127,7 +128,7 @@ fn variation_heading(lead: &str) -> String {
     heading.trim_end().into()
 }
 
-/// `## 4. Answer, or wait?` is number 4, and where its title begins.
+/// Parses a heading such as `## 4. Answer, or wait?` into its number and the offset of its title.
 fn number(source: &str) -> Option<(usize, usize)> {
     let (digits, title) = source.strip_prefix("## ")?.split_once(". ")?;
     Some((digits.trim().parse().ok()?, source.len() - title.len()))
@@ -135,7 +136,7 @@ fn number(source: &str) -> Option<(usize, usize)> {
 
 type Change = (Range<usize>, String);
 
-/// HTML in place of a range; what follows keeps its line number.
+/// Replaces a range with HTML, preserving later line numbers.
 fn replace(text: &str, range: Range<usize>, html: &str) -> Change {
     let gap = if text[..range.start].ends_with("\n\n") {
         ""
@@ -146,7 +147,7 @@ fn replace(text: &str, range: Range<usize>, html: &str) -> Change {
     (range, format!("{gap}{html}{mark}"))
 }
 
-/// HTML before a block.
+/// Inserts HTML before a block.
 fn insert(text: &str, at: usize, html: &str) -> Change {
     replace(text, at..at, html)
 }
@@ -155,13 +156,13 @@ fn open(class: &str, number: &str) -> String {
     format!("<section class=\"{class}\">\n<p class=\"prompt-number\">{number}</p>\n\n")
 }
 
-/// One prompt without its end: number, title, question and tension.
+/// Marks up a prompt's number, title, question and tension, leaving its section open.
 fn prompt(cx: &Cx<'_>, text: &str, blocks: &[Block], n: usize, of: usize) -> Result<Vec<Change>, (usize, String)> {
     let start = blocks[0].range.start;
-    let wrong = |what: String| (start, what);
+    let errors = |what: String| (start, what);
     let (written, title) = number(&text[blocks[0].range.clone()]).unwrap_or((n, 0));
     if written != n {
-        return Err(wrong(format!("prompt {written} is out of order; expected prompt {n}")));
+        return Err(errors(format!("prompt {written} is out of order; expected prompt {n}")));
     }
     let mut changes = vec![
         insert(text, start, &open("prompt", &format!("Prompt {n} of {of}"))),
@@ -187,12 +188,12 @@ fn prompt(cx: &Cx<'_>, text: &str, blocks: &[Block], n: usize, of: usize) -> Res
         }
     }
     if questions == 0 {
-        return Err(wrong(format!(
+        return Err(errors(format!(
             "prompt {n} has no question; put the question between asterisks: *Who …?*"
         )));
     }
     if tensions != 1 {
-        return Err(wrong(format!(
+        return Err(errors(format!(
             "prompt {n} has {}; end it with exactly one line like this: {TENSION} **Performance** for … against **Cost** for ….",
             if tensions == 0 {
                 "no tension line".into()
@@ -204,13 +205,13 @@ fn prompt(cx: &Cx<'_>, text: &str, blocks: &[Block], n: usize, of: usize) -> Res
     Ok(changes)
 }
 
-/// A question is an emphasised sentence, not an emphasised word before the sentence's mark.
+/// A question is a whole emphasised sentence, including its punctuation.
 fn is_question(source: &str) -> bool {
     let inner = &source[1..source.len() - 1];
     inner.ends_with('?') && inner.contains(char::is_whitespace)
 }
 
-/// A tension line as HTML on as many lines as before: what is bold in it is an axis, and a tension has two ends.
+/// Renders a tension, preserving its line count. Bold words name the axes, and there must be two sides.
 fn tension(cx: &Cx<'_>, source: &str) -> Result<String, String> {
     let mut html = markdown::to_html(source, false, |tex, display| cx.math.tex(tex, display))?;
     let mut ends = 0;
@@ -266,8 +267,7 @@ const PROMPT: u32 = 5;
 /// Seconds that a group has to report.
 const REPORT: u32 = 90;
 
-/// How long a room has, and what the page says to whoever leads it. The script adds its buttons and reads here the design and
-/// what its clock can count, so the wall and the page say the same.
+/// Renders the timings and instructor's notes. The projector view reads its timers from this markup, so the two agree.
 fn room(cx: &Cx<'_>, page: &Page) -> String {
     let folder = cx.site.pages[page.index()].design.as_ref().map(|(folder, _)| folder);
     let Some((folder, design)) = folder.and_then(|f| Some((f, cx.catalogue.by_folder(f)?))) else {
@@ -283,7 +283,7 @@ fn room(cx: &Cx<'_>, page: &Page) -> String {
             .iter()
             .find(|b| b.what.to_lowercase().starts_with(word))
     };
-    // Tables tell each other, not the room: that takes as long for two groups as for 25.
+    // Groups report to each other, so this takes the same time for any class size.
     let closing = |minutes: u32| match minutes.saturating_sub(PROMPT + 2 * REPORT / 60) {
         2.. if named("debrief").is_none() => ", including the answers and the debrief",
         _ => "",
@@ -308,7 +308,7 @@ fn room(cx: &Cx<'_>, page: &Page) -> String {
     )
 }
 
-/// The text with its changes made, in order; those at one place keep the order in which they were found.
+/// Applies the edits by position. Edits at the same position keep their order.
 fn apply(text: &str, mut changes: Vec<Change>) -> String {
     changes.sort_by_key(|(range, _)| (range.start, range.end));
     let (mut out, mut at) = (String::with_capacity(text.len() * 2), 0);
@@ -356,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn the_room_has_its_notes_and_the_minutes_of_the_day() {
+    fn instructor_notes_include_the_scheduled_minutes() {
         let out = book(&[(DISCUSS, TEXT), NOTES]).unwrap();
         let data = "<p class=\"room\" data-design=\"02\" data-prompt=\"300\" data-report=\"90\">Allow 5 min per prompt, then 90 s for each group to report to the next table. Instructors";
         let room = out.find(data).unwrap_or_else(|| panic!("{out}"));
@@ -415,31 +415,31 @@ mod tests {
     }
 
     #[test]
-    fn a_prompt_without_tension_question_or_order_says_how_to_mend_it() {
-        let wrong = |from: &str, to: &str| book(&[(DISCUSS, &TEXT.replace(from, to)), NOTES]).unwrap_err();
+    fn a_malformed_prompt_is_reported_with_a_fix() {
+        let errors = |from: &str, to: &str| book(&[(DISCUSS, &TEXT.replace(from, to)), NOTES]).unwrap_err();
         let tension = "Tension: **Cost** against **Behaviour under failure**.";
-        let e = wrong(tension, "");
+        let e = errors(tension, "");
         assert!(
             e.starts_with(&format!(
                 "src/{DISCUSS}:13: prompt 2 has no tension line; end it with exactly one line like this: Tension: **"
             )),
             "{e}"
         );
-        let e = wrong(tension, "Tension: **Cost** against nothing.");
+        let e = errors(tension, "Tension: **Cost** against nothing.");
         assert!(
             e.starts_with(&format!(
                 "src/{DISCUSS}:18: prompt 2: the tension line must name two axes"
             )),
             "{e}"
         );
-        let e = wrong(tension, "Tension: **Cost** against **Speed**.");
+        let e = errors(tension, "Tension: **Cost** against **Speed**.");
         assert!(
             e.contains(":18: prompt 2: “Speed” in the tension line is not an axis; the axes are **Cost**"),
             "{e}"
         );
-        let e = wrong("*Answer now,\nor later?*", "Answer.\n");
+        let e = errors("*Answer now,\nor later?*", "Answer.\n");
         assert!(e.contains(":13: prompt 2 has no question"), "{e}");
-        let e = wrong("## 2.", "## 3.");
+        let e = errors("## 2.", "## 3.");
         assert!(e.contains(":13: prompt 3 is out of order; expected prompt 2"), "{e}");
     }
 }

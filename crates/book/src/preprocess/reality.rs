@@ -1,4 +1,4 @@
-//! The pages of the reality checks: `{{guess R1}}`, `{{reality R1}}` and `{{reality R1.mean Caption.}}`.
+//! Renders the reality-check directives: `{{guess R1}}`, `{{reality R1}}` and `{{reality R1.mean Caption.}}`.
 
 use super::blocks::{NARROW, WIDE, as_table, drawing};
 use super::{Cx, Page, frame};
@@ -18,7 +18,7 @@ fn report<'a>(cx: &Cx<'a>, check: &str) -> Result<&'a Report, String> {
     })
 }
 
-/// `{{guess R1}}`: room for the reader's intervals. What follows on the page opens when the reader says so.
+/// `{{guess R1}}`: fields for the reader's intervals. The rest of the page is collapsed until the reader opens it.
 pub(super) fn guess(cx: &Cx<'_>, args: &str) -> Result<String, String> {
     let row = |a: &Answer| {
         let unit = if a.unit.is_empty() {
@@ -54,7 +54,7 @@ pub(super) fn reality(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String
     }
 }
 
-/// How the values behind an answer differ: all of them while they are few, else three quantiles.
+/// Summarises the samples: all of them if there are few, otherwise three quantiles.
 fn spread(a: &Answer, values: &[f64]) -> String {
     if values.len() <= 12 {
         let mut sorted = values.to_vec();
@@ -75,7 +75,7 @@ fn spread(a: &Answer, values: &[f64]) -> String {
     )
 }
 
-/// The least value of a list that a share of it does not exceed.
+/// The nearest-rank quantile.
 fn quantile(values: &[f64], share: f64) -> f64 {
     let mut sorted = values.to_vec();
     sorted.sort_by(f64::total_cmp);
@@ -83,7 +83,7 @@ fn quantile(values: &[f64], share: f64) -> f64 {
     sorted.get(place.max(1) - 1).copied().unwrap_or(f64::NAN)
 }
 
-/// A model's name, and what it says.
+/// Splits a model's name from its description.
 fn named(model: &str) -> (&str, &str) {
     model.split_once(": ").unwrap_or((model, ""))
 }
@@ -107,7 +107,7 @@ fn table(report: &Report) -> Result<String, String> {
             .models
             .iter()
             .map(|model| {
-                let (mark, word) = if a.held_by(model) {
+                let (mark, word) = if a.is_within(model) {
                     ("✓", "matched")
                 } else {
                     ("✗", "missed")
@@ -184,7 +184,7 @@ fn figure(cx: &Cx<'_>, page: &mut Page, report: &Report, question: &str, caption
         .models
         .iter()
         .map(|model| {
-            let word = if answer.held_by(model) { "inside" } else { "outside" };
+            let word = if answer.is_within(model) { "inside" } else { "outside" };
             format!("{word} the interval predicted by “{}”", named(&model.model).0)
         })
         .collect();
@@ -208,16 +208,16 @@ fn figure(cx: &Cx<'_>, page: &mut Page, report: &Report, question: &str, caption
     }
     let figure = figure.truth("measured", answer.machine);
     let caption = page.text(cx, caption, false)?;
-    let told = Figure {
+    let rendered = Figure {
         svg: figure.draw(WIDE).0,
         head: ["model", "from", "to", "measured value is"].map(String::from).to_vec(),
         rows: figure.rows().into_iter().map(Vec::from).collect(),
     };
     Ok(drawing(
         &name,
-        &told.svg,
+        &rendered.svg,
         &figure.draw(NARROW).0,
         &caption,
-        &as_table(&told),
+        &as_table(&rendered),
     ))
 }

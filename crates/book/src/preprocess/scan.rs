@@ -4,10 +4,10 @@ use crate::finding::suggest;
 use crate::markdown;
 use std::ops::Range;
 
-/// Directives that stand in a sentence.
+/// Directives used within a sentence.
 pub(super) const INLINE: &[&str] = &["fact", "given", "holds"];
 
-/// Directives that stand alone on their line.
+/// Directives that must be alone on their line.
 pub(super) const BLOCK: &[&str] = &[
     "agenda",
     "answers",
@@ -29,42 +29,42 @@ pub(super) const BLOCK: &[&str] = &[
     "worksheet",
 ];
 
-/// What was found.
+/// A directive or a citation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// `{{name args}}`.
     Directive {
         /// One of [`INLINE`] or [`BLOCK`].
         name: &'static str,
-        /// What follows the name, on one line.
+        /// The arguments, joined onto one line.
         args: String,
     },
     /// `[@key place; @key place]`.
     Citation(Vec<(String, String)>),
 }
 
-/// Something found, and where.
+/// A match and its position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Found {
-    /// Its place in the text.
+    /// The byte range in the text.
     pub(super) range: Range<usize>,
-    /// What it is.
+    /// The parsed contents.
     pub(super) kind: Kind,
 }
 
 impl Found {
-    /// Does it stand for a block?
+    /// Whether this is a block directive.
     pub(super) fn is_block(&self) -> bool {
         matches!(&self.kind, Kind::Directive { name, .. } if BLOCK.contains(name))
     }
 }
 
-/// A mistake at an offset.
-pub(super) type Wrong = (usize, String);
+/// An offset and an error message.
+pub(super) type LocatedError = (usize, String);
 
-/// Everything in a text, in order, and what is malformed.
-pub(super) fn scan(text: &str) -> (Vec<Found>, Vec<Wrong>) {
-    let (mut found, mut wrong) = (Vec::new(), Vec::new());
+/// Returns the matches in order, and any syntax errors.
+pub(super) fn scan(text: &str) -> (Vec<Found>, Vec<LocatedError>) {
+    let (mut found, mut errors) = (Vec::new(), Vec::new());
     let protected = markdown::protected(text);
     let mut at = 0;
     while let Some(i) = next(text, at) {
@@ -73,7 +73,7 @@ pub(super) fn scan(text: &str) -> (Vec<Found>, Vec<Wrong>) {
             continue;
         }
         let result = match text.as_bytes()[i] {
-            // `{{#include …}}` and its kin are mdBook's own.
+            // mdBook handles `{{#include …}}` and similar directives.
             b'{' if text[at..].starts_with('#') => continue,
             b'{' => directive(text, i),
             _ => citation(text, i),
@@ -83,10 +83,10 @@ pub(super) fn scan(text: &str) -> (Vec<Found>, Vec<Wrong>) {
                 at = item.range.end;
                 found.push(item);
             }
-            Err(e) => wrong.push((i, e)),
+            Err(e) => errors.push((i, e)),
         }
     }
-    (found, wrong)
+    (found, errors)
 }
 
 /// The next `{{` or `[@`.
@@ -137,13 +137,13 @@ fn citation(text: &str, start: usize) -> Result<Found, String> {
     Ok(Found { range: start..start + 1 + body.len() + 1, kind: Kind::Citation(cites) })
 }
 
-/// The text up to an end mark in the same paragraph.
+/// The text before the closing delimiter, which must be in the same paragraph.
 fn closed<'a>(text: &'a str, end: &str) -> Option<&'a str> {
     let stop = text.find("\n\n").unwrap_or(text.len());
     text[..stop].find(end).map(|i| &text[..i])
 }
 
-/// A body that was wrapped over lines, also inside a quotation, on one line.
+/// Joins wrapped lines, removing blockquote markers.
 fn one_line(body: &str) -> String {
     let mut lines = body.split('\n');
     let mut out = lines.next().unwrap_or("").trim().to_string();
@@ -159,8 +159,8 @@ mod tests {
     use super::*;
 
     fn kinds(text: &str) -> Vec<Kind> {
-        let (found, wrong) = scan(text);
-        assert_eq!(wrong, []);
+        let (found, errors) = scan(text);
+        assert_eq!(errors, []);
         found.into_iter().map(|f| f.kind).collect()
     }
 
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn citations_have_keys_and_places() {
+    fn citations_have_keys_and_locators() {
         let key = |k: &str, p: &str| (k.to_string(), p.to_string());
         assert_eq!(kinds("[@a2013]"), [Kind::Citation(vec![key("a2013", "")])]);
         assert_eq!(
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_say_what_would_be_right() {
+    fn errors_show_the_correct_syntax() {
         assert!(
             first_wrong("{{fcat x}}").starts_with("unknown directive “fcat”; available: fact"),
             "{}",
@@ -222,9 +222,9 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_does_not_hide_the_next_one() {
-        let (found, wrong) = scan("{{nope}} {{fact 02.x 1..2}} {{nope2}}");
-        assert_eq!((found.len(), wrong.len()), (1, 2));
-        assert_eq!(wrong[1].0, 28);
+    fn scanning_continues_after_an_error() {
+        let (found, errors) = scan("{{nope}} {{fact 02.x 1..2}} {{nope2}}");
+        assert_eq!((found.len(), errors.len()), (1, 2));
+        assert_eq!(errors[1].0, 28);
     }
 }

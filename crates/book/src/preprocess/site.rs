@@ -1,4 +1,4 @@
-//! The book's pages: which design they belong to, how one links to another, and in which order they are read.
+//! The site map: each page's design, its relative URLs and the reading order.
 
 use super::scan::{self, Kind};
 use mdbook_preprocessor::book::Book;
@@ -18,7 +18,7 @@ pub enum Tab {
     Exercise,
     /// `debrief.md`.
     Debrief,
-    /// `facilitate.md`: the instructor's, no tab.
+    /// `facilitate.md`, which is for instructors and has no tab.
     Facilitate,
 }
 
@@ -38,7 +38,7 @@ impl Tab {
         }
     }
 
-    /// The word on the tab.
+    /// The tab's label.
     pub fn word(self) -> &'static str {
         match self {
             Tab::Read => "Read",
@@ -61,21 +61,21 @@ impl Tab {
 /// One page.
 #[derive(Clone, Debug)]
 pub struct Page {
-    /// Source, relative to the book's text: `designs/02-fan-out-search/README.md`.
+    /// The path within the source folder: `designs/02-fan-out-search/README.md`.
     pub source: PathBuf,
-    /// Address, relative to the book's root: `designs/02-fan-out-search/index.html`.
+    /// The URL relative to the book's root: `designs/02-fan-out-search/index.html`.
     pub html: String,
     /// Its name in `SUMMARY.md`.
     pub title: String,
-    /// The folder of the design it belongs to, and its place in there.
+    /// The design folder and tab, if the page belongs to a design.
     pub design: Option<(String, Tab)>,
-    /// Does it show the whole ledger?
+    /// Whether it shows the whole ledger.
     pub ledger: bool,
-    /// Does it show the agenda of a day, and so what is done with each design?
+    /// Whether it shows an agenda.
     pub agenda: bool,
-    /// Is it the key to questions that are asked elsewhere: `instructor/…-key.md`?
+    /// Whether it is an answer key: `instructor/…-key.md`.
     pub key: bool,
-    /// How often does it ask for a guess, before it says what a machine answered?
+    /// The number of `{{guess}}` directives.
     pub guesses: usize,
 }
 
@@ -101,9 +101,9 @@ impl Page {
         }
     }
 
-    /// Is it left out of search, of the printed book and, but for reality checks, of the reading path? Nobody meets an answer on the way. The
-    /// ledger shows results too, an agenda says what is looked for, and a key is nothing else. A reality check asks what a design's debrief answers.
-    pub fn left_out(&self) -> bool {
+    /// Whether the page gives away answers, which excludes it from search and print. Besides debriefs and answer keys,
+    /// this covers the ledger, agendas and reality checks.
+    pub fn has_spoilers(&self) -> bool {
         self.ledger
             || self.agenda
             || self.key
@@ -111,18 +111,19 @@ impl Page {
             || matches!(self.design, Some((_, Tab::Debrief | Tab::Facilitate)))
     }
 
-    /// Does the way on, from page to page, pass it? A reality check keeps its answers behind the reader's guess.
-    pub fn on_path(&self) -> bool {
-        self.guesses > 0 || !self.left_out()
+    /// Whether previous and next links visit this page. Reality checks are included, because their answers are
+    /// collapsed.
+    pub fn on_reading_path(&self) -> bool {
+        self.guesses > 0 || !self.has_spoilers()
     }
 
-    /// Is it a debrief?
+    /// Whether it is a debrief.
     pub fn is_debrief(&self) -> bool {
         matches!(self.design, Some((_, Tab::Debrief)))
     }
 }
 
-/// `a/README.md` becomes `a/index.html`, `a/b.md` becomes `a/b.html`: as mdBook does it.
+/// Maps a source path to its URL as mdBook does: `a/README.md` to `a/index.html`, and `a/b.md` to `a/b.html`.
 pub fn html_path(source: &str) -> String {
     let stem = source.strip_suffix(".md").unwrap_or(source);
     match stem.strip_suffix("README") {
@@ -131,7 +132,7 @@ pub fn html_path(source: &str) -> String {
     }
 }
 
-/// The address of one page as seen from another.
+/// The relative URL from one page to another.
 pub fn href(from: &str, to: &str) -> String {
     let mut from: Vec<&str> = from.split('/').collect();
     from.pop();
@@ -178,12 +179,12 @@ impl Site {
         site
     }
 
-    /// The index of the page of a source.
+    /// Finds a page's index by source path.
     pub fn find(&self, source: &Path) -> Option<usize> {
         self.pages.iter().position(|p| p.source == source)
     }
 
-    /// The page of a source given with slashes.
+    /// Finds a page by its slash-separated source path.
     pub fn page(&self, source: &str) -> Option<&Page> {
         self.find(Path::new(source)).map(|i| &self.pages[i])
     }
@@ -211,8 +212,8 @@ impl Site {
     /// The pages before and after one on the reading path.
     pub fn neighbours(&self, i: usize) -> (Option<&Page>, Option<&Page>) {
         (
-            self.pages[..i].iter().rev().find(|p| p.on_path()),
-            self.pages[i + 1..].iter().find(|p| p.on_path()),
+            self.pages[..i].iter().rev().find(|p| p.on_reading_path()),
+            self.pages[i + 1..].iter().find(|p| p.on_reading_path()),
         )
     }
 
@@ -244,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_are_mdbooks() {
+    fn urls_match_mdbooks() {
         assert_eq!(html_path("a/README.md"), "a/index.html");
         assert_eq!(html_path("README.md"), "index.html");
         assert_eq!(html_path("a/b.md"), "a/b.html");
@@ -252,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn one_page_is_reached_from_another() {
+    fn links_between_pages_are_relative() {
         assert_eq!(href("a.html", "b.html"), "b.html");
         assert_eq!(href("designs/02/index.html", "designs/02/debrief.html"), "debrief.html");
         assert_eq!(href("designs/02/index.html", "blocks/x.html"), "../../blocks/x.html");
@@ -261,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn the_reading_path_goes_round_debriefs() {
+    fn the_reading_path_skips_debriefs() {
         let s = site(&[
             ("introduction.md", ""),
             ("designs/02-x/README.md", "{{givens 02}}\n"),
@@ -282,7 +283,7 @@ mod tests {
             names(2),
             (Some("designs/02-x/index.html"), Some("blocks/queues-and-tails.html"))
         );
-        // A key is gone round like a debrief.
+        // Answer keys are skipped too.
         assert_eq!(names(4), names(2));
         assert_eq!(names(5), (Some("designs/02-x/index.html"), None));
         assert_eq!(s.givens("02").unwrap().html, "designs/02-x/index.html");

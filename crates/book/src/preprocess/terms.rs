@@ -1,8 +1,7 @@
-//! The glossary, and its terms in the text: the first use of a term on a page becomes a quiet link to the glossary that
-//! carries the short definition.
+//! Parses the glossary and links the first use of each term on a page to its definition, by longest match.
 //!
-//! An entry of `glossary.md` is a heading of level three, its other names if it has any (`*Also: hedge, hedging.*`), its
-//! definition as one plain paragraph, and whatever follows: above all a link to the page that explains it.
+//! An entry in `glossary.md` has a level-three heading, optional aliases (`*Also: hedge, hedging.*`) and a plain-text
+//! definition, usually followed by a link to the page that explains the term.
 
 use super::{Cx, Page};
 use crate::html::escape;
@@ -11,23 +10,23 @@ use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 use std::collections::{BTreeMap, HashSet};
 use std::ops::Range;
 
-/// Where the glossary stands, relative to the book's text.
+/// The glossary's path within the source folder.
 pub(super) const SOURCE: &str = "glossary.md";
 
-/// What begins the line of an entry's other names.
+/// The prefix of an entry's alias line.
 const ALSO: &str = "Also:";
 
 /// One term.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Entry {
     name: String,
-    /// Its other names.
+    /// Its aliases.
     also: Vec<String>,
     /// Its anchor in the glossary.
     id: String,
     /// Plain text.
     definition: String,
-    /// Addresses of what the entry links to. These pages explain the term, so they do not mark it.
+    /// The pages that the entry links to. They explain the term, so it is not linked there.
     explained: Vec<String>,
     /// Line of its heading.
     line: usize,
@@ -37,20 +36,20 @@ struct Entry {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Glossary {
     entries: Vec<Entry>,
-    /// Every name in lower case, and whose it is, by first letter: the longest first.
+    /// Lower-case names and their entries, indexed by first letter and sorted longest first.
     names: BTreeMap<char, Vec<(String, usize)>>,
 }
 
-/// What is wrong in which line.
-type Wrong = (usize, String);
+/// A line number and an error message.
+type LocatedError = (usize, String);
 
 impl Glossary {
-    /// Reads the text of the glossary.
+    /// Parses the glossary.
     ///
     /// # Errors
-    /// Entries without a definition, definitions that are not plain, names that stand twice.
-    pub(super) fn parse(text: &str) -> Result<Self, Vec<Wrong>> {
-        let (entries, mut wrong) = entries(text);
+    /// Reports missing definitions, definitions with markup and duplicate names.
+    pub(super) fn parse(text: &str) -> Result<Self, Vec<LocatedError>> {
+        let (entries, mut errors) = entries(text);
         let mut names: Vec<(String, usize)> = Vec::new();
         for (i, entry) in entries.iter().enumerate() {
             for name in std::iter::once(&entry.name).chain(&entry.also) {
@@ -58,14 +57,14 @@ impl Glossary {
                 match names.iter().find(|(known, _)| *known == name) {
                     Some((_, first)) => {
                         let first = &entries[*first].name;
-                        wrong.push((entry.line, format!("“{name}” is already a name for “{first}”")));
+                        errors.push((entry.line, format!("“{name}” is already a name for “{first}”")));
                     }
                     None => names.push((name, i)),
                 }
             }
         }
-        if !wrong.is_empty() {
-            return Err(wrong);
+        if !errors.is_empty() {
+            return Err(errors);
         }
         names.sort_by_key(|(name, _)| std::cmp::Reverse(name.len()));
         let mut by_letter: BTreeMap<char, Vec<(String, usize)>> = BTreeMap::new();
@@ -76,7 +75,7 @@ impl Glossary {
         Ok(Self { entries, names: by_letter })
     }
 
-    /// The entry whose name stands at an offset of a text, and where the name ends there.
+    /// The entry whose name starts at an offset, and the end of the match.
     fn at(&self, text: &str, at: usize) -> Option<(usize, usize)> {
         let first = text[at..].chars().next()?.to_lowercase().next()?;
         self.names
@@ -86,9 +85,9 @@ impl Glossary {
     }
 }
 
-/// The entries of the glossary's text, and what is wrong with them.
-fn entries(text: &str) -> (Vec<Entry>, Vec<Wrong>) {
-    let (mut all, mut wrong): (Vec<Entry>, Vec<Wrong>) = (Vec::new(), Vec::new());
+/// Parses the entries, collecting errors.
+fn entries(text: &str) -> (Vec<Entry>, Vec<LocatedError>) {
+    let (mut all, mut errors): (Vec<Entry>, Vec<LocatedError>) = (Vec::new(), Vec::new());
     let (mut heading, mut paragraph, mut plain) = (false, None::<String>, true);
     for (event, range) in Parser::new_ext(text, markdown::OPTIONS).into_offset_iter() {
         match (&event, all.last_mut()) {
@@ -102,24 +101,24 @@ fn entries(text: &str) -> (Vec<Entry>, Vec<Wrong>) {
             (Event::Text(part), Some(entry)) if heading => entry.name.push_str(part),
             (Event::Start(Tag::Paragraph), _) => (paragraph, plain) = (Some(String::new()), true),
             (Event::End(TagEnd::Paragraph), Some(entry)) => {
-                let said = paragraph.take().unwrap_or_default();
-                if let Some(names) = said.strip_prefix(ALSO) {
+                let content = paragraph.take().unwrap_or_default();
+                if let Some(names) = content.strip_prefix(ALSO) {
                     let names = names.trim().trim_end_matches('.').split(',');
                     entry.also.extend(names.map(|name| name.trim().to_string()));
                 } else if entry.definition.is_empty() {
                     if !plain {
                         let what = "is shown in a pop-up, so it must be plain text with no links, code or formulas";
-                        wrong.push((entry.line, format!("the definition of “{}” {what}", entry.name)));
+                        errors.push((entry.line, format!("the definition of “{}” {what}", entry.name)));
                     }
-                    entry.definition = said;
+                    entry.definition = content;
                 }
             }
             (Event::Start(Tag::Link { dest_url, .. }), Some(entry)) => {
                 entry.explained.push(dest_url.to_string());
                 plain = false;
             }
-            (Event::Text(part), _) => _ = paragraph.as_mut().map(|said| said.push_str(part)),
-            (Event::SoftBreak, _) => _ = paragraph.as_mut().map(|said| said.push(' ')),
+            (Event::Text(part), _) => _ = paragraph.as_mut().map(|content| content.push_str(part)),
+            (Event::SoftBreak, _) => _ = paragraph.as_mut().map(|content| content.push(' ')),
             (Event::Start(Tag::Emphasis | Tag::Strong) | Event::End(_), _) => {}
             _ => plain = false,
         }
@@ -129,13 +128,13 @@ fn entries(text: &str) -> (Vec<Entry>, Vec<Wrong>) {
             entry.id = anchor(&entry.name);
         }
         if entry.definition.is_empty() {
-            wrong.push((entry.line, format!("“{}” has no definition", entry.name)));
+            errors.push((entry.line, format!("“{}” has no definition", entry.name)));
         }
     }
-    (all, wrong)
+    (all, errors)
 }
 
-/// What to put where on a page: for the first use of each term, a link. Nothing that overlaps `taken` is touched.
+/// The edits that link each term's first use, avoiding the ranges in `taken`.
 pub(super) fn marks(cx: &Cx<'_>, page: &Page, text: &str, taken: &[Range<usize>]) -> Vec<(Range<usize>, String)> {
     let here = &cx.site.pages[page.index()].source;
     let Some(glossary) = cx.site.page(SOURCE).filter(|g| g.source != *here) else {
@@ -173,9 +172,8 @@ pub(super) fn marks(cx: &Cx<'_>, page: &Page, text: &str, taken: &[Range<usize>]
     out
 }
 
-/// The stretches of running text: no headings, bold words (which often open a paragraph like one), links, pictures, code,
-/// formulas, heads of tables, and nothing inside an HTML element that is a link or a control. A stretch goes over line
-/// ends, but not over a change of emphasis.
+/// The ranges of ordinary prose, excluding headings, bold text, links, images, code, formulas, table headers and
+/// controls. A range can span lines but not a change of emphasis.
 fn prose(text: &str) -> Vec<Range<usize>> {
     let mut out: Vec<Range<usize>> = Vec::new();
     let (mut quiet, mut element, mut open) = (0_usize, 0_usize, false);
@@ -221,7 +219,7 @@ fn is_quiet_end(end: TagEnd) -> bool {
     )
 }
 
-/// Is it the start or the end of an element whose text is no place for a link?
+/// Whether the tag opens or closes an element that must not contain a link.
 fn is_control(tag: &str) -> bool {
     const CONTROLS: [&str; 9] = [
         "a", "button", "code", "kbd", "label", "select", "summary", "svg", "textarea",
@@ -231,11 +229,11 @@ fn is_control(tag: &str) -> bool {
     CONTROLS.iter().any(|c| c.eq_ignore_ascii_case(&name[..end]))
 }
 
-/// The next place from an offset at which a word begins.
+/// The start of the next word.
 fn next_word(text: &str, from: usize, end: usize) -> Option<usize> {
     let mut before = text[..from].chars().next_back();
     for (i, c) in text.get(from..end)?.char_indices() {
-        // An address or a file's name is no running text, nor is what follows an @.
+        // Skip URLs, file names and anything after an @.
         let begins = before.is_none_or(|b| !in_word(b) && !['/', '.', '#', '@'].contains(&b));
         if in_word(c) && begins {
             return Some(from + i);
@@ -250,15 +248,15 @@ fn in_word(c: char) -> bool {
     c.is_alphanumeric() || ['-', '_'].contains(&c)
 }
 
-/// How long a name, in lower case, is at the beginning of a text; `None` if it does not stand there as whole words. Case
-/// does not matter, a line may end where the name has a space, and a plural -s may follow.
+/// The length of a whole-word match for `name` at the start of the text. Matching ignores case, and allows line breaks
+/// between words and a plural -s.
 fn name_length(text: &str, name: &str) -> Option<usize> {
     let mut rest = text;
     for c in name.chars() {
         if c == ' ' {
             let trimmed = rest.trim_start_matches(|c: char| c.is_whitespace() || c == '>');
             let gap = &rest[..rest.len() - trimmed.len()];
-            // In a quotation each line begins with ">": only there it is part of the space.
+            // ">" counts as white space only as a blockquote marker.
             if gap.is_empty() || (gap.contains('>') && !gap.contains('\n')) {
                 return None;
             }
@@ -275,7 +273,7 @@ fn name_length(text: &str, name: &str) -> Option<usize> {
     ends_word(rest).then(|| text.len() - rest.len())
 }
 
-/// Is a word over when this is what follows? A full stop before a letter or digit belongs to it: p99.9, lease.rs.
+/// Whether a word ends before this text. A full stop followed by a letter or digit continues it: p99.9, lease.rs.
 fn ends_word(rest: &str) -> bool {
     let mut chars = rest.chars();
     match chars.next() {
@@ -292,7 +290,7 @@ mod tests {
     const TEXT: &str = "# Glossary\n\nIntro.\n\n## Time\n\n### Lease\n\nA right that ends by itself.\n\nSee [time](blocks/time.md#leases).\n\n\
         ### 90 % interval {#interval}\n\n*Also: interval,\nbet.*\n\nTwo *plain*\nnumbers.\n";
 
-    fn wrong(text: &str) -> String {
+    fn errors(text: &str) -> String {
         let all = Glossary::parse(text).unwrap_err();
         all.iter().map(|(line, what)| format!("{line}: {what}\n")).collect()
     }
@@ -318,15 +316,16 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_of_the_glossary_name_their_line() {
-        assert_eq!(wrong("### A\n\n### B\n\ntext\n"), "1: “A” has no definition\n");
+    fn glossary_errors_have_line_numbers() {
+        assert_eq!(errors("### A\n\n### B\n\ntext\n"), "1: “A” has no definition\n");
         assert_eq!(
-            wrong("### A\n\n*Also: c.*\n\nx\n\n### B\n\n*Also: C.*\n\ny\n"),
+            errors("### A\n\n*Also: c.*\n\nx\n\n### B\n\n*Also: C.*\n\ny\n"),
             "7: “c” is already a name for “A”\n"
         );
         for definition in ["see [x](y.md)", "a `b`", "a $b$", "a <b>c</b>"] {
             assert!(
-                wrong(&format!("### A\n\n{definition}\n")).starts_with("1: the definition of “A” is shown in a pop-up"),
+                errors(&format!("### A\n\n{definition}\n"))
+                    .starts_with("1: the definition of “A” is shown in a pop-up"),
                 "{definition}"
             );
         }
@@ -356,17 +355,17 @@ mod tests {
     }
 
     #[test]
-    fn running_text_is_what_is_neither_head_link_code_formula_nor_control() {
+    fn prose_excludes_headings_links_code_formulas_and_controls() {
         let text = "# no\n\nyes *yes* **no** [no](no.md) `no` $no$ ![no](no.png) <a href=\"no\">no</a> yes\nyes <span>yes</span>\n\n\
             | no | no |\n|---|---|\n| yes | `no` |\n\nno\n: yes\n\n```\nno\n```\n\n    no\n\n<p>\nno\n</p>\n\n> yes\n> yes\n\n<!-- no -->\n\n- yes\n\n[no]: no.md\n";
         let runs = prose(text);
-        let said: Vec<&str> = runs
+        let content: Vec<&str> = runs
             .iter()
             .map(|r| text[r.clone()].trim())
             .filter(|t| !t.is_empty())
             .collect();
         assert_eq!(
-            said,
+            content,
             ["yes", "yes", "yes\nyes", "yes", "yes", "yes", "yes\n> yes", "yes"]
         );
     }

@@ -1,4 +1,4 @@
-//! Every directive on a page of the fixture design, with what goes wrong and in which line it is reported.
+//! Tests each directive's output and errors against the fixture design.
 
 mod designs_page;
 mod glossary;
@@ -15,7 +15,7 @@ const README: &str = "designs/02-fixture-search/README.md";
 const DEBRIEF: &str = "designs/02-fixture-search/debrief.md";
 const SOURCES: &str = "[dean2013]\nauthors = [\"Dean, Jeffrey\", \"Barroso, Luiz André\"]\ntitle = \"Tail\"\nvenue = \"CACM\"\nyear = 2013\n";
 
-/// A book of these pages, expanded: the text of the first one, or all mistakes.
+/// Expands these pages and returns the first one, or all the errors.
 pub(super) fn book(pages: &[(&str, &str)]) -> Result<String, String> {
     book_of(&catalogue(), pages)
 }
@@ -27,12 +27,12 @@ pub(super) fn catalogue() -> Catalogue {
     catalogue
 }
 
-/// The same with what the pages can refer to.
+/// Like `book`, with a custom catalogue.
 pub(super) fn book_of(catalogue: &Catalogue, pages: &[(&str, &str)]) -> Result<String, String> {
     book_with(catalogue, &fixture::simulator(), pages)
 }
 
-/// The same with what the simulator answers.
+/// Like `book_of`, with a custom simulator.
 fn book_with(catalogue: &Catalogue, simulator: &Simulator, pages: &[(&str, &str)]) -> Result<String, String> {
     let items = pages
         .iter()
@@ -44,7 +44,7 @@ fn book_with(catalogue: &Catalogue, simulator: &Simulator, pages: &[(&str, &str)
     let ctx = PreprocessorContext::new("/nonexistent".into(), config, "html".into());
     expand_book(&ctx, &mut book, catalogue, simulator).map_err(|e| e.to_string())?;
     let first = book.chapters().next().unwrap().content.clone();
-    // Nothing that a directive wrote may be torn apart by Markdown: every tag in it must be closed.
+    // Markdown rendering must leave the directives' tags balanced.
     assert_balanced(&first);
     Ok(first)
 }
@@ -114,7 +114,7 @@ fn facts_outside_range_unit_or_registry_name_the_line() {
 }
 
 #[test]
-fn an_answer_of_the_worksheet_is_for_the_debrief() {
+fn worksheet_answers_are_allowed_only_in_the_debrief() {
     let text = "# T\n\n{{fact 02.busy 10..20 %}}\n";
     for before in ["page.md", README, "designs/02-fixture-search/evaluate.md"] {
         let e = book(&[(before, text)]).unwrap_err();
@@ -224,7 +224,7 @@ fn objectives_steps_and_day_come_from_the_manifest() {
 }
 
 #[test]
-fn the_moral_is_for_its_debrief_and_whoever_reads_it_aloud() {
+fn the_takeaway_is_allowed_only_in_the_debrief_and_facilitation_notes() {
     let out = book(&[(DEBRIEF, "# D\n\n{{moral 02}}\n")]).unwrap();
     assert!(
         out.contains("<p class=\"moral\">The slowest of many decides.</p>"),
@@ -255,7 +255,7 @@ fn the_map_has_a_table_and_a_list() {
 }
 
 #[test]
-fn the_panel_of_what_is_kept_knows_every_step() {
+fn the_progress_panel_lists_every_step() {
     let out = page("{{progress}}\n").unwrap();
     assert!(
         out.contains("<div class=\"kept needs-script\" data-steps=\"02/predict 02/operate 02/attack\"></div>"),
@@ -289,7 +289,7 @@ fn a_lab_is_a_set_up_and_an_empty_form() {
 }
 
 #[test]
-fn a_worksheet_asks_and_never_tells() {
+fn a_worksheet_contains_no_answers() {
     let out = page("{{worksheet 02}}\n").unwrap();
     assert!(out.contains("<fieldset class=\"question\" data-question=\"busy\" data-unit=\"%\" data-scale=\"share\" data-fact=\"02.busy\">"), "{out}");
     assert!(
@@ -304,7 +304,7 @@ fn a_worksheet_asks_and_never_tells() {
 }
 
 #[test]
-fn a_former_question_waits_in_the_page_for_older_sheets() {
+fn retired_questions_are_embedded_for_older_worksheets() {
     let mut catalogue = catalogue();
     let item = &mut catalogue.designs[0].manifest.questions[0];
     item.former = vec![item.question.clone()];
@@ -319,10 +319,10 @@ fn a_former_question_waits_in_the_page_for_older_sheets() {
         before.contains(r#"data-question=\"busy\""#) && before.contains("\"id\":\"busy\""),
         "{form}"
     );
-    let told = book_of(&catalogue, &[(DEBRIEF, "# D\n\n{{fact 02.busy 1..100 %}}\n")]).unwrap();
+    let rendered = book_of(&catalogue, &[(DEBRIEF, "# D\n\n{{fact 02.busy 1..100 %}}\n")]).unwrap();
     assert!(
-        told.contains("data-question=\"busy\" data-unit=\"%\" data-former"),
-        "{told}"
+        rendered.contains("data-question=\"busy\" data-unit=\"%\" data-former"),
+        "{rendered}"
     );
 }
 
@@ -352,7 +352,7 @@ fn a_calculator_has_formula_inputs_and_source() {
 }
 
 #[test]
-fn all_mistakes_of_all_pages_come_at_once() {
+fn errors_from_all_pages_are_reported_together() {
     let e = book(&[("b.md", "{{nope}}\n[@x]\ncosts $5"), ("a.md", "{{fact}}")]).unwrap_err();
     let lines: Vec<&str> = e.lines().map(|l| l.split(' ').next().unwrap()).collect();
     assert_eq!(
@@ -411,9 +411,9 @@ fn an_answer_in_the_debrief_names_its_question() {
 
 #[test]
 fn a_cited_number_is_not_marked_as_given() {
-    let wrong = page("# P\n\nIt took {{given 02.deadline}} [@dean2013 p. 76].\n").unwrap_err();
+    let errors = page("# P\n\nIt took {{given 02.deadline}} [@dean2013 p. 76].\n").unwrap_err();
     assert!(
-        wrong.starts_with("src/page.md:3: this sentence has both an assumption and a citation"),
-        "{wrong}"
+        errors.starts_with("src/page.md:3: this sentence has both an assumption and a citation"),
+        "{errors}"
     );
 }

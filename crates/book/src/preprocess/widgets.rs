@@ -1,5 +1,5 @@
-//! Labs, worksheets and calculators as plain HTML: set-up and an empty form, which read, print and search without a
-//! script. The script upgrades the custom element around them.
+//! Renders labs, worksheets and calculators with progressive enhancement: plain HTML forms that can be read, printed
+//! and searched, inside custom elements that scripts upgrade.
 
 use super::{Cx, Page, inline};
 use crate::html::{escape, json_script};
@@ -12,7 +12,7 @@ use models::{Input, Model};
 pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let design = cx.catalogue.design(args)?;
     let lab = cx.simulator.form(design)?;
-    // What is compared comes first; how it is simulated follows, and is folded once the lab is open.
+    // The comparison comes first. The simulation details follow, and collapse once the lab is open.
     let (first, rest) = lab
         .setup
         .split_once(". ")
@@ -42,7 +42,7 @@ pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, St
     ))
 }
 
-/// The situations, each a button that the script wakes up.
+/// Renders the scenario buttons, which the script enables.
 fn scenes(lab: &Form) -> String {
     let button = |s: &design_schema::page::Scene| {
         format!(
@@ -69,13 +69,13 @@ fn knob(design: &str, k: &Knob) -> String {
         Some((_, word)) => word.clone(),
         None => number(value, digits, &k.unit),
     };
-    // The script draws the range and takes this sentence out of the help: it knows it by its first and last words.
+    // The script replaces this sentence with a slider, recognising it by its first and last words.
     let range = match k.names.get(((k.default - k.min) / k.step).round() as usize) {
         Some(default) => format!("Options: {}; default: {default}.", k.names.join(" · ")),
         None => format!("Range: {} to {}; default: {}.", say(k.min), say(k.max), say(k.default)),
     };
     let words: Vec<String> = k.words.iter().map(|(v, word)| format!("{v}={word}")).collect();
-    // The script reads the knob from these attributes: what it needs stands in the page once.
+    // The script reads the knob's definition from these attributes.
     let data = format!(
         "data-min=\"{}\" data-max=\"{}\" data-step=\"{}\" data-default=\"{}\" data-unit=\"{}\" data-words=\"{}\"",
         k.min,
@@ -116,7 +116,7 @@ fn unit(unit: &str) -> String {
     }
 }
 
-/// The free fields of a worksheet's verdict: key in `worksheet.toml`, and what they ask.
+/// The free-text fields of a worksheet's verdict: the key in `worksheet.toml` and the prompt.
 const VERDICT: [(&str, &str); 5] = [
     ("strongest", "Main strength (name the axis and give a number)"),
     ("weakest", "Main weakness (name the axis and give a number)"),
@@ -156,7 +156,7 @@ pub(super) fn worksheet(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Stri
             format!("<label>{label} <textarea name=\"verdict.{key}\" rows=\"2\"></textarea>{lines}</label>")
         })
         .collect();
-    // Which mechanism is right stays out of the page: it would be one look at the source away.
+    // Omit the correct mechanism, which would be visible in the page source.
     let mut questions = Vec::new();
     for now in &m.questions {
         for q in ever(std::slice::from_ref(now)) {
@@ -165,16 +165,16 @@ pub(super) fn worksheet(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Stri
                 .iter()
                 .map(|x| serde_json::json!({"key": x.key, "text": x.text}))
                 .collect();
-            let mut told = serde_json::json!({
+            let mut question_data = serde_json::json!({
                 "id": q.id, "axis": q.axis, "text": q.text, "unit": q.unit, "scale": q.scale, "fact": q.fact,
                 "mechanisms": mechanisms,
             });
-            // A sheet that was begun before goes on asking what it asked. As data it is neither found nor printed.
+            // Older worksheets keep their original questions, embedded as data so that search and print skip them.
             if q.id != now.id {
-                told["became"] = now.id.clone().into();
-                told["html"] = question(cx, page, args, q)?.into();
+                question_data["became"] = now.id.clone().into();
+                question_data["html"] = question(cx, page, args, q)?.into();
             }
-            questions.push(told);
+            questions.push(question_data);
         }
     }
     let data = serde_json::json!({"design": m.folder(), "schema": 1, "questions": questions});
@@ -211,7 +211,7 @@ fn question(cx: &Cx<'_>, page: &mut Page, design: &str, q: &Question) -> Result<
     ))
 }
 
-/// Lines for a pen, shown on paper where nothing was typed. They are borders, since browsers do not print backgrounds.
+/// Ruled lines for empty fields in print. They are borders, because browsers do not print backgrounds.
 fn lines(n: usize) -> String {
     format!(
         "<span class=\"lines\" aria-hidden=\"true\">{}</span>",
@@ -219,7 +219,7 @@ fn lines(n: usize) -> String {
     )
 }
 
-/// Two fields with the unit behind them, or before them where it reads so: "1 in 20 to 40". The unit stays with its field.
+/// Renders an interval's two fields. The unit follows them, unless it is a prefix as in "1 in 20 to 40".
 fn interval(id: &str, of: &str) -> String {
     let field = |word: &str, end: &str| {
         let name = escape(id);
@@ -234,8 +234,8 @@ fn interval(id: &str, of: &str) -> String {
     }
 }
 
-/// Inputs of a calculator that stand there at once; a single one more is not worth folding.
-const MOST_INPUTS: usize = 3;
+/// The number of inputs that a calculator shows initially. A single extra input is not collapsed.
+const VISIBLE_INPUTS: usize = 3;
 
 /// `{{calculator tails.any_slow}}`.
 pub(super) fn calculator(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
@@ -245,9 +245,9 @@ pub(super) fn calculator(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Str
         .math
         .tex(model.tex, true)
         .map_err(|e| format!("calculator {args}: {e}"))?;
-    // The first ones decide most; the others are folded.
-    let (first, more) = model.inputs.split_at(if model.inputs.len() > MOST_INPUTS + 1 {
-        MOST_INPUTS
+    // The most influential inputs come first, and the rest are collapsed.
+    let (first, more) = model.inputs.split_at(if model.inputs.len() > VISIBLE_INPUTS + 1 {
+        VISIBLE_INPUTS
     } else {
         model.inputs.len()
     });
@@ -303,8 +303,7 @@ fn input(cx: &Cx<'_>, id: &str, i: &Input) -> Result<String, String> {
     ))
 }
 
-/// The keys and places in a model's source: `"dean2013 p. 75; kleinrock1975"`. A formula that is plain arithmetic has
-/// no source to cite.
+/// Parses a model's citations (`"dean2013 p. 75; kleinrock1975"`) into keys and locators. Plain arithmetic has none.
 pub(crate) fn cited_by(model: &Model) -> Vec<(String, String)> {
     if model.source.trim().is_empty() || model.source.trim() == ARITHMETIC {
         return Vec::new();
@@ -318,7 +317,7 @@ pub(crate) fn cited_by(model: &Model) -> Vec<(String, String)> {
         .collect()
 }
 
-/// What a model says of a formula that anyone can derive.
+/// The source of a formula that needs no citation.
 const ARITHMETIC: &str = "arithmetic";
 
 fn source(cx: &Cx<'_>, page: &mut Page, model: &Model) -> Result<String, String> {
@@ -335,7 +334,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_unit_stands_where_it_is_read() {
+    fn a_unit_is_placed_in_reading_order() {
         let last = interval("busy", "%");
         assert!(last.contains("</label> <span class=\"end\"><label>to "), "{last}");
         assert!(
@@ -355,7 +354,7 @@ mod tests {
     }
 
     #[test]
-    fn a_models_source_is_keys_with_places_or_arithmetic() {
+    fn a_models_source_is_citations_or_arithmetic() {
         let cited = |source: &'static str| cited_by(&Model { source, ..crate::fixture::MODELS[0].clone() });
         let pair = |key: &str, place: &str| (key.to_string(), place.to_string());
         assert_eq!(

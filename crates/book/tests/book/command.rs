@@ -1,4 +1,4 @@
-//! `cargo book` from outside: the program run on a small book in a temporary folder.
+//! End-to-end tests that run `cargo book` on a small book in a temporary folder.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -11,7 +11,7 @@ fn write(root: &Path, name: &str, text: &str) {
     std::fs::write(file, text).unwrap();
 }
 
-/// A book of two pages and a sub-folder, with a source, a formula and a calculator of the real registry's kind.
+/// A two-page book with a subfolder, a citation and a formula.
 fn small_book() -> tempfile::TempDir {
     let dir = tempfile::tempdir().unwrap();
     let root = dir.path();
@@ -85,7 +85,7 @@ fn a_book_is_built_and_checked() {
 }
 
 #[test]
-fn mistakes_come_with_file_and_line_and_a_failing_exit_code() {
+fn errors_have_a_file_a_line_and_a_failing_exit_code() {
     let dir = small_book();
     write(dir.path(), "src/one.md", "# One\n\n[gone](gone.md)\n");
     let (ok, _, err) = run(dir.path(), &["check"]);
@@ -111,7 +111,7 @@ fn mistakes_come_with_file_and_line_and_a_failing_exit_code() {
 }
 
 #[test]
-fn a_folder_of_somebody_else_is_left_alone() {
+fn an_unrelated_folder_is_not_overwritten() {
     let dir = small_book();
     write(dir.path(), "mine/thesis.txt", "years of work");
     let dest = dir.path().join("mine");
@@ -160,8 +160,8 @@ fn a_bad_port_or_folder_is_explained() {
     assert!(!ok && err.contains(&format!("port {port} is taken")), "{err}");
 }
 
-/// What a command says to a text on its standard input.
-fn fed(mut command: Command, text: &str) -> Output {
+/// Runs a command with `text` on its standard input.
+fn run_with_stdin(mut command: Command, text: &str) -> Output {
     let mut child = command
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -189,7 +189,7 @@ fn the_preprocessors_speak_mdbooks_protocol() {
             "path": "one.md", "source_path": "one.md", "parent_names": []
         }}]}
     ]);
-    let out = fed(book(dir.path(), &["preprocess", "workbook"]), &input.to_string());
+    let out = run_with_stdin(book(dir.path(), &["preprocess", "workbook"]), &input.to_string());
     assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
     let out: serde_json::Value = serde_json::from_slice(&out.stdout).unwrap();
     let content = out["items"][0]["Chapter"]["content"].as_str().unwrap();
@@ -199,14 +199,14 @@ fn the_preprocessors_speak_mdbooks_protocol() {
     );
 
     let other = input.to_string().replace("0.5.4", "0.4.52");
-    let out = fed(book(dir.path(), &["preprocess", "katex"]), &other);
+    let out = run_with_stdin(book(dir.path(), &["preprocess", "katex"]), &other);
     assert!(!out.status.success() && String::from_utf8_lossy(&out.stderr).contains("this is mdBook 0.4.52"));
 }
 
-/// Serves, changes a page, sees it change, breaks it, sees the notice, and stops by the signal of Ctrl-C.
+/// Serves the book, edits a page, breaks it, and stops the server with SIGINT.
 #[cfg(unix)]
 #[test]
-fn a_served_book_follows_its_text_and_stops_cleanly() {
+fn the_server_rebuilds_on_changes_and_stops_cleanly() {
     let dir = small_book();
     let mut child = book(dir.path(), &["--port", "0"])
         .stdout(Stdio::piped())
@@ -241,20 +241,20 @@ fn a_served_book_follows_its_text_and_stops_cleanly() {
     assert!(lines.any(|l| l.starts_with("src/one.md changed")));
     assert!(lines.any(|l| l.starts_with("Built 2 pages in ")));
     // On a busy machine the file may have been read half-written; then another build follows.
-    let soon = |done: &dyn Fn() -> bool| {
+    let eventually = |done: &dyn Fn() -> bool| {
         (0..250).any(|_| {
             std::thread::sleep(std::time::Duration::from_millis(20));
             done()
         })
     };
-    assert!(soon(&|| get("/one.html").contains("changed")));
+    assert!(eventually(&|| get("/one.html").contains("changed")));
 
     // Restore the whole folder from a backup. The edit that follows must still be noticed.
     let backup = small_book();
     write(backup.path(), "src/one.md", "# One\n\nchanged and restored\n");
     std::fs::rename(dir.path().join("src"), backup.path().join("old")).unwrap();
     std::fs::rename(backup.path().join("src"), dir.path().join("src")).unwrap();
-    assert!(soon(&|| get("/one.html").contains("restored")));
+    assert!(eventually(&|| get("/one.html").contains("restored")));
 
     write(dir.path(), "src/one.md", "# One\n\n{{nope}}\n");
     assert!(lines.any(|l| l.starts_with("src/one.md changed")));
@@ -262,9 +262,9 @@ fn a_served_book_follows_its_text_and_stops_cleanly() {
     assert!(errors.any(|l| l.starts_with("src/one.md:3: unknown directive “nope”")));
     assert!(errors.any(|l| l.ends_with("Still serving the last successful build.")));
     assert!(get("/one.html").contains("changed"), "the last good book stays");
-    // The pages are told right after the terminal is.
+    // Pages are notified just after the terminal output.
     assert!(
-        soon(&|| get("/__book/state").contains("unknown directive")),
+        eventually(&|| get("/__book/state").contains("unknown directive")),
         "the page is told"
     );
 
@@ -283,10 +283,9 @@ fn a_served_book_follows_its_text_and_stops_cleanly() {
     assert_eq!(left, ["book", "book.address"]);
 }
 
-/// Our template is written against mdBook's variables and scripts. When mdBook's own template changes, somebody has to
-/// look whether `theme/index.hbs` must follow: then put the new hash here.
+/// Our template relies on mdBook's variables and scripts. If this fails, review `theme/index.hbs` and update the hash.
 #[test]
-fn mdbooks_own_template_is_the_one_that_ours_was_written_against() {
+fn mdbooks_default_template_is_unchanged() {
     let dir = tempfile::tempdir().unwrap();
     mdbook::MDBook::init(dir.path()).copy_theme(true).build().unwrap();
     let mut hash = cli_support::hash::Fnv128::default();

@@ -1,4 +1,4 @@
-//! `cargo book` from outside, and the house that it describes.
+//! Integration tests for `cargo book` and the repository's conventions.
 
 mod command;
 mod repository;

@@ -1,4 +1,4 @@
-//! The session against a small lab of its own, so that these tests say nothing about any design.
+//! Tests the session with a fake lab, independently of any design.
 
 use super::*;
 use crate::module::LABS;
@@ -119,7 +119,7 @@ fn a_run_starts_refines_completes_and_is_dropped() {
 }
 
 #[test]
-fn two_runs_do_not_touch_each_other() {
+fn runs_are_independent() {
     let mut s = session();
     s.handle(r#"{"op":"start","lab":"99","knobs":{"step":1},"seed":0}"#);
     s.handle(r#"{"op":"start","lab":"99","knobs":{"step":2},"seed":0}"#);
@@ -128,7 +128,7 @@ fn two_runs_do_not_touch_each_other() {
 }
 
 #[test]
-fn a_knob_takes_its_word_and_keeps_its_default_when_left_out() {
+fn knobs_accept_names_and_have_defaults() {
     let mut s = session();
     s.handle(r#"{"op":"start","lab":"99","knobs":{"step":"off"},"seed":0}"#);
     s.handle(r#"{"op":"start","lab":"99","seed":0}"#);
@@ -138,7 +138,7 @@ fn a_knob_takes_its_word_and_keeps_its_default_when_left_out() {
 }
 
 #[test]
-fn facts_are_those_of_the_picture_without_its_figures() {
+fn facts_match_the_picture() {
     let mut s = session();
     s.handle(r#"{"op":"start","lab":"99","knobs":{"step":2},"seed":0}"#);
     s.handle(r#"{"op":"advance","run":1,"events":500}"#);
@@ -158,7 +158,7 @@ fn map(values: &[Option<f64>], here: &str, width: u32) -> Value {
 }
 
 #[test]
-fn a_grid_is_that_of_its_knobs_and_said_by_them() {
+fn a_grid_has_its_knobs_values_and_labels() {
     let grid: Value =
         serde_json::from_str(&session().handle(r#"{"op":"grid","lab":"99","across":"step","down":"bias"}"#))
             .expect("JSON");
@@ -174,7 +174,7 @@ fn a_grid_is_that_of_its_knobs_and_said_by_them() {
 }
 
 #[test]
-fn a_map_is_drawn_told_and_tabled() {
+fn a_map_has_a_figure_a_summary_and_a_table() {
     let mut cells = vec![Some(40.0); 18];
     (cells[2], cells[12]) = (Some(7.0), Some(1310.0));
     let drawn = map(&cells, "[10,0.5]", 320);
@@ -207,7 +207,7 @@ fn a_map_is_drawn_told_and_tabled() {
 }
 
 #[test]
-fn a_map_with_cells_missing_is_refused_in_words() {
+fn a_map_with_missing_cells_is_rejected() {
     assert_eq!(
         map(&[Some(1.0)], "null", 320)["error"],
         "a map with 6 columns and 3 rows cannot have 1 cells"
@@ -215,7 +215,7 @@ fn a_map_with_cells_missing_is_refused_in_words() {
 }
 
 #[test]
-fn the_width_of_a_figure_stays_within_reason() {
+fn figure_width_is_clamped() {
     let mut s = session();
     s.handle(r#"{"op":"start","lab":"99","seed":0}"#);
     assert!(s.handle(r#"{"op":"picture","run":1,"width":-5}"#).contains("on 240 px"));
@@ -226,7 +226,7 @@ fn the_width_of_a_figure_stays_within_reason() {
 }
 
 #[test]
-fn what_is_wrong_is_said_in_words() {
+fn invalid_requests_get_readable_errors() {
     let mut s = session();
     for (request, says) in [
         ("", "invalid request"),
@@ -265,9 +265,9 @@ fn what_is_wrong_is_said_in_words() {
 }
 
 #[test]
-fn forgotten_runs_do_not_pile_up() {
+fn active_runs_are_limited() {
     let mut s = session();
-    for _ in 0..MOST_RUNS {
+    for _ in 0..MAX_RUNS {
         assert!(
             s.handle(r#"{"op":"start","lab":"99","seed":1}"#)
                 .starts_with(r#"{"run":"#)
@@ -285,7 +285,7 @@ fn forgotten_runs_do_not_pile_up() {
 }
 
 #[test]
-fn every_calculator_answers_at_its_defaults_and_refuses_what_is_out_of_range() {
+fn calculators_accept_defaults_and_reject_out_of_range_inputs() {
     let mut s = session();
     for m in models::MODELS {
         let answer: Value =
@@ -298,27 +298,27 @@ fn every_calculator_answers_at_its_defaults_and_refuses_what_is_out_of_range() {
         );
         for i in m.inputs {
             let beyond = i.max * 2.0 + 1.0;
-            let said = s.handle(&format!(
+            let response = s.handle(&format!(
                 r#"{{"op":"calculate","model":"{}","inputs":{{"{}":{beyond}}}}}"#,
                 m.id, i.name
             ));
             assert!(
-                said.contains(r#""error":"#) && said.contains(i.label),
-                "{} {}={beyond}: {said}",
+                response.contains(r#""error":"#) && response.contains(i.label),
+                "{} {}={beyond}: {response}",
                 m.id,
                 i.name
             );
         }
-        let said = s.handle(&format!(
+        let response = s.handle(&format!(
             r#"{{"op":"calculate","model":"{}","inputs":{{"colour":1}}}}"#,
             m.id
         ));
-        assert!(said.contains("no input “colour”"), "{said}");
+        assert!(response.contains("no input “colour”"), "{response}");
     }
 }
 
 #[test]
-fn every_lab_that_exists_is_listed_and_runs_to_its_end() {
+fn every_lab_is_listed_and_runs_to_completion() {
     let mut s = Session::new(LABS.to_vec(), models::MODELS);
     for entry in &LABS {
         let run: Value =

@@ -1,4 +1,4 @@
-//! What stands around the text of a page that belongs to a design.
+//! Tests the header and footer of a design's pages.
 
 use super::*;
 
@@ -68,7 +68,7 @@ fn facilitation_has_neither_tabs_nor_kicker_and_warns_a_learner() {
 }
 
 #[test]
-fn a_designs_page_without_title_or_design_is_a_mistake() {
+fn a_design_page_needs_a_title_and_a_known_design() {
     assert_eq!(
         book(&[(README, "text\n\n# R\n")]).unwrap_err(),
         format!("src/{README}:1: a design’s page must begin with its title (`# …`)")

@@ -1,4 +1,4 @@
-//! Terms of the glossary where they are first used on a page.
+//! Tests the automatic links to the glossary.
 
 use super::*;
 
@@ -14,7 +14,7 @@ fn with_glossary(path: &str, text: &str) -> String {
     .unwrap()
 }
 
-/// The terms that are marked on a page: target and words.
+/// The target and text of each glossary link on a page.
 fn marked(page: &str) -> Vec<(String, String)> {
     let links = page.split("<a class=\"term\" href=\"").skip(1);
     links
@@ -50,7 +50,7 @@ fn the_longest_name_is_marked_and_hides_shorter_ones_in_it() {
 }
 
 #[test]
-fn directives_and_citations_keep_their_words() {
+fn terms_are_not_linked_inside_directives_or_citations() {
     let out = with_glossary(
         "page.md",
         "# T\n\n{{given 02.leaves}}. [@dean2013 section fencing of leaves] \u{3bc}s\n",

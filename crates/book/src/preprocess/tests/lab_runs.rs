@@ -1,9 +1,9 @@
-//! Numbers and comparisons that come from a lab run.
+//! Tests facts and comparisons that come from a lab run.
 
 use super::*;
 
 #[test]
-fn a_sentence_that_compares_stops_the_build_when_a_seed_refutes_it() {
+fn a_comparison_fails_the_build_if_any_seed_refutes_it() {
     let debrief = |text: &str| {
         book(&[
             (DEBRIEF, &format!("# D\n\n{text}\n")),
@@ -19,27 +19,27 @@ fn a_sentence_that_compares_stops_the_build_when_a_seed_refutes_it() {
     let out = debrief("They change places{{holds 02 p90_hedge < p90_wait storm=2..4}}.").unwrap();
     assert!(out.contains("They change places."), "{out}");
 
-    // What is turned for the second result alone is no part of the run that is shown.
+    // Settings for the second result are not part of the linked run.
     let out = debrief("{{holds 02 p90_hedge < p90_wait with storm=2 \"faster\"}}").unwrap();
     assert!(
         out.contains("#lab=02\" title=\"Open this run in the lab\">faster</a>"),
         "{out}"
     );
 
-    let wrong = |text: &str| debrief(text).unwrap_err();
-    let e = wrong("{{holds 02 p90_hedge > p90_wait storm=2 \"slower\"}}");
+    let errors = |text: &str| debrief(text).unwrap_err();
+    let e = errors("{{holds 02 p90_hedge > p90_wait storm=2 \"slower\"}}");
     assert!(
         e.contains(
             "debrief.md:3: the text claims p90_hedge > p90_wait storm=2, but that is true for only 3 of 20 seeds"
         ),
         "{e}"
     );
-    let e = wrong("{{holds 02 p90_hedge < p90_wait storm=2..3}}");
+    let e = errors("{{holds 02 p90_hedge < p90_wait storm=2..3}}");
     assert!(
         e.contains("the text claims p90_hedge > p90_wait storm=3, but that is true for only 3 of 20"),
         "{e}"
     );
-    assert!(wrong("{{holds 02 p90_hedge}}").contains("contains no comparison"));
+    assert!(errors("{{holds 02 p90_hedge}}").contains("contains no comparison"));
     assert!(
         page("{{holds 02 p90_hedge < p90_wait}}")
             .unwrap_err()
@@ -48,7 +48,7 @@ fn a_sentence_that_compares_stops_the_build_when_a_seed_refutes_it() {
 }
 
 #[test]
-fn a_number_can_name_the_run_of_the_lab_that_it_comes_from() {
+fn a_fact_can_come_from_a_lab_run() {
     let debrief = |text: &str| {
         book(&[
             (DEBRIEF, text),
@@ -62,7 +62,7 @@ fn a_number_can_name_the_run_of_the_lab_that_it_comes_from() {
         "{out}"
     );
     assert!(out.contains(">654\u{202f}ms</data></a>"), "{out}");
-    // As the lab opens, and in words.
+    // Default settings, with replacement text.
     let out = debrief("# D\n\n{{fact 02 p90_wait 600..700 ms \"two thirds of a second\"}}\n").unwrap();
     assert!(
         out.contains("#lab=02\" title=\"654\u{202f}ms. Open this run in the lab\""),
@@ -70,18 +70,18 @@ fn a_number_can_name_the_run_of_the_lab_that_it_comes_from() {
     );
     assert!(out.contains(">two thirds of a second</data></a>"), "{out}");
 
-    let wrong = |text: &str| debrief(&format!("# D\n\n{text}\n")).unwrap_err();
+    let errors = |text: &str| debrief(&format!("# D\n\n{text}\n")).unwrap_err();
     assert!(
-        wrong("{{fact 02 storm=2 p90_wait 1..2 ms \"one\"}}")
+        errors("{{fact 02 storm=2 p90_wait 1..2 ms \"one\"}}")
             .contains("now 654\u{202f}ms, outside the expected range 1 to 2")
     );
     assert!(
-        wrong("{{fact 02 strom=2 p90_wait 1..2 ms}}")
+        errors("{{fact 02 strom=2 p90_wait 1..2 ms}}")
             .contains("src/designs/02-fixture-search/debrief.md:3: no knob “strom=2”")
     );
-    assert!(wrong("{{fact 02 storm=2 p90 1..2 ms}}").contains("the lab of design 02 has no fact “p90”"));
-    assert!(wrong("{{fact 02 storm=2 p90_wait}}").contains("is missing its key or its expected range"));
-    assert!(wrong("{{fact 02.p90_wait 600..700 ms \"open}}").contains("between two quotation marks"));
+    assert!(errors("{{fact 02 storm=2 p90 1..2 ms}}").contains("the lab of design 02 has no fact “p90”"));
+    assert!(errors("{{fact 02 storm=2 p90_wait}}").contains("is missing its key or its expected range"));
+    assert!(errors("{{fact 02.p90_wait 600..700 ms \"open}}").contains("between two quotation marks"));
     let way_in = page("{{fact 02 storm=2 p90_wait 600..700 ms}}").unwrap_err();
     assert!(
         way_in.contains("comes from a lab run and would give the answer away here"),

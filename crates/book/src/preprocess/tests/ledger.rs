@@ -1,8 +1,8 @@
-//! The ledger on its own page, and what others show of it.
+//! Tests the ledger page and the excerpts on other pages.
 
 use super::*;
 
-/// Two entries as `cargo run -p ledger -- --format json` tells them.
+/// Two entries from `cargo run -p ledger -- --format json`.
 const LEDGER: &str = include_str!("ledger.json");
 
 /// A book with the ledger above.
@@ -46,7 +46,7 @@ fn the_ledger_shows_each_entry_once_with_links_both_ways() {
 }
 
 #[test]
-fn an_entry_that_could_answer_waits_for_its_worksheet_and_the_page_is_left_out() {
+fn entries_with_spoilers_are_gated_and_the_page_is_excluded() {
     let out = with_ledger(LEDGER, &PAGES).unwrap();
     let gate = out.split("<details class=\"gate\" data-design=\"02\">").nth(1).unwrap();
     assert!(
@@ -63,7 +63,7 @@ fn an_entry_that_could_answer_waits_for_its_worksheet_and_the_page_is_left_out()
 }
 
 #[test]
-fn a_page_lists_what_it_uses_and_answers_stay_behind() {
+fn a_page_lists_its_entries_without_spoilers() {
     let list = |path: &'static str, text: &'static str| {
         with_ledger(
             LEDGER,

@@ -1,4 +1,4 @@
-//! The pages of the reality checks: a guess, and behind it what models and a machine answered.
+//! Tests the reality-check directives.
 
 use super::*;
 use crate::reality::Report;
@@ -25,7 +25,7 @@ fn reality(text: &str) -> Result<String, String> {
 }
 
 #[test]
-fn what_follows_a_guess_opens_only_when_the_reader_has_one() {
+fn content_after_a_guess_is_collapsed() {
     let out = reality("# T\n\nBefore.\n\n{{guess R1}}\n\n{{reality R1}}\n\nAfter.\n").unwrap();
     let place = |text: &str| out.find(text).unwrap_or_else(|| panic!("no {text} in\n{out}"));
     let order = [
@@ -38,12 +38,12 @@ fn what_follows_a_guess_opens_only_when_the_reader_has_one() {
     ];
     assert!(order.windows(2).all(|two| place(two[0]) < place(two[1])), "{out}");
     assert!(!out[..place("<details")].contains("403"), "{out}");
-    // Neither the search nor the printed book tells what the page asks.
+    // Search and print must not reveal the answer.
     assert!(out.starts_with("<div class=\"not-in-print\">"), "{out}");
 }
 
 #[test]
-fn the_table_says_which_interval_held_the_machine_s_answer() {
+fn the_table_shows_which_interval_contains_the_measurement() {
     let out = reality("{{guess R1}}\n\n{{reality R1}}\n").unwrap();
     assert!(
         out.contains("R1, run on 19 December 2026: 3 trials (loss of the leader); etcd 3.4.23, 2 cores, linux"),

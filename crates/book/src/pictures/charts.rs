@@ -1,4 +1,4 @@
-//! Pictures of what the simulator gave: a figure of the lab's own, and results over a knob.
+//! Charts of simulated results: a lab's own figures, and parameter sweeps.
 
 use super::Lab;
 use crate::html::escape;
@@ -9,15 +9,15 @@ use serde::Deserialize;
 /// A figure that the lab draws.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Own {
-    /// What the lab calls it.
+pub(super) struct LabFigure {
+    /// The figure's name in the lab.
     figure: String,
-    /// The run that it shows, as knobs that differ from how the lab opens.
+    /// The run's non-default knob settings.
     #[serde(default)]
     pub(super) run: String,
 }
 
-impl Own {
+impl LabFigure {
     pub(super) fn draw(
         &self,
         lab: &dyn Lab,
@@ -30,16 +30,16 @@ impl Own {
     }
 }
 
-/// The same drawing under the page's own id and title, and its own words if it has any: a page may show several runs.
-fn named(svg: &str, (id, title, told): (&str, &str, Option<&str>), width: f64) -> String {
-    let own = svg
+/// Overrides the id, title and alt text, so that a page can show the same figure for several runs.
+fn named(svg: &str, (id, title, alt_text): (&str, &str, Option<&str>), width: f64) -> String {
+    let lab_figure = svg
         .split_once("<title id=\"")
         .and_then(|(_, rest)| rest.split_once(&format!("-{width}-title\">")))
-        .map_or("", |(own, _)| own);
+        .map_or("", |(lab_figure, _)| lab_figure);
     let mut svg = svg.to_owned();
-    for (tag, words) in [("title", Some(title)), ("desc", told)] {
+    for (tag, words) in [("title", Some(title)), ("desc", alt_text)] {
         let Some(words) = words else { continue };
-        let open = format!("<{tag} id=\"{own}-{width}-{tag}\">");
+        let open = format!("<{tag} id=\"{lab_figure}-{width}-{tag}\">");
         let found = svg
             .split_once(&open)
             .and_then(|(before, rest)| Some((before, rest.split_once("</")?.1)));
@@ -47,29 +47,33 @@ fn named(svg: &str, (id, title, told): (&str, &str, Option<&str>), width: f64) -
             svg = format!("{before}{open}{}</{after}", escape(words));
         }
     }
-    if own.is_empty() { svg } else { svg.replace(own, id) }
+    if lab_figure.is_empty() {
+        svg
+    } else {
+        svg.replace(lab_figure, id)
+    }
 }
 
-/// Results of the lab over a knob: a run for each point.
+/// A parameter sweep, with one run per point.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Over {
-    /// `takes=1,5,10 against=in-turn`: the knob along the axis comes first.
+pub(super) struct Sweep {
+    /// Knob settings, with the swept knob first: `takes=1,5,10 against=in-turn`.
     turned: String,
-    /// What that axis is called, with its unit.
+    /// The x-axis label, with its unit.
     across: String,
-    /// What is measured, and its unit.
+    /// The y-axis label and unit.
     up: [String; 2],
-    /// Where the other axis ends.
+    /// The y-axis maximum.
     to: f64,
     /// The name of a line, and the result that it shows.
     lines: Vec<[String; 2]>,
 }
 
-impl Over {
+impl Sweep {
     pub(super) fn draw(&self, lab: &dyn Lab, about: &About, widths: [f64; 2]) -> Result<[Figure; 2], String> {
         let results: Vec<&str> = self.lines.iter().map(|[_, result]| result.as_str()).collect();
-        let runs = lab.along(&results.join(","), &self.turned)?;
+        let runs = lab.sweep(&results.join(","), &self.turned)?;
         let first = self
             .turned
             .split_whitespace()
@@ -94,7 +98,7 @@ impl Over {
         Ok(widths.map(|width| Figure { svg: drawing.draw(width).0, head: drawing.head(), rows: drawing.rows() }))
     }
 
-    /// The run that all points share: what has one value.
+    /// The settings that all points share.
     pub(super) fn run(&self) -> String {
         let fixed = self.turned.split_whitespace().filter(|knob| !knob.contains(','));
         fixed.collect::<Vec<_>>().join(" ")

@@ -1,4 +1,4 @@
-//! The server from outside: over real connections on the loopback address.
+//! Tests the server over real loopback connections.
 
 use super::*;
 use std::io::{Read, Write};
@@ -16,7 +16,7 @@ fn request(address: std::net::SocketAddr, text: &str) -> String {
     out
 }
 
-fn served() -> (tempfile::TempDir, Arc<Shared>, std::net::SocketAddr) {
+fn served() -> (tempfile::TempDir, Arc<ServerState>, std::net::SocketAddr) {
     let dir = tempfile::tempdir().unwrap();
     std::fs::create_dir(dir.path().join("sub")).unwrap();
     std::fs::write(dir.path().join("index.html"), "<html><body>one</body></html>").unwrap();
@@ -25,13 +25,13 @@ fn served() -> (tempfile::TempDir, Arc<Shared>, std::net::SocketAddr) {
     std::fs::write(dir.path().join("x.css"), "body{}").unwrap();
     let listener = listen(Some(0)).unwrap();
     let address = listener.local_addr().unwrap();
-    let shared = Arc::new(Shared::new(dir.path().to_path_buf()));
+    let shared = Arc::new(ServerState::new(dir.path().to_path_buf()));
     accept(listener, Vec::new(), shared.clone()).unwrap();
     (dir, shared, address)
 }
 
 #[test]
-fn pages_come_with_the_reload_script_and_files_without() {
+fn only_html_gets_the_reload_script() {
     let (_dir, _shared, address) = served();
     let page = get(address, "/", "localhost:3000");
     assert!(page.starts_with("HTTP/1.1 200 OK\r\n"), "{page}");
@@ -48,7 +48,7 @@ fn pages_come_with_the_reload_script_and_files_without() {
 }
 
 #[test]
-fn what_is_not_there_or_not_allowed_is_refused() {
+fn missing_and_forbidden_paths_are_rejected() {
     let (_dir, _shared, address) = served();
     let none = get(address, "/none.html", "localhost");
     assert!(none.starts_with("HTTP/1.1 404") && none.contains("not here"), "{none}");
@@ -61,7 +61,7 @@ fn what_is_not_there_or_not_allowed_is_refused() {
 }
 
 #[test]
-fn a_page_hears_of_a_new_book_and_of_a_failure() {
+fn pages_are_notified_of_rebuilds_and_failures() {
     let (_dir, shared, address) = served();
     let ask = |seen: &str| -> serde_json::Value {
         let text = get(address, &format!("/__book/state?seen={seen}"), "localhost");
@@ -73,24 +73,29 @@ fn a_page_hears_of_a_new_book_and_of_a_failure() {
     let teller = shared.clone();
     let thread = std::thread::spawn(move || {
         std::thread::sleep(Duration::from_millis(50));
-        teller.tell(Some("src/a.md:1: no".into()));
+        teller.notify(Some("src/a.md:1: no".into()));
     });
     let second = ask(&seen);
     thread.join().unwrap();
     assert_eq!(second["error"], "src/a.md:1: no");
     assert_eq!(second["book"], first["book"], "a failed build is no new book");
-    shared.tell(None);
+    shared.notify(None);
     let third = ask(second["seen"].as_str().unwrap());
     assert_eq!(third["error"], serde_json::Value::Null);
     assert_ne!(third["book"], first["book"]);
 }
 
 #[test]
-fn without_any_book_a_page_says_so() {
+fn a_notice_is_served_before_the_first_build() {
     let dir = tempfile::tempdir().unwrap();
     let listener = listen(Some(0)).unwrap();
     let address = listener.local_addr().unwrap();
-    accept(listener, Vec::new(), Arc::new(Shared::new(dir.path().join("none")))).unwrap();
+    accept(
+        listener,
+        Vec::new(),
+        Arc::new(ServerState::new(dir.path().join("none"))),
+    )
+    .unwrap();
     let page = get(address, "/", "localhost");
     assert!(
         page.starts_with("HTTP/1.1 503") && page.contains("No book yet") && page.contains("reload.js"),
@@ -105,7 +110,7 @@ fn a_failed_rebuild_keeps_the_book_and_says_why() {
     std::fs::write(dir.path().join("book.toml"), "[build]\nbuild-dir = \"out\"\n[preprocessor.katex]\ncommand = \"x\"\nno-css = true\n[preprocessor.workbook]\ncommand = \"x\"\nbefore = [\"katex\"]\n").unwrap();
     std::fs::write(dir.path().join("src/SUMMARY.md"), "- [One](one.md)\n").unwrap();
     std::fs::write(dir.path().join("src/one.md"), "# One\n").unwrap();
-    let shared = Shared::new(dir.path().join("out"));
+    let shared = ServerState::new(dir.path().join("out"));
     rebuild(dir.path(), &shared);
     assert!(shared.folder.join("one.html").is_file());
     std::fs::write(dir.path().join("src/one.md"), "# One\n\n{{nope}}\n").unwrap();

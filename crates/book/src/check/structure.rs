@@ -1,6 +1,6 @@
-//! The book's files as a whole: every page is reachable, every design complete, every key known, the labs fresh.
+//! Checks across pages: unlisted pages, incomplete designs, leaked answers and missing labs.
 
-use super::{Built, slashed, walk};
+use super::{BuiltBook, slash_path, walk};
 use crate::catalogue::Catalogue;
 use crate::finding::{Finding, Findings};
 use crate::labs;
@@ -9,11 +9,11 @@ use crate::preprocess::widgets::cited_by;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Checks the files.
+/// Runs all the checks.
 pub(super) fn check(
     root: &Path,
     src: &Path,
-    book: &Built,
+    book: &BuiltBook,
     site: &Site,
     catalogue: &Catalogue,
     all: &mut Findings,
@@ -26,7 +26,7 @@ pub(super) fn check(
     Ok(())
 }
 
-/// Pages that nobody can reach, because `SUMMARY.md` does not name them.
+/// Reports pages that `SUMMARY.md` does not list.
 fn unlisted(root: &Path, src: &Path, site: &Site, all: &mut Findings) -> std::io::Result<()> {
     let text = root.join(src);
     walk(&text, &mut |file| {
@@ -43,7 +43,7 @@ fn unlisted(root: &Path, src: &Path, site: &Site, all: &mut Findings) -> std::io
 fn designs(root: &Path, src: &Path, site: &Site, catalogue: &Catalogue, all: &mut Findings) {
     for d in &catalogue.designs {
         let m = &d.manifest;
-        // Without one page of it the design is not part of this book.
+        // A design with no pages is not part of this book.
         let shown = site
             .pages
             .iter()
@@ -76,35 +76,39 @@ fn designs(root: &Path, src: &Path, site: &Site, catalogue: &Catalogue, all: &mu
         }
         for slug in &m.blocks {
             if site.page(&format!("blocks/{slug}.md")).is_none() {
-                let what = format!("the building block “{slug}” has no page blocks/{slug}.md in SUMMARY.md");
-                all.push(Finding { file: file.clone(), line: at(slug), what });
+                let message = format!("the building block “{slug}” has no page blocks/{slug}.md in SUMMARY.md");
+                all.push(Finding { file: file.clone(), line: at(slug), message });
             }
         }
         for key in &m.sources {
-            if let Err(what) = catalogue.sources.get(key) {
-                all.push(Finding { file: file.clone(), line: at(key), what });
+            if let Err(message) = catalogue.sources.get(key) {
+                all.push(Finding { file: file.clone(), line: at(key), message });
             }
         }
     }
-    // A book elsewhere need not know the sources of models that it does not show.
+    // An external book does not need the sources of every model.
     for model in catalogue.models.iter().filter(|_| root.join("crates/models").is_dir()) {
         for (key, _) in cited_by(model) {
-            if let Err(what) = catalogue.sources.get(&key) {
-                all.push(Finding::of("crates/models", format!("model {}: {what}", model.id)));
+            if let Err(message) = catalogue.sources.get(&key) {
+                all.push(Finding::of("crates/models", format!("model {}: {message}", model.id)));
             }
         }
     }
 }
 
 /// No search result may lead to an answer.
-fn search(book: &Built, site: &Site, all: &mut Findings) -> std::io::Result<()> {
+fn search(book: &BuiltBook, site: &Site, all: &mut Findings) -> std::io::Result<()> {
     walk(&book.folder, &mut |file| {
-        let name = slashed(file.strip_prefix(&book.folder).unwrap_or(file));
+        let name = slash_path(file.strip_prefix(&book.folder).unwrap_or(file));
         if !name.starts_with("searchindex") || !name.ends_with(".js") {
             return;
         }
         let index = std::fs::read_to_string(file).unwrap_or_default();
-        for page in site.pages.iter().filter(|p| p.left_out() && index.contains(&p.html)) {
+        for page in site
+            .pages
+            .iter()
+            .filter(|p| p.has_spoilers() && index.contains(&p.html))
+        {
             all.push(Finding::of(
                 &name,
                 format!("{} contains answers but is in the search index", page.html),
@@ -113,7 +117,7 @@ fn search(book: &Built, site: &Site, all: &mut Findings) -> std::io::Result<()> 
     })
 }
 
-/// A key is for whoever teaches: no page of the learners' links to it.
+/// Learners' pages must not link to an answer key.
 fn keys(root: &Path, src: &Path, site: &Site, all: &mut Findings) {
     let keys: Vec<&str> = site
         .pages
@@ -130,15 +134,15 @@ fn keys(root: &Path, src: &Path, site: &Site, all: &mut Findings) {
         let text = std::fs::read_to_string(root.join(&file)).unwrap_or_default();
         for (i, line) in text.lines().enumerate() {
             for key in keys.iter().filter(|key| line.contains(**key)) {
-                let what = format!("links to {key}, which is for instructors only");
-                all.push(Finding::at(&file, i + 1, what));
+                let message = format!("links to {key}, which is for instructors only");
+                all.push(Finding::at(&file, i + 1, message));
             }
         }
     }
 }
 
 /// Reports lab scripts that a page needs and the book lacks.
-fn lab_scripts(root: &Path, book: &Built, all: &mut Findings) {
+fn lab_scripts(root: &Path, book: &BuiltBook, all: &mut Findings) {
     // Stale modules cannot include a new design. The build has already printed a notice about them.
     if labs::stale_notice(root).is_some() {
         return;

@@ -1,14 +1,14 @@
-//! A picture of what stands where: boxes and arrows on a grid.
+//! Lays out box-and-arrow diagrams on a grid of named areas, like CSS's `grid-template-areas`.
 
 use design_schema::page::Figure;
 use figures::{About, Architecture, Arrow, Drawing, GridArea, Side};
 use serde::Deserialize;
 
-/// Where the parts stand on a wide page and on a narrow one; their words stand once.
+/// A diagram's components, with a wide and a narrow layout.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Places {
-    /// Key, label and detail of a box; key and words of a note.
+pub(super) struct Diagram {
+    /// A box's key, label and detail, or a note's key and text.
     parts: Vec<Vec<String>>,
     wide: Layout,
     narrow: Layout,
@@ -17,7 +17,7 @@ pub(super) struct Places {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Layout {
-    /// A row of keys a line; a key that stands in several cells fills them, and `.` is empty.
+    /// One row of keys per line. A repeated key spans cells, and `.` is an empty cell.
     grid: String,
     /// `a > b`; `a ~> b` dashed; `a <> b` with two heads; `a v b` from below `a` to above `b`.
     #[serde(default)]
@@ -26,7 +26,7 @@ struct Layout {
     gaps: Option<[f64; 2]>,
 }
 
-impl Places {
+impl Diagram {
     pub(super) fn draw(&self, about: &About, widths: [f64; 2]) -> Result<[Figure; 2], String> {
         let draw = |layout: &Layout, width: f64| {
             let drawing = self.arranged(about.clone(), layout)?;
@@ -78,7 +78,7 @@ impl Places {
     }
 }
 
-/// The rectangle that a key fills, if it stands on the grid.
+/// The rectangle that a key spans, if it is on the grid.
 fn place(rows: &[Vec<&str>], key: &str) -> Result<Option<GridArea>, String> {
     let cells = || {
         let of_row = |(y, row): (usize, &Vec<&str>)| {
