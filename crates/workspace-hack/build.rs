@@ -1,4 +1,4 @@
-//! Cargo only looks at build dependencies where there is a build script.
+//! An empty build script, without which cargo would ignore the build dependencies.
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

@@ -1,1 +1,1 @@
-//! No code: `Cargo.toml` says what this package is for.
+//! An empty crate that unifies dependency features across the workspace; see `Cargo.toml`.

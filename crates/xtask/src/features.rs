@@ -20,8 +20,13 @@ const COMMANDS: &[&str] = &[
     "build --package xtask",
 ];
 
-/// Features that may differ, because learners don't need them and neither the simulator nor mdBook is rebuilt.
-const EXEMPT: &[(&str, &[&str])] = &[("lzma-rust2", &["encoder"])];
+/// Features that may differ, because they cost only `reality` or `xtask` a few seconds of compilation.
+const EXEMPT: &[(&str, &[&str])] = &[
+    ("form_urlencoded", &["default"]),
+    ("http", &["default"]),
+    ("httparse", &["default", "std"]),
+    ("regex-automata", &["dfa-build", "dfa-search"]),
+];
 
 #[derive(Deserialize)]
 struct UnitGraph {

@@ -126,8 +126,9 @@ fn xtask(name: &str, args: &str) -> Step {
     })
 }
 
+/// `verify` deletes and rebuilds test executables, which would break a concurrent `cargo test`.
 fn verify_design(number: &str) -> Step {
-    xtask(&format!("exercises/{number}"), &format!("verify {number}"))
+    xtask(&format!("exercises/{number}"), &format!("verify {number}")).apart_from(&["test", "shuffled", "exercises"])
 }
 
 fn browser_steps(sh: &Shell, designs: &'static [&str]) -> Result<Vec<Step>> {

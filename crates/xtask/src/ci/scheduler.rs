@@ -15,12 +15,20 @@ pub(super) struct Step {
     pub(super) action: Box<Action>,
     /// Steps that must pass first. They come earlier in the list.
     pub(super) prerequisites: &'static [&'static str],
+    /// Parts that must not run at the same time as this step.
+    conflicts: &'static [&'static str],
     exclusive: bool,
 }
 
 impl Step {
     pub(super) fn new(name: impl Into<String>, action: impl Fn(&Shell) -> Result<()> + Sync + 'static) -> Self {
-        Self { name: name.into(), action: Box::new(action), prerequisites: &[], exclusive: false }
+        Self {
+            name: name.into(),
+            action: Box::new(action),
+            prerequisites: &[],
+            conflicts: &[],
+            exclusive: false,
+        }
     }
 
     pub(super) fn after(self, prerequisites: &'static [&'static str]) -> Self {
@@ -30,6 +38,14 @@ impl Step {
     /// Runs the step on its own, because it measures real time.
     pub(super) fn exclusive(self) -> Self {
         Self { exclusive: true, ..self }
+    }
+
+    pub(super) fn apart_from(self, conflicts: &'static [&'static str]) -> Self {
+        Self { conflicts, ..self }
+    }
+
+    fn excludes(&self, other: &Step) -> bool {
+        self.exclusive || self.conflicts.iter().any(|part| other.matches(part))
     }
 
     fn matches(&self, name: &str) -> bool {
@@ -97,7 +113,9 @@ pub(super) fn run(steps: &[&Step], jobs: usize, execute: impl Fn(&Step) -> Statu
                     .iter()
                     .zip(&statuses)
                     .all(|(other, status)| !step.requires(other) || status.passed());
-                let conflicts = running.iter().any(|&other| step.exclusive || steps[other].exclusive);
+                let conflicts = running
+                    .iter()
+                    .any(|&other| step.excludes(steps[other]) || steps[other].excludes(step));
                 if pending && ready && !conflicts && running.len() < jobs {
                     running.push(index);
                     scope.spawn(move || {
@@ -160,6 +178,12 @@ mod tests {
             |step| if step.name == "a/1" { FAILED } else { PASSED },
         );
         assert_eq!(statuses, [FAILED, Status::NotRun, Status::NotRun, PASSED]);
+    }
+
+    #[test]
+    fn conflicts_apply_to_whole_parts() {
+        let step = Step::new("d", |_| Ok(())).apart_from(&["a"]);
+        assert_eq!(steps().map(|other| step.excludes(&other)), [true, true, false, false]);
     }
 
     #[test]
