@@ -127,7 +127,6 @@ fn about() -> About {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn distribution_labels_never_overlap() {
     let mut draw = Rng(7);
     for case in 0..500 {

@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
+    #[ignore = "slow: simulates every design"]
     fn truths_keep_full_precision() {
         let text = answer(&["truths", "02"]).unwrap();
         let schema: Vec<schema::Truth> = serde_json::from_str(&text).unwrap();

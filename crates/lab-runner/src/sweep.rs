@@ -172,7 +172,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn output_is_independent_of_threads_and_sharding() {
         let whole = table(&WORDS, 1);
         assert_eq!(table(&WORDS, 5), whole);

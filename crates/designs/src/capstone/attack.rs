@@ -373,7 +373,6 @@ mod tests {
     /// The load at which B's promise turns can be worked out on paper, and limits leave room: at 0.85 × and at 1.25 × of that load what
     /// is measured lies a fifth or more from what is promised.
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn b_turns_where_paper_says() {
         let world = World::default();
         let [_, b] = on_the_table();

@@ -115,7 +115,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn a_run_in_slices_equals_a_run_at_once() {
         checks::slices_equal_the_whole(&LAB, &[("load", "30")], 20_000);
     }

@@ -71,7 +71,6 @@ mod tests {
     use super::*;
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn answers_that_rest_on_chance_are_the_same_with_other_seeds() {
         for (name, answer) in [
             ("comes_and_goes", comes_and_goes as fn(u64) -> f64),

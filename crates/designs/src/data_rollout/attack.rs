@@ -251,7 +251,6 @@ mod tests {
 
     /// Step 3 must not hand over an answer of step 4: no fault of its situations is a valid attack.
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn no_situation_of_the_step_before_tells_the_plans_apart() {
         for ready in operate::situations() {
             let system = System { end: END, sample: ALL, ..ready.situation.system };

@@ -116,7 +116,6 @@ mod tests {
     use super::*;
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn runs_agree_with_the_formula_for_good_changes_that_a_spike_stops() {
         let runs = with_spikes(hours(12), hours(13));
         // Whoever met no spike is everywhere as soon as the stages are over.

@@ -168,7 +168,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn extreme_knobs_still_draw() {
         checks::extreme_knobs_draw(&LAB, &[("run_lasts", "6")]);
     }

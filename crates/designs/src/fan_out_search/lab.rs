@@ -105,7 +105,6 @@ mod tests {
     use crate::lab::checks;
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn a_run_in_slices_equals_a_run_at_once() {
         checks::slices_equal_the_whole(&LAB, &[("storm_factor", "5"), ("leaves", "20")], 10_000);
     }

@@ -359,7 +359,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn every_situation_can_be_replayed_and_found_in_the_lab() {
         let operated = can_be_seen(operate::situations(), DESIGN.lab, &|| (hedge(), None));
         let hedge = Hedge::After { delay: ms(18), budget: Percent(7.4) };

@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
+    #[ignore = "slow: simulates every design"]
     fn every_scene_says_how_it_went_and_answers_what_the_worksheet_asks() {
         for design in DESIGNS {
             let (lab, front) = (design.lab, design.lab.front());
@@ -258,7 +258,7 @@ mod tests {
 
     /// A knob that is not shown changes nothing, and one that stands in front is always there.
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
+    #[ignore = "slow: simulates every design"]
     fn what_is_idle_does_nothing() {
         for design in DESIGNS {
             let (lab, front) = (design.lab, design.lab.front());

@@ -230,7 +230,6 @@ mod tests {
     use judge::percent;
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn only_one_of_the_quantities_turns_the_choice() {
         let turns = [
             Quantity::Pods,
@@ -243,7 +242,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn a_miss_says_what_was_compared_and_no_lab_contradicts_it() {
         let missed = |reverses_when| {
             let claim = Claim {

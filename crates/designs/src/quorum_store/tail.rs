@@ -81,7 +81,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn the_tail_agrees_with_a_store_that_sends_every_message() {
         // Where a run has enough of it: 600 reads of 60,000, and 3,000.
         for (write, share) in [(1, 0.99), (1, 0.95), (2, 0.99), (2, 0.95)] {

@@ -261,7 +261,6 @@ mod tests {
     }
 
     #[test]
-    #[ignore = "a slow proof: .ci/run runs it"]
     fn a_store_that_mends_first_bears_every_schedule_of_a_grid() {
         let ways = [after(ms(1)), after(ms(30)), after(ms(300)), LOST];
         let (mut broken, mut mended) = (0, 0);

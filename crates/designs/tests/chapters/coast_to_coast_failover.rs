@@ -87,7 +87,6 @@ fn patience_loses_nothing_in_a_cut_and_pays_when_the_site_is_lost() {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn one_loss_is_one_promotion_whoever_asks_first() {
     // In seeds 244 and 425 the West's database hears of the new epoch before it hears that the epoch is its own; in some
     // others two orchestrators ask within one round trip.

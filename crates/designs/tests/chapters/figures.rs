@@ -13,7 +13,7 @@ fn described(manifest: &str) -> String {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
+#[ignore = "slow: simulates every design"]
 fn every_figure_of_a_page_is_drawn_wide_and_narrow_and_told_as_a_table() {
     let pages = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../src/designs");
     for design in DESIGNS {

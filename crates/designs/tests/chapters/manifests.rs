@@ -46,7 +46,7 @@ fn day_blocks_and_study_minutes_add_up() {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
+#[ignore = "slow: simulates every design"]
 fn every_question_is_answered_by_a_fact_that_can_be_asked_for() {
     for design in DESIGNS {
         let m = design.manifest().unwrap();

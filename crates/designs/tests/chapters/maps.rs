@@ -14,7 +14,7 @@ fn facts(lab: &dyn Lab, knob: &Knob, value: f64) -> Vec<Fact> {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
+#[ignore = "slow: simulates every design"]
 fn the_result_that_a_map_opens_with_depends_on_both_of_its_knobs() {
     for design in DESIGNS {
         let lab: &dyn Lab = design.lab;

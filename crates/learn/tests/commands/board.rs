@@ -56,7 +56,6 @@ fn tags(page: &str) -> BTreeSet<String> {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn invalid_worksheets_do_not_hide_valid_ones() {
     let group = Group::new();
     for i in 0..100 {
@@ -213,7 +212,6 @@ fn escapes_learner_text() {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn results_are_hidden_without_reveal() {
     let group = Group::new();
     group.write("a.toml", group.filled(10.0, "x"));

@@ -62,7 +62,6 @@ fn without_a_commit_it_says_how_to_get_one() {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn scores_all_designs_without_revealing_results() {
     let fixture = Fixture::new();
     let (one, other) = (commit(&fixture, DESIGN), commit(&fixture, OTHER));
@@ -111,7 +110,6 @@ fn scores_all_designs_without_revealing_results() {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn reports_and_skips_an_unreadable_worksheet() {
     let fixture = Fixture::new();
     let one = commit(&fixture, DESIGN);
@@ -162,7 +160,6 @@ fn fails_if_no_worksheet_is_readable() {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn overwrites_only_generated_charts() {
     let fixture = Fixture::new();
     commit(&fixture, DESIGN);

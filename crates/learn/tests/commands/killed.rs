@@ -16,7 +16,6 @@ fn moments(n: u64, longest: Duration) -> impl Iterator<Item = Duration> {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn killed_at_200_moments_no_answer_is_lost_and_no_record_is_damaged() {
     let fixture = Fixture::new();
     let answered = fixture.answer("[10, 20.5]");

@@ -207,7 +207,6 @@ fn lines(text: &str) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
 fn a_narrow_terminal_has_no_line_that_is_too_long_for_it() {
     let fixture = Fixture::new();
     let tests = tests_of(&fixture, "step4_operate");

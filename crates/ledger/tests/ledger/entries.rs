@@ -17,7 +17,7 @@ fn all() -> Vec<Entry> {
 }
 
 #[test]
-#[ignore = "a slow proof: .ci/run runs it"]
+#[ignore = "slow: recomputes the whole ledger"]
 fn every_entry_is_reproduced_or_marked() {
     let ledger = Ledger { entries: all() };
     let report = ledger.recompute_on_all_cores();
