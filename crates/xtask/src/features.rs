@@ -12,10 +12,12 @@ const COMMANDS: &[&str] = &[
     "test",
     "test --package photo-store",
     "build --package book",
+    "build --package lab-runner",
     "build --package labs --example results",
     "build --package learn",
     "build --package ledger",
     "build --package reality",
+    "build --package room",
     "build --package system-analyser",
     "build --package xtask",
 ];
