@@ -283,7 +283,9 @@ pub fn read_knobs<'a>(lab: &dyn Lab, pairs: impl IntoIterator<Item = (&'a str, &
         };
         let k = &knobs[i];
         let word = k.words.iter().find(|(_, w)| *w == text).map(|(v, _)| *v);
-        let typed = number::parse_field(text, k.unit, k.max);
+        // Scripts and the page generate these arguments, so a point is always a decimal point.
+        let bare = text.strip_suffix(k.unit).unwrap_or(text).trim();
+        let typed = bare.parse().or_else(|_| number::parse_field(text, k.unit, k.max));
         let value = word.or_else(|| typed.as_ref().ok().copied()).filter(|v| v.is_finite());
         let space = if k.unit.starts_with(['%', '×']) { "" } else { " " };
         let range = format!("{} to {}{space}{}", k.min, k.max, k.unit);
@@ -294,7 +296,6 @@ pub fn read_knobs<'a>(lab: &dyn Lab, pairs: impl IntoIterator<Item = (&'a str, &
             } else {
                 format!("; {}", words.join(", "))
             };
-            let bare = text.strip_suffix(k.unit).unwrap_or(text).trim();
             let why = typed.err().filter(|_| number::readings(bare).is_some());
             let why = why.unwrap_or_else(|| "not a number".into());
             return Err(format!(
@@ -345,7 +346,7 @@ mod tests {
         assert_eq!(read("network", "0.5 ms"), Ok(0.5));
         assert_eq!(read("leaves", "80"), Ok(80.0));
         assert!(read("leaves", "1,200").unwrap_err().contains("could mean 1.2 or 1200"));
-        assert!(read("leaves", "1.000").unwrap_err().contains("could mean 1 or 1000"));
+        assert_eq!(read("network", "1.500"), Ok(1.5));
         assert!(
             read("leaves", "many")
                 .unwrap_err()
