@@ -47,7 +47,7 @@ pub struct Catalogue {
 }
 
 /// The folder of design manifests: `<this>/<name>/design.toml`.
-pub(crate) const MANIFESTS: &str = "crates/designs/src";
+pub(crate) const MANIFESTS: &str = "crates/designs";
 
 /// The folder of solutions and wrong answers: `<this>/NN-slug/misconceptions/STEP/NAME.rs`.
 pub const SOLUTIONS: &str = "solutions";
@@ -225,14 +225,14 @@ mod tests {
     #[test]
     fn manifests_are_read_from_the_books_own_workspace() {
         let dir = tempfile::tempdir().unwrap();
-        let folder = dir.path().join("crates/designs/src/fixture");
+        let folder = dir.path().join("crates/designs/fixture");
         std::fs::create_dir_all(&folder).unwrap();
         std::fs::write(folder.join("design.toml"), fixture::MANIFEST).unwrap();
         let loaded = Catalogue::load(dir.path()).unwrap();
         assert_eq!(loaded.designs.len(), 1);
         assert_eq!(
             loaded.design("02").unwrap().file.as_deref(),
-            Some(Path::new("crates/designs/src/fixture/design.toml"))
+            Some(Path::new("crates/designs/fixture/design.toml"))
         );
         let elsewhere = tempfile::tempdir().unwrap();
         let ours = Catalogue::load(elsewhere.path()).unwrap();
@@ -245,7 +245,7 @@ mod tests {
     #[test]
     fn a_broken_manifest_names_file_and_line() {
         let dir = tempfile::tempdir().unwrap();
-        let folder = dir.path().join("crates/designs/src/fixture");
+        let folder = dir.path().join("crates/designs/fixture");
         std::fs::create_dir_all(&folder).unwrap();
         std::fs::write(
             folder.join("design.toml"),
@@ -253,7 +253,7 @@ mod tests {
         )
         .unwrap();
         let e = Catalogue::load(dir.path()).err().unwrap().to_string();
-        assert!(e.starts_with("crates/designs/src/fixture/design.toml:"), "{e}");
+        assert!(e.starts_with("crates/designs/fixture/design.toml:"), "{e}");
         assert!(e.contains("promised"), "{e}");
     }
 

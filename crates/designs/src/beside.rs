@@ -44,7 +44,7 @@ macro_rules! side_by_side {
 
             /// Runs both to the end, for a replay.
             pub(super) fn finish(mut self) -> Pair {
-                $crate::playback::record(self.watched());
+                $crate::playback::record_if_capturing(&mut self.watched());
                 while self.advance(1 << 20) {}
                 self
             }

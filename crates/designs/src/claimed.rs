@@ -364,35 +364,3 @@ pub(crate) fn seen(miss: Miss, typed: Typed) -> Miss {
     }
     miss
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::{coast_to_coast_failover, data_rollout, front_door};
-
-    #[test]
-    fn what_a_claim_is_replayed_by_is_a_test_of_its_step() {
-        let coasts = coast_to_coast_failover::choose::REPLAYED;
-        for (tests, replayed) in [
-            (
-                include_str!("../../../exercises/03-front-door/tests/step3_operate.rs"),
-                front_door::operate::REPLAYED,
-            ),
-            (
-                include_str!("../../../exercises/08-coast-to-coast-failover/tests/step3_choose.rs"),
-                coasts,
-            ),
-            (
-                include_str!("../../../exercises/08-coast-to-coast-failover/tests/step4_operate.rs"),
-                coast_to_coast_failover::operate::REPLAYED,
-            ),
-            (
-                include_str!("../../../exercises/15-data-rollout/tests/step3_operate.rs"),
-                data_rollout::operate::REPLAYED,
-            ),
-        ] {
-            for (_, test) in replayed {
-                assert!(tests.contains(&format!("fn {test}()")), "{test}");
-            }
-        }
-    }
-}

@@ -1,62 +1,98 @@
-//! What a lab is: knobs in, a run that refines, pictures and facts out.
-//!
-//! The page (through WebAssembly), `cargo learn lab` and the debrief all use these few types, so that
-//! one knob setting and one seed mean one result everywhere.
-
-mod answer;
-#[cfg(test)]
-pub(crate) mod checks;
-mod front;
-mod grid;
-mod knobs;
-mod picture;
+//! Adapts `design_kit` for the designs that have not moved to their own crates yet.
 
 use crate::playback::{Length, Stretch, Watched};
+pub(crate) use design_kit::lab::{
+    AnswerSource as Of, Chart as Drawn, LabScenario as Scene, MapAxes as MapOf, Overview as Front, RunResults as Seen,
+    WorksheetAnswer as Answer, copy_facts as renamed, worksheet_answers as answered,
+};
+pub use design_kit::lab::{LabRun as Run, *};
 use sim::Time;
-use std::collections::BTreeMap;
 
-pub use answer::{Answer, Of, answered};
-pub use design_schema::replay::Table;
-pub use front::{Front, Glance, Scene, Seen, glance};
-pub use grid::MOST as MOST_OF_A_MAP;
-pub(crate) use knobs::{ASSUMPTION, SETTING, Typed, knob, knobs, turned};
-pub use knobs::{Knob, KnobKind, Said, read_knobs, snapped};
-pub use picture::{Drawn, Fact, Figure, Picture, Place, View};
-pub(crate) use picture::{facts, measured};
+pub(crate) mod checks {
+    pub(crate) use design_kit::testing::{
+        assert_batching_changes_nothing as slices_equal_the_whole, assert_extreme_knobs_draw as extreme_knobs_draw,
+    };
+}
 
-/// A run under way.
-pub trait Run {
-    /// Goes on for about `events` simulated events; false when the run is complete.
-    fn advance(&mut self, events: u64) -> bool;
-    /// The picture so far, drawn for a width in CSS pixels.
-    fn picture(&self, width: f64) -> Picture;
-    /// What there is to see of each side between two moments, in seconds; nothing where it cannot be watched. It goes on to the second of them.
-    fn stretch(&mut self, from: f64, until: f64) -> Vec<Stretch> {
-        let _ = (from, until);
-        Vec::new()
-    }
-    /// Tells how far it has come; nothing where it cannot be watched.
-    fn length(&mut self) -> Option<Length> {
-        None
-    }
-    /// Its figures before a width is known, each with its table: a page shows one of them by itself.
-    fn drawn(&self) -> Vec<Drawn> {
-        Vec::new()
+pub(crate) trait ByName {
+    fn at(&self, knob: &'static str) -> f64;
+
+    fn any(&self, knobs: &[&'static str], at: &[f64]) -> bool {
+        knobs.iter().any(|k| at.contains(&self.at(k)))
     }
 }
 
-/// The [`Run`] of a lab whose sides already know how to go on, how far they are and what they show.
-pub fn run_of<P: 'static>(
-    pair: P,
-    advance: fn(&mut P, u64) -> bool,
-    share_done: fn(&P) -> f64,
-    view: fn(&P) -> View,
-) -> Box<dyn Run> {
-    Box::new(PairRun { pair, advance, share_done, view, sides: |_| Vec::new(), running: true })
+impl ByName for Seen<'_> {
+    fn at(&self, name: &'static str) -> f64 {
+        self.knobs.get(&NumberKnob { name, ..NumberKnob::SETTING })
+    }
 }
+
+pub(crate) struct Untyped(pub(crate) NumberKnob, pub(crate) &'static [&'static str]);
+
+impl Untyped {
+    pub(crate) const fn by_factors(mut self) -> Self {
+        self.0.log_scale = true;
+        self
+    }
+
+    pub(crate) const fn called(mut self, names: &'static [&'static str]) -> Self {
+        self.1 = names;
+        self
+    }
+}
+
+impl AnyKnob for Untyped {
+    fn describe(&self) -> Knob {
+        Knob { option_labels: self.1.into(), ..self.0.describe() }
+    }
+}
+
+macro_rules! knobs {
+    ($vis:vis struct $Knobs:ident; $($name:ident: ($label:literal, $unit:literal, $min:literal..=$max:literal by $step:literal,
+     $default:expr, $kind:expr, $words:expr, $help:literal, $phrase:literal, $special:expr) $(.$more:ident($($with:tt)*))*;)*) => {
+        #[derive(Clone, Copy, Debug, PartialEq)]
+        $vis struct $Knobs { $($vis $name: f64,)* }
+
+        $vis static KNOBS: $crate::lab::KnobSet = $crate::lab::KnobSet::new(&[$(&$crate::lab::Untyped($crate::lab::NumberKnob {
+            name: stringify!($name), label: $label, kind: $kind, unit: $unit, range: $min..=$max, step: $step,
+            default: $default, words: $words, help: $help, phrase: $phrase, special_phrases: $special, log_scale: false,
+        }, &[])$(.$more($($with)*))*),*]);
+
+        impl $Knobs {
+            $vis fn of(values: &[f64]) -> $Knobs {
+                let all = KNOBS.all().iter().enumerate();
+                let mut values = all.map(|(i, k)| k.snap(values.get(i).copied().unwrap_or(k.default)));
+                $Knobs { $($name: values.next().unwrap_or_default(),)* }
+            }
+
+            $vis fn from_values(values: &$crate::lab::KnobValues) -> $Knobs {
+                use $crate::lab::NumberKnob;
+                $Knobs { $($name: values.get(&NumberKnob { name: stringify!($name), ..NumberKnob::SETTING }),)* }
+            }
+        }
+    };
+}
+
+macro_rules! lab {
+    ($title:literal, $setup:literal, $map:expr) => {
+        /// The lab of this design.
+        pub static LAB: $crate::lab::LabDefinition = $crate::lab::LabDefinition {
+            title: $title,
+            setup: $setup,
+            knobs: &KNOBS,
+            map: $map,
+            overview: &FRONT,
+            answers: &ANSWERS,
+            start: |values, seed| start(Knobs::from_values(values), seed),
+        };
+    };
+}
+
+pub(crate) use {knobs, lab};
 
 /// The same, and both `sides` can be watched.
-pub fn watched<P: 'static>(
+pub(crate) fn watched<P: 'static>(
     pair: P,
     advance: fn(&mut P, u64) -> bool,
     share_done: fn(&P) -> f64,
@@ -91,10 +127,10 @@ impl<P> Run for PairRun<P> {
         (self.view)(&self.pair).picture(done, width)
     }
 
-    fn stretch(&mut self, from: f64, until: f64) -> Vec<Stretch> {
+    fn segments(&mut self, from: f64, until: f64) -> Vec<Stretch> {
         let [from, until] = [from, until].map(|s| Time::from_ms_f64((1e3 * s).clamp(0.0, 1e9)));
         let sides = (self.sides)(&mut self.pair);
-        sides.into_iter().map(|side| side.stretch(from, until)).collect()
+        sides.into_iter().map(|side| side.segment(from, until)).collect()
     }
 
     fn length(&mut self) -> Option<Length> {
@@ -102,135 +138,102 @@ impl<P> Run for PairRun<P> {
         lengths.max_by(|a, b| a.end.total_cmp(&b.end))
     }
 
-    fn drawn(&self) -> Vec<Drawn> {
-        (self.view)(&self.pair).drawn
+    fn charts(&self) -> Vec<Drawn> {
+        (self.view)(&self.pair).charts
     }
 }
 
-/// Two knobs, and a result that depends on both.
-#[derive(Clone, Copy, Debug)]
-pub struct MapOf {
-    /// Name of the knob that grows to the right.
-    pub across: &'static str,
-    /// Name of the knob that grows downwards.
-    pub down: &'static str,
-    /// Key of the fact in the cells.
-    pub result: &'static str,
+/// A choice that the designer makes.
+pub(crate) const SETTING: KnobKind = KnobKind::Setting;
+/// Something that the model takes for granted.
+pub(crate) const ASSUMPTION: KnobKind = KnobKind::Assumption;
+
+/// A knob of a lab turned to about this value, as typed: `leaves=80`. The value is put where the knob can stand.
+pub(crate) fn turned(lab: &dyn Lab, name: &str, value: f64) -> String {
+    let knob = lab.knobs().iter().find(|k| k.name == name);
+    let at = knob.map_or(value, |k| k.snap(value));
+    // Without the noise of binary fractions.
+    let text = format!("{at:.3}");
+    format!("{name}={}", text.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// One lab a design.
-pub trait Lab {
-    /// Title, neutral: it must not give the lesson away.
-    fn title(&self) -> &'static str;
-    /// One paragraph: what is simulated and which two policies are compared.
-    fn setup(&self) -> &'static str;
-    /// The knobs, settings first.
-    fn knobs(&self) -> &'static [Knob];
-    /// What its map over two knobs opens with.
-    fn map(&self) -> MapOf;
-    /// What it shows first.
-    fn front(&self) -> &'static Front {
-        &Front::PLAIN
-    }
-    /// What its runs answer of the worksheet.
-    fn answers(&self) -> &'static [Answer] {
-        &[]
-    }
-    /// Starts a run. `values` has one value a knob, in the order of [`Lab::knobs`]; each is snapped to its grid.
-    fn start(&self, values: &[f64], seed: u64) -> Box<dyn Run>;
+/// A situation as knobs of a lab, as typed, and what the lab cannot show of it: a sentence for each value at which its knob cannot stand.
+pub(crate) struct Typed {
+    lab: &'static dyn Lab,
+    /// `machines=6 memory=8`.
+    pub(crate) knobs: String,
+    /// "In the lab, “Images” ranges from 10 million to 5,000 million, so it is set to 5,000 million instead of 18,000 million."
+    pub(crate) beyond: Vec<String>,
 }
 
-/// A lab as its design declares it.
-pub struct Declared {
-    /// See [`Lab::title`].
-    pub title: &'static str,
-    /// See [`Lab::setup`].
-    pub setup: &'static str,
-    /// See [`Lab::knobs`].
-    pub knobs: &'static [Knob],
-    /// See [`Lab::map`].
-    pub map: MapOf,
-    /// See [`Lab::front`].
-    pub front: &'static Front,
-    /// See [`Lab::answers`].
-    pub answers: &'static [Answer],
-    /// See [`Lab::start`].
-    pub start: fn(values: &[f64], seed: u64) -> Box<dyn Run>,
-}
+/// A knob that stands further from a value than this share of it shows something else, and that is said.
+const ROUNDED: f64 = 0.02;
 
-impl Lab for Declared {
-    fn title(&self) -> &'static str {
-        self.title
+impl Typed {
+    /// The lab as it opens.
+    pub(crate) fn of(lab: &'static dyn Lab) -> Typed {
+        Typed { lab, knobs: String::new(), beyond: Vec::new() }
     }
 
-    fn setup(&self) -> &'static str {
-        self.setup
-    }
-
-    fn knobs(&self) -> &'static [Knob] {
-        self.knobs
-    }
-
-    fn map(&self) -> MapOf {
-        self.map
-    }
-
-    fn front(&self) -> &'static Front {
-        self.front
-    }
-
-    fn answers(&self) -> &'static [Answer] {
-        self.answers
-    }
-
-    fn start(&self, values: &[f64], seed: u64) -> Box<dyn Run> {
-        (self.start)(values, seed)
-    }
-}
-
-/// Declares `LAB` from a title, a set-up and the map's axes; a design's `KNOBS`, `FRONT`, `ANSWERS` and `start` say the rest.
-macro_rules! lab {
-    ($title:literal, $setup:literal, $map:expr) => {
-        /// The lab of this design.
-        pub static LAB: $crate::lab::Declared = $crate::lab::Declared {
-            title: $title,
-            setup: $setup,
-            knobs: &KNOBS,
-            map: $map,
-            front: &FRONT,
-            answers: &ANSWERS,
-            start: |values, seed| start(Knobs::of(values), seed),
+    /// One knob more, turned as near to a value as it goes.
+    pub(crate) fn and(mut self, name: &str, value: f64) -> Typed {
+        let Some(knob) = self.lab.knobs().iter().find(|k| k.name == name) else {
+            panic!("the lab has no parameter {name}");
         };
+        let space = if self.knobs.is_empty() { "" } else { " " };
+        self.knobs += &format!("{space}{}", turned(self.lab, name, value));
+        let print = |v: f64| figures::number(v, usize::from(v < 10.0 && v.fract() != 0.0), knob.unit);
+        let stands = knob.snap(value);
+        if (knob.min..=knob.max).contains(&value) && (stands - value).abs() > ROUNDED * value.abs() {
+            self.beyond.push(format!(
+                "The replay differs slightly: the lab sets “{}” in steps of {}, so it uses {} instead of {}.",
+                knob.label,
+                print(knob.step),
+                print(stands),
+                print(value)
+            ));
+        }
+        if value < knob.min || value > knob.max {
+            self.beyond.push(format!(
+                "In the lab, “{}” ranges from {} to {}, so it is set to {} instead of {}.",
+                knob.label,
+                print(knob.min),
+                print(knob.max),
+                print(stands),
+                print(value)
+            ));
+        }
+        self
+    }
+
+    /// How the lab shows the situation: what it does otherwise, and what lies beyond its knobs.
+    pub(crate) fn lab(self, otherwise: &str) -> judge::replay::Lab {
+        let otherwise = [&[otherwise.to_owned()], &*self.beyond].concat().join(" ");
+        judge::replay::Lab { knobs: Some(self.knobs), otherwise }
+    }
+}
+
+/// Adds to the facts what was measured about one side of a lab, a line for each: axis, key, the row that it stands in, and where that is
+/// long a short name; then value, unit, and digits worth printing.
+macro_rules! measured {
+    ($facts:ident, $side:expr, $key:expr, $name:expr;
+     $($axis:ident $what:literal $row:expr $(, $short:literal)? => $value:expr, $unit:literal, $digits:expr;)*) => {
+        $({
+            let row: &str = $row;
+            let (key, label) = (format!("{}_{}", $what, $key), format!("{row}, {}", $name));
+            let fact = $crate::lab::Fact::new(&key, &label, $value, $unit, $digits);
+            let fact = fact.in_table($crate::manifest::Axis::$axis, row, $side);
+            $(let fact = fact.short($short);)?
+            $facts.push(fact);
+        })*
     };
 }
 
-pub(crate) use lab;
-
-/// The seed of every lab as it opens, and of every debrief.
-pub const SEED: u64 = 7;
-
-/// The facts of one complete run with [`SEED`], by key: what the debrief prints is what the lab shows.
-///
-/// # Panics
-/// When the lab has no such knob.
-pub fn facts_of(lab: &dyn Lab, knobs: &[(&str, &str)]) -> BTreeMap<String, Fact> {
-    let values = read_knobs(lab, knobs.iter().copied()).unwrap_or_else(|e| panic!("{e}"));
-    let mut run = lab.start(&values, SEED);
-    while run.advance(1 << 22) {}
-    run.picture(720.0)
-        .facts
-        .into_iter()
-        .map(|f| (f.key.clone(), f))
-        .collect()
+/// Adds facts, a line for each: its key and what it is; then value, unit, and digits worth printing.
+macro_rules! facts {
+    ($facts:ident; $($key:literal $label:literal => $value:expr, $unit:literal, $digits:literal;)*) => {
+        $($facts.push($crate::lab::Fact::new($key, $label, $value, $unit, $digits));)*
+    };
 }
 
-/// Copies facts of a run under new keys: `(key in the run, key in the book)`.
-///
-/// # Panics
-/// When the run has no fact of that key.
-pub fn renamed(out: &mut Vec<Fact>, run: &BTreeMap<String, Fact>, names: &[(&str, &str)]) {
-    for (from, to) in names {
-        let fact = run.get(*from).unwrap_or_else(|| panic!("the lab has no fact {from}"));
-        out.push(Fact { key: (*to).into(), ..fact.clone() });
-    }
-}
+pub(crate) use {facts, measured};

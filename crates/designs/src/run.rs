@@ -1,42 +1,52 @@
-//! What a design's run can do beside what it measures: go on, come to its end, and tell the time.
+//! Adapts `design_kit` for the designs that have not moved to their own crates yet.
 
-use crate::playback::Known;
+use crate::playback::{Length, Playable, Segment};
+use design_kit::Simulation;
 use sim::{Node, Sim, Time};
+use std::ops::{Deref, DerefMut};
 
-/// A simulated system under way. Each design adds how its own is set up and what is measured of it.
+/// A simulation and its configuration.
 pub struct Run<N: Node, S> {
-    pub(crate) sim: Sim<N>,
-    /// What it was set up from.
+    simulation: Simulation<N>,
     pub(crate) setup: S,
-    pub(crate) over: bool,
-    /// What is known of it to whoever watches.
-    pub(crate) known: Known,
 }
 
 impl<N: Node, S> Run<N, S> {
     pub(crate) fn of(sim: Sim<N>, setup: S) -> Self {
-        Run { sim, setup, over: false, known: Known::default() }
+        Run { simulation: Simulation::new(sim), setup }
     }
 
-    /// Goes on for `events` events; false when the run is over.
-    pub fn advance(&mut self, events: u64) -> bool {
-        self.over = self.over || !self.sim.run_events(events);
-        !self.over
-    }
-
-    /// Goes on to the end.
+    /// Runs to the end.
     pub fn finish(mut self) -> Self {
-        while self.advance(1 << 20) {}
+        self.run_to_end();
         self
     }
+}
 
-    /// Simulated time so far.
-    pub fn now(&self) -> Time {
-        self.sim.now()
+impl<N: Node, S> Deref for Run<N, S> {
+    type Target = Simulation<N>;
+
+    fn deref(&self) -> &Simulation<N> {
+        &self.simulation
+    }
+}
+
+impl<N: Node, S> DerefMut for Run<N, S> {
+    fn deref_mut(&mut self) -> &mut Simulation<N> {
+        &mut self.simulation
+    }
+}
+
+impl<N: Node, S> Playable for Run<N, S> {
+    fn advance(&mut self, events: u64) -> bool {
+        self.simulation.advance(events)
     }
 
-    /// Events so far.
-    pub fn events(&self) -> u64 {
-        self.sim.events()
+    fn segment(&mut self, from: Time, until: Time) -> Segment {
+        self.simulation.segment(from, until)
+    }
+
+    fn length(&self) -> Length {
+        self.simulation.length()
     }
 }

@@ -17,7 +17,7 @@ pub(super) fn knob(k: &Knob) -> schema::Knob {
 
 /// Lists a lab's scenarios.
 pub(super) fn scenes(lab: &dyn Lab) -> Vec<Scene> {
-    let scene = |s: &designs::lab::Scene| Scene {
+    let scene = |s: &designs::lab::LabScenario| Scene {
         key: s.key(),
         name: s.name.into(),
         knobs: s.knobs.iter().map(|(name, value)| format!("{name}={value}")).collect(),
@@ -98,7 +98,7 @@ fn plain(value: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use designs::lab::{Said, read_knobs};
+    use designs::lab::{AnyKnob, NumberKnob, read_knobs};
 
     #[test]
     fn printed_values_parse_back() {
@@ -114,28 +114,22 @@ mod tests {
 
     #[test]
     fn special_values_are_explained_once() {
-        let knob = Knob {
-            name: "limit",
-            label: "limit",
+        let knob = NumberKnob {
             unit: "%",
-            help: "As a share. 100% means no limit.",
-            min: 0.0,
-            max: 100.0,
-            step: 1.0,
+            range: 0.0..=100.0,
             default: 100.0,
-            kind: KnobKind::Setting,
             words: &[(100.0, "no limit")],
-            said: Said::PLAIN,
-            factors: false,
-            names: &[],
-        };
+            help: "As a share. 100% means no limit.",
+            ..NumberKnob::SETTING
+        }
+        .describe();
         assert_eq!(
             (range(&knob).as_str(), words(&knob).as_str()),
             ("no limit; from 0 to 100%", "")
         );
-        let silent = Knob { help: "As a share.", ..knob };
+        let silent = Knob { help: "As a share.", ..knob.clone() };
         assert_eq!(words(&silent), " 100% means no limit.");
-        let switch = Knob { max: 1.0, default: 0.0, unit: "", words: &[(0.0, "no"), (1.0, "yes")], ..knob };
+        let switch = Knob { max: 1.0, default: 0.0, unit: "", words: vec![(0.0, "no"), (1.0, "yes")], ..knob };
         assert_eq!((range(&switch).as_str(), words(&switch).as_str()), ("no; or yes", ""));
     }
 
@@ -143,7 +137,7 @@ mod tests {
     fn no_lab_repeats_an_explanation() {
         for knob in designs::DESIGNS.iter().flat_map(|d| d.lab.knobs()) {
             let said = format!("{} {}{}", range(knob), knob.help, words(knob));
-            for (_, word) in knob.words {
+            for (_, word) in &knob.words {
                 let means = format!("means {word}.");
                 assert!(said.matches(&means).count() <= 1, "{}: {said}", knob.name);
             }

@@ -28,7 +28,7 @@ mod sweep;
 use design_schema::lab as schema;
 use design_schema::manifest::{Manifest, Question, ever};
 use designs::Design;
-use designs::lab::{Lab, Picture, Run, read_knobs};
+use designs::lab::{Lab, LabRun, Picture, read_knobs};
 use serde::Serialize;
 use std::io::Write as _;
 use std::process::ExitCode;
@@ -121,7 +121,7 @@ fn run(lab: &dyn Lab, knobs: &[&str], seed: u64) -> Result<schema::Run, String> 
 }
 
 /// Runs a lab to its end.
-fn finish(run: &mut dyn Run) -> Picture {
+fn finish(run: &mut dyn LabRun) -> Picture {
     while run.advance(EVENTS) {}
     run.picture(WIDTH)
 }

@@ -66,7 +66,7 @@ fn along(lab: &'static (dyn Lab + Sync), results: &str, knobs: &[&str]) -> Resul
 fn drawn(lab: &dyn Lab, name: &str, widths: [&str; 2], knobs: &[&str]) -> Result<Vec<Figure>, String> {
     let mut run = lab.start(&read(lab, knobs)?, SEED);
     finish(&mut *run);
-    let all = run.drawn();
+    let all = run.charts();
     let one = all.iter().find(|drawn| drawn.key == name).ok_or_else(|| {
         let known: Vec<&str> = all.iter().map(|drawn| drawn.key).collect();
         format!("the lab has no figure “{name}”; it has {}", known.join(", "))
@@ -124,8 +124,8 @@ fn facts(design: &Design) -> Vec<Fact> {
 fn form(lab: &dyn Lab) -> Form {
     let (map, front) = (lab.map(), lab.front());
     let shelf = |name: &str| match name {
-        _ if front.rules.contains(&name) => KnobPlacement::Rule,
-        _ if front.knobs.contains(&name) => KnobPlacement::Front,
+        _ if front.policy_knobs.contains(&name) => KnobPlacement::Rule,
+        _ if front.main_knobs.contains(&name) => KnobPlacement::Front,
         _ => KnobPlacement::Back,
     };
     let knob = |k: &lab::Knob| Knob {
@@ -139,7 +139,7 @@ fn form(lab: &dyn Lab) -> Form {
         default: k.default,
         assumed: k.kind == KnobKind::Assumption,
         words: k.words.iter().map(|(value, word)| (*value, (*word).into())).collect(),
-        names: k.names.iter().map(|name| (*name).into()).collect(),
+        names: k.option_labels.iter().map(|name| (*name).into()).collect(),
         shelf: shelf(k.name),
     };
     Form {
@@ -147,7 +147,7 @@ fn form(lab: &dyn Lab) -> Form {
         setup: lab.setup().into(),
         knobs: lab.knobs().iter().map(knob).collect(),
         map: [map.across, map.down, map.result].map(Into::into),
-        result: [front.result, front.figure].map(Into::into),
+        result: [front.headline_fact, front.chart].map(Into::into),
         scenes: crate::describe::scenes(lab),
     }
 }

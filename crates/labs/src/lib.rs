@@ -8,7 +8,7 @@
 //! | `{"op":"start","lab":"02","knobs":{"hedge_after":18},"seed":7}` | `{"run":1}` |
 //! | `{"op":"advance","run":1,"events":200000}` | `{"more":true}`, or `false` once the run is complete |
 //! | `{"op":"picture","run":1,"width":720}` | a [`designs::lab::Picture`] |
-//! | `{"op":"glance","run":1}` | a summary of the last picture: a [`designs::lab::Glance`] |
+//! | `{"op":"glance","run":1}` | a summary of the last picture: a [`designs::lab::Headline`] |
 //! | `{"op":"facts","run":1}` | `done`, `facts` and `sides`, without the figures |
 //! | `{"op":"grid","lab":"02","across":"hedge_after","down":"leaves"}` | a [`map::Grid`] of knob values |
 //! | `{"op":"map","lab":"02","across":"hedge_after","quantity":"p99",…}` | a [`map::Rendered`] heat map |

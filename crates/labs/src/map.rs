@@ -1,7 +1,7 @@
 //! Draws a heat map of one result over two knobs. The page requests the grid ([`Knob::grid`]), runs its cells, and
 //! sends back the values to get a figure, a summary and a table.
 
-use designs::lab::{Knob, Lab, MOST_OF_A_MAP};
+use designs::lab::{Knob, Lab, MAX_GRID_SIZE};
 use figures::{About, Cell, Heatmap, Svg, number};
 use serde::{Deserialize, Serialize};
 
@@ -79,8 +79,8 @@ impl<'a> KnobAxis<'a> {
 
     fn both(lab: &'a dyn Lab, across: &str, down: &str) -> Result<[KnobAxis<'a>; 2], String> {
         Ok([
-            KnobAxis::of(lab, across, MOST_OF_A_MAP.0)?,
-            KnobAxis::of(lab, down, MOST_OF_A_MAP.1)?,
+            KnobAxis::of(lab, across, MAX_GRID_SIZE.0)?,
+            KnobAxis::of(lab, down, MAX_GRID_SIZE.1)?,
         ])
     }
 

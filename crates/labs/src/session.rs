@@ -2,8 +2,8 @@
 
 use crate::map::{Grid, KnobPair, Map, Rendered};
 use crate::module::LabEntry;
-use designs::lab::{Fact, Glance, Knob, Lab, Picture, Run, glance, read_knobs};
-use designs::playback::{Length, Stretch};
+use designs::lab::{Fact, Headline, Knob, Lab, LabRun, Picture, glance, read_knobs};
+use designs::playback::{Length, Segment};
 use models::{Input, Model};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -28,7 +28,7 @@ pub struct Session {
 
 /// An active run and its lab.
 struct ActiveRun {
-    run: Box<dyn Run>,
+    run: Box<dyn LabRun>,
     lab: &'static (dyn Lab + Sync),
     values: Vec<f64>,
     /// The facts and column headings of its latest picture.
@@ -102,10 +102,10 @@ enum Response {
         more: bool,
     },
     Picture(Box<Picture>),
-    Glance(Glance),
+    Glance(Headline),
     Length(Length),
     Stretch {
-        sides: Vec<Stretch>,
+        sides: Vec<Segment>,
     },
     Facts {
         done: f64,
@@ -182,7 +182,7 @@ impl Session {
             }
             Request::Stretch { run, from, until } => {
                 let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                let sides = active.run.stretch(from, until.min(from + MAX_PLAYBACK_SECONDS));
+                let sides = active.run.segments(from, until.min(from + MAX_PLAYBACK_SECONDS));
                 Ok(Response::Stretch { sides })
             }
             Request::Facts { run } => {

@@ -120,7 +120,7 @@ impl Catalogue {
 
     /// Loads every folder that has a `design.toml`.
     pub fn all_in(root: &Path) -> Result<Catalogue> {
-        let folder = root.join("crates/designs/src");
+        let folder = root.join("crates/designs");
         let mut entries: Vec<Entry> = Vec::new();
         let found = std::fs::read_dir(&folder).with_context(|| format!("cannot read {}", folder.display()))?;
         let mut files: Vec<PathBuf> = found.flatten().map(|f| f.path().join("design.toml")).collect();
@@ -289,7 +289,7 @@ mod tests {
     fn clone_with(texts: &[&str]) -> tempfile::TempDir {
         let clone = tempfile::tempdir().unwrap();
         for (i, text) in texts.iter().enumerate() {
-            let folder = clone.path().join(format!("crates/designs/src/design_{i}"));
+            let folder = clone.path().join(format!("crates/designs/design_{i}"));
             std::fs::create_dir_all(&folder).unwrap();
             std::fs::write(folder.join("design.toml"), text).unwrap();
         }
@@ -315,7 +315,7 @@ mod tests {
         let error = Catalogue::all_in(clone_with(&[first, &broken]).path()).err();
         let said = format!("{:#}", error.expect("an unknown key"));
         assert!(
-            said.contains("fix crates/designs/src/design_1/design.toml") && said.contains("nubmer"),
+            said.contains("fix crates/designs/design_1/design.toml") && said.contains("nubmer"),
             "{said}"
         );
     }

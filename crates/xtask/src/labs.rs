@@ -97,7 +97,7 @@ pub(crate) fn run(root: &Path, args: &Args) -> Result<()> {
 /// One module per design, one for the calculators and one for the system analyser.
 fn module_names(root: &Path) -> Result<Vec<String>> {
     let mut names = vec!["calculators".to_owned(), "system".to_owned()];
-    for entry in fs::read_dir(root.join("crates/designs/src")).context("cannot list the designs")? {
+    for entry in fs::read_dir(root.join("crates/designs")).context("cannot list the designs")? {
         let file = entry?.path().join("design.toml");
         if file.is_file() {
             let manifest = design_schema::manifest::Manifest::parse(&fs::read_to_string(&file)?)

@@ -54,7 +54,7 @@ impl Pair {
             "The backlog drains at the workers' capacity minus the arrival rate.",
         );
         View {
-            drawn: vec![
+            charts: vec![
                 Drawn::new(
                     "in_time",
                     "Of the notifications enqueued in each minute, the percentage sent before they expired.",

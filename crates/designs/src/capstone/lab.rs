@@ -122,7 +122,7 @@ mod tests {
     #[test]
     fn where_no_read_is_answered_none_has_a_time() {
         let values = crate::lab::read_knobs(&LAB, [("fault", "2"), ("load", "20")]).unwrap();
-        let mut run = (LAB.start)(&values, 7);
+        let mut run = crate::lab::Lab::start(&LAB, &values, 7);
         while run.advance(1 << 20) {}
         let picture = run.picture(720.0);
         let row = |what: &str| picture.table.rows.iter().find(|r| r[0] == what).unwrap()[1].clone();

@@ -77,7 +77,7 @@ impl Pair {
         ];
         View {
             summary: self.summary(reported),
-            drawn,
+            charts: drawn,
             facts: self.facts(reported, totals.each_ref().map(|phases| &phases[BEFORE])),
             table: self.table(reported),
         }

@@ -1,23 +1,23 @@
 //! What the lab shows first, and what its runs answer of the worksheet.
 
-use crate::lab::{Answer, Front, Of, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Of, Scene, Seen};
 
 /// The East's databases are lost for good.
 const LOSS: &[(&str, &str)] = &[("cut", "0"), ("away", "600")];
 
 pub(super) static FRONT: Front = Front {
-    result: "stranded_chosen",
-    says: |_| "writes are stranded (acknowledged, but on one coast only)",
-    figure: "histories",
-    how: |run| {
+    headline_fact: "stranded_chosen",
+    headline_text: |_| "writes are stranded (acknowledged, but on one coast only)",
+    chart: "histories",
+    summary: |run| {
         format!(
             "Write downtime, weighted by the share of writes that fail, is {} with your timeouts and {} when waiting for an operator.",
             run.text("down_chosen"),
             run.text("down_wait")
         )
     },
-    knobs: &["promote_after", "freeze_after", "cut"],
-    used,
+    main_knobs: &["promote_after", "freeze_after", "cut"],
+    conditional_knobs: used,
     scenes: &[
         Scene::new("43 s partition", &[]).formerly("a-cut-of-43-seconds"),
         Scene::new("5-minute partition", &[("cut", "300")]).formerly("a-cut-of-five-minutes"),
@@ -25,7 +25,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("one-way partition", &[("way", "from-east")]).formerly("the-east-only-hears"),
         Scene::new("East databases lost", LOSS).formerly("the-east's-databases-are-lost"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn used(run: &Seen<'_>) -> Vec<(&'static str, bool)> {
@@ -74,5 +74,5 @@ const fn sum(
     (label, unit, digits): (&'static str, &'static str, usize),
     value: fn(&Seen<'_>) -> f64,
 ) -> Answer {
-    Answer { key, knobs, of: Of::Sum { label, unit, digits, value } }
+    Answer { key, knobs, source: Of::Derived { label, unit, digits, value } }
 }

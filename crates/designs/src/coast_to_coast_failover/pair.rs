@@ -80,7 +80,7 @@ impl Pair {
 
     /// What they show in a replay, at the end.
     pub(super) fn shown(mut self) -> Shown {
-        crate::playback::record(self.watched());
+        crate::playback::record_if_capturing(&mut self.watched());
         while self.advance(1 << 20) {}
         let names = self.names.each_ref();
         crate::replay::shown(&self.view(), names.map(|n| n.column), names.map(|n| n.label))
@@ -116,7 +116,12 @@ impl Pair {
                 draw::decision(&self.runs[0], trace, "lab-08-decision"),
             ));
         }
-        View { summary: self.summary(&both), drawn, facts: self.facts(&both), table: self.table(&both) }
+        View {
+            summary: self.summary(&both),
+            charts: drawn,
+            facts: self.facts(&both),
+            table: self.table(&both),
+        }
     }
 
     fn facts(&self, both: &[Outcome; 2]) -> Vec<Fact> {

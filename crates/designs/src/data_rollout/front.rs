@@ -1,19 +1,19 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Of, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Of, Scene, Seen};
 
 /// The plans' names in figures and controls.
 pub(super) const PLAN_NAMES: [&str; 4] = ["all at once", "short canary", "timed stages", "read-gated stages"];
 
 /// What the worksheet asks of one run of the lab.
 pub(super) static ANSWERS: [Answer; 5] = [
-    Answer::result("leak_harm", &[], "harm_chosen"),
-    Answer::result(
+    Answer::fact("leak_harm", &[], "harm_chosen"),
+    Answer::fact(
         "back_in_step",
         &[("plan", "all-at-once"), ("fault", "crash"), ("run_lasts", "12")],
         "recovery_chosen",
     ),
-    Answer::result(
+    Answer::fact(
         "back_in_time",
         &[
             ("plan", "all-at-once"),
@@ -23,7 +23,7 @@ pub(super) static ANSWERS: [Answer; 5] = [
         ],
         "recovery_chosen",
     ),
-    Answer::result(
+    Answer::fact(
         "late_harm",
         &[
             ("plan", "by-the-clock"),
@@ -37,7 +37,7 @@ pub(super) static ANSWERS: [Answer; 5] = [
     Answer {
         key: "mean_wait",
         knobs: &[("fault", "none"), ("run_lasts", "24")],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Mean time that a machine waits for a good change",
             unit: "h",
             digits: 1,
@@ -48,13 +48,13 @@ pub(super) static ANSWERS: [Answer; 5] = [
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "reach_chosen",
-    says: |_| "of the fleet received the change",
-    figure: "exposed",
-    how,
-    rules: &["plan", "against"],
-    knobs: &["bake", "shows_after"],
-    used,
+    headline_fact: "reach_chosen",
+    headline_text: |_| "of the fleet received the change",
+    chart: "exposed",
+    summary: how,
+    policy_knobs: &["plan", "against"],
+    main_knobs: &["bake", "shows_after"],
+    conditional_knobs: used,
     scenes: &[
         Scene::new("good change", &[("fault", "none")]).formerly("a-good-change"),
         Scene::new("slow leak", &[]).formerly("it-breaks-machines-after-hours"),
@@ -62,7 +62,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("regional fault", &[("fault", "region")]).formerly("one-region-fails"),
         Scene::new("dormant rows", &[("fault", "crash"), ("read_from", "30")]).formerly("its-rows-are-read-late"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

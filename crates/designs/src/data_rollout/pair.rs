@@ -45,7 +45,7 @@ impl Pair {
     pub(super) fn view(&self) -> View {
         View {
             summary: self.summary(),
-            drawn: vec![
+            charts: vec![
                 Drawn::new(
                     "exposed",
                     "The share of the fleet that has the change, from the start of the first stage.",

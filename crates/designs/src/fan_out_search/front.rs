@@ -3,10 +3,10 @@
 use crate::lab::{Answer, Front, Of, Scene, Seen};
 
 pub(super) static FRONT: Front = Front {
-    result: "p99_wait",
-    says: |_| "p99 latency",
-    figure: "times",
-    how: |run| {
+    headline_fact: "p99_wait",
+    headline_text: |_| "p99 latency",
+    chart: "times",
+    summary: |run| {
         format!(
             "Hedging increased leaf requests by {}; {} of responses were complete with hedging, and {} without.",
             run.text("extra"),
@@ -14,28 +14,28 @@ pub(super) static FRONT: Front = Front {
             run.text("complete_wait")
         )
     },
-    knobs: &["hedge_after", "leaves", "queries_per_second"],
+    main_knobs: &["hedge_after", "leaves", "queries_per_second"],
     scenes: &[
         Scene::new("steady state", &[]).formerly("an-ordinary-day"),
         Scene::new("one machine slow", &[("slow_machine", "10")]),
         Scene::new("one machine down", &[("machine_off", "1")]).formerly("one-machine-off"),
         Scene::new("every leaf slow", &[("storm_factor", "5")]),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 const STORM: &[(&str, &str)] = &[("storm_factor", "5")];
 
 /// What the worksheet asks.
 pub(super) static ANSWERS: [Answer; 8] = [
-    Answer::result("busy_slots", &[], "busy_wait"),
-    Answer::result("p90_wait", &[], "p90_wait"),
-    Answer::result("p90_hedged", &[], "p90_hedge"),
-    Answer::result("storm_extra", STORM, "extra"),
+    Answer::fact("busy_slots", &[], "busy_wait"),
+    Answer::fact("p90_wait", &[], "p90_wait"),
+    Answer::fact("p90_hedged", &[], "p90_hedge"),
+    Answer::fact("storm_extra", STORM, "extra"),
     Answer {
         key: "haste_work",
         knobs: &[("hedge_after", "10")],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Increase in busy workers with hedging",
             unit: "%",
             digits: 0,
@@ -45,7 +45,7 @@ pub(super) static ANSWERS: [Answer; 8] = [
     Answer {
         key: "p90_gain",
         knobs: &[],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "p90 latency, no hedging ÷ hedging",
             unit: "×",
             digits: 0,
@@ -55,7 +55,7 @@ pub(super) static ANSWERS: [Answer; 8] = [
     Answer {
         key: "machine_off",
         knobs: &[("machine_off", "1")],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Responses per partial response, without hedging",
             unit: "",
             digits: 1,
@@ -65,7 +65,7 @@ pub(super) static ANSWERS: [Answer; 8] = [
     Answer {
         key: "storm_harm",
         knobs: STORM,
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Partial responses, hedging ÷ no hedging",
             unit: "",
             digits: 1,

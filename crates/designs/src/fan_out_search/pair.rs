@@ -92,7 +92,7 @@ impl Pair {
         ));
         View {
             summary: self.summary(&totals),
-            drawn,
+            charts: drawn,
             facts: self.facts(&totals),
             table: self.table(&totals),
         }
@@ -116,7 +116,7 @@ impl Pair {
             }
         }
         let extra = "Extra requests";
-        facts.push(Fact::new("extra", extra, totals[1].extra() * 100.0, "%", 1).on(Axis::Cost, extra, 1));
+        facts.push(Fact::new("extra", extra, totals[1].extra() * 100.0, "%", 1).in_table(Axis::Cost, extra, 1));
         facts
     }
 

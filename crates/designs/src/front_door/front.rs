@@ -1,6 +1,6 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Scene, Seen};
 
 /// What the figures call them.
 const POLICY_NAMES: [&str; 7] = [
@@ -26,21 +26,21 @@ const FAST: &[(&str, &str)] = &[("run_lasts", "60"), ("against", "two")];
 
 /// What the worksheet asks, but for the p99 at random: a minute is too short for that.
 pub(super) static ANSWERS: [Answer; 6] = [
-    Answer::result("fewest_share", FAST, "share_chosen"),
-    Answer::result("fewest_busy", FAST, "busy_chosen"),
-    Answer::result("two_one_in", FAST, "one_in_other"),
-    Answer::result(
+    Answer::fact("fewest_share", FAST, "share_chosen"),
+    Answer::fact("fewest_busy", FAST, "busy_chosen"),
+    Answer::fact("two_one_in", FAST, "one_in_other"),
+    Answer::fact(
         "silent_one_in",
         &[("run_lasts", "60"), ("fault", "silent")],
         "one_in_chosen",
     ),
-    Answer::result(
+    Answer::fact(
         "stale_fewest",
         &[("run_lasts", "60"), ("fault", "none"), ("renewed", "1000")],
         "failed_chosen",
     ),
     // Pages of four times the work are what all servers get for ten seconds. Whatever is late is worked out all the same.
-    Answer::result(
+    Answer::fact(
         "in_vain",
         &[
             ("run_lasts", "65"),
@@ -53,27 +53,27 @@ pub(super) static ANSWERS: [Answer; 6] = [
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "served_chosen",
-    says: |_| "of requests succeed (excluding the first 5 s)",
-    figure: "served",
-    how,
-    rules: &["policy", "against"],
-    knobs: &["load", "broken"],
-    used,
+    headline_fact: "served_chosen",
+    headline_text: |_| "of requests succeed (excluding the first 5 s)",
+    chart: "served",
+    summary: how,
+    policy_knobs: &["policy", "against"],
+    main_knobs: &["load", "broken"],
+    conditional_knobs: used,
     scenes: &[
         Scene::new("steady state", &[("fault", "none")]).formerly("an-ordinary-day"),
         Scene::new("one server fails fast", &[])
             .formerly("one-answers-with-errors")
-            .nearly(&[("share_chosen", "fewest_share"), ("busy_chosen", "fewest_busy")]),
+            .approximating(&[("share_chosen", "fewest_share"), ("busy_chosen", "fewest_busy")]),
         Scene::new("one server is slow", &[("fault", "slow")]).formerly("one-is-slow"),
         Scene::new("one server hangs", &[("fault", "silent")])
             .formerly("one-is-silent")
-            .nearly(&[("one_in_chosen", "silent_one_in")]),
+            .approximating(&[("one_in_chosen", "silent_one_in")]),
         Scene::new("stale counts", &[("fault", "none"), ("renewed", "1000")])
             .formerly("counts-come-late")
-            .nearly(&[("failed_chosen", "stale_fewest")]),
+            .approximating(&[("failed_chosen", "stale_fewest")]),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

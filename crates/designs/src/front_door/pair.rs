@@ -30,7 +30,7 @@ impl Pair {
         let totals = self.sides.each_ref().map(|side| side.run.totals());
         View {
             summary: self.summary(&totals),
-            drawn: vec![
+            charts: vec![
                 Drawn::new(
                     "shares",
                     "Each server's share of all requests. The faint line marks an equal share.",

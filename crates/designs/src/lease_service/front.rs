@@ -1,6 +1,6 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Of, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Of, Scene, Seen};
 
 /// What a reader chooses from, and what the figures call them.
 pub(super) const RULE_NAMES: [&str; 5] = [
@@ -18,14 +18,14 @@ const LONG: &[(&str, &str)] = &[("lasts", "40"), ("tail", "no")];
 
 /// What the worksheet asks of the lab.
 pub(super) static ANSWERS: [Answer; 5] = [
-    Answer::result("orders", CUT, "orders_other"),
-    Answer::result("crash", CRASH, "idle_chosen"),
-    Answer::result("away", AWAY, "idle_chosen"),
-    Answer::result("looked", LONG, "spoilt_chosen"),
+    Answer::fact("orders", CUT, "orders_other"),
+    Answer::fact("crash", CRASH, "idle_chosen"),
+    Answer::fact("away", AWAY, "idle_chosen"),
+    Answer::fact("looked", LONG, "spoilt_chosen"),
     Answer {
         key: "numbered",
         knobs: &[],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Pauses per corrupted list, with a fencing token",
             unit: "",
             digits: 0,
@@ -35,13 +35,13 @@ pub(super) static ANSWERS: [Answer; 5] = [
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "spoilt_chosen",
-    says: |_| "of incidents corrupt the list",
-    figure: "first",
-    how,
-    rules: &["rule", "against"],
-    knobs: &["term", "prepares"],
-    used: |run| {
+    headline_fact: "spoilt_chosen",
+    headline_text: |_| "of incidents corrupt the list",
+    chart: "first",
+    summary: how,
+    policy_knobs: &["rule", "against"],
+    main_knobs: &["term", "prepares"],
+    conditional_knobs: |run| {
         let (pauses, dies) = (run.at("fault") == 0.0, run.at("fault") == 3.0);
         let looks = run.any(&["rule", "against"], &[1.0, 3.0, 4.0]);
         vec![
@@ -59,7 +59,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("holder crash", CRASH).formerly("the-holder-dies"),
         Scene::new("30 s lock service outage", AWAY).formerly("no-lock-service-for-30-seconds"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

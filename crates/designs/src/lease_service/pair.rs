@@ -24,8 +24,12 @@ side_by_side!(done Pair::incidents_done, |s| s.name, |s| s.name);
 const WATCHED: f64 = 150.0;
 
 impl Watched for Side {
-    fn stretch(&mut self, from: Time, until: Time) -> Stretch {
-        self.run.stretch(from, until)
+    fn advance(&mut self, events: u64) -> bool {
+        self.run.advance(events)
+    }
+
+    fn segment(&mut self, from: Time, until: Time) -> Stretch {
+        self.run.segment(from, until)
     }
 
     fn length(&self) -> Length {
@@ -107,7 +111,7 @@ impl Pair {
             "Incidents in which the store accepted a late write.",
             bars,
         ));
-        View { drawn, facts: self.facts(&totals), table: self.table(&totals), summary }
+        View { charts: drawn, facts: self.facts(&totals), table: self.table(&totals), summary }
     }
 
     fn facts(&self, totals: &[Totals; 2]) -> Vec<Fact> {

@@ -1,6 +1,6 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Scene, Seen};
 
 /// What a reader chooses from, and what the figures call them.
 pub(super) const RULE_NAMES: [&str; 4] = [
@@ -16,21 +16,21 @@ const ALL: &[(&str, &str)] = &[("emptied", "20"), ("run_lasts", "200")];
 
 /// What the worksheet asks, but for the first second: it differs from run to run.
 pub(super) static ANSWERS: [Answer; 5] = [
-    Answer::result("ordinary_queries", ORDINARY, "queries_chosen"),
-    Answer::result("ordinary_p99", ORDINARY, "p99_chosen"),
-    Answer::result("limited_p99", ALL, "p99_other"),
-    Answer::result("four_served", &[("rule", "each")], "served_chosen"),
-    Answer::result("all_back", ALL, "back_other"),
+    Answer::fact("ordinary_queries", ORDINARY, "queries_chosen"),
+    Answer::fact("ordinary_p99", ORDINARY, "p99_chosen"),
+    Answer::fact("limited_p99", ALL, "p99_other"),
+    Answer::fact("four_served", &[("rule", "each")], "served_chosen"),
+    Answer::fact("all_back", ALL, "back_other"),
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "served_chosen",
-    says: |_| "of requests succeed (excluding the first 10 s)",
-    figure: "served",
-    how,
-    rules: &["rule", "against"],
-    knobs: &["emptied", "slots"],
-    used,
+    headline_fact: "served_chosen",
+    headline_text: |_| "of requests succeed (excluding the first 10 s)",
+    chart: "served",
+    summary: how,
+    policy_knobs: &["rule", "against"],
+    main_knobs: &["emptied", "slots"],
+    conditional_knobs: used,
     scenes: &[
         Scene::new("steady state", ORDINARY).formerly("an-ordinary-day"),
         Scene::new("3 cold nodes", &[("emptied", "3")]).formerly("three-nodes-emptied"),
@@ -38,7 +38,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("all nodes cold", ALL).formerly("all-nodes-emptied"),
         Scene::new("database outage", &[("emptied", "0"), ("away", "20")]).formerly("the-database-away"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

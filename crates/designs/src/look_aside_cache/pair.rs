@@ -43,7 +43,7 @@ impl Pair {
             .max()
             .unwrap_or(0) as f64;
         View {
-            drawn: vec![
+            charts: vec![
                 Drawn::new(
                     "served",
                     "The percentage of each second's requests that succeeded within the timeout.",

@@ -3,10 +3,10 @@
 use crate::lab::{Answer, Front, Of, Scene};
 
 pub(super) static FRONT: Front = Front {
-    result: "p99_files",
-    says: |_| "p99 read latency (from 10 s to 30 s into the run)",
-    figure: "over_time",
-    how: |run| {
+    headline_fact: "p99_files",
+    headline_text: |_| "p99 read latency (from 10 s to 30 s into the run)",
+    chart: "over_time",
+    summary: |run| {
         format!(
             "A read averages {} disk operations with files and {} with needles, so disk utilisation is {} with files and {} with needles.",
             run.text("per_read_files"),
@@ -15,7 +15,7 @@ pub(super) static FRONT: Front = Front {
             run.text("busy_needles")
         )
     },
-    knobs: &["machines", "memory"],
+    main_knobs: &["machines", "memory"],
     scenes: &[
         Scene::new("daily peak", &[("fall", "0")]).formerly("an-ordinary-hour"),
         Scene::new("hit rate drops", &[]).formerly("the-cache-misses-more"),
@@ -23,28 +23,28 @@ pub(super) static FRONT: Front = Front {
         Scene::new("bad hour", &[("machines_lost", "1")]).formerly("both-at-once"),
         Scene::new("twice as many images", &[("images", "900")]).formerly("twice-the-images"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 /// What the worksheet asks of a run.
 pub(super) static ANSWERS: [Answer; 5] = [
-    Answer::result("p99_needles", &[], "p99_before_needles"),
-    Answer::result("growth", &[], "growth"),
+    Answer::fact("p99_needles", &[], "p99_before_needles"),
+    Answer::fact("growth", &[], "growth"),
     Answer {
         key: "three_gone",
         knobs: &[("fall", "0"), ("machines_lost", "3")],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Unreadable photos (1 in N)",
             unit: "",
             digits: 0,
             value: |run| 1.0 / (1.0 - run.value("readable_needles") / 100.0),
         },
     },
-    Answer::result("slow_after", &[], "slow_after_files"),
+    Answer::fact("slow_after", &[], "slow_after_files"),
     Answer {
         key: "p99_ratio",
         knobs: &[],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Ratio of p99 read latencies at the daily peak, files to needles",
             unit: "×",
             digits: 1,

@@ -124,7 +124,7 @@ fn view(pair: &Pair) -> View {
     let label = "Factor by which the store's read rate grows during the drop";
     let fact = Fact::new("growth", label, growth, "", 2);
     view.facts
-        .push(fact.on(Axis::Failure, label, 0).short("Growth in read rate"));
+        .push(fact.in_table(Axis::Failure, label, 0).short("Growth in read rate"));
     view
 }
 

@@ -83,7 +83,7 @@ impl Pair {
         ];
         View {
             summary: self.summary(&totals),
-            drawn,
+            charts: drawn,
             facts: self.facts(&totals),
             table: self.table(&totals, &needs),
         }

@@ -226,7 +226,7 @@ fn draw(attack: &Attack, _: u64) -> replay::Shown {
     let when = |at: Option<Time>| at.map_or("never".into(), |at| number(at.as_ms(), 0, "ms"));
     let view = View {
         summary: format!("In the store {}.", both_got(&told)),
-        drawn: vec![
+        charts: vec![
             Drawn::new(
                 EVENTS,
                 "One write and two reads, with background read repair.",

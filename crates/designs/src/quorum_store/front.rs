@@ -1,12 +1,12 @@
 //! What the lab shows first, and what its runs answer of the worksheet.
 
-use crate::lab::{Answer, Front, Of, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Of, Scene, Seen};
 
 pub(super) static FRONT: Front = Front {
-    result: "stale_chosen",
-    says: |_| "of reads are stale",
-    figure: "visible",
-    sides: |run| {
+    headline_fact: "stale_chosen",
+    headline_text: |_| "of reads are stale",
+    chart: "visible",
+    side_names: |run| {
         let awaited = |knob| run.at(knob).min(run.at("copies"));
         let [read, write, other_read, other_write] = ["read", "write", "other_read", "other_write"].map(awaited);
         Some([
@@ -14,7 +14,7 @@ pub(super) static FRONT: Front = Front {
             format!("B: R = {other_read}, W = {other_write}"),
         ])
     },
-    how: |run| {
+    summary: |run| {
         if run.value("stale_chosen").is_nan() || run.value("stale_other").is_nan() {
             return "In at least one configuration, too few replicas are reachable for both a write and its read to succeed, so staleness can't be measured.".into();
         }
@@ -24,8 +24,8 @@ pub(super) static FRONT: Front = Front {
             run.text("write_p999_other")
         )
     },
-    knobs: &["read", "write", "other_read", "other_write", "read_after"],
-    used,
+    main_knobs: &["read", "write", "other_read", "other_write", "read_after"],
+    conditional_knobs: used,
     scenes: &[
         Scene::new("steady state", &[]).formerly("an-ordinary-day"),
         Scene::new("zone outage", &[("lost", "1")]).formerly("a-zone-is-lost"),
@@ -33,7 +33,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("writes miss a zone", &[("cut", "1")]),
         Scene::new("regions instead of zones", &[("far", "75")]).formerly("the-zones-are-regions"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn used(run: &Seen<'_>) -> Vec<(&'static str, bool)> {
@@ -43,9 +43,9 @@ fn used(run: &Seen<'_>) -> Vec<(&'static str, bool)> {
 
 /// What the worksheet asks of pairs of a write and a read.
 pub(super) static ANSWERS: [Answer; 4] = [
-    Answer::result("stale_11", &[], "stale_chosen"),
-    Answer::result("write_22", &[], "write_p999_other"),
-    Answer::result(
+    Answer::fact("stale_11", &[], "stale_chosen"),
+    Answer::fact("write_22", &[], "write_p999_other"),
+    Answer::fact(
         "failed_seen",
         &[("cut", "2"), ("read", "2"), ("write", "2")],
         "found_failed_chosen",
@@ -53,7 +53,7 @@ pub(super) static ANSWERS: [Answer; 4] = [
     Answer {
         key: "messages_a_second",
         knobs: &[],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Messages per second",
             unit: "messages/s",
             digits: 0,

@@ -200,7 +200,7 @@ fn view(names: [&'static str; 2], both: &[Merged; 2]) -> View {
     let count = |n: u64| number(n as f64, 0, "");
     let row = |what: &str, of: fn(&Merged) -> u64| vec![what.to_owned(), count(of(&both[0])), count(of(&both[1]))];
     View {
-        drawn: vec![
+        charts: vec![
             Drawn::new("lost", "Added items that are missing at the end.", lost),
             Drawn::new("back", "Removed items that are present at the end.", back),
         ],

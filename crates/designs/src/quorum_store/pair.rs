@@ -69,7 +69,7 @@ impl Pair {
 
     /// What they show in a replay, at the end.
     pub(super) fn shown(mut self) -> Shown {
-        crate::playback::record(self.watched());
+        crate::playback::record_if_capturing(&mut self.watched());
         while self.advance(1 << 20) {}
         crate::replay::shown(&self.view(), self.names, self.names)
     }
@@ -85,7 +85,7 @@ impl Pair {
         let seen = "Reads that see the write, by how long after the write succeeds they start.";
         View {
             summary: self.summary(&both),
-            drawn: vec![
+            charts: vec![
                 Drawn::new("settings", caption, self.cloud(&both)),
                 Drawn::new("visible", seen, self.visible(&waits)),
             ],

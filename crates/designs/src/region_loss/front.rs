@@ -1,6 +1,6 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Scene, Seen};
 
 /// What a reader chooses from, and what the figures call them.
 pub(super) const RULE_NAMES: [&str; 4] = ["wait", "all at once", "machines first", "by headroom"];
@@ -10,21 +10,21 @@ const SHORT: &[(&str, &str)] = &[("stops_for", "12")];
 
 /// What the worksheet asks of the lab.
 pub(super) static ANSWERS: [Answer; 5] = [
-    Answer::result("most", &[], "most_other"),
-    Answer::result("time", &[("usual", "55")], "time_other"),
-    Answer::result("at_once", &[], "lost_chosen"),
-    Answer::result("moved", STUCK, "moved_other"),
-    Answer::result("launches", SHORT, "launches_other"),
+    Answer::fact("most", &[], "most_other"),
+    Answer::fact("time", &[("usual", "55")], "time_other"),
+    Answer::fact("at_once", &[], "lost_chosen"),
+    Answer::fact("moved", STUCK, "moved_other"),
+    Answer::fact("launches", SHORT, "launches_other"),
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "lost_chosen",
-    says: |_| "of service lost, averaged over all users",
-    figure: "served",
-    how,
-    rules: &["rule", "against"],
-    knobs: &["usual", "stops_for"],
-    used: |run| {
+    headline_fact: "lost_chosen",
+    headline_text: |_| "of service lost, averaged over all users",
+    chart: "served",
+    summary: how,
+    policy_knobs: &["rule", "against"],
+    main_knobs: &["usual", "stops_for"],
+    conditional_knobs: |run| {
         let stops = run.at("stops_for") > 0.0;
         vec![
             ("stops", stops),
@@ -38,7 +38,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("short control plane outage", SHORT).formerly("a-shared-service-stops"),
         Scene::new("low headroom and long outage", STUCK).formerly("busier-and-a-longer-stop"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

@@ -103,7 +103,7 @@ impl Pair {
         let [plane, other] = self.sides.each_ref().map(|side| side.run.setup.plane);
         drawn.extend((plane.minutes > 0).then(|| timeline("plane", plane)));
         drawn.extend((other != plane).then(|| timeline("other", other)));
-        View { drawn, facts: self.facts(&totals), table: self.table(&totals), summary }
+        View { charts: drawn, facts: self.facts(&totals), table: self.table(&totals), summary }
     }
 
     fn facts(&self, totals: &[Totals; 2]) -> Vec<Fact> {

@@ -1,6 +1,6 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Scene, Seen};
 
 /// What a reader chooses from, and what the figures call them.
 pub(super) const RULE_NAMES: [&str; 4] = ["leader only", "min ISR 1", "min ISR 2", "min ISR 3"];
@@ -12,12 +12,12 @@ const PRODUCER: &[(&str, &str)] = &[("schedule", "producer")];
 
 /// What the worksheet asks.
 pub(super) static ANSWERS: [Answer; 6] = [
-    Answer::result("doubled", PRODUCER, "doubled_other"),
-    Answer::result("hangs", HANGS, "p99_other"),
-    Answer::result("both", BOTH, "refused_other"),
-    Answer::result("burns", &[], "lost_chosen"),
-    Answer::result("power", POWER, "lost_other"),
-    Answer::result(
+    Answer::fact("doubled", PRODUCER, "doubled_other"),
+    Answer::fact("hangs", HANGS, "p99_other"),
+    Answer::fact("both", BOTH, "refused_other"),
+    Answer::fact("burns", &[], "lost_chosen"),
+    Answer::fact("power", POWER, "lost_other"),
+    Answer::fact(
         "anybody",
         &[("schedule", "one-by-one"), ("election", "anybody")],
         "lost_other",
@@ -25,13 +25,13 @@ pub(super) static ANSWERS: [Answer; 6] = [
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "lost_chosen",
-    says: |_| "acknowledged records are lost",
-    figure: "first",
-    how,
-    rules: &["rule", "against"],
-    knobs: &["election", "flush"],
-    used: |run| vec![("idempotent", run.any(&["rule", "against"], &[1.0, 2.0, 3.0]))],
+    headline_fact: "lost_chosen",
+    headline_text: |_| "acknowledged records are lost",
+    chart: "first",
+    summary: how,
+    policy_knobs: &["rule", "against"],
+    main_knobs: &["election", "flush"],
+    conditional_knobs: |run| vec![("idempotent", run.any(&["rule", "against"], &[1.0, 2.0, 3.0]))],
     scenes: &[
         Scene::new("a follower hangs", HANGS),
         Scene::new("both followers crash", BOTH),
@@ -39,7 +39,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("all brokers lose power", POWER).formerly("all-lose-power"),
         Scene::new("the producer restarts", PRODUCER),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

@@ -106,7 +106,7 @@ impl Pair {
             Drawn::new(key, caption, side.timeline(about))
         };
         View {
-            drawn: ["first", "second"].into_iter().enumerate().map(draw).collect(),
+            charts: ["first", "second"].into_iter().enumerate().map(draw).collect(),
             facts: self.facts(&totals),
             table: self.table(&totals),
             summary: says.join(" "),

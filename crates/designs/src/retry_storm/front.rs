@@ -1,6 +1,6 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
-use crate::lab::{Answer, Front, Of, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Of, Scene, Seen};
 
 /// What the figures call them, and what a reader chooses from.
 pub(super) const NAMES: [&str; 6] = [
@@ -14,15 +14,15 @@ pub(super) const NAMES: [&str; 6] = [
 
 /// What the worksheet asks.
 pub(super) static ANSWERS: [Answer; 7] = [
-    Answer::result("stall_tries", &[], "tries_at_end_chosen"),
-    Answer::result("wait_after", &[], "wait_other"),
-    Answer::result("recovery_none", &[], "well_other"),
-    Answer::result(
+    Answer::fact("stall_tries", &[], "tries_at_end_chosen"),
+    Answer::fact("wait_after", &[], "wait_other"),
+    Answer::fact("recovery_none", &[], "well_other"),
+    Answer::fact(
         "error_extra",
         &[("stall_lasts", "0"), ("failing", "20"), ("run_lasts", "60")],
         "extra_chosen",
     ),
-    Answer::result(
+    Answer::fact(
         "held_back",
         &[
             ("stall_lasts", "0"),
@@ -33,7 +33,7 @@ pub(super) static ANSWERS: [Answer; 7] = [
         "held_back_chosen",
     ),
     // The trouble begins at second 10.
-    Answer::result(
+    Answer::fact(
         "half_speed",
         &[
             ("capacity_left", "50"),
@@ -46,7 +46,7 @@ pub(super) static ANSWERS: [Answer; 7] = [
     Answer {
         key: "useful_after",
         knobs: &[],
-        of: Of::Sum {
+        source: Of::Derived {
             label: "Late responses per 1,000 completed attempts, one minute after the stall",
             unit: "",
             digits: 0,
@@ -56,16 +56,16 @@ pub(super) static ANSWERS: [Answer; 7] = [
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "served_chosen",
-    says: |run| match trouble(run) {
+    headline_fact: "served_chosen",
+    headline_text: |run| match trouble(run) {
         true => "of requests succeed (excluding the first 10 s)",
         false => "of requests succeed (excluding the first 5 s)",
     },
-    figure: "useful",
-    how,
-    rules: &["policy", "against"],
-    knobs: &["requests_per_second", "stall_lasts"],
-    used,
+    chart: "useful",
+    summary: how,
+    policy_knobs: &["policy", "against"],
+    main_knobs: &["requests_per_second", "stall_lasts"],
+    conditional_knobs: used,
     scenes: &[
         Scene::new("10 s stall", &[]).formerly("a-stall-of-ten-seconds"),
         Scene::new("1 s stall", &[("stall_lasts", "1")]).formerly("a-stall-of-one-second"),
@@ -73,7 +73,7 @@ pub(super) static FRONT: Front = Front {
         Scene::new("persistent errors", &[("stall_lasts", "0"), ("failing", "20")]).formerly("one-try-in-five-fails"),
         Scene::new("one shard down", &[("stall_lasts", "0"), ("dead_shard", "yes")]).formerly("one-shard-is-dead"),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 /// Is there trouble for a while?

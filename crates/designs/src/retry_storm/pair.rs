@@ -73,7 +73,7 @@ impl Pair {
         let capacity = self.system.capacity();
         let most = reports.iter().flat_map(|r| &r.totals.slices).map(Slice::tries).max();
         View {
-            drawn: vec![
+            charts: vec![
                 Drawn::new(
                     "useful",
                     "Goodput: responses that arrived before their attempt timed out.",

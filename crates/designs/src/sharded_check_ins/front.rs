@@ -1,7 +1,7 @@
 //! What the lab shows first, and what the worksheet asks of its runs.
 
 use super::pair::on_day;
-use crate::lab::{Answer, Front, Scene, Seen};
+use crate::lab::{Answer, ByName, Front, Scene, Seen};
 
 /// What a reader chooses from, and what the figures call them.
 pub(super) const RULE_NAMES: [&str; 4] = [
@@ -13,22 +13,22 @@ pub(super) const RULE_NAMES: [&str; 4] = [
 
 /// What the worksheet asks: nearly all of it stands in the run with which the lab opens.
 pub(super) static ANSWERS: [Answer; 6] = [
-    Answer::result("hashed", &[("against", "hash-fullest")], "begun_other"),
-    Answer::result("lasts", &[], "lasts_other"),
-    Answer::result("reads", &[], "reads_chosen"),
-    Answer::result("p99_moving", &[], "p99_moving_other"),
-    Answer::result("answered_moving", &[], "answered_moving_chosen"),
-    Answer::result("answered_after", &[], "answered_after_chosen"),
+    Answer::fact("hashed", &[("against", "hash-fullest")], "begun_other"),
+    Answer::fact("lasts", &[], "lasts_other"),
+    Answer::fact("reads", &[], "reads_chosen"),
+    Answer::fact("p99_moving", &[], "p99_moving_other"),
+    Answer::fact("answered_moving", &[], "answered_moving_chosen"),
+    Answer::fact("answered_after", &[], "answered_after_chosen"),
 ];
 
 pub(super) static FRONT: Front = Front {
-    result: "answered_chosen",
-    says: |_| "of requests succeed",
-    figure: "answered",
-    how,
-    rules: &["rule", "against"],
-    knobs: &["at", "largest"],
-    used: |run| {
+    headline_fact: "answered_chosen",
+    headline_text: |_| "of requests succeed",
+    chart: "answered",
+    summary: how,
+    policy_knobs: &["rule", "against"],
+    main_knobs: &["at", "largest"],
+    conditional_knobs: |run| {
         let any = |rules: &[f64]| run.any(&["rule", "against"], rules);
         vec![("first_half", any(&[0.0, 1.0])), ("neighbours", any(&[2.0, 3.0]))]
     },
@@ -41,7 +41,7 @@ pub(super) static FRONT: Front = Front {
             &[("first_half", "50"), ("requests", "800"), ("run_lasts", "15")],
         ),
     ],
-    ..Front::PLAIN
+    ..Front::DEFAULT
 };
 
 fn how(run: &Seen<'_>) -> String {

@@ -67,7 +67,7 @@ impl Pair {
             shards = shards.shade(begun, done.unwrap_or(self.days()), "migration");
         }
         View {
-            drawn: vec![
+            charts: vec![
                 Drawn::new("fullest", "Gigabytes in use on the fullest shard each day.", fullest),
                 Drawn::new(
                     "answered",

@@ -1,16 +1,7 @@
-//! What the pages draw of a design's runs, as far as neither its lab draws it nor data describe it: `cargo book` draws that.
+//! Every figure in a debrief that `pictures.toml` doesn't describe can be drawn by its design.
 
 use designs::DESIGNS;
 use std::path::Path;
-
-/// The pictures that are data, beside this manifest.
-fn described(manifest: &str) -> String {
-    let folders = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("src")).unwrap();
-    let read = |folder: &Path, file: &str| std::fs::read_to_string(folder.join(file)).unwrap_or_default();
-    let mut folders = folders.map(|folder| folder.unwrap().path());
-    let folder = folders.find(|folder| read(folder, "design.toml") == manifest).unwrap();
-    read(&folder, "pictures.toml")
-}
 
 #[test]
 #[ignore = "slow: simulates every design"]
@@ -19,8 +10,8 @@ fn every_figure_of_a_page_is_drawn_wide_and_narrow_and_told_as_a_table() {
     for design in DESIGNS {
         let m = design.manifest().unwrap();
         let text = std::fs::read_to_string(pages.join(m.folder()).join("debrief.md")).unwrap();
-        // A design's folder of code is the only one whose manifest is this text.
-        let data = described(design.manifest_toml);
+        let crate_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(m.folder());
+        let data = std::fs::read_to_string(crate_folder.join("pictures.toml")).unwrap();
         let begin = format!("{{{{figure {:02}.", m.number);
         let names: Vec<&str> = text
             .split(&begin)

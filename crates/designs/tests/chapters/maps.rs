@@ -1,7 +1,7 @@
 //! What a lab's map over two knobs opens with, and how its knobs speak, in every design.
 
 use designs::DESIGNS;
-use designs::lab::{Fact, Knob, Lab, MOST_OF_A_MAP, SEED, read_knobs};
+use designs::lab::{Fact, Knob, Lab, MAX_GRID_SIZE, SEED, read_knobs};
 use std::collections::BTreeSet;
 
 /// The facts of a whole run with one knob turned.
@@ -20,7 +20,7 @@ fn the_result_that_a_map_opens_with_depends_on_both_of_its_knobs() {
         let lab: &dyn Lab = design.lab;
         let map = lab.map();
         assert_ne!(map.across, map.down, "{}", lab.title());
-        for (name, most) in [(map.across, MOST_OF_A_MAP.0), (map.down, MOST_OF_A_MAP.1)] {
+        for (name, most) in [(map.across, MAX_GRID_SIZE.0), (map.down, MAX_GRID_SIZE.1)] {
             let knob = lab.knobs().iter().find(|k| k.name == name).expect("a knob of the lab");
             let seen: BTreeSet<String> = knob
                 .grid(most)
@@ -45,7 +45,7 @@ fn the_result_that_a_map_opens_with_depends_on_both_of_its_knobs() {
 fn every_value_of_every_knob_is_said_in_words_of_its_own() {
     for design in DESIGNS {
         for knob in design.lab.knobs() {
-            let grid = knob.grid(MOST_OF_A_MAP.0);
+            let grid = knob.grid(MAX_GRID_SIZE.0);
             let said: BTreeSet<String> = grid.iter().map(|v| knob.said(*v)).collect();
             assert_eq!(said.len(), grid.len(), "{}: {said:?}", knob.name);
             for words in said {

@@ -2,43 +2,33 @@
 
 use super::*;
 use crate::module::LABS;
-use designs::lab::{Fact, KnobKind, MapOf, Said, Table};
+use designs::lab::{Fact, KnobSet, MapAxes, NumberKnob, Table};
 
 /// Adds numbers for 1,000 events: enough to see a run begin, refine and end.
 struct Adder;
 
-static KNOBS: [Knob; 2] = [
-    Knob {
-        name: "step",
-        label: "Step",
-        unit: "ms",
-        help: "How far it goes.",
-        min: 0.0,
-        max: 100.0,
-        step: 1.0,
-        default: 10.0,
-        kind: KnobKind::Setting,
-        words: &[(0.0, "off")],
-        said: Said { any: "it goes {} a step", special: &[(0.0, "it stands still")] },
-        factors: false,
-        names: &[],
-    },
-    Knob {
-        name: "bias",
-        label: "Bias",
-        unit: "",
-        help: "Where it begins.",
-        min: 0.0,
-        max: 1.0,
-        step: 0.5,
-        default: 0.5,
-        kind: KnobKind::Assumption,
-        words: &[],
-        said: Said::PLAIN,
-        factors: false,
-        names: &[],
-    },
-];
+const STEP: NumberKnob = NumberKnob {
+    name: "step",
+    label: "Step",
+    unit: "ms",
+    range: 0.0..=100.0,
+    default: 10.0,
+    words: &[(0.0, "off")],
+    help: "How far it goes.",
+    phrase: "it goes {} a step",
+    special_phrases: &[(0.0, "it stands still")],
+    ..NumberKnob::SETTING
+};
+const BIAS: NumberKnob = NumberKnob {
+    name: "bias",
+    label: "Bias",
+    range: 0.0..=1.0,
+    step: 0.5,
+    default: 0.5,
+    help: "Where it begins.",
+    ..NumberKnob::ASSUMPTION
+};
+static KNOBS: KnobSet = KnobSet::new(&[&STEP, &BIAS]);
 
 struct Adding {
     step: f64,
@@ -54,17 +44,17 @@ impl Lab for Adder {
         "Adds a step a thousand times."
     }
     fn knobs(&self) -> &'static [Knob] {
-        &KNOBS
+        KNOBS.all()
     }
-    fn map(&self) -> MapOf {
-        MapOf { across: "step", down: "bias", result: "sum" }
+    fn map(&self) -> MapAxes {
+        MapAxes { across: "step", down: "bias", result: "sum" }
     }
-    fn start(&self, values: &[f64], seed: u64) -> Box<dyn Run> {
+    fn start(&self, values: &[f64], seed: u64) -> Box<dyn LabRun> {
         Box::new(Adding { step: values[0], sum: values[1] + seed as f64, events: 0 })
     }
 }
 
-impl Run for Adding {
+impl LabRun for Adding {
     fn advance(&mut self, events: u64) -> bool {
         for _ in 0..events.min(1000 - self.events) {
             self.sum += self.step;

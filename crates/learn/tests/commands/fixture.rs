@@ -68,8 +68,7 @@ impl Fixture {
 
     fn write_manifests(&self) {
         for design in designs::DESIGNS {
-            let name = design.manifest().unwrap().slug.replace('-', "_");
-            let folder = self.path("crates/designs/src").join(name);
+            let folder = self.path("crates/designs").join(design.manifest().unwrap().folder());
             fs::create_dir_all(&folder).unwrap();
             fs::write(folder.join("design.toml"), design.manifest_toml).unwrap();
         }

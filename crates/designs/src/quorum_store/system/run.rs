@@ -62,7 +62,7 @@ impl StoreRun {
     pub fn paired(&self) -> Paired {
         let mut all = Paired::default();
         // Of whoever still waits it is not known yet what becomes of it.
-        let known = |begun: Time| self.over || begun + self.setup.time_out < self.now();
+        let known = |begun: Time| self.is_finished() || begun + self.setup.time_out < self.now();
         let mut written_at = Vec::new();
         for w in self.sim.each::<Writer>() {
             for writing in &w.writes {
@@ -181,7 +181,8 @@ impl StoreRun {
         let whole = known.iter().find(|copy| copy.0 == changes);
         all.copies += known.len() as u64;
         all.behind += known.iter().filter(|copy| Some(*copy) != whole).count() as u64;
-        match self.sim.node_mut(self.setup.reader(0)) {
+        let reader = self.setup.reader(0);
+        match self.sim.node_mut(reader) {
             Part::Reader(r) => merge(&mut *r.policy, &copies),
             _ => unreachable!("the first front's port for reads"),
         }

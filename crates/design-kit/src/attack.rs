@@ -1,0 +1,154 @@
+//! Runs and judges an attack step, in which the learner writes the fault scenario.
+
+use crate::lab::Fact;
+use crate::replay::{self, Replay};
+use judge::pool;
+use judge::verdict::{Kind, TestId, Verdict};
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+use std::panic::Location;
+
+pub use judge::attack::Attempt;
+
+/// The result of running an attack, and how to obtain and judge it.
+pub trait AttackOutcome: Clone + Send + 'static {
+    /// The design's folder: `09-lease-service`.
+    const FOLDER: &'static str;
+    /// The number of runs that [`AttackOutcome::run`] pools.
+    const RUNS: u64;
+
+    /// The learner's answer.
+    type Attack: 'static;
+
+    /// Checks that the attack is within the allowed ranges. See [`check_range`].
+    ///
+    /// # Errors
+    /// Names the field that is out of range.
+    fn validate(attack: &Self::Attack) -> Result<(), String>;
+
+    /// Runs the attack against the design's candidates.
+    fn run(attack: Self::Attack) -> Self;
+
+    /// Decides whether the attack succeeded. Use [`explain`] if it did not.
+    fn judge(&self, attempt: &Attempt<Self>) -> Verdict;
+
+    /// The measurements that [`AttackOutcome::judge`] bases its decision on.
+    fn observations(&self) -> Vec<Fact>;
+
+    /// The lab settings that come closest to this attack.
+    fn lab_settings(&self) -> judge::replay::Lab;
+
+    /// Builds the replay for one seed.
+    fn replay(&self, seed: u64) -> Replay;
+
+    /// Whether the attack missed by so much that other seeds could not change the verdict.
+    fn is_clear_miss(&self) -> bool {
+        false
+    }
+}
+
+/// An attack that has been checked.
+pub struct AttackTrial {
+    verdict: Verdict,
+}
+
+impl AttackTrial {
+    /// Runs a learner's attack. Also records a run for `cargo learn replay`, if one was requested.
+    ///
+    /// A near miss that shows no misconception may be due to sampling noise, so it is retried once with other seeds.
+    #[track_caller]
+    pub fn run<O: AttackOutcome>(answer: fn() -> O::Attack) -> AttackTrial {
+        let test = TestId::of(Location::caller());
+        let attempt_with = |sample| {
+            Attempt::by(O::FOLDER, O::RUNS, test.clone(), move || {
+                let attack = answer();
+                O::validate(&attack)?;
+                Ok(pool::other(sample, || O::run(attack)))
+            })
+        };
+        let mut attempt = attempt_with(0);
+        let verdict = verdict_on(&attempt);
+        let is_near_miss = !verdict.passed
+            && verdict.belief.is_none()
+            && attempt.shown().is_ok_and(|outcome| !outcome.is_clear_miss());
+        if is_near_miss {
+            let retry = attempt_with(1);
+            if verdict_on(&retry).passed {
+                attempt = retry;
+            }
+        }
+        AttackTrial::of(&attempt)
+    }
+
+    /// Judges an attempt without retrying it, and records a replay if one was requested.
+    pub fn of<O: AttackOutcome>(attempt: &Attempt<O>) -> AttackTrial {
+        attempt.replay(O::lab_settings, |outcome, seed| {
+            replay::with_animation(|| outcome.replay(seed))
+        });
+        AttackTrial { verdict: verdict_on(attempt) }
+    }
+
+    /// Asserts that the attack has the effect that the step asks for.
+    ///
+    /// # Panics
+    /// Fails the test with a verdict if it does not.
+    #[track_caller]
+    pub fn assert_passes(&self) {
+        self.verdict().assert_passes();
+    }
+
+    /// Returns the verdict without failing the test.
+    pub fn verdict(&self) -> Verdict {
+        self.verdict.clone()
+    }
+}
+
+fn verdict_on<O: AttackOutcome>(attempt: &Attempt<O>) -> Verdict {
+    match attempt.shown() {
+        Ok(outcome) => outcome.judge(attempt),
+        Err(verdict) => *verdict,
+    }
+}
+
+/// Checks one field of an attack. `allowed` describes the range: "it must be at most 12 s".
+///
+/// # Errors
+/// Gives the field, its value and `allowed`.
+pub fn check_range<T>(field: &str, value: T, range: RangeInclusive<T>, allowed: &str) -> Result<(), String>
+where
+    T: PartialOrd + Display,
+{
+    if range.contains(&value) {
+        Ok(())
+    } else {
+        Err(format!("`{field}` is {value}; {allowed}"))
+    }
+}
+
+/// One possible reason why an attack failed.
+pub struct Diagnosis<O: 'static> {
+    /// The key of the misconception that it shows, if any. This is also the file name of the stored wrong answer.
+    pub misconception: Option<&'static str>,
+    /// Whether this reason applies to an outcome.
+    pub applies: fn(&O) -> bool,
+    /// Completes "you seem to assume …". Empty if there is no misconception.
+    pub assumes: &'static str,
+    /// Completes "what happened instead …".
+    pub instead: fn(&O) -> String,
+    /// The guiding question.
+    pub ask: fn(&O) -> &'static str,
+}
+
+/// Completes a failing verdict with the first diagnosis that applies.
+pub fn explain<O>(mut verdict: Verdict, outcome: &O, diagnoses: &[Diagnosis<O>]) -> Verdict {
+    if let Some(diagnosis) = diagnoses.iter().find(|diagnosis| (diagnosis.applies)(outcome)) {
+        if let Some(key) = diagnosis.misconception {
+            verdict.kind = Kind::Belief;
+            verdict.belief = Some(key.into());
+        }
+        verdict.assumes = diagnosis.assumes.into();
+        verdict.instead = (diagnosis.instead)(outcome);
+        verdict.ask = (diagnosis.ask)(outcome).into();
+    }
+    verdict
+}

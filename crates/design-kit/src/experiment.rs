@@ -1,0 +1,186 @@
+//! How a design runs and measures a learner's answer in a choose or operate step.
+
+use crate::replay::{MinimalFailure, Replay};
+use crate::trial::{Requirement, Trial};
+use judge::pool;
+use judge::trial::{Objective, Unfit};
+use judge::verdict::Verdict;
+use sim::parts::Merge;
+use std::ops::Deref;
+use std::sync::Arc;
+
+/// The conditions that an answer is tested under.
+#[derive(Clone, Copy, Debug)]
+pub struct ScenarioSpec<S> {
+    /// A short key, which misconceptions can match on.
+    pub key: &'static str,
+    /// A phrase that can follow a measurement in a verdict: "in steady state".
+    pub description: &'static str,
+    /// The lab settings that reproduce it, as typed on the command line: `failing=20`.
+    pub knobs: &'static str,
+    /// The system to simulate, including its faults.
+    pub system: S,
+}
+
+/// The settings that a learner chose for one service.
+#[derive(Clone, Copy, Debug)]
+pub struct Chosen<S> {
+    /// The settings.
+    pub settings: S,
+    /// Whether the learner chose the same settings for a service with different requirements.
+    pub reused: bool,
+}
+
+/// A design's measurements, and how to obtain them by running an answer.
+///
+/// Implement it on the type that holds one run's measurements. [`Merge`] pools several runs, and objectives are always
+/// checked on the pooled value. `answer` creates a new instance of the learner's answer each time it is called.
+pub trait Experiment: Merge + Clone + Default + Send + 'static {
+    /// The design's folder: `09-lease-service`.
+    const FOLDER: &'static str;
+    /// The contents of the design's `reached.toml`, which records the best results of correct answers.
+    const REACHED: &'static str;
+    /// The number of runs that a trial starts with.
+    const INITIAL_RUNS: u64;
+    /// The number of runs doubles, up to this cap, while a result is too close to its limit to call.
+    const MAX_RUNS: u64;
+
+    /// The system to simulate.
+    type System: Clone + Send + 'static;
+    /// The answer under test.
+    type Answer;
+    /// The design's wrapper around [`Trial`], which has a method for each objective.
+    type Trial: From<Trial<Self>>;
+
+    /// Simulates the system with one seed and measures it.
+    fn run(system: &Self::System, answer: &dyn Fn() -> Self::Answer, seed: u64) -> Self;
+
+    /// Runs the answer next to a built-in one, on the same workload.
+    fn replay(scenario: &ScenarioSpec<Self::System>, answer: &dyn Fn() -> Self::Answer, seed: u64) -> Replay;
+
+    /// The lab settings that come closest to this scenario and answer.
+    fn lab_settings(evidence: &Evidence<Self>) -> judge::replay::Lab;
+
+    /// Summarises what the answer did, for a verdict that names no misconception.
+    fn summary(evidence: &Evidence<Self>) -> String;
+
+    /// Applies any settings in the answer to the system, before it is run.
+    fn configure(system: Self::System, _answer: &dyn Fn() -> Self::Answer) -> Self::System {
+        system
+    }
+
+    /// Calls the answer with made-up inputs and stores its responses. They inform the feedback, never pass or fail.
+    fn probe(&mut self, _system: &Self::System, _answer: &dyn Fn() -> Self::Answer) {}
+
+    /// For a scenario with generated faults: shrinks the schedule to a minimal one that still violates a requirement.
+    fn shrink(
+        _scenario: &ScenarioSpec<Self::System>,
+        _answer: &dyn Fn() -> Self::Answer,
+        _requirements: &[Arc<dyn Requirement<Self>>],
+        _seed: u64,
+    ) -> Option<MinimalFailure> {
+        None
+    }
+
+    /// The guiding question for a verdict that names no misconception.
+    fn question(_evidence: &Evidence<Self>, unmet: &Objective) -> &'static str {
+        unmet.ask
+    }
+
+    /// Whether the answer beats a correct one on an objective that it met. Used only if `reached.toml` has no value.
+    fn beats_correct_answer(_evidence: &Evidence<Self>, _met: &Objective) -> bool {
+        true
+    }
+
+    /// Reports invalid output from the answer, such as NaN. This takes precedence over all objectives.
+    fn invalid_output(_evidence: &Evidence<Self>) -> Option<Unfit> {
+        None
+    }
+
+    /// A note to print after the replay command.
+    fn replay_note(_evidence: &Evidence<Self>) -> Option<String> {
+        None
+    }
+
+    /// Adjusts the wording of a finished verdict.
+    fn reword(verdict: Verdict) -> Verdict {
+        verdict
+    }
+}
+
+/// A scenario and its pooled measurements. Objectives and misconceptions are computed from it.
+pub struct Evidence<M: Experiment> {
+    /// The scenario, with the answer's settings applied.
+    pub scenario: ScenarioSpec<M::System>,
+    /// The measurements, which the evidence also dereferences to.
+    pub measured: M,
+}
+
+impl<M: Experiment> Deref for Evidence<M> {
+    type Target = M;
+
+    fn deref(&self) -> &M {
+        &self.measured
+    }
+}
+
+impl<M: Experiment> judge::trial::Evidence for Evidence<M> {
+    const FOLDER: &'static str = M::FOLDER;
+    const POOL: u64 = M::INITIAL_RUNS;
+
+    fn words(&self) -> &str {
+        self.scenario.description
+    }
+
+    fn lab(&self) -> judge::replay::Lab {
+        M::lab_settings(self)
+    }
+
+    fn remark(&self) -> Option<String> {
+        M::replay_note(self)
+    }
+
+    fn did(&self) -> String {
+        M::summary(self)
+    }
+
+    fn ask(&self, unmet: &Objective) -> &'static str {
+        M::question(self, unmet)
+    }
+
+    fn bought(&self, met: &Objective) -> bool {
+        M::beats_correct_answer(self, met)
+    }
+
+    fn reached(&self, test: &str, objective: &str) -> Option<f64> {
+        best_known(M::REACHED, test, objective)
+    }
+
+    fn unfit(&self) -> Option<Unfit> {
+        M::invalid_output(self)
+    }
+}
+
+fn best_known(reached_toml: &str, test: &str, objective: &str) -> Option<f64> {
+    let tests: toml::Table = reached_toml
+        .parse()
+        .expect("reached.toml is invalid; regenerate it with `cargo xtask verify NN --accept-reached`");
+    tests.get(test)?.get(objective)?.as_float()
+}
+
+/// Applies an answer's settings to a scenario.
+pub(crate) fn configured<M: Experiment>(
+    scenario: ScenarioSpec<M::System>,
+    answer: &dyn Fn() -> M::Answer,
+) -> ScenarioSpec<M::System> {
+    ScenarioSpec { system: M::configure(scenario.system, answer), ..scenario }
+}
+
+/// Calls `run` with each of `runs` seeds and merges the results.
+pub fn pool_runs<T: Merge + Default>(runs: u64, mut run: impl FnMut(u64) -> T) -> T {
+    let mut pooled = T::default();
+    for seed in pool::seeds(runs) {
+        pooled.merge(&run(seed));
+    }
+    pooled
+}

@@ -1,0 +1,36 @@
+//! The framework that every design is built on. It contains nothing specific to one design.
+//!
+//! | To define | Use |
+//! |---|---|
+//! | The design's registry entry | [`Design`] |
+//! | A simulated system that can be stepped and animated | [`Simulation`] |
+//! | A lab and its knobs | [`lab::LabDefinition`], [`lab::NumberKnob`], [`lab::ChoiceKnob`], [`lab::SwitchKnob`] |
+//! | Two runs side by side, for the lab and for replays | [`Comparison`] |
+//! | The test cases of a calculate step | [`formula::Case`] |
+//! | How a choose or operate step runs an answer | [`experiment::Experiment`], [`trial::Scenario`] |
+//! | An objective or a misconception | [`trial::Metric`], [`trial::Misconception`] |
+//! | The options in a claim | [`claim::Bottleneck`], [`claim::Prediction`], [`claim::Crossover`] |
+//! | An attack step | [`attack::AttackOutcome`] |
+//!
+//! `docs/authoring.md` is the guide to writing a design.
+
+pub mod attack;
+pub mod claim;
+pub mod comparison;
+mod design;
+pub mod experiment;
+pub mod format;
+pub mod formula;
+pub mod lab;
+pub mod playback;
+pub mod replay;
+mod simulation;
+pub mod slices;
+pub mod testing;
+pub mod trial;
+pub mod units;
+
+pub use comparison::Comparison;
+pub use design::Design;
+pub use judge::worksheet::Axis;
+pub use simulation::Simulation;

@@ -1,0 +1,1 @@
+//! Design 03. Its code has not moved here from the `designs` crate yet.
