@@ -48,6 +48,7 @@ pub trait AttackOutcome: Clone + Send + 'static {
 }
 
 /// An attack that has been checked.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
 pub struct AttackTrial {
     verdict: Verdict,
 }

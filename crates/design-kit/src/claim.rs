@@ -14,7 +14,9 @@ use crate::lab::LabSettings;
 use judge::pool;
 
 pub use bottleneck::{Bottleneck, check_bottleneck};
-pub use crossover::{Crossover, SearchRange, check_crossover, check_crossover_in_range, has_crossover};
+pub use crossover::{
+    BoundedCrossover, Crossover, SearchRange, check_crossover, check_crossover_in_range, has_crossover,
+};
 pub use judge::claim::{Miss, Preference, Width};
 pub use prediction::{Expectation, Prediction, check_prediction, check_predictions};
 

@@ -70,6 +70,8 @@ pub trait Experiment: Merge + Clone + Default + Send + 'static {
     }
 
     /// Calls the answer with made-up inputs and stores its responses. They inform the feedback, never pass or fail.
+    ///
+    /// Runs are merged into the probed value, so [`Merge`] must leave the fields that this sets unchanged.
     fn probe(&mut self, _system: &Self::System, _answer: &dyn Fn() -> Self::Answer) {}
 
     /// For a scenario with generated faults: shrinks the schedule to a minimal one that still violates a requirement.

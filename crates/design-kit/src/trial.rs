@@ -44,6 +44,7 @@ impl<A: 'static, M: Experiment> Scenario<A, M> {
 }
 
 /// An answer that is being checked.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
 pub struct Trial<M: Experiment> {
     test: TestId,
     misconceptions: &'static [Misconception<Evidence<M>>],
@@ -55,7 +56,6 @@ pub struct Trial<M: Experiment> {
 
 impl<M: Experiment> Trial<M> {
     /// Requires a metric to stay within a bound. Requirements are checked in the order they are added.
-    #[must_use]
     pub fn require<T>(mut self, metric: &'static Metric<M, T>, bound: Bound<T>) -> Self
     where
         T: PartialOrd + Copy + Send + Sync + 'static,

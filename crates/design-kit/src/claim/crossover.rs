@@ -21,16 +21,17 @@ pub trait Crossover: Copy + Debug {
 
     /// Returns the system with this quantity set to `value`.
     fn apply(self, system: Self::System, value: f64) -> Self::System;
+}
 
+/// Quantities with known ranges, which can be searched for a crossover point.
+pub trait BoundedCrossover: Crossover<System: Default> {
     /// The plausible values of this quantity.
-    fn range(self) -> SearchRange {
-        SearchRange::ANY
-    }
+    fn range(self) -> SearchRange;
 }
 
 /// The values of a quantity that are plausible and can be simulated.
 pub struct SearchRange {
-    /// The smallest value.
+    /// The smallest value. It must be positive, because the search is log-spaced.
     pub min: f64,
     /// The largest value.
     pub max: f64,
@@ -39,9 +40,6 @@ pub struct SearchRange {
 }
 
 impl SearchRange {
-    /// Any positive value.
-    pub const ANY: SearchRange = SearchRange { min: 0.0, max: f64::INFINITY, unit: "{}" };
-
     /// Whether `value` is positive and within the range.
     pub fn contains(&self, value: f64) -> bool {
         value > 0.0 && (self.min..=self.max).contains(&value)
@@ -68,14 +66,14 @@ pub fn check_crossover<Q: Crossover, C: PartialEq + Display>(
     })
 }
 
-/// Like [`check_crossover`], for a quantity that has a [`Crossover::range`] and is applied to the default system.
+/// Like [`check_crossover`], but applies the quantity to the default system itself, and attaches no lab settings.
 ///
 /// If no value in the range reverses the decision, the verdict says so and asks `ask_if_none`. `decimals` gives the
 /// number of decimal places to print for a value.
 ///
 /// # Errors
 /// The value is out of range, or the same choice is better on both sides of it.
-pub fn check_crossover_in_range<Q: Crossover<System: Default>, C: PartialEq + Display>(
+pub fn check_crossover_in_range<Q: BoundedCrossover, C: PartialEq + Display>(
     (quantity, value): (Q, f64),
     decimals: fn(f64) -> usize,
     ask_if_none: &str,
@@ -104,10 +102,7 @@ pub fn check_crossover_in_range<Q: Crossover<System: Default>, C: PartialEq + Di
 }
 
 /// Whether any of several log-spaced values in the quantity's range reverses the default system's decision.
-pub fn has_crossover<Q: Crossover<System: Default>, C: PartialEq>(
-    quantity: Q,
-    prefer: impl Fn(&Q::System) -> C,
-) -> bool {
+pub fn has_crossover<Q: BoundedCrossover, C: PartialEq>(quantity: Q, prefer: impl Fn(&Q::System) -> C) -> bool {
     let SearchRange { min, max, .. } = quantity.range();
     let point = |i: u32| min * libm::pow(max / min, f64::from(i) / f64::from(SEARCH_POINTS - 1));
     let default_choice = prefer(&Q::System::default());

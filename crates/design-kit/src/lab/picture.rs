@@ -84,27 +84,34 @@ impl Fact {
         self
     }
 
-    /// Sets the row's short label. The fact must already be in the table.
+    /// Sets the row's short label.
+    ///
+    /// # Panics
+    /// If the fact is not in the table yet. Call [`Column::fact`] first.
     #[must_use]
     pub fn short(mut self, short: &str) -> Self {
-        if let Some(position) = &mut self.place {
-            position.short = short.into();
-        }
+        self.position().short = short.into();
         self
     }
 
-    /// Sets the words before the value. The fact must already be in the table.
+    /// Sets the words before the value.
+    ///
+    /// # Panics
+    /// If the fact is not in the table yet. Call [`Column::fact`] first.
     #[must_use]
     pub fn note(mut self, note: &'static str) -> Self {
-        if let Some(position) = &mut self.place {
-            position.note = note;
-        }
+        self.position().note = note;
         self
     }
 
     /// Formats the value with its unit: `1,310 ms`, `5.6%`.
     pub fn text(&self) -> String {
         figures::number(self.value, self.digits, self.unit)
+    }
+
+    fn position(&mut self) -> &mut TablePosition {
+        let position = self.place.as_mut();
+        position.expect("call `Column::fact` before setting a fact's note or short label")
     }
 }
 

@@ -1,6 +1,6 @@
 //! Translates a learner's answer into lab settings, noting where the lab can't match it.
 
-use super::{KnobSet, NumberKnob};
+use super::{ChoiceKnob, KnobSet, NumberKnob, SwitchKnob};
 
 /// A value that has to be rounded by more than this fraction gets a caveat.
 const MAX_SILENT_ROUNDING: f64 = 0.02;
@@ -24,6 +24,18 @@ impl LabSettings {
     #[must_use]
     pub fn set(self, knob: &NumberKnob, value: f64) -> LabSettings {
         self.set_by_name(knob.name, value)
+    }
+
+    /// Selects one of a knob's options.
+    #[must_use]
+    pub fn choose<T: Copy + PartialEq>(self, knob: &ChoiceKnob<T>, value: T) -> LabSettings {
+        self.argument(&format!("{}={}", knob.name, knob.option(value).word))
+    }
+
+    /// Turns a switch on or off.
+    #[must_use]
+    pub fn switch(self, knob: &SwitchKnob, on: bool) -> LabSettings {
+        self.argument(&format!("{}={}", knob.name, if on { "yes" } else { "no" }))
     }
 
     /// Like [`LabSettings::set`], for a knob that is only known by name.
