@@ -72,7 +72,7 @@ pub mod quorum_store;
 pub mod coast_to_coast_failover;
 
 #[cfg(feature = "lease-service")]
-pub mod lease_service;
+pub use lease_service_design as lease_service;
 
 #[cfg(feature = "replicated-log")]
 pub mod replicated_log;

@@ -1,1 +1,51 @@
-//! Design 09. Its code has not moved here from the `designs` crate yet.
+//! Design 09: two workers, only one of which may be active, and the lock service that decides which.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated lock service, workers and store, run through a series of incidents |
+//! | [`policy`] | The policy interface for the holder and the store, and the built-in policies |
+//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
+//! | [`trial`], `misconceptions`, [`claims`] | How the operate step measures an answer and explains a failure |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`] | The numbers in the text |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod claims;
+mod comparison;
+pub mod facts;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+pub mod policy;
+pub mod predict;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::Attack;
+pub use calculate::exactly_down;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use judge::{Percent, at_least, at_most, percent};
+#[doc(hidden)]
+pub use policy::Seen;
+pub use policy::{Answer, Kind, Observation, Policy, Request};
+pub use sim::{Time, ms, secs};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "09-lease-service";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: &[facts::RENEWALS],
+    figure: |_, _| None,
+};

@@ -1,68 +1,69 @@
-//! The simulated system: one incident after the other, each from a fresh start at which the first worker has the lease.
+//! Simulates a series of incidents. Each starts from a reset, with the first worker holding the lease.
 
 mod nodes;
 
-use super::policy::Answer;
-use crate::run::Run;
+use crate::policy::Answer;
+use design_kit::Simulation;
 use nodes::{FIRST, LockService, Part, SERVICE, STORE, Store, Worker};
 use sim::fault::{FaultKind, FaultTarget};
 use sim::parts::ratio;
 use sim::{Clock, Dist, Fault, Schedule, Sim, Stream, Time, ms, secs, us};
 use std::cell::RefCell;
+use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-/// So often a holder does a round.
+/// The interval between a holder's rounds.
 pub const ROUND: Time = ms(500);
-/// No trouble lasts longer.
-const LONGEST: Time = secs(300);
-/// A successor prepares for at most so many times as long as on average.
-const SLOWEST: u64 = 6;
+/// The longest that a fault can last.
+const MAX_FAULT_DURATION: Time = secs(300);
+/// Caps a successor's preparation time, as a multiple of the mean.
+const MAX_PREPARATION_FACTOR: u64 = 6;
 
-/// What goes wrong in each incident.
+/// The fault in each incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// The holder's process stands still.
+    /// The holder's process pauses.
     Pause,
-    /// What the holder sends is held up.
+    /// The holder's messages are delayed.
     Held,
-    /// The holder reaches neither lock service nor store. It still reaches the couriers.
+    /// The holder is partitioned from the lock service and the store, but can still reach the couriers.
     Cut,
-    /// The holder dies.
+    /// The holder crashes.
     Crash,
     /// The lock service has no leader.
     Away,
 }
 
-/// What is simulated.
+/// The system's configuration, including its fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct System {
-    /// How long a lease lasts.
+    /// The lease duration.
     pub term: Time,
-    /// So often each worker asks for it.
+    /// The interval at which each worker requests or renews the lease.
     pub asks: Time,
-    /// From the holder's look to its write.
+    /// The time from the holder's clock check to its write.
     pub between: Time,
-    /// From a successor's read to its first round, on average.
+    /// The mean time from a successor's read to its first round.
     pub prepares: Time,
-    /// One way of a message, on average.
+    /// The mean one-way network latency.
     pub network: Time,
-    /// What goes wrong.
+    /// The fault.
     pub trouble: Trouble,
-    /// For how long; with a `tail`, half of the incidents last longer.
+    /// The fault's duration. If `tail` is set, this is the median.
     pub lasts: Time,
-    /// Are twice as long ones half as many?
+    /// Whether durations are heavy-tailed, so that faults twice as long are half as common.
     pub tail: bool,
-    /// After a pause, what the holder sends is held up for so long.
+    /// How long the holder's messages are delayed after a pause.
     pub delay: Time,
-    /// When the trouble begins, where nothing is left to chance.
+    /// A fixed start time for the fault. Setting it removes all randomness.
     pub strikes: Option<Time>,
-    /// By which share the first worker's clock runs slow.
+    /// The fraction by which the first worker's clock runs slow.
     pub slow: f64,
-    /// How far it is ahead.
+    /// How far the first worker's clock is ahead.
     pub ahead: Time,
-    /// Does it stand still in a pause?
+    /// Whether the first worker's clock stops during a pause.
     pub clock_stops: bool,
-    /// Incidents in a run.
+    /// The number of incidents in a run.
     pub incidents: usize,
 }
 
@@ -87,114 +88,116 @@ impl Default for System {
     }
 }
 
-/// A write of the first worker that arrived after a later holder had read.
+/// A write from the first worker that arrived after a later holder had read.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Late {
     /// When it was sent.
     pub sent: Time,
     /// When it arrived.
     pub arrived: Time,
-    /// Did the store accept it?
+    /// Whether the store accepted it.
     pub taken: bool,
 }
 
-/// One incident: what was planned, and what came of it. Times are those of the run.
+/// One incident's plan and outcome. Times are measured from the start of the run.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Incident {
-    /// The fresh start.
+    /// The reset that starts it.
     pub begins: Time,
-    /// When the trouble begins.
+    /// When the fault begins.
     pub strikes: Time,
-    /// How long it lasts.
+    /// How long the fault lasts.
     pub lasts: Time,
-    /// The next fresh start.
+    /// The next reset.
     pub ends: Time,
-    /// When the second worker asks for the first time, after the fresh start.
+    /// The time from the reset to the second worker's first request for the lease.
     offset: Time,
     /// How long a successor prepares.
     prepares: Time,
     /// The last renewal of the first worker's lease.
     pub renewed: Time,
-    /// The first worker's last write, as it was sent.
+    /// When the first worker sent its last write.
     pub stopped: Time,
     /// When the second worker got the lease.
     pub granted: Option<Time>,
-    /// When it read.
+    /// When the second worker read the list.
     pub read: Option<Time>,
-    /// When its first write was accepted.
+    /// When the second worker's first write was accepted.
     pub wrote: Option<Time>,
-    /// The first late write; one that was accepted, if there is any.
+    /// The first late write that was accepted, or else the first late write.
     pub late: Option<Late>,
-    /// Orders that were sent under a lease that somebody else had by then.
+    /// Orders sent after the lease had passed to the other worker.
     pub orders: u64,
-    /// Time in which the list was not written as it should be.
+    /// Downtime, during which the list was not being written on schedule.
     pub idle: Time,
 }
 
 impl Incident {
-    /// Was a late write accepted?
-    pub fn spoilt(&self) -> bool {
+    /// Whether the store accepted a late write.
+    pub fn is_corrupted(&self) -> bool {
         self.late.is_some_and(|late| late.taken)
     }
 }
 
-/// What was measured, over one run or several.
+/// The measurements of one or more runs.
 #[derive(Clone, Debug, Default)]
 pub struct Totals {
-    /// Incidents that are over.
+    /// Completed incidents.
     pub incidents: u64,
-    /// Of these, the ones in which the second worker took over.
+    /// Incidents in which the second worker took over.
     pub handed_over: u64,
-    /// The ones in which a late write was accepted.
+    /// Incidents in which a late write was accepted.
     pub spoilt: u64,
     /// Orders without the lease.
     pub orders: u64,
-    /// Time without work.
+    /// Total downtime.
     pub idle: Time,
 }
 
 sim::merge!(Totals { incidents, handed_over, spoilt, orders, idle });
 
 impl Totals {
-    /// Incidents of a hundred that spoilt the list.
-    pub fn spoilt_share(&self) -> f64 {
+    /// The percentage of incidents that corrupted the list.
+    pub fn corrupted_percent(&self) -> f64 {
         100.0 * ratio(self.spoilt, self.incidents)
     }
 
-    /// Orders without the lease, an incident.
+    /// Orders without the lease per incident.
     pub fn orders_each(&self) -> f64 {
         ratio(self.orders, self.incidents)
     }
 
-    /// Time without work, an incident.
+    /// Downtime per incident.
     pub fn idle_each(&self) -> Time {
         self.idle / self.incidents.max(1)
     }
 }
 
-/// What no node knows, and all of them note down for the judge.
+/// The global history, which all nodes record for measurement. Policies never see it.
 #[derive(Debug, Default)]
 struct Record {
     incidents: Vec<Incident>,
-    /// How many of them are over.
-    over: usize,
-    /// The number of the newest lease.
+    /// How many incidents are complete.
+    completed: usize,
+    /// The newest fencing token.
     newest: u64,
 }
 
 impl Record {
-    fn now(&mut self) -> &mut Incident {
-        &mut self.incidents[self.over]
+    fn current(&mut self) -> &mut Incident {
+        &mut self.incidents[self.completed]
     }
 }
 
 impl System {
-    /// The incidents of a run, which no policy changes.
+    /// Plans a run's incidents. They depend only on the seed, so every policy faces the same ones.
     fn plan(&self, seed: u64) -> Vec<Incident> {
-        let (mut luck, mut begins) = (Stream::new(seed, u64::MAX), Time::ZERO);
+        let (mut rng, mut begins) = (Stream::new(seed, u64::MAX), Time::ZERO);
         let incident = |_| {
-            let [strikes, offset, length] = [(); 3].map(|()| luck.unit());
-            let prepares = luck.exponential(self.prepares).min(self.prepares * SLOWEST);
+            let [strikes, offset, length] = [(); 3].map(|()| rng.unit());
+            let prepares = rng
+                .exponential(self.prepares)
+                .min(self.prepares * MAX_PREPARATION_FACTOR);
             let (strikes, offset, prepares) = match self.strikes {
                 Some(at) => (at, self.asks, self.prepares),
                 None => (
@@ -206,10 +209,10 @@ impl System {
             let takes_over = self.term + self.asks;
             let lasts = match self.trouble {
                 Trouble::Crash => takes_over + secs(1),
-                _ if self.tail => self.lasts.scale(0.5 / (1.0 - length).max(1e-6)).min(LONGEST),
+                _ if self.tail => self.lasts.scale(0.5 / (1.0 - length).max(1e-6)).min(MAX_FAULT_DURATION),
                 _ => self.lasts,
             };
-            // What is held up at the last moment arrives as much later again.
+            // Leave time for a message that is delayed at the very end of the fault.
             let held = match self.trouble {
                 Trouble::Held => lasts,
                 Trouble::Pause => self.delay * 2,
@@ -224,7 +227,7 @@ impl System {
         (0..self.incidents).map(incident).collect()
     }
 
-    /// What the engine does to bring an incident about.
+    /// The faults to inject for an incident.
     fn faults(&self, &Incident { strikes: from, lasts, ends, .. }: &Incident) -> Vec<Fault> {
         let fault = |who, what, lasting| Fault { who: FaultTarget::One(who), what, from, lasting };
         let held = |by, lasting| {
@@ -256,11 +259,28 @@ impl System {
     }
 }
 
-/// A system under way.
-pub type SystemRun = Run<Part, System>;
+/// A run in progress. It dereferences to the [`Simulation`] that advances it.
+pub struct SystemRun {
+    simulation: Simulation<Part>,
+    pub(crate) system: System,
+}
+
+impl Deref for SystemRun {
+    type Target = Simulation<Part>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for SystemRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
 
 impl SystemRun {
-    /// Sets a system up. Each worker and the store get a policy of their own.
+    /// Sets up a run. Each worker and the store get their own instance of the policy.
     pub fn new(system: &System, policy: &dyn Fn() -> Answer, seed: u64) -> SystemRun {
         let network = match system.strikes {
             Some(_) => Dist::Constant(system.network),
@@ -275,26 +295,33 @@ impl SystemRun {
         sim.add(LockService::new(system.term, record.clone()).into());
         sim.add(worker("second").into());
         sim.add(Store::new(policy(), record.clone()).into());
-        // All clocks begin late enough that one can step back.
-        (0..4).for_each(|node| sim.set_clock(node, Clock { ahead: LONGEST, drift_ppm: 0.0 }));
+        // Start every clock far enough ahead that it can be set back.
+        (0..4).for_each(|node| sim.set_clock(node, Clock { ahead: MAX_FAULT_DURATION, drift_ppm: 0.0 }));
         sim.set_clock(
             FIRST,
-            Clock { ahead: LONGEST + system.ahead, drift_ppm: -1e6 * system.slow },
+            Clock { ahead: MAX_FAULT_DURATION + system.ahead, drift_ppm: -1e6 * system.slow },
         );
-        Run::of(sim, *system)
+        SystemRun { simulation: Simulation::new(sim), system: *system }
     }
 
-    /// The incidents that are over.
+    /// Runs to the end.
+    #[must_use]
+    pub fn finish(mut self) -> SystemRun {
+        self.simulation.run_to_end();
+        self
+    }
+
+    /// The completed incidents.
     pub fn incidents(&self) -> Vec<Incident> {
         let record = self.sim.only::<Store>().record.borrow();
-        record.incidents[..record.over].into()
+        record.incidents[..record.completed].into()
     }
 
-    /// What was measured in them.
+    /// The measurements of the completed incidents.
     pub fn totals(&self) -> Totals {
         let mut totals = Totals::default();
         for i in self.incidents() {
-            let (handed_over, spoilt) = (i.granted.is_some().into(), i.spoilt().into());
+            let (handed_over, spoilt) = (i.granted.is_some().into(), i.is_corrupted().into());
             totals.merge(&Totals { incidents: 1, handed_over, spoilt, orders: i.orders, idle: i.idle });
         }
         totals
@@ -303,33 +330,33 @@ impl SystemRun {
 
 #[cfg(test)]
 mod tests {
-    use super::super::policy::{Fence, Rule};
     use super::*;
+    use crate::policy::{Fence, Rule};
 
-    fn spoilt(system: System, gives_up: Time, fence: Fence) -> f64 {
+    fn corrupted(system: System, gives_up: Time, fence: Fence) -> f64 {
         let run = SystemRun::new(&system, &|| Rule::new(gives_up, fence).boxed(), 1);
-        run.finish().totals().spoilt_share()
+        run.finish().totals().corrupted_percent()
     }
 
-    /// What reality check R5 measures on etcd, where the successor has written before the old holder wakes.
+    /// Mirrors reality check R5 on etcd, in which the successor writes before the old holder resumes.
     #[test]
-    fn a_look_lets_through_the_share_of_a_round_that_lies_behind_it() {
+    fn a_clock_check_misses_pauses_between_the_check_and_the_write() {
         let long = System { lasts: secs(40), tail: false, incidents: 400, ..System::default() };
-        assert_eq!(spoilt(long, Time::MAX, Fence::None), 100.0);
-        assert!((15.0..25.0).contains(&spoilt(long, secs(10), Fence::None)));
+        assert_eq!(corrupted(long, Time::MAX, Fence::None), 100.0);
+        assert!((15.0..25.0).contains(&corrupted(long, secs(10), Fence::None)));
         assert_eq!(
-            spoilt(System { clock_stops: true, ..long }, secs(10), Fence::None),
+            corrupted(System { clock_stops: true, ..long }, secs(10), Fence::None),
             100.0
         );
-        assert_eq!(spoilt(long, Time::MAX, Fence::Writes), 0.0);
+        assert_eq!(corrupted(long, Time::MAX, Fence::Writes), 0.0);
     }
 
     #[test]
-    fn a_number_that_is_shown_first_lets_nothing_through() {
+    fn fencing_on_the_first_read_prevents_all_corruption() {
         for trouble in [Trouble::Pause, Trouble::Held, Trouble::Cut] {
             let system = System { trouble, prepares: secs(20), incidents: 100, ..System::default() };
-            assert!(spoilt(system, Time::MAX, Fence::Writes) > 0.0, "{trouble:?}");
-            assert_eq!(spoilt(system, Time::MAX, Fence::First), 0.0, "{trouble:?}");
+            assert!(corrupted(system, Time::MAX, Fence::Writes) > 0.0, "{trouble:?}");
+            assert_eq!(corrupted(system, Time::MAX, Fence::First), 0.0, "{trouble:?}");
         }
     }
 }

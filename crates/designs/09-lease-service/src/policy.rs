@@ -4,12 +4,16 @@ use sim::Time;
 
 /// The information available to a holder before each round.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// Time since the holder sent its last successful renewal request, measured on its own clock.
     pub silence: Time,
     /// The lease duration.
     pub term: Time,
 }
+
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
 
 /// The type of a request to the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +43,7 @@ pub type Answer = Box<dyn Policy>;
 /// The policy for the holder and the store. Each worker has its own instance, and so does the store.
 pub trait Policy {
     /// Returns whether the holder runs this round.
-    fn goes_on(&mut self, seen: &Seen) -> bool;
+    fn goes_on(&mut self, observation: &Observation) -> bool;
     /// Returns whether the store accepts this request.
     fn accepts(&mut self, request: &Request) -> bool;
 }
@@ -78,8 +82,8 @@ impl Rule {
 }
 
 impl Policy for Rule {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
-        seen.silence < self.gives_up
+    fn goes_on(&mut self, observation: &Observation) -> bool {
+        observation.silence < self.gives_up
     }
 
     fn accepts(&mut self, request: &Request) -> bool {

@@ -1,7 +1,7 @@
-//! Workers, lock service and store. The lock service is one node: its members show only in the time for which it is away.
+//! The workers, lock service and store. The lock service is a single node, and an election is modelled as an outage.
 
-use super::super::policy::{Answer, Kind, Request, Seen};
 use super::{Late, ROUND, Record, System};
+use crate::policy::{Answer, Kind, Observation, Request};
 use sim::{Cx, Id, Node, NodeView, Time, TimerId, ms};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -11,33 +11,33 @@ pub(super) const SERVICE: Id = 1;
 const SECOND: Id = 2;
 pub(super) const STORE: Id = 3;
 
-/// So long after a fresh start nothing from before it is under way.
+/// By this time after a reset, no earlier message is still in flight.
 const SETTLED: Time = ms(4);
 
 type Shared = Rc<RefCell<Record>>;
 
-/// What the nodes say to each other.
+/// The messages between nodes.
 #[derive(Clone, Copy, Debug)]
 pub enum Msg {
-    /// A fresh start: no part of the design, but of the experiment.
+    /// Resets a worker for the next incident. This belongs to the experiment, not the design.
     Begin,
-    /// May I have the lease, or keep it? With the worker's clock.
+    /// Requests or renews the lease. Carries the worker's clock.
     Ask(Time),
-    /// The number of the lease if so, and the clock of the question.
+    /// The fencing token, if the lease was granted, and the clock value from the request.
     Lease(Option<u64>, Time),
-    /// A request to the store: the number of the lease, its end by the sender's clock, and the true time of sending.
+    /// A request to the store, with the fencing token, the lease's expiry on the sender's clock, and the true send time.
     Do(Kind, u64, Time, Time),
-    /// Was a request of this kind and number accepted?
+    /// Whether the store accepted a request of this kind with this token.
     Done(Kind, u64, bool),
 }
 
 sim::nodes! {
-    /// Whoever takes part.
+    /// Any node in the system.
     pub enum Part: Msg { Worker, LockService, Store }
 }
 
-const ASK: u64 = 0;
-const LOOK: u64 = 1;
+const RENEW: u64 = 0;
+const CHECK: u64 = 1;
 const WRITE: u64 = 2;
 
 /// One of the two workers.
@@ -46,13 +46,13 @@ pub struct Worker {
     system: System,
     policy: Answer,
     record: Shared,
-    /// The number of the lease that it believes to have.
+    /// The fencing token of the lease that it believes it holds.
     holds: Option<u64>,
-    /// The number under which it last decided on a round.
+    /// The token it held when it last started a round.
     decided: u64,
-    /// Its clock as it asked for the last renewal that was granted.
+    /// Its clock when it sent the last successful renewal request.
     renewed: Time,
-    /// The next of each kind.
+    /// The pending timer for each tag.
     timers: [Option<TimerId>; 3],
 }
 
@@ -70,7 +70,7 @@ impl Worker {
         }
     }
 
-    /// Sets a timer in place of the one before; `Time::MAX` only ends that one.
+    /// Replaces the pending timer for a tag. `Time::MAX` just cancels it.
     fn after(&mut self, span: Time, tag: u64, cx: &mut Cx<Msg>) {
         let next = (span < Time::MAX).then(|| cx.set_timer(span, tag));
         if let Some(old) = std::mem::replace(&mut self.timers[tag as usize], next) {
@@ -78,10 +78,10 @@ impl Worker {
         }
     }
 
-    /// It does no more rounds. One on which it has decided is finished.
+    /// Starts no more rounds. A round in progress still completes.
     fn stop(&mut self, cx: &mut Cx<Msg>) {
         self.holds = None;
-        self.after(Time::MAX, LOOK, cx);
+        self.after(Time::MAX, CHECK, cx);
     }
 
     fn request(&self, kind: Kind, number: u64, cx: &mut Cx<Msg>) {
@@ -98,8 +98,8 @@ impl Node for Worker {
                 self.stop(cx);
                 self.after(Time::MAX, WRITE, cx);
                 self.renewed = Time::ZERO;
-                let offset = self.record.borrow_mut().now().offset;
-                self.after(SETTLED + if cx.me() == FIRST { Time::ZERO } else { offset }, ASK, cx);
+                let offset = self.record.borrow_mut().current().offset;
+                self.after(SETTLED + if cx.me() == FIRST { Time::ZERO } else { offset }, RENEW, cx);
             }
             Msg::Lease(None, _) => self.stop(cx),
             Msg::Lease(Some(number), asked) => {
@@ -112,14 +112,14 @@ impl Node for Worker {
             }
             Msg::Done(_, number, false) if self.holds == Some(number) => self.stop(cx),
             Msg::Done(Kind::Read, number, true) if self.holds == Some(number) => {
-                // At a fresh start the first worker is at work already.
-                let incident = *self.record.borrow_mut().now();
+                // After a reset, the first worker needs no time to prepare.
+                let incident = *self.record.borrow_mut().current();
                 let prepares = if cx.now() < incident.strikes {
                     Time::ZERO
                 } else {
                     incident.prepares
                 };
-                self.after(prepares, LOOK, cx);
+                self.after(prepares, CHECK, cx);
             }
             _ => {}
         }
@@ -127,14 +127,14 @@ impl Node for Worker {
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<Msg>) {
         match (tag, self.holds) {
-            (ASK, _) => {
+            (RENEW, _) => {
                 cx.send(SERVICE, Msg::Ask(cx.clock()));
-                self.after(self.system.asks, ASK, cx);
+                self.after(self.system.asks, RENEW, cx);
             }
-            (LOOK, Some(number)) => {
-                self.after(ROUND, LOOK, cx);
-                let seen = Seen { silence: cx.clock() - self.renewed, term: self.system.term };
-                if self.policy.goes_on(&seen) {
+            (CHECK, Some(number)) => {
+                self.after(ROUND, CHECK, cx);
+                let observation = Observation { silence: cx.clock() - self.renewed, term: self.system.term };
+                if self.policy.goes_on(&observation) {
                     self.decided = number;
                     self.after(self.system.between, WRITE, cx);
                 }
@@ -143,7 +143,7 @@ impl Node for Worker {
                 self.request(Kind::Write, self.decided, cx);
                 let mut record = self.record.borrow_mut();
                 let deposed = self.decided < record.newest;
-                let incident = record.now();
+                let incident = record.current();
                 incident.orders += u64::from(deposed && incident.granted.is_some());
                 if cx.me() == FIRST {
                     incident.stopped = cx.now();
@@ -167,7 +167,7 @@ impl Node for Worker {
     }
 }
 
-/// Says who has the lease.
+/// Grants and renews the lease.
 pub struct LockService {
     term: Time,
     record: Shared,
@@ -187,8 +187,8 @@ impl Node for LockService {
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<Msg>) {
         let Msg::Ask(asked) = msg else { return };
         let mut record = self.record.borrow_mut();
-        let incident = *record.now();
-        // Questions from before a fresh start count no more, and the first one after it finds the lease free.
+        let incident = *record.current();
+        // Ignore requests from before the reset. The first request after it finds the lease free.
         if cx.now() < incident.begins + SETTLED {
             return;
         }
@@ -198,7 +198,7 @@ impl Node for LockService {
         }
         if from == self.holder {
             self.until = cx.now() + self.term;
-            let incident = record.now();
+            let incident = record.current();
             match from {
                 FIRST => incident.renewed = cx.now(),
                 _ => incident.granted = incident.granted.or(Some(cx.now())),
@@ -207,23 +207,23 @@ impl Node for LockService {
         cx.send(from, Msg::Lease((from == self.holder).then_some(record.newest), asked));
     }
 
-    /// A new leader does not know how much of the lease is left, and so gives it a whole term.
+    /// A new leader doesn't know how much of the lease is left, so it allows the full duration.
     fn restart(&mut self, cx: &mut Cx<Msg>) {
         self.until = cx.now() + self.term;
     }
 }
 
-/// Keeps the list. Nothing ever strikes it, so it also begins and ends the incidents.
+/// Stores the list. It never fails, so it also starts and ends each incident.
 pub struct Store {
     policy: Answer,
     pub(super) record: Shared,
-    /// The highest number under which the list was read.
+    /// The highest token that has read the list.
     read: u64,
-    /// When the list was last written as it should be.
+    /// When the list was last written by its rightful holder.
     written: Time,
 }
 
-/// By so much a round may be late before the time counts as one without work.
+/// How late a round may be before the gap counts as downtime.
 const SLACK: Time = ms(20);
 
 impl Store {
@@ -231,10 +231,10 @@ impl Store {
         Store { policy, record, read: 0, written: Time::ZERO }
     }
 
-    fn count_idle(&mut self, now: Time) {
+    fn count_downtime(&mut self, now: Time) {
         let since = std::mem::replace(&mut self.written, now);
         if now - since > ROUND + SLACK {
-            self.record.borrow_mut().now().idle += now - since - ROUND;
+            self.record.borrow_mut().current().idle += now - since - ROUND;
         }
     }
 }
@@ -243,16 +243,16 @@ impl Node for Store {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        let ends = self.record.borrow_mut().now().ends;
+        let ends = self.record.borrow_mut().current().ends;
         cx.set_timer(ends - cx.now(), 0);
         cx.send(FIRST, Msg::Begin);
         cx.send(SECOND, Msg::Begin);
     }
 
     fn timer(&mut self, _: u64, cx: &mut Cx<Msg>) {
-        self.count_idle(cx.now());
-        self.record.borrow_mut().over += 1;
-        if self.record.borrow().over == self.record.borrow().incidents.len() {
+        self.count_downtime(cx.now());
+        self.record.borrow_mut().completed += 1;
+        if self.record.borrow().completed == self.record.borrow().incidents.len() {
             cx.stop();
         } else {
             self.start(cx);
@@ -263,29 +263,29 @@ impl Node for Store {
         let Msg::Do(kind, number, valid_until, sent) = msg else {
             return;
         };
-        // What was under way at a fresh start belongs to no incident.
-        if sent < self.record.borrow_mut().now().begins + SETTLED {
+        // A request that was in flight during a reset belongs to no incident.
+        if sent < self.record.borrow_mut().current().begins + SETTLED {
             return;
         }
         let (now, late) = (
             cx.now(),
-            number < self.read && self.record.borrow_mut().now().read.is_some(),
+            number < self.read && self.record.borrow_mut().current().read.is_some(),
         );
         let taken = self
             .policy
             .accepts(&Request { kind, number, valid_until, now: cx.clock() });
         cx.send(from, Msg::Done(kind, number, taken));
         if kind == Kind::Write && taken && !late {
-            self.count_idle(now);
+            self.count_downtime(now);
         }
         let mut record = self.record.borrow_mut();
-        let incident = record.now();
+        let incident = record.current();
         match kind {
             Kind::Read if taken => {
                 self.read = self.read.max(number);
                 incident.read = incident.read.or((from == SECOND).then_some(now));
             }
-            Kind::Write if late && (incident.late.is_none() || taken && !incident.spoilt()) => {
+            Kind::Write if late && (incident.late.is_none() || taken && !incident.is_corrupted()) => {
                 incident.late = Some(Late { sent, arrived: now, taken });
             }
             Kind::Write if taken && from == SECOND => incident.wrote = incident.wrote.or(Some(now)),

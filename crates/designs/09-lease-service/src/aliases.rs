@@ -2,20 +2,12 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Limit, Quantity};
+use crate::attack::Judged;
+use crate::system::{Incident, Totals};
+use crate::trial::Trial;
+use crate::{Expect, Limit, Quantity};
 use judge::{Bound, Percent};
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::{
-        clock_skew as its_clock_is_ahead, delayed_messages as its_messages_are_held_up,
-        holder_partitioned as it_is_cut_off,
-    };
-}
 
 impl Limit {
     #[doc(hidden)]
@@ -47,13 +39,11 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn spoilt(self, bound: Bound<Percent>) -> Self {
         self.corrupted(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn without_work(self, bound: Bound<Time>) -> Self {
         self.downtime(bound)
     }
@@ -64,5 +54,19 @@ impl Judged {
     #[track_caller]
     pub fn only_one_keeps_its_promise(self) {
         self.assert_passes();
+    }
+}
+
+impl Incident {
+    #[doc(hidden)]
+    pub fn spoilt(&self) -> bool {
+        self.is_corrupted()
+    }
+}
+
+impl Totals {
+    #[doc(hidden)]
+    pub fn spoilt_share(&self) -> f64 {
+        self.corrupted_percent()
     }
 }

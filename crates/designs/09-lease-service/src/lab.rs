@@ -1,0 +1,88 @@
+//! The lab, which runs two policies through the same incidents.
+
+use crate::comparison::Pair;
+use crate::knobs::{self, KNOBS, RANDOM_START};
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::system::{System, SystemRun};
+use design_kit::Comparison;
+use design_kit::comparison::Side;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use sim::Time;
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "Lease failover",
+    setup: "One of two workers holds a lease, sends orders and writes a list. Then a fault occurs. The lab runs both \
+            policies on the same 1,000 incidents, and shows the timeline of one incident.",
+    knobs: &KNOBS,
+    map: MapAxes {
+        across: knobs::FAULT_DURATION.name,
+        down: knobs::LEASE_DURATION.name,
+        result: "spoilt_chosen",
+    },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let (system, deadline) = (system(values), seconds(values.get(&knobs::DEADLINE)));
+    let sides = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| {
+        let policy = values.get(&knob);
+        Side {
+            name: knob.option(policy).label,
+            run: SystemRun::new(&system, &|| policy.build(deadline), seed),
+        }
+    });
+    Pair::new(sides).into_lab_run()
+}
+
+fn system(values: &KnobValues) -> System {
+    let fault_start = values.get(&knobs::FAULT_START);
+    System {
+        term: seconds(values.get(&knobs::LEASE_DURATION)),
+        between: seconds(values.get(&knobs::CHECK_TO_WRITE) / 1e3),
+        prepares: seconds(values.get(&knobs::PREPARATION_TIME)),
+        trouble: values.get(&knobs::FAULT),
+        lasts: seconds(values.get(&knobs::FAULT_DURATION)),
+        tail: values.get(&knobs::DURATIONS_VARY),
+        delay: seconds(values.get(&knobs::MESSAGE_DELAY)),
+        strikes: (fault_start > RANDOM_START).then(|| seconds(fault_start)),
+        slow: values.get(&knobs::CLOCK_DRIFT) / 100.0,
+        ahead: seconds(values.get(&knobs::CLOCK_SKEW)),
+        clock_stops: values.get(&knobs::CLOCK_STOPS),
+        incidents: values.get(&knobs::INCIDENTS) as usize,
+        ..System::default()
+    }
+}
+
+/// The system for lab settings such as `fault=crash incidents=50`. Scenarios use it so that the lab can reproduce them.
+pub(crate) fn system_with(settings: &str) -> System {
+    system(&KNOBS.parse(settings))
+}
+
+/// Converts seconds to a time, rounded to the millisecond.
+pub(crate) fn seconds(value: f64) -> Time {
+    Time::from_ms_f64((1e3 * value).round())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use design_kit::testing;
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        assert_eq!(system(&KNOBS.defaults()), System::default());
+    }
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("incidents", "40")], 2_000);
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[("incidents", "20")]);
+    }
+}

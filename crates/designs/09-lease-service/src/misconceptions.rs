@@ -1,0 +1,141 @@
+//! The misconceptions that a failed operate step can demonstrate. Each has a stored wrong answer of the same name.
+
+use crate::system::{ROUND, Trouble};
+use crate::trial::{CORRUPTED, DOWNTIME, Evidence, ORDERS_WITHOUT_LEASE, corrupted, format_time};
+use design_kit::format::percentage;
+use design_kit::trial::Misconception;
+use sim::{Time, secs};
+
+/// The holder's self-fencing deadline, or `Time::MAX` if it never stops.
+fn deadline(e: &Evidence) -> Time {
+    e.probes.deadline.unwrap_or(Time::MAX)
+}
+
+/// Completes an explanation with the corruption that it caused.
+fn caused_corruption(cause: &str, e: &Evidence) -> String {
+    format!(
+        "{cause}, so {} of incidents corrupted the list",
+        percentage(corrupted(e))
+    )
+}
+
+pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
+    Misconception {
+        key: "a_lock_held_is_held",
+        signature: |e, unmet| *unmet == CORRUPTED && e.probes.accepts_stale_after_write && e.probes.deadline.is_none(),
+        assumes: "a holder keeps the lock until it is told otherwise",
+        instead: |e| {
+            let cause = "your holder kept working no matter how old its last renewal was, and your store accepted its \
+                         late writes";
+            caused_corruption(cause, e)
+        },
+        ask: "how would a process know that it had been paused?",
+    },
+    Misconception {
+        key: "a_look_is_enough",
+        signature: |e, unmet| {
+            *unmet == CORRUPTED && e.probes.accepts_stale_after_write && deadline(e) <= e.scenario.system.term
+        },
+        assumes: "nothing can happen between the clock check and the write",
+        instead: |e| {
+            let cause = "your holder passed its clock check, but its write arrived after the new holder had read the \
+                         list";
+            caused_corruption(cause, e)
+        },
+        ask: "once the clock check has passed, which component can still stop the write?",
+    },
+    Misconception {
+        key: "the_first_write_is_soon_enough",
+        signature: |e, unmet| {
+            *unmet == CORRUPTED
+                && e.probes.accepts_stale_after_read
+                && !e.probes.accepts_stale_after_write
+                && !e.probes.trusts_sender_clock
+        },
+        assumes: "the store knows about a new holder as soon as the lease changes hands",
+        instead: |e| {
+            let cause = "your store learned tokens only from writes, and the late write arrived before the new \
+                         holder's first write";
+            caused_corruption(cause, e)
+        },
+        ask: "what is the first request that the store receives from a new holder?",
+    },
+    Misconception {
+        key: "clocks_agree",
+        signature: |e, unmet| {
+            *unmet == CORRUPTED
+                && !e.probes.accepts_stale_after_write
+                && e.probes.trusts_sender_clock
+                && e.scenario.system.ahead > Time::ZERO
+        },
+        assumes: "the holder's clock and the store's clock show the same time",
+        instead: |e| {
+            let skew = e.scenario.system.ahead.as_secs();
+            let cause = format!(
+                "your store accepted writes whose lease appeared to be valid, but the sender's clock was {skew:.0} s \
+                 ahead"
+            );
+            caused_corruption(&cause, e)
+        },
+        ask: "which part of a request distinguishes a former holder from a new one without relying on a clock?",
+    },
+    Misconception {
+        key: "each_number_once",
+        signature: |e, unmet| *unmet == DOWNTIME && e.probes.accepts_first_write && !e.probes.accepts_second_write,
+        assumes: "each write carries a higher token than the previous write",
+        instead: |e| {
+            let downtime = format_time(e.totals.idle_each());
+            format!("your store rejected each holder's second write, which caused {downtime} of downtime per incident")
+        },
+        ask: "does the token change with each write, or with each holder?",
+    },
+    Misconception {
+        key: "silence_means_loss",
+        signature: |e, unmet| {
+            *unmet == DOWNTIME
+                && e.scenario.system.trouble == Trouble::Away
+                && e.probes.accepts_second_write
+                && (secs(2)..secs(8)).contains(&deadline(e))
+        },
+        assumes: "a holder that misses a renewal or two has lost the lease",
+        instead: |e| {
+            format!(
+                "your holder stopped after {} without a renewal, although the other worker could not have acquired \
+                 the lease",
+                format_time(deadline(e))
+            )
+        },
+        ask: "for how long after a renewal is the lease guaranteed not to change hands?",
+    },
+    Misconception {
+        key: "the_store_stops_it",
+        signature: |e, unmet| {
+            *unmet == ORDERS_WITHOUT_LEASE && e.probes.deadline.is_none() && !e.probes.trusts_sender_clock
+        },
+        assumes: "if the store rejects late writes, the holder doesn't need to check its clock",
+        instead: |e| {
+            format!(
+                "no rejection reached your holder during the partition, and it sent {:.1} orders per incident without \
+                 the lease",
+                e.totals.orders_each()
+            )
+        },
+        ask: "which of the holder's actions go through the store?",
+    },
+    Misconception {
+        key: "a_second_is_a_second",
+        signature: |e, unmet| {
+            let system = &e.scenario.system;
+            *unmet == ORDERS_WITHOUT_LEASE && system.slow > 0.0 && deadline(e) <= system.term + ROUND
+        },
+        assumes: "the holder's clock runs at the same rate as the lock service's clock",
+        instead: |e| {
+            format!(
+                "your holder stopped when its clock showed {} since the last renewal, but {} had really passed",
+                format_time(deadline(e)),
+                format_time(deadline(e).scale(1.0 / (1.0 - e.scenario.system.slow)))
+            )
+        },
+        ask: "when the lease expires, how much elapsed time does a slow clock show?",
+    },
+];

@@ -1,0 +1,229 @@
+//! Runs and measures a learner's policy, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::knobs::{BuiltInPolicy, POLICY};
+use crate::policy::{Answer, Kind, Observation, Request};
+use crate::system::{ROUND, System, SystemRun, Totals};
+use design_kit::comparison::Side;
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::percentage;
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::{Bound, Percent};
+use sim::parts::Merge;
+use sim::{Time, secs};
+use std::ops::Deref;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub totals: Totals,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.totals.merge(&other.totals);
+    }
+}
+
+/// How a policy responds to made-up inputs. Misconceptions use this to tell similar failures apart.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Probes {
+    /// The time without a renewal after which the holder stops, if that is within five minutes.
+    pub deadline: Option<Time>,
+    /// Whether the store accepts a holder's read and its first write.
+    pub accepts_first_write: bool,
+    /// Whether the store accepts a holder's second write.
+    pub accepts_second_write: bool,
+    /// Whether the store accepts a write under an expired lease after the successor's read.
+    pub accepts_stale_after_read: bool,
+    /// Whether the store accepts a write under an expired lease after the successor's first write.
+    pub accepts_stale_after_write: bool,
+    /// Whether it accepts that write if the sender says that its lease is still valid.
+    pub trusts_sender_clock: bool,
+}
+
+impl Probes {
+    fn of(policy: &dyn Fn() -> Answer, term: Time) -> Probes {
+        let request = |kind, number, until, now| Request { kind, number, valid_until: secs(until), now: secs(now) };
+        let history = [
+            request(Kind::Read, 1, 415, 400),
+            request(Kind::Write, 1, 415, 401),
+            request(Kind::Write, 1, 415, 402),
+            request(Kind::Read, 2, 435, 420),
+            request(Kind::Write, 2, 435, 422),
+        ];
+        let accepts_after = |count: usize, last: Request| {
+            let mut store = policy();
+            for request in &history[..count] {
+                store.accepts(request);
+            }
+            store.accepts(&last)
+        };
+        let mut holder = policy();
+        let mut silences = (0..600).map(|round| ROUND * round);
+        Probes {
+            deadline: silences.find(|&silence| !holder.goes_on(&Observation { silence, term })),
+            accepts_first_write: accepts_after(0, history[0]) && accepts_after(1, history[1]),
+            accepts_second_write: accepts_after(2, history[2]),
+            accepts_stale_after_read: accepts_after(4, request(Kind::Write, 1, 415, 423)),
+            accepts_stale_after_write: accepts_after(5, request(Kind::Write, 1, 415, 423)),
+            trusts_sender_clock: accepts_after(5, request(Kind::Write, 1, 475, 423)),
+        }
+    }
+
+    fn closest_built_in(&self) -> BuiltInPolicy {
+        match (self.deadline, self.trusts_sender_clock, self.accepts_stale_after_read) {
+            (None, true, _) => BuiltInPolicy::Trust,
+            (None, false, _) => BuiltInPolicy::Token,
+            (Some(_), true, _) => BuiltInPolicy::Clock,
+            (Some(_), false, true) => BuiltInPolicy::ClockAndToken,
+            (Some(_), false, false) => BuiltInPolicy::ClockAndTokenFirst,
+        }
+    }
+}
+
+/// Runs a system with each of `runs` seeds and pools the results.
+pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
+    pool_runs(runs, |seed| SystemRun::new(system, policy, seed).finish().totals())
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 3;
+    const MAX_RUNS: u64 = 24;
+    type System = System;
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        Measured { totals: SystemRun::new(system, answer, seed).finish().totals(), ..Measured::default() }
+    }
+
+    fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
+        self.probes = Probes::of(answer, system.term);
+    }
+
+    fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let side = |name, policy| Side { name, run: SystemRun::new(&scenario.system, policy, seed) };
+        let clock_check = || BuiltInPolicy::Clock.build(secs(10));
+        Pair::new([side("your policy", answer), side("clock check", &clock_check)]).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> judge::replay::Lab {
+        let policy = POLICY.option(e.probes.closest_built_in()).word;
+        let mut knobs = format!("{} rule={policy}", e.scenario.knobs);
+        if let Some(deadline) = e.probes.deadline {
+            knobs += &format!(" gives_up={:.0}", deadline.as_secs().clamp(1.0, 150.0));
+        }
+        let otherwise = "The lab runs the closest built-in policy instead of yours, so the result may differ.";
+        judge::replay::Lab { knobs: Some(knobs), otherwise: otherwise.into() }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        format!(
+            "{} of incidents corrupted the list; on average, an incident caused {} of downtime, and {:.1} orders were \
+             sent without the lease",
+            percentage(corrupted(e)),
+            format_time(e.totals.idle_each()),
+            e.totals.orders_each()
+        )
+    }
+}
+
+/// The percentage of incidents in which the store accepted a late write.
+pub(crate) fn corrupted(e: &Evidence) -> Percent {
+    Percent(e.totals.corrupted_percent())
+}
+
+pub(crate) fn format_time(time: Time) -> String {
+    format!("{:.1} s", time.as_secs())
+}
+
+pub(crate) static CORRUPTED: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "corrupted",
+        axis: Axis::Failure,
+        name: "incidents that corrupt the list",
+        success_share: false,
+        ask: "which requests had the store received before the late write, and what could it have learned from them?",
+    },
+    measure: corrupted,
+    to_number: |value| value.0,
+    format: |value, _| percentage(value),
+    phrase: "of incidents corrupted the list",
+};
+
+pub(crate) static DOWNTIME: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "downtime",
+        axis: Axis::Performance,
+        name: "downtime",
+        success_share: false,
+        ask: "which worker held the lease during the downtime, and what stopped it from writing?",
+    },
+    measure: |e| e.totals.idle_each(),
+    to_number: Time::as_secs,
+    format: |value, _| format_time(value),
+    phrase: "of downtime per incident",
+};
+
+pub(crate) static ORDERS_WITHOUT_LEASE: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "orders_without_the_lease",
+        axis: Axis::Cost,
+        name: "orders without the lease",
+        success_share: false,
+        ask: "when does the lock service give the lease to the other worker, and what does the former holder know at \
+              that moment?",
+    },
+    measure: |e| e.totals.orders_each(),
+    to_number: |value| value,
+    format: |value, _| format!("{value:.1}"),
+    phrase: "orders per incident were sent without the lease",
+};
+
+/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The percentage of incidents in which the store accepted a former holder's write after a new holder had read the
+    /// list.
+    pub fn corrupted(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&CORRUPTED, bound))
+    }
+
+    /// Mean time per incident during which neither worker wrote the list.
+    pub fn downtime(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&DOWNTIME, bound))
+    }
+
+    /// Mean number of orders per incident that a worker sent while the other worker held the lease.
+    pub fn orders_without_the_lease(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&ORDERS_WITHOUT_LEASE, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
