@@ -37,8 +37,12 @@ pub(crate) enum Task {
     /// Compile the labs to WebAssembly
     #[command(after_help = "Example:\n  cargo xtask labs --out target/labs\n  DSR_LABS_DIR=target/labs cargo book")]
     Labs(crate::labs::Args),
-    /// Refresh the committed labs and cached results (needed for a release, never for a pull request)
-    Regenerate,
+    /// Refresh the committed labs and cached results that are stale (needed for a release, never for a pull request)
+    Regenerate {
+        /// Also refresh the rest, to pick up a new compiler or dependency versions
+        #[arg(long)]
+        all: bool,
+    },
     /// Create a design's chapter, exercise, solution and model from a working template
     #[command(after_help = "Examples:\n  cargo learn new-design 18-job-scheduler")]
     NewDesign {
@@ -89,9 +93,8 @@ pub(crate) struct VerifyArgs {
     /// Retired, but still parsed so that the error can say what to use instead
     #[arg(long, hide = true)]
     pub(crate) random: Option<String>,
-    /// Only measure how far a result must be from each limit to pass or fail reliably, and write the margins to
-    /// solutions/*/limits.md
-    #[arg(long)]
+    /// Retired, but still parsed so that the error can say what to use instead
+    #[arg(long, hide = true)]
     pub(crate) limits: bool,
     /// Run only the static checks, without compiling
     #[arg(long)]

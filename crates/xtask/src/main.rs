@@ -55,7 +55,7 @@ fn run() -> Result<Outcome> {
     let sh = &repo::shell(&workspace.root)?;
     match task {
         Task::Labs(args) => labs::run(&workspace.root, &args)?,
-        Task::Regenerate => labs::regenerate(&workspace.root)?,
+        Task::Regenerate { all } => labs::regenerate(&workspace.root, all)?,
         Task::Ci { args, quick } => return ci::run(sh, ci::Suite::Ci, &if quick { args.quick() } else { args }),
         Task::Nightly(args) => return ci::run(sh, ci::Suite::Nightly, &args),
         Task::Verify(args) => return run_verify(&Session::new(workspace)?, args),
@@ -76,6 +76,11 @@ fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
         args.random.is_none(),
         "the random-answer checks have been retired; to check the stored answers on more seeds, use `--pools 50`"
     );
+    ensure!(
+        !args.limits,
+        "limits.md has been retired; each verdict now reports its own margin of error, and `--pools 50` checks that \
+         the stored answers get the same verdict on other seeds"
+    );
     let design = args
         .design
         .as_deref()
@@ -83,7 +88,6 @@ fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
         .transpose()?;
     let wanted = Options {
         pools: args.pools,
-        only_limits: args.limits,
         texts: args.texts,
         accept_starters: args.accept_starters,
         accept_reached: args.accept_reached,

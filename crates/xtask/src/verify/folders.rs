@@ -131,7 +131,7 @@ fn in_solution(name: &str, entry: &Entry, modules: &[String]) -> bool {
     };
     matches!(
         name,
-        "Cargo.toml" | "steps.rs" | "worksheet.toml" | "mutants.toml" | "limits.md" | "misconceptions/README.md"
+        "Cargo.toml" | "steps.rs" | "worksheet.toml" | "mutants.toml" | "misconceptions/README.md"
     ) || is_source(name, modules)
         || answer("misconceptions/")
         || answer("styles/")
@@ -196,7 +196,6 @@ mod tests {
         let solution = |name: &str| in_solution(name, entry, &modules);
         for good in [
             "mutants.toml",
-            "limits.md",
             "styles/step4_operate/x.rs",
             "misconceptions/step2_calculate/y.rs",
         ] {

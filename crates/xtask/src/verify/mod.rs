@@ -6,7 +6,6 @@ mod alternatives;
 mod binaries;
 mod folders;
 mod hints;
-mod limits;
 mod manifest;
 mod margins;
 mod matrix;
@@ -35,8 +34,6 @@ pub(crate) struct Options {
     pub(crate) texts: bool,
     /// `i/n`: run every n-th work item.
     pub(crate) shard: Option<String>,
-    /// Only measure the detectable margin at each limit.
-    pub(crate) only_limits: bool,
     /// Copy exercises/ over the pristine starters first.
     pub(crate) accept_starters: bool,
     /// Record the best values that correct answers reach.
@@ -116,11 +113,6 @@ pub(crate) fn verify(session: &Session, design: Option<usize>, options: &Options
 fn compiled(session: &Session, entry: &Entry, options: &Options, shard: &Shard) -> Result<usize> {
     let (workspace, pools) = (&session.place, options.pools);
     let sandbox = sandbox::Sandbox::write(workspace, entry)?;
-    if options.only_limits {
-        return part(session, "each margin is larger than the noise", || {
-            limits::check(workspace, entry, &sandbox)
-        });
-    }
     // Recording the best values needs only the correct answers.
     let all = !options.accept_reached;
     let starters_are_ours = shard.mine() && all;
