@@ -1,14 +1,28 @@
-//! Edits the member lists of the workspace manifest with `toml_edit`, preserving comments and layout.
+//! Edits the members of the workspace manifest with `toml_edit`, preserving comments and layout.
 
 use anyhow::{Context, Result};
-use toml_edit::{Array, DocumentMut};
+use toml_edit::{Array, DocumentMut, Item, Value};
 
-/// Adds a design's exercise and solution. Only the solution is a default member, because the starter's tests fail.
+/// The settings that a design's package needs in each profile.
+pub(crate) const DESIGN_PROFILES: [(&str, &str); 2] = [
+    ("dev", "{ opt-level = 3, codegen-units = 4, debug = false }"),
+    ("wasm", "{ opt-level = 3 }"),
+];
+
+/// The package name of the design in the folder `NN-slug`.
+pub(crate) fn design_package(folder: &str) -> String {
+    format!("{}-design", &folder["NN-".len()..])
+}
+
+/// Adds a design's three packages and its optimisation settings. The exercise is not a default member, because the
+/// starter's tests fail.
 pub(crate) fn add_design(manifest: &str, folder: &str) -> Result<String> {
     let mut manifest: DocumentMut = manifest.parse()?;
     for (key, parent) in [
+        ("members", "crates/designs"),
         ("members", "exercises"),
         ("members", "solutions"),
+        ("default-members", "crates/designs"),
         ("default-members", "solutions"),
     ] {
         let list = list_mut(&mut manifest, key)?;
@@ -16,6 +30,13 @@ pub(crate) fn add_design(manifest: &str, folder: &str) -> Result<String> {
         let index = list.iter().take_while(|other| other.as_str() < Some(&member)).count();
         list.insert(index, member);
         one_per_line(list);
+    }
+    for (profile, settings) in DESIGN_PROFILES {
+        let packages = manifest
+            .get_mut("profile")
+            .and_then(|profiles| profiles.get_mut(profile)?.get_mut("package")?.as_table_mut())
+            .with_context(|| format!("Cargo.toml has no [profile.{profile}.package] table"))?;
+        packages.insert(&design_package(folder), Item::Value(settings.parse::<Value>()?));
     }
     Ok(manifest.to_string())
 }
@@ -83,13 +104,26 @@ mod tests {
     #[test]
     fn a_design_is_inserted_in_sorted_order() {
         let before = "[workspace]\nmembers = [\n    # Why.\n    'exercises/08-b',\n    'solutions/08-b',\n]\n\
-                      default-members = ['crates/sim']\n";
+                      default-members = ['crates/sim']\n[profile.dev.package]\n[profile.wasm.package]\n";
         let after = add_design(before, "04-a").unwrap();
         assert_eq!(
             list(&after, "members"),
-            ["exercises/04-a", "exercises/08-b", "solutions/04-a", "solutions/08-b"]
+            [
+                "crates/designs/04-a",
+                "exercises/04-a",
+                "exercises/08-b",
+                "solutions/04-a",
+                "solutions/08-b"
+            ]
         );
-        assert_eq!(list(&after, "default-members"), ["crates/sim", "solutions/04-a"]);
+        assert_eq!(
+            list(&after, "default-members"),
+            ["crates/designs/04-a", "crates/sim", "solutions/04-a"]
+        );
+        assert!(
+            after.ends_with("[profile.wasm.package]\na-design = { opt-level = 3 }\n"),
+            "{after}"
+        );
         assert!(after.contains("# Why."));
         assert!(add_design("[workspace]\n", "04-a").is_err());
     }
@@ -107,7 +141,8 @@ mod tests {
             }
         }
         for design in workbook::steps::Catalogue::load(&root).unwrap().entries {
-            let packages = ["exercises", "solutions"].map(|parent| format!("{parent}/{}", design.folder));
+            let packages =
+                ["crates/designs", "exercises", "solutions"].map(|parent| format!("{parent}/{}", design.folder));
             expected.extend(
                 packages
                     .into_iter()

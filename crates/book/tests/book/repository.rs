@@ -24,7 +24,7 @@ fn documented(page: &str) -> Dependencies {
         .collect()
 }
 
-/// Reads the normal dependencies from `cargo metadata`. Exercises form one group, and solutions another.
+/// Reads the normal dependencies from `cargo metadata`. Designs, exercises and solutions each form one group.
 fn declared(root: &Path) -> Dependencies {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".into());
     let out = Command::new(cargo)
@@ -34,20 +34,23 @@ fn declared(root: &Path) -> Dependencies {
         .unwrap();
     let all: serde_json::Value = serde_json::from_slice(&out.stdout).unwrap();
     let packages = all["packages"].as_array().unwrap();
-    let ours: BTreeSet<&str> = packages.iter().filter_map(|p| p["name"].as_str()).collect();
+    let mut groups = BTreeMap::new();
+    for package in packages {
+        let name = package["name"].as_str().unwrap();
+        let manifest = package["manifest_path"].as_str().unwrap().replace('\\', "/");
+        let group = match manifest.rsplit('/').nth(2).unwrap() {
+            "crates" => name,
+            "designs" => "<slug>-design",
+            parent => parent,
+        };
+        groups.insert(name, group.to_owned());
+    }
     let mut dependencies = Dependencies::new();
     for package in packages {
-        let manifest = package["manifest_path"].as_str().unwrap().replace('\\', "/");
-        let parent = manifest.rsplit('/').nth(2).unwrap();
-        let name = if parent == "crates" {
-            package["name"].as_str().unwrap()
-        } else {
-            parent
-        };
         let uses = package["dependencies"].as_array().unwrap().iter();
         let uses = uses.filter(|d| d["kind"].is_null()).filter_map(|d| d["name"].as_str());
-        let to = dependencies.entry(name.to_owned()).or_default();
-        to.extend(uses.filter(|d| ours.contains(d)).map(str::to_owned));
+        let to = dependencies.entry(groups[package["name"].as_str().unwrap()].clone());
+        to.or_default().extend(uses.filter_map(|name| groups.get(name).cloned()));
     }
     dependencies
 }

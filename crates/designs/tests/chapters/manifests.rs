@@ -135,17 +135,18 @@ fn every_step_has_its_file_and_its_test() {
 fn the_simulators_crates_are_optimised_in_every_profile() {
     let text = std::fs::read_to_string(workspace().join("Cargo.toml")).unwrap();
     let manifest: toml::Table = text.parse().unwrap();
-    let packages = manifest["profile"]["dev"]["package"].as_table().unwrap();
-    // Not the judge: it only weighs what the others computed, and no verdict comes sooner.
-    for (name, least) in [("sim", 3), ("models", 3), ("designs", 3)] {
-        let level = packages
-            .get(name)
-            .and_then(|p| p.get("opt-level"))
-            .and_then(toml::Value::as_integer);
-        assert!(
-            level >= Some(least),
-            "[profile.dev.package.{name}] opt-level = {least} is missing"
-        );
+    let designs = DESIGNS.iter().map(|d| format!("{}-design", d.manifest().unwrap().slug));
+    for name in designs.chain(["sim", "models", "design-kit"].map(String::from)) {
+        for profile in ["dev", "wasm"] {
+            let package = manifest["profile"][profile]["package"].get(&name);
+            let level = package.and_then(|package| package.get("opt-level")?.as_integer());
+            // Formulas are a negligible part of a lab's run time.
+            let is_exempt = (profile, name.as_str()) == ("wasm", "models");
+            assert!(
+                is_exempt || level == Some(3),
+                "set `opt-level = 3` for {name} in [profile.{profile}.package]"
+            );
+        }
     }
 }
 

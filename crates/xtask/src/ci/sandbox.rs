@@ -90,7 +90,11 @@ impl Sandbox {
 
     /// Trades simulation speed for compile time, for checks that simulate little.
     pub(super) fn set_designs_opt_level(&self, level: u8) -> Result<()> {
-        let config = format!("[profile.dev.package.designs]\nopt-level = {level}\n");
+        let folders = repo::design_folders(&self.sh, &[])?;
+        let packages = folders.iter().map(|folder| members::design_package(folder));
+        let config: String = packages
+            .map(|package| format!("[profile.dev.package.{package}]\nopt-level = {level}\n"))
+            .collect();
         Ok(self.sh.write_file(self.path().join(".cargo/config.toml"), config)?)
     }
 

@@ -5,10 +5,11 @@ use super::{exercises, expect, lint};
 use anyhow::{Result, ensure};
 use xshell::{Shell, cmd};
 
-const EXPECTED_CHANGES: [&str; 8] = [
+const EXPECTED_CHANGES: [&str; 9] = [
     "Cargo.lock",
     "Cargo.toml",
-    "crates/designs/src/example/",
+    "crates/designs/99-example/",
+    "crates/designs/Cargo.toml",
     "crates/designs/src/lib.rs",
     "exercises/99-example/",
     "solutions/99-example/",
@@ -19,7 +20,7 @@ const EXPECTED_CHANGES: [&str; 8] = [
 /// What `verify` must tell the author is still to be written.
 const REMAINING_WORK: [&str; 5] = [
     "instructions to the author",
-    "a right answer reaches",
+    "a correct answer reaches",
     "misconceptions; at least 8",
     "wrong answers outside the catalogue",
     "alternative solutions; at least 3",
@@ -37,17 +38,21 @@ pub(super) fn check(source: &Shell) -> Result<()> {
     expect::failure(cmd!(sh, "cargo learn new-design 99-example"), "already used")?;
     expect::failure(
         cmd!(sh, "cargo learn new-design 98-example"),
-        "crates/designs/src/example",
+        "the slug example is already used",
     )?;
 
     lint::format(sh)?;
     cmd!(
         sh,
-        "cargo clippy --quiet -p designs -p example -p example-solution --all-targets -- -D warnings"
+        "cargo clippy --quiet -p example-design -p example -p example-solution --all-targets -- -D warnings"
     )
     .run()?;
     exercises::starter_fails(sh, "99-example")?;
-    cmd!(sh, "cargo test --quiet --package example-solution").run()?;
+    cmd!(
+        sh,
+        "cargo test --quiet --package example-design --package example-solution"
+    )
+    .run()?;
     cmd!(
         sh,
         "cargo test --quiet --package designs --test chapters -- manifests:: maps::"
@@ -83,8 +88,9 @@ fn check_changed_files(sh: &Shell) -> Result<()> {
         "expected changes to {EXPECTED_CHANGES:?}, but found:\n{status}"
     );
     for (file, added) in [
-        ("Cargo.toml", 3),
-        ("crates/designs/src/lib.rs", 2),
+        ("Cargo.toml", 7),
+        ("crates/designs/Cargo.toml", 3),
+        ("crates/designs/src/lib.rs", 5),
         ("src/SUMMARY.md", 6),
     ] {
         let counts = cmd!(sh, "git diff --numstat {file}").read()?;

@@ -36,7 +36,7 @@ struct Names {
 impl Names {
     /// Reads `NN-slug`.
     fn parse(input: &str) -> Result<Names> {
-        let form = "use two digits followed by lower-case words joined with hyphens, for example `cargo learn new-design 18-job-scheduler`";
+        let form = "use two digits followed by lower-case words joined with hyphens, for example `cargo xtask new-design 18-job-scheduler`";
         let Some((number, slug)) = input.split_once('-') else {
             bail!("{input:?} has no slug; {form}");
         };
@@ -84,11 +84,11 @@ fn destinations(workspace: &Workspace, names: &Names) -> [(&'static str, PathBuf
         ("chapter", at("src/designs", &names.folder())),
         ("exercise", at("exercises", &names.folder())),
         ("solution", at("solutions", &names.folder())),
-        ("design", at("crates/designs/src", &names.name)),
+        ("design", at("crates/designs", &names.folder())),
     ]
 }
 
-/// `cargo learn new-design NN-slug`.
+/// `cargo xtask new-design NN-slug`.
 pub(crate) fn new_design(session: &Session, input: &str) -> Result<Outcome> {
     let names = Names::parse(input)?;
     ensure_available(&session.place, &session.catalogue, &names)?;
@@ -125,8 +125,16 @@ pub(crate) fn new_design(session: &Session, input: &str) -> Result<Outcome> {
     write_or_explain(
         &session.place,
         &path,
-        register::registry(&text, &names.name, before),
-        &register::registry_instructions(&names.name),
+        register::registry(&text, &names, before),
+        &register::registry_instructions(&names),
+    )?;
+    let path = session.place.root.join("crates/designs/Cargo.toml");
+    let text = workbook::read_text(&path)?;
+    write_or_explain(
+        &session.place,
+        &path,
+        register::facade_manifest(&text, &names),
+        &register::facade_manifest_instructions(&names),
     )?;
     let path = session.place.root.join("Cargo.toml");
     let text = workbook::read_text(&path)?;
@@ -160,6 +168,13 @@ fn ensure_available(workspace: &Workspace, catalogue: &Catalogue, names: &Names)
             e.folder
         );
     }
+    if let Some(e) = catalogue.entries.iter().find(|e| e.manifest.slug == names.slug) {
+        bail!(
+            "the slug {} is already used by {}; choose another",
+            names.slug,
+            e.folder
+        );
+    }
     for (_, folder) in destinations(workspace, names) {
         if folder.exists() {
             bail!(
@@ -169,17 +184,11 @@ fn ensure_available(workspace: &Workspace, catalogue: &Catalogue, names: &Names)
         }
     }
     // A clash with a package, module or keyword would cause confusing compiler errors.
-    const RESERVED: [&str; 12] = [
-        "core", "crate", "self", "std", "super", "test", "type", "use", "loop", "match", "move", "static",
+    const RESERVED: [&str; 17] = [
+        "core", "crate", "self", "std", "super", "test", "type", "use", "loop", "match", "move", "static", "lab",
+        "playback", "replay", "slices", "units",
     ];
-    let module = workspace
-        .root
-        .join("crates/designs/src")
-        .join(format!("{}.rs", names.name));
-    if RESERVED.contains(&names.name.as_str())
-        || module.exists()
-        || workspace.root.join("crates").join(&names.slug).exists()
-    {
+    if RESERVED.contains(&names.name.as_str()) || workspace.root.join("crates").join(&names.slug).exists() {
         bail!(
             "{:?} clashes with an existing crate, module or Rust keyword; choose another slug",
             names.slug
@@ -202,7 +211,7 @@ fn format_sources(folders: &[(&str, PathBuf)]) {
     }
 }
 
-/// Adds the two packages to Cargo.lock, so that commands with `--locked` keep working.
+/// Adds the new packages to Cargo.lock, so that commands with `--locked` keep working.
 fn update_lock_file(workspace: &Workspace) {
     let output = Command::new(runner::cargo())
         .args(["metadata", "--offline", "--format-version", "1"])
@@ -239,10 +248,11 @@ fn next_steps(names: &Names) -> String {
     format!(
         "\n\
          The new design builds, its starters fail and its solution passes. Next steps:\n\
-         \x20 cargo learn verify {n}    run the checks and list what you still need to write\n\
-         \x20 cargo xtask labs        build its lab for the browser\n\
-         \x20 cargo book              preview its pages (`cargo book check` checks them)\n\
-         Write the questions first, then the wrong answers, then the debrief, then a model that tells the answers apart. Write the brief last.\n"
+         \x20 cargo xtask verify {n}          run the checks and list what you still need to write\n\
+         \x20 cargo learn lab {n} --anyway    run its lab in the terminal\n\
+         \x20 cargo book                     preview its pages (`cargo book check` checks them)\n\
+         Write the questions first, then the wrong answers, then the debrief, then a model that tells the \
+         answers apart. Write the brief last. docs/authoring.md is the guide.\n"
     )
 }
 
@@ -265,7 +275,7 @@ mod tests {
         ] {
             let message = Names::parse(bad).unwrap_err().to_string();
             assert!(
-                message.contains("cargo learn new-design 18-job-scheduler"),
+                message.contains("cargo xtask new-design 18-job-scheduler"),
                 "{bad}: {message}"
             );
         }

@@ -1,49 +1,88 @@
-//! Adds a design to the `DESIGNS` registry and to `SUMMARY.md` by line-based text editing.
+//! Adds a design to the `designs` crate and to `SUMMARY.md`.
 //!
 //! The editing functions return the whole file, or `None` if they don't recognise its layout.
 
-/// Adds the design's module and registry entry. `before` is the number of designs with a lower number.
-pub(super) fn registry(text: &str, name: &str, before: usize) -> Option<String> {
-    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    // Modules are sorted alphabetically, regardless of visibility.
-    let module = |l: &str| {
-        let name = l.strip_prefix("pub ").unwrap_or(l).strip_prefix("mod ")?;
-        Some(name.strip_suffix(';')?.to_owned())
-    };
-    let after = lines.iter().rposition(|l| module(l).is_some_and(|m| m.as_str() < name));
-    let first = lines.iter().position(|l| module(l).is_some())?;
-    lines.insert(after.map_or(first, |i| i + 1), format!("pub mod {name};"));
-    let text = lines.join("\n") + "\n";
+use super::Names;
+use crate::members::{DESIGN_PROFILES, design_package};
+use toml_edit::{DocumentMut, Item, Value};
 
-    let header = "pub static DESIGNS: &[&Design] = &[";
-    let from = text.find(header)? + header.len();
-    let to = from + text[from..].find("];")?;
-    let entries = text[from..to].split(',').map(str::trim).filter(|e| !e.is_empty());
-    let mut entries: Vec<String> = entries.map(str::to_owned).collect();
-    if before > entries.len() || !entries.iter().all(|e| e.starts_with('&') && e.ends_with("::DESIGN")) {
-        return None;
-    }
-    entries.insert(before, format!("&{name}::DESIGN"));
-    let row = entries.join(", ");
-    // Match rustfmt: one line up to 60 characters, otherwise one entry per line.
-    let list = if row.len() + 2 <= 60 {
-        row
-    } else {
-        entries.iter().map(|e| format!("\n    {e},")).collect::<String>() + "\n"
+/// The lines that re-export a design, and the lines that list it in `DESIGNS`.
+fn registry_lines(names: &Names) -> [String; 2] {
+    let (name, condition) = (&names.name, format!("#[cfg(feature = \"{}\")]", names.slug));
+    [
+        format!("{condition}\npub use {name}_design as {name};\n\n"),
+        format!("    {condition}\n    &{name}::DESIGN,\n"),
+    ]
+}
+
+/// Adds the design's re-export and registry entry. `before` is the number of designs with a lower number.
+pub(super) fn registry(text: &str, names: &Names, before: usize) -> Option<String> {
+    let [export, entry] = registry_lines(names);
+    let list_start = text.find("pub static DESIGNS")?;
+    let list_end = list_start + text[list_start..].find("\n];")? + 1;
+    let exports_end = text[..list_start].rfind("_design as ")?;
+    let exports_end = exports_end + text[exports_end..].find(";\n\n")? + ";\n\n".len();
+    // Each part has one `#[cfg]` line per design, in order of number.
+    let insert_at = |marker: &str, end: usize| {
+        let mut designs = text[..end].match_indices(marker);
+        designs.nth(before).map_or(end, |(newline, _)| newline + 1)
     };
-    Some(format!("{}{list}{}", &text[..from], &text[to..]))
+    let mut updated = text.to_owned();
+    updated.insert_str(insert_at("\n    #[cfg(feature", list_end), &entry);
+    updated.insert_str(insert_at("\n#[cfg(feature", exports_end), &export);
+    Some(updated)
 }
 
 /// Instructions for updating the registry by hand.
-pub(super) fn registry_instructions(name: &str) -> String {
-    format!("pub mod {name};\nand add `&{name}::DESIGN` to DESIGNS, in order of design number\n")
+pub(super) fn registry_instructions(names: &Names) -> String {
+    let [export, entry] = registry_lines(names);
+    format!("{export}In DESIGNS, in order of design number:\n{entry}")
+}
+
+/// The values of a design's feature and of its dependency in the manifest of `designs`.
+fn feature_and_dependency(names: &Names) -> [String; 2] {
+    let folder = names.folder();
+    [
+        format!("[\"dep:{}\"]", design_package(&folder)),
+        format!("{{ path = \"{folder}\", optional = true }}"),
+    ]
+}
+
+/// Adds the design's feature and dependency to the manifest of `designs`, and enables the feature by default.
+pub(super) fn facade_manifest(text: &str, names: &Names) -> Option<String> {
+    let [feature, dependency] = feature_and_dependency(names).map(|value| value.parse().map(Item::Value).ok());
+    let mut manifest: DocumentMut = text.parse().ok()?;
+    let features = manifest.get_mut("features")?.as_table_mut()?;
+    let default = features.get_mut("default")?.as_array_mut()?;
+    default.push_formatted(Value::from(&names.slug).decorated("\n    ", ""));
+    features.insert(&names.slug, feature?);
+    let dependencies = manifest.get_mut("dependencies")?.as_table_mut()?;
+    dependencies.insert(&design_package(&names.folder()), dependency?);
+    Some(manifest.to_string())
+}
+
+/// Instructions for updating the manifest of `designs` by hand.
+pub(super) fn facade_manifest_instructions(names: &Names) -> String {
+    let (slug, package) = (&names.slug, design_package(&names.folder()));
+    let [feature, dependency] = feature_and_dependency(names);
+    format!(
+        "In [features]: {slug} = {feature}\nIn the default feature: \"{slug}\",\n\
+         In [dependencies]: {package} = {dependency}\n"
+    )
 }
 
 /// Instructions for adding the design's packages to the workspace by hand.
 pub(super) fn members_instructions(folder: &str) -> String {
-    format!(
-        "In members: \"exercises/{folder}\", \"solutions/{folder}\",\nIn default-members: \"solutions/{folder}\",\n"
-    )
+    let default_members = format!("\"crates/designs/{folder}\", \"solutions/{folder}\",");
+    let mut text =
+        format!("In members: \"exercises/{folder}\", {default_members}\nIn default-members: {default_members}\n");
+    for (profile, settings) in DESIGN_PROFILES {
+        text += &format!(
+            "In [profile.{profile}.package]: {} = {settings}\n",
+            design_package(folder)
+        );
+    }
+    text
 }
 
 /// The `SUMMARY.md` entries for the five reader pages and for the instructor's page.
@@ -97,41 +136,30 @@ fn number_of(line: &str) -> Option<u32> {
 mod tests {
     use super::*;
 
-    const LIB: &str = "//! Doc.\n\npub mod fan_out;\npub mod lab;\nmod run;\n\nuse x;\n\n/// All.\npub static DESIGNS: &[&Design] = &[&fan_out::DESIGN];\n\npub fn find() {}\n";
     const SUMMARY: &str = "# Summary\n\n# Designs\n\n- [02 Fan-out](designs/02-fan-out/README.md)\n  - [Debrief](designs/02-fan-out/debrief.md)\n- [08 Far](designs/08-far/README.md)\n\n# For instructors\n\n- [Teaching 02 Fan-out](designs/02-fan-out/facilitate.md)\n\n---\n\n[Errata](errata.md)\n";
 
-    #[test]
-    fn modules_are_sorted_by_name_and_entries_by_number() {
-        let out = registry(LIB, "example", 1).unwrap();
-        assert!(
-            out.contains("pub mod example;\npub mod fan_out;\npub mod lab;\nmod run;\n"),
-            "{out}"
-        );
-        assert!(out.contains("= &[&fan_out::DESIGN, &example::DESIGN];\n"), "{out}");
-        let out = registry(&out, "zebra", 0).unwrap();
-        assert!(out.contains("mod run;\npub mod zebra;\n\nuse x;"), "{out}");
-        assert!(
-            out.contains("= &[&zebra::DESIGN, &fan_out::DESIGN, &example::DESIGN];"),
-            "{out}"
-        );
-        let out = registry(&out, "something_long", 3).unwrap();
-        assert!(out.contains("&[\n    &zebra::DESIGN,\n    &fan_out::DESIGN,\n    &example::DESIGN,\n    &something_long::DESIGN,\n];\n"), "{out}");
-        assert!(
-            registry(&out, "again", 4)
-                .unwrap()
-                .contains("    &something_long::DESIGN,\n    &again::DESIGN,\n];")
-        );
-        assert!(out.ends_with("pub fn find() {}\n"));
+    /// A registry with these designs, in this order.
+    fn registry_of(folders: &[&str]) -> String {
+        let lines = folders.iter().map(|f| registry_lines(&Names::parse(f).unwrap()));
+        let (exports, entries): (String, String) = lines.map(Into::into).unzip();
+        format!("//! Doc.\n\n{exports}use x;\n\npub static DESIGNS: &[&Design] = &[\n{entries}];\n\nfn find() {{}}\n")
     }
 
     #[test]
-    fn an_unrecognised_registry_is_not_edited() {
-        assert_eq!(registry("pub mod a;\n", "b", 0), None);
-        assert_eq!(registry(LIB, "b", 2), None);
-        assert_eq!(
-            registry(&LIB.replace("&fan_out::DESIGN", "fan_out::all()"), "b", 0),
-            None
-        );
+    fn designs_are_registered_in_order_of_number() {
+        let all = ["01-z", "02-fan-out", "03-a"];
+        for (position, folder) in all.into_iter().enumerate() {
+            let others: Vec<&str> = all.into_iter().filter(|other| *other != folder).collect();
+            let updated = registry(&registry_of(&others), &Names::parse(folder).unwrap(), position);
+            assert_eq!(updated, Some(registry_of(&all)), "{folder}");
+        }
+    }
+
+    #[test]
+    fn unrecognised_files_are_not_edited() {
+        let names = Names::parse("03-a").unwrap();
+        assert_eq!(registry("pub mod a;\n", &names, 0), None);
+        assert_eq!(facade_manifest("[package]\n", &names), None);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use toml_edit::{DocumentMut, Item};
 use xshell::Shell;
 
-/// Manifests by crate name.
+/// Manifests by the crate's folder, relative to `crates/`.
 type Crates = BTreeMap<String, DocumentMut>;
 
 /// The `programs` and every workspace crate they depend on, without tests, benchmarks or examples.
@@ -34,6 +34,10 @@ pub(super) fn required_crates(sh: &Shell, programs: &[&str]) -> Result<Crates> {
                 .filter(|name| is_workspace_crate(sh, name))
                 .map(String::from),
         );
+        if name == "designs" {
+            let folders = repo::design_folders(sh, &[])?;
+            pending.extend(folders.iter().map(|folder| format!("designs/{folder}")));
+        }
         crates.insert(name, manifest);
     }
     Ok(crates)
@@ -120,6 +124,8 @@ mod tests {
             "crates/room",
             "crates/board",
             "crates/dsr",
+            "crates/design-kit",
+            "crates/designs/01-photo-store",
             "exercises/01-photo-store",
             "\nroom = \"run",
         ] {

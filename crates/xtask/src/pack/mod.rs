@@ -121,7 +121,10 @@ fn source_files(sh: &Shell) -> Result<Files> {
             )]
             .into(),
             "dsr" => read_tracked(sh, &["crates/dsr/src", ":!crates/dsr/src/bin"])?,
-            _ => read_tracked(sh, &[&format!("crates/{name}/src"), &format!("crates/{name}/build.rs")])?,
+            _ => {
+                let paths = ["src", "build.rs", "pictures.toml"].map(|path| format!("crates/{name}/{path}"));
+                read_tracked(sh, &paths.each_ref().map(String::as_str))?
+            }
         });
     }
     for name in included_files(&files)? {

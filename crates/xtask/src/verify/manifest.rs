@@ -148,6 +148,15 @@ pub(super) fn packages(workspace: &Workspace, entry: &Entry, out: &mut Vec<Probl
                 "{shown}: depends on {other:?}; remove it, because depending only on designs and judge keeps a learner's first build short"
             ));
         }
+        let designs = depends.and_then(|all| all.get("designs"));
+        let setting = |key| designs.and_then(|designs| designs.get(key)).cloned();
+        if setting("default-features") != Some(false.into()) || setting("features") != Some(vec![&*m.slug].into()) {
+            out.push(format!(
+                "{shown}: give the designs dependency `default-features = false, features = [{:?}]`, so that a learner \
+                 compiles only this design",
+                m.slug
+            ));
+        }
         if directory == "solutions" {
             let library = m.slug.replace('-', "_");
             if of("lib", "name", &table) != library {

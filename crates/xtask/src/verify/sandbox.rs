@@ -72,17 +72,20 @@ impl Sandbox {
                 write_if_changed(&original, &String::from_utf8_lossy(&lock))?;
             }
         }
-        sandbox.write_starter(workspace, entry)?;
+        // The generated packages are one level below the sandbox's root.
+        let designs = Path::new("..").join(from).join("crates/designs");
+        let exercise_manifest = workbook::read_text(&workspace.exercise(&entry.folder).join("Cargo.toml"))?;
+        let manifest = |package| package_manifest(&exercise_manifest, package, &designs);
+        sandbox.write_starter(workspace, entry, manifest(&sandbox.starter)?)?;
         let wrong = sandbox.answers.iter().map(|a| (a.module(), &a.step, &a.path));
         let alternatives = sandbox.alternatives.iter().map(|a| (a.module(), &a.step, &a.path));
-        sandbox.write_answers(workspace, entry, wrong.chain(alternatives))?;
+        sandbox.write_answers(workspace, entry, manifest(&sandbox.wrong)?, wrong.chain(alternatives))?;
         Ok(sandbox)
     }
 
-    fn write_starter(&self, workspace: &Workspace, entry: &Entry) -> Result<()> {
+    fn write_starter(&self, workspace: &Workspace, entry: &Entry, mut manifest: toml::Table) -> Result<()> {
         let exercise = workspace.exercise(&entry.folder);
         let folder = self.root.join("starter");
-        let mut manifest = package_manifest(&workbook::read_text(&exercise.join("Cargo.toml"))?, &self.starter)?;
         manifest.insert(
             "lib".into(),
             table([("name", library(entry).into()), ("doctest", false.into())]),
@@ -107,11 +110,11 @@ impl Sandbox {
         &self,
         workspace: &Workspace,
         entry: &Entry,
+        mut manifest: toml::Table,
         answers: impl Iterator<Item = (String, &'a String, &'a PathBuf)>,
     ) -> Result<()> {
         let exercise = workspace.exercise(&entry.folder);
         let (folder, package) = (self.root.join("wrong"), &self.wrong);
-        let mut manifest = package_manifest(&workbook::read_text(&exercise.join("Cargo.toml"))?, package)?;
         let lib = package.replace('-', "_");
         manifest.insert(
             "lib".into(),
@@ -236,13 +239,17 @@ fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
     Ok(toml::to_string(&out)?)
 }
 
-/// An exercise's manifest under another name.
-fn package_manifest(text: &str, name: &str) -> Result<toml::Table> {
+/// An exercise's manifest under another name, and with a new path to the `designs` crate.
+fn package_manifest(text: &str, name: &str, designs: &Path) -> Result<toml::Table> {
     let mut manifest: toml::Table = toml::from_str(text).context("cannot parse the exercise's Cargo.toml")?;
     manifest.remove("test");
     if let Some(package) = manifest.get_mut("package").and_then(toml::Value::as_table_mut) {
         package.insert("name".into(), name.into());
         package.insert("autotests".into(), false.into());
+    }
+    let dependency = manifest.get_mut("dependencies").and_then(|all| all.get_mut("designs"));
+    if let Some(path) = dependency.and_then(|dependency| dependency.get_mut("path")) {
+        *path = text_of(designs).into();
     }
     Ok(manifest)
 }

@@ -42,13 +42,11 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
 
 /// Reports leftover `AUTHOR:` instructions from the template.
 fn instructions(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) {
-    let module = format!("crates/designs/src/{}", entry.manifest.slug.replace('-', "_"));
     let visible = |folder: &Path| folders::files_under(folder, |name| name.starts_with('.'));
     let mut files = Vec::new();
-    for directory in ["src/designs", "exercises", "solutions"] {
+    for directory in ["src/designs", "exercises", "solutions", "crates/designs"] {
         files.extend(visible(&workspace.root.join(directory).join(&entry.folder)));
     }
-    files.extend(visible(&workspace.root.join(module)));
     for path in files {
         let text = std::fs::read_to_string(&path).unwrap_or_default();
         let mut lines = text.lines().enumerate().filter(|(_, l)| l.contains("AUTHOR:"));

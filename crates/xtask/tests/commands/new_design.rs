@@ -3,26 +3,20 @@
 use crate::fixture::Fixture;
 use std::fs;
 
-/// The source of a registry that lists the existing designs.
-fn registry() -> String {
-    let names = designs::DESIGNS
-        .iter()
-        .map(|d| d.manifest().unwrap().slug.replace('-', "_"));
-    let names: Vec<String> = names.collect();
-    let modules: String = names.iter().map(|n| format!("pub mod {n};\n")).collect();
-    let entries: String = names.iter().map(|n| format!("    &{n}::DESIGN,\n")).collect();
-    format!("{modules}\npub static DESIGNS: &[&Design] = &[\n{entries}];\n")
-}
+const REGISTRY: &str = include_str!("../../../designs/src/lib.rs");
+const FACADE_MANIFEST: &str = include_str!("../../../designs/Cargo.toml");
 
 const SUMMARY: &str = "# Designs\n\n- [02 Fan-out](designs/02-fan-out-search/README.md)\n\n# For instructors\n\n- [Teaching 02](designs/02-fan-out-search/facilitate.md)\n";
 
-const MEMBERS: &str = "[workspace]\nmembers = [\n    \"exercises/02-fan-out-search\",\n]\ndefault-members = []\n";
+const MEMBERS: &str = "[workspace]\nmembers = [\n    \"exercises/02-fan-out-search\",\n]\ndefault-members = []\n\
+                       [profile.dev.package]\n[profile.wasm.package]\n";
 
 fn clone() -> Fixture {
     let clone = Fixture::new();
     fs::create_dir_all(clone.path("crates/designs/src")).unwrap();
     fs::create_dir_all(clone.path("src")).unwrap();
-    fs::write(clone.path("crates/designs/src/lib.rs"), registry()).unwrap();
+    fs::write(clone.path("crates/designs/src/lib.rs"), REGISTRY).unwrap();
+    fs::write(clone.path("crates/designs/Cargo.toml"), FACADE_MANIFEST).unwrap();
     fs::write(clone.path("src/SUMMARY.md"), SUMMARY).unwrap();
     fs::write(clone.path("Cargo.toml"), MEMBERS).unwrap();
     clone
@@ -33,9 +27,9 @@ fn creates_and_registers_a_design() {
     let clone = clone();
     let did = clone.learn(&["new-design", "99-some-store"]);
     assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(did.out.contains("cargo learn verify 99"), "{}", did.out);
+    assert!(did.out.contains("cargo xtask verify 99"), "{}", did.out);
     for (file, expected) in [
-        ("crates/designs/src/some_store/design.toml", "slug = \"some-store\""),
+        ("crates/designs/99-some-store/design.toml", "slug = \"some-store\""),
         (
             "exercises/99-some-store/tests/step3_operate.rs",
             "use some_store::step3_operate::{answer, claim};",
@@ -53,6 +47,7 @@ fn creates_and_registers_a_design() {
         ),
         ("src/SUMMARY.md", "- [99 Some store](designs/99-some-store/README.md)"),
         ("crates/designs/src/lib.rs", "&some_store::DESIGN"),
+        ("crates/designs/Cargo.toml", "some-store = [\"dep:some-store-design\"]"),
     ] {
         let text = fs::read_to_string(clone.path(file)).unwrap_or_else(|e| panic!("{file}: {e}"));
         assert!(text.contains(expected), "{file}: {text}");
@@ -66,6 +61,10 @@ fn rejects_existing_folders_and_taken_names() {
     for (name, expected) in [
         ("99-some-store", "solutions/99-some-store already exists"),
         ("02-other", "number 02 is already used by 02-fan-out-search"),
+        (
+            "99-retry-storm",
+            "the slug retry-storm is already used by 04-retry-storm",
+        ),
         ("99-type", "clashes with an existing crate, module or Rust keyword"),
         ("99-learn", "clashes with an existing crate, module or Rust keyword"),
         ("some-store", "two digits"),
@@ -80,7 +79,7 @@ fn rejects_existing_folders_and_taken_names() {
     }
     assert_eq!(
         fs::read_to_string(clone.path("crates/designs/src/lib.rs")).unwrap(),
-        registry()
+        REGISTRY
     );
     assert_eq!(fs::read_to_string(clone.path("src/SUMMARY.md")).unwrap(), SUMMARY);
     assert!(!clone.path("exercises/99-some-store").exists());
@@ -95,7 +94,7 @@ fn prints_instructions_for_unrecognised_files() {
     let did = clone.learn(&["new-design", "99-some-store"]);
     assert_eq!(did.code, 0, "{}", did.err);
     for line in [
-        "pub mod some_store;",
+        "pub use some_store_design as some_store;",
         "&some_store::DESIGN",
         "\"exercises/99-some-store\",",
         "- [99 Some store](designs/99-some-store/README.md)",
