@@ -14,6 +14,30 @@ pub struct Side<R> {
     pub run: R,
 }
 
+/// The names of one side, for a design that needs a different wording in each place.
+#[derive(Clone, Copy, Debug)]
+pub struct SideNames {
+    /// Appended to the keys of its facts.
+    pub key: &'static str,
+    /// Used in chart legends and as its column's heading.
+    pub legend: &'static str,
+    /// Appended to the labels of its facts.
+    pub label: &'static str,
+    /// Used as the subject of a sentence.
+    pub subject: &'static str,
+}
+
+/// The phase of a run that a comparison reports on.
+#[derive(Clone, Debug)]
+pub struct ReportedPhase {
+    /// The phase's index.
+    pub phase: usize,
+    /// The start of a sentence about it: "During the fault".
+    pub when: String,
+    /// The caption of the table.
+    pub caption: String,
+}
+
 /// Two runs of a system, and how to present them.
 pub trait Comparison: Sized + 'static {
     /// Both runs.
