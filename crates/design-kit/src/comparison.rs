@@ -1,6 +1,6 @@
 //! Two runs side by side, which is what every lab and every replay shows.
 
-use crate::lab::{Chart, LabRun, Picture, View};
+use crate::lab::{Chart, LabRun, Picture, Table, View};
 use crate::playback::{self, Length, Playable, Segment};
 use crate::replay::{self, Replay};
 use crate::simulation::BATCH_EVENTS;
@@ -84,6 +84,28 @@ pub trait Comparison: Sized + 'static {
 /// The progress of two runs that have reached the times `now` and both stop at `end`.
 pub fn progress_until(now: [Time; 2], end: Time) -> f64 {
     now[0].min(now[1]).as_secs() / end.as_secs()
+}
+
+/// A table row's label, and how to format its cell from one side's results.
+pub type TableRow<'a, T> = (&'a str, &'a dyn Fn(&T) -> String);
+
+/// Builds a table with a column for each side.
+pub fn results_table<T>(caption: &str, names: [&str; 2], results: &[T; 2], rows: &[TableRow<'_, T>]) -> Table {
+    let row = |(label, cell): &TableRow<'_, T>| vec![(*label).to_owned(), cell(&results[0]), cell(&results[1])];
+    Table {
+        caption: caption.into(),
+        head: ["", names[0], names[1]].map(String::from).into(),
+        rows: rows.iter().map(row).collect(),
+    }
+}
+
+/// Joins the summaries of both sides. If they are identical, it keeps only one.
+pub fn join_summaries([first, second]: [String; 2]) -> String {
+    if first == second {
+        first
+    } else {
+        format!("{first} {second}")
+    }
 }
 
 struct ComparisonRun<C> {

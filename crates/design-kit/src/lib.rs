@@ -27,6 +27,7 @@ pub mod replay;
 mod simulation;
 pub mod slices;
 pub mod testing;
+pub mod timeline;
 pub mod trial;
 pub mod units;
 
