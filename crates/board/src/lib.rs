@@ -16,7 +16,7 @@ use collect::Found;
 use section::Section;
 use std::path::PathBuf;
 use workbook::simulator::Simulator;
-use workbook::steps::Catalogue;
+use workbook::steps::{Catalogue, Entry};
 
 /// Marks a generated page or Markdown file as safe to overwrite.
 pub const MARK: &str = "<!-- made by `cargo learn board`, which replaces it -->";
@@ -44,9 +44,14 @@ impl<'a> Board<'a> {
         self.sections.iter().map(|section| section.people.len()).sum()
     }
 
+    /// The designs that have worksheets.
+    pub fn entries(&self) -> impl Iterator<Item = &Entry> {
+        self.sections.iter().map(|section| section.entry)
+    }
+
     /// The numbers of the designs that have worksheets.
     pub fn designs(&self) -> Vec<String> {
-        self.sections.iter().map(|p| p.entry.number()).collect()
+        self.entries().map(Entry::number).collect()
     }
 
     /// The path of each skipped file, with the reason.

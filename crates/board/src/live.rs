@@ -64,7 +64,7 @@ pub fn style() -> String {
 /// Runs the simulator, compiling it first if needed.
 pub fn truths(workspace: &Workspace, entry: &Entry) -> Result<Truths> {
     let questions = || entry.manifest.questions.iter().map(|item| &item.question);
-    let values = Simulator::ready(workspace)?.truths(entry, questions())?;
+    let values = Simulator::ready(workspace, [entry])?.truths(entry, questions())?;
     Ok(questions()
         .map(|q| q.id.clone())
         .zip(values)

@@ -15,7 +15,7 @@
 //! ```
 //! use design_schema::manifest::{Manifest, StepKind};
 //!
-//! let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../designs/src/fan_out_search/design.toml");
+//! let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../designs/02-fan-out-search/design.toml");
 //! let manifest = Manifest::parse(&std::fs::read_to_string(file)?)?;
 //! assert_eq!(manifest.folder(), "02-fan-out-search");
 //! assert_eq!(manifest.step_name(StepKind::Operate).as_deref(), Some("step4_operate"));

@@ -11,7 +11,7 @@ use test_support::cases;
 
 /// The real manifests, sorted by path so that a seed gives the same case on every machine.
 static GOOD: LazyLock<Vec<String>> = LazyLock::new(|| {
-    let designs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../designs/src");
+    let designs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../designs");
     let mut files: Vec<_> = std::fs::read_dir(designs)
         .unwrap()
         .map(|f| f.unwrap().path().join("design.toml"))

@@ -16,7 +16,8 @@
 //!
 //! `cargo learn` uses the first three commands. `cargo book` uses the rest, except `sweep`, and caches the results.
 //! This is a separate binary so that the designs are compiled only when a simulation is needed; see
-//! `docs/decisions/0008-learn-without-the-simulator.md`.
+//! `docs/decisions/0008-learn-without-the-simulator.md`. It contains every design by default, but both commands build
+//! it with only the designs they need.
 
 mod compare;
 mod describe;
@@ -88,7 +89,11 @@ fn json(value: &impl Serialize) -> Result<String, String> {
 }
 
 fn design(name: &str) -> Result<(&'static Design, Manifest), String> {
-    designs::find(name).ok_or_else(|| format!("no design {name:?} in DESIGNS (crates/designs/src/lib.rs)"))
+    designs::find(name).ok_or_else(|| {
+        format!(
+            "no design {name:?} in this build; check the enabled features, and DESIGNS in crates/designs/src/lib.rs"
+        )
+    })
 }
 
 /// Parses `name=value` arguments into a value for every knob.

@@ -79,7 +79,7 @@ pub(crate) fn board(session: &Session, args: &Args) -> Result<Outcome> {
 
 /// Adds the simulated results and reports how long they took.
 fn reveal(session: &Session, board: &mut Board) -> Result<()> {
-    let simulator = Simulator::ready(&session.workspace)?;
+    let simulator = Simulator::ready(&session.workspace, board.entries())?;
     let begin = Instant::now();
     board.reveal(&simulator)?;
     let line = format!("· the simulator took {:.1} s\n", begin.elapsed().as_secs_f64());

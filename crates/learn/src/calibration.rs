@@ -45,18 +45,15 @@ pub(crate) fn calibration(session: &Session, svg: Option<&Path>) -> Result<Outco
         chart::may_write(path)?;
     }
     let commits = commits(session)?;
-    let asked: Vec<String> = commits
-        .iter()
-        .filter(|c| !c.first.is_empty())
-        .map(|c| c.entry.number())
-        .collect();
+    let entries = commits.iter().filter(|c| !c.first.is_empty()).map(|c| c.entry);
+    let asked: Vec<String> = entries.clone().map(Entry::number).collect();
     if asked.is_empty() {
         say(&report::no_commit(&session.term, commits.first().map(|c| c.entry)));
         return Ok(Outcome::Done);
     }
     let text = format!("· running the simulator for {} …\n\n", asked.join(", "));
     say(&session.term.tone(Tone::Faint, &text));
-    let simulator = Simulator::ready(&session.workspace)?;
+    let simulator = Simulator::ready(&session.workspace, entries)?;
     let parts: Vec<DesignScore> = commits
         .iter()
         .map(|c| score_commit(c, &simulator))

@@ -47,7 +47,7 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
     if plain && !confirm_spoiler(session, entry, args.anyway)? {
         return Ok(Outcome::Failed);
     }
-    let simulator = Simulator::ready(&session.workspace)?;
+    let simulator = Simulator::ready(&session.workspace, [entry])?;
     let (lab, mut turned) = read(&simulator, entry, &pairs)?;
     let mut knobs = to_arguments(&pairs);
     if let Some(name) = &args.scenario {
@@ -73,7 +73,7 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
 pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
     let design = session.catalogue.target(name)?.design();
     let entry = &session.catalogue.entries[design];
-    let (lab, _) = read(&Simulator::ready(&session.workspace)?, entry, &[])?;
+    let (lab, _) = read(&Simulator::ready(&session.workspace, [entry])?, entry, &[])?;
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &lab.title));
     out += &session.term.hang("", 2, &lab.setup);
     for (assumed, head) in [(false, "Settings"), (true, "Assumptions")] {
@@ -175,7 +175,7 @@ pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: 
     let turned = if pairs.is_empty() {
         Vec::new()
     } else {
-        read(&Simulator::ready(&session.workspace)?, entry, &pairs)?.1
+        read(&Simulator::ready(&session.workspace, [entry])?, entry, &pairs)?.1
     };
     let turned = turned.iter().map(|t| format!("&{}={}", t.name, t.value));
     Ok(format!(

@@ -10,14 +10,15 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 /// Builds a package's binary, reporting progress on standard error if it is slow. Messages call it `description`.
-pub fn compile(workspace: &Workspace, package: &str, description: &str) -> Result<Executable> {
+///
+/// `flags` are further arguments for `cargo build`.
+pub fn compile(workspace: &Workspace, package: &str, flags: &[&str], description: &str) -> Result<Executable> {
+    let selection = [&["--package", package], flags].concat();
     let arguments = [
-        "build",
-        "--message-format=json-render-diagnostics",
-        "--quiet",
-        "--package",
-        package,
-    ];
+        &["build", "--message-format=json-render-diagnostics", "--quiet"],
+        &selection[..],
+    ]
+    .concat();
     let (started, next_notice) = (Instant::now(), Cell::new(Duration::from_secs(2)));
     let progress = |_: &[_]| {
         let elapsed = started.elapsed();
@@ -32,7 +33,7 @@ pub fn compile(workspace: &Workspace, package: &str, description: &str) -> Resul
     let output = Build::new(&workspace.root, &[package], &arguments)
         .run(&progress, &|| false)?
         .unwrap_or_default();
-    let reproduce = format!("To reproduce: cargo build --package {package}");
+    let reproduce = format!("To reproduce: cargo build {}", selection.join(" "));
     match output.executable(package) {
         Some(executable) if output.success => Ok(executable),
         _ if output.finished() => bail!("{description} does not compile; see cargo's output above. {reproduce}"),
@@ -67,7 +68,7 @@ fn run(
     command: &str,
     arguments: &[OsString],
 ) -> Result<Outcome> {
-    let executable = compile(workspace, package, description)?;
+    let executable = compile(workspace, package, &[], description)?;
     let status = Command::new(executable.path())
         .arg(command)
         .args(arguments)

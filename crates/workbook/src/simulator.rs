@@ -23,9 +23,13 @@ pub struct Simulator {
 }
 
 impl Simulator {
-    /// Builds the simulator if necessary.
-    pub fn ready(workspace: &Workspace) -> Result<Simulator> {
-        let program = delegate::compile(workspace, NAME, "the simulator")?;
+    /// Builds a simulator that contains only these designs.
+    pub fn ready<'e>(workspace: &Workspace, designs: impl IntoIterator<Item = &'e Entry>) -> Result<Simulator> {
+        let feature = |entry: &Entry| format!("--features=designs/{}", entry.manifest.slug);
+        let features: Vec<String> = designs.into_iter().map(feature).collect();
+        let mut flags = vec!["--no-default-features"];
+        flags.extend(features.iter().map(String::as_str));
+        let program = delegate::compile(workspace, NAME, &flags, "the simulator")?;
         Ok(Simulator { program, root: workspace.root.clone() })
     }
 

@@ -225,6 +225,59 @@ fn a_binary_follows_a_backdated_included_file() {
 }
 
 #[test]
+fn nested_optional_packages_are_tracked_separately() {
+    let fixture = Fixture::new();
+    let mut manifest = "[package]\nname = 'library'\nedition = '2024'\n[dependencies]\n".to_owned();
+    let mut library = String::new();
+    for name in ["a", "b"] {
+        manifest += &format!("{name} = {{ path = '{name}', optional = true }}\n");
+        library += &format!("#[cfg(feature = {name:?})] pub use {name}::TEXT;");
+        fixture.write(
+            &format!("library/{name}/Cargo.toml"),
+            &format!("[package]\nname = '{name}'\nedition = '2024'"),
+        );
+        fixture.write(
+            &format!("library/{name}/src/lib.rs"),
+            r#"pub static TEXT: &str = include_str!("../design.toml");"#,
+        );
+        fixture.write(&format!("library/{name}/design.toml"), name);
+    }
+    fixture.write("library/Cargo.toml", &manifest);
+    fixture.write(LIBRARY, &library);
+    fixture.write("exercise/src/main.rs", r#"fn main() { print!("{}", library::TEXT) }"#);
+    let build = |name: &str| {
+        let feature = format!("--features=library/{name}");
+        fixture.build_with(
+            &[
+                "build",
+                "--quiet",
+                "--message-format=json",
+                "--package=exercise",
+                &feature,
+            ],
+            &|_| {},
+        )
+    };
+    let printed = |output: &Output| {
+        let program = output.executable("exercise").unwrap();
+        String::from_utf8(Command::new(program.path()).output().unwrap().stdout).unwrap()
+    };
+
+    let (a, b) = (build("a"), build("b"));
+    assert_eq!([printed(&a), printed(&b)], ["a", "b"]);
+    assert!(!compiled(&a).contains(&"b"));
+
+    fixture.write("library/b/design.toml", "edited");
+    let a = build("a");
+    assert_eq!(printed(&a), "a");
+    // On Windows, cargo keeps only one build of a binary.
+    if cfg!(unix) {
+        assert_eq!(compiled(&a), [""; 0]);
+    }
+    assert_eq!(printed(&build("b")), "edited");
+}
+
+#[test]
 fn printing_in_an_endless_loop_gets_a_verdict() {
     let tests = r#"#[test] fn prints() { let line = "x".repeat(9999); loop { println!("{line}") } }"#;
     let Finding::Fails(failure) = Fixture::new().finding(tests) else {

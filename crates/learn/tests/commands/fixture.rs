@@ -175,12 +175,22 @@ fn simulator() -> &'static str {
             .output()
             .unwrap();
         assert!(done.status.success(), "the simulator does not compile");
-        String::from_utf8(done.stdout).unwrap()
+        let messages = String::from_utf8(done.stdout).unwrap();
+        let executable = |line: &str| {
+            let message: serde_json::Value = serde_json::from_str(line).unwrap();
+            message["executable"].as_str().map(str::to_owned)
+        };
+        // Keep a link, because any build with fewer designs replaces cargo's file.
+        let built = messages.lines().find_map(executable).unwrap();
+        let kept = format!("{built}-all-designs");
+        let _ = fs::remove_file(&kept);
+        fs::hard_link(&built, &kept).unwrap();
+        messages.replace(&built, &kept)
     })
 }
 
 const FAKE_CARGO: &str = r#"#!/bin/sh
-case "$*" in *"--package lab-runner") echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac
+case "$*" in *"--package lab-runner"*) echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac
 case "$*" in *"--package xtask")
   echo "{\"reason\":\"compiler-artifact\",\"target\":{\"name\":\"xtask\"},\"executable\":\"$FAKE/authors\"}"
   echo '{"reason":"build-finished","success":true}'

@@ -135,6 +135,9 @@ fn the_lab_prints_the_numbers_of_the_model() {
         );
     }
     assert!(result.out.contains("seed 3"), "{}", result.out);
+    let builds = fs::read_to_string(fixture.path("fake/simulated")).unwrap();
+    let only_this_design = |line: &str| line.ends_with("--no-default-features --features=designs/fan-out-search");
+    assert!(builds.lines().all(only_this_design), "{builds}");
 }
 
 #[test]

@@ -47,6 +47,7 @@ impl Package {
 struct Dependency {
     name: String,
     kind: Option<String>,
+    optional: bool,
 }
 
 /// What an artifact was compiled from. Its size and time reveal whether another cargo command has replaced it since.
@@ -61,7 +62,7 @@ struct Record {
 /// The artifact records of one target directory.
 pub(super) struct Cache<'a> {
     build: &'a Build<'a>,
-    /// The selected packages and the workspace members they depend on.
+    /// The selected packages and the workspace members they may depend on, whichever features are enabled.
     packages: Vec<Package>,
     target: PathBuf,
     folder: PathBuf,
@@ -130,6 +131,10 @@ impl<'a> Cache<'a> {
             cache: self,
         };
         for package in 0..attempt.before.len() {
+            // This build may not use it, and its artifacts are validated when cargo reports them anyway.
+            if attempt.cache.is_optional(&attempt.cache.packages[package]) {
+                continue;
+            }
             for artifact in attempt.known_artifacts(package) {
                 if !attempt.validate(package, &artifact) {
                     attempt.evict(&artifact);
@@ -141,6 +146,12 @@ impl<'a> Cache<'a> {
 
     fn is_selected(&self, package: &Package) -> bool {
         self.build.packages.contains(&package.name.as_str())
+    }
+
+    /// Whether the package is only compiled if a feature enables it, as each design is.
+    fn is_optional(&self, package: &Package) -> bool {
+        let dependencies = self.packages.iter().flat_map(|p| &p.dependencies);
+        !self.is_selected(package) && dependencies.filter(|d| d.name == package.name).all(|d| d.optional)
     }
 
     fn snapshot(&self, package: &Package) -> Snapshot {
@@ -203,8 +214,10 @@ impl Attempt<'_, '_> {
         if message.target.is("custom-build") {
             return Ok(());
         }
+        // Builds with different features take turns at one path, but each has its own original.
+        let artifact = original(&artifact).unwrap_or(artifact);
         if let Some(executable) = &mut message.executable {
-            let copy = self.executables.path().join(artifact.file_name().unwrap_or_default());
+            let copy = self.executables.path().join(executable.file_name().unwrap_or_default());
             // Unix linkers replace their output instead of overwriting it, so a hard link is enough there.
             if !(cfg!(unix) && fs::hard_link(&artifact, &copy).is_ok()) {
                 fs::copy(&artifact, &copy).with_context(|| cannot_write(&copy))?;
@@ -299,6 +312,14 @@ impl Attempt<'_, '_> {
         }
         let _ = fs::remove_file(artifact);
     }
+}
+
+/// The file in `deps` that `cargo build` has linked or copied to `artifact`.
+fn original(artifact: &Path) -> Option<PathBuf> {
+    let identity = |path: &Path| Some((path.metadata().ok()?.len(), modified(path)?));
+    let wanted = identity(artifact)?;
+    let candidates = crate_files(&artifact.with_file_name("deps"), artifact.file_stem()?.to_str()?);
+    candidates.into_iter().find(|path| identity(path) == Some(wanted))
 }
 
 /// The files in `folder` that are called `NAME` or `NAME-HASH`, with any extension.
