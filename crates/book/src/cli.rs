@@ -66,7 +66,11 @@ enum Command {
     #[command(
         after_help = "Example: cargo book compute\n\nYou do not need this after changing a model, because the next build recomputes the affected results. It rewrites the committed results in crates/book/cache, as part of `cargo xtask regenerate`."
     )]
-    Compute,
+    Compute {
+        /// Keep the committed results whose sources have not changed
+        #[arg(long)]
+        stale_only: bool,
+    },
     /// Build the book and a list of class hand-outs, with PDFs if Chromium is available
     #[command(
         after_help = "Example: cargo book handouts --dest ../handouts\n\nOpen handouts.html in that folder. To get PDFs, put Chromium or Chrome on your PATH, or set $CHROMIUM to its location. Otherwise, print the pages from any browser."
@@ -89,7 +93,7 @@ enum Command {
         #[command(subcommand)]
         question: Option<Question>,
     },
-    /// Print the hash of the sources that the lab scripts are built from
+    /// Print the name of each lab module and the hash of the sources that it is built from
     #[command(after_help = "Example: cargo book labs-hash")]
     LabsHash,
     /// Fail if the committed labs or cached results are stale (only a release needs them to be fresh)
@@ -128,16 +132,25 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
             on_interrupt("\nStopped; the previous build is unchanged.", 130)?;
             return run_check(&root()?);
         }
-        Command::Compute => {
+        Command::Compute { stale_only } => {
             on_interrupt("\nStopped; the next build will compute whatever is missing.", 130)?;
-            build_to(&root()?, None, CacheMode::Refresh)?;
+            let mode = if stale_only {
+                CacheMode::Update
+            } else {
+                CacheMode::Refresh
+            };
+            build_to(&root()?, None, mode)?;
         }
         Command::Handouts { dest, no_pdf } => {
             on_interrupt("\nStopped.", 130)?;
             write_handouts(&root()?, dest, no_pdf)?;
         }
         Command::Preprocess { name, question } => return preprocess(&name, question),
-        Command::LabsHash => println!("{}", fingerprint::labs(&root()?)?),
+        Command::LabsHash => {
+            for (module, fingerprint) in fingerprint::labs(&root()?)? {
+                println!("{module} {fingerprint}");
+            }
+        }
         Command::CheckGenerated => check_generated(&root()?)?,
     }
     Ok(ExitCode::SUCCESS)
@@ -182,9 +195,12 @@ fn write_handouts(root: &Path, dest: Option<PathBuf>, no_pdf: bool) -> Result<()
 
 fn check_generated(root: &Path) -> Result<()> {
     let mut stale = simulator::stale_files(root, &Catalogue::load(root)?.designs)?;
-    if !labs::is_fresh(root, &root.join(labs::PREBUILT)) {
-        stale.push(labs::PREBUILT.into());
-    }
+    let modules = labs::stale_modules(root, &root.join(labs::PREBUILT))?;
+    stale.extend(
+        modules
+            .iter()
+            .map(|name| Path::new(labs::PREBUILT).join(format!("{name}.wasm"))),
+    );
     if !stale.is_empty() {
         let list: String = stale.iter().map(|file| format!("  {}\n", file.display())).collect();
         bail!("These generated files are stale:\n{list}Run `cargo xtask regenerate` and commit the result.");

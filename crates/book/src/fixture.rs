@@ -1,7 +1,7 @@
 //! Test fixtures: a small design, a model, a fake simulator and a temporary workspace.
 
 use crate::catalogue::Catalogue;
-use crate::simulator::Simulator;
+use crate::simulator::{Program, Simulator};
 use design_schema::manifest::Manifest;
 use design_schema::page::{Compared, Fact, Figure, Form, Knob, KnobPlacement, Scene};
 use models::{Input, Model, Output};
@@ -91,7 +91,7 @@ pub(crate) fn simulator() -> Simulator {
 }
 
 /// Imitates the output of `lab-runner`.
-pub(crate) fn answer(_: &str, words: &[&str]) -> Result<String, String> {
+pub(crate) fn answer(_: &Program, words: &[&str]) -> Result<String, String> {
     let json = match words {
         ["form", "02"] => serde_json::to_string(&form()),
         ["facts", "02"] => serde_json::to_string(&facts()),
@@ -215,7 +215,7 @@ static ANY_SLOW: Model = Model {
 /// The registry of one model.
 pub(crate) static MODELS: &[&Model] = &[&ANY_SLOW];
 
-/// A temporary Cargo workspace with empty crates, laid out like the real one.
+/// A temporary Cargo workspace laid out like the real one, with designs 02 and 09. The ledger uses only 09.
 pub(crate) struct Workspace(tempfile::TempDir);
 
 impl Workspace {
@@ -223,8 +223,9 @@ impl Workspace {
         let workspace = Self(tempfile::tempdir().unwrap());
         workspace.write(
             "Cargo.toml",
-            "[workspace]\nresolver = '3'\nmembers = ['crates/*']\ndependencies.designs.path = 'crates/designs'\n",
+            "[workspace]\nresolver = '3'\nmembers = ['crates/*']\ndependencies.sim.path = 'crates/sim'\n",
         );
+        let designs = "designs = { path = '../designs', default-features = false }";
         for (name, dependencies) in [
             ("quantity", ""),
             ("test-support", ""),
@@ -232,18 +233,55 @@ impl Workspace {
                 "sim",
                 "quantity.path = '../quantity'\n[dev-dependencies]\ntest-support.path = '../test-support'",
             ),
-            ("designs", "sim.path = '../sim'"),
-            ("labs", "designs.workspace = true"),
-            ("lab-runner", "designs.workspace = true"),
-            ("ledger", "designs.workspace = true"),
+            ("system-analyser", "sim.workspace = true"),
+            (
+                "labs",
+                &format!("{designs}\nsystem-analyser = {{ path = '../system-analyser', optional = true }}"),
+            ),
+            ("lab-runner", designs),
+            (
+                "ledger",
+                "designs = { path = '../designs', default-features = false, features = ['lease'] }",
+            ),
         ] {
-            let manifest = format!("[package]\nname = '{name}'\nedition = '2024'\n[dependencies]\n{dependencies}\n");
-            workspace.write(&format!("crates/{name}/Cargo.toml"), &manifest);
-            workspace.write(&format!("crates/{name}/src/lib.rs"), "pub const N: u8 = 1;");
+            workspace.write_crate(&format!("crates/{name}"), name, dependencies);
         }
+        workspace.register(&["02-search", "09-lease"]);
         workspace.write("crates/labs/src/worker.js", "function dsrWorker() {}\n");
         workspace.write("data/ledger/x.toml", "a = 1");
         workspace
+    }
+
+    /// Writes a crate for each `NN-slug` folder, and a `designs` crate that registers them.
+    pub(crate) fn register(&self, folders: &[&str]) {
+        let [mut dependencies, mut features, mut exports, mut entries] = [const { String::new() }; 4];
+        for folder in folders {
+            let slug = &folder[3..];
+            self.write_crate(
+                &format!("crates/designs/{folder}"),
+                &format!("{slug}-design"),
+                "sim.workspace = true",
+            );
+            self.write(
+                &format!("crates/designs/{folder}/src/lib.rs"),
+                "pub static DESIGN: u8 = sim::N;",
+            );
+            self.write(&format!("crates/designs/{folder}/design.toml"), MANIFEST);
+            dependencies += &format!("{slug}-design = {{ path = '{folder}', optional = true }}\n");
+            features += &format!("{slug} = ['dep:{slug}-design']\n");
+            exports += &format!("#[cfg(feature = {slug:?})]\npub use {slug}_design as {slug};\n");
+            entries += &format!("    #[cfg(feature = {slug:?})]\n    &{slug}::DESIGN,\n");
+        }
+        let manifest = format!("sim.workspace = true\n{dependencies}[features]\n{features}");
+        self.write_crate("crates/designs", "designs", &manifest);
+        let registry = format!("{exports}pub static DESIGNS: &[&u8] = &[\n{entries}];\n");
+        self.write("crates/designs/src/lib.rs", &registry);
+    }
+
+    fn write_crate(&self, folder: &str, name: &str, dependencies: &str) {
+        let manifest = format!("[package]\nname = '{name}'\nedition = '2024'\n[dependencies]\n{dependencies}\n");
+        self.write(&format!("{folder}/Cargo.toml"), &manifest);
+        self.write(&format!("{folder}/src/lib.rs"), "pub const N: u8 = 1;");
     }
 
     pub(crate) fn root(&self) -> &std::path::Path {

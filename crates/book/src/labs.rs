@@ -20,7 +20,7 @@ pub const PREBUILT: &str = "crates/labs/prebuilt";
 pub const SCRIPTS: &str = "assets/labs";
 
 const WORKER: &str = "crates/labs/src/worker.js";
-/// Written next to the modules by `cargo xtask labs`.
+/// Written next to the modules by `cargo xtask labs`. Each line holds a name, a space and a fingerprint.
 const FINGERPRINT: &str = "fingerprint.txt";
 
 /// The folder of modules to use: `DSR_LABS_DIR` or the committed ones. `None` for a book without the `labs` crate.
@@ -31,21 +31,35 @@ pub fn modules_folder(root: &Path) -> Option<PathBuf> {
         .then(|| chosen.map_or_else(|| root.join(PREBUILT), PathBuf::from))
 }
 
-/// Whether the modules in `folder` were built from the current sources.
-pub fn is_fresh(root: &Path, folder: &Path) -> bool {
+/// The names of the modules that `folder` has no record of, or that were built from other sources.
+///
+/// # Errors
+/// Fails if the sources cannot be read.
+pub fn stale_modules(root: &Path, folder: &Path) -> Result<Vec<String>> {
     let recorded = fs::read_to_string(folder.join(FINGERPRINT)).unwrap_or_default();
-    fingerprint::labs(root).is_ok_and(|current| current == recorded.trim())
+    let mut modules = fingerprint::labs(root)?;
+    modules.retain(|name, current| {
+        !recorded
+            .lines()
+            .any(|line| line.split_once(' ') == Some((name, current)))
+    });
+    Ok(modules.into_keys().collect())
 }
 
-/// A notice for the terminal if the book's modules are stale.
+/// A notice for the terminal if any of the book's modules are stale.
 pub fn stale_notice(root: &Path) -> Option<String> {
-    let folder = modules_folder(root).filter(|folder| !is_fresh(root, folder))?;
-    Some(format!(
-        "Note: the labs in {} were built from other sources, so they may differ from the text, and a new design has \
-         no lab yet. A pull request does not need to update them. To try your changes, run \
-         `cargo xtask labs --out target/labs` and set DSR_LABS_DIR=target/labs.",
-        folder.strip_prefix(root).unwrap_or(&folder).display()
-    ))
+    let folder = modules_folder(root)?;
+    let shown = folder.strip_prefix(root).unwrap_or(&folder).display();
+    match stale_modules(root, &folder) {
+        Ok(stale) if stale.is_empty() => None,
+        Ok(stale) => Some(format!(
+            "Note: the labs in {shown} are stale or missing for {}, so they may differ from the text. A pull request \
+             does not need to update them. To try your changes, run `cargo xtask labs --out target/labs` and set \
+             DSR_LABS_DIR=target/labs.",
+            stale.join(", ")
+        )),
+        Err(e) => Some(format!("Note: the labs in {shown} may be stale: {e:#}")),
+    }
 }
 
 /// The lab scripts of one build.
@@ -174,13 +188,16 @@ mod tests {
     }
 
     #[test]
-    fn modules_are_fresh_until_the_code_changes() {
+    fn a_module_is_fresh_until_its_own_code_changes() {
         let workspace = Workspace::new();
         let root = workspace.root();
-        assert!(!is_fresh(root, root));
-        workspace.write(FINGERPRINT, &format!("{}\n", fingerprint::labs(root).unwrap()));
-        assert!(is_fresh(root, root));
-        workspace.write("crates/sim/src/lib.rs", "pub const N: u8 = 2;");
-        assert!(!is_fresh(root, root));
+        let stale = || stale_modules(root, &root.join(PREBUILT)).unwrap();
+        assert_eq!(stale(), ["02", "09", "calculators", "system"]);
+        let current = fingerprint::labs(root).unwrap();
+        let lines: String = current.iter().map(|(name, hash)| format!("{name} {hash}\n")).collect();
+        workspace.write(&format!("{PREBUILT}/{FINGERPRINT}"), &lines);
+        assert_eq!(stale(), [""; 0]);
+        workspace.write("crates/designs/09-lease/src/lib.rs", "pub static DESIGN: u8 = 2;");
+        assert_eq!(stale(), ["09"]);
     }
 }

@@ -9,9 +9,10 @@ mod programs;
 mod tests;
 
 pub use cache::CacheMode;
+pub use programs::Program;
 
 use crate::catalogue::{Entry, workspace};
-use crate::fingerprint::{LAB_RUNNER, LEDGER, Snapshot};
+use crate::fingerprint::Snapshot;
 use crate::pictures;
 use anyhow::{Result, ensure};
 use cache::{COMMITTED, CacheFile, LOCAL};
@@ -24,8 +25,11 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
+/// The name of the ledger's cache file.
+const LEDGER: &str = "ledger";
+
 /// Runs a program with arguments and returns its JSON output.
-type Runner = dyn Fn(&str, &[&str]) -> Result<String, String> + Send + Sync;
+type Runner = dyn Fn(&Program, &[&str]) -> Result<String, String> + Send + Sync;
 
 /// A result that is computed once, while other threads that need it wait.
 type SharedResult = Arc<OnceLock<Result<String, String>>>;
@@ -66,7 +70,7 @@ impl Simulator {
     }
 
     /// A simulator that calls `run` and caches nothing on disk.
-    pub fn from_fn(run: impl Fn(&str, &[&str]) -> Result<String, String> + Send + Sync + 'static) -> Self {
+    pub fn from_fn(run: impl Fn(&Program, &[&str]) -> Result<String, String> + Send + Sync + 'static) -> Self {
         Self {
             run: Box::new(run),
             build_error: Arc::default(),
@@ -104,7 +108,7 @@ impl Simulator {
 
     /// The recomputed ledger.
     pub fn published(&self) -> Result<Report, String> {
-        self.query(LEDGER, &Snapshot::ledger, "published", LEDGER, &["--format", "json"])
+        self.query(LEDGER, "published", &Program::Ledger, &["--format", "json"])
     }
 
     fn query_design<T: DeserializeOwned>(&self, design: &Entry, command: &str, rest: &str) -> Result<T, String> {
@@ -112,24 +116,12 @@ impl Simulator {
         let mut args: Vec<&str> = [command].into_iter().chain(rest.split_whitespace()).collect();
         let key = args.join(" ");
         args.insert(1, &number);
-        self.query(
-            &number,
-            &|snapshot| design_fingerprint(snapshot, design),
-            &key,
-            LAB_RUNNER,
-            &args,
-        )
+        let program = Program::LabRunner { slug: design.manifest.slug.clone() };
+        self.query(&number, &key, &program, &args)
     }
 
-    fn query<T: DeserializeOwned>(
-        &self,
-        file: &str,
-        fingerprint: &dyn Fn(&Snapshot) -> String,
-        key: &str,
-        program: &str,
-        args: &[&str],
-    ) -> Result<T, String> {
-        let load = || Arc::new(Results { cached: self.load(file, fingerprint), ..Results::default() });
+    fn query<T: DeserializeOwned>(&self, file: &str, key: &str, program: &Program, args: &[&str]) -> Result<T, String> {
+        let load = || Arc::new(Results { cached: self.load(file), ..Results::default() });
         let results = locked(&self.results)
             .entry(file.to_owned())
             .or_insert_with(load)
@@ -151,24 +143,33 @@ impl Simulator {
             (self.run)(program, args)
         });
         let text = result.as_ref().map_err(Clone::clone)?;
-        parse(text).map_err(|e| format!("cannot parse the output of `{program} {}`: {e}", args.join(" ")))
+        parse(text).map_err(|e| {
+            format!(
+                "cannot parse the output of `{} {}`: {e}",
+                program.package(),
+                args.join(" ")
+            )
+        })
     }
 
     /// The cached results that this build may use.
-    fn load(&self, file: &str, fingerprint: &dyn Fn(&Snapshot) -> String) -> CacheFile {
+    fn load(&self, file: &str) -> CacheFile {
         let Some(root) = &self.root else {
             return CacheFile::default();
         };
         let folders: &[&str] = match self.mode {
             CacheMode::Trusted => return CacheFile::read(&root.join(COMMITTED), file),
             CacheMode::Checked => &[COMMITTED, LOCAL],
+            CacheMode::Update => &[COMMITTED],
             CacheMode::Refresh => &[],
         };
         // If the sources are unreadable, the attempt to compile them reports why.
         let Some(snapshot) = self.snapshot.get_or_init(|| Snapshot::read(root).ok()) else {
             return CacheFile::default();
         };
-        let fingerprint = fingerprint(snapshot);
+        let Some(fingerprint) = fingerprint(snapshot, file).map(String::from) else {
+            return CacheFile::default();
+        };
         let files = folders.iter().map(|folder| CacheFile::read(&root.join(folder), file));
         let results = files
             .filter(|file| file.fingerprint == fingerprint)
@@ -182,12 +183,12 @@ impl Simulator {
         self.build_error.get().map(String::as_str)
     }
 
-    /// Stores the computed results. A refresh replaces the committed cache only if every page was expanded.
+    /// Stores the computed results. The committed cache is replaced only if every page was expanded.
     ///
     /// # Errors
-    /// Fails if a refresh cannot be stored. Otherwise, results that cannot be stored are just computed again next time.
+    /// Fails if the committed cache cannot be replaced. Other results that cannot be stored are just computed again next time.
     pub fn save(&self, all_pages_expanded: bool) -> Result<()> {
-        if self.mode == CacheMode::Refresh && all_pages_expanded {
+        if matches!(self.mode, CacheMode::Update | CacheMode::Refresh) && all_pages_expanded {
             self.save_to(COMMITTED)?;
         }
         let _ = self.save_to(LOCAL);
@@ -199,9 +200,11 @@ impl Simulator {
             return Ok(());
         };
         let all = locked(&self.results);
+        // A committed file holds exactly what the pages use, so it can change without a miss.
+        let is_committed = folder == COMMITTED;
         let changed: Vec<_> = all
             .iter()
-            .filter(|(_, results)| results.missed.load(Ordering::Relaxed))
+            .filter(|(_, results)| is_committed || results.missed.load(Ordering::Relaxed))
             .collect();
         ensure!(
             changed.is_empty() || Snapshot::read(root)? == *snapshot,
@@ -209,6 +212,9 @@ impl Simulator {
         );
         for (name, results) in changed {
             let mut file = results.cached.clone();
+            if is_committed {
+                file.results.clear();
+            }
             for (key, result) in &*locked(&results.requested) {
                 if let Some(Ok(text)) = result.get() {
                     file.results.insert(key.clone(), text.clone());
@@ -237,19 +243,24 @@ impl pictures::Lab for (&Simulator, &Entry) {
 /// Fails if the sources cannot be read.
 pub fn stale_files(root: &Path, designs: &[Entry]) -> Result<Vec<PathBuf>> {
     let snapshot = Snapshot::read(root)?;
-    let designs = designs
-        .iter()
-        .map(|design| (design.number(), design_fingerprint(&snapshot, design)));
-    Ok(designs
-        .chain([(LEDGER.into(), snapshot.ledger())])
-        .filter(|(name, current)| CacheFile::read(&root.join(COMMITTED), name).fingerprint != *current)
-        .map(|(name, _)| cache::path(Path::new(COMMITTED), &name))
+    let is_stale = |name: &String| {
+        let recorded = CacheFile::read(&root.join(COMMITTED), name).fingerprint;
+        fingerprint(&snapshot, name) != Some(&recorded)
+    };
+    let names = designs.iter().map(Entry::number).chain([LEDGER.into()]);
+    Ok(names
+        .filter(is_stale)
+        .map(|name| cache::path(Path::new(COMMITTED), &name))
         .collect())
 }
 
-fn design_fingerprint(snapshot: &Snapshot, design: &Entry) -> String {
-    let folder = design.file.as_ref().and_then(|file| file.parent()?.file_name());
-    snapshot.design(&folder.unwrap_or_default().to_string_lossy())
+/// The current fingerprint for a cache file, or `None` if its design is not registered.
+fn fingerprint<'a>(snapshot: &'a Snapshot, file: &str) -> Option<&'a str> {
+    if file == LEDGER {
+        Some(snapshot.ledger())
+    } else {
+        snapshot.design(file)
+    }
 }
 
 fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

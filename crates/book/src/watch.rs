@@ -1,6 +1,7 @@
 //! Watches the book's inputs with `notify` and debounces the events. It never compares modification times.
 
-use crate::fingerprint::{LAB_RUNNER, LEDGER, dependency_closure};
+use crate::catalogue::MANIFESTS;
+use crate::fingerprint;
 use anyhow::{Context, Result};
 use notify::{RecommendedWatcher, RecursiveMode, Watcher};
 use std::collections::BTreeSet;
@@ -43,9 +44,13 @@ pub fn needs_restart(path: &Path) -> bool {
 
 /// The folders that results and labs come from, relative to `root` if they are inside it.
 fn crate_folders(root: &Path) -> Vec<PathBuf> {
-    let closures = [LAB_RUNNER, LEDGER, "labs"].map(|package| dependency_closure(root, package).unwrap_or_default());
-    let names = closures.iter().flat_map(|closure| closure.keys().map(String::as_str));
-    let crates = names.chain(["designs"]).map(|name| Path::new("crates").join(name));
+    let crates = fingerprint::crate_folders(root).unwrap_or_default();
+    // One watch covers all the designs, including any that is added later.
+    let crates = crates
+        .into_iter()
+        .map(PathBuf::from)
+        .filter(|folder| !folder.starts_with(MANIFESTS));
+    let crates = crates.chain([MANIFESTS.into()]);
     let modules = crate::labs::modules_folder(root).and_then(|folder| folder.canonicalize().ok());
     let modules = modules.map(|folder| folder.strip_prefix(root).unwrap_or(&folder).to_path_buf());
     crates.chain(modules).collect::<BTreeSet<_>>().into_iter().collect()
@@ -123,13 +128,15 @@ mod tests {
             "book.toml",
             "sources.toml",
             "days.toml",
-            "crates/designs/src/x/design.toml",
-            "crates/designs/src/x/pictures.toml",
+            "crates/designs/18-x/design.toml",
+            "crates/designs/18-x/pictures.toml",
             "solutions/02-x/misconceptions/step4_operate/y.rs",
             "data/numbers.toml",
             "crates/reality/reference/R1.json",
             "crates/figures/src/figures.css",
-            "crates/designs/src/x/mod.rs",
+            "crates/designs/18-x/src/lib.rs",
+            "crates/design-kit/src/lab.rs",
+            "crates/system-analyser/src/lib.rs",
             "crates/sim/src/queue.rs",
             "crates/sim/src/moved_folder",
             "crates/sim/Cargo.toml",
@@ -143,7 +150,7 @@ mod tests {
             "src/4913",
             "Cargo.toml",
             "target/book/index.html",
-            "crates/designs/src/x/notes.md",
+            "crates/designs/18-x/notes.md",
             "crates/book/src/a.rs",
         ] {
             assert!(!is_input(Path::new(path), src, &crates), "{path}");

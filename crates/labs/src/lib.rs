@@ -16,7 +16,7 @@
 //! | `{"op":"calculate","model":"tails.any_slow","inputs":{"p":1}}` | `{"outputs":[…]}` |
 //!
 //! An invalid request returns `{"error":"…"}` with a message for the reader. [`handle`] implements the protocol, and
-//! [`abi`] exports it. The `system` module handles the requests of [`system_analyser::Page`] instead.
+//! [`abi`] exports it. With the `system` feature, it handles the requests of `system_analyser::Page` instead.
 
 pub mod abi;
 pub mod map;
@@ -27,19 +27,20 @@ pub use session::Session;
 
 use std::cell::RefCell;
 
-thread_local! {
-    static SESSION: RefCell<Option<Session>> = const { RefCell::new(None) };
-    static PAGE: RefCell<system_analyser::Page> = RefCell::default();
+/// Handles one JSON request in this thread's session.
+#[cfg(not(feature = "system"))]
+pub fn handle(request: &str) -> String {
+    thread_local! {
+        static SESSION: RefCell<Session> = RefCell::new(Session::new(module::labs(), module::MODELS));
+    }
+    SESSION.with_borrow_mut(|session| session.handle(request))
 }
 
-/// Handles one JSON request in this thread's session.
+/// Handles one JSON request to this thread's system analyser.
+#[cfg(feature = "system")]
 pub fn handle(request: &str) -> String {
-    if module::IS_SYSTEM {
-        return PAGE.with_borrow_mut(|page| page.handle(request));
+    thread_local! {
+        static PAGE: RefCell<system_analyser::Page> = RefCell::default();
     }
-    SESSION.with_borrow_mut(|session| {
-        session
-            .get_or_insert_with(|| Session::new(module::LABS.to_vec(), module::MODELS))
-            .handle(request)
-    })
+    PAGE.with_borrow_mut(|page| page.handle(request))
 }

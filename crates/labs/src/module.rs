@@ -1,22 +1,8 @@
-//! Selects the contents of a module at compile time.
-//!
-//! `LABS_MODULE` names one design's lab, `calculators` or `system`. The selection is const-evaluated, so dead-code
-//! elimination removes everything else. Without the variable, the build contains every lab and calculator.
+//! The labs and calculators in this build, which cargo features select.
 
-use designs::DESIGNS;
 use designs::lab::Lab;
+use designs::{DESIGNS, Design};
 use models::Model;
-use std::ops::Range;
-
-/// The name of the calculators' module.
-const CALCULATORS: &str = "calculators";
-
-/// The name of the system analyser's module.
-const SYSTEM: &str = "system";
-pub(crate) const IS_SYSTEM: bool = matches!(SELECTED, Some(name) if str_eq(name, SYSTEM));
-
-/// The module being built, or `None` for all labs and calculators.
-const SELECTED: Option<&str> = option_env!("LABS_MODULE");
 
 /// A lab and the number of its design.
 #[derive(Clone, Copy)]
@@ -32,52 +18,30 @@ impl LabEntry {
     pub fn name(&self) -> String {
         format!("{:02}", self.number)
     }
-
-    /// The entry for the design at this registry index.
-    const fn of(index: usize) -> LabEntry {
-        let design = DESIGNS[index];
-        LabEntry { number: number(design.manifest_toml), lab: design.lab }
-    }
 }
 
-/// The registry indices of the selected designs.
-const INDICES: Range<usize> = match SELECTED {
-    None => 0..DESIGNS.len(),
-    Some(name) if IS_SYSTEM || str_eq(name, CALCULATORS) => 0..0,
-    Some(name) => {
-        let index = index_of(digits(name.as_bytes(), 0));
-        index..index + 1
-    }
-};
-
-/// The labs in this build. They are copied, because a slice would keep the whole registry linked.
-pub(crate) static LABS: [LabEntry; INDICES.end - INDICES.start] = {
-    let mut labs = [LabEntry::of(INDICES.start); INDICES.end - INDICES.start];
-    let mut i = 0;
-    while i < labs.len() {
-        labs[i] = LabEntry::of(INDICES.start + i);
-        i += 1;
-    }
-    labs
-};
-
-/// The calculators in this build.
-pub(crate) static MODELS: &[&Model] = match SELECTED {
-    Some(name) if !str_eq(name, CALCULATORS) => &[],
-    _ => models::MODELS,
-};
-
-/// The registry index of a design number.
-const fn index_of(wanted: u32) -> usize {
-    let mut index = 0;
-    while index < DESIGNS.len() {
-        if number(DESIGNS[index].manifest_toml) == wanted {
-            return index;
+/// The labs of the enabled designs.
+pub fn labs() -> Vec<LabEntry> {
+    // Copied at compile time, because reading `DESIGNS` at run time would link each manifest, answers included.
+    const ENTRIES: [Option<LabEntry>; DESIGNS.len()] = {
+        let mut entries = [None; DESIGNS.len()];
+        let mut i = 0;
+        while i < entries.len() {
+            let Design { manifest_toml, lab, .. } = *DESIGNS[i];
+            entries[i] = Some(LabEntry { number: number(manifest_toml), lab });
+            i += 1;
         }
-        index += 1;
-    }
-    panic!("LABS_MODULE must be a design number, `calculators` or `system`")
+        entries
+    };
+    ENTRIES.into_iter().flatten().collect()
 }
+
+/// The calculators, if they are enabled.
+pub static MODELS: &[&Model] = if cfg!(feature = "calculators") {
+    models::MODELS
+} else {
+    &[]
+};
 
 /// Extracts a manifest's `number` at compile time, which keeps the TOML parser and the manifest's answers out of the
 /// module. A test compares it with the real parser.
@@ -107,37 +71,20 @@ const fn digits(text: &[u8], mut at: usize) -> u32 {
     value
 }
 
-/// String equality for const contexts.
-const fn str_eq(a: &str, b: &str) -> bool {
-    let (a, b) = (a.as_bytes(), b.as_bytes());
-    let mut i = 0;
-    while i < a.len() && i < b.len() && a[i] == b[i] {
-        i += 1;
-    }
-    i == a.len() && i == b.len()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn numbers_match_the_manifests() {
-        for (index, design) in DESIGNS.iter().enumerate() {
-            let manifest = design.manifest().expect("a manifest that parses");
-            assert_eq!(LabEntry::of(index).number, manifest.number);
-            assert_eq!(index_of(manifest.number), index);
-        }
+    fn every_design_has_a_lab_with_the_number_in_its_manifest() {
+        let expected = DESIGNS.iter().map(|design| design.manifest().unwrap().number);
+        let numbers: Vec<u32> = labs().iter().map(|entry| entry.number).collect();
+        assert_eq!(numbers, expected.collect::<Vec<_>>());
     }
 
     #[test]
-    fn the_default_build_contains_everything() {
-        assert_eq!((LABS.len(), MODELS.len()), (DESIGNS.len(), models::MODELS.len()));
-    }
-
-    #[test]
-    fn string_equality_rejects_prefixes() {
-        assert!(str_eq("a", "a") && str_eq("", ""));
-        assert!(!str_eq("a", "ab") && !str_eq("ab", "a") && !str_eq("a", "b"));
+    fn the_default_build_contains_labs_and_calculators() {
+        assert!(labs().len() > 1);
+        assert_eq!(MODELS.len(), models::MODELS.len());
     }
 }

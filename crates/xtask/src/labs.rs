@@ -1,14 +1,18 @@
 //! `cargo xtask labs` and `cargo xtask regenerate`: compile the labs to WebAssembly and refresh the generated files.
 //!
-//! The `labs` crate is compiled once per module, selected by `LABS_MODULE`. The book build wraps the raw modules in
+//! The `labs` crate is compiled once per module, selected by a cargo feature. The book build wraps the raw modules in
 //! scripts.
 
 use anyhow::{Context, Result, ensure};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::{env, fs};
+use workbook::steps::Catalogue;
 
 const PREBUILT: &str = "crates/labs/prebuilt";
+/// Records which sources each module in a folder was built from, in the format of `cargo book labs-hash`.
+const FINGERPRINTS: &str = "fingerprint.txt";
 const TARGET: &str = "wasm32-unknown-unknown";
 const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
 const DEBIAN_LINKER: &str = "wasm-ld-19";
@@ -23,68 +27,91 @@ pub(crate) struct Args {
     pub(crate) only: Option<String>,
 }
 
-/// Refreshes the committed labs and cached results.
-pub(crate) fn regenerate(root: &Path) -> Result<()> {
-    run(root, &Args::default())?;
+/// The feature of `labs` that selects each module, by module name.
+type Modules = BTreeMap<String, String>;
+
+/// A compiled module.
+struct Built {
+    name: String,
+    wasm: Vec<u8>,
+    /// `None` if the module must count as stale.
+    fingerprint: Option<String>,
+}
+
+/// Source fingerprints by module name.
+type Fingerprints = BTreeMap<String, String>;
+
+/// Refreshes the committed labs and cached results: the stale ones, or `all` of them.
+pub(crate) fn regenerate(root: &Path, all: bool) -> Result<()> {
+    let mut modules = modules(root)?;
+    let folder = root.join(PREBUILT);
+    remove_unknown_modules(&folder, &modules)?;
+    if !all {
+        let fresh = fresh_modules(&folder, &current_fingerprints(root)?);
+        modules.retain(|name, _| !fresh.contains(name));
+    }
+    if !modules.is_empty() {
+        build(root, &modules, &folder)?;
+    }
     output(
         cargo(root)
             .args(["book", "compute"])
+            .args((!all).then_some("--stale-only"))
             .env_remove("DSR_LABS_DIR")
             .stdout(Stdio::inherit()),
     )?;
-    println!("Refreshed {PREBUILT} and crates/book/cache.");
+    println!("{PREBUILT} and crates/book/cache are up to date.");
     Ok(())
 }
 
-/// Builds the modules and checks their size budgets. Nothing is written unless all of them compile.
+/// Builds the requested modules from source, whether or not they are stale.
 pub(crate) fn run(root: &Path, args: &Args) -> Result<()> {
-    let mut names = module_names(root)?;
+    let mut modules = modules(root)?;
     if let Some(only) = &args.only {
         ensure!(
-            names.contains(only),
+            modules.contains_key(only),
             "unknown module “{only}”; available: {}",
-            names.join(", ")
+            Vec::from_iter(modules.into_keys()).join(", ")
         );
-        names = vec![only.clone()];
+        modules.retain(|name, _| name == only);
     }
-    let mut build = build_command(root)?;
-    let fingerprint = || output(cargo(root).args(["run", "--quiet", "--package", "book", "--", "labs-hash"]));
-    let before = fingerprint()?;
+    let prebuilt = root.join(PREBUILT);
+    // Never delete from a folder that the user named.
+    if args.out.is_none() {
+        remove_unknown_modules(&prebuilt, &modules)?;
+    }
+    build(root, &modules, args.out.as_ref().unwrap_or(&prebuilt))
+}
+
+/// Builds modules into `out` and checks their size budgets. Nothing is written unless all of them compile.
+fn build(root: &Path, modules: &Modules, out: &Path) -> Result<()> {
+    let before = current_fingerprints(root)?;
     // Cargo would miss a source file that was replaced with an older one, and the fingerprint would then be wrong.
     if target_dir(root).exists() {
         output(wasm_cargo(root, "clean").arg("--workspace"))?;
     }
-    let (mut modules, mut oversized) = (Vec::new(), Vec::new());
-    for name in names {
-        output(build.env("LABS_MODULE", &name))?;
+    let (mut built, mut oversized) = (Vec::new(), Vec::new());
+    for (name, feature) in modules {
+        output(build_command(root)?.args(["--no-default-features", "--features", feature]))?;
         let wasm = fs::read(target_dir(root).join(TARGET).join("wasm/labs.wasm")).context("cannot read labs.wasm")?;
-        let (size, budget) = (download_kib(&wasm), budget_kib(&name));
+        let (size, budget) = (download_kib(&wasm), budget_kib(name));
         println!(
             "{name}.wasm: {} KiB, about {size} KiB to download (budget {budget} KiB)",
             wasm.len() / 1024
         );
         if size > budget {
-            oversized.push(name.clone());
+            oversized.push(name.as_str());
         }
-        modules.push((name, wasm));
+        // An oversized module must not count as fresh when a release is packed.
+        let fingerprint = before.get(name).filter(|_| size <= budget).cloned();
+        built.push(Built { name: name.clone(), wasm, fingerprint });
     }
+    let after = current_fingerprints(root)?;
     ensure!(
-        fingerprint()? == before,
+        modules.keys().all(|name| after.get(name) == before.get(name)),
         "the sources changed during the build; run the command again"
     );
-
-    let out = args.out.clone().unwrap_or_else(|| root.join(PREBUILT));
-    // Drop the modules of removed designs, but never clear a folder that the user named.
-    if args.out.is_none() && out.exists() {
-        fs::remove_dir_all(&out).with_context(|| format!("cannot clear {PREBUILT}"))?;
-    }
-    // A partial or oversized set must not count as fresh when a release is packed.
-    let recorded = if args.only.is_none() && oversized.is_empty() {
-        &before
-    } else {
-        "incomplete"
-    };
-    write_modules(&out, &modules, recorded).with_context(|| format!("cannot write to {}", out.display()))?;
+    write_modules(out, built).with_context(|| format!("cannot write to {}", out.display()))?;
     ensure!(
         oversized.is_empty(),
         "over the size budget: {}; shrink the code or raise the budget in {}",
@@ -95,18 +122,51 @@ pub(crate) fn run(root: &Path, args: &Args) -> Result<()> {
 }
 
 /// One module per design, one for the calculators and one for the system analyser.
-fn module_names(root: &Path) -> Result<Vec<String>> {
-    let mut names = vec!["calculators".to_owned(), "system".to_owned()];
-    for entry in fs::read_dir(root.join("crates/designs")).context("cannot list the designs")? {
-        let file = entry?.path().join("design.toml");
-        if file.is_file() {
-            let manifest = design_schema::manifest::Manifest::parse(&fs::read_to_string(&file)?)
-                .map_err(|e| anyhow::anyhow!("{}: {e}", file.display()))?;
-            names.push(format!("{:02}", manifest.number));
+fn modules(root: &Path) -> Result<Modules> {
+    let mut modules = Modules::from(["calculators", "system"].map(|name| (name.into(), name.into())));
+    for entry in Catalogue::all_in(root)?.entries {
+        modules.insert(entry.number(), format!("designs/{}", entry.manifest.slug));
+    }
+    Ok(modules)
+}
+
+fn current_fingerprints(root: &Path) -> Result<Fingerprints> {
+    let listing = output(cargo(root).args(["run", "--quiet", "--package", "book", "--", "labs-hash"]))?;
+    Ok(parse_fingerprints(&listing))
+}
+
+fn recorded_fingerprints(folder: &Path) -> Fingerprints {
+    parse_fingerprints(&fs::read_to_string(folder.join(FINGERPRINTS)).unwrap_or_default())
+}
+
+fn parse_fingerprints(listing: &str) -> Fingerprints {
+    let lines = listing.lines().filter_map(|line| line.split_once(' '));
+    lines
+        .map(|(name, fingerprint)| (name.into(), fingerprint.into()))
+        .collect()
+}
+
+/// The modules in `folder` that were built from the `current` sources.
+fn fresh_modules(folder: &Path, current: &Fingerprints) -> Vec<String> {
+    let mut recorded = recorded_fingerprints(folder);
+    recorded.retain(|name, fingerprint| current.get(name) == Some(fingerprint) && wasm_file(folder, name).is_file());
+    recorded.into_keys().collect()
+}
+
+/// Deletes the modules of designs that no longer exist.
+fn remove_unknown_modules(folder: &Path, modules: &Modules) -> Result<()> {
+    for entry in fs::read_dir(folder).into_iter().flatten() {
+        let path = entry?.path();
+        let is_known = modules.keys().any(|name| wasm_file(folder, name) == path);
+        if path.extension().is_some_and(|e| e == "wasm") && !is_known {
+            fs::remove_file(&path).with_context(|| format!("cannot delete {}", path.display()))?;
         }
     }
-    names.sort();
-    Ok(names)
+    Ok(())
+}
+
+fn wasm_file(folder: &Path, name: &str) -> PathBuf {
+    folder.join(format!("{name}.wasm"))
 }
 
 fn budget_kib(module: &str) -> usize {
@@ -119,12 +179,18 @@ fn download_kib(wasm: &[u8]) -> usize {
     (miniz_oxide::deflate::compress_to_vec(wasm, 6).len() * 101 / 100).div_ceil(1024) + 4
 }
 
-fn write_modules(out: &Path, modules: &[(String, Vec<u8>)], fingerprint: &str) -> std::io::Result<()> {
+/// Writes modules and their fingerprints, and keeps the records of the other modules in `out`.
+fn write_modules(out: &Path, modules: Vec<Built>) -> std::io::Result<()> {
     fs::create_dir_all(out)?;
-    for (name, wasm) in modules {
-        fs::write(out.join(format!("{name}.wasm")), wasm)?;
+    let mut recorded = recorded_fingerprints(out);
+    recorded.retain(|name, _| wasm_file(out, name).is_file());
+    for Built { name, wasm, fingerprint } in modules {
+        fs::write(wasm_file(out, &name), wasm)?;
+        recorded.remove(&name);
+        recorded.extend(fingerprint.map(|fingerprint| (name, fingerprint)));
     }
-    fs::write(out.join("fingerprint.txt"), format!("{fingerprint}\n"))
+    let lines: String = recorded.iter().map(|(name, hash)| format!("{name} {hash}\n")).collect();
+    fs::write(out.join(FINGERPRINTS), lines)
 }
 
 /// Uses the current toolchain if it has the WebAssembly target, or else Debian's with `std` built from source.
@@ -196,6 +262,28 @@ fn output(command: &mut Command) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn built(name: &str, fingerprint: Option<&str>) -> Built {
+        Built { name: name.into(), wasm: Vec::new(), fingerprint: fingerprint.map(String::from) }
+    }
+
+    #[test]
+    fn a_module_is_fresh_only_if_it_exists_with_the_current_fingerprint() {
+        let folder = tempfile::tempdir().unwrap();
+        let out = folder.path();
+        let fresh = || fresh_modules(out, &parse_fingerprints("01 new\n02 new\n03 new"));
+        let first = vec![
+            built("01", Some("new")),
+            built("02", Some("old")),
+            built("03", Some("new")),
+        ];
+        write_modules(out, first).unwrap();
+        assert_eq!(fresh(), ["01", "03"]);
+        write_modules(out, vec![built("02", Some("new")), built("03", None)]).unwrap();
+        assert_eq!(fresh(), ["01", "02"]);
+        remove_unknown_modules(out, &Modules::from([("02".into(), String::new())])).unwrap();
+        assert_eq!(fresh(), ["02"]);
+    }
 
     #[test]
     fn an_unknown_module_is_rejected_with_the_available_names() {

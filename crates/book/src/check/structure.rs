@@ -144,9 +144,10 @@ fn keys(root: &Path, src: &Path, site: &Site, all: &mut Findings) {
 /// Reports lab scripts that a page needs and the book lacks.
 fn lab_scripts(root: &Path, book: &BuiltBook, all: &mut Findings) {
     // Stale modules cannot include a new design. The build has already printed a notice about them.
-    if labs::stale_notice(root).is_some() {
+    let stale = labs::modules_folder(root).map(|folder| labs::stale_modules(root, &folder));
+    let Ok(stale) = stale.unwrap_or(Ok(Vec::new())) else {
         return;
-    }
+    };
     let mut scripts = BTreeSet::new();
     for page in book.pages.values() {
         let labs = page.text.split("<design-lab name=\"").skip(1);
@@ -154,6 +155,9 @@ fn lab_scripts(root: &Path, book: &BuiltBook, all: &mut Findings) {
         for (tag, script) in [("<block-calculator", "calculators.js"), ("<own-system", "system.js")] {
             scripts.extend(page.text.contains(tag).then(|| script.into()));
         }
+    }
+    for name in stale {
+        scripts.remove(&format!("{name}.js"));
     }
     for script in scripts.iter().map(|name| format!("{}/{name}", labs::SCRIPTS)) {
         if !book.folder.join(&script).is_file() {

@@ -2,30 +2,59 @@
 
 use super::{DESIGNS, LEDGER_ENTRIES};
 use crate::memo::Memo;
+use anyhow::{Context, Result};
 use cli_support::hash::fnv64;
 use proc_macro2::TokenTree::{Group, Ident, Literal, Punct};
 use proc_macro2::{Delimiter, Spacing, TokenTree};
 use regex::Regex;
 use std::fmt::Write;
+use std::fs;
+use std::path::Path;
 use std::sync::LazyLock;
+use walkdir::WalkDir;
 
 static CSS_COMMENT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"/\*(?s:.*?)\*/").expect("a valid pattern"));
+/// A design's entry in the `designs` crate. It is ignored, because adding a design changes no other design's results.
+pub(super) static REGISTRY_ENTRY: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r#"#\[cfg\(feature = "[a-z0-9-]+"\)\]\s*(pub use \w+ as \w+;|&\w+::DESIGN,)"#;
+    Regex::new(pattern).expect("a valid pattern")
+});
+
+/// Hashes the names and normalised contents of the source files below `folder`, which is relative to `root`.
+pub(super) fn hash_folder(root: &Path, folder: &str) -> Result<String> {
+    let mut listing = String::new();
+    let entries = WalkDir::new(root.join(folder)).sort_by_file_name().into_iter();
+    for entry in entries.filter_entry(|entry| is_source(&entry.file_name().to_string_lossy())) {
+        let path = entry?.into_path();
+        if path.is_file() {
+            let name = path.strip_prefix(root)?.to_string_lossy().replace('\\', "/");
+            writeln!(listing, "{name} {}", hash_file(root, &name)?)?;
+        }
+    }
+    Ok(fnv64(listing.as_bytes()))
+}
+
+/// Excludes editors' temporary files, and the labs' worker, which the book reads afresh on every build.
+fn is_source(file_name: &str) -> bool {
+    !file_name.starts_with('.') && !file_name.ends_with('~') && file_name != "worker.js"
+}
 
 /// Hashes the normalised contents of the file `name`. A file that does not parse is hashed as it is.
-pub(super) fn hash_file(name: &str, contents: Vec<u8>) -> String {
+pub(super) fn hash_file(root: &Path, name: &str) -> Result<String> {
     static HASHES: Memo = Memo::new();
-    HASHES.get(name, contents, |contents| {
+    let contents = fs::read(root.join(name)).with_context(|| format!("cannot read {name}"))?;
+    Ok(HASHES.get(name, contents, |contents| {
         let Ok(text) = str::from_utf8(contents) else {
             return fnv64(contents);
         };
         let text = text.replace("\r\n", "\n");
         fnv64(normalise(name, &text).unwrap_or(text).as_bytes())
-    })
+    }))
 }
 
 fn normalise(name: &str, text: &str) -> Option<String> {
     match name.rsplit('.').next()? {
-        "rs" if name.strip_prefix(DESIGNS) == Some("lib.rs") => rust(&without_design_list(text)),
+        "rs" if name.strip_prefix(DESIGNS) == Some("/src/lib.rs") => rust(&REGISTRY_ENTRY.replace_all(text, "")),
         "rs" => rust(text),
         "css" => Some(
             CSS_COMMENT
@@ -39,12 +68,6 @@ fn normalise(name: &str, text: &str) -> Option<String> {
         // Readers see other files, such as the example systems, with their comments.
         _ => None,
     }
-}
-
-/// Drops the registry's entries, because adding a design changes no other design's results.
-fn without_design_list(registry: &str) -> String {
-    let is_entry = |line: &str| (line.starts_with("pub mod ") && line.contains(';')) || line.contains("::DESIGN,");
-    registry.split_inclusive('\n').filter(|line| !is_entry(line)).collect()
 }
 
 /// The simulator reads a design's number and givens from its manifest, but none of its prose.

@@ -3,6 +3,8 @@
 use super::normalise::rust;
 use super::*;
 use crate::fixture::{MANIFEST, Workspace};
+use std::fs;
+use walkdir::WalkDir;
 
 #[test]
 fn comments_and_formatting_are_ignored() {
@@ -33,49 +35,72 @@ fn code_that_only_resembles_a_comment_or_formatting_counts() {
     }
 }
 
+/// The generated files that `edit` makes stale.
+fn stale_after(edit: impl FnOnce(&Workspace)) -> String {
+    let workspace = Workspace::new();
+    let fingerprints = || {
+        let Snapshot { designs, ledger, .. } = Snapshot::read(workspace.root()).unwrap();
+        let results = designs.into_iter().chain([("ledger".into(), ledger)]);
+        let modules = labs(workspace.root()).unwrap().into_iter();
+        let results = results.map(|(name, fingerprint)| (name + ".tsv", fingerprint));
+        Vec::from_iter(results.chain(modules.map(|(name, fingerprint)| (name + ".wasm", fingerprint))))
+    };
+    let before = fingerprints();
+    edit(&workspace);
+    let changed = fingerprints().into_iter().filter(|file| !before.contains(file));
+    Vec::from_iter(changed.map(|(name, _)| name)).join(" ")
+}
+
 #[test]
 fn an_edit_changes_only_the_fingerprints_that_depend_on_it() {
-    let commented = format!("# A comment.\n{MANIFEST}");
+    const MODULES: &str = "02.wasm 09.wasm calculators.wasm system.wasm";
+    let all = &*format!("02.tsv 09.tsv ledger.tsv {MODULES}");
+    let other_hint = format!("# A comment.\n{}", MANIFEST.replace(r#"["a", "#, r#"["another", "#));
     let other_given = MANIFEST.replacen("value = ", "value = 1", 1);
-    let longer_registry = "pub mod a;\npub mod c;\nstatic D: L = &[\n    &c::DESIGN,\n];\n";
-    // The columns are design `a`, the ledger and the labs.
+    let code = "fn f() {}";
     for (file, text, expected) in [
-        ("crates/sim/src/lib.rs", "pub const N: u8 = 2;", [true, true, true]),
-        (
-            "crates/sim/src/lib.rs",
-            "/// Docs.\r\npub const N: u8 = 1;\r\n",
-            [false; 3],
-        ),
-        ("crates/sim/src/lib.rs", "pub const N: u8 = 1; \"unclosed", [true; 3]),
-        ("crates/sim/src/.lib.rs.swp", "x", [false; 3]),
-        ("crates/quantity/src/lib.rs", "fn f() {}", [true; 3]),
-        ("crates/test-support/src/lib.rs", "fn f() {}", [false; 3]),
-        ("crates/designs/src/lib.rs", longer_registry, [false; 3]),
-        ("crates/designs/src/a/design.toml", &commented, [false; 3]),
-        ("crates/designs/src/a/design.toml", &other_given, [true; 3]),
-        ("crates/designs/src/a/mod.rs", "fn f() {}", [true; 3]),
-        ("crates/designs/src/b/mod.rs", "fn f() {}", [false, false, true]),
-        ("crates/designs/src/lab/grid.rs", "fn f() {}", [true; 3]),
-        ("crates/lab-runner/src/lib.rs", "fn f() {}", [true, false, false]),
-        ("crates/ledger/src/lib.rs", "fn f() {}", [false, true, false]),
-        ("crates/labs/src/worker.js", "changed", [false; 3]),
-        ("data/ledger/x.toml", "a = 2", [false, true, false]),
-        ("data/ledger/x.toml", "a = 1 # why", [false; 3]),
+        ("crates/sim/src/lib.rs", "pub const N: u8 = 2;", all),
+        ("crates/sim/src/lib.rs", "/// Docs.\r\npub const N: u8 = 1;\r\n", ""),
+        ("crates/sim/src/lib.rs", "pub const N: u8 = 1; \"unclosed", all),
+        ("crates/sim/src/.lib.rs.swp", "x", ""),
+        ("crates/quantity/src/lib.rs", code, all),
+        ("crates/test-support/src/lib.rs", code, ""),
+        ("crates/designs/src/lib.rs", code, all),
+        ("crates/designs/02-search/design.toml", &other_hint, ""),
+        ("crates/designs/02-search/design.toml", &other_given, "02.tsv 02.wasm"),
+        ("crates/designs/02-search/reached.toml", "a = 1", ""),
+        ("crates/designs/02-search/pictures.toml", "a = 1", ""),
+        ("crates/designs/02-search/tests/lab.rs", code, ""),
+        ("crates/designs/02-search/src/lab/grid.rs", code, "02.tsv 02.wasm"),
+        ("crates/designs/09-lease/src/lib.rs", code, "09.tsv ledger.tsv 09.wasm"),
+        ("crates/system-analyser/src/lib.rs", code, "system.wasm"),
+        ("crates/lab-runner/src/lib.rs", code, "02.tsv 09.tsv"),
+        ("crates/ledger/src/lib.rs", code, "ledger.tsv"),
+        ("crates/labs/src/lib.rs", code, MODULES),
+        ("crates/labs/src/worker.js", "changed", ""),
+        ("data/ledger/x.toml", "a = 2", "ledger.tsv"),
+        ("data/ledger/x.toml", "a = 1 # why", ""),
     ] {
-        let workspace = Workspace::new();
-        workspace.write("crates/designs/src/lib.rs", "pub mod a;\nstatic D: L = &[\n];\n");
-        workspace.write("crates/designs/src/a/design.toml", MANIFEST);
-        workspace.write("crates/designs/src/a/experiments.rs", "");
-        workspace.write("crates/designs/src/b/design.toml", MANIFEST);
-        let fingerprints = || {
-            let snapshot = Snapshot::read(workspace.root()).unwrap();
-            [snapshot.design("a"), snapshot.ledger(), labs(workspace.root()).unwrap()]
-        };
-        let before = fingerprints();
-        workspace.write(file, text);
-        let after = fingerprints();
-        assert_eq!([0, 1, 2].map(|i| before[i] != after[i]), expected, "{file}: {text}");
+        assert_eq!(
+            stale_after(|workspace| workspace.write(file, text)),
+            expected,
+            "{file}: {text}"
+        );
     }
+}
+
+#[test]
+fn registering_a_design_makes_nothing_else_stale() {
+    let stale = stale_after(|workspace| workspace.register(&["02-search", "09-lease", "18-queue"]));
+    assert_eq!(stale, "18.tsv 18.wasm");
+}
+
+/// Anything in that file which is not recognised as a registration counts as shared code.
+#[test]
+fn the_real_registrations_are_recognised() {
+    let registry = include_str!("../../../designs/src/lib.rs");
+    let shared = rust(&normalise::REGISTRY_ENTRY.replace_all(registry, "")).unwrap();
+    assert!(!shared.contains("feature"), "{shared}");
 }
 
 #[test]
@@ -91,12 +116,12 @@ fn no_macro_turns_doc_comments_into_data() {
     let capture = regex::Regex::new(r"\[\s*doc\s*=\s*\$\w+\s*:|stringify!\([$(]*\$(doc|meta|attr)").unwrap();
     assert!(capture.is_match("$(#[doc = $text:literal])*") && capture.is_match("stringify!($($doc)*)"));
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let crates = ["labs", LAB_RUNNER, LEDGER].map(|package| dependency_closure(&root, package).unwrap());
-    let crates: BTreeMap<_, _> = crates.into_iter().flatten().collect();
-    assert!(!crates.contains_key("dsr") && crates.contains_key("sim") && crates.contains_key("system-analyser"));
+    let crates = crate_folders(&root).unwrap();
+    let has = |name: &str| crates.contains(&format!("crates/{name}"));
+    assert!(!has("dsr") && has("sim") && has("system-analyser") && has("designs/01-photo-store"));
     for entry in crates
-        .keys()
-        .flat_map(|name| WalkDir::new(root.join("crates").join(name).join("src")))
+        .iter()
+        .flat_map(|folder| WalkDir::new(root.join(folder).join("src")))
     {
         let path = entry.unwrap().into_path();
         let text = fs::read_to_string(&path).unwrap_or_default();

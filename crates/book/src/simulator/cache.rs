@@ -21,6 +21,8 @@ pub enum CacheMode {
     Checked,
     /// Uses the committed results even if they are stale, and stores nothing.
     Trusted,
+    /// Uses the committed results whose fingerprint matches, computes the rest, and replaces the committed cache.
+    Update,
     /// Computes every result and replaces the committed cache.
     Refresh,
 }

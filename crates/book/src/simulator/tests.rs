@@ -1,6 +1,6 @@
 //! Tests when results are computed and where they are stored.
 
-use super::CacheMode::{Checked, Refresh, Trusted};
+use super::CacheMode::{Checked, Refresh, Trusted, Update};
 use super::*;
 use crate::fixture::{self, Workspace};
 use std::sync::atomic::AtomicUsize;
@@ -11,7 +11,7 @@ const COMMITTED_FILE: &str = "crates/book/cache/02.tsv";
 fn build(workspace: &Workspace, mode: CacheMode, settings: &[&str]) -> usize {
     let runs = Arc::new(AtomicUsize::new(0));
     let counter = Arc::clone(&runs);
-    let run = move |program: &str, args: &[&str]| {
+    let run = move |program: &Program, args: &[&str]| {
         counter.fetch_add(1, Ordering::Relaxed);
         fixture::answer(program, args)
     };
@@ -78,13 +78,25 @@ fn only_a_successful_refresh_drops_unused_results() {
 }
 
 #[test]
+fn an_update_recomputes_only_stale_results_and_drops_unused_ones() {
+    let workspace = fresh_clone();
+    workspace.write("crates/designs/09-lease/src/lib.rs", "pub static DESIGN: u8 = 2;");
+    assert_eq!(build(&workspace, Update, &[""]), 0);
+    let committed = workspace.read(COMMITTED_FILE);
+    assert_eq!(committed.lines().count(), 2);
+    workspace.write("crates/designs/02-search/src/lib.rs", "pub static DESIGN: u8 = 2;");
+    assert_eq!(build(&workspace, Update, &[""]), 1);
+    assert_ne!(workspace.read(COMMITTED_FILE), committed);
+}
+
+#[test]
 fn nothing_is_stored_if_a_source_changes_during_the_build() {
-    for mode in [Checked, Refresh] {
+    for mode in [Checked, Update, Refresh] {
         let workspace = Workspace::new();
         let simulator = Simulator { root: Some(workspace.root().into()), mode, ..fixture::simulator() };
         simulator.facts(&fixture::catalogue().designs[0]).unwrap();
         change_the_model(&workspace);
-        assert_eq!(simulator.save(true).is_err(), mode == Refresh);
+        assert_eq!(simulator.save(true).is_err(), mode != Checked);
         assert!(!workspace.root().join(COMMITTED).exists() && !workspace.root().join(LOCAL).exists());
     }
 }
@@ -100,15 +112,19 @@ fn stale_files_are_listed() {
 }
 
 #[test]
-fn a_source_file_with_an_old_modification_time_is_recompiled() {
+fn each_design_has_its_own_program_which_follows_backdated_edits() {
     let workspace = Workspace::new();
-    workspace.write("crates/designs/src/lib.rs", "pub use sim::N;");
     workspace.write(
         "crates/lab-runner/src/main.rs",
-        "fn main() { print!(\"{}\", designs::N) }",
+        "fn main() { print!(\"{:?}\", designs::DESIGNS) }",
     );
-    let run = || Programs::new(workspace.root().into()).run(LAB_RUNNER, &[]).unwrap();
-    assert_eq!(run(), "1");
+    let run = || {
+        let programs = Programs::new(workspace.root().into());
+        ["search", "lease", "search"].map(|slug| programs.run(&Program::LabRunner { slug: slug.into() }, &[]).unwrap())
+    };
+    assert_eq!(run(), ["[1]", "[1]", "[1]"]);
+    workspace.write("crates/designs/09-lease/src/lib.rs", "pub static DESIGN: u8 = 9;");
+    assert_eq!(run(), ["[1]", "[9]", "[1]"]);
     change_the_model(&workspace);
-    assert_eq!(run(), "2");
+    assert_eq!(run(), ["[2]", "[9]", "[2]"]);
 }

@@ -1,7 +1,7 @@
 //! Tests the session with a fake lab, independently of any design.
 
 use super::*;
-use crate::module::LABS;
+use crate::module::labs;
 use designs::lab::{Fact, KnobSet, MapAxes, NumberKnob, Table};
 
 /// Adds numbers for 1,000 events: enough to see a run begin, refine and end.
@@ -309,8 +309,8 @@ fn calculators_accept_defaults_and_reject_out_of_range_inputs() {
 
 #[test]
 fn every_lab_is_listed_and_runs_to_completion() {
-    let mut s = Session::new(LABS.to_vec(), models::MODELS);
-    for entry in &LABS {
+    let mut s = Session::new(labs(), models::MODELS);
+    for entry in labs() {
         let run: Value =
             serde_json::from_str(&s.handle(&format!(r#"{{"op":"start","lab":"{}","seed":7}}"#, entry.name())))
                 .expect("JSON");

@@ -2,5 +2,6 @@
 
 mod command;
 mod degenerate;
+mod enabled_designs;
 mod entries;
 mod malformed;

@@ -9,8 +9,8 @@ const LEDGER: &str = include_str!("ledger.json");
 fn with_ledger(report: &str, pages: &[(&str, &str)]) -> Result<String, String> {
     let report = report.to_owned();
     let simulator = Simulator::from_fn(move |program, _| match program {
-        "ledger" => Ok(report.clone()),
-        _ => Err(format!("{program} is not asked here")),
+        crate::simulator::Program::Ledger => Ok(report.clone()),
+        _ => Err(format!("{program:?} is not asked here")),
     });
     book_with(&catalogue(), &simulator, pages)
 }
