@@ -48,46 +48,46 @@ mod run;
 pub(crate) use design_schema::manifest;
 
 #[cfg(feature = "photo-store")]
-pub mod photo_store;
+pub use photo_store_design as photo_store;
 
 #[cfg(feature = "fan-out-search")]
-pub mod fan_out_search;
+pub use fan_out_search_design as fan_out_search;
 
 #[cfg(feature = "front-door")]
-pub mod front_door;
+pub use front_door_design as front_door;
 
 #[cfg(feature = "retry-storm")]
-pub mod retry_storm;
+pub use retry_storm_design as retry_storm;
 
 #[cfg(feature = "look-aside-cache")]
-pub mod look_aside_cache;
+pub use look_aside_cache_design as look_aside_cache;
 
 #[cfg(feature = "backlogged-pipeline")]
-pub mod backlogged_pipeline;
+pub use backlogged_pipeline_design as backlogged_pipeline;
 
 #[cfg(feature = "quorum-store")]
-pub mod quorum_store;
+pub use quorum_store_design as quorum_store;
 
 #[cfg(feature = "coast-to-coast-failover")]
-pub mod coast_to_coast_failover;
+pub use coast_to_coast_failover_design as coast_to_coast_failover;
 
 #[cfg(feature = "lease-service")]
 pub use lease_service_design as lease_service;
 
 #[cfg(feature = "replicated-log")]
-pub mod replicated_log;
+pub use replicated_log_design as replicated_log;
 
 #[cfg(feature = "sharded-check-ins")]
-pub mod sharded_check_ins;
+pub use sharded_check_ins_design as sharded_check_ins;
 
 #[cfg(feature = "data-rollout")]
-pub mod data_rollout;
+pub use data_rollout_design as data_rollout;
 
 #[cfg(feature = "region-loss")]
-pub mod region_loss;
+pub use region_loss_design as region_loss;
 
 #[cfg(feature = "capstone")]
-pub mod capstone;
+pub use capstone_design as capstone;
 
 pub use design_kit::{Design, slices, units};
 use design_schema::manifest::Manifest;

@@ -1,1 +1,59 @@
-//! Design 04. Its code has not moved here from the `designs` crate yet.
+//! Design 04: processes that call a dependency, and what they do when a call fails.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated processes, dependency and faults |
+//! | [`policy`], [`rules`] | The retry policy interface, and the built-in policies |
+//! | [`predict`], [`calculate`], [`choose`], [`operate`], [`attack`] | The five steps of the exercise |
+//! | [`experiments`], [`contention`] | Published results, reproduced in simulation for the ledger |
+//! | [`trial`], `probes`, `misconceptions`, [`claims`] | How an answer is measured, and how a failure is explained |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`] | The numbers in the text |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod choose;
+pub mod claims;
+mod comparison;
+pub mod contention;
+pub mod experiments;
+pub mod facts;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+pub mod policy;
+pub mod predict;
+mod probes;
+pub mod rules;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::Attack;
+pub use calculate::NEVER;
+pub use choose::Plan;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use judge::{Percent, at_least, at_most, percent};
+#[doc(hidden)]
+pub use policy::Seen;
+pub use policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
+pub use rules::{NO_BOUND, Settings, UNBOUNDED};
+pub use sim::{Time, ms, secs, us};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "04-retry-storm";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: experiments::ALL,
+    figure: |_, _| None,
+};

@@ -1,11 +1,11 @@
-//! A server of the dependency: slots, a queue, and trouble.
+//! One of the dependency's servers: a pool of workers with a queue.
 
 use super::{Msg, System, Trouble};
-use crate::retry_storm::policy::Failure;
+use crate::policy::Failure;
 use sim::parts::{Capacity, Key, Pool, slice_at};
 use sim::{Arrival, Cx, Discipline, Health, Id, Node, NodeView, Time, secs};
 
-/// A try as a server sees it.
+/// An attempt, as a server sees it.
 #[derive(Clone, Copy, Debug)]
 struct Job {
     from: Id,
@@ -14,34 +14,35 @@ struct Job {
     arrived: Time,
 }
 
-/// A server: the whole dependency, or one of its shards where each has a queue of its own.
+/// The whole dependency, or one shard if each has its own queue.
 pub struct Server {
     pool: Pool<Job>,
     trouble: Option<Trouble>,
-    /// What it did, second by second.
+    /// The counters for each second.
     pub(super) seconds: Vec<Second>,
 }
 
-/// What a server did in one second.
+/// A server's counters for one second.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Second {
-    /// Tries on which work ended in this second.
+    /// Attempts completed.
     pub(super) served: u32,
-    /// Of the tries that arrived in this second: those on which work has begun …
+    /// Attempts that arrived in this second and have since been started.
     pub(super) begun: u32,
-    /// … and how long they waited for that, in all.
+    /// Their total queueing delay.
     pub(super) waits: Time,
 }
 
 impl Server {
-    /// One of the system's servers; each has the same part of its slots and of its queue.
+    /// Creates a server with an equal share of the system's workers and queue.
     pub(super) fn new(system: &System) -> Server {
         let servers = system.servers() as usize;
-        let discipline = match system.newest_first {
-            true => Discipline::Lifo,
-            false => Discipline::Fifo,
+        let discipline = if system.newest_first {
+            Discipline::Lifo
+        } else {
+            Discipline::Fifo
         };
-        // No bound, shared out, is still more than ever wait.
+        // A share of an unbounded queue is still too large to fill.
         let (slots, queue) = ((system.slots / servers).max(1), system.queue / servers);
         Server {
             pool: Pool::new(Capacity { slots, queue, discipline }),
@@ -56,11 +57,13 @@ impl Server {
 
     fn begin(&mut self, job: Job, cx: &mut Cx<Msg>) {
         let now = cx.now();
-        let done = self.trouble.map_or(now + job.work, |t| t.done(now, job.work));
+        let end = self
+            .trouble
+            .map_or(now + job.work, |t| t.completion_time(now, job.work));
         let second = self.second(job.arrived);
         second.begun += 1;
         second.waits += now - job.arrived;
-        cx.set_timer(done - now, self.pool.serve(job));
+        cx.set_timer(end - now, self.pool.serve(job));
     }
 }
 

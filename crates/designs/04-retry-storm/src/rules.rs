@@ -1,11 +1,11 @@
 //! The built-in policies, used by the lab and as baselines for answers, and the settings for one service.
 
-use super::policy::{Answer, Gate, Next, Policy, Seen};
-use super::system::System;
+use crate::policy::{Answer, Gate, Next, Observation, Policy};
+use crate::system::System;
 use judge::Percent;
 use sim::{Time, ms, secs};
 
-// The released name. It is here because `aliases` depends on this module.
+// The name in earlier releases.
 #[doc(hidden)]
 pub use self::UNBOUNDED as NO_BOUND;
 
@@ -14,7 +14,7 @@ pub use self::UNBOUNDED as NO_BOUND;
 pub struct NeverRetry;
 
 impl Policy for NeverRetry {
-    fn on_failure(&mut self, _: &Seen) -> Next {
+    fn on_failure(&mut self, _: &Observation) -> Next {
         Next::GiveUp
     }
 }
@@ -43,17 +43,17 @@ impl RetryUpTo {
 pub const LONGEST_PAUSE: Time = ms(20_000);
 
 impl Policy for RetryUpTo {
-    fn on_failure(&mut self, seen: &Seen) -> Next {
-        if seen.tries >= self.tries {
+    fn on_failure(&mut self, observation: &Observation) -> Next {
+        if observation.tries >= self.tries {
             return Next::GiveUp;
         }
-        // One more than the share, or a process with few requests would have none.
-        let allowed = 1.0 + f64::from(seen.process.first_tries) * self.budget.fraction();
-        if self.budget.0 < 100.0 && f64::from(seen.process.retries) >= allowed {
+        // The extra retry ensures that a process with little traffic can still retry.
+        let allowed = 1.0 + f64::from(observation.process.first_tries) * self.budget.fraction();
+        if self.budget.0 < 100.0 && f64::from(observation.process.retries) >= allowed {
             return Next::GiveUp;
         }
-        let most = (self.pause * (1 << (seen.tries - 1).min(20))).min(LONGEST_PAUSE);
-        Next::Retry(most.scale(seen.random))
+        let limit = (self.pause * (1 << (observation.tries - 1).min(20))).min(LONGEST_PAUSE);
+        Next::Retry(limit.scale(observation.random))
     }
 }
 
@@ -76,19 +76,22 @@ pub struct Breaker {
 }
 
 impl Policy for Breaker {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
-        let (bad, good) = (seen.process.failures, seen.process.successes);
+    fn may_send(&mut self, observation: &Observation) -> Gate {
+        let (failures, successes) = (observation.process.failures, observation.process.successes);
         let open = match self.opens {
-            Opens::AtFailures(most) => bad >= most,
-            Opens::AtShare(share) => bad + good >= 20 && f64::from(bad) >= f64::from(bad + good) * share.fraction(),
+            Opens::AtFailures(limit) => failures >= limit,
+            Opens::AtShare(share) => {
+                failures + successes >= 20 && f64::from(failures) >= f64::from(failures + successes) * share.fraction()
+            }
         };
         if open { Gate::Reject } else { Gate::Send }
     }
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
-        match seen.tries < self.tries {
-            true => Next::Retry(Time::ZERO),
-            false => Next::GiveUp,
+    fn on_failure(&mut self, observation: &Observation) -> Next {
+        if observation.tries < self.tries {
+            Next::Retry(Time::ZERO)
+        } else {
+            Next::GiveUp
         }
     }
 }
@@ -115,8 +118,8 @@ pub struct Settings {
 pub const UNBOUNDED: usize = usize::MAX;
 
 impl Settings {
-    /// The system with these settings.
-    pub(super) fn within(&self, system: System) -> System {
+    /// Applies these settings to a system.
+    pub(crate) fn apply_to(&self, system: System) -> System {
         System {
             queue: self.queue,
             time_out: self.time_out.clamp(ms(1), secs(600)),
@@ -125,8 +128,8 @@ impl Settings {
         }
     }
 
-    /// The policy that they stand for.
-    pub(super) fn policy(&self) -> Answer {
+    /// The retry policy that these settings describe.
+    pub(crate) fn policy(&self) -> Answer {
         Box::new(RetryUpTo { tries: self.tries.max(1), pause: Time::ZERO, budget: self.retry_limit })
     }
 }

@@ -1,50 +1,50 @@
-//! The processes: they take requests, send tries, wait for them, and ask their policies what to do when one fails.
+//! The calling processes, which accept requests, send attempts and consult their policies.
 
 use super::measure::{AT_ONCE, SLICE, Slice, Totals};
 use super::{Msg, System};
-use crate::retry_storm::policy::{Answer, Counts, Failure, Gate, Next, Policy, Seen};
+use crate::policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
 use sim::parts::{Arrivals, InFlight, Key, Window, slice_at};
 use sim::{Cx, Id, Node, NodeView, Stream, Time, TimerId, secs};
 
-/// The most tries of one request, whatever its policy says.
-const MOST_TRIES: u32 = 10;
+/// The cap on attempts per request, whatever the policy decides.
+const MAX_ATTEMPTS: u32 = 10;
 
-/// The shard that can be dead.
+/// The shard that can be down.
 const DEAD_SHARD: u32 = 0;
 
-/// A request and what became of it so far.
+/// A request in flight.
 struct Request {
-    began: Time,
+    arrived_at: Time,
     process: usize,
     shard: u32,
-    /// Does it need a shard that is not dead?
+    /// Whether its shard is healthy.
     good: bool,
-    /// Tries of this call.
+    /// Attempts in the current call from the layer above.
     tries: u32,
-    /// Calls so far: the caller of the process may ask again.
+    /// Calls from the layer above so far.
     calls: u32,
-    /// Tries over all calls.
+    /// Attempts across all calls.
     attempt: u32,
-    luck: Stream,
+    rng: Stream,
     timer: Option<TimerId>,
 }
 
-/// Kinds of timers.
+/// Timer kinds.
 const ARRIVAL: u16 = 0;
-const TIME_OUT: u16 = 1;
+const TIMEOUT: u16 = 1;
 const RETRY: u16 = 2;
 const END: u16 = 3;
 
-/// Counts over the last ten seconds, forgotten half a second at a time.
-type TenSeconds = Window<Counts, 20>;
+/// Counters for the last 10 s, which expire in steps of 500 ms.
+type RecentCounts = Window<Counts, 20>;
 
 sim::merge!(Counts { first_tries, retries, successes, failures });
 
 /// One process.
 struct Process {
     policy: Answer,
-    all: TenSeconds,
-    shards: Vec<TenSeconds>,
+    all: RecentCounts,
+    shards: Vec<RecentCounts>,
 }
 
 /// All processes.
@@ -52,21 +52,21 @@ pub struct Clients {
     system: System,
     processes: Vec<Process>,
     arrivals: Arrivals,
-    gaps: Stream,
-    /// What policies see as `random` before a try; a stream of its own, so that asking changes no request's luck.
-    gates: Stream,
+    arrival_rng: Stream,
+    /// Supplies `random` to `may_send`. It is a separate stream so that it doesn't affect any request's random draws.
+    gate_rng: Stream,
     seed: u64,
     requests: InFlight<Request>,
     arrived: u64,
-    /// What was measured.
+    /// The measurements so far.
     pub(super) totals: Totals,
 }
 
-/// Requests draw from streams of this number and above.
-const FIRST_REQUEST: u64 = 1 << 32;
+/// Each request has its own random stream, numbered from here.
+const FIRST_REQUEST_STREAM: u64 = 1 << 32;
 
 impl Clients {
-    /// The processes of a system, each with a fresh policy.
+    /// Creates the processes, each with a new instance of the policy.
     pub(super) fn new(system: &System, policy: &mut dyn FnMut() -> Answer, seed: u64) -> Clients {
         let process = |_| Process {
             policy: policy(),
@@ -76,8 +76,8 @@ impl Clients {
         Clients {
             processes: (0..system.processes).map(process).collect(),
             arrivals: Arrivals::Steady { per_s: system.rate, until: system.end },
-            gaps: Stream::new(seed, u64::MAX),
-            gates: Stream::new(seed, u64::MAX - 1),
+            arrival_rng: Stream::new(seed, u64::MAX),
+            gate_rng: Stream::new(seed, u64::MAX - 1),
             seed,
             requests: InFlight::default(),
             arrived: 0,
@@ -87,28 +87,28 @@ impl Clients {
     }
 
     fn arrive(&mut self, cx: &mut Cx<Msg>) {
-        let began = cx.now();
-        let mut luck = Stream::new(self.seed, FIRST_REQUEST + self.arrived);
+        let arrived_at = cx.now();
+        let mut rng = Stream::new(self.seed, FIRST_REQUEST_STREAM + self.arrived);
         self.arrived += 1;
-        let process = luck.below(0, self.system.processes.into()) as usize;
-        let shard = luck.below(0, self.system.shards.into()) as u32;
+        let process = rng.below(0, self.system.processes.into()) as usize;
+        let shard = rng.below(0, self.system.shards.into()) as u32;
         let good = !self.system.dead_shard || shard != DEAD_SHARD;
-        let slice = self.slice(began);
+        let slice = self.slice(arrived_at);
         slice.requests += 1;
         slice.good += u64::from(good);
-        let request = Request { began, process, shard, good, tries: 0, calls: 1, attempt: 0, luck, timer: None };
+        let request = Request { arrived_at, process, shard, good, tries: 0, calls: 1, attempt: 0, rng, timer: None };
         let key = self.requests.open(request);
         self.attempt(key, cx);
     }
 
-    /// What the request's policy sees.
-    fn seen(&mut self, key: Key, failure: Failure, now: Time, random: f64) -> Seen {
+    /// The input to the request's policy.
+    fn observation(&mut self, key: Key, failure: Failure, now: Time, random: f64) -> Observation {
         let request = &self.requests[key];
         let process = &mut self.processes[request.process];
-        Seen {
+        Observation {
             tries: request.tries,
             failure,
-            waited: now - request.began,
+            waited: now - request.arrived_at,
             now,
             shard: request.shard,
             random,
@@ -128,13 +128,13 @@ impl Clients {
         &mut *self.processes[self.requests[key].process].policy
     }
 
-    /// Sends a try, if the policy lets it.
+    /// Sends an attempt, if the policy allows it.
     fn attempt(&mut self, key: Key, cx: &mut Cx<Msg>) {
         let now = cx.now();
-        let random = self.gates.unit();
-        let seen = self.seen(key, Failure::None, now, random);
+        let random = self.gate_rng.unit();
+        let observation = self.observation(key, Failure::None, now, random);
         let Request { good, attempt, .. } = self.requests[key];
-        if self.policy(key).may_send(&seen) == Gate::Reject {
+        if self.policy(key).may_send(&observation) == Gate::Reject {
             if attempt == 0 {
                 let slice = self.slice(now);
                 slice.held_back += 1;
@@ -155,11 +155,11 @@ impl Clients {
         let request = &mut self.requests[key];
         request.tries += 1;
         request.attempt += 1;
-        request.timer = Some(cx.set_timer(system.time_out, key.tag(TIME_OUT)));
-        // Three draws a try, whatever comes of it; a request's n-th try has the same luck under every policy.
-        let lost = request.luck.chance(system.lost);
-        let failing = request.luck.chance(system.failing);
-        let work = request.luck.exponential(system.work);
+        request.timer = Some(cx.set_timer(system.time_out, key.tag(TIMEOUT)));
+        // Always draw three numbers, so that a request's nth attempt is the same under every policy.
+        let lost = request.rng.chance(system.lost);
+        let failing = request.rng.chance(system.failing);
+        let work = request.rng.exponential(system.work);
         self.totals.most_tries = self.totals.most_tries.max(request.tries);
         if !lost {
             let work = (!failing && good).then_some(work);
@@ -171,13 +171,13 @@ impl Clients {
         let now = cx.now();
         self.count(key, now, |c| c.successes += 1);
         self.slice(now).useful += 1;
-        let seen = self.seen(key, Failure::None, now, 0.0);
-        self.policy(key).on_success(&seen);
-        let began = self.requests[key].began;
-        if now - began <= self.system.patience {
-            self.slice(began).succeeded += 1;
-            if (self.system.judged.0..self.system.judged.1).contains(&began) {
-                self.totals.users.record(now - began);
+        let observation = self.observation(key, Failure::None, now, 0.0);
+        self.policy(key).on_success(&observation);
+        let arrived_at = self.requests[key].arrived_at;
+        if now - arrived_at <= self.system.patience {
+            self.slice(arrived_at).succeeded += 1;
+            if (self.system.judged.0..self.system.judged.1).contains(&arrived_at) {
+                self.totals.users.record(now - arrived_at);
             }
         }
         self.requests.close(key);
@@ -187,17 +187,17 @@ impl Clients {
         let now = cx.now();
         self.count(key, now, |c| c.failures += 1);
         self.slice(now).queue_full += u64::from(failure == Failure::Refused);
-        let seen = self.seen(key, failure, now, cx.rng().unit());
-        let next = self.policy(key).on_failure(&seen);
+        let observation = self.observation(key, failure, now, cx.rng().unit());
+        let next = self.policy(key).on_failure(&observation);
         let request = &mut self.requests[key];
         match next {
-            Next::Retry(after) if request.attempt < MOST_TRIES => {
+            Next::Retry(after) if request.attempt < MAX_ATTEMPTS => {
                 self.count(key, now, |c| c.retries += 1);
                 self.totals.at_once += u64::from(after < AT_ONCE);
                 cx.set_timer(after, key.tag(RETRY));
             }
             _ if request.calls < self.system.calls => {
-                // The caller does not know what was tried for it, and begins anew.
+                // The layer above doesn't know about the earlier attempts, and starts again.
                 request.calls += 1;
                 request.tries = 0;
                 cx.set_timer(Time::ZERO, key.tag(RETRY));
@@ -217,14 +217,15 @@ impl Node for Clients {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        // After this nothing can be of use to a user.
+        // By then, every user's deadline has passed.
         cx.set_timer(self.system.end + self.system.patience, Key::NONE.tag(END));
-        self.arrivals.schedule(&mut self.gaps, Key::NONE.tag(ARRIVAL), cx);
+        self.arrivals
+            .schedule(&mut self.arrival_rng, Key::NONE.tag(ARRIVAL), cx);
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         let Msg::Back(key, failure) = msg else { return };
-        // An answer to a try that has timed out finds nobody.
+        // Ignore the response to an attempt that has timed out.
         let Some(timer) = self.requests.get_mut(key).and_then(|request| request.timer.take()) else {
             return;
         };
@@ -239,9 +240,10 @@ impl Node for Clients {
         match Key::of(tag) {
             (ARRIVAL, _) => {
                 self.arrive(cx);
-                self.arrivals.schedule(&mut self.gaps, Key::NONE.tag(ARRIVAL), cx);
+                self.arrivals
+                    .schedule(&mut self.arrival_rng, Key::NONE.tag(ARRIVAL), cx);
             }
-            (TIME_OUT, key) => {
+            (TIMEOUT, key) => {
                 let request = &mut self.requests[key];
                 request.timer = None;
                 if self.system.withdraw {
@@ -249,7 +251,7 @@ impl Node for Clients {
                 }
                 self.failed(key, Failure::TimedOut, cx);
             }
-            // Whoever answers an earlier try is too late now.
+            // A new key makes responses to earlier attempts stale.
             (RETRY, key) => {
                 let key = self.requests.renew(key);
                 self.attempt(key, cx);

@@ -49,7 +49,7 @@ pub struct Counts {
 
 /// The input to a policy. It contains only what the policy's own process can observe.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// The number of attempts made for this request so far.
     pub tries: u32,
     /// How the last attempt failed.
@@ -68,22 +68,26 @@ pub struct Seen {
     pub this_shard: Counts,
 }
 
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
+
 /// A learner's policy, as passed to the checker.
 pub type Answer = Box<dyn Policy>;
 
 /// A retry policy. Each process has its own instance, which handles all of that process's requests.
 pub trait Policy {
     /// Called before every attempt, including the first.
-    fn may_send(&mut self, seen: &Seen) -> Gate {
-        let _ = seen;
+    fn may_send(&mut self, observation: &Observation) -> Gate {
+        let _ = observation;
         Gate::Send
     }
 
     /// Called after every attempt that gets a response within the timeout.
-    fn on_success(&mut self, seen: &Seen) {
-        let _ = seen;
+    fn on_success(&mut self, observation: &Observation) {
+        let _ = observation;
     }
 
-    /// Called after every failed attempt. The counters in `seen` already include that failure.
-    fn on_failure(&mut self, seen: &Seen) -> Next;
+    /// Called after every failed attempt. The counters in `observation` already include that failure.
+    fn on_failure(&mut self, observation: &Observation) -> Next;
 }

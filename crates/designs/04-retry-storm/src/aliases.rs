@@ -2,17 +2,11 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Gate, Limit};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Expect, Gate, Limit};
 use judge::{Bound, Percent};
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::some_attempts_lost as some_tries_lost;
-}
 
 impl Gate {
     #[doc(hidden)]
@@ -53,37 +47,31 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn users_served(self, bound: Bound<Percent>) -> Self {
         self.success_rate(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn users_p99(self, bound: Bound<Time>) -> Self {
         self.latency_p99(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn extra_tries(self, bound: Bound<Percent>) -> Self {
         self.retry_rate(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn tries_at_the_peak(self, bound: Bound<f64>) -> Self {
         self.peak_amplification(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn well_again(self, bound: Bound<Time>) -> Self {
         self.recovery_time(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn good_requests_held_back(self, bound: Bound<Percent>) -> Self {
         self.healthy_requests_rejected(bound)
     }

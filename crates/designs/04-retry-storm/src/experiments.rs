@@ -1,9 +1,9 @@
-//! Published results, simulated again: the ledger calls these as it calls the closed forms.
+//! Reproduces published results in simulation. The ledger calls these in the same way as closed-form models.
 
-use super::contention::CONTENTION;
-use super::rules::RetryUpTo;
-use super::system::{System, SystemRun, Trouble};
-use crate::lab::SEED;
+use crate::contention::CONTENTION;
+use crate::rules::RetryUpTo;
+use crate::system::{System, SystemRun, Trouble};
+use design_kit::lab::SEED;
 use judge::percent;
 use models::{Input, Model, exactly, input, output};
 use sim::{Time, secs};
@@ -11,20 +11,20 @@ use sim::{Time, secs};
 /// The experiments of this design.
 pub static ALL: &[Model] = &[BRONSON, BRONSON_THRESHOLD, CONTENTION];
 
-/// The outage of the published example begins here.
+/// When the outage in the published example starts.
 const OUTAGE_FROM: Time = secs(20);
-/// How long a run goes on after the outage: long enough to drain what can be drained.
+/// How long a run continues after the outage. This is enough to drain any backlog that can drain.
 const AFTER: Time = secs(1_200);
-/// The last part of a run, which is measured.
-const LAST: Time = secs(120);
+/// The length of the measurement period at the end of a run.
+const MEASURED: Time = secs(120);
 
-/// A dependency of this capacity through an outage: tries a second and useful answers a second at the end of the run.
+/// Simulates an outage, and returns the attempt rate and the goodput at the end of the run.
 fn outage(load: f64, capacity: f64, tries: u32, outage_s: f64, retries_per_s: f64) -> [f64; 2] {
     let lasting = Time::from_ms_f64(outage_s * 1_000.0);
     let end = OUTAGE_FROM + lasting + AFTER;
     let slots = 30;
     let system = System {
-        // One process, so that its limit is the whole system's.
+        // With one process, its retry budget applies to the whole system.
         processes: 1,
         rate: load,
         slots,
@@ -36,8 +36,8 @@ fn outage(load: f64, capacity: f64, tries: u32, outage_s: f64, retries_per_s: f6
     let budget = percent(100.0 * retries_per_s / load);
     let policy = RetryUpTo { budget, ..RetryUpTo::at_once(tries) };
     let run = SystemRun::new(&system, &mut || Box::new(policy), SEED).finish();
-    let last = run.totals().span(end - LAST, end);
-    [last.tries(), last.useful].map(|count| count as f64 / LAST.as_secs())
+    let last = run.totals().span(end - MEASURED, end);
+    [last.tries(), last.useful].map(|count| count as f64 / MEASURED.as_secs())
 }
 
 const CAPACITY: Input = input("capacity", "Capacity", "per s", (50.0, 300.0, 600.0), false);
@@ -49,7 +49,8 @@ const TRIES: Input = input(
     true,
 );
 
-/// Bronson et al., *Metastable Failures in Distributed Systems*, HotOS 2021, section 2.1: load and useful work long after an outage.
+/// Bronson et al., *Metastable Failures in Distributed Systems*, HotOS 2021, section 2.1: load and goodput long after
+/// an outage.
 pub const BRONSON: Model = Model {
     id: "retry_storm.bronson",
     title: "Load and goodput, 20 minutes after an outage",
@@ -78,7 +79,7 @@ pub const BRONSON: Model = Model {
     },
 };
 
-/// The same example: the highest load at which the system comes back by itself, found by halving.
+/// For the same example, the highest load at which the system recovers by itself, found by bisection.
 pub const BRONSON_THRESHOLD: Model = Model {
     id: "retry_storm.bronson_threshold",
     title: "The highest load at which a system recovers from an outage",
@@ -92,12 +93,16 @@ pub const BRONSON_THRESHOLD: Model = Model {
     outputs: &[output("load", "Highest load that recovers", "per s", 0)],
     run: |values| {
         let [capacity, tries, outage_s] = exactly(values)?;
-        let (mut back, mut down) = (0.2 * capacity / tries, capacity);
-        while down - back > 0.005 * capacity {
-            let load = 0.5 * (back + down);
+        let (mut recovers, mut stays_down) = (0.2 * capacity / tries, capacity);
+        while stays_down - recovers > 0.005 * capacity {
+            let load = 0.5 * (recovers + stays_down);
             let [_, useful] = outage(load, capacity, tries as u32, outage_s, load);
-            if useful > 0.5 * load { back = load } else { down = load }
+            if useful > 0.5 * load {
+                recovers = load
+            } else {
+                stays_down = load
+            }
         }
-        Ok(vec![back])
+        Ok(vec![recovers])
     },
 };

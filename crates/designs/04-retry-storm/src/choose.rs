@@ -1,0 +1,162 @@
+//! Step `choose`: the queue size, timeout and retries for three services, and a claim about one of them.
+
+use crate::claims::{CLAIM_RUNS, Claim, ClaimCheck, LOST};
+use crate::lab::system_with;
+use crate::rules::{Settings, UNBOUNDED};
+use crate::system::{System, Trouble};
+use crate::trial::{Candidate, Measured, Setup, lab_settings_for};
+use crate::{FOLDER, misconceptions};
+use design_kit::claim::{Miss, Preference, with_lab_settings};
+use design_kit::experiment::{Chosen, ScenarioSpec};
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use sim::secs;
+use std::panic::Location;
+
+/// A learner's answer to this step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plan {
+    /// Settings for the checkout.
+    pub checkout: Settings,
+    /// Settings for the feed.
+    pub feed: Settings,
+    /// Settings for the nightly batch.
+    pub batch: Settings,
+    /// The reasoning behind the checkout's settings.
+    pub claim: Claim,
+}
+
+/// One service in one scenario, ready to run with a learner's settings.
+pub type Scenario = design_kit::trial::Scenario<Plan, Measured>;
+
+/// The name of [`Scenario`] in earlier releases.
+#[doc(hidden)]
+pub type Trying = Scenario;
+
+/// A service's key, and how to select its settings from a plan.
+type Service = (&'static str, fn(Plan) -> Candidate);
+
+const CHECKOUT: Service = ("checkout", |plan| candidate(plan.checkout, false));
+const FEED: Service = ("feed", |plan| candidate(plan.feed, plan.feed == plan.checkout));
+const BATCH: Service = ("batch", |plan| candidate(plan.batch, plan.batch == plan.checkout));
+
+fn candidate(settings: Settings, reused: bool) -> Candidate {
+    Candidate { policy: settings.policy(), chosen: Some(Chosen { settings, reused }) }
+}
+
+fn scenario((key, select): Service, description: &'static str, knobs: &'static str, period: (u64, u64)) -> Scenario {
+    let system = Setup { system: system_with(knobs, period), chosen: None };
+    Scenario {
+        spec: ScenarioSpec { key, description, knobs, system },
+        misconceptions: misconceptions::CHOOSE,
+        select,
+    }
+}
+
+/// The checkout in steady state: 2% of attempts are lost, and users wait up to 5 s.
+pub fn checkout() -> Scenario {
+    scenario(
+        CHECKOUT,
+        "for the checkout in steady state",
+        "stall_lasts=0 lost=2 patience=5 run_lasts=30",
+        (5, 30),
+    )
+}
+
+/// The checkout with a 10 s stall.
+pub fn checkout_in_a_stall() -> Scenario {
+    scenario(
+        CHECKOUT,
+        "in the checkout's stall scenario",
+        "patience=5 run_lasts=50",
+        (10, 50),
+    )
+}
+
+/// The feed in steady state: 2% of attempts are lost, and the page waits up to 400 ms.
+pub fn feed() -> Scenario {
+    scenario(
+        FEED,
+        "for the feed in steady state",
+        "stall_lasts=0 lost=2 patience=0.4 run_lasts=30",
+        (5, 30),
+    )
+}
+
+/// The feed while the dependency runs at 70% capacity for 15 s.
+pub fn feed_in_a_slow_down() -> Scenario {
+    scenario(
+        FEED,
+        "for the feed during the slowdown",
+        "stall_lasts=15 capacity_left=70 patience=0.4 run_lasts=30",
+        (10, 25),
+    )
+}
+
+/// The nightly batch job: 2% of attempts are lost, the dependency stalls for 10 s, and an item may take 5 minutes.
+pub fn batch() -> Scenario {
+    let mut batch = scenario(
+        BATCH,
+        "in the batch job's stall scenario",
+        "lost=2 patience=300 run_lasts=100",
+        (5, 40),
+    );
+    // An item that arrives in the first 40 s may complete much later.
+    batch.spec.system.system.end = secs(100);
+    batch
+}
+
+/// Checks the claim about the checkout's settings.
+#[track_caller]
+pub fn claim_of(plan: fn() -> Plan) -> Judged {
+    Judged::by(FOLDER, CLAIM_RUNS, TestId::of(Location::caller()), move || {
+        let Plan { checkout, claim, .. } = plan();
+        let (configure, policy) = (|system| checkout.apply_to(system), || checkout.policy());
+        let user_settings = "patience=5";
+        let annotate = |settings: &str, miss: Miss| {
+            let mut lab = lab_settings_for(&checkout);
+            lab.arguments = format!("{settings} {user_settings} {}", lab.arguments)
+                .trim_start()
+                .into();
+            with_lab_settings(miss, lab)
+        };
+        let check = ClaimCheck { claim, user_settings, annotate: &annotate, configure: &configure, policy: &policy };
+        check.check_predictions()?;
+        check.check_bottleneck(LOST, |t| t.users.quantile(0.99).as_ms())?;
+        check.check_crossover(|bounded, stall_end| {
+            let (from, to) = (Trouble::STALL.from, stall_end + secs(30));
+            let success_rate = |queue| {
+                let system = System { queue, end: to, ..bounded.clone() };
+                check.run(&system).success(from, to)
+            };
+            let unbounded = |why| Preference::new("an unbounded queue", why);
+            match success_rate(bounded.queue) - success_rate(UNBOUNDED) {
+                0.01.. => Preference::new("your queue", "it has a higher success rate"),
+                ..=-0.01 => unbounded("it has a higher success rate"),
+                _ => unbounded("it has about the same success rate and needs one less setting"),
+            }
+        })
+    })
+    .lab_shows("with your settings")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use design_kit::testing::assert_scenarios_replay;
+    use judge::Percent;
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let scenarios = [
+            checkout(),
+            checkout_in_a_stall(),
+            feed(),
+            feed_in_a_slow_down(),
+            batch(),
+        ];
+        let settings = Settings { queue: 500, time_out: secs(1), tries: 2, retry_limit: Percent(10.0), calls: 1 };
+        assert_scenarios_replay(scenarios, &LAB, &|| candidate(settings, false));
+    }
+}

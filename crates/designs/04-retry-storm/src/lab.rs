@@ -1,0 +1,102 @@
+//! The lab, which runs two retry policies on the same requests and the same fault.
+
+use crate::comparison::{Pair, Period};
+use crate::knobs::{self, KNOBS, UNBOUNDED_QUEUE};
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::system::{System, SystemRun, Trouble};
+use design_kit::Comparison;
+use design_kit::comparison::Side;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use sim::{Time, ms, secs};
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "Retry policies",
+    setup: "Compare two retry policies on ten processes that call a dependency. The dependency has capacity for 500 \
+            attempts/s, and a stall or slowdown begins 10 s into the run. Both policies get the same requests, with \
+            the same service times.",
+    knobs: &KNOBS,
+    map: MapAxes {
+        across: knobs::REQUEST_RATE.name,
+        down: knobs::FAULT_DURATION.name,
+        result: "served_chosen",
+    },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let system = system(values);
+    let sides = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| {
+        let policy = values.get(&knob);
+        Side {
+            name: knob.option(policy).label,
+            run: SystemRun::new(&system, &mut || policy.build(values), seed),
+        }
+    });
+    let period = Period {
+        from: system.trouble.map_or(secs(5), |fault| fault.from),
+        all_facts: true,
+        caption: "From the start of the fault to the end of the run".into(),
+        success_label: "Success rate from the start of the fault to the end of the run",
+    };
+    Pair::new(sides, system, period).into_lab_run()
+}
+
+fn system(values: &KnobValues) -> System {
+    let seconds = |value: f64| Time::from_ms_f64(value * 1_000.0);
+    let (lasting, speed) = (
+        seconds(values.get(&knobs::FAULT_DURATION)),
+        values.get(&knobs::CAPACITY_LEFT) / 100.0,
+    );
+    System {
+        processes: values.get(&knobs::PROCESSES) as u32,
+        rate: values.get(&knobs::REQUEST_RATE),
+        time_out: Time::from_ms_f64(values.get(&knobs::TIMEOUT)),
+        calls: values.get(&knobs::UPSTREAM_CALLS) as u32,
+        patience: seconds(values.get(&knobs::USER_DEADLINE)),
+        work: Time::from_ms_f64(values.get(&knobs::SERVICE_TIME)),
+        queue: match values.get(&knobs::QUEUE_SIZE) {
+            UNBOUNDED_QUEUE.. => usize::MAX,
+            bound => bound as usize,
+        },
+        newest_first: values.get(&knobs::LIFO_QUEUE),
+        withdraw: values.get(&knobs::CANCEL_ON_TIMEOUT),
+        own_queues: values.get(&knobs::ONE_QUEUE_PER_SHARD),
+        network: Time::from_ms_f64(values.get(&knobs::NETWORK_LATENCY)),
+        lost: values.get(&knobs::LOST_ATTEMPTS) / 100.0,
+        failing: values.get(&knobs::ERROR_RATE) / 100.0,
+        dead_shard: values.get(&knobs::ONE_SHARD_DOWN),
+        trouble: (lasting > ms(0) && speed < 1.0).then_some(Trouble { lasting, speed, ..Trouble::STALL }),
+        end: secs(values.get(&knobs::RUN_DURATION) as u64),
+        ..System::default()
+    }
+}
+
+/// The system for lab settings such as `failing=20`, measured from second `from` until the run ends at second `to`.
+/// Scenarios use it so that the lab can reproduce them.
+pub(crate) fn system_with(settings: &str, (from, to): (u64, u64)) -> System {
+    System { judged: (secs(from), secs(to)), end: secs(to), ..system(&KNOBS.parse(settings)) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use design_kit::testing;
+
+    #[test]
+    fn the_default_system_matches_the_lab_with_no_fault() {
+        assert_eq!(system(&KNOBS.parse("stall_lasts=0 run_lasts=30")), System::default());
+    }
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("run_lasts", "40"), ("stall_lasts", "2.5")], 20_000);
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[("requests_per_second", "20")]);
+    }
+}

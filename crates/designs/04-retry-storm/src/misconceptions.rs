@@ -1,0 +1,463 @@
+//! The misconceptions that a failed step can demonstrate. Each has a stored wrong answer of the same name.
+//!
+//! A verdict names a misconception only if its signature, a predicate on the measurements, is true.
+
+use crate::probes::Probes;
+use crate::system::{Slice, System, ratio};
+use crate::trial::{
+    Evidence, HEALTHY_REQUESTS_REJECTED, LATENCY_P99, PEAK_AMPLIFICATION, RECOVERY_TIME, RETRY_RATE, SUCCESS_RATE,
+    counts, format_time, mostly_immediate, peak_amplification, retry_rate, success_rate, system,
+};
+use design_kit::format::percentage;
+use design_kit::trial::{Misconception, Objective};
+use judge::Percent;
+use sim::{Time, secs};
+
+/// The peak amplification from which a policy counts as flooding the dependency.
+const FLOOD_AMPLIFICATION: f64 = 1.8;
+
+/// Whether too many attempts could explain the unmet objective.
+fn affected_by_retries(unmet: &Objective) -> bool {
+    [
+        &RECOVERY_TIME.objective,
+        &PEAK_AMPLIFICATION.objective,
+        &SUCCESS_RATE.objective,
+        &RETRY_RATE.objective,
+    ]
+    .contains(&unmet)
+}
+
+/// Whether nearly every request used all its attempts at the peak, with no retry budget to stop it.
+fn unlimited(e: &Evidence) -> bool {
+    let max_attempts = f64::from(e.totals.most_tries);
+    peak_amplification(e) >= FLOOD_AMPLIFICATION
+        && peak_amplification(e) >= 0.8 * max_attempts
+        && e.probes.retries_when_all_fails
+}
+
+/// Whether every request used all its attempts during the fault, and none was rejected locally.
+fn floods(e: &Evidence, unmet: &Objective) -> bool {
+    // A flood explains a failure to recover only if it continued. A policy that backs off has a different problem.
+    let continued = *unmet != RECOVERY_TIME || retry_rate(e).0 >= 50.0;
+    affected_by_retries(unmet) && system(e).trouble.is_some() && counts(e).held_back == 0 && unlimited(e) && continued
+}
+
+/// Whether the last flood was followed by 10 s with almost no retries, in which most requests still failed.
+fn retries_ran_out(e: &Evidence) -> bool {
+    let (from, to) = system(e).judged;
+    let starts = (from.as_secs() as u64..to.as_secs() as u64).step_by(5);
+    let spans: Vec<Slice> = starts.map(|at| e.totals.span(secs(at), secs(at + 5))).collect();
+    let tries = |s: &Slice| ratio(s.tries(), s.requests);
+    let is_starved = |s: &&Slice| tries(s) < 1.1 && 2 * s.succeeded < s.requests;
+    let last_flood = spans.iter().rposition(|s| tries(s) >= FLOOD_AMPLIFICATION);
+    last_flood.is_some_and(|i| spans[i..].iter().filter(is_starved).count() >= 2)
+}
+
+/// Whether the objective was missed because requests were rejected locally with no stall or slowdown.
+fn rejected_without_overload(e: &Evidence, unmet: &Objective) -> bool {
+    (*unmet == HEALTHY_REQUESTS_REJECTED || *unmet == SUCCESS_RATE)
+        && system(e).trouble.is_none()
+        && counts(e).held_back > 0
+}
+
+/// Whether a success or recovery objective was missed in a scenario with a stall or slowdown.
+fn missed_during_fault(e: &Evidence, unmet: &Objective) -> bool {
+    (*unmet == RECOVERY_TIME || *unmet == SUCCESS_RATE) && system(e).trouble.is_some()
+}
+
+/// Seconds of work in a full queue.
+fn queue_seconds(system: &System) -> f64 {
+    system.queue as f64 / system.capacity()
+}
+
+/// The longest that anyone waits for an attempt.
+fn max_wait(system: &System) -> Time {
+    system.time_out.min(system.patience)
+}
+
+/// The percentage of completed attempts that were too late for the timeout, or for the user's deadline if it is
+/// shorter.
+fn late_responses(e: &Evidence) -> Percent {
+    let (c, System { patience, time_out, .. }) = (counts(e), system(e));
+    let useful = if patience < time_out { c.succeeded } else { c.useful };
+    Percent::of(1.0 - ratio(useful.min(c.served), c.served.max(1)))
+}
+
+/// Whether the success rate was missed because of isolated failures, with no requests rejected locally.
+fn missed_on_isolated_failures(e: &Evidence, unmet: &Objective) -> bool {
+    *unmet == SUCCESS_RATE && counts(e).held_back == 0 && ["lost", "errors"].contains(&e.scenario.key)
+}
+
+/// Explains how the policy drew conclusions from too few attempts.
+fn describe_small_sample(e: &Evidence) -> String {
+    if e.probes.stops_when_quiet {
+        let missed = percentage(Percent::of(1.0 - success_rate(e).fraction()));
+        return format!(
+            "after one timeout, your policy stops sending if that was the process's only attempt, but keeps sending if \
+             the process has had 392 successes; {missed} of requests failed when 5% of attempts were lost"
+        );
+    }
+    format!(
+        "after a timeout, your policy gives up if the process has handled only two requests, but retries if the \
+         process has had 392 successes; the retry rate was {} when 5% of attempts were lost",
+        percentage(retry_rate(e))
+    )
+}
+
+/// The counters for the last 10 s of the measurement period, which show whether the overload persists.
+fn final_counts(e: &Evidence) -> Slice {
+    let (_, to) = system(e).judged;
+    e.totals.span(to - secs(10), to)
+}
+
+/// The attempt rate in those 10 s, per run.
+fn final_attempt_rate(e: &Evidence) -> f64 {
+    final_counts(e).tries() as f64 / 10.0 / e.totals.runs.max(1) as f64
+}
+
+/// Describes the peak amplification.
+fn describe_peak(e: &Evidence) -> String {
+    format!(
+        "the processes sent {:.1} attempts per incoming request at the peak",
+        peak_amplification(e)
+    )
+}
+
+/// Misconceptions about the retry policy.
+pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
+    Misconception {
+        key: "never_retry",
+        signature: |e, unmet| {
+            *unmet == SUCCESS_RATE
+                && counts(e).retries == 0
+                && counts(e).held_back == 0
+                && !e.probes.retries_timeouts
+                && !e.probes.retries_errors
+        },
+        assumes: "rare errors are someone else's problem",
+        instead: |e| {
+            format!(
+                "no retries were sent, and {} of requests failed",
+                percentage(Percent::of(1.0 - success_rate(e).fraction()))
+            )
+        },
+        ask: "what does it cost users when 2% of calls are lost, and what would it cost you to retry those calls?",
+    },
+    Misconception {
+        key: "endless",
+        signature: |e, unmet| {
+            affected_by_retries(unmet)
+                && counts(e).held_back == 0
+                && e.totals.most_tries >= 8
+                && retry_rate(e).0 >= 50.0
+        },
+        assumes: "a request will succeed if you keep retrying it",
+        instead: |e| {
+            format!(
+                "some requests were attempted {} times, and the retry rate was {}; requests that had failed repeatedly \
+                 were still being retried",
+                e.totals.most_tries,
+                percentage(retry_rate(e))
+            )
+        },
+        ask: "after how many failures, or how many seconds, is another attempt no longer useful?",
+    },
+    Misconception {
+        key: "share_of_the_failures",
+        signature: |e, unmet| {
+            let too_many = affected_by_retries(unmet) && system(e).trouble.is_some() && counts(e).held_back == 0;
+            e.probes.grows_with_failures && (too_many || missed_on_isolated_failures(e, unmet))
+        },
+        assumes: "a retry budget should be a percentage of failures",
+        instead: |_| {
+            "given 400 first attempts, your policy stops after 4 retries if only 4 attempts failed, but is still \
+             retrying after 80 if every attempt failed"
+                .into()
+        },
+        ask: "when is your budget largest, and when are retries most useful?",
+    },
+    Misconception {
+        key: "saved_up",
+        // A new instance retries whatever the counters say, so it was stopped by its own state.
+        signature: |e, unmet| {
+            affected_by_retries(unmet)
+                && counts(e).held_back == 0
+                && e.probes.retries_when_all_fails
+                && retries_ran_out(e)
+        },
+        assumes: "retries saved up in normal operation can safely be spent all at once",
+        instead: |e| {
+            format!(
+                "{}; then retries almost stopped, but most requests were still failing",
+                describe_peak(e)
+            )
+        },
+        ask: "how many retries has each process saved up when the fault begins, and how long does the dependency take \
+              to process them all?",
+    },
+    Misconception {
+        key: "spread_out",
+        signature: |e, unmet| floods(e, unmet) && !mostly_immediate(e) && e.totals.most_tries >= 3,
+        assumes: "backoff reduces the number of retries",
+        instead: |e| {
+            format!(
+                "{}, despite the backoff; it delayed the retries but did not reduce their number",
+                describe_peak(e)
+            )
+        },
+        ask: "how many attempts are sent per request in total while every attempt is timing out?",
+    },
+    Misconception {
+        key: "few_for_each",
+        signature: |e, unmet| floods(e, unmet) && e.totals.most_tries <= 3,
+        assumes: "a few attempts per request add little load overall",
+        instead: |e| {
+            format!(
+                "{}, because during the fault every request used all its attempts",
+                describe_peak(e)
+            )
+        },
+        ask: "how many requests need a retry in normal operation, and how many when the dependency stops responding?",
+    },
+    Misconception {
+        key: "at_once",
+        signature: |e, unmet| floods(e, unmet) && e.totals.most_tries >= 4,
+        assumes: "a call that has just failed will succeed a moment later",
+        instead: |e| format!("{}, because each failure triggered another attempt", describe_peak(e)),
+        ask: "when every process's attempts are failing, how likely is the next attempt to succeed?",
+    },
+    Misconception {
+        key: "any_limit_will_do",
+        signature: |e, unmet| {
+            let system = system(e);
+            let headroom = system.capacity() - final_attempt_rate(e);
+            missed_during_fault(e, unmet)
+                && counts(e).held_back == 0
+                && counts(e).retries > 0
+                && !e.probes.retries_when_all_fails
+                && headroom < 0.4 * (system.capacity() - system.rate)
+        },
+        assumes: "any retry budget lets the dependency recover, whatever its size",
+        instead: |e| {
+            format!(
+                "at the end of the run, {:.0} attempts/s were arriving against a capacity of {:.0}, which left {} to \
+                 drain the queue",
+                final_attempt_rate(e),
+                system(e).capacity(),
+                if final_attempt_rate(e) < system(e).capacity() {
+                    "little headroom"
+                } else {
+                    "no headroom"
+                }
+            )
+        },
+        ask: "how much headroom do first attempts leave, and how much of it do your retries use?",
+    },
+    Misconception {
+        key: "share_of_nothing",
+        signature: |e, unmet| {
+            let Probes { retries_timeouts, retries_when_quiet, stops_when_quiet, .. } = e.probes;
+            let gives_up = counts(e).held_back == 0 && retries_timeouts && !retries_when_quiet && retry_rate(e).0 < 3.0;
+            *unmet == SUCCESS_RATE && e.scenario.key == "quiet" && (gives_up || stops_when_quiet)
+        },
+        assumes: "a percentage is meaningful even with very few requests",
+        instead: describe_small_sample,
+        ask: "if a process has seen only two requests, what failure rate does one failure give, and how many retries \
+              does a 10% budget allow?",
+    },
+    Misconception {
+        key: "time_outs_mean_overload",
+        signature: |e, unmet| {
+            missed_on_isolated_failures(e, unmet)
+                && e.scenario.key == "lost"
+                && e.probes.retries_errors
+                && !e.probes.retries_timeouts
+        },
+        assumes: "a timeout means that the dependency is overloaded",
+        instead: |e| {
+            format!(
+                "your policy gives up on a timeout even when the process has 392 recent successes; {} of requests \
+                 failed",
+                percentage(Percent::of(1.0 - success_rate(e).fraction()))
+            )
+        },
+        ask: "why else might one attempt time out while hundreds of others succeed?",
+    },
+    Misconception {
+        key: "count_stops_retries",
+        signature: |e, unmet| {
+            missed_on_isolated_failures(e, unmet) && e.probes.retries_errors && !e.probes.retries_despite_failure_count
+        },
+        assumes: "the number of failures shows whether a retry is worthwhile",
+        instead: |_| {
+            "your policy retries with 4 failures and 392 successes, but gives up with 40 failures and a million \
+             successes"
+                .into()
+        },
+        ask: "what failure rate does that count represent, and what percentage of retries would succeed?",
+    },
+    Misconception {
+        key: "errors_must_be_rare",
+        signature: |e, unmet| {
+            missed_on_isolated_failures(e, unmet)
+                && e.scenario.key == "errors"
+                && e.probes.retries_errors
+                && !e.probes.retries_at_high_error_rate
+        },
+        assumes: "retries are useless when the error rate is high",
+        instead: |_| {
+            "with 80 failures and 320 successes, your policy gives up, although 80% of retries would succeed".into()
+        },
+        ask: "when 20% of attempts fail, what does a retry cost the dependency, and how many requests would it save?",
+    },
+    Misconception {
+        key: "pause_mends",
+        signature: |e, unmet| {
+            *unmet == LATENCY_P99 && e.scenario.key == "lost" && counts(e).retries > 0 && !mostly_immediate(e)
+        },
+        assumes: "a longer backoff makes the next attempt more likely to succeed",
+        instead: |e| {
+            format!(
+                "half of the requests that lost an attempt took {} or longer: {} for the timeout, and most of the rest \
+                 for your backoff",
+                format_time(e.totals.users.quantile(0.99)),
+                format_time(system(e).time_out)
+            )
+        },
+        ask: "if attempts are lost at random and the dependency is healthy, what do you gain by waiting before a \
+              retry?",
+    },
+    Misconception {
+        key: "count_is_a_rate",
+        signature: |e, unmet| {
+            rejected_without_overload(e, unmet) && e.probes.stops_at_low_failure_rate && e.probes.stops_at_failure_count
+        },
+        assumes: "the number of failures shows how unhealthy the dependency is",
+        instead: |_| {
+            "your policy stops sending after 40 failures even if there were also 1,960 successes, a success rate of \
+             98%"
+            .into()
+        },
+        ask: "which of the requests you rejected would have succeeded, and what can a failure count tell you without \
+              the success count?",
+    },
+    Misconception {
+        key: "a_part_is_the_whole",
+        signature: |e, unmet| rejected_without_overload(e, unmet) && e.probes.stops_for_other_shards,
+        assumes: "if some requests fail, all the others would fail too",
+        instead: |_| {
+            "your policy stops sending when 15% of all attempts fail, even if none of the failures are on the \
+             request's shard"
+                .into()
+        },
+        ask: "above what failure rate are users better off if you send nothing?",
+    },
+    Misconception {
+        key: "latched_brake",
+        signature: |e, unmet| {
+            missed_during_fault(e, unmet)
+                && 10 * final_counts(e).held_back > 9 * final_counts(e).requests
+                && final_attempt_rate(e) < 0.5 * system(e).capacity()
+        },
+        assumes: "once a circuit breaker has opened, it never needs to close again",
+        instead: |e| {
+            format!(
+                "long after the fault, the dependency was getting {:.0} attempts/s, against a capacity of {:.0}",
+                final_attempt_rate(e),
+                system(e).capacity()
+            )
+        },
+        ask: "what does your policy need to see before it resumes sending, and can it see that while it sends \
+              nothing?",
+    },
+];
+
+/// Misconceptions about the three services' settings.
+pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
+    Misconception {
+        key: "one_setting_for_all",
+        signature: |e, _| e.scenario.system.chosen.is_some_and(|c| c.reused),
+        assumes: "the same settings suit every service",
+        instead: |e| {
+            format!(
+                "with the checkout's settings, this service had a success rate of {} and a retry rate of {}",
+                percentage(success_rate(e)),
+                percentage(retry_rate(e))
+            )
+        },
+        ask: "how long is a response worth waiting for in this service, compared with the checkout?",
+    },
+    Misconception {
+        key: "longer_is_safer",
+        signature: |e, unmet| {
+            missed_during_fault(e, unmet)
+            && e.scenario.key != "batch"
+            && queue_seconds(system(e)) > 0.5 * max_wait(system(e)).as_secs()
+            // With a shorter wait, responses are late even without a queue.
+            && max_wait(system(e)) >= system(e).work * 3
+            && late_responses(e).0 > 20.0
+        },
+        assumes: "any attempt that fits in the queue will get a response in time",
+        instead: |e| {
+            format!(
+                "after the fault began, {} of responses arrived when nobody was waiting for them any more; the caller \
+                 gives up after {}, but the attempt stays in the queue",
+                percentage(late_responses(e)),
+                format_time(max_wait(system(e)))
+            )
+        },
+        ask: "how long does the last attempt in your queue wait, and is its caller still waiting by then?",
+    },
+    Misconception {
+        key: "short_time_out",
+        signature: |e, unmet| {
+            let System { patience, time_out, .. } = *system(e);
+            // Responses missed the timeout although the user would still have accepted them.
+            *unmet == SUCCESS_RATE
+                && system(e).trouble.is_some()
+                && patience > time_out * 2
+                && queue_seconds(system(e)).min(patience.as_secs()) > time_out.as_secs()
+                && late_responses(e).0 > 20.0
+        },
+        assumes: "a short timeout costs nothing",
+        instead: |e| {
+            format!(
+                "{} of responses were too late, because attempts timed out after {} and spent longer than that in the \
+                 queue",
+                percentage(late_responses(e)),
+                format_time(system(e).time_out)
+            )
+        },
+        ask: "how long is the queueing delay when the stall ends, and how long can this service afford to wait?",
+    },
+    Misconception {
+        key: "few_for_each",
+        signature: |e, unmet| *unmet == PEAK_AMPLIFICATION && system(e).calls == 1 && floods(e, unmet),
+        assumes: "limiting the attempts per request is enough to limit the load",
+        instead: |e| {
+            format!(
+                "{}, because during the fault every request used all its attempts",
+                describe_peak(e)
+            )
+        },
+        ask: "how many requests need a retry in normal operation, and how many when the dependency stops responding?",
+    },
+    Misconception {
+        key: "every_layer_retries",
+        signature: |e, unmet| {
+            [&PEAK_AMPLIFICATION.objective, &RETRY_RATE.objective].contains(&unmet)
+                && system(e).calls > 1
+                && e.totals.most_tries > 1
+                && peak_amplification(e) >= FLOOD_AMPLIFICATION
+        },
+        assumes: "every layer should retry its own failures",
+        instead: |e| {
+            format!(
+                "{}, because whenever a process gave up, the layer above called it again, regardless of the retry \
+                 budget",
+                describe_peak(e)
+            )
+        },
+        ask: "which single layer is best placed to decide whether to retry?",
+    },
+];

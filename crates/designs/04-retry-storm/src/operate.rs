@@ -1,0 +1,160 @@
+//! Step `operate`: the scenarios in which a learner's policy is tested, and its claim.
+
+use crate::claims::{CLAIM_RUNS, Claim, ClaimCheck, ClaimScenario, ERRORS, LOST, STALLED};
+use crate::lab::system_with;
+use crate::policy::Answer;
+use crate::rules::RetryUpTo;
+use crate::system::Trouble;
+use crate::trial::{Candidate, Measured, Setup, pooled};
+use crate::{FOLDER, misconceptions};
+use design_kit::claim::{Miss, Preference, ReplayTests, with_replay};
+use design_kit::experiment::ScenarioSpec;
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use sim::{Time, secs};
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use self::some_attempts_lost as some_tries_lost;
+
+/// A scenario in which a policy is tested.
+pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
+
+fn scenario(key: &'static str, description: &'static str, knobs: &'static str, period: (u64, u64)) -> Scenario {
+    let system = Setup { system: system_with(knobs, period), chosen: None };
+    Scenario {
+        spec: ScenarioSpec { key, description, knobs, system },
+        misconceptions: misconceptions::OPERATE,
+        select: |policy| Candidate { policy, chosen: None },
+    }
+}
+
+/// 2% of attempts are lost and get no response. Nothing else fails.
+pub fn some_attempts_lost() -> Scenario {
+    scenario("lost", "with 2% of attempts lost", LOST.knobs, LOST.period)
+}
+
+/// 20% of attempts fail immediately with an error, throughout the run.
+pub fn errors_persist() -> Scenario {
+    scenario("errors", "with 20% of attempts failing", ERRORS.knobs, ERRORS.period)
+}
+
+/// The dependency stalls for 10 s. Measured from the start of the stall until 160 s after it ends.
+pub fn dependency_stalls() -> Scenario {
+    scenario("stall", "in the stall scenario", "run_lasts=180", (10, 180))
+}
+
+/// The dependency runs at 70% capacity for 20 s. Measured from the start of the slowdown until 90 s after it ends.
+pub fn dependency_slows_down() -> Scenario {
+    scenario(
+        "slow",
+        "in the slowdown scenario",
+        "stall_lasts=20 capacity_left=70",
+        (10, 120),
+    )
+}
+
+/// Low traffic: each process gets one request every 5 s on average, and 5% of attempts are lost.
+pub fn quiet_processes() -> Scenario {
+    scenario(
+        "quiet",
+        "at low traffic",
+        "stall_lasts=0 requests_per_second=2 lost=5 run_lasts=300",
+        (0, 600),
+    )
+}
+
+/// One of the ten shards is down, and every attempt that needs it fails immediately.
+pub fn one_shard_dead() -> Scenario {
+    scenario(
+        "dead",
+        "with one shard down",
+        "stall_lasts=0 dead_shard=yes run_lasts=60",
+        (20, 60),
+    )
+}
+
+/// The policy with no retry budget is the better choice if it recovers within this time.
+const ACCEPTABLE_RECOVERY: Time = secs(60);
+
+/// The default stall, in a run that is long enough to find the bottleneck.
+const SHORT_STALL_RUN: ClaimScenario = ClaimScenario { knobs: "", period: (10, 90) };
+
+/// The lab can't run a learner's policy, so a miss points to the replay of one of these tests.
+const REPLAY_TESTS: &ReplayTests = &[
+    (LOST.knobs, "hides_lost_tries_from_users"),
+    (ERRORS.knobs, "helps_while_errors_persist"),
+    (STALLED.knobs, "comes_back_after_a_stall"),
+    (SHORT_STALL_RUN.knobs, "comes_back_after_a_stall"),
+];
+
+/// Checks the claim for a learner's policy, using the scenarios above.
+#[track_caller]
+pub fn claim_of(answer: fn() -> Answer, claim: fn() -> Claim) -> Judged {
+    Judged::by(FOLDER, CLAIM_RUNS, TestId::of(Location::caller()), move || {
+        let annotate = |settings: &str, miss: Miss| with_replay(miss, REPLAY_TESTS, settings);
+        let check = ClaimCheck {
+            claim: claim(),
+            user_settings: "",
+            annotate: &annotate,
+            configure: &|system| system,
+            policy: &answer,
+        };
+        check.check_predictions()?;
+        // The bottleneck is the limit that most reduces the failure rate from the start of the stall.
+        check.check_bottleneck(SHORT_STALL_RUN, |t| 1.0 - t.success(Trouble::STALL.from, secs(90)))?;
+        check.check_crossover(|system, stall_end| {
+            let recovers_within = |time, policy: &dyn Fn() -> Answer| {
+                let recovery = pooled(&system, CLAIM_RUNS, policy).well_after(stall_end, system.end);
+                recovery.is_some_and(|recovery| recovery <= time)
+            };
+            let simpler = || -> Answer { Box::new(RetryUpTo::at_once(4)) };
+            match (
+                recovers_within(ACCEPTABLE_RECOVERY, &simpler),
+                recovers_within(ACCEPTABLE_RECOVERY * 2, &answer),
+            ) {
+                (true, _) => Preference::new("the simpler policy", "it recovers within 60 s"),
+                (false, true) => Preference::new("your policy", "the simpler policy does not recover within 60 s"),
+                (false, false) => Preference::new("the simpler policy", "neither policy recovers in time"),
+            }
+        })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use design_kit::experiment::Experiment;
+    use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let scenarios = [
+            some_attempts_lost(),
+            errors_persist(),
+            dependency_stalls(),
+            dependency_slows_down(),
+            quiet_processes(),
+            one_shard_dead(),
+        ];
+        let answer = || Candidate { policy: Box::new(RetryUpTo::at_once(4)), chosen: None };
+        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
+            let system = &scenario.system.system;
+            let mentions_fault = replay.facts.rows.iter().any(|row| row[0].contains("after the fault"));
+            assert_eq!(mentions_fault, system.trouble.is_some(), "{}", scenario.key);
+            let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
+            let (from, to) = system.judged;
+            let row = replay.table.rows.iter().find(|row| row[0] == "success rate").unwrap();
+            assert_eq!(row[1], figures::number(totals.success(from, to) * 100.0, 1, "%"));
+        }
+    }
+
+    #[test]
+    fn every_replay_test_exists() {
+        let source = include_str!("../../../../exercises/04-retry-storm/tests/step4_operate.rs");
+        for (_, test) in REPLAY_TESTS {
+            assert!(source.contains(&format!("fn {test}()")), "{test}");
+        }
+    }
+}

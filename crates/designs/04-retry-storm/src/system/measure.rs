@@ -1,0 +1,141 @@
+//! A run's measurements: per-second counters and request latencies.
+
+use design_kit::timeline;
+pub use sim::parts::ratio;
+use sim::{Latencies, Time, ms, secs};
+
+/// Length of a [`Slice`].
+pub const SLICE: Time = secs(1);
+/// The number of slices in the sliding window for recovery time and peak amplification.
+pub const WINDOW: usize = 5;
+/// The success rate at which a window counts as healthy.
+pub const WELL: f64 = 0.99;
+
+/// The counters for one second.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Slice {
+    /// Requests that arrived.
+    pub requests: u64,
+    /// Of those, the requests for a healthy shard.
+    pub good: u64,
+    /// Requests that arrived in this second and succeeded before the user's deadline.
+    pub succeeded: u64,
+    /// First attempts sent.
+    pub first_tries: u64,
+    /// Retries sent.
+    pub retries: u64,
+    /// Attempts that the dependency completed.
+    pub served: u64,
+    /// Goodput: responses that arrived before their attempt timed out.
+    pub useful: u64,
+    /// Attempts rejected by a full queue.
+    pub queue_full: u64,
+    /// First attempts that a policy rejected locally.
+    pub held_back: u64,
+    /// Of those, the attempts for a healthy shard.
+    pub good_held_back: u64,
+    /// Retries that a policy asked for and then rejected.
+    pub refused_retries: u64,
+    /// Attempts that reached the dependency in this second and have since been started.
+    pub begun: u64,
+    /// Their total queueing delay, in microseconds.
+    pub waits_us: u64,
+}
+
+sim::merge!(Slice {
+    requests,
+    good,
+    succeeded,
+    first_tries,
+    retries,
+    served,
+    useful,
+    queue_full,
+    held_back,
+    good_held_back,
+    refused_retries,
+    begun,
+    waits_us
+});
+
+impl Slice {
+    /// All attempts sent.
+    pub fn tries(&self) -> u64 {
+        self.first_tries + self.retries
+    }
+}
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Totals {
+    /// The number of runs.
+    pub runs: u64,
+    /// The counters for each second, summed over all runs.
+    pub slices: Vec<Slice>,
+    /// The latency of successful requests in the measurement period.
+    pub users: Latencies,
+    /// Retries with a backoff shorter than [`AT_ONCE`].
+    pub at_once: u64,
+    /// The highest number of attempts for one request.
+    pub most_tries: u32,
+}
+
+/// A retry with a shorter backoff than this counts as immediate.
+pub const AT_ONCE: Time = ms(50);
+
+sim::merge!(Totals { runs, slices, users, at_once; largest most_tries });
+
+impl Totals {
+    /// The sum of the counters from `from` (inclusive) to `to` (exclusive).
+    pub fn span(&self, from: Time, to: Time) -> Slice {
+        timeline::sum_between(&self.slices, SLICE, from, to)
+    }
+
+    /// The success rate in a period, from 0 to 1.
+    pub fn success(&self, from: Time, to: Time) -> f64 {
+        let s = self.span(from, to);
+        ratio(s.succeeded, s.requests)
+    }
+
+    /// Attempts per request in a period.
+    pub fn tries_per_request(&self, from: Time, to: Time) -> f64 {
+        let s = self.span(from, to);
+        ratio(s.tries(), s.requests)
+    }
+
+    /// Peak amplification: the most attempts per incoming request in any [`WINDOW`] of a period.
+    pub fn peak_tries(&self, from: Time, to: Time) -> f64 {
+        windows(from, to)
+            .map(|(start, end)| self.tries_per_request(start, end))
+            .fold(0.0, f64::max)
+    }
+
+    /// The recovery time: how long after `from` every window up to `to` is healthy. `None` if the last one is not.
+    pub fn well_after(&self, from: Time, to: Time) -> Option<Time> {
+        timeline::recovery_time(windows(from, to), |start, end| self.success(start, end) >= WELL)
+    }
+}
+
+fn windows(from: Time, to: Time) -> impl Iterator<Item = (Time, Time)> {
+    timeline::windows(from, to, SLICE * WINDOW as u64, SLICE)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn seconds(succeeded: &[u64]) -> Totals {
+        let slice = |&succeeded| Slice { requests: 100, succeeded, ..Slice::default() };
+        Totals { runs: 1, slices: succeeded.iter().map(slice).collect(), ..Totals::default() }
+    }
+
+    #[test]
+    fn recovery_starts_with_the_first_window_after_the_last_unhealthy_one() {
+        let t = seconds(&[100, 100, 0, 0, 100, 100, 100, 100, 100, 100, 100]);
+        assert_eq!(t.well_after(secs(2), secs(11)), Some(secs(2)));
+        assert_eq!(t.well_after(secs(4), secs(11)), Some(Time::ZERO));
+        let relapse = seconds(&[100, 100, 100, 100, 100, 100, 90, 100, 100, 100, 100, 100]);
+        assert_eq!(relapse.well_after(secs(0), secs(12)), Some(secs(7)));
+        assert_eq!(relapse.well_after(secs(0), secs(11)), None);
+    }
+}

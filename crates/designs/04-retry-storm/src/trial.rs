@@ -1,0 +1,438 @@
+//! Runs and measures a learner's answer, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::{Pair, Period};
+use crate::knobs::{self, BuiltInPolicy, KNOBS, POLICY, UNBOUNDED_QUEUE};
+use crate::policy::Answer;
+use crate::probes::Probes;
+use crate::rules::{NeverRetry, Settings};
+use crate::system::{Slice, System, SystemRun, Totals, ratio};
+use design_kit::comparison::Side;
+use design_kit::experiment::{Chosen, Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::{percentage, percentage_near_limit};
+use design_kit::lab::LabSettings;
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::Verdict;
+use judge::replay::Lab;
+use judge::{Bound, Percent};
+use sim::parts::Merge;
+use sim::{Time, secs};
+use std::ops::Deref;
+
+/// The system that an answer is tested in.
+#[derive(Clone, Debug)]
+pub struct Setup {
+    /// The system, including its fault and measurement period.
+    pub system: System,
+    /// In the choose step, the learner's settings.
+    pub chosen: Option<Chosen<Settings>>,
+}
+
+/// The answer under test.
+pub struct Candidate {
+    /// The retry policy.
+    pub policy: Answer,
+    /// In the choose step, the settings that the policy was built from.
+    pub chosen: Option<Chosen<Settings>>,
+}
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub totals: Totals,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.totals.merge(&other.totals);
+    }
+}
+
+/// The scenario's system.
+pub(crate) fn system(e: &Evidence) -> &System {
+    &e.scenario.system.system
+}
+
+/// The counters for the measurement period.
+pub(crate) fn counts(e: &Evidence) -> Slice {
+    let (from, to) = system(e).judged;
+    e.totals.span(from, to)
+}
+
+/// The success rate in the measurement period.
+pub(crate) fn success_rate(e: &Evidence) -> Percent {
+    let c = counts(e);
+    Percent::of(ratio(c.succeeded, c.requests))
+}
+
+/// Retries as a percentage of requests.
+pub(crate) fn retry_rate(e: &Evidence) -> Percent {
+    let c = counts(e);
+    Percent::of(ratio(c.retries, c.requests))
+}
+
+/// The most attempts per incoming request in any 5 s window.
+pub(crate) fn peak_amplification(e: &Evidence) -> f64 {
+    let (from, to) = system(e).judged;
+    e.totals.peak_tries(from, to)
+}
+
+/// Whether at least half of the retries were immediate.
+pub(crate) fn mostly_immediate(e: &Evidence) -> bool {
+    let retries: u64 = e.totals.slices.iter().map(|s| s.retries).sum();
+    2 * e.totals.at_once >= retries
+}
+
+/// The time from the end of the fault until the system is healthy, or `Time::MAX` if it never is.
+fn recovery_time(e: &Evidence) -> Time {
+    let (from, to) = system(e).judged;
+    let fault_end = system(e).trouble.map_or(from, |fault| fault.end());
+    e.totals.well_after(fault_end, to).unwrap_or(Time::MAX)
+}
+
+/// The lab settings for the built-in policy that is closest to the learner's.
+fn closest_built_in(e: &Evidence) -> String {
+    let max_attempts = e.totals.most_tries;
+    let policy = if counts(e).held_back > 0 {
+        if e.probes.stops_at_low_failure_rate {
+            BuiltInPolicy::CountBreaker
+        } else {
+            BuiltInPolicy::RateBreaker
+        }
+    } else if max_attempts <= 1 {
+        return "policy=never".into();
+    } else if !e.probes.retries_when_all_fails {
+        BuiltInPolicy::Budget
+    } else if mostly_immediate(e) {
+        BuiltInPolicy::Immediate
+    } else {
+        BuiltInPolicy::Backoff
+    };
+    let word = POLICY.option(policy).word;
+    format!("policy={word} tries={}", max_attempts.clamp(1, 10))
+}
+
+/// Runs a system with each of `runs` seeds and pools the results.
+pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
+    let run = |seed| SystemRun::new(system, &mut || policy(), seed).finish().totals();
+    pool_runs(runs, run)
+}
+
+/// The lab settings that reproduce a service's settings.
+pub(crate) fn lab_settings_for(settings: &Settings) -> LabSettings {
+    let Settings { queue, time_out, tries, retry_limit, calls } = *settings;
+    let policy = if tries > 1 {
+        BuiltInPolicy::Budget
+    } else {
+        BuiltInPolicy::NoRetries
+    };
+    let mut lab = LabSettings::new(&KNOBS)
+        .choose(&POLICY, policy)
+        .set(&knobs::MAX_ATTEMPTS, tries.into())
+        .set(&knobs::RETRY_BUDGET, retry_limit.0)
+        .set(&knobs::TIMEOUT, time_out.as_ms());
+    if (queue as f64) < UNBOUNDED_QUEUE {
+        lab = lab.set(&knobs::QUEUE_SIZE, queue as f64);
+    }
+    if calls > 1 {
+        lab = lab.set(&knobs::UPSTREAM_CALLS, calls.into());
+    }
+    lab
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 3;
+    const MAX_RUNS: u64 = 48;
+
+    type System = Setup;
+    type Answer = Candidate;
+    type Trial = Trial;
+
+    fn configure(setup: Setup, answer: &dyn Fn() -> Candidate) -> Setup {
+        match answer().chosen {
+            Some(chosen) => Setup { system: chosen.settings.apply_to(setup.system), chosen: Some(chosen) },
+            None => setup,
+        }
+    }
+
+    fn run(setup: &Setup, answer: &dyn Fn() -> Candidate, seed: u64) -> Measured {
+        let totals = SystemRun::new(&setup.system, &mut || answer().policy, seed)
+            .finish()
+            .totals();
+        Measured { totals, ..Measured::default() }
+    }
+
+    fn probe(&mut self, _: &Setup, answer: &dyn Fn() -> Candidate) {
+        self.probes = Probes::of(&|| answer().policy);
+    }
+
+    /// The answer is compared with a policy that never retries.
+    fn replay(scenario: &ScenarioSpec<Setup>, answer: &dyn Fn() -> Candidate, seed: u64) -> Replay {
+        let Setup { system, chosen } = scenario.system.clone();
+        let yours = chosen.map_or("your policy", |_| "your settings");
+        let side =
+            |name, policy: &dyn Fn() -> Answer| Side { name, run: SystemRun::new(&system, &mut || policy(), seed) };
+        let runs = [
+            side(yours, &|| answer().policy),
+            side("no retries", &|| Box::new(NeverRetry)),
+        ];
+        let period = Period {
+            from: system.judged.0,
+            all_facts: false,
+            caption: format!("Requests in the measurement period, {}", scenario.description),
+            success_label: "Success rate in the measurement period",
+        };
+        Pair::new(runs, system, period).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        let nearest = "The lab runs the closest built-in policy instead of yours, so the outcome may differ.";
+        let (policy_settings, otherwise) = match &e.scenario.system.chosen {
+            Some(chosen) => {
+                let lab = lab_settings_for(&chosen.settings);
+                (lab.arguments, lab.caveats.join(" "))
+            }
+            None => (closest_built_in(e), nearest.into()),
+        };
+        Lab { knobs: Some(format!("{} {policy_settings}", e.scenario.knobs)), otherwise }
+    }
+
+    fn question(e: &Evidence, unmet: &Objective) -> &'static str {
+        let (c, to) = (counts(e), system(e).judged.1);
+        let last = e.totals.span(to - secs(10), to);
+        let often_rejected = |s: &Slice| 4 * s.queue_full > s.tries();
+        let late = c.served - c.useful.min(c.served);
+        if *unmet == SUCCESS_RATE && c.held_back + c.refused_retries > 0 {
+            "which attempts did your `may_send` reject, and would they have succeeded?"
+        } else if *unmet == SUCCESS_RATE && system(e).trouble.is_none() && 20 * late > c.served {
+            "how long does a normal response take, and how many responses take longer than your timeout?"
+        } else if [&PEAK_AMPLIFICATION.objective, &RETRY_RATE.objective].contains(&unmet) && system(e).calls > 1 {
+            "which of these attempts count against your retry budget, and which does it treat as first attempts?"
+        } else if *unmet == SUCCESS_RATE && often_rejected(&c) && e.scenario.key == "batch" {
+            "how quickly does an item use up its attempts when a full queue rejects each one immediately, and how long \
+             is the stall?"
+        } else if *unmet == SUCCESS_RATE && often_rejected(&c) || *unmet == RECOVERY_TIME && often_rejected(&last) {
+            "how many of the rejected attempts would have finished in time if they had been queued?"
+        } else if *unmet == SUCCESS_RATE && system(e).time_out * 2 > system(e).patience && 20 * late <= c.served {
+            "how soon would a lost attempt be retried, and is the user still waiting by then?"
+        } else if *unmet == SUCCESS_RATE && system(e).trouble.is_some() {
+            "which attempts did the dependency spend its time on, and were their callers still waiting?"
+        } else {
+            unmet.ask
+        }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let c = counts(e);
+        let mut summary = format!(
+            "{} of requests succeeded; the processes sent {:.2} attempts per incoming request overall, and {:.2} at \
+             the peak",
+            percentage(success_rate(e)),
+            ratio(c.tries(), c.requests),
+            peak_amplification(e),
+        );
+        if system(e).calls > 1 {
+            summary += &format!(
+                "; the layer above calls up to {} times, regardless of your retry budget",
+                system(e).calls
+            );
+        }
+        if e.scenario.key == "errors" && e.probes.retries_timeouts && !e.probes.retries_errors {
+            summary += "; your policy retries after a timeout, but gives up after an error";
+        }
+        if c.held_back > 0 {
+            let rejected = percentage(Percent::of(ratio(c.held_back, c.requests)));
+            summary += &format!("; {rejected} of requests were rejected locally");
+        }
+        if 1_000 * c.refused_retries > c.requests {
+            summary += &format!(
+                "; `may_send` rejected a retry for {} of requests",
+                percentage(Percent::of(ratio(c.refused_retries, c.requests)))
+            );
+        }
+        if 1_000 * c.queue_full > c.tries() {
+            let rejected = percentage(Percent::of(ratio(c.queue_full, c.tries())));
+            summary += &format!("; a full queue rejected {rejected} of attempts");
+        }
+        summary
+    }
+
+    /// Rewrites the verdict for a system that never recovered.
+    fn reword(mut verdict: Verdict) -> Verdict {
+        let endless = format!("{NOT_RECOVERED} to recover in ");
+        if let Some(run) = verdict.observed.strip_prefix(&endless) {
+            verdict.observed = format!("the system had not recovered by the end of {run}");
+        }
+        verdict
+    }
+}
+
+/// Printed in place of the recovery time if the system never recovered.
+const NOT_RECOVERED: &str = "longer than the run";
+
+/// Formats a time for a verdict.
+pub(crate) fn format_time(t: Time) -> String {
+    match t {
+        Time::MAX => NOT_RECOVERED.into(),
+        t if t >= secs(10) => format!("{:.0} s", t.as_secs()),
+        t if t >= secs(1) => format!("{:.2} s", t.as_secs()),
+        t => format!("{:.0} ms", t.as_ms()),
+    }
+}
+
+pub(crate) static LATENCY_P99: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "latency_p99",
+        axis: Axis::Performance,
+        name: "p99 latency",
+        success_share: false,
+        ask: "what are the slowest 1% of requests waiting for, and what determines how long they wait?",
+    },
+    measure: |e| e.totals.users.quantile(0.99),
+    to_number: Time::as_ms,
+    format: |value, _| format_time(value),
+    phrase: "p99 latency",
+};
+
+pub(crate) static RETRY_RATE: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "retry_rate",
+        axis: Axis::Cost,
+        name: "retry rate",
+        success_share: false,
+        ask: "how many of these retries could still produce a useful response?",
+    },
+    measure: retry_rate,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "retry rate",
+};
+
+pub(crate) static PEAK_AMPLIFICATION: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "peak_amplification",
+        axis: Axis::Cost,
+        name: "peak amplification",
+        success_share: false,
+        ask: "how many attempts do you send per request while the dependency isn't responding?",
+    },
+    measure: peak_amplification,
+    to_number: |value| value,
+    format: |value, _| format!("{value:.2}"),
+    phrase: "attempts per incoming request at the peak (including retries of earlier requests)",
+};
+
+pub(crate) static RECOVERY_TIME: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "recovery_time",
+        axis: Axis::Failure,
+        name: "recovery time",
+        success_share: false,
+        ask: "once the fault is over, what is still making requests fail?",
+    },
+    measure: recovery_time,
+    to_number: Time::as_secs,
+    format: |value, _| format_time(value),
+    phrase: "to recover",
+};
+
+pub(crate) static HEALTHY_REQUESTS_REJECTED: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "healthy_requests_rejected",
+        axis: Axis::Failure,
+        name: "healthy requests rejected",
+        success_share: false,
+        ask: "which of the requests you rejected would have succeeded?",
+    },
+    measure: |e| Percent::of(ratio(counts(e).good_held_back, counts(e).good)),
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of requests for healthy shards were rejected locally",
+};
+
+pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "success_rate",
+        axis: Axis::Failure,
+        name: "success rate",
+        success_share: true,
+        ask: "how many requests had a failed attempt, and how many of those were retried?",
+    },
+    measure: success_rate,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of requests succeeded",
+};
+
+static SUCCESS_RATE_AS_PERFORMANCE: Metric<Measured, Percent> =
+    Metric { objective: Objective { axis: Axis::Performance, ..SUCCESS_RATE.objective }, ..SUCCESS_RATE };
+
+/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// p99 latency: the time within which 99% of successful requests complete.
+    pub fn latency_p99(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&LATENCY_P99, bound))
+    }
+
+    /// Retries as a percentage of requests.
+    pub fn retry_rate(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&RETRY_RATE, bound))
+    }
+
+    /// Attempts sent per incoming request in the worst 5 s window, including retries of earlier requests.
+    pub fn peak_amplification(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&PEAK_AMPLIFICATION, bound))
+    }
+
+    /// Time from the end of the fault until the success rate stays at 99% or more in every 5 s window.
+    pub fn recovery_time(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&RECOVERY_TIME, bound))
+    }
+
+    /// The percentage of requests for healthy shards that the policy rejected without sending an attempt.
+    pub fn healthy_requests_rejected(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&HEALTHY_REQUESTS_REJECTED, bound))
+    }
+
+    /// The percentage of requests that get a response while the user is still waiting. If the only fault is lost
+    /// attempts, it counts as a performance objective.
+    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
+        let only_loses_attempts = self.0.satisfies(|e| {
+            let system = system(e);
+            system.trouble.is_none() && system.failing == 0.0 && !system.dead_shard
+        });
+        let metric = if only_loses_attempts {
+            &SUCCESS_RATE_AS_PERFORMANCE
+        } else {
+            &SUCCESS_RATE
+        };
+        Self(self.0.require(metric, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
