@@ -30,7 +30,7 @@ pub enum OnError {
 
 /// The state that a policy can base its decision on.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// The number of queries in flight, across all keys.
     pub queries: u32,
     /// Time since the latest unanswered query for this key was sent, or [`Time::MAX`] if there is none. A query that
@@ -40,24 +40,28 @@ pub struct Seen {
     pub has_copy: bool,
 }
 
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
+
 /// A learner's policy, in the form that the checker takes.
 pub type Answer = Box<dyn Policy>;
 
 /// Decides how to handle cache misses and failed queries.
 pub trait Policy {
     /// Called when a request finds no fresh entry for its key.
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss;
+    fn on_miss(&mut self, observation: &Observation) -> OnMiss;
 
     /// Called when a query returns an error or times out.
-    fn on_error(&mut self, seen: &Seen) -> OnError;
+    fn on_error(&mut self, observation: &Observation) -> OnError;
 }
 
 impl Policy for Answer {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
-        (**self).on_miss(seen)
+    fn on_miss(&mut self, observation: &Observation) -> OnMiss {
+        (**self).on_miss(observation)
     }
 
-    fn on_error(&mut self, seen: &Seen) -> OnError {
-        (**self).on_error(seen)
+    fn on_error(&mut self, observation: &Observation) -> OnError {
+        (**self).on_error(observation)
     }
 }

@@ -2,20 +2,11 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Limit, OnError, OnMiss, Quantity};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Expect, Limit, OnError, OnMiss, Quantity};
 use judge::{Bound, Percent};
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::{
-        database_outage as the_database_is_away, four_cold_nodes as four_nodes_are_emptied,
-        hot_keys_change as popular_values_change, steady_state as an_ordinary_day,
-    };
-}
 
 impl OnMiss {
     #[doc(hidden)]
@@ -61,19 +52,16 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn users_served(self, bound: Bound<Percent>) -> Self {
         self.success_rate(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn well_again(self, bound: Bound<Time>) -> Self {
         self.recovery_time(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn old_answers(self, bound: Bound<Percent>) -> Self {
         self.stale_responses(bound)
     }

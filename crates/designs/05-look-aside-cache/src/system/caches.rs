@@ -1,0 +1,295 @@
+//! The cache nodes, and the web servers that check them before querying the database.
+
+use super::database::DATABASE;
+use super::measure::{SLICE, Slice, Totals};
+use super::{Msg, System};
+use crate::policy::{Observation, OnError, OnMiss, Policy};
+use sim::parts::{Arrivals, InFlight, Key, slice_at};
+use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, ms, secs};
+
+/// One key's cache entry and pending work.
+#[derive(Clone, Debug, Default)]
+struct KeyState {
+    /// When the entry expires, or `None` if there is no entry.
+    fresh_until: Option<Time>,
+    /// When the latest unanswered query was sent.
+    last_query_at: Option<Time>,
+    /// The number of queries in flight.
+    queries: u32,
+    /// The arrival times of the requests that are waiting for a result.
+    waiting: Vec<Time>,
+}
+
+/// Timer kinds. A timeout also carries its query's key.
+const ARRIVAL: u16 = 0;
+const CHANGE: u16 = 1;
+const COLD_RESTART: u16 = 2;
+const END: u16 = 3;
+const TIMEOUT: u16 = 4;
+
+/// How many of the most popular keys change together.
+const HOT_KEYS: usize = 10;
+
+/// A response counts as stale if its entry expired longer ago than this.
+const STALE_THRESHOLD: Time = secs(10);
+/// The latency of a cache hit.
+const HIT_LATENCY: Time = ms(1);
+
+/// Cache nodes and web servers.
+pub struct Caches {
+    system: System,
+    policy: Box<dyn Policy>,
+    arrivals: Arrivals,
+    arrival_rng: Stream,
+    /// Picks each request's key.
+    key_rng: Stream,
+    /// The running total of the keys' request rates, relative to the most popular key.
+    cumulative_popularity: Vec<f64>,
+    keys: Vec<KeyState>,
+    /// The index of the key that each query is for.
+    queries: InFlight<u32>,
+    /// The measurements so far.
+    pub(super) totals: Totals,
+}
+
+impl Caches {
+    /// Creates a warm cache, in which each entry is fresh with its steady-state probability.
+    pub(super) fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> Caches {
+        let mut sum = 0.0;
+        let cumulative_popularity: Vec<f64> = (1..=system.values)
+            .map(|k| {
+                sum += 1.0 / f64::from(k);
+                sum
+            })
+            .collect();
+        let mut rng = Stream::new(seed, u64::MAX - 2);
+        let lifetime = system.lifetime.as_secs();
+        let initial_state = |k: u32| {
+            // An entry is refilled by the first request after it expires, and is then fresh for one TTL.
+            let key_rate = system.rate / f64::from(k) / sum;
+            let [presence, ttl_left] = [rng.unit(), rng.unit()];
+            let fresh = presence < key_rate * lifetime / (1.0 + key_rate * lifetime);
+            // Expired entries stay in the cache.
+            let until = if fresh {
+                system.lifetime.scale(ttl_left)
+            } else {
+                Time::ZERO
+            };
+            KeyState { fresh_until: Some(until), ..KeyState::default() }
+        };
+        Caches {
+            keys: (1..=system.values).map(initial_state).collect(),
+            cumulative_popularity,
+            policy,
+            arrivals: Arrivals::Steady { per_s: system.rate, until: system.end },
+            arrival_rng: Stream::new(seed, u64::MAX),
+            key_rng: Stream::new(seed, u64::MAX - 1),
+            queries: InFlight::default(),
+            totals: Totals { runs: 1, ..Totals::default() },
+            system: system.clone(),
+        }
+    }
+
+    fn slice(&mut self, at: Time) -> &mut Slice {
+        slice_at(&mut self.totals.slices, SLICE, at)
+    }
+
+    /// The node that stores a key.
+    fn node(&self, index: usize) -> u32 {
+        index as u32 % self.system.nodes
+    }
+
+    fn observation(&self, index: usize, now: Time) -> Observation {
+        let state = &self.keys[index];
+        Observation {
+            queries: self.queries.len() as u32,
+            asked: state.last_query_at.map_or(Time::MAX, |since| now - since),
+            has_copy: state.fresh_until.is_some(),
+        }
+    }
+
+    fn arrive(&mut self, cx: &mut Cx<Msg>) {
+        let now = cx.now();
+        let total = self.cumulative_popularity[self.cumulative_popularity.len() - 1];
+        let draw = self.key_rng.unit() * total;
+        let index = self
+            .cumulative_popularity
+            .partition_point(|up_to| *up_to <= draw)
+            .min(self.keys.len() - 1);
+        self.slice(now).requests += 1;
+        if self.keys[index].fresh_until.is_some_and(|until| now < until) {
+            return self.serve(now, HIT_LATENCY);
+        }
+        self.slice(now).missed += 1;
+        match self.policy.on_miss(&self.observation(index, now)) {
+            OnMiss::Fetch => {
+                self.keys[index].waiting.push(now);
+                self.fetch(index, cx);
+            }
+            OnMiss::Wait => self.keys[index].waiting.push(now),
+            OnMiss::ServeStale if self.keys[index].fresh_until.is_some() => self.serve_stale(index, now, HIT_LATENCY),
+            OnMiss::ServeStale | OnMiss::Reject => {}
+        }
+    }
+
+    /// Records a successful request.
+    fn serve(&mut self, arrived_at: Time, latency: Time) {
+        self.slice(arrived_at).served += 1;
+        if (self.system.judged.0..self.system.judged.1).contains(&arrived_at) {
+            self.totals.users.record(latency);
+        }
+    }
+
+    /// Records a request that was served an expired entry.
+    fn serve_stale(&mut self, index: usize, arrived_at: Time, latency: Time) {
+        let too_stale = self.keys[index]
+            .fresh_until
+            .is_some_and(|until| arrived_at - until > STALE_THRESHOLD);
+        self.slice(arrived_at).old += u64::from(too_stale);
+        self.serve(arrived_at, latency);
+    }
+
+    /// Removes a key's waiting requests, and returns the arrival time and wait of each one that has not timed out.
+    fn take_waiting(&mut self, index: usize, now: Time) -> Vec<(Time, Time)> {
+        let waiting = std::mem::take(&mut self.keys[index].waiting).into_iter();
+        waiting
+            .map(|arrived_at| (arrived_at, now - arrived_at))
+            .filter(|(_, waited)| *waited <= self.system.patience)
+            .collect()
+    }
+
+    fn fetch(&mut self, index: usize, cx: &mut Cx<Msg>) {
+        let now = cx.now();
+        let state = &mut self.keys[index];
+        state.last_query_at = Some(now);
+        state.queries += 1;
+        let in_flight = state.queries;
+        self.totals.most_alike = self.totals.most_alike.max(in_flight);
+        self.slice(now).queries += 1;
+        let key = self.queries.open(index as u32);
+        cx.set_timer(self.system.patience, key.tag(TIMEOUT));
+        cx.send(DATABASE, Msg::Query(key, index as u32));
+    }
+
+    /// Closes a query and returns its key's index, or `None` if it was already closed.
+    fn close_query(&mut self, query: Key) -> Option<usize> {
+        let index = self.queries.close(query)? as usize;
+        self.keys[index].queries -= 1;
+        Some(index)
+    }
+
+    fn failed(&mut self, index: usize, cx: &mut Cx<Msg>) {
+        let now = cx.now();
+        match self.policy.on_error(&self.observation(index, now)) {
+            // The requests keep waiting if another query for the key is in flight.
+            OnError::GiveUp if self.keys[index].queries > 0 => {}
+            OnError::GiveUp => self.keys[index].waiting.clear(),
+            OnError::ServeStale => {
+                let waiting = self.take_waiting(index, now);
+                if self.keys[index].fresh_until.is_some() {
+                    waiting
+                        .into_iter()
+                        .for_each(|(arrived_at, waited)| self.serve_stale(index, arrived_at, waited));
+                }
+            }
+            OnError::Delete => {
+                self.keys[index].fresh_until = None;
+                self.keys[index].waiting.clear();
+            }
+            OnError::Retry => {
+                let patience = self.system.patience;
+                self.keys[index]
+                    .waiting
+                    .retain(|arrived_at| now - *arrived_at < patience);
+                if !self.keys[index].waiting.is_empty() {
+                    self.fetch(index, cx);
+                }
+            }
+        }
+    }
+}
+
+impl Node for Caches {
+    type Msg = Msg;
+
+    fn start(&mut self, cx: &mut Cx<Msg>) {
+        cx.set_timer(self.system.end + self.system.patience, Key::NONE.tag(END));
+        self.arrivals
+            .schedule(&mut self.arrival_rng, Key::NONE.tag(ARRIVAL), cx);
+        if self.system.emptied > 0 {
+            cx.set_timer(self.system.at, Key::NONE.tag(COLD_RESTART));
+        }
+        if self.system.changes > 0.0 {
+            cx.set_timer(self.system.at, Key::NONE.tag(CHANGE));
+        }
+    }
+
+    fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
+        match msg {
+            Msg::Answer(query, index) => {
+                let (in_time, index) = (self.close_query(query).is_some(), index as usize);
+                if in_time || self.system.late_stored {
+                    let state = &mut self.keys[index];
+                    (state.fresh_until, state.last_query_at) = (Some(cx.now() + self.system.lifetime), None);
+                    let waiting = self.take_waiting(index, cx.now());
+                    waiting
+                        .into_iter()
+                        .for_each(|(arrived_at, waited)| self.serve(arrived_at, waited));
+                }
+            }
+            Msg::Error(query) => {
+                if let Some(index) = self.close_query(query) {
+                    self.failed(index, cx);
+                }
+            }
+            Msg::Query(..) => {}
+        }
+    }
+
+    fn timer(&mut self, tag: u64, cx: &mut Cx<Msg>) {
+        match Key::of(tag) {
+            (TIMEOUT, query) => {
+                if let Some(index) = self.close_query(query) {
+                    self.failed(index, cx);
+                }
+            }
+            (COLD_RESTART, _) => {
+                for index in 0..self.keys.len() {
+                    if self.node(index) + self.system.emptied >= self.system.nodes {
+                        self.keys[index].fresh_until = None;
+                    }
+                }
+            }
+            (CHANGE, _) => {
+                let now = cx.now();
+                for state in self.keys.iter_mut().take(HOT_KEYS) {
+                    state.fresh_until = state.fresh_until.map(|until| until.min(now));
+                }
+                cx.set_timer(Time::from_ms_f64(1e3 / self.system.changes), tag);
+            }
+            (END, _) => cx.stop(),
+            _ => {
+                self.arrive(cx);
+                self.arrivals.schedule(&mut self.arrival_rng, tag, cx);
+            }
+        }
+    }
+
+    fn is_error(msg: &Msg) -> bool {
+        matches!(msg, Msg::Error(_))
+    }
+
+    /// Shows each cache node with its number of fresh entries.
+    fn look(&self, now: Time) -> NodeView {
+        let mut members = vec![(0, Health::Well); self.system.nodes as usize];
+        for (index, _) in self
+            .keys
+            .iter()
+            .enumerate()
+            .filter(|(_, state)| state.fresh_until.is_some_and(|until| now < until))
+        {
+            members[self.node(index) as usize].0 += 1;
+        }
+        NodeView { kind: "cache", doing: "cached", members, ..NodeView::of::<Caches>() }
+    }
+}

@@ -1,0 +1,284 @@
+//! Runs and measures a learner's policy, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::knobs::{BuiltInPolicy, POLICY};
+use crate::policy::Answer;
+use crate::probes::Probes;
+use crate::rules::OneForAll;
+use crate::system::{Slice, System, SystemRun, Totals, ratio};
+use design_kit::comparison::Side;
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::{percentage, percentage_near_limit};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::Verdict;
+use judge::replay::Lab;
+use judge::{Bound, Percent};
+use sim::parts::Merge;
+use sim::{Time, secs};
+use std::ops::Deref;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub totals: Totals,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.totals.merge(&other.totals);
+    }
+}
+
+/// The counters for the measurement period.
+pub(crate) fn counts(e: &Evidence) -> Slice {
+    let (from, to) = e.scenario.system.judged;
+    e.totals.span(from, to)
+}
+
+/// The success rate in the measurement period.
+pub(crate) fn success_rate(e: &Evidence) -> Percent {
+    Percent::of(ratio(counts(e).served, counts(e).requests))
+}
+
+/// The percentage of requests that got a response more than 10 s stale.
+pub(crate) fn stale_responses(e: &Evidence) -> Percent {
+    Percent::of(ratio(counts(e).old, counts(e).requests))
+}
+
+/// Database queries per 100 requests.
+pub(crate) fn queries_per_100(e: &Evidence) -> f64 {
+    100.0 * ratio(counts(e).queries, counts(e).requests)
+}
+
+/// The query rate as a multiple of the database's capacity.
+pub(crate) fn database_load(e: &Evidence) -> f64 {
+    let (from, to) = e.scenario.system.judged;
+    let runs = e.totals.runs.max(1) as f64;
+    counts(e).queries as f64 / runs / (to - from).as_secs() / e.scenario.system.capacity()
+}
+
+/// The time until the success rate is back at 99%, or `Time::MAX` if it never is.
+pub(crate) fn recovery_time(e: &Evidence) -> Time {
+    let (from, to) = e.scenario.system.judged;
+    e.totals.well_after(from, to).unwrap_or(Time::MAX)
+}
+
+/// Runs a system with each of `runs` seeds and pools the results.
+pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
+    pool_runs(runs, |seed| SystemRun::new(system, policy(), seed).finish().totals())
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    /// A limit that is slightly too high passes most runs, so a trial starts with many.
+    const INITIAL_RUNS: u64 = 12;
+    const MAX_RUNS: u64 = 48;
+
+    type System = System;
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        Measured { totals: SystemRun::new(system, answer(), seed).finish().totals(), ..Measured::default() }
+    }
+
+    fn probe(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
+        self.probes = Probes::of(answer);
+    }
+
+    /// The answer is compared with coalescing and no limit.
+    fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let system = &scenario.system;
+        let side = |name, policy| Side { name, run: SystemRun::new(system, policy, seed) };
+        let sides = [
+            side("your policy", answer()),
+            side("coalescing only", Box::new(OneForAll::LEASE)),
+        ];
+        Pair::new(sides, system.clone()).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        let policy = POLICY
+            .option(match e.probes {
+                Probes { duplicates_queries: true, .. } => BuiltInPolicy::NoCoalescing,
+                Probes { no_limit: true, .. } => BuiltInPolicy::Coalescing,
+                _ => BuiltInPolicy::CoalescingWithLimit,
+            })
+            .word;
+        let otherwise = "The lab runs the closest built-in policy instead of yours, so the result may differ.";
+        Lab { knobs: Some(format!("{} rule={policy}", e.scenario.knobs)), otherwise: otherwise.into() }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let (c, runs) = (counts(e), e.totals.runs.max(1));
+        let mut summary = format!(
+            "{} of requests succeeded, with {} cache misses and {} database queries per run",
+            percentage(success_rate(e)),
+            figures::number((c.missed / runs) as f64, 0, ""),
+            figures::number((c.queries / runs) as f64, 0, "")
+        );
+        if stale_responses(e).0 >= 0.1 {
+            summary += &format!(
+                "; {} of responses were more than 10 s stale",
+                percentage(stale_responses(e))
+            );
+        }
+        if let Some(query_limit) = e.probes.query_limit {
+            summary += &format!(
+                "; your policy limits in-flight queries to {}",
+                figures::number(f64::from(query_limit), 0, "")
+            );
+            if e.probes.rejects_needlessly {
+                summary += ", and at that limit it rejects a request even if its key is already being fetched and has \
+                            a stale entry";
+            }
+        }
+        summary
+    }
+
+    fn question(e: &Evidence, unmet: &Objective) -> &'static str {
+        let system = &e.scenario.system;
+        match e.probes.query_limit {
+            Some(_) if e.probes.rejects_needlessly && *unmet == SUCCESS_RATE => {
+                "which of the requests you reject could be served without another query?"
+            }
+            Some(query_limit) if query_limit as usize <= system.slots && *unmet != QUERIES => {
+                "if you admitted more queries, how long would they wait at the database, compared with the timeout?"
+            }
+            Some(query_limit)
+                if f64::from(query_limit) > 0.7 * system.capacity() * system.patience.as_secs()
+                    && database_load(e) > 0.9 =>
+            {
+                "how long does the last query you admit wait for its result, compared with the timeout?"
+            }
+            _ => unmet.ask,
+        }
+    }
+
+    /// Rewrites the verdict for a system that never recovered.
+    fn reword(mut verdict: Verdict) -> Verdict {
+        let endless = format!("{NOT_RECOVERED} to recover ");
+        if let Some(run) = verdict.observed.strip_prefix(&endless) {
+            verdict.observed = format!("the success rate never returned to 99% {run}");
+        }
+        verdict
+    }
+}
+
+/// Printed in place of the recovery time if the system never recovered.
+const NOT_RECOVERED: &str = "longer than the run";
+
+/// Formats a time for a verdict.
+pub(crate) fn format_time(t: Time) -> String {
+    match t {
+        Time::MAX => NOT_RECOVERED.into(),
+        t if t >= secs(1) => format!("{:.0} s", t.as_secs()),
+        t => format!("{:.0} ms", t.as_ms()),
+    }
+}
+
+pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "success_rate",
+        axis: Axis::Failure,
+        name: "success rate",
+        success_share: true,
+        ask: "what happened to the requests that missed the cache?",
+    },
+    measure: success_rate,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of requests succeeded",
+};
+
+pub(crate) static RECOVERY_TIME: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "recovery_time",
+        axis: Axis::Failure,
+        name: "recovery time",
+        success_share: false,
+        ask: "which queries refill the cache, and do their results arrive before the timeout?",
+    },
+    measure: recovery_time,
+    to_number: Time::as_secs,
+    format: |value, _| format_time(value),
+    phrase: "to recover",
+};
+
+pub(crate) static STALE_RESPONSES: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "stale_responses",
+        axis: Axis::Performance,
+        name: "stale responses",
+        success_share: false,
+        ask: "which request refreshes a stale entry, and when?",
+    },
+    measure: stale_responses,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of responses were more than 10 s stale",
+};
+
+pub(crate) static QUERIES: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "queries",
+        axis: Axis::Cost,
+        name: "queries per 100 requests",
+        success_share: false,
+        ask: "how many of these queries returned something that no other query did?",
+    },
+    measure: queries_per_100,
+    to_number: |value| value,
+    format: |value, _| format!("{value:.1}"),
+    phrase: "queries per 100 requests",
+};
+
+/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The percentage of requests that get a result within the 1 s timeout.
+    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&SUCCESS_RATE, bound))
+    }
+
+    /// Time until the success rate stays at 99% or more in every 5 s window.
+    pub fn recovery_time(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&RECOVERY_TIME, bound))
+    }
+
+    /// The percentage of responses that are more than 10 s stale.
+    pub fn stale_responses(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&STALE_RESPONSES, bound))
+    }
+
+    /// Database queries per 100 requests.
+    pub fn queries(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&QUERIES, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}

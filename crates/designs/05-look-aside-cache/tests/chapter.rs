@@ -1,0 +1,12 @@
+//! Checks that the verdict on an attack describes what happened to the cache.
+
+use look_aside_cache_design::{Attack, attack, secs};
+
+#[test]
+fn a_cache_that_stays_down_in_some_runs_is_not_reported_as_having_headroom() {
+    let stuck = || Attack { requests_per_second: 1_800.0, lifetime: secs(420), emptied: 3 };
+    let healthy = || Attack { requests_per_second: 500.0, lifetime: secs(100), emptied: 1 };
+    let [stuck, healthy] = [stuck, healthy].map(|answer| attack::strike(answer).verdict());
+    assert!(stuck.instead.ends_with("depends on the seed"), "{stuck}");
+    assert!(healthy.instead.contains("left enough headroom"), "{healthy}");
+}
