@@ -1,1 +1,53 @@
-//! Design 06. Its code has not moved here from the `designs` crate yet.
+//! Design 06: a queue of customer messages that builds up a backlog while its workers are down.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated shops, queue and workers |
+//! | [`policy`], [`rules`] | The interface for choosing the next message, and the built-in policies |
+//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
+//! | [`trial`], `probes`, `misconceptions`, [`claims`] | How an answer is measured, and how a failure is explained |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`] | The numbers in the text |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod claims;
+mod comparison;
+pub mod facts;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+pub mod policy;
+pub mod predict;
+mod probes;
+pub mod rules;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::Attack;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use design_kit::units::mins;
+pub use judge::{Percent, at_least, at_most, percent};
+#[doc(hidden)]
+pub use policy::Seen;
+pub use policy::{Answer, Next, Observation, Policy, Waiting};
+pub use sim::{Time, ms, secs};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "06-backlogged-pipeline";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: &[],
+    figure: |_, _| None,
+};

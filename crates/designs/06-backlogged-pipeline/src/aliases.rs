@@ -2,20 +2,11 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Limit, Quantity};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Expect, Limit, Quantity};
 use judge::{Bound, Percent};
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::{
-        customers_retry as who_gets_nothing_asks_again, steady_state as an_ordinary_day,
-        traffic_spike as more_than_they_can_send, worker_outage as half_an_hour_without_workers,
-    };
-}
 
 impl Limit {
     #[doc(hidden)]
@@ -43,25 +34,21 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn notices_in_time(self, bound: Bound<Percent>) -> Self {
         self.notifications_on_time(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn invoices_soon(self, bound: Bound<Percent>) -> Self {
         self.invoices_within_slo(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn thrown_away(self, bound: Bound<Percent>) -> Self {
         self.discarded_early(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn work_for_nothing(self, bound: Bound<Percent>) -> Self {
         self.wasted_work(bound)
     }

@@ -1,26 +1,26 @@
-//! The queue, and the workers that take from it what a policy says.
+//! The queue, and the workers that take messages from it in the order that a policy chooses.
 
-use super::measure::{A_WHILE, SLICE, Totals};
+use super::measure::{EARLY_DISCARD, SLICE, Totals};
 use super::{Message, Msg, System};
-use crate::backlogged_pipeline::policy::{Next, Policy, Seen, Waiting};
+use crate::policy::{Next, Observation, Policy, Waiting};
 use sim::parts::slice_at;
 use sim::{Cx, Health, Id, Node, NodeView, Time};
 use std::collections::VecDeque;
 
-/// The pipeline is the second participant, and the shops the first.
+/// The pipeline's node ID.
 pub(super) const PIPELINE: Id = 1;
 const SHOPS: Id = 0;
 
-/// The tag of the timer that ends the outage; those of work have a worker's number.
-const BACK: u64 = u64::MAX;
+/// The tag of the timer that ends the outage. Every other timer is tagged with a worker's index.
+const OUTAGE_END: u64 = u64::MAX;
 
 /// The queue with its workers.
 pub struct Pipeline {
     system: System,
     policy: Box<dyn Policy>,
-    /// Messages that wait, the oldest first.
+    /// The queued messages, from oldest to newest.
     queue: VecDeque<Message>,
-    /// What each worker has in hand.
+    /// The message that each worker is sending.
     workers: Vec<Option<Message>>,
     pub(super) totals: Totals,
 }
@@ -36,16 +36,17 @@ impl Pipeline {
         }
     }
 
-    fn stands_still(&self, now: Time) -> bool {
+    fn is_down(&self, now: Time) -> bool {
         (self.system.at..self.system.at + self.system.outage).contains(&now)
     }
 
-    /// The message that the policy takes, and nothing when all were thrown away.
+    /// Takes the message that the policy chooses, or returns `None` if it discards them all.
     fn take(&mut self, now: Time) -> Option<Message> {
         while let (Some(oldest), Some(newest)) = (self.queue.front(), self.queue.back()) {
-            let seen = |m: &Message| Waiting { age: now - m.written, useful_until: self.system.useful_until(m) };
-            let seen = Seen { oldest: seen(oldest), newest: seen(newest), waiting: self.queue.len() as u32 };
-            match self.policy.next(&seen) {
+            let waiting = |m: &Message| Waiting { age: now - m.written, useful_until: self.system.useful_until(m) };
+            let observation =
+                Observation { oldest: waiting(oldest), newest: waiting(newest), waiting: self.queue.len() as u32 };
+            match self.policy.next(&observation) {
                 Next::Oldest => return self.queue.pop_front(),
                 Next::Newest => return self.queue.pop_back(),
                 Next::DiscardOldest => {
@@ -62,22 +63,22 @@ impl Pipeline {
     }
 
     fn discard(&mut self, message: Option<Message>, now: Time) {
-        let notice = message.filter(|m| !m.invoice && now - m.written + A_WHILE <= self.system.useful);
-        if let Some(notice) = notice {
-            slice_at(&mut self.totals.slices, SLICE, notice.written).thrown += 1;
+        let notification = message.filter(|m| !m.invoice && now - m.written + EARLY_DISCARD <= self.system.useful);
+        if let Some(notification) = notification {
+            slice_at(&mut self.totals.slices, SLICE, notification.written).thrown += 1;
         }
     }
 
-    /// Every worker who has nothing to do takes a message.
-    fn begin(&mut self, cx: &mut Cx<Msg>) {
+    /// Gives a message to every idle worker.
+    fn dispatch(&mut self, cx: &mut Cx<Msg>) {
         let now = cx.now();
-        while !self.queue.is_empty() && !self.stands_still(now) {
+        while !self.queue.is_empty() && !self.is_down(now) {
             let Some(free) = self.workers.iter().position(Option::is_none) else {
                 break;
             };
             self.workers[free] = self.take(now);
             if self.workers[free].is_some() {
-                // From half to one and a half of the mean, all equally likely.
+                // Processing times are uniform between 0.5× and 1.5× the mean.
                 let work = self.system.work.scale(0.5 + cx.rng().unit());
                 cx.set_timer(work, free as u64);
             }
@@ -90,28 +91,28 @@ impl Node for Pipeline {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        cx.set_timer(self.system.at + self.system.outage, BACK);
+        cx.set_timer(self.system.at + self.system.outage, OUTAGE_END);
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         if let Msg::Write(message) = msg {
             self.queue.push_back(message);
-            self.begin(cx);
+            self.dispatch(cx);
         }
     }
 
     fn timer(&mut self, worker: u64, cx: &mut Cx<Msg>) {
-        if worker != BACK {
+        if worker != OUTAGE_END {
             let done = self.workers[worker as usize]
                 .take()
                 .expect("a worker that is done had a message");
             cx.send(SHOPS, Msg::Sent(done));
         }
-        self.begin(cx);
+        self.dispatch(cx);
     }
 
     fn look(&self, now: Time) -> NodeView {
-        let health = if self.stands_still(now) {
+        let health = if self.is_down(now) {
             Health::Silent
         } else {
             Health::Well

@@ -13,7 +13,7 @@ pub struct Waiting {
 
 /// What a policy sees when a worker is free.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// The oldest message in the queue.
     pub oldest: Waiting,
     /// The newest message in the queue.
@@ -21,6 +21,10 @@ pub struct Seen {
     /// The queue length.
     pub waiting: u32,
 }
+
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
 
 /// What to do next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,11 +45,11 @@ pub type Answer = Box<dyn Policy>;
 /// Chooses the next message.
 pub trait Policy {
     /// Called when a worker is free and at least one message is waiting.
-    fn next(&mut self, seen: &Seen) -> Next;
+    fn next(&mut self, observation: &Observation) -> Next;
 }
 
 impl Policy for Answer {
-    fn next(&mut self, seen: &Seen) -> Next {
-        (**self).next(seen)
+    fn next(&mut self, observation: &Observation) -> Next {
+        (**self).next(observation)
     }
 }

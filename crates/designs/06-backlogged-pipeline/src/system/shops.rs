@@ -1,4 +1,4 @@
-//! Who writes the messages, and waits for them to be sent.
+//! The shops, which enqueue messages and track whether they are sent on time.
 
 use super::measure::{SLICE, SOON, Totals};
 use super::pipeline::PIPELINE;
@@ -6,19 +6,19 @@ use super::{Message, Msg, RUSH, System};
 use sim::parts::{Arrivals, InFlight, Key, Rate, slice_at};
 use sim::{Cx, Id, Node, Stream, Time};
 
-/// What a timer is for; a notice's has its key.
+/// Timer kinds. An expiry also carries its notification's key.
 const ARRIVAL: u16 = 0;
 const END: u16 = 1;
-const TOO_LATE: u16 = 2;
-const CROWD: u16 = 3;
+const EXPIRY: u16 = 2;
+const BURST: u16 = 3;
 
 /// The shops.
 pub struct Shops {
     system: System,
     arrivals: Arrivals,
-    gaps: Stream,
-    kinds: Stream,
-    /// Messages that are not sent yet, and still of use.
+    arrival_rng: Stream,
+    kind_rng: Stream,
+    /// Messages that have not been sent and have not expired.
     open: InFlight<()>,
     pub(super) totals: Totals,
 }
@@ -26,7 +26,7 @@ pub struct Shops {
 impl Shops {
     pub(super) fn new(system: &System, seed: u64) -> Shops {
         let (before, rush) = (system.at, system.at + RUSH);
-        let rate = |times: f64, until| Rate { per_s: system.rate * times, until };
+        let rate = |factor: f64, until| Rate { per_s: system.rate * factor, until };
         let rates = vec![
             rate(1.0, before),
             rate(system.rush, rush),
@@ -34,22 +34,22 @@ impl Shops {
         ];
         Shops {
             arrivals: Arrivals::Varying(rates),
-            gaps: Stream::new(seed, u64::MAX),
-            kinds: Stream::new(seed, u64::MAX - 1),
+            arrival_rng: Stream::new(seed, u64::MAX),
+            kind_rng: Stream::new(seed, u64::MAX - 1),
             open: InFlight::default(),
             totals: Totals { runs: 1, ..Totals::default() },
             system: system.clone(),
         }
     }
 
-    fn write(&mut self, invoice: bool, cx: &mut Cx<Msg>) {
+    fn enqueue(&mut self, invoice: bool, cx: &mut Cx<Msg>) {
         let (written, key) = (cx.now(), self.open.open(()));
         let slice = slice_at(&mut self.totals.slices, SLICE, written);
         if invoice {
             slice.invoices += 1;
         } else {
             slice.notices += 1;
-            cx.set_timer(self.system.useful, key.tag(TOO_LATE));
+            cx.set_timer(self.system.useful, key.tag(EXPIRY));
         }
         cx.send(PIPELINE, Msg::Write(Message { key, written, invoice }));
     }
@@ -59,27 +59,28 @@ impl Node for Shops {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        self.arrivals.schedule(&mut self.gaps, Key::NONE.tag(ARRIVAL), cx);
-        cx.set_timer(self.system.at, Key::NONE.tag(CROWD));
+        self.arrivals
+            .schedule(&mut self.arrival_rng, Key::NONE.tag(ARRIVAL), cx);
+        cx.set_timer(self.system.at, Key::NONE.tag(BURST));
         cx.set_timer(self.system.end, Key::NONE.tag(END));
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         let Msg::Sent(message) = msg else { return };
-        let (now, of_use) = (cx.now(), self.open.close(message.key).is_some());
+        let (now, on_time) = (cx.now(), self.open.close(message.key).is_some());
         let waited = now - message.written;
         let slice = slice_at(&mut self.totals.slices, SLICE, now);
         slice.worked += 1;
-        slice.vain += u64::from(!of_use);
+        slice.vain += u64::from(!on_time);
         let slice = slice_at(&mut self.totals.slices, SLICE, message.written);
         let judged = (self.system.judged.0..self.system.judged.1).contains(&message.written);
         if message.invoice {
             slice.soon += u64::from(waited <= SOON);
             self.totals.longest = self.totals.longest.max(if judged { waited } else { Time::ZERO });
         } else {
-            slice.in_time += u64::from(of_use);
+            slice.in_time += u64::from(on_time);
             if judged {
-                self.totals.sent(waited);
+                self.totals.record_latency(waited);
             }
         }
     }
@@ -87,17 +88,17 @@ impl Node for Shops {
     fn timer(&mut self, tag: u64, cx: &mut Cx<Msg>) {
         match Key::of(tag) {
             (ARRIVAL, _) => {
-                let invoice = self.kinds.unit() < self.system.invoices;
-                self.write(invoice, cx);
-                self.arrivals.schedule(&mut self.gaps, tag, cx);
+                let invoice = self.kind_rng.unit() < self.system.invoices;
+                self.enqueue(invoice, cx);
+                self.arrivals.schedule(&mut self.arrival_rng, tag, cx);
             }
-            (TOO_LATE, key) => {
-                // Most have been sent long before.
+            (EXPIRY, key) => {
+                // Most notifications have already been sent by now.
                 if self.open.close(key).is_some() && self.system.again {
-                    self.write(false, cx);
+                    self.enqueue(false, cx);
                 }
             }
-            (CROWD, _) => (0..self.system.crowd).for_each(|_| self.write(false, cx)),
+            (BURST, _) => (0..self.system.crowd).for_each(|_| self.enqueue(false, cx)),
             _ => cx.stop(),
         }
     }

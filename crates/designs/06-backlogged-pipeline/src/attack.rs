@@ -1,0 +1,242 @@
+//! Step `attack`: find a case in which FIFO delivers more notifications on time than LIFO.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::lab::system_with;
+use crate::rules::InOrder;
+use crate::system::{System, SystemRun, ratio};
+use crate::trial::pooled;
+use design_kit::Comparison;
+use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Diagnosis, check_range, explain};
+use design_kit::comparison::Side;
+use design_kit::format::percentage;
+use design_kit::lab::Fact;
+use design_kit::replay::Replay;
+use design_kit::units::mins;
+use judge::replay::Lab;
+use judge::{Percent, Verdict};
+use sim::{Time, secs};
+use std::ops::Deref;
+
+/// An arrival rate, an outage duration and a notification TTL.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Attack {
+    /// The arrival rate, from 1 to 5.5 messages/s. The workers can send 6 messages/s.
+    pub messages_per_second: f64,
+    /// How long the workers are down, at most 30 minutes.
+    pub outage: Time,
+    /// The notification TTL, from 5 to 60 minutes.
+    pub useful: Time,
+}
+
+/// Runs per policy.
+const RUNS: u64 = 2;
+/// The on-time rate at or above which a policy meets the delivery target.
+const TARGET_MET: Percent = Percent(99.0);
+/// The on-time rate below which it clearly misses the target.
+const TARGET_MISSED: Percent = Percent(90.0);
+
+/// Runs the attack against two policies, LIFO and FIFO, both of which discard expired messages.
+///
+/// It passes if only LIFO misses the delivery target, and both policies meet it without the outage.
+#[track_caller]
+pub fn strike(answer: fn() -> Attack) -> Judged {
+    Judged(AttackTrial::run::<Outcome>(answer))
+}
+
+/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Judged(AttackTrial);
+
+impl Deref for Judged {
+    type Target = AttackTrial;
+
+    fn deref(&self) -> &AttackTrial {
+        &self.0
+    }
+}
+
+/// The on-time rates of both policies, in the order of [`POLICIES`].
+#[derive(Clone)]
+struct Outcome {
+    attack: Attack,
+    /// With the same settings, but no outage.
+    baseline: [Percent; 2],
+    attacked: [Percent; 2],
+}
+
+impl AttackOutcome for Outcome {
+    const FOLDER: &'static str = FOLDER;
+    const RUNS: u64 = RUNS;
+
+    type Attack = Attack;
+
+    fn validate(attack: &Attack) -> Result<(), String> {
+        let Attack { messages_per_second, outage, useful } = *attack;
+        check_range(
+            "messages_per_second",
+            messages_per_second,
+            1.0..=5.5,
+            "it must be between 1 and 5.5",
+        )?;
+        check_range("outage", outage, Time::ZERO..=mins(30), "it must be at most 30 min")?;
+        check_range(
+            "useful",
+            useful,
+            mins(5)..=mins(60),
+            "it must be between 5 min and 60 min",
+        )
+    }
+
+    fn run(attack: Attack) -> Outcome {
+        Outcome {
+            attack,
+            baseline: measure(&Attack { outage: Time::ZERO, ..attack }),
+            attacked: measure(&attack),
+        }
+    }
+
+    fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
+        if !self.baseline.iter().all(|in_time| *in_time >= TARGET_MET) {
+            let observed = "even without an outage, too many notifications are late";
+            return attempt.no_result(
+                observed,
+                "how does your arrival rate compare with the workers' capacity?",
+            );
+        }
+        let [lifo, fifo] = self.attacked;
+        if lifo < TARGET_MISSED && fifo >= TARGET_MET {
+            return attempt.holds();
+        }
+        let mut verdict = attempt.fails();
+        verdict.observed = format!(
+            "{} of notifications are on time with LIFO (must be below {TARGET_MISSED}) and {} with FIFO (must be at \
+             least {TARGET_MET})",
+            percentage(lifo),
+            percentage(fifo)
+        );
+        explain(verdict, self, DIAGNOSES)
+    }
+
+    fn observations(&self) -> Vec<Fact> {
+        let fact = |key, label, on_time: Percent| Fact::new(key, label, on_time.0, "%", 1);
+        vec![
+            fact(
+                "baseline_target",
+                "Notifications on time with no outage, LIFO",
+                self.baseline[0],
+            ),
+            fact(
+                "baseline_control",
+                "Notifications on time with no outage, FIFO",
+                self.baseline[1],
+            ),
+            fact(
+                "attacked_target",
+                "Notifications on time with the outage, LIFO",
+                self.attacked[0],
+            ),
+            fact(
+                "attacked_control",
+                "Notifications on time with the outage, FIFO",
+                self.attacked[1],
+            ),
+        ]
+    }
+
+    fn lab_settings(&self) -> Lab {
+        let attack = &self.attack;
+        let Attack { messages_per_second, outage, useful } = attack;
+        let minutes = |t: &Time| t.as_secs() / 60.0;
+        let knobs = format!(
+            "rate={messages_per_second:.1} outage={:.0} useful={:.0} rule=newest-useful against=oldest-useful",
+            minutes(outage),
+            minutes(useful)
+        );
+        Lab { knobs: Some(knobs), otherwise: String::new() }
+    }
+
+    fn replay(&self, seed: u64) -> Replay {
+        let system = system_under(&self.attack);
+        let sides = POLICIES.map(|(name, policy)| Side { name, run: SystemRun::new(&system, Box::new(policy), seed) });
+        Pair::new(sides, system).into_replay()
+    }
+}
+
+fn system_under(attack: &Attack) -> System {
+    let Attack { messages_per_second: rate, outage, useful } = *attack;
+    System { rate, outage, useful, ..system_with("") }
+}
+
+/// Both policies, with their names in a replay.
+const POLICIES: [(&str, InOrder); 2] = [
+    ("LIFO", InOrder { newest: true, spare: Some(secs(5)) }),
+    ("FIFO", InOrder { newest: false, spare: Some(secs(5)) }),
+];
+
+fn measure(attack: &Attack) -> [Percent; 2] {
+    let system = system_under(attack);
+    POLICIES.map(|(_, policy)| {
+        let judged = pooled(&system, RUNS, &|| Box::new(policy)).span(system.judged.0, system.judged.1);
+        Percent::of(ratio(judged.in_time, judged.notices))
+    })
+}
+
+static DIAGNOSES: &[Diagnosis<Outcome>] = &[
+    Diagnosis {
+        misconception: None,
+        applies: |outcome| outcome.attack.outage == Time::ZERO,
+        assumes: "",
+        instead: |_| "your attack did not include an outage".into(),
+        ask: |_| "what has to happen before the processing order matters?",
+    },
+    Diagnosis {
+        misconception: Some("the_worse_the_outage"),
+        applies: |outcome| outcome.attacked[1] < TARGET_MET && outcome.attack.outage > outcome.attack.useful,
+        assumes: "a longer outage always shows the difference more clearly",
+        instead: |outcome| {
+            format!(
+                "the outage lasted {}, so its earliest notifications expired before the workers recovered and were \
+                 lost in either order",
+                format_time(outcome.attack.outage)
+            )
+        },
+        ask: |_| "which notifications can still be delivered on time once the workers recover?",
+    },
+    Diagnosis {
+        misconception: None,
+        applies: |outcome| outcome.attacked[1] < TARGET_MET,
+        assumes: "",
+        instead: |_| "too many notifications were late even with FIFO".into(),
+        ask: |_| "how long can a message wait with FIFO, and how does that compare with your TTL?",
+    },
+    Diagnosis {
+        misconception: None,
+        applies: |outcome| outcome.attacked[0] >= TARGET_MET,
+        assumes: "",
+        instead: |_| {
+            "even with LIFO, the workers had enough headroom to send nearly the whole backlog before it expired".into()
+        },
+        ask: |_| "when new messages go first, how much capacity is left for the backlog?",
+    },
+    Diagnosis {
+        misconception: None,
+        applies: |_| true,
+        assumes: "",
+        instead: |_| {
+            "LIFO let some notifications in the backlog expire, but they were too small a share of the total".into()
+        },
+        ask: |_| {
+            "how many notifications are waiting when the workers recover, compared with the total enqueued in the 90 \
+             minutes that are measured?"
+        },
+    },
+];
+
+/// Formats a time for a verdict.
+fn format_time(t: Time) -> String {
+    match t {
+        t if t >= mins(2) => format!("{:.0} min", t.as_secs() / 60.0),
+        t => format!("{:.1} s", t.as_secs()),
+    }
+}

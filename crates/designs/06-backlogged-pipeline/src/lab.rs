@@ -1,0 +1,80 @@
+//! The lab: two policies for choosing the next message handle the same messages after a worker outage.
+
+use crate::comparison::Pair;
+use crate::knobs::{self, KNOBS};
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::system::{FAULT_START, SOON, System, SystemRun};
+use design_kit::Comparison;
+use design_kit::comparison::Side;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use design_kit::units::mins;
+use sim::ms;
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "Draining a backlog",
+    setup: "Shops enqueue 5 messages/s, and six workers each send 1 message/s. At minute 10, the workers go down for \
+            30 minutes. Both policies handle the same messages.",
+    knobs: &KNOBS,
+    map: MapAxes {
+        across: knobs::OUTAGE_DURATION.name,
+        down: knobs::NOTIFICATION_TTL.name,
+        result: "in_time_chosen",
+    },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let system = system(values);
+    let sides = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| {
+        let policy = values.get(&knob);
+        Side { name: knob.option(policy).label, run: SystemRun::new(&system, policy.build(values), seed) }
+    });
+    Pair::new(sides, system).into_lab_run()
+}
+
+fn system(values: &KnobValues) -> System {
+    let end = mins(values.get(&knobs::RUN_LENGTH) as u64);
+    System {
+        rate: values.get(&knobs::ARRIVAL_RATE),
+        invoices: values.get(&knobs::INVOICES) / 100.0,
+        workers: values.get(&knobs::WORKERS) as usize,
+        work: ms(values.get(&knobs::PROCESSING_TIME) as u64),
+        useful: mins(values.get(&knobs::NOTIFICATION_TTL) as u64),
+        again: values.get(&knobs::CUSTOMERS_RETRY),
+        outage: mins(values.get(&knobs::OUTAGE_DURATION) as u64),
+        rush: values.get(&knobs::TRAFFIC_SPIKE),
+        crowd: values.get(&knobs::BURST) as u32,
+        judged: (FAULT_START, (end - SOON).max(FAULT_START + (end - FAULT_START) / 3)),
+        end,
+        ..System::default()
+    }
+}
+
+/// The system for lab settings such as `outage=0`. Scenarios use it so that the lab can reproduce them.
+pub(crate) fn system_with(settings: &str) -> System {
+    system(&KNOBS.parse(settings))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use design_kit::testing;
+
+    #[test]
+    fn the_default_system_matches_the_lab_with_no_fault() {
+        assert_eq!(system(&KNOBS.parse("outage=0")), System::default());
+    }
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("run_lasts", "60")], 8_000);
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[("run_lasts", "40")]);
+    }
+}

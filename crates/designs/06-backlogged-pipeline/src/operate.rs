@@ -1,0 +1,74 @@
+//! Step `operate`: the scenarios that test a learner's policy.
+
+use crate::claims::STEADY_STATE;
+use crate::lab::system_with;
+use crate::misconceptions;
+use crate::policy::Answer;
+use crate::trial::Measured;
+use design_kit::experiment::ScenarioSpec;
+
+pub use crate::claims::claim_of;
+#[doc(hidden)]
+pub use crate::claims::{Claim, Expect, Limit, Quantity};
+#[doc(hidden)]
+pub use {
+    customers_retry as who_gets_nothing_asks_again, steady_state as an_ordinary_day,
+    traffic_spike as more_than_they_can_send, worker_outage as half_an_hour_without_workers,
+};
+
+/// A scenario that tests a policy.
+pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
+
+fn scenario(key: &'static str, description: &'static str, knobs: &'static str) -> Scenario {
+    Scenario {
+        spec: ScenarioSpec { key, description, knobs, system: system_with(knobs) },
+        misconceptions: misconceptions::OPERATE,
+        select: |policy| policy,
+    }
+}
+
+/// Normal operation: six workers handle 5 messages/s.
+pub fn steady_state() -> Scenario {
+    scenario("ordinary", "in steady state", STEADY_STATE)
+}
+
+/// The workers are down for 30 minutes.
+pub fn worker_outage() -> Scenario {
+    scenario("outage", "after a 30-minute outage", "outage=30")
+}
+
+/// Traffic rises to 1.5× for an hour, which is more than the workers can send.
+pub fn traffic_spike() -> Scenario {
+    scenario("rush", "during a traffic spike", "outage=0 rush=1.5")
+}
+
+/// The workers are down for 15 minutes, and customers retry when a notification is late.
+pub fn customers_retry() -> Scenario {
+    scenario("again", "when customers retried", "outage=15 again=yes")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use crate::rules::InOrder;
+    use crate::system::ratio;
+    use design_kit::experiment::Experiment;
+    use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let scenarios = [steady_state(), worker_outage(), traffic_spike(), customers_retry()];
+        let answer = || -> Answer { Box::new(InOrder::PLAIN) };
+        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
+            let (from, to) = scenario.system.judged;
+            let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
+            let row = replay.table.rows.iter().find(|row| row[0] == "notifications on time");
+            let counts = totals.span(from, to);
+            assert_eq!(
+                row.unwrap()[1],
+                figures::number(100.0 * ratio(counts.in_time, counts.notices), 1, "%")
+            );
+        }
+    }
+}

@@ -1,0 +1,47 @@
+//! Calls a policy with made-up inputs, to learn things that its runs may never reveal.
+
+use crate::policy::{Answer, Next, Observation, Waiting};
+use crate::system::DAY;
+use design_kit::units::mins;
+use sim::ms;
+
+/// How a policy responds to made-up inputs. Misconceptions use this to tell similar failures apart.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Probes {
+    /// Whether it sends the oldest message in a long queue, when that has expired and the newest is fresh.
+    pub is_fifo: bool,
+    /// Whether it sends a notification when all the queued ones have expired.
+    pub sends_expired: bool,
+    /// Whether it sends the newest message when that has expired and the oldest is an unexpired invoice.
+    pub checks_only_oldest: bool,
+    /// Whether it discards a 90-minute-old invoice.
+    pub discards_invoice: bool,
+    /// Whether a long queue makes it discard an unexpired notification that it would otherwise send.
+    pub discards_unexpired: bool,
+    /// Whether a long queue makes it discard a message when the oldest is a 30-minute-old invoice.
+    pub discards_by_length: bool,
+    /// Whether it sends a notification that expires in 100 ms.
+    pub sends_nearly_expired: bool,
+}
+
+impl Probes {
+    pub(crate) fn of(answer: &dyn Fn() -> Answer) -> Probes {
+        let notification = |age| Waiting { age: mins(age), useful_until: mins(10) };
+        let next = |oldest, newest, waiting| answer().next(&Observation { oldest, newest, waiting });
+        let discards = |next| matches!(next, Next::DiscardOldest | Next::DiscardNewest);
+        let invoice = Waiting { age: mins(90), useful_until: DAY };
+        let recent_invoice = Waiting { age: mins(30), useful_until: DAY };
+        let expiring = Waiting { age: mins(10) - ms(100), useful_until: mins(10) };
+        Probes {
+            is_fifo: next(notification(25), notification(0), 6_000) == Next::Oldest,
+            sends_expired: !discards(next(notification(25), notification(20), 1_000)),
+            checks_only_oldest: next(invoice, notification(20), 1_000) == Next::Newest,
+            discards_invoice: discards(next(invoice, invoice, 1)),
+            discards_unexpired: discards(next(notification(5), notification(0), 6_000))
+                && !discards(next(notification(5), notification(5), 1)),
+            discards_by_length: discards(next(recent_invoice, notification(0), 6_000))
+                && !discards(next(recent_invoice, recent_invoice, 1)),
+            sends_nearly_expired: !discards(next(expiring, expiring, 100)),
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! The simulated system: shops that enqueue messages, and workers that send them to customers.
+
+mod measure;
+mod pipeline;
+mod shops;
+
+pub use measure::{SLICE, SOON, Slice, Totals, ratio};
+pub use pipeline::Pipeline;
+pub use shops::Shops;
+
+use crate::policy::Policy;
+use design_kit::Simulation;
+use design_kit::units::mins;
+use sim::parts::Key;
+use sim::{Dist, Sim, Time, ms, secs};
+use std::ops::{Deref, DerefMut};
+
+/// When the fault starts in the lab and in every scenario.
+pub(crate) const FAULT_START: Time = mins(10);
+
+/// The TTL of an invoice.
+pub const DAY: Time = secs(86_400);
+
+/// Everything that defines a run, except the policy and the seed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct System {
+    /// The arrival rate, in messages/s.
+    pub rate: f64,
+    /// The fraction of messages that are invoices. The others are notifications.
+    pub invoices: f64,
+    /// The number of workers. Each sends one message at a time.
+    pub workers: usize,
+    /// The mean time to send a message.
+    pub work: Time,
+    /// The TTL of a notification.
+    pub useful: Time,
+    /// Whether a notification that expires unsent is enqueued again.
+    pub again: bool,
+    /// When the outage, traffic spike or burst starts.
+    pub at: Time,
+    /// How long the workers are down.
+    pub outage: Time,
+    /// The factor by which the arrival rate rises for the duration of [`RUSH`].
+    pub rush: f64,
+    /// The number of extra notifications that are enqueued in one burst.
+    pub crowd: u32,
+    /// The one-way network latency between the shops and the workers.
+    pub network: Time,
+    /// The measurement period. It covers the messages that are enqueued in it.
+    pub judged: (Time, Time),
+    /// When the run ends.
+    pub end: Time,
+}
+
+/// How long a traffic spike lasts.
+pub const RUSH: Time = secs(3_600);
+
+/// A message to a customer.
+#[derive(Clone, Copy, Debug)]
+pub struct Message {
+    /// Identifies the message.
+    pub key: Key,
+    /// When it was enqueued.
+    pub written: Time,
+    /// Whether it is an invoice rather than a notification.
+    pub invoice: bool,
+}
+
+/// What the shops and the pipeline send each other.
+#[derive(Clone, Copy, Debug)]
+pub enum Msg {
+    /// Enqueues a message.
+    Write(Message),
+    /// Reports that a message has been sent.
+    Sent(Message),
+}
+
+sim::nodes! {
+    /// A node. The shops are node 0.
+    pub enum Part: Msg { Shops, Pipeline }
+}
+
+impl Default for System {
+    /// The system in the brief, with no fault.
+    fn default() -> Self {
+        System {
+            rate: 5.0,
+            invoices: 0.2,
+            workers: 6,
+            work: secs(1),
+            useful: mins(10),
+            again: false,
+            at: FAULT_START,
+            outage: Time::ZERO,
+            rush: 1.0,
+            crowd: 0,
+            network: ms(1),
+            judged: (FAULT_START, mins(100)),
+            end: mins(220),
+        }
+    }
+}
+
+impl System {
+    /// A message's TTL.
+    pub fn useful_until(&self, message: &Message) -> Time {
+        if message.invoice { DAY } else { self.useful }
+    }
+}
+
+/// A run in progress. It dereferences to the [`Simulation`] that advances it.
+pub struct SystemRun {
+    simulation: Simulation<Part>,
+}
+
+impl Deref for SystemRun {
+    type Target = Simulation<Part>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for SystemRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
+
+impl SystemRun {
+    /// Sets up a run.
+    pub fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> SystemRun {
+        let mut sim = Sim::new(seed, Dist::Constant(system.network));
+        sim.add(Shops::new(system, seed).into());
+        sim.add(Pipeline::new(system, policy).into());
+        SystemRun { simulation: Simulation::new(sim) }
+    }
+
+    /// Runs to the end.
+    #[must_use]
+    pub fn finish(mut self) -> SystemRun {
+        self.simulation.run_to_end();
+        self
+    }
+
+    /// The measurements so far.
+    pub fn totals(&self) -> Totals {
+        let mut totals = self.sim.only::<Shops>().totals.clone();
+        totals.merge(&self.sim.only::<Pipeline>().totals);
+        totals
+    }
+}

@@ -1,0 +1,81 @@
+//! A run's measurements.
+
+use design_kit::timeline;
+pub use sim::parts::ratio;
+use sim::parts::slices_between;
+use sim::{Latencies, Time, secs};
+
+/// Length of a [`Slice`].
+pub const SLICE: Time = secs(60);
+/// The SLO for sending an invoice.
+pub const SOON: Time = secs(2 * 3_600);
+/// A notification counts as discarded early if it had at least this long left before it expired.
+pub(super) const EARLY_DISCARD: Time = secs(300);
+/// The queue length at which a backlog counts as drained.
+const DRAINED_LENGTH: u64 = 30;
+
+/// Latencies are divided by this before they are recorded, because [`Latencies`] has a limited range.
+const LATENCY_SCALE: u64 = 60;
+
+/// The counters for one minute.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Slice {
+    /// Notifications enqueued.
+    pub notices: u64,
+    /// Of those, the notifications sent before they expired.
+    pub in_time: u64,
+    /// Of those enqueued, the notifications discarded at least 5 minutes before they would have expired.
+    pub thrown: u64,
+    /// Invoices enqueued.
+    pub invoices: u64,
+    /// Of those, the invoices sent within [`SOON`].
+    pub soon: u64,
+    /// Messages that the workers finished sending, whenever they were enqueued.
+    pub worked: u64,
+    /// Of those, the messages that had already expired.
+    pub vain: u64,
+    /// The queue length at the end of the minute.
+    pub waiting: u64,
+}
+
+sim::merge!(Slice { notices, in_time, thrown, invoices, soon, worked, vain, waiting });
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Totals {
+    /// The number of runs.
+    pub runs: u64,
+    /// The counters for each minute, summed over all runs.
+    pub slices: Vec<Slice>,
+    /// The scaled latency of the notifications from the measurement period that were sent, including late ones.
+    pub(super) notices: Latencies,
+    /// The highest latency of any invoice from the measurement period that was sent.
+    pub longest: Time,
+}
+
+sim::merge!(Totals { runs, slices, notices; largest longest });
+
+impl Totals {
+    pub(super) fn record_latency(&mut self, waited: Time) {
+        self.notices.record(waited / LATENCY_SCALE);
+    }
+
+    /// The latency at a quantile, for the notifications from the measurement period that were sent.
+    pub fn waited(&self, quantile: f64) -> Time {
+        self.notices.quantile(quantile) * LATENCY_SCALE
+    }
+
+    /// The sum of the counters from `from` (inclusive) to `to` (exclusive).
+    pub fn span(&self, from: Time, to: Time) -> Slice {
+        timeline::sum_between(&self.slices, SLICE, from, to)
+    }
+
+    /// The drain time: how long after `from` the queue is almost empty. `None` if that doesn't happen before `to`.
+    pub fn drained(&self, from: Time, to: Time) -> Option<Time> {
+        let minutes = slices_between(&self.slices, SLICE, from, to);
+        let drained = minutes
+            .iter()
+            .position(|slice| slice.waiting <= DRAINED_LENGTH * self.runs)?;
+        Some(SLICE * drained as u64)
+    }
+}

@@ -1,0 +1,215 @@
+//! Runs and measures a learner's policy, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::knobs::{BuiltInPolicy, POLICY};
+use crate::policy::Answer;
+use crate::probes::Probes;
+use crate::rules::InOrder;
+use crate::system::{Slice, System, SystemRun, Totals, ratio};
+use design_kit::comparison::Side;
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::{percentage, percentage_near_limit};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::replay::Lab;
+use judge::{Bound, Percent};
+use sim::parts::Merge;
+use std::ops::Deref;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub totals: Totals,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.totals.merge(&other.totals);
+    }
+}
+
+/// The counters for the measurement period.
+pub(crate) fn counts(e: &Evidence) -> Slice {
+    let (from, to) = e.scenario.system.judged;
+    e.totals.span(from, to)
+}
+
+/// The percentage of notifications sent before they expired.
+pub(crate) fn notifications_on_time(e: &Evidence) -> Percent {
+    Percent::of(ratio(counts(e).in_time, counts(e).notices))
+}
+
+/// The percentage of invoices sent within 2 hours.
+pub(crate) fn invoices_within_slo(e: &Evidence) -> Percent {
+    Percent::of(ratio(counts(e).soon, counts(e).invoices))
+}
+
+/// The percentage of notifications discarded at least 5 minutes before they would have expired.
+pub(crate) fn discarded_early(e: &Evidence) -> Percent {
+    Percent::of(ratio(counts(e).thrown, counts(e).notices))
+}
+
+/// The percentage of work spent on expired messages, from the start of the fault to the end of the run.
+pub(crate) fn wasted_work(e: &Evidence) -> Percent {
+    let System { at, end, .. } = e.scenario.system;
+    let all = e.totals.span(at, end);
+    Percent::of(ratio(all.vain, all.worked))
+}
+
+/// Runs a system with each of `runs` seeds and pools the results.
+pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
+    pool_runs(runs, |seed| SystemRun::new(system, policy(), seed).finish().totals())
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 2;
+    const MAX_RUNS: u64 = 8;
+
+    type System = System;
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        Measured { totals: SystemRun::new(system, answer(), seed).finish().totals(), ..Measured::default() }
+    }
+
+    fn probe(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
+        self.probes = Probes::of(answer);
+    }
+
+    /// The answer is compared with plain FIFO.
+    fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let system = &scenario.system;
+        let side = |name, policy| Side { name, run: SystemRun::new(system, policy, seed) };
+        let sides = [side("your policy", answer()), side("FIFO", Box::new(InOrder::PLAIN))];
+        Pair::new(sides, system.clone()).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        let policy = POLICY
+            .option(match e.probes {
+                Probes { is_fifo: true, .. } => BuiltInPolicy::Fifo,
+                Probes { sends_expired: true, .. } | Probes { checks_only_oldest: true, .. } => BuiltInPolicy::Lifo,
+                _ => BuiltInPolicy::LifoDiscardExpired,
+            })
+            .word;
+        let otherwise = "The lab runs the closest built-in policy instead of yours, so the result may differ.";
+        Lab { knobs: Some(format!("{} rule={policy}", e.scenario.knobs)), otherwise: otherwise.into() }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        format!(
+            "{} of notifications were on time, {} of invoices were sent within 2 hours, and {} of the work was wasted \
+             on expired messages",
+            percentage(notifications_on_time(e)),
+            percentage(invoices_within_slo(e)),
+            percentage(wasted_work(e))
+        )
+    }
+}
+
+pub(crate) static NOTIFICATIONS_ON_TIME: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "notifications_on_time",
+        axis: Axis::Failure,
+        name: "notifications on time",
+        success_share: true,
+        ask: "what did your policy do with the notifications that customers were still waiting for?",
+    },
+    measure: notifications_on_time,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of notifications were on time",
+};
+
+pub(crate) static INVOICES_WITHIN_SLO: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "invoices_within_slo",
+        axis: Axis::Performance,
+        name: "invoices sent within 2 hours",
+        success_share: true,
+        ask: "what does your policy do with an invoice that has been waiting for a while?",
+    },
+    measure: invoices_within_slo,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of invoices were sent within 2 hours",
+};
+
+pub(crate) static DISCARDED_EARLY: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "discarded_early",
+        axis: Axis::Failure,
+        name: "notifications discarded early",
+        success_share: false,
+        ask: "what does a customer receive if you discard their message?",
+    },
+    measure: discarded_early,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of notifications were discarded early",
+};
+
+pub(crate) static WASTED_WORK: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "wasted_work",
+        axis: Axis::Cost,
+        name: "wasted work",
+        success_share: false,
+        ask: "how many of the messages that the workers sent were still useful when they arrived?",
+    },
+    measure: wasted_work,
+    to_number: |value| value.0,
+    format: percentage_near_limit,
+    phrase: "of the work was wasted",
+};
+
+/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The percentage of notifications sent before they expire.
+    pub fn notifications_on_time(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&NOTIFICATIONS_ON_TIME, bound))
+    }
+
+    /// The percentage of invoices sent within 2 hours.
+    pub fn invoices_within_slo(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&INVOICES_WITHIN_SLO, bound))
+    }
+
+    /// The percentage of notifications discarded at least 5 minutes before they would have expired.
+    pub fn discarded_early(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&DISCARDED_EARLY, bound))
+    }
+
+    /// The percentage of the work that is spent on expired messages.
+    pub fn wasted_work(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&WASTED_WORK, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
