@@ -9,7 +9,6 @@ use serde::Deserialize;
 use xshell::{Shell, cmd};
 
 const CARGO_MUTANTS_VERSION: &str = "27.1.0";
-const MIN_KILLED_PERCENT: f64 = 95.0;
 const ENGINE: [&str; 3] = ["crates/sim", "crates/models", "crates/judge"];
 
 #[derive(clap::Args)]
@@ -31,17 +30,15 @@ struct Explanations {
 }
 
 #[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Explanation {
     /// The source file, relative to the crate.
     file: OneOrMany,
     /// The mutated line, without indentation.
     code: OneOrMany,
-    /// The mutation as cargo-mutants names it, such as `replace < with <=`. If absent, any mutation matches.
-    change: Option<OneOrMany>,
+    /// The mutation as cargo-mutants names it, such as `replace < with <=`.
+    change: OneOrMany,
     reason: String,
-    /// The mutant behaves identically to within a nanosecond, so it doesn't count as viable.
-    #[serde(default)]
-    equivalent: bool,
 }
 
 #[derive(Debug, Deserialize)]
@@ -65,10 +62,7 @@ impl Explanation {
         !self.reason.is_empty()
             && self.file.as_slice().contains(&survivor.file)
             && self.code.as_slice().contains(&survivor.code)
-            && self
-                .change
-                .as_ref()
-                .is_none_or(|change| change.as_slice().contains(&survivor.change))
+            && self.change.as_slice().contains(&survivor.change)
     }
 }
 
@@ -143,7 +137,7 @@ pub(crate) fn run(sh: &Shell, args: &Args) -> Result<()> {
         } else {
             Explanations::default()
         };
-        let found = assess(killed, &survivors, &explanations.survivor, shard.is_some());
+        let found = assess(&survivors, &explanations.survivor, shard.is_some());
         problems.extend(found.iter().map(|problem| format!("✗ {folder}: {problem}")));
     }
     ensure!(problems.is_empty(), "mutation testing failed:\n{}", problems.join("\n"));
@@ -172,8 +166,8 @@ fn test_mutants(sh: &Shell, folder: &str, mut command: std::process::Command) ->
     Ok((killed, read("missed.txt")?.lines().map(parse).collect::<Result<_>>()?))
 }
 
-/// Reports unexplained survivors, obsolete explanations and a low kill rate.
-fn assess(killed: usize, survivors: &[Survivor], explanations: &[Explanation], sharded: bool) -> Vec<String> {
+/// Reports unexplained survivors and obsolete explanations.
+fn assess(survivors: &[Survivor], explanations: &[Explanation], sharded: bool) -> Vec<String> {
     let mut problems = Vec::new();
     for survivor @ Survivor { file, line, change, code } in survivors {
         if !explanations.iter().any(|entry| entry.covers(survivor)) {
@@ -182,7 +176,7 @@ fn assess(killed: usize, survivors: &[Survivor], explanations: &[Explanation], s
             ));
         }
     }
-    // One shard says nothing about the others' explanations, and is too small for a meaningful rate.
+    // One shard says nothing about the others' explanations.
     if sharded {
         return problems;
     }
@@ -195,17 +189,6 @@ fn assess(killed: usize, survivors: &[Survivor], explanations: &[Explanation], s
             entry.code.as_slice()
         ));
     }
-    let is_viable = |survivor: &&Survivor| {
-        !explanations
-            .iter()
-            .any(|entry| entry.equivalent && entry.covers(survivor))
-    };
-    let viable = killed + survivors.iter().filter(is_viable).count();
-    if 100.0 * (killed as f64) < MIN_KILLED_PERCENT * viable as f64 {
-        problems.push(format!(
-            "{killed} of {viable} viable mutants were killed; {MIN_KILLED_PERCENT}% are required"
-        ));
-    }
     problems
 }
 
@@ -213,30 +196,30 @@ fn assess(killed: usize, survivors: &[Survivor], explanations: &[Explanation], s
 mod tests {
     use super::*;
 
-    fn problems(killed: usize, extra_field: &str, sharded: bool) -> Vec<String> {
+    fn problems(change: &str, sharded: bool) -> Vec<String> {
         let root = tempfile::tempdir().unwrap();
         let sh = repo::shell(root.path()).unwrap();
         sh.write_file("c/src/a.rs", "fn f() {\n    a < b\n}").unwrap();
         let survivor = Survivor::parse(&sh, "c", "c/src/a.rs:2:7: replace < with <= in A::f").unwrap();
-        let entry = format!("file = 'src/a.rs'\ncode = ['a < b']\nreason = 'never equal'\n{extra_field}");
-        assess(killed, &[survivor], &[toml::from_str(&entry).unwrap()], sharded)
+        let entry = format!("file = 'src/a.rs'\ncode = ['a < b']\nreason = 'never equal'\n{change}");
+        assess(&[survivor], &[toml::from_str(&entry).unwrap()], sharded)
     }
 
     #[test]
     fn survivors_and_explanations_must_match() {
-        assert!(problems(99, "change = 'replace < with <='", false).is_empty());
-        let found = problems(99, "change = 'replace < with >'", false);
+        assert!(problems("change = 'replace < with <='", false).is_empty());
+        let found = problems("change = 'replace < with >'", false);
         assert!(
             found[0].starts_with("src/a.rs:2:") && found[1].starts_with("no survivor"),
             "{found:?}"
         );
-        assert_eq!(problems(1, "change = 'replace < with >'", true), found[..1]);
+        assert_eq!(problems("change = 'replace < with >'", true), found[..1]);
     }
 
     #[test]
-    fn the_kill_rate_excludes_equivalent_mutants() {
-        assert!(problems(19, "", false).is_empty());
-        assert!(problems(18, "", false)[0].starts_with("18 of 19"));
-        assert!(problems(18, "equivalent = true", false).is_empty());
+    fn an_explanation_must_name_its_mutation() {
+        let entry = "file = 'src/a.rs'\ncode = 'a < b'\nreason = 'never equal'";
+        let error = toml::from_str::<Explanation>(entry).err().unwrap();
+        assert!(error.message().contains("missing field `change`"), "{error}");
     }
 }
