@@ -1,1 +1,67 @@
-//! Design 07. Its code has not moved here from the `designs` crate yet.
+//! Design 07: a leaderless basket store with replicas in three zones and configurable read and write quorums.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated store: replicas, coordinators, messages and faults |
+//! | [`policy`], [`rules`] | The merge and repair policy interface, and the built-in policies |
+//! | [`predict`], [`calculate`], [`choose`], [`operate`], [`attack`] | The five steps of the exercise |
+//! | [`trial`], `misconceptions` | How the choose and operate steps measure an answer and explain a failure |
+//! | [`claims`], [`merge_claims`] | The claims of the choose and operate steps |
+//! | [`tail`] | p99.9 figures, computed from the delay distributions instead of counted in a run |
+//! | [`timeline`] | One write and two reads, with every delay specified |
+//! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`], [`figure`], [`experiments`] | The numbers and figures in the text, and the ledger's simulations |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod choose;
+pub mod claims;
+mod comparison;
+pub mod experiments;
+pub mod facts;
+pub mod figure;
+mod format;
+mod knobs;
+pub mod lab;
+pub mod merge_claims;
+mod misconceptions;
+pub mod operate;
+mod overview;
+mod parameters;
+pub mod policy;
+pub mod predict;
+pub mod rules;
+pub mod system;
+pub mod tail;
+pub mod timeline;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::Attack;
+pub use choose::Plan;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use judge::{Percent, at_least, at_most, percent};
+pub use merge_claims::{MergeClaim, MergeExpect, MergeLimit, MergeQuantity};
+pub use policy::{Answer, Keep, Observation, Policy, Version};
+pub use sim::{Time, ms, secs, us};
+pub use system::{Repair, Settings};
+pub use timeline::{Delivery, LOST, after};
+
+#[doc(hidden)]
+pub use {policy::Seen, timeline::Way, trial::merging, trial::quorums as chosen};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "07-quorum-store";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: experiments::ALL,
+    figure: figure::figure,
+};

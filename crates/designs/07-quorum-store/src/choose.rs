@@ -1,0 +1,191 @@
+//! Step `choose`: N, R, W and the repair method for three services, and a claim about one of them.
+
+use crate::claims::{self, Claim};
+use crate::parameters::Parameters;
+use crate::system::{Pairs, Settings, Setup, Trouble, When, Work, Wrong};
+use crate::trial::quorums::{Condition, Measured, Service, ServiceSystem};
+use crate::{FOLDER, misconceptions};
+use design_kit::experiment::{Chosen, ScenarioSpec};
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use sim::{ms, secs};
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use history_after_recovery as history_when_the_zone_is_back;
+
+/// A learner's answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plan {
+    /// The configuration for the baskets.
+    pub basket: Settings,
+    /// The configuration for the price list.
+    pub prices: Settings,
+    /// The configuration for the browsing history.
+    pub history: Settings,
+    /// The reasoning behind the baskets' configuration.
+    pub claim: Claim,
+}
+
+impl Plan {
+    /// Pairs one service's settings with whether all three services have the same ones.
+    fn chosen(&self, settings: Settings) -> Chosen<Settings> {
+        Chosen { settings, reused: self.basket == self.prices && self.prices == self.history }
+    }
+}
+
+/// A scenario that tests one service's configuration.
+pub type Scenario = design_kit::trial::Scenario<Plan, Measured>;
+
+/// The name of [`Scenario`] in earlier releases.
+#[doc(hidden)]
+pub type Trying = Scenario;
+
+/// Builds a scenario from lab settings, with as many write–read pairs as a verdict needs.
+fn scenario(service: Service, description: &'static str, knobs: &'static str) -> Scenario {
+    let (key, select): (_, fn(Plan) -> Chosen<Settings>) = match service {
+        Service::Basket => ("basket", |plan| plan.chosen(plan.basket)),
+        Service::Prices => ("prices", |plan| plan.chosen(plan.prices)),
+        Service::History => ("history", |plan| plan.chosen(plan.history)),
+    };
+    let parameters = Parameters::parse(knobs);
+    let (condition, pairs) = if parameters.zones_down > 0 {
+        (Condition::ZoneOutage, 2_000)
+    } else {
+        (Condition::SteadyState, 8_000)
+    };
+    let system = ServiceSystem { service, condition, setup: Parameters { pairs, ..parameters }.setup(), reused: false };
+    Scenario {
+        spec: ScenarioSpec { key, description, knobs, system },
+        misconceptions: misconceptions::CHOOSE,
+        select,
+    }
+}
+
+/// The baskets in steady state. Each is read 10 ms after its write succeeds.
+pub fn basket() -> Scenario {
+    scenario(Service::Basket, "for the baskets in steady state", "read_after=10")
+}
+
+/// The baskets with one zone down.
+pub fn basket_without_a_zone() -> Scenario {
+    scenario(
+        Service::Basket,
+        "for the baskets with one zone down",
+        "read_after=10 lost=1",
+    )
+}
+
+/// The price list in steady state. Each price is read immediately after its write succeeds.
+pub fn prices() -> Scenario {
+    scenario(Service::Prices, "for the price list in steady state", "read_after=0")
+}
+
+/// The price list with two zones down.
+pub fn prices_without_two_zones() -> Scenario {
+    scenario(
+        Service::Prices,
+        "for the price list with two zones down",
+        "read_after=10 lost=2",
+    )
+}
+
+/// The browsing history in steady state. Each key is read 1 s after its write succeeds.
+pub fn history() -> Scenario {
+    scenario(
+        Service::History,
+        "for the browsing history in steady state",
+        "read_after=1000",
+    )
+}
+
+/// The browsing history with one zone down.
+pub fn history_without_a_zone() -> Scenario {
+    scenario(
+        Service::History,
+        "for the browsing history with one zone down",
+        "read_after=10 lost=1",
+    )
+}
+
+/// The browsing history after a zone outage. Keys written during the outage are read 15 s to 30 s after the zone
+/// recovers.
+pub fn history_after_recovery() -> Scenario {
+    let mut recovery = scenario(
+        Service::History,
+        "for the browsing history after the zone recovers",
+        "lost=1 back=1",
+    );
+    // Compared with the lab, the outage is longer and there are fewer writes during it.
+    let read = When::Between(secs(45), secs(60));
+    let work = Work::Pairs(Pairs { pairs: 3_000, from: secs(2), every: ms(5), read, read_failed: false });
+    let troubles = vec![Trouble { what: Wrong::ZonesLost(1), from: secs(1), lasting: secs(29) }];
+    let system = &mut recovery.spec.system;
+    (system.condition, system.setup) = (Condition::Recovered, Setup { work, troubles, ..Setup::default() });
+    recovery
+}
+
+/// Checks the claim about the baskets' configuration.
+#[track_caller]
+pub fn claim_of(plan: fn() -> Plan) -> Judged {
+    Judged::by(FOLDER, claims::CLAIM_RUNS, TestId::of(Location::caller()), move || {
+        let Plan { basket, claim, .. } = plan();
+        claims::check(&claim, basket.possible())
+    })
+}
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use crate::{Expect, Limit, Quantity, Repair};
+    use design_kit::testing::assert_scenarios_replay;
+    use judge::{at_most, percent};
+
+    /// A plan in which the price list waits for only two acknowledgements.
+    fn prices_with_two_acks() -> Plan {
+        Plan {
+            basket: Settings::of(3, 2, 1),
+            prices: Settings::of(3, 1, 2),
+            history: Settings::of(2, 1, 1),
+            claim: Claim {
+                binding: Limit::WriteDelay,
+                expects: [Expect::WritesP999(ms(8), ms(14)), Expect::ReadsP999(ms(1), ms(2))],
+                reverses_when: (Quantity::ReadAfterMs, 20.0),
+            },
+        }
+    }
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        // Quorums of one, because a larger quorum leaves nothing to draw when two zones are down.
+        let settings = Settings { repair: Repair::Hints, ..Settings::of(3, 1, 1) };
+        assert_scenarios_replay(
+            [
+                basket(),
+                basket_without_a_zone(),
+                prices(),
+                prices_without_two_zones(),
+                history(),
+                history_without_a_zone(),
+                history_after_recovery(),
+            ],
+            &LAB,
+            &|| Chosen { settings, reused: false },
+        );
+    }
+
+    #[test]
+    fn a_trade_off_lists_only_real_gains() {
+        let v = prices()
+            .run(prices_with_two_acks)
+            .reads_p999(at_most(ms(1)))
+            .writes_p999(at_most(ms(200)))
+            .stale_reads(at_most(percent(0.5)))
+            .stored_gb(at_most(80.0))
+            .verdict();
+        assert!(
+            v.assumes == "stale reads for p99.9 write latency (both fall under performance)",
+            "storage and read latency are the same as with a correct answer: {v}"
+        );
+    }
+}

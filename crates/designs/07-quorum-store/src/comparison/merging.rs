@@ -1,0 +1,64 @@
+//! Presents two merge policies on the same basket updates, for replays.
+
+use crate::format::fraction;
+use crate::system::Merged;
+use design_kit::Axis;
+use design_kit::lab::{Chart, Column, Fact, Table, View};
+use figures::{About, Bars, number};
+
+pub(crate) fn view(names: [&'static str; 2], both: &[Merged; 2]) -> View {
+    let mut facts = Vec::new();
+    for (side, m) in both.iter().enumerate() {
+        let column = Column::new(side, names[side]);
+        let fact = Fact::new("repairs", "Repair rate", 100.0 * m.repairs(), "%", 2);
+        facts.push(column.fact(Axis::Cost, fact));
+        let fact = Fact::new("lost", "Items lost", 100.0 * m.lost(), "%", 2);
+        facts.push(column.fact(Axis::Failure, fact));
+        let fact = Fact::new("back", "Items resurrected", 100.0 * m.came_back(), "%", 2);
+        facts.push(column.fact(Axis::Failure, fact));
+        let fact = Fact::new("behind", "Replicas out of date", 100.0 * m.behind(), "%", 2);
+        facts.push(column.fact(Axis::Failure, fact));
+    }
+    let percentages = |m: &Merged| [m.lost(), m.came_back(), m.repairs()].map(fraction);
+    let [yours, other] = names;
+    let [
+        [lost, resurrected, repairs],
+        [other_lost, other_resurrected, other_repairs],
+    ] = both.each_ref().map(percentages);
+    let summary = format!(
+        "With {yours}, {lost} of added items were lost, {resurrected} of removed items were resurrected, and the \
+         repair rate was {repairs} of reads. With {other}, {other_lost} were lost, {other_resurrected} were \
+         resurrected, and the repair rate was {other_repairs}."
+    );
+    let bars = |id: &str, title: &str, of: fn(&Merged) -> f64| {
+        let bars = Bars::new(About::new(id, title, summary.clone()), "%");
+        bars.bar(yours, 100.0 * of(&both[0])).bar(other, 100.0 * of(&both[1]))
+    };
+    let lost = bars("replay-07-lost", "Items lost", Merged::lost);
+    let resurrected = bars("replay-07-back", "Items resurrected", Merged::came_back);
+    let count = |n: u64| number(n as f64, 0, "");
+    let row = |what: &str, of: fn(&Merged) -> u64| vec![what.to_owned(), count(of(&both[0])), count(of(&both[1]))];
+    View {
+        charts: vec![
+            Chart::new("lost", "Added items that are missing at the end.", lost),
+            Chart::new("back", "Removed items that are present at the end.", resurrected),
+        ],
+        facts,
+        table: Table {
+            caption: "Operations and their outcomes".into(),
+            head: vec![String::new(), yours.into(), other.into()],
+            rows: vec![
+                row("updates attempted", |m| m.changes),
+                row("successful updates", |m| m.answered),
+                row("items added and never removed", |m| m.adds),
+                row("of these, lost", |m| m.lost),
+                row("items removed", |m| m.removes),
+                row("of these, resurrected", |m| m.came_back),
+                row("reads", |m| m.reads),
+                row("repairs sent", |m| m.mended),
+                row("replicas out of date at the end", |m| m.behind),
+            ],
+        },
+        summary,
+    }
+}

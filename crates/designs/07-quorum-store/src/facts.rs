@@ -1,0 +1,121 @@
+//! The numbers that the design's pages quote by key.
+
+use crate::lab::LAB;
+use crate::rules::{Merge, Rule};
+use crate::system::{Delays, Merged, StoreRun};
+use crate::trial::merging::{FAULT_DURATION, baskets, first_zone_partitioned};
+use crate::{DESIGN, tail};
+use design_kit::lab::{Fact, SEED, worksheet_answers};
+use sim::Time;
+
+/// A number from the brief, as `design.toml` declares it.
+fn given(key: &str) -> f64 {
+    let manifest = DESIGN.manifest().expect("the manifest is read in a test");
+    let found = manifest.given.iter().find(|g| g.key == key);
+    found.unwrap_or_else(|| panic!("design.toml gives no {key}")).value
+}
+
+/// The monthly cost of storage and of traffic between zones, at the brief's prices.
+fn bill() -> [Fact; 3] {
+    // Each operation transfers a basket to or from every replica outside the coordinator's zone.
+    let crossing = given("copies") - given("copies") / given("zones");
+    let operations = given("writes") + given("reads");
+    let megabytes_per_second = operations * crossing * given("basket_kb") / 1_000.0;
+    let gigabytes_per_month = megabytes_per_second * given("month") * 3_600.0 / 1_000.0;
+    let stored = given("copies") * given("basket_gb") * given("stored_price");
+    let sent = gigabytes_per_month * given("sent_price");
+    // A read could fetch the basket from its own zone, and only digests from the others.
+    let digests = 100.0 * given("reads") / operations;
+    [
+        Fact::new("bill_stored", "Monthly storage cost", stored, "dollars", 0),
+        Fact::new("bill_sent", "Monthly cost of traffic between zones", sent, "dollars", 0),
+        Fact::new("bill_digests", "Maximum traffic saving from digests", digests, "%", 0),
+    ]
+}
+
+/// Runs the operate step's baskets through a 15 s partition with a built-in merge policy.
+fn run_partition(merge: Merge) -> Merged {
+    let setup = baskets(vec![first_zone_partitioned(FAULT_DURATION)]);
+    let mut all = Merged::default();
+    // Pool ten runs, because a single one has only a few hundred items.
+    for seed in SEED..SEED + 10 {
+        let rule = Rule { merge, repair_after: Time::ZERO };
+        all.merge(&StoreRun::new(&setup, &|| Box::new(rule), seed).finish().merged());
+    }
+    all
+}
+
+/// The facts that answer the worksheet's questions.
+pub fn answers() -> Vec<Fact> {
+    let visible = tail::visible_after(&Delays::disk(), 3, 1, 0.999, SEED);
+    let lost = 100.0 * run_partition(Merge::ByClock).lost_in_trouble();
+    let mut out = worksheet_answers(&LAB);
+    out.extend([
+        Fact::new(
+            "visible_11",
+            "Time until 99.9% of reads see the write",
+            visible,
+            "ms",
+            1,
+        ),
+        Fact::new("clock_lost", "Items added during the partition and lost", lost, "%", 1),
+    ]);
+    out
+}
+
+/// All of the design's facts.
+pub fn all() -> Vec<Fact> {
+    let alone = tail::alone(&Delays::disk(), 0.999, SEED);
+    let resurrected = 100.0 * run_partition(Merge::ByHistory).came_back();
+    let mut out = answers();
+    out.extend(bill());
+    out.push(Fact::new(
+        "alone_p999",
+        "p99.9 write latency of a single replica",
+        alone,
+        "ms",
+        1,
+    ));
+    out.push(Fact::new(
+        "history_back",
+        "Items resurrected when merging by ancestry",
+        resurrected,
+        "%",
+        1,
+    ));
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::claims::PAGE_DELAY_MS;
+    use crate::system::{Baskets, HINTS_EVERY, Pairs, Setup, TIME_OUT, ZONES};
+
+    #[test]
+    fn the_simulation_matches_the_brief() {
+        let baskets = Baskets::default();
+        for (key, run) in [
+            ("copies", f64::from(Setup::default().settings.copies)),
+            ("zones", f64::from(ZONES)),
+            ("writes", 1.0 / Pairs::default().every.as_secs()),
+            ("time_out", TIME_OUT.as_ms()),
+            ("page", PAGE_DELAY_MS),
+            ("patience", baskets.patience.as_ms()),
+            ("hints_every", HINTS_EVERY.as_secs()),
+            ("cut_lasts", FAULT_DURATION.as_secs()),
+        ] {
+            let given = given(key);
+            assert!((given - run).abs() < 1e-9, "{key}: {given} is given, {run} is run");
+        }
+    }
+
+    #[test]
+    fn the_bill_can_be_checked_by_hand() {
+        let bill = bill();
+        let of = |key: &str| bill.iter().find(|f| f.key == key).expect("a line of the bill").text();
+        // 4,000 baskets/s of 5 kB to or from two replicas, for 730 h.
+        assert_eq!(of("bill_sent"), "$2,102");
+        assert_eq!(of("bill_stored"), "$15");
+    }
+}

@@ -1,0 +1,68 @@
+//! The lab, which runs two configurations on the same writes and reads.
+
+use crate::comparison::Pair;
+use crate::knobs::{self, KNOBS};
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::parameters::Parameters;
+use crate::system::Settings;
+use design_kit::Comparison;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "Read and write quorums",
+    setup: "Each key is written once and then read once. Every operation is sent to all the replicas. A write \
+            succeeds after W acknowledgements, and a read after R replies. Two configurations, A and B, handle the \
+            same writes and reads. Every other configuration with the same N is shown as a point on a chart.",
+    knobs: &KNOBS,
+    map: MapAxes { across: knobs::READ_DELAY.name, down: knobs::WRITE_QUORUM.name, result: "stale_chosen" },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let first = Parameters::from_knobs(values);
+    let settings = Settings {
+        read: values.get(&knobs::OTHER_READ_QUORUM) as u32,
+        write: values.get(&knobs::OTHER_WRITE_QUORUM) as u32,
+        ..first.settings
+    };
+    let second = Parameters { settings, ..first };
+    Pair::new(
+        [("configuration A", first.setup()), ("configuration B", second.setup())],
+        seed,
+    )
+    .into_lab_run()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::system::Setup;
+    use design_kit::lab::facts_of;
+    use design_kit::testing;
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("pairs", "2000")], 20_000);
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[("pairs", "2000")]);
+    }
+
+    #[test]
+    fn visibility_time_is_omitted_if_some_reads_never_see_the_write() {
+        let knobs = [("copies", "2"), ("lost", "1"), ("back", "1"), ("pairs", "2000")];
+        assert!(!facts_of(&LAB, &knobs).contains_key("visible_chosen"));
+        assert!(facts_of(&LAB, &knobs[3..]).contains_key("visible_chosen"));
+    }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        let quorums = Parameters::parse("read=2 write=2");
+        assert_eq!(quorums.setup(), Setup::default());
+    }
+}

@@ -1,0 +1,78 @@
+//! Step `operate`: the scenarios that test a learner's merge and repair policy.
+
+use crate::merge_claims::{self, MergeClaim};
+use crate::policy::Answer;
+use crate::system::Setup;
+use crate::trial::merging::{FAULT_DURATION, Measured, baskets, first_zone_down, first_zone_partitioned};
+use crate::{FOLDER, misconceptions};
+use design_kit::experiment::ScenarioSpec;
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use sim::secs;
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use {
+    clock_skew as a_clock_behind, partition as a_cut, steady_state as an_ordinary_day, zone_outage as a_zone_away,
+};
+
+/// A scenario that tests a policy.
+pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
+
+fn scenario(key: &'static str, description: &'static str, system: Setup) -> Scenario {
+    let spec = ScenarioSpec { key, description, knobs: "", system };
+    Scenario { spec, misconceptions: misconceptions::OPERATE, select: |policy| policy }
+}
+
+/// Customers and bots update the same baskets, and nothing fails.
+pub fn steady_state() -> Scenario {
+    scenario("ordinary", "in steady state", baskets(vec![]))
+}
+
+/// The first zone's coordinator and replicas are partitioned from the other zones for 15 s. Both sides keep working.
+pub fn partition() -> Scenario {
+    scenario(
+        "cut",
+        "with a 15 s partition",
+        baskets(vec![first_zone_partitioned(FAULT_DURATION)]),
+    )
+}
+
+/// The first zone's replicas are down for 15 s, and come back with the data they had before.
+pub fn zone_outage() -> Scenario {
+    scenario("away", "with one zone down for 15 s", baskets(vec![first_zone_down()]))
+}
+
+/// The first coordinator's clock is 5 s behind the others. Nothing else fails.
+pub fn clock_skew() -> Scenario {
+    scenario(
+        "clock",
+        "with one clock 5 s behind",
+        Setup { clock_ahead: secs(5), ..baskets(vec![]) },
+    )
+}
+
+/// Checks the claim for a learner's policy, using runs like those above.
+#[track_caller]
+pub fn claim_of(answer: fn() -> Answer, claim: fn() -> MergeClaim) -> Judged {
+    let test = TestId::of(Location::caller());
+    Judged::by(FOLDER, merge_claims::CLAIM_RUNS, test, move || {
+        merge_claims::check(&claim(), answer)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use crate::rules::{Merge, Rule};
+    use design_kit::testing::assert_scenarios_replay;
+    use sim::ms;
+
+    #[test]
+    fn every_scenario_can_be_replayed() {
+        let rule = || -> Answer { Box::new(Rule { merge: Merge::ByHistory, repair_after: ms(200) }) };
+        let scenarios = [steady_state(), partition(), zone_outage(), clock_skew()];
+        assert_scenarios_replay(scenarios, &LAB, &rule);
+    }
+}

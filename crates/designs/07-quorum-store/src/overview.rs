@@ -1,0 +1,74 @@
+//! What the lab shows first, and which of its runs answer the worksheet.
+
+use crate::knobs;
+use design_kit::lab::{AnswerSource, LabScenario, NumberKnob, Overview, RunResults, WorksheetAnswer};
+
+pub(crate) static OVERVIEW: Overview = Overview {
+    headline_fact: "stale_chosen",
+    headline_text: |_| "of reads are stale",
+    chart: "visible",
+    side_names: |run| {
+        let quorum = |knob: &NumberKnob| run.knobs.get(knob).min(run.knobs.get(&knobs::REPLICAS));
+        let [read, write] = [&knobs::READ_QUORUM, &knobs::WRITE_QUORUM].map(quorum);
+        let [other_read, other_write] = [&knobs::OTHER_READ_QUORUM, &knobs::OTHER_WRITE_QUORUM].map(quorum);
+        Some([
+            format!("A: R = {read}, W = {write}"),
+            format!("B: R = {other_read}, W = {other_write}"),
+        ])
+    },
+    summary: |run| {
+        if run.value("stale_chosen").is_nan() || run.value("stale_other").is_nan() {
+            return "In at least one configuration, too few replicas are reachable for both a write and its read to \
+                    succeed, so staleness can't be measured."
+                .into();
+        }
+        format!(
+            "The p99.9 write latency is {} with configuration A and {} with configuration B.",
+            run.text("write_p999_chosen"),
+            run.text("write_p999_other")
+        )
+    },
+    main_knobs: &[
+        knobs::READ_QUORUM.name,
+        knobs::WRITE_QUORUM.name,
+        knobs::OTHER_READ_QUORUM.name,
+        knobs::OTHER_WRITE_QUORUM.name,
+        knobs::READ_DELAY.name,
+    ],
+    conditional_knobs,
+    scenes: &[
+        LabScenario::new("steady state", &[]).formerly("an-ordinary-day"),
+        LabScenario::new("zone outage", &[("lost", "1")]).formerly("a-zone-is-lost"),
+        LabScenario::new("zone recovers", &[("lost", "1"), ("back", "1")]).formerly("a-lost-zone-comes-back"),
+        LabScenario::new("writes miss a zone", &[("cut", "1")]),
+        LabScenario::new("regions instead of zones", &[("far", "75")]).formerly("the-zones-are-regions"),
+    ],
+    ..Overview::DEFAULT
+};
+
+fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
+    let outage = run.knobs.get(&knobs::ZONES_DOWN) > 0.0;
+    let recovers = outage && run.knobs.get(&knobs::ZONES_RECOVER) > 0.0;
+    vec![(knobs::ZONES_RECOVER.name, outage), (knobs::READ_DELAY.name, !recovers)]
+}
+
+/// The worksheet answers that come from lab runs.
+pub(crate) static ANSWERS: [WorksheetAnswer; 4] = [
+    WorksheetAnswer::fact("stale_11", &[], "stale_chosen"),
+    WorksheetAnswer::fact("write_22", &[], "write_p999_other"),
+    WorksheetAnswer::fact(
+        "failed_seen",
+        &[("cut", "2"), ("read", "2"), ("write", "2")],
+        "found_failed_chosen",
+    ),
+    WorksheetAnswer {
+        key: "messages_a_second",
+        knobs: &[],
+        source: AnswerSource::Derived {
+            label: "Messages per second",
+            unit: "messages/s",
+            digits: 0,
+            value: |run| run.value("messages_other") * 4_000.0,
+        },
+    },
+];

@@ -1,0 +1,123 @@
+//! The basket workload: clients read a basket, merge its versions, change one item and write it back.
+
+use super::{Version, ZONES};
+use sim::{Time, ms, secs};
+
+/// A workload in which clients at three coordinators update the same baskets.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Baskets {
+    /// The number of baskets. Each is equally likely to be visited.
+    pub baskets: u32,
+    /// The mean time between visits at one coordinator. Arrivals are Poisson.
+    pub visits_every: Time,
+    /// The fraction of visits that only read.
+    pub looks: f64,
+    /// The number of successive updates in every other visit.
+    pub changes: u32,
+    /// The time from the end of an update to the next read.
+    pub pause: Time,
+    /// The fraction of updates that remove an item. The rest add one.
+    pub removes: f64,
+    /// The read timeout, after which a read continues if it has at least one reply.
+    pub patience: Time,
+    /// No visit starts after this time.
+    pub until: Time,
+}
+
+impl Default for Baskets {
+    fn default() -> Self {
+        Baskets {
+            baskets: 60,
+            visits_every: ms(100),
+            looks: 0.6,
+            changes: 4,
+            pause: ms(40),
+            removes: 0.25,
+            patience: ms(50),
+            until: secs(30),
+        }
+    }
+}
+
+/// The number of update IDs that each coordinator has for one basket.
+const IDS_PER_COORDINATOR: u32 = 128 / ZONES;
+
+/// The effect of a write on a basket.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Change {
+    /// The item that was added or removed.
+    pub(super) item: u128,
+    pub(super) removes: bool,
+}
+
+/// Adds an item to a version, or removes the one that the random number `removal` selects. `made` counts this
+/// coordinator's updates to the basket. Returns `None` once it has run out of IDs.
+pub(super) fn change(
+    made: &mut u32,
+    coordinator: u32,
+    read: Version,
+    removal: Option<u64>,
+) -> Option<(Version, Change)> {
+    if *made >= IDS_PER_COORDINATOR {
+        return None;
+    }
+    let own = 1_u128 << (coordinator * IDS_PER_COORDINATOR + *made);
+    *made += 1;
+    let removed = removal.and_then(|random| nth_item(read.items, random));
+    let items = match removed {
+        Some(item) => read.items & !item,
+        None => read.items | own,
+    };
+    let version = Version { changes: read.changes | own, items, ..read };
+    Some((
+        version,
+        Change { item: removed.unwrap_or(own), removes: removed.is_some() },
+    ))
+}
+
+/// Selects an item with a random 32-bit number.
+fn nth_item(items: u128, random: u64) -> Option<u128> {
+    let count = u64::from(items.count_ones());
+    let mut skip = (random * count) >> 32;
+    let mut rest = items;
+    while rest != 0 {
+        let lowest = rest & rest.wrapping_neg();
+        if skip == 0 {
+            return Some(lowest);
+        }
+        skip -= 1;
+        rest &= !lowest;
+    }
+    None
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn any_item_can_be_selected_and_an_empty_basket_has_none() {
+        let items = 0b1010_0001_u128;
+        for (share, item) in [(0.1, 0b1_u128), (0.5, 0b10_0000), (0.9, 0b1000_0000)] {
+            let random = (share * (1_u64 << 32) as f64) as u64;
+            assert_eq!(nth_item(items, random), Some(item));
+        }
+        assert_eq!(nth_item(0, 5), None);
+    }
+
+    #[test]
+    fn update_ids_are_unique_across_coordinators() {
+        let mut changes = 0_u128;
+        for coordinator in 0..ZONES {
+            let mut made = 0;
+            let mut next = || change(&mut made, coordinator, Version::default(), None);
+            for _ in 0..IDS_PER_COORDINATOR {
+                let (version, _) = next().unwrap();
+                assert_eq!(changes & version.changes, 0);
+                changes |= version.changes;
+            }
+            assert!(next().is_none());
+        }
+        assert_eq!(changes.count_ones(), IDS_PER_COORDINATOR * ZONES);
+    }
+}

@@ -1,0 +1,56 @@
+//! The store's faults, and their translation into the engine's.
+
+use super::{Setup, ZONES, zone};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, partition};
+use sim::{Id, Time};
+
+/// A kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Wrong {
+    /// The replicas in the first n zones are down but keep their data. The coordinators keep running.
+    ZonesLost(u32),
+    /// Writes can't reach the replicas in the last n zones, but reads can.
+    WritesCut(u32),
+    /// The first zone's replicas and coordinator are partitioned from the other zones.
+    Split,
+}
+
+/// One fault.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Trouble {
+    /// The kind of fault.
+    pub what: Wrong,
+    /// When it starts.
+    pub from: Time,
+    /// How long it lasts. [`Time::MAX`] means forever.
+    pub lasting: Time,
+}
+
+impl Trouble {
+    /// Translates the fault into the engine's schedule.
+    pub(super) fn faults(&self, setup: &Setup) -> Schedule {
+        let copies =
+            |of: &dyn Fn(u32) -> bool| -> Vec<Id> { (0..setup.settings.copies).filter(|c| of(zone(*c))).collect() };
+        let Trouble { what, from, lasting } = *self;
+        let fault = |who, what| Schedule(vec![Fault { who: FaultTarget::Some(who), what, from, lasting }]);
+        match what {
+            Wrong::ZonesLost(zones) => fault(copies(&|z| z < zones), FaultKind::Down),
+            Wrong::WritesCut(zones) => {
+                let to = FaultTarget::Some(copies(&|z| z >= ZONES - zones.min(ZONES)));
+                fault(
+                    (0..ZONES).map(|coordinator| setup.writer(coordinator)).collect(),
+                    FaultKind::Cut { to },
+                )
+            }
+            Wrong::Split => {
+                let side = |of: &dyn Fn(u32) -> bool| {
+                    let coordinators = (0..ZONES)
+                        .filter(|f| of(*f))
+                        .flat_map(|f| [setup.writer(f), setup.reader(f)]);
+                    FaultTarget::Some(copies(of).into_iter().chain(coordinators).collect())
+                };
+                Schedule(partition(side(&|z| z == 0), side(&|z| z != 0), from, lasting).to_vec())
+            }
+        }
+    }
+}

@@ -1,0 +1,296 @@
+//! Computes the history of one write and two successive reads, with every delay specified.
+//!
+//! There is no randomness, so no simulator is needed. Three replicas start with the old value, and R = W = 2. As in the
+//! simulated store, background read repair starts once all three replicas have replied.
+
+use crate::system::TIME_OUT;
+use judge::register::{Did, Op, linearizable};
+use sim::{Time, ms, ns};
+
+// The name in earlier releases.
+#[doc(hidden)]
+pub use self::Delivery as Way;
+
+/// How a message is delivered: after a delay, or never.
+pub type Delivery = Option<Time>;
+
+/// A message that arrives after this delay.
+pub const fn after(delay: Time) -> Delivery {
+    Some(delay)
+}
+
+/// A message that never arrives.
+pub const LOST: Delivery = None;
+
+/// The delays and losses of the messages for one write and two reads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Attack {
+    /// The write to replicas 1, 2 and 3.
+    pub write: [Delivery; COPIES],
+    /// The replies from replicas 1, 2 and 3 to the first read.
+    pub first: [Delivery; COPIES],
+    /// The time from the end of the first read to the start of the second: at most 500 ms.
+    pub pause: Time,
+    /// The replies from replicas 1, 2 and 3 to the second read.
+    pub second: [Delivery; COPIES],
+    /// How far the writer's clock is behind the clock that timestamped the old value: at most 10 s. It must be 0 to
+    /// pass.
+    pub clock_behind: Time,
+}
+
+impl Attack {
+    /// Whether any reply to a read is delayed or lost.
+    pub(crate) fn has_slow_replies(&self) -> bool {
+        let mut replies = self.first.iter().chain(&self.second);
+        replies.any(|delivery| delivery.is_none_or(|delay| delay > USUAL))
+    }
+}
+
+/// The number of replicas.
+pub const COPIES: usize = 3;
+/// The number of responses that a read or a write waits for.
+pub const QUORUM: usize = 2;
+/// The delay of any message that the attack does not specify.
+pub const USUAL: Time = ms(1);
+/// When the first read starts, relative to the start of the write.
+pub const FIRST_READ: Time = ms(10);
+/// The register's values before and after the write.
+const OLD: &str = "old";
+const NEW: &str = "new";
+
+/// When a read repairs the replicas that did not return the new value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mending {
+    /// Never.
+    Not,
+    /// Background read repair: once all replicas have replied, which may be long after the read has returned.
+    Afterwards,
+    /// Blocking read repair: once a quorum has replied. The read waits until a quorum has the new value.
+    First,
+}
+
+/// One read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Read {
+    /// When it started.
+    pub begun: Time,
+    /// When it returned and with which value, if it did.
+    pub answer: Option<(Time, &'static str)>,
+    /// When each replica's reply arrived, and the value in it.
+    pub replies: [(Option<Time>, &'static str); COPIES],
+    /// When this read's repair reached each replica, if it sent one.
+    pub mended: [Option<Time>; COPIES],
+}
+
+impl Read {
+    /// When its requests reached the replicas.
+    pub fn asked(&self) -> Time {
+        self.begun + USUAL
+    }
+}
+
+/// The history of the write and both reads.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct History {
+    /// When the write itself stored the new value on each replica.
+    pub stored: [Option<Time>; COPIES],
+    /// When the write succeeded, if it did.
+    pub written: Option<Time>,
+    /// Both reads.
+    pub reads: [Read; 2],
+    /// Whether the history is linearizable.
+    pub holds: bool,
+}
+
+/// The name of [`History`] in earlier releases.
+#[doc(hidden)]
+pub type Told = History;
+
+impl History {
+    /// The number of replicas that the write itself had reached by time `at`.
+    pub fn stored_by(&self, at: Time) -> usize {
+        self.stored.iter().flatten().filter(|t| **t <= at).count()
+    }
+
+    /// The number of replicas that only the first read's repairs had reached by time `at`.
+    pub fn mended_by(&self, at: Time) -> usize {
+        let by = |t: Option<Time>| t.is_some_and(|t| t <= at);
+        let mended = self.reads[0].mended.iter().zip(&self.stored);
+        mended.filter(|(repair, write)| by(**repair) && !by(**write)).count()
+    }
+
+    /// When the last of the first read's repairs arrived.
+    pub fn mended_at(&self) -> Option<Time> {
+        self.reads[0].mended.into_iter().flatten().max()
+    }
+
+    /// Whether both reads returned a value.
+    pub fn answered(&self) -> bool {
+        self.reads.iter().all(|r| r.answer.is_some())
+    }
+}
+
+/// Runs an attack against a store with the given kind of read repair.
+pub fn run(attack: &Attack, repair: Mending) -> History {
+    // A replica discards a version with an older timestamp than its own, but still acknowledges it.
+    let stored = attack
+        .write
+        .map(|delivery| delivery.filter(|_| attack.clock_behind == Time::ZERO));
+    let mut acks: Vec<Time> = attack.write.iter().flatten().map(|t| *t + USUAL).collect();
+    acks.sort_unstable();
+    let written = acks.get(QUORUM - 1).copied().filter(|t| *t <= TIME_OUT);
+    // When each replica gets the new value, from the write or from a repair.
+    let mut updated_at = stored;
+    let first = read(FIRST_READ, attack.first, &mut updated_at, repair);
+    // The second read starts strictly after the first one returns.
+    let begins = first.answer.map_or(Time::MAX, |a| a.0 + attack.pause.max(ns(1)));
+    let second = read(begins, attack.second, &mut updated_at, repair);
+    let op = |did, call: Time, back: Option<Time>| Op { did, call: call.as_ns(), back: back.map(Time::as_ns) };
+    let number = |value| u32::from(value == NEW);
+    let mut operations = vec![op(Did::Write(number(NEW)), Time::ZERO, written)];
+    let answers = [first, second].into_iter().filter_map(|r| Some((r.begun, r.answer?)));
+    operations.extend(answers.map(|(begun, (at, value))| op(Did::Read(number(value)), begun, Some(at))));
+    let holds = linearizable(number(OLD), &operations);
+    History { stored, written, reads: [first, second], holds }
+}
+
+fn read(begun: Time, deliveries: [Delivery; COPIES], updated_at: &mut [Option<Time>; COPIES], repair: Mending) -> Read {
+    let mut read = Read { begun, answer: None, replies: [(None, OLD); COPIES], mended: [None; COPIES] };
+    if begun == Time::MAX {
+        return read;
+    }
+    for (replica, reply) in read.replies.iter_mut().enumerate() {
+        let asked = begun + USUAL;
+        let arrival = deliveries[replica]
+            .map(|delay| asked + delay)
+            .filter(|t| *t <= begun + TIME_OUT);
+        let value = updated_at[replica].filter(|t| *t <= asked).map_or(OLD, |_| NEW);
+        *reply = (arrival, value);
+    }
+    let replies = read.replies;
+    // The earliest replies form the quorum. Ties go to the lower-numbered replica.
+    let mut order: Vec<(Time, usize)> = (0..COPIES).filter_map(|i| Some((replies[i].0?, i))).collect();
+    order.sort_unstable();
+    let Some(quorum) = order.get(..QUORUM) else { return read };
+    let at = quorum[QUORUM - 1].0;
+    let found = quorum.iter().any(|(_, replica)| replies[*replica].1 == NEW);
+    let value = if found { NEW } else { OLD };
+    read.answer = Some((at, value));
+    // The replies that are compared once the last of them has arrived.
+    let compared = match repair {
+        Mending::First => quorum,
+        Mending::Afterwards if order.len() == COPIES => &order,
+        Mending::Afterwards | Mending::Not => return read,
+    };
+    let shows_new = |replica: &usize| compared.iter().any(|(_, i)| i == replica) && replies[*replica].1 == NEW;
+    let new = (0..COPIES).filter(shows_new).count();
+    if new > 0 && new < compared.len() {
+        let arrival = compared[compared.len() - 1].0 + USUAL;
+        for replica in (0..COPIES).filter(|replica| !shows_new(replica)) {
+            read.mended[replica] = Some(arrival);
+            updated_at[replica] = Some(updated_at[replica].map_or(arrival, |t| t.min(arrival)));
+        }
+        if repair == Mending::First {
+            // Add a round trip for the repairs.
+            read.answer = Some((at + USUAL * 2, value));
+        }
+    }
+    read
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HARMLESS: Attack = Attack {
+        write: [after(USUAL); COPIES],
+        first: [after(USUAL); COPIES],
+        pause: ms(1),
+        second: [after(USUAL); COPIES],
+        clock_behind: Time::ZERO,
+    };
+
+    fn returned(history: &History) -> [&str; 2] {
+        history.reads.map(|read| read.answer.expect("every read is answered").1)
+    }
+
+    #[test]
+    fn every_store_is_linearizable_without_faults_and_none_with_clock_skew() {
+        for repair in [Mending::Not, Mending::Afterwards, Mending::First] {
+            let history = run(&HARMLESS, repair);
+            assert!(history.holds && returned(&history) == ["new", "new"]);
+            assert_eq!(history.written, Some(ms(2)));
+            assert_eq!(history.reads.map(|r| r.mended), [[None; COPIES]; 2], "nothing differs");
+            assert!(!run(&Attack { clock_behind: ms(5), ..HARMLESS }, repair).holds);
+        }
+    }
+
+    /// Replica 1 gets the write early. The first read hears from replicas 1 and 2, and the second from 2 and 3.
+    const SLOW: Attack = Attack {
+        write: [after(ms(1)), after(ms(400)), LOST],
+        first: [after(ms(1)), after(ms(1)), after(ms(50))],
+        second: [after(ms(50)), after(ms(1)), after(ms(1))],
+        ..HARMLESS
+    };
+
+    #[test]
+    fn a_slow_write_reads_new_then_old_unless_repair_blocks() {
+        let [background, blocking] = [Mending::Afterwards, Mending::First].map(|repair| run(&SLOW, repair));
+        assert!(returned(&background) == ["new", "old"] && !background.holds);
+        assert!(returned(&blocking) == ["new", "new"] && blocking.holds);
+        // Blocking read repair costs one more round trip.
+        let answered = |history: &History| history.reads[0].answer.unwrap().0;
+        assert_eq!(answered(&blocking), answered(&background) + ms(2));
+    }
+
+    #[test]
+    fn background_repair_helps_only_later_reads() {
+        // The first read returns at 12 ms. Its third reply arrives at 10 + 1 + 50 ms, and the repairs 1 ms later.
+        let history = run(&SLOW, Mending::Afterwards);
+        assert_eq!(history.reads[0].mended, [None, Some(ms(62)), Some(ms(62))]);
+        // The second read reaches the replicas 1 ms after it starts.
+        let holds = |pause, repair| run(&Attack { pause, ..SLOW }, repair).holds;
+        assert!(holds(ms(49), Mending::Afterwards) && !holds(ms(48), Mending::Afterwards));
+        assert!(
+            !holds(ms(49), Mending::Not),
+            "without repair, the history is not linearizable"
+        );
+        // A lost reply prevents the repair.
+        let reply_lost = Attack { first: [after(ms(1)), after(ms(1)), LOST], pause: ms(300), ..SLOW };
+        let history = run(&reply_lost, Mending::Afterwards);
+        assert!(!history.holds && history.mended_at().is_none());
+    }
+
+    #[test]
+    fn a_write_acknowledged_after_the_timeout_fails() {
+        let arrives = |delay| Attack { write: [after(ms(1)), after(delay), LOST], ..HARMLESS };
+        let history = |delay| run(&arrives(delay), Mending::Not).written;
+        assert_eq!(history(TIME_OUT - USUAL), Some(TIME_OUT));
+        assert_eq!(history(TIME_OUT), None);
+    }
+
+    #[test]
+    fn blocking_repair_is_linearizable_across_a_grid_of_schedules() {
+        let deliveries = [after(ms(1)), after(ms(30)), after(ms(300)), LOST];
+        let (mut broken, mut mended) = (0, 0);
+        for code in 0..4_usize.pow(9) {
+            let delivery = |place: u32| deliveries[code / 4_usize.pow(place) % 4];
+            let three = |from: u32| [delivery(from), delivery(from + 1), delivery(from + 2)];
+            // The pause is longer than the middle delay, so the first read's repairs can arrive in time.
+            let attack = Attack { write: three(0), first: three(3), second: three(6), pause: ms(40), ..HARMLESS };
+            assert!(run(&attack, Mending::First).holds, "{attack:?}");
+            let [without_repair, afterwards] = [Mending::Not, Mending::Afterwards].map(|m| run(&attack, m).holds);
+            assert!(
+                without_repair <= afterwards,
+                "repair never breaks linearizability: {attack:?}"
+            );
+            broken += u32::from(!afterwards);
+            mended += u32::from(afterwards && !without_repair);
+        }
+        assert!(
+            broken > 1_000,
+            "{broken} schedules break the store with background read repair"
+        );
+        assert!(mended > 100, "{mended} would, were it not for its repairs");
+    }
+}

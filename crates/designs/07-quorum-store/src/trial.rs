@@ -1,0 +1,6 @@
+//! Runs and measures a learner's answer, and defines the objectives that tests can set limits on.
+//!
+//! The choose and operate steps have different workloads, so each has its own measurements.
+
+pub mod merging;
+pub mod quorums;

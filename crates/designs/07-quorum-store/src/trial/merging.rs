@@ -1,0 +1,281 @@
+//! Runs and measures a merge and repair policy in the operate step.
+
+use crate::FOLDER;
+use crate::comparison::merging::view;
+use crate::format::{fraction, percentage};
+use crate::policy::{Answer, Keep, Observation, Version};
+use crate::rules::{Merge, Rule};
+use crate::system::{Baskets, Merged, PolicyOf, Repair, Settings, Setup, StoreRun, Trouble, Work, Wrong};
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, replay};
+use judge::replay::Lab;
+use judge::trial::Unfit;
+use judge::{Bound, Percent};
+use sim::{Time, ms, secs};
+use std::ops::Deref;
+
+/// The basket workload, with N = 3, R = 2 and W = 1. After 50 ms, a read continues with one reply.
+pub(crate) fn baskets(troubles: Vec<Trouble>) -> Setup {
+    let settings = Settings { repair: Repair::AfterReads, ..Settings::of(3, 2, 1) };
+    Setup { settings, work: Work::Baskets(Baskets::default()), troubles, ..Setup::default() }
+}
+
+/// The duration of a partition or a zone outage.
+pub(crate) const FAULT_DURATION: Time = secs(15);
+const FAULT_START: Time = secs(5);
+
+/// Partitions the first zone from the others.
+pub(crate) fn first_zone_partitioned(lasting: Time) -> Trouble {
+    Trouble { what: Wrong::Split, from: FAULT_START, lasting }
+}
+
+/// Takes the first zone's replicas down. They recover with their data.
+pub(crate) fn first_zone_down() -> Trouble {
+    Trouble { what: Wrong::ZonesLost(1), from: FAULT_START, lasting: FAULT_DURATION }
+}
+
+/// How a policy responds to made-up inputs. Misconceptions use this to tell similar failures apart.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Probes {
+    /// Whether it keeps the later of two concurrent versions, in either argument order.
+    pub last_write_wins: bool,
+    /// Whether it takes the union of a version and its ancestor.
+    pub unions_with_ancestor: bool,
+    /// Whether it keeps the first version even if the second descends from it.
+    pub keeps_the_first: bool,
+    /// Describes a pair of versions for which it takes the union in only one argument order.
+    pub order_dependent_on: Option<&'static str>,
+    /// Whether it repairs a difference 5 ms after a write.
+    pub repairs_recent_writes: bool,
+    /// Whether it repairs 20 s or 10 min after a write, for any number of out-of-date replicas.
+    pub repairs_old_writes: bool,
+}
+
+impl Probes {
+    /// Probes a new instance of the policy for each input.
+    pub fn of(answer: &dyn Fn() -> Answer) -> Probes {
+        let (ancestor, descendant) = (Version::of(0b1, 0b1, secs(10)), Version::of(0b111, 0b110, secs(11)));
+        let (one, two) = (
+            Version::of(0b101, 0b101, secs(12)),
+            Version::of(0b1001, 0b1001, secs(13)),
+        );
+        let keep = |a: &Version, b: &Version| answer().merge(a, b);
+        let differs = |a: &Version, b: &Version| (keep(a, b) == Keep::Both) != (keep(b, a) == Keep::Both);
+        let order_dependent_on = if differs(&ancestor, &descendant) {
+            Some("a version and its descendant")
+        } else {
+            differs(&one, &two).then_some("two concurrent versions")
+        };
+        let repairs = |age, lacking| answer().repair(&Observation { lacking, copies: 3, age });
+        Probes {
+            last_write_wins: keep(&one, &two) == Keep::Second && keep(&two, &one) == Keep::First,
+            unions_with_ancestor: keep(&descendant, &ancestor) == Keep::Both
+                || keep(&ancestor, &descendant) == Keep::Both,
+            keeps_the_first: keep(&one, &two) == Keep::First
+                && keep(&two, &one) == Keep::First
+                && keep(&ancestor, &descendant) == Keep::First,
+            order_dependent_on,
+            repairs_recent_writes: repairs(ms(5), 1),
+            repairs_old_writes: [secs(20), secs(600)]
+                .iter()
+                .any(|age| (1..=3).any(|lacking| repairs(*age, lacking))),
+        }
+    }
+}
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub merged: Merged,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+/// Runs a setup with each of `runs` seeds and pools the results.
+pub fn pooled(setup: &Setup, runs: u64, policy: PolicyOf<'_>) -> Merged {
+    let run = |seed| StoreRun::new(setup, policy, seed).finish().merged();
+    pool_runs(runs, run)
+}
+
+impl sim::parts::Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.merged.merge(&other.merged);
+    }
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../../reached.toml");
+    const INITIAL_RUNS: u64 = 8;
+    const MAX_RUNS: u64 = 256;
+    type System = Setup;
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run(setup: &Setup, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        let merged = StoreRun::new(setup, &answer, seed).finish().merged();
+        Measured { merged, ..Measured::default() }
+    }
+
+    fn probe(&mut self, _: &Setup, answer: &dyn Fn() -> Answer) {
+        self.probes = Probes::of(answer);
+    }
+
+    /// Compares the policy with last write wins.
+    fn replay(scenario: &ScenarioSpec<Setup>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let clock = || -> Answer { Box::new(Rule { merge: Merge::ByClock, repair_after: Time::ZERO }) };
+        let names = ["your policy", "last write wins"];
+        let run = |policy| StoreRun::new(&scenario.system, policy, seed).finish().merged();
+        replay::from_view(&view(names, &[run(answer), run(&clock)]), names, names)
+    }
+
+    fn lab_settings(_: &Evidence) -> Lab {
+        Lab { knobs: None, otherwise: "The lab does not simulate concurrent updates to baskets.".into() }
+    }
+
+    fn invalid_output(e: &Evidence) -> Option<Unfit> {
+        e.probes.order_dependent_on.map(|two| Unfit {
+            observed: format!(
+                "given {two}, your policy keeps the items of both in one argument order, but of only one in the other \
+                 order"
+            ),
+            wanted: "either version can be passed first, so a policy must keep the same items in both orders",
+            ask: "what does your policy check about the first version, and does it check the same about the second?",
+        })
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let m = &e.merged;
+        format!(
+            "{} of added items were lost and {} of removed items were resurrected; {} of replicas were out of date at \
+             the end; there were {:.1} repairs per 100 reads",
+            fraction(m.lost()),
+            fraction(m.came_back()),
+            fraction(m.behind()),
+            100.0 * m.repairs()
+        )
+    }
+}
+
+pub(crate) static ITEMS_LOST: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "items_lost",
+        axis: Axis::Failure,
+        name: "items lost",
+        success_share: false,
+        ask: "when your policy discards a version, could it contain updates that the other version has not seen?",
+    },
+    measure: |e| Percent::of(e.merged.lost()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "of added items were lost",
+};
+
+pub(crate) static ITEMS_RESURRECTED: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "items_resurrected",
+        axis: Axis::Failure,
+        name: "items resurrected",
+        success_share: false,
+        ask: "which version brought the item back, and was it older than the version without the item?",
+    },
+    measure: |e| Percent::of(e.merged.came_back()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "of removed items were resurrected",
+};
+
+pub(crate) static OUT_OF_DATE: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "replicas_out_of_date",
+        axis: Axis::Failure,
+        name: "replicas out of date",
+        success_share: false,
+        ask: "if a basket is never updated again, what brings its replicas up to date?",
+    },
+    measure: |e| Percent::of(e.merged.behind()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "of replicas were out of date at the end",
+};
+
+pub(crate) static REPAIRS: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "repairs_per_read",
+        axis: Axis::Cost,
+        name: "repairs",
+        success_share: false,
+        ask: "what was already in flight to these replicas when you repaired them?",
+    },
+    measure: |e| Percent::of(e.merged.repairs()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "repair rate (repairs per 100 reads)",
+};
+
+/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The percentage of added items that are missing at the end, excluding items that someone removed.
+    pub fn items_lost(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&ITEMS_LOST, bound))
+    }
+
+    /// The percentage of removed items that are present at the end.
+    pub fn items_resurrected(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&ITEMS_RESURRECTED, bound))
+    }
+
+    /// The percentage of replicas that differ from the most complete replica at the end.
+    pub fn replicas_out_of_date(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&OUT_OF_DATE, bound))
+    }
+
+    /// The number of repairs, as a percentage of the number of reads.
+    pub fn repairs_per_read(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&REPAIRS, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn probes_identify_the_built_in_policies() {
+        let probes = |merge, repair_after| Probes::of(&|| Box::new(Rule { merge, repair_after }));
+        let clock = probes(Merge::ByClock, Time::ZERO);
+        assert!(
+            clock.last_write_wins
+                && clock.repairs_recent_writes
+                && clock.repairs_old_writes
+                && !clock.unions_with_ancestor
+        );
+        let all = probes(Merge::All, Time::MAX);
+        assert!(all.unions_with_ancestor && !all.repairs_old_writes && !all.last_write_wins);
+        let history = probes(Merge::ByHistory, ms(200));
+        assert_eq!(history, Probes { repairs_old_writes: true, ..Probes::default() });
+    }
+}

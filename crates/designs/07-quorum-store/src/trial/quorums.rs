@@ -1,0 +1,330 @@
+//! Runs and measures a service's configuration in the choose step.
+
+use crate::comparison::Pair;
+use crate::format::{fraction, latency, percentage};
+use crate::knobs::REPAIR;
+use crate::system::{Paired, Settings, Setup, StoreRun, Wrong};
+use crate::{FOLDER, rules};
+use design_kit::experiment::{Chosen, Experiment, ScenarioSpec, pool_runs};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use figures::number;
+use judge::replay::Lab;
+use judge::{Bound, Percent};
+use sim::{Latencies, Time};
+use std::ops::Deref;
+
+/// The service that a scenario tests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Service {
+    /// The shopping baskets.
+    Basket,
+    /// The price list.
+    Prices,
+    /// The browsing history.
+    History,
+}
+
+impl Service {
+    /// The size of one replica of its data, in GB.
+    pub(crate) fn gigabytes(self) -> f64 {
+        match self {
+            Service::Basket => 50.0,
+            Service::Prices => 20.0,
+            Service::History => 500.0,
+        }
+    }
+
+    /// A configuration that meets all of the service's objectives. Trade-offs are judged relative to it.
+    fn reference(self) -> Settings {
+        match self {
+            Service::Basket => Settings::of(3, 2, 1),
+            Service::Prices => Settings::of(3, 1, 3),
+            Service::History => Settings::of(2, 1, 1),
+        }
+    }
+}
+
+/// The state of the zones in a scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Condition {
+    /// There are no faults.
+    SteadyState,
+    /// One or more zones are down.
+    ZoneOutage,
+    /// A zone has recovered from an outage.
+    Recovered,
+}
+
+/// One service under one condition.
+#[derive(Clone, Debug)]
+pub struct ServiceSystem {
+    /// The service.
+    pub service: Service,
+    /// The state of the zones.
+    pub condition: Condition,
+    /// The store, with the configuration under test.
+    pub setup: Setup,
+    /// Whether all three services have the same configuration.
+    pub reused: bool,
+}
+
+impl ServiceSystem {
+    /// Whether exactly one zone is down.
+    pub(crate) fn lacks_one_zone(&self) -> bool {
+        let mut faults = self.setup.troubles.iter();
+        self.condition == Condition::ZoneOutage && faults.all(|fault| fault.what == Wrong::ZonesLost(1))
+    }
+}
+
+/// The measurements of one or more runs.
+pub type Measured = Paired;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The configuration under test.
+pub(crate) fn settings(e: &Evidence) -> Settings {
+    e.scenario.system.setup.settings
+}
+
+/// Describes the writes and reads. Failed operations count towards neither latency nor staleness.
+pub(crate) fn describe_operations(e: &Evidence) -> String {
+    let describe = |what, times: &Latencies, success_rate: f64| {
+        if success_rate > 0.0 {
+            format!("the p99.9 {what} latency was {}", latency(times.quantile(0.999)))
+        } else {
+            format!("no {what} completed")
+        }
+    };
+    let mut parts = [
+        describe("write", &e.write_times, e.written()),
+        describe("read", &e.read_times, e.served()),
+    ];
+    if e.read > 0 {
+        parts[1] += &format!(", and {} of reads were stale", fraction(e.stale()));
+    }
+    let [written, served] = [e.written(), e.served()].map(fraction);
+    format!(
+        "{}; {written} of writes and {served} of reads succeeded",
+        parts.join("; ")
+    )
+}
+
+/// The total size of all replicas, in GB.
+fn storage_gb(e: &Evidence) -> f64 {
+    f64::from(settings(e).copies) * e.scenario.system.service.gigabytes()
+}
+
+/// Runs a setup with each of `runs` seeds and pools the results.
+pub(crate) fn pooled(setup: &Setup, runs: u64) -> Paired {
+    let run = |seed| StoreRun::new(setup, &rules::always_repair, seed).finish().paired();
+    pool_runs(runs, run)
+}
+
+/// The lab settings for a configuration.
+pub(crate) fn lab_arguments(s: &Settings) -> String {
+    let Settings { copies, read, write, repair } = s.possible();
+    let [copies, read, write] = [copies, read, write].map(|n| n.min(5));
+    let repair = REPAIR.option(repair).word;
+    format!("copies={copies} read={read} write={write} repair={repair}")
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../../reached.toml");
+    const INITIAL_RUNS: u64 = 4;
+    const MAX_RUNS: u64 = 64;
+    type System = ServiceSystem;
+    type Answer = Chosen<Settings>;
+    type Trial = Trial;
+
+    fn configure(system: ServiceSystem, answer: &dyn Fn() -> Chosen<Settings>) -> ServiceSystem {
+        let Chosen { settings, reused } = answer();
+        let setup = Setup { settings: settings.possible(), ..system.setup };
+        ServiceSystem { setup, reused, ..system }
+    }
+
+    fn run(system: &ServiceSystem, _: &dyn Fn() -> Chosen<Settings>, seed: u64) -> Measured {
+        StoreRun::new(&system.setup, &rules::always_repair, seed)
+            .finish()
+            .paired()
+    }
+
+    /// Compares the configuration with overlapping quorums on three replicas.
+    fn replay(scenario: &ScenarioSpec<ServiceSystem>, _: &dyn Fn() -> Chosen<Settings>, seed: u64) -> Replay {
+        let yours = &scenario.system.setup;
+        let quorums = Setup { settings: Settings::of(3, 2, 2), ..yours.clone() };
+        Pair::new(
+            [("your configuration", yours.clone()), ("N = 3, R = 2, W = 2", quorums)],
+            seed,
+        )
+        .into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        let text = format!("{} {}", lab_arguments(&settings(e)), e.scenario.knobs);
+        Lab { knobs: Some(text.trim_end().to_owned()), otherwise: String::new() }
+    }
+
+    fn beats_correct_answer(e: &Evidence, met: &Objective) -> bool {
+        let (actual, reference) = (settings(e), e.scenario.system.service.reference());
+        if *met == WRITE_LATENCY || *met == WRITE_SUCCESS {
+            actual.write < reference.write
+        } else if *met == READ_LATENCY || *met == READ_SUCCESS {
+            actual.read < reference.read
+        } else if *met == STORAGE {
+            actual.copies < reference.copies
+        } else {
+            // Fresher than the service requires.
+            actual.overlap() && !reference.overlap()
+        }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        format!(
+            "{}; the replicas used {} of storage",
+            describe_operations(e),
+            format_gigabytes(storage_gb(e))
+        )
+    }
+}
+
+fn format_gigabytes(gigabytes: f64) -> String {
+    number(gigabytes, 0, "GB")
+}
+
+pub(crate) static WRITE_LATENCY: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "writes_p999",
+        axis: Axis::Performance,
+        name: "p99.9 write latency",
+        success_share: false,
+        ask: "which acknowledgement completes a write, and how slow is it in the worst 0.1% of cases?",
+    },
+    measure: |e| e.write_times.quantile(0.999),
+    to_number: Time::as_ms,
+    format: |value, _| latency(value),
+    phrase: "p99.9 write latency",
+};
+
+pub(crate) static READ_LATENCY: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "reads_p999",
+        axis: Axis::Performance,
+        name: "p99.9 read latency",
+        success_share: false,
+        ask: "which reply completes a read, and how slow is it in the worst 0.1% of cases?",
+    },
+    measure: |e| e.read_times.quantile(0.999),
+    to_number: Time::as_ms,
+    format: |value, _| latency(value),
+    phrase: "p99.9 read latency",
+};
+
+pub(crate) static STALE_READS: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "stale_reads",
+        axis: Axis::Performance,
+        name: "stale reads",
+        success_share: false,
+        ask: "can a read get all of its replies from replicas that the write has not reached yet?",
+    },
+    measure: |e| Percent::of(e.stale()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "of reads were stale",
+};
+
+pub(crate) static WRITE_SUCCESS: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "write_success_rate",
+        axis: Axis::Failure,
+        name: "write success rate",
+        success_share: true,
+        ask: "how many replicas are still up, and how many acknowledgements does a write wait for?",
+    },
+    measure: |e| Percent::of(e.written()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "of writes succeeded",
+};
+
+pub(crate) static READ_SUCCESS: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "read_success_rate",
+        axis: Axis::Failure,
+        name: "read success rate",
+        success_share: true,
+        ask: "how many replicas are still up, and how many replies does a read wait for?",
+    },
+    measure: |e| Percent::of(e.served()),
+    to_number: |p| p.0,
+    format: |value, _| percentage(value),
+    phrase: "of reads succeeded",
+};
+
+pub(crate) static STORAGE: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "stored_gb",
+        axis: Axis::Cost,
+        name: "storage",
+        success_share: false,
+        ask: "which of this service's requirements does each additional replica help you meet?",
+    },
+    measure: storage_gb,
+    to_number: |gb| gb,
+    format: |value, _| format_gigabytes(value),
+    phrase: "stored",
+};
+
+/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The p99.9 write latency.
+    pub fn writes_p999(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&WRITE_LATENCY, bound))
+    }
+
+    /// The p99.9 read latency.
+    pub fn reads_p999(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&READ_LATENCY, bound))
+    }
+
+    /// The percentage of reads that miss the preceding successful write.
+    pub fn stale_reads(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&STALE_READS, bound))
+    }
+
+    /// The percentage of writes that succeed before the timeout.
+    pub fn write_success_rate(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&WRITE_SUCCESS, bound))
+    }
+
+    /// The percentage of reads that succeed.
+    pub fn read_success_rate(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&READ_SUCCESS, bound))
+    }
+
+    /// The total storage across all replicas, in GB.
+    pub fn stored_gb(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&STORAGE, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
