@@ -1,1 +1,66 @@
-//! Design 08. Its code has not moved here from the `designs` crate yet.
+//! Design 08: a primary on one coast, a replica on the other, and three orchestrators that can fail over between them.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated databases, orchestrators, applications and faults |
+//! | [`policy`], [`rules`] | The failover policy interface, and the built-in policies |
+//! | [`repair`] | The repair time after a promotion |
+//! | [`predict`], [`calculate`], [`choose`], [`operate`], [`attack`] | The five steps of the exercise |
+//! | [`trial`], [`probes`], `misconceptions`, [`claims`] | How a step measures an answer and explains a failure |
+//! | `shrink` | Reduces a failing fault schedule to a minimal one |
+//! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`], [`experiments`] | The numbers in the text, and the ledger's simulations |
+//! | [`format`](mod@format) | Formats numbers for verdicts and figures |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod choose;
+pub mod claims;
+mod comparison;
+pub mod experiments;
+pub mod facts;
+pub mod format;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+mod parameters;
+pub mod policy;
+pub mod predict;
+pub mod probes;
+pub mod repair;
+pub mod rules;
+mod shrink;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that an answer needs to import.
+pub use attack::Attack;
+pub use choose::{Plan, Settings};
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use format::{Hours, hours};
+pub use judge::{Percent, at_least, at_most, percent};
+pub use operate::Answer;
+pub use policy::{Action, Observation, Policy, Site};
+pub use sim::{Time, ms, secs};
+pub use system::Way;
+
+#[doc(hidden)]
+pub use {crate::format as words, policy::Seen};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "08-coast-to-coast-failover";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: experiments::ALL,
+    figure: |_, _| None,
+};

@@ -1,0 +1,149 @@
+//! Step `operate`: the scenarios that test your policy, and its claim.
+
+use crate::claims::{self, CLAIM_RUNS, Claim};
+use crate::policy::Policy;
+use crate::trial::{Candidate, Measured, scenario_spec};
+use crate::{FOLDER, misconceptions};
+use design_kit::claim::ReplayTests;
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use {long_partition as long_cut, partition as cut, short_partition as short_cut};
+
+/// Your policy. The claim is a separate function, so you can test the policy before you write the claim.
+pub type Answer = Box<dyn Policy>;
+
+/// A scenario that tests a policy.
+pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
+
+fn scenario(key: &'static str, description: &'static str, knobs: &'static str) -> Scenario {
+    let spec = scenario_spec(key, description, knobs);
+    Scenario {
+        spec,
+        misconceptions: misconceptions::OPERATE,
+        select: |policy| Candidate { policy, chosen: None },
+    }
+}
+
+/// The East is partitioned for 5 s.
+pub fn short_partition() -> Scenario {
+    scenario("blip", "with a 5 s partition", "cut=5")
+}
+
+/// The East is partitioned for 43 s.
+pub fn partition() -> Scenario {
+    scenario("cut 43", "with a 43 s partition", "cut=43")
+}
+
+/// The East is partitioned for 90 s.
+pub fn long_partition() -> Scenario {
+    scenario("cut 90", "with a 90 s partition", "cut=90")
+}
+
+/// The East's databases are permanently lost. The run covers the next 200 s.
+pub fn databases_lost() -> Scenario {
+    scenario("lost", "after the East's databases were lost", "cut=0 away=600")
+}
+
+/// The East is partitioned for 90 s while the replica lags by 40 s.
+pub fn stale_replica() -> Scenario {
+    scenario(
+        "behind",
+        "with a 90 s partition and 40 s of replication lag",
+        "cut=90 lag=40000",
+    )
+}
+
+/// The link flaps: five partitions of 3 to 25 s, chosen at random for each run.
+pub fn flapping() -> Scenario {
+    scenario("flapping", "with a flapping link", "flaps=5")
+}
+
+/// The exercise tests that replay a claim's scenarios.
+const REPLAY_TESTS: &ReplayTests = &[
+    (claims::PARTITION, "bounds_what_a_cut_strands"),
+    (claims::LONG_PARTITION, "keeps_one_history_in_a_long_cut"),
+    (claims::LOSS, "is_back_when_the_databases_are_lost"),
+];
+
+/// Checks the claim for your policy, using runs like those above.
+#[track_caller]
+pub fn claim_of(answer: fn() -> Answer, claim: fn() -> Claim) -> Judged {
+    Judged::by(FOLDER, CLAIM_RUNS, TestId::of(Location::caller()), move || {
+        // The bottleneck is measured by the repair time after the East's databases are lost.
+        claims::check(&claim(), &answer, claims::LOSS, |o| o.repair(), REPLAY_TESTS)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use crate::policy::{Action, Observation, Site};
+    use crate::rules::{NeverPromote, Timed};
+    use design_kit::testing;
+    use judge::at_most;
+    use sim::{Time, secs};
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let settings = Timed { promote_after: secs(30), freeze_after: secs(20), max_lag: secs(5) };
+        let scenarios = [
+            short_partition(),
+            partition(),
+            long_partition(),
+            databases_lost(),
+            stale_replica(),
+            flapping(),
+        ];
+        testing::assert_scenarios_replay(scenarios, &LAB, &|| Candidate {
+            policy: Box::new(settings),
+            chosen: None,
+        });
+    }
+
+    #[test]
+    fn replays_refer_to_tests_that_exist() {
+        let tests = include_str!("../../../../exercises/08-coast-to-coast-failover/tests/step4_operate.rs");
+        for (_, test) in REPLAY_TESTS {
+            assert!(tests.contains(&format!("fn {test}()")), "{test}");
+        }
+    }
+
+    /// Promotes the West after 12 s, and fails back as soon as the East is reachable.
+    struct FailsBack;
+
+    impl Policy for FailsBack {
+        fn tick(&mut self, observation: &Observation) -> Action {
+            if observation.here == Site::East && observation.with_majority && observation.primary == Site::West {
+                return Action::Promote(Site::East);
+            }
+            Timed { promote_after: secs(12), freeze_after: Time::MAX, max_lag: secs(5) }.tick(observation)
+        }
+    }
+
+    #[test]
+    fn generated_faults_shrink_to_one_partition() {
+        let trial = flapping().run(|| Box::new(FailsBack)).promotions(at_most(1.5));
+        let mut runs = (1..=5).map(|seed| trial.replay(seed));
+        let replay = runs.find(|s| s.least.is_some()).expect("a run that breaks the limit");
+        testing::assert_replay_is_complete(&replay);
+        let least = replay.least.unwrap();
+        assert_eq!((least.before.len(), least.after.len()), (5, 1));
+        assert_eq!(least.wrong, "2.0 promotions per run");
+        assert!(least.runs <= 200 && !least.figure.table.rows.is_empty());
+        let remark = trial.verdict().replay;
+        assert!(
+            remark.contains("this is enough to cause a second promotion: a 13.0"),
+            "{remark}"
+        );
+    }
+
+    #[test]
+    fn a_passing_run_has_nothing_to_shrink() {
+        let trial = flapping().run(|| Box::new(NeverPromote)).promotions(at_most(1.5));
+        assert!(trial.replay(1).least.is_none() && trial.satisfies(|e| e.minimal_faults.is_none()));
+    }
+}

@@ -1,0 +1,88 @@
+//! What the lab shows first, and which of its runs answer the worksheet.
+
+use crate::knobs;
+use crate::system::Way;
+use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
+
+/// The East's databases are permanently lost.
+const LOSS: &[(&str, &str)] = &[("cut", "0"), ("away", "600")];
+
+pub(crate) static OVERVIEW: Overview = Overview {
+    headline_fact: "stranded_chosen",
+    headline_text: |_| "writes are stranded (acknowledged, but on one coast only)",
+    chart: "histories",
+    summary: |run| {
+        format!(
+            "Write downtime, weighted by the share of writes that fail, is {} with your timeouts and {} when waiting \
+             for an operator.",
+            run.text("down_chosen"),
+            run.text("down_wait")
+        )
+    },
+    main_knobs: &[
+        knobs::PROMOTION_TIMEOUT.name,
+        knobs::FREEZE_TIMEOUT.name,
+        knobs::PARTITION_DURATION.name,
+    ],
+    conditional_knobs,
+    scenes: &[
+        LabScenario::new("43 s partition", &[]).formerly("a-cut-of-43-seconds"),
+        LabScenario::new("5-minute partition", &[("cut", "300")]).formerly("a-cut-of-five-minutes"),
+        LabScenario::new("flapping link", &[("flaps", "5")]).formerly("the-link-comes-and-goes"),
+        LabScenario::new("one-way partition", &[("way", "from-east")]).formerly("the-east-only-hears"),
+        LabScenario::new("East databases lost", LOSS).formerly("the-east's-databases-are-lost"),
+    ],
+    ..Overview::DEFAULT
+};
+
+fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
+    let flaps = run.knobs.get(&knobs::FLAPS) > 0.0;
+    let partitioned = run.knobs.get(&knobs::PARTITION_DURATION) > 0.0 && !flaps;
+    vec![
+        (knobs::PARTITION_DURATION.name, !flaps),
+        (knobs::DIRECTION.name, partitioned),
+        (
+            knobs::OTHER_DIRECTION_DELAY.name,
+            partitioned && run.knobs.get(&knobs::DIRECTION) != Way::Both,
+        ),
+        (knobs::MAX_LAG.name, run.knobs.get(&knobs::PROMOTION_TIMEOUT) > 0.0),
+    ]
+}
+
+/// The worksheet answers that come from a single run. `facts` computes those that need several.
+pub(crate) static ANSWERS: [WorksheetAnswer; 4] = [
+    derived(
+        "repair_per_second",
+        &[],
+        ("Hours of repair per second of partition", "h", 1),
+        |run| run.value("repair_chosen") / run.knobs.get(&knobs::PARTITION_DURATION),
+    ),
+    derived(
+        "repair_after_loss",
+        LOSS,
+        ("Minutes of repair per second of write downtime", "min", 0),
+        |run| 60.0 * run.value("repair_chosen") / run.value("down_chosen"),
+    ),
+    derived(
+        "page_factor",
+        &[],
+        ("Page latency in the East, after ÷ before the promotion", "×", 0),
+        |run| run.value("page_east_chosen") / run.value("page_east_wait"),
+    ),
+    derived(
+        "page_all",
+        &[],
+        ("Mean page latency, after ÷ before the promotion", "×", 1),
+        |run| run.value("page_chosen") / run.value("page_wait"),
+    ),
+];
+
+/// An answer that is computed from the facts of the run with these knobs.
+const fn derived(
+    key: &'static str,
+    knobs: &'static [(&'static str, &'static str)],
+    (label, unit, digits): (&'static str, &'static str, usize),
+    value: fn(&RunResults<'_>) -> f64,
+) -> WorksheetAnswer {
+    WorksheetAnswer { key, knobs, source: AnswerSource::Derived { label, unit, digits, value } }
+}

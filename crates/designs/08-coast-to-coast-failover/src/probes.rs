@@ -1,0 +1,136 @@
+//! Calls a policy with made-up inputs, so that misconceptions can tell similar failures apart.
+
+use crate::policy::{Action, Observation, PAST, Policy, Site};
+use crate::rules::Timed;
+use sim::{Time, ms, secs};
+
+/// How many seconds each probe lasts.
+const PROBE_SECONDS: u64 = 900;
+
+/// How a policy responds to made-up inputs. Each probe starts healthy, and then holds one condition.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Probes {
+    /// When it promotes the West, if it runs there with a majority and the primary is unresponsive.
+    pub promotes_after: Option<Time>,
+    /// When it freezes, if it runs in the East without a majority and the primary is healthy.
+    pub freezes_after: Option<Time>,
+    /// Whether it freezes despite a majority and a healthy primary.
+    pub freezes_when_healthy: bool,
+    /// Whether it tries to freeze an unreachable primary from the West.
+    pub freezes_remotely: bool,
+    /// Whether it promotes another site despite a majority and a healthy primary.
+    pub promotes_when_healthy: bool,
+    /// Whether it requests a promotion of another site in any probe.
+    pub ever_promotes: bool,
+    /// Whether it promotes a replica with no lag, but not one with the normal lag.
+    pub refuses_any_lag: bool,
+    /// The highest lag at which it promotes the replica, in whole seconds up to 60.
+    pub max_lag: Time,
+    /// Whether it fails back to the East, with a majority, although the East is not replicating from the West.
+    pub fails_back: bool,
+}
+
+impl Probes {
+    /// Runs each probe on a new instance of the policy.
+    pub fn of(policy: &dyn Fn() -> Box<dyn Policy>) -> Probes {
+        // The time at which a new policy first takes a matching action in a probe.
+        let first = |initial: Observation, case: fn(Observation, Time) -> Observation, matches: fn(Action) -> bool| {
+            let mut policy = policy();
+            let acts = |t: &Time| matches(policy.tick(&Observation { now: initial.now + *t, ..case(initial, *t) }));
+            (1..=PROBE_SECONDS).map(secs).find(acts)
+        };
+        let silent = |s, t| Observation { primary_silent: t, stream_silent: t, ..s };
+        let partitioned = |s, t| Observation { with_majority: false, majority_for: t, stream_silent: t, ..s };
+        let healthy = |s: Observation, t| Observation { majority_for: s.majority_for + t, ..s };
+        let after_promotion = |s, t| Observation { since_promotion: t, ..s };
+        // Two more cases: only health checks fail while replication continues, or the majority returned just as the
+        // primary became unresponsive.
+        let unresponsive = |s, t| Observation { primary_silent: t, ..s };
+        let rejoined = |s, t| Observation { majority_for: t, primary_silent: t, stream_silent: t, ..s };
+        let freezes = |a| a == Action::Freeze;
+        // The East is the primary in every probe except the failback one.
+        let ever_promotes = |a| matches!(a, Action::Promote(Site::Cloud | Site::West));
+
+        let west = Observation { here: Site::West, ..HEALTHY };
+        let behind =
+            |lag: Time| Observation { replica_behind: lag, writes_behind: lag.as_ns() / ms(2).as_ns(), ..west };
+        let sites = || [Site::East, Site::Cloud, Site::West].into_iter();
+        let lags = [Time::ZERO, HEALTHY.replica_behind, secs(40)].map(behind);
+        let mut anywhere = sites().flat_map(|here| lags.map(|s| Observation { here, ..s }));
+        let cases: [fn(Observation, Time) -> Observation; 4] = [silent, partitioned, unresponsive, rejoined];
+        let failed_over =
+            Observation { primary: Site::West, replica_behind: Time::MAX, writes_behind: u64::MAX, ..HEALTHY };
+        let promotes_west = |from| first(from, silent, |a| a == Action::Promote(Site::West));
+        let promotes_after = promotes_west(west);
+        let may_be_behind = |lag: &Time| promotes_west(behind(*lag)).is_some();
+        Probes {
+            promotes_after,
+            freezes_after: first(HEALTHY, partitioned, freezes),
+            freezes_when_healthy: first(HEALTHY, healthy, freezes).is_some(),
+            freezes_remotely: first(west, silent, freezes).is_some(),
+            promotes_when_healthy: sites()
+                .any(|here| first(Observation { here, ..HEALTHY }, healthy, ever_promotes).is_some()),
+            ever_promotes: anywhere.any(|s| cases.iter().any(|case| first(s, *case, ever_promotes).is_some())),
+            refuses_any_lag: promotes_after.is_none() && may_be_behind(&Time::ZERO),
+            max_lag: (1..=60).rev().map(secs).find(may_be_behind).unwrap_or(secs(1)),
+            fails_back: first(failed_over, after_promotion, |a| a == Action::Promote(Site::East)).is_some(),
+        }
+    }
+
+    /// The closest built-in policy.
+    pub fn rule(&self) -> Timed {
+        Timed {
+            promote_after: self.promotes_after.unwrap_or(Time::MAX),
+            freeze_after: self.freezes_after.unwrap_or(Time::MAX),
+            max_lag: self.max_lag,
+        }
+    }
+}
+
+/// What the East's orchestrator observes in steady state.
+const HEALTHY: Observation = Observation {
+    here: Site::East,
+    primary: Site::East,
+    with_majority: true,
+    majority_for: PAST,
+    primary_silent: ms(100),
+    stream_silent: ms(50),
+    replica_behind: ms(300),
+    writes_behind: 150,
+    since_promotion: Time::MAX,
+    now: PAST,
+};
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Forgets to check whether it has a majority.
+    struct Frozen;
+
+    impl Policy for Frozen {
+        fn tick(&mut self, observation: &Observation) -> Action {
+            if observation.majority_for.max(observation.primary_silent) >= secs(8) {
+                Action::Freeze
+            } else {
+                Action::Wait
+            }
+        }
+    }
+
+    #[test]
+    fn probes_identify_a_policy() {
+        let probes = |max_lag| {
+            let rule = Timed { promote_after: secs(12), freeze_after: secs(8), max_lag };
+            Probes::of(&|| Box::new(rule))
+        };
+        let (promotes_after, freezes_after) = (Some(secs(12)), Some(secs(8)));
+        let timed =
+            Probes { promotes_after, freezes_after, ever_promotes: true, max_lag: secs(5), ..Probes::default() };
+        assert_eq!(probes(secs(5)), timed);
+        let no_lag = probes(Time::ZERO);
+        assert!(no_lag.refuses_any_lag && no_lag.ever_promotes && no_lag.promotes_after.is_none());
+        let always = Probes::of(&|| Box::new(Frozen));
+        assert!(always.freezes_when_healthy && always.freezes_remotely && !always.ever_promotes);
+    }
+}

@@ -1,0 +1,40 @@
+//! Shrinks a failing fault schedule to a minimal one.
+//!
+//! A generated scenario can have many faults, of which only one matters. The verdict names what is left after
+//! shrinking.
+
+use crate::format::seconds;
+use crate::system::{BEGIN, Setup, Trouble, Way, Wrong};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, shrink};
+use sim::secs;
+use std::cell::Cell;
+
+/// Returns the setup with the fewest and shortest partitions that still fails, and the number of runs that the search
+/// took, up to `max_runs`. The original setup must fail.
+pub(crate) fn minimise(setup: &Setup, max_runs: u32, fails: impl Fn(&Setup) -> bool) -> (Setup, u32) {
+    // Represent each partition as a single fault, so that both directions shrink together. Times are relative to
+    // `BEGIN`.
+    let as_fault = |partition: &Trouble| {
+        let (from, lasting) = (partition.from - BEGIN, partition.lasting);
+        Fault { who: FaultTarget::One(0), what: FaultKind::Down, from, lasting }
+    };
+    let setup_with = |schedule: &Schedule| {
+        // Ignore partitions that are shorter than a tick.
+        let long = schedule.0.iter().filter(|f| f.lasting >= secs(1));
+        let partitions =
+            long.map(|f| Trouble { what: Wrong::Cut(Way::Both), from: BEGIN + f.from, lasting: f.lasting });
+        Setup { troubles: partitions.collect(), ..setup.clone() }
+    };
+    let runs = Cell::new(0);
+    let minimal = shrink(&Schedule(setup.troubles.iter().map(as_fault).collect()), |candidate| {
+        runs.set(runs.get() + 1);
+        runs.get() <= max_runs && fails(&setup_with(candidate))
+    });
+    (setup_with(&minimal), runs.get().min(max_runs))
+}
+
+/// Describes each partition.
+pub(crate) fn describe(troubles: &[Trouble]) -> Vec<String> {
+    let describe_one = |t: &Trouble| format!("a {} partition starting at {}", seconds(t.lasting), seconds(t.from));
+    troubles.iter().map(describe_one).collect()
+}

@@ -1,0 +1,117 @@
+//! The applications on one coast. They write to the primary that they know of, and count the accepted writes.
+
+use super::{BEGIN, Msg, Setup, store_of};
+use crate::policy::Site;
+use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
+
+const SEND: u64 = 0;
+const END: u64 = 1;
+
+/// Writes are sent in batches at this interval.
+const BATCH_INTERVAL: Time = ms(20);
+/// How long an application waits for a response.
+const TIMEOUT: Time = secs(1);
+/// The final page latency is measured over this period at the end of the run.
+const FINAL_PERIOD: Time = secs(10);
+
+/// The count and total duration of round trips to the primary.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Trips {
+    pub(super) count: u64,
+    pub(super) total: Time,
+}
+
+sim::merge!(Trips { count, total });
+
+/// The applications on one coast.
+#[derive(Clone, Debug)]
+pub struct Apps {
+    coast: &'static str,
+    rate: f64,
+    until: Time,
+    epoch: u32,
+    primary: Site,
+    /// When the next write arrives.
+    next: Time,
+    /// Writes sent.
+    pub(super) offered: u64,
+    /// Writes accepted before the timeout.
+    pub(super) taken: u64,
+    /// Round trips before the fault, and at the end of the run.
+    pub(super) trips: [Trips; 2],
+}
+
+impl Apps {
+    pub(super) fn new(setup: &Setup, coast: &'static str, share: f64) -> Apps {
+        Apps {
+            coast,
+            rate: setup.writes_per_s * share,
+            until: setup.end,
+            epoch: 0,
+            primary: Site::East,
+            next: Time::ZERO,
+            offered: 0,
+            taken: 0,
+            trips: Default::default(),
+        }
+    }
+
+    fn gap(&self, cx: &mut Cx<'_, Msg>) -> Time {
+        cx.rng().exponential(Time::from_ms_f64(1_000.0 / self.rate))
+    }
+}
+
+impl Node for Apps {
+    type Msg = Msg;
+
+    fn look(&self, _: Time) -> NodeView {
+        NodeView { name: self.coast, ..NodeView::of::<Apps>() }
+    }
+
+    fn start(&mut self, cx: &mut Cx<'_, Msg>) {
+        if self.rate > 0.0 {
+            self.next = self.gap(cx);
+            cx.set_timer(BATCH_INTERVAL, SEND);
+        }
+        if cx.me() == super::EAST_APPS {
+            // Leave time for the last writes to complete or time out.
+            cx.set_timer(self.until + TIMEOUT, END);
+        }
+    }
+
+    fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
+        match msg {
+            Msg::News { epoch, primary } if epoch > self.epoch => {
+                (self.epoch, self.primary) = (epoch, primary);
+            }
+            Msg::Took { writes, sent } if cx.now() - sent <= TIMEOUT => {
+                self.taken += u64::from(writes);
+                let after_fault = sent >= BEGIN;
+                if !after_fault || sent + FINAL_PERIOD >= self.until {
+                    self.trips[usize::from(after_fault)].merge(&Trips { count: 1, total: cx.now() - sent });
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Msg>) {
+        if tag == END {
+            cx.stop();
+            return;
+        }
+        let now = cx.now();
+        let mut writes = 0;
+        while self.next <= now {
+            writes += 1;
+            self.next += self.gap(cx);
+        }
+        if now < self.until {
+            cx.set_timer(BATCH_INTERVAL, SEND);
+        }
+        if let Some(to) = store_of(self.primary).filter(|_| writes > 0) {
+            self.offered += u64::from(writes);
+            cx.send(to, Msg::Write { epoch: self.epoch, writes, sent: now });
+        }
+    }
+}

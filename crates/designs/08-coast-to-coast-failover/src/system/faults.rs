@@ -1,0 +1,102 @@
+//! The system's faults, and their translation into the engine's.
+
+use super::{CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE};
+use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
+use sim::{Id, Stream, Time, ms, secs};
+
+/// The direction in which a partition drops messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Way {
+    /// Both directions.
+    Both,
+    /// Messages from the East are dropped. Messages to the East still arrive.
+    FromEast,
+    /// Messages to the East are dropped. Messages from the East still arrive.
+    ToEast,
+}
+
+/// A kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Wrong {
+    /// The East's data centre is partitioned from the cloud and the West, in this direction.
+    Cut(Way),
+    /// The East's databases and orchestrator are down but keep their data. Its applications keep running.
+    Away,
+    /// The East's database crashes and loses any writes that were not yet on disk.
+    Crash,
+}
+
+/// One fault.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Trouble {
+    /// The kind of fault.
+    pub what: Wrong,
+    /// When it starts.
+    pub from: Time,
+    /// How long it lasts. [`Time::MAX`] means forever.
+    pub lasting: Time,
+}
+
+/// How long a permanent fault is treated as lasting, to decide when the run ends.
+const PERMANENT_FAULT_WINDOW: Time = secs(170);
+
+/// The nodes inside and outside the East's data centre.
+const EAST: [Id; 3] = [EAST_STORE, EAST_ORCHESTRATOR, EAST_APPS];
+const ELSEWHERE: [Id; 4] = [WEST_STORE, CLOUD_ORCHESTRATOR, WEST_ORCHESTRATOR, WEST_APPS];
+
+impl Trouble {
+    /// When the fault ends, or 170 s after its start if it is permanent.
+    pub fn end(&self) -> Time {
+        match self.lasting {
+            Time::MAX => self.from + PERMANENT_FAULT_WINDOW,
+            lasting => self.from + lasting,
+        }
+    }
+
+    /// Translates the fault into the engine's schedule.
+    pub(super) fn faults(&self) -> Schedule {
+        let some = |ids: &[Id]| FaultTarget::Some(ids.to_vec());
+        let outbound = (some(&EAST), FaultKind::Cut { to: some(&ELSEWHERE) });
+        let inbound = (some(&ELSEWHERE), FaultKind::Cut { to: some(&EAST) });
+        let faults = match self.what {
+            Wrong::Cut(Way::Both) => vec![outbound, inbound],
+            Wrong::Cut(Way::FromEast) => vec![outbound],
+            Wrong::Cut(Way::ToEast) => vec![inbound],
+            Wrong::Away => vec![(some(&[EAST_STORE, EAST_ORCHESTRATOR]), FaultKind::Down)],
+            Wrong::Crash => vec![(FaultTarget::One(EAST_STORE), FaultKind::Crash)],
+        };
+        let Trouble { from, lasting, .. } = *self;
+        let fault = |(who, what)| Fault { who, what, from, lasting };
+        Schedule(faults.into_iter().map(fault).collect())
+    }
+}
+
+/// The random stream for generating faults, which no node uses.
+const GENERATOR: u64 = u64::MAX - 8;
+
+/// A flapping link: `cuts` partitions of 3 to 25 s, separated by 10 to 30 s.
+pub fn flapping(seed: u64, cuts: u32) -> Vec<Trouble> {
+    let mut rng = Stream::new(seed, GENERATOR);
+    let mut from = super::BEGIN;
+    (0..cuts)
+        .map(|_| {
+            let lasting = ms(rng.below(3_000, 25_000));
+            let cut = Trouble { what: Wrong::Cut(Way::Both), from, lasting };
+            from += lasting + ms(rng.below(10_000, 30_000));
+            cut
+        })
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_flapping_link_is_determined_by_its_seed() {
+        assert_eq!(flapping(4, 5), flapping(4, 5));
+        assert_ne!(flapping(4, 5), flapping(5, 5));
+        let troubles = flapping(4, 5);
+        assert!(troubles.windows(2).all(|w| w[0].end() + secs(10) <= w[1].from));
+    }
+}

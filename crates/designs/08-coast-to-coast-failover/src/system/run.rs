@@ -1,0 +1,161 @@
+//! Builds the system, runs it and collects its measurements.
+
+use super::measure::{ONE_AT_A_TIME, PROMOTED, Span, TAKEN_AGAIN, overlap};
+use super::{
+    Apps, CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, Entry, Orchestrator, Outcome, Part, Setup,
+    Store, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE,
+};
+use crate::policy::{Policy, Site};
+use crate::repair;
+use design_kit::Simulation;
+use design_kit::experiment::pool_runs;
+use sim::properties::Properties;
+use sim::{Clock, Dist, Sim, Time, secs};
+use std::ops::{Deref, DerefMut};
+
+/// Creates each orchestrator's policy.
+pub(crate) type PolicyOf<'a> = &'a dyn Fn() -> Box<dyn Policy>;
+
+/// Measures one run.
+pub(crate) fn run_once(setup: &Setup, policy: PolicyOf<'_>, seed: u64) -> Outcome {
+    FailoverRun::new(setup, policy, seed).finish().outcome()
+}
+
+/// Runs a setup with each of `runs` seeds and pools the results.
+pub(crate) fn pooled(runs: u64, setup: &Setup, policy: PolicyOf<'_>) -> Outcome {
+    pool_runs(runs, |seed| run_once(setup, policy, seed))
+}
+
+/// The entries of `log` after its common prefix with `winner`.
+fn divergent_suffix<'a>(log: &'a [Entry], winner: &[Entry]) -> &'a [Entry] {
+    &log[log.iter().zip(winner).take_while(|(a, b)| a == b).count()..]
+}
+
+/// A run in progress. It dereferences to the [`Simulation`] that advances it.
+pub struct FailoverRun {
+    simulation: Simulation<Part>,
+    pub(crate) setup: Setup,
+}
+
+impl Deref for FailoverRun {
+    type Target = Simulation<Part>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for FailoverRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
+
+impl FailoverRun {
+    /// Sets up a run. Each orchestrator gets its own instance of the policy.
+    pub fn new(setup: &Setup, mut policy: impl FnMut() -> Box<dyn Policy>, seed: u64) -> FailoverRun {
+        let with_jitter = |t: Time| Dist::Uniform(t.scale(0.9), t.scale(1.1));
+        let mut sim = Sim::new(seed, with_jitter(setup.near));
+        sim.add(Store::new(setup, "East", true).into());
+        sim.add(Store::new(setup, "West", false).into());
+        for here in [Site::East, Site::Cloud, Site::West] {
+            sim.add(Orchestrator::new(setup, here, policy()).into());
+        }
+        sim.add(Apps::new(setup, "East", setup.east_share).into());
+        sim.add(Apps::new(setup, "West", 1.0 - setup.east_share).into());
+        let east = [EAST_STORE, EAST_ORCHESTRATOR, EAST_APPS, CLOUD_ORCHESTRATOR];
+        sim.links(
+            &east,
+            &[WEST_STORE, WEST_ORCHESTRATOR, WEST_APPS],
+            with_jitter(setup.across),
+        );
+        let clock = Clock { ahead: Time::ZERO, drift_ppm: setup.drift_ppm };
+        sim.set_clock(EAST_ORCHESTRATOR, clock);
+        for trouble in &setup.troubles {
+            sim.faults(trouble.faults());
+        }
+        FailoverRun { simulation: Simulation::new(sim), setup: setup.clone() }
+    }
+
+    /// Runs to the end.
+    #[must_use]
+    pub fn finish(mut self) -> FailoverRun {
+        self.simulation.run_to_end();
+        self
+    }
+
+    /// The database on a coast.
+    pub fn store(&self, site: Site) -> &Store {
+        let mut stores = self.sim.each();
+        let store = stores.nth(usize::from(site == Site::West));
+        store.expect("nodes 0 and 1 are the databases")
+    }
+
+    /// The orchestrators: East, Cloud, West.
+    pub fn orchestrators(&self) -> impl Iterator<Item = &Orchestrator> {
+        self.sim.each()
+    }
+
+    /// The coast whose history survives, followed by the other one.
+    fn histories(&self) -> [Site; 2] {
+        let led = |site| (self.store(site).leads(), self.store(site).promoted.last());
+        if led(Site::West) > led(Site::East) {
+            [Site::West, Site::East]
+        } else {
+            [Site::East, Site::West]
+        }
+    }
+
+    /// The coast with stranded writes, the period in which it accepted them, and when the other coast was promoted.
+    /// `None` if no writes are stranded.
+    pub fn apart(&self) -> Option<(Site, Span, Time)> {
+        let [winner, other] = self.histories();
+        let led = *self
+            .store(winner)
+            .promoted
+            .last()
+            .filter(|_| self.store(winner).leads())?;
+        let only = divergent_suffix(self.store(other).log(), self.store(winner).log());
+        Some((other, Span { from: only.first()?.at, until: only.last()?.at }, led))
+    }
+
+    /// The results so far.
+    pub fn outcome(&self) -> Outcome {
+        let [winner, other] = self.histories().map(|site| self.store(site));
+        let (both, both_from) = overlap(&self.store(Site::East).took, &self.store(Site::West).took);
+        let [east, west] = [0, 1].map(|coast| self.sim.each::<Apps>().nth(coast).expect("there are two coasts"));
+        let (offered, taken) = (east.offered + west.offered, east.taken + west.taken);
+        let stranded = divergent_suffix(other.log(), winner.log())
+            .iter()
+            .map(|e| u64::from(e.writes))
+            .sum();
+        let promotions = (winner.promoted.len() + other.promoted.len()) as u64;
+        let now = self.now();
+        let mut properties = Properties::new();
+        properties.always(ONE_AT_A_TIME, both_from.is_none(), both_from.unwrap_or(now));
+        let recent = winner.took.last().map_or(Time::ZERO, |span| span.until);
+        properties.eventually(TAKEN_AGAIN, recent + secs(5) >= now.min(self.setup.end), recent);
+        properties.sometimes(PROMOTED, promotions > 0, winner.promoted.last().copied().unwrap_or(now));
+        let repair_h = match promotions {
+            0 => 0.0,
+            _ => repair::hours(&self.setup.repair, self.setup.writes_per_s, stranded as f64),
+        };
+        Outcome {
+            runs: 1,
+            offered,
+            taken,
+            down_s: (offered - taken) as f64 / self.setup.writes_per_s,
+            stranded,
+            lost: winner.lost + other.lost,
+            promotions,
+            freezes: winner.freezes + other.freezes,
+            hopeless: self.orchestrators().map(|o| o.hopeless).sum(),
+            nowhere: self.orchestrators().map(|o| o.nowhere).sum(),
+            both,
+            properties,
+            repair_h,
+            trips: [east.trips, west.trips],
+            east_share: self.setup.east_share,
+        }
+    }
+}

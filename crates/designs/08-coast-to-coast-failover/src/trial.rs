@@ -1,0 +1,441 @@
+//! Runs and measures a learner's answer, and defines the objectives that tests can set limits on.
+
+use crate::comparison::{Pair, histories};
+use crate::format::{Hours, hours_of, page_afterwards, page_time, seconds, writes};
+use crate::parameters::Parameters;
+use crate::policy::Policy;
+use crate::probes::Probes;
+use crate::rules::Timed;
+use crate::system::{FailoverRun, Outcome, PolicyOf, Setup, run_once};
+use crate::{FOLDER, shrink};
+use design_kit::experiment::{Chosen, Experiment, ScenarioSpec};
+use design_kit::lab::Chart;
+use design_kit::replay::{MinimalFailure, Replay};
+use design_kit::trial::{Metric, Objective, Requirement};
+use design_kit::{Axis, Comparison, replay};
+use judge::replay::Lab;
+use judge::{Bound, pool};
+use sim::Time;
+use sim::parts::Merge;
+use std::ops::Deref;
+use std::sync::Arc;
+
+/// A scenario's lab parameters, and the service under test.
+#[derive(Clone, Copy, Debug)]
+pub struct SystemUnderTest {
+    /// The lab parameters.
+    parameters: Parameters,
+    /// In the choose step, the learner's settings.
+    pub chosen: Option<Chosen<Timed>>,
+    /// In the choose step, whether the service is the ledger rather than the chat.
+    pub is_ledger: bool,
+    /// Whether the service should ride out this fault without a promotion, so that any stranded write is due to one.
+    pub must_ride_out: bool,
+}
+
+impl SystemUnderTest {
+    /// Whether the faults are generated at random.
+    fn has_generated_faults(&self) -> bool {
+        self.parameters.flaps > 0
+    }
+
+    /// The name of the answer in a replay.
+    fn answer_name(&self) -> &'static str {
+        self.chosen.map_or("your policy", |_| "your settings")
+    }
+}
+
+/// Builds a scenario from lab settings.
+pub(crate) fn scenario_spec(
+    key: &'static str,
+    description: &'static str,
+    knobs: &'static str,
+) -> ScenarioSpec<SystemUnderTest> {
+    let system =
+        SystemUnderTest { parameters: Parameters::parse(knobs), chosen: None, is_ledger: false, must_ride_out: false };
+    ScenarioSpec { key, description, knobs, system }
+}
+
+/// The answer under test.
+pub struct Candidate {
+    /// The policy that each orchestrator runs.
+    pub policy: Box<dyn Policy>,
+    /// In the choose step, the settings that define the policy.
+    pub chosen: Option<Chosen<Timed>>,
+}
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub outcome: Outcome,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+    /// With generated faults, describes a minimal schedule that still causes a second promotion.
+    pub minimal_faults: Option<String>,
+    /// Whether the closest built-in policy behaves much like the answer.
+    pub reproduced: bool,
+}
+
+/// The lab parameters for the closest built-in policy, based on the learner's settings or else on the probes.
+fn closest_built_in(system: &SystemUnderTest, probes: &Probes) -> Parameters {
+    let timeout = |t: Time| match t.as_secs().round() {
+        // A timeout that outlasts every run is the same as the lab's "never".
+        s if s > 210.0 => 0.0,
+        s => s.clamp(1.0, 180.0),
+    };
+    let rule = system.chosen.map_or_else(|| probes.rule(), |c| c.settings);
+    Parameters {
+        promote_after: timeout(rule.promote_after),
+        freeze_after: timeout(rule.freeze_after),
+        max_lag: rule.max_lag.as_secs().clamp(1.0, 60.0),
+        ..system.parameters
+    }
+}
+
+/// Whether two policies behaved similarly in one run.
+fn is_similar(a: &Outcome, b: &Outcome) -> bool {
+    let near = |a: f64, b: f64, tolerance: f64| (a - b).abs() <= (0.1 * a.max(b)).max(tolerance);
+    a.promotions == b.promotions
+        && near(a.down_s, b.down_s, 2.0)
+        // With 500 writes/s and a 1 s tick, the timing of a tick alone can cause this difference.
+        && near(a.stranded as f64, b.stranded as f64, 500.0)
+}
+
+/// Shrinks and describes the generated faults of the first run with more than one promotion.
+fn minimal_faults(system: &SystemUnderTest, policy: PolicyOf<'_>) -> Option<String> {
+    let promotes_twice = |setup: &Setup, seed| run_once(setup, policy, seed).promotions > 1;
+    let mut runs = pool::seeds(Measured::INITIAL_RUNS).filter(|_| system.has_generated_faults());
+    let seed = runs.find(|seed| promotes_twice(&system.parameters.setup(*seed), *seed))?;
+    // Keep the search short, because the learner is waiting for the verdict.
+    let (minimal, _) = shrink::minimise(&system.parameters.setup(seed), 60, |setup| promotes_twice(setup, seed));
+    Some(shrink::describe(&minimal.troubles).join(", "))
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.outcome.merge(&other.outcome);
+    }
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 5;
+    const MAX_RUNS: u64 = 80;
+    type System = SystemUnderTest;
+    type Answer = Candidate;
+    type Trial = Trial;
+
+    fn configure(system: SystemUnderTest, answer: &dyn Fn() -> Candidate) -> SystemUnderTest {
+        SystemUnderTest { chosen: answer().chosen, ..system }
+    }
+
+    fn run(system: &SystemUnderTest, answer: &dyn Fn() -> Candidate, seed: u64) -> Measured {
+        Measured {
+            outcome: run_once(&system.parameters.setup(seed), &|| answer().policy, seed),
+            ..Measured::default()
+        }
+    }
+
+    fn probe(&mut self, system: &SystemUnderTest, answer: &dyn Fn() -> Candidate) {
+        let policy = || answer().policy;
+        let run = |policy: PolicyOf<'_>, seed| run_once(&system.parameters.setup(seed), policy, seed);
+        let probes = Probes::of(&policy);
+        let rule = closest_built_in(system, &probes).policy();
+        self.minimal_faults = minimal_faults(system, &policy);
+        self.reproduced = pool::seeds(1).all(|seed| is_similar(&run(&policy, seed), &run(&|| Box::new(rule), seed)));
+        self.probes = probes;
+    }
+
+    /// Compares the answer with waiting for an operator.
+    fn replay(
+        ScenarioSpec { system, .. }: &ScenarioSpec<SystemUnderTest>,
+        answer: &dyn Fn() -> Candidate,
+        seed: u64,
+    ) -> Replay {
+        Pair::beside_waiting(
+            &system.parameters.setup(seed),
+            system.answer_name(),
+            &|| answer().policy,
+            seed,
+        )
+        .into_replay()
+    }
+
+    fn shrink(
+        scenario: &ScenarioSpec<SystemUnderTest>,
+        answer: &dyn Fn() -> Candidate,
+        requirements: &[Arc<dyn Requirement<Self>>],
+        seed: u64,
+    ) -> Option<MinimalFailure> {
+        let (system, policy) = (&scenario.system, || answer().policy);
+        let setup = Some(system.parameters.setup(seed)).filter(|_| system.has_generated_faults())?;
+        let evidence_for = |setup: &Setup| {
+            let outcome = run_once(setup, &policy, seed);
+            Evidence { scenario: *scenario, measured: Measured { outcome, ..Measured::default() } }
+        };
+        let first = evidence_for(&setup);
+        let broken = requirements.iter().find(|requirement| !requirement.is_met(&first))?;
+        // A replay can afford a longer search than a verdict.
+        let (minimal, runs) = shrink::minimise(&setup, 200, |candidate| !broken.is_met(&evidence_for(candidate)));
+        let answer_name = system.answer_name();
+        let lanes = histories(
+            &FailoverRun::new(&minimal, policy, seed).finish(),
+            "lab-08-least",
+            answer_name,
+        );
+        let caption = format!("The same run with only these faults, using {answer_name}.");
+        Some(MinimalFailure {
+            wrong: broken.describe(&evidence_for(&minimal)),
+            before: shrink::describe(&setup.troubles),
+            after: shrink::describe(&minimal.troubles),
+            runs,
+            figure: replay::figure(&Chart::new("least", caption, lanes)),
+        })
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        let otherwise = match (e.scenario.system.chosen.is_some(), e.reproduced) {
+            (true, true) => "",
+            (true, false) => "The lab's parameters cannot match your settings exactly.",
+            (false, true) => "The lab runs a built-in policy with your policy's timeouts.",
+            (false, false) => {
+                "The lab runs a built-in policy with your policy's timeouts, but it behaves differently from yours."
+            }
+        };
+        let Parameters { promote_after, freeze_after, max_lag, .. } = closest_built_in(&e.scenario.system, &e.probes);
+        let knobs = format!(
+            "{} promote_after={promote_after} freeze_after={freeze_after} max_lag={}",
+            e.scenario.knobs,
+            max_lag.round()
+        );
+        Lab { knobs: Some(knobs), otherwise: otherwise.into() }
+    }
+
+    fn replay_note(e: &Evidence) -> Option<String> {
+        let faults = e.minimal_faults.as_ref()?;
+        Some(format!("this is enough to cause a second promotion: {faults}"))
+    }
+
+    fn question(e: &Evidence, unmet: &Objective) -> &'static str {
+        if *unmet == PAGE_LATENCY && e.outcome.page(true).is_none() {
+            "was either database accepting writes at the end, and which orchestrator could have changed that?"
+        } else {
+            unmet.ask
+        }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let o = &e.outcome;
+        let overlap = match o.both {
+            Time::ZERO => "the two coasts never accepted writes at the same time".to_owned(),
+            both => format!("both coasts accepted writes for up to {}", seconds(both)),
+        };
+        let mut summary = format!(
+            "the average run had {:.1} promotions, {} of write downtime, {} stranded and {} of repair; {}; {}",
+            o.promotions_each(),
+            seconds(o.down()),
+            writes(o.stranded_each()),
+            hours_of(o.repair()),
+            overlap,
+            page_afterwards(o.page(true)),
+        );
+        if e.probes.freezes_when_healthy {
+            summary += "; your policy freezes the primary when nothing has failed";
+        } else if o.freezes > 0 && o.promotions == 0 && o.page(true).is_none() && e.scenario.key != "lost" {
+            summary += "; the primary was still frozen at the end";
+        }
+        if e.probes.promotes_when_healthy {
+            summary += "; your policy promotes another site when nothing has failed";
+        }
+        if e.probes.refuses_any_lag {
+            summary += "; your policy will not promote a replica that lags by 0.3 s, which is the normal lag";
+        } else if e.scenario.key == "lost" && e.probes.ever_promotes && o.promotions + o.hopeless + o.nowhere == 0 {
+            summary += "; your policy does promote under some conditions, but this scenario never met them";
+        }
+        if o.hopeless > 0 {
+            summary += "; your policy requested promotions without a majority, which has no effect";
+        }
+        if o.nowhere > 0 {
+            summary += "; your policy tried to promote a site that has no database, which has no effect";
+        }
+        summary
+    }
+}
+
+/// Formats a page latency for a verdict, where the words "page latency" follow it.
+fn latency(t: Time) -> String {
+    match t {
+        Time::MAX => "no measurable".into(),
+        t => page_time(Some(t)),
+    }
+}
+
+pub(crate) static DOWNTIME: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "write_downtime",
+        axis: Axis::Failure,
+        name: "write downtime",
+        success_share: false,
+        ask: "which coast could not write, for how long, and what would have ended that sooner?",
+    },
+    measure: |e| e.outcome.down(),
+    to_number: Time::as_secs,
+    format: |value, _| seconds(value),
+    phrase: "of write downtime",
+};
+
+pub(crate) static STRANDED: Metric<Measured, u32> = Metric {
+    objective: Objective {
+        key: "stranded",
+        axis: Axis::Failure,
+        name: "stranded writes",
+        success_share: false,
+        ask: "for how long did the old primary keep acknowledging writes that the replica never received?",
+    },
+    measure: |e| e.outcome.stranded_each().round() as u32,
+    to_number: f64::from,
+    format: |n, _| writes(f64::from(n)),
+    phrase: "stranded",
+};
+
+/// [`STRANDED`] with a different guiding question, for a fault that the service should ride out.
+static STRANDED_BY_PROMOTION: Metric<Measured, u32> = Metric {
+    objective: Objective { ask: "which event caused those writes to be stranded?", ..STRANDED.objective },
+    ..STRANDED
+};
+
+pub(crate) static BOTH_COASTS: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "both_coasts",
+        axis: Axis::Failure,
+        name: "writes on both coasts",
+        success_share: false,
+        ask: "when did one side start accepting writes, and when did the other stop?",
+    },
+    measure: |e| e.outcome.both,
+    to_number: Time::as_secs,
+    format: |value, _| seconds(value),
+    phrase: "of writes on both coasts at once",
+};
+
+pub(crate) static FREEZES: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "freezes",
+        axis: Axis::Failure,
+        name: "freezes",
+        success_share: false,
+        ask: "what is a freeze meant to prevent, and could that have happened in this partition?",
+    },
+    measure: |e| e.outcome.freezes_each(),
+    to_number: |n| n,
+    format: |n, _| format!("{n:.1}"),
+    phrase: "freezes per run",
+};
+
+pub(crate) static PROMOTIONS: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "promotions",
+        axis: Axis::Cost,
+        name: "promotions",
+        success_share: false,
+        ask: "what had improved between one promotion and the next?",
+    },
+    measure: |e| e.outcome.promotions_each(),
+    to_number: |n| n,
+    format: |n, _| format!("{n:.1}"),
+    phrase: "promotions per run",
+};
+
+pub(crate) static REPAIR: Metric<Measured, Hours> = Metric {
+    objective: Objective {
+        key: "repair",
+        axis: Axis::Cost,
+        name: "repair time",
+        success_share: false,
+        ask: "what has to be repaired after your promotion, and who does that work?",
+    },
+    measure: |e| Hours(e.outcome.repair()),
+    to_number: |h| h.0,
+    format: |h, _| hours_of(h.0),
+    phrase: "of repair",
+};
+
+pub(crate) static PAGE_LATENCY: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "page_latency",
+        axis: Axis::Performance,
+        name: "page latency",
+        success_share: false,
+        ask: "where is the primary now, and how far is it from most of the users?",
+    },
+    measure: |e| e.outcome.page(true).unwrap_or(Time::MAX),
+    to_number: Time::as_ms,
+    format: |value, _| latency(value),
+    phrase: "page latency at the end of the run",
+};
+
+/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// Write downtime per run. Each second is weighted by the share of writes that fail.
+    pub fn write_downtime(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&DOWNTIME, bound))
+    }
+
+    /// Stranded writes per run: writes that were acknowledged but are missing from the surviving history.
+    pub fn stranded(self, bound: Bound<u32>) -> Self {
+        let must_ride_out = self.satisfies(|e| e.scenario.system.must_ride_out);
+        let metric = if must_ride_out {
+            &STRANDED_BY_PROMOTION
+        } else {
+            &STRANDED
+        };
+        Self(self.0.require(metric, bound))
+    }
+
+    /// The longest time, in any run, for which both coasts accepted writes.
+    pub fn both_coasts(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&BOTH_COASTS, bound))
+    }
+
+    /// The number of times per run that a freeze stopped the primary.
+    pub fn freezes(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&FREEZES, bound))
+    }
+
+    /// The number of times per run that the primary changed. This is a cost, because each change needs a manual repair.
+    pub fn promotions(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&PROMOTIONS, bound))
+    }
+
+    /// Repair time per run, in hours.
+    pub fn repair(self, bound: Bound<Hours>) -> Self {
+        Self(self.0.require(&REPAIR, bound))
+    }
+
+    /// Mean page latency across both coasts in the last 10 s of a run. If no primary responds, any limit is missed.
+    pub fn page_latency(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&PAGE_LATENCY, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
