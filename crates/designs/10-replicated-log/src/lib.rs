@@ -1,1 +1,49 @@
-//! Design 10. Its code has not moved here from the `designs` crate yet.
+//! Design 10: a log replicated on three brokers, and what its acknowledgements guarantee.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated partition, its producer and the twelve fault schedules |
+//! | [`policy`] | Settings, and the policy that accepts writes and elects leaders |
+//! | [`predict`], [`choose`], [`operate`], [`attack`] | The four steps of the exercise |
+//! | [`trial`], `misconceptions`, [`claims`] | How a step measures an answer and explains a failure |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`] | The numbers in the text |
+
+mod aliases;
+pub mod attack;
+pub mod choose;
+pub mod claims;
+mod comparison;
+pub mod facts;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+pub mod policy;
+pub mod predict;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that an answer needs to import.
+pub use attack::Attack;
+pub use choose::Plan;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use judge::{at_least, at_most};
+pub use policy::{Acks, Answer, Elect, Election, Policy, Replica, Settings};
+pub use sim::{Time, ms, secs};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "10-replicated-log";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: &[facts::ALONE],
+    figure: |_, _| None,
+};

@@ -1,38 +1,38 @@
-//! Brokers, their in-sync set, and the producer.
+//! The brokers, the set of in-sync replicas (ISR), the controller and the producer.
 
-use super::super::policy::{Acks, Answer, Elect, Replica};
 use super::schedules::{Blow, What};
 use super::{FLUSH_EVERY, Fate, System, WRITES};
+use crate::policy::{Acks, Answer, Elect, Replica};
 use sim::{Cx, Health, Id, Latencies, Node, NodeView, Stream, Time, ms, secs};
 use std::collections::VecDeque;
 
-/// So often the controller and the producer look at what is to be done.
+/// How often the controller and the producer run.
 const TICK: Time = ms(100);
-/// From the producer to the leader and back.
-const TRIP: Time = ms(1);
-/// What it takes to put a record on a disk.
-const FLUSH: Time = ms(10);
-/// A producer that starts anew sends again what was written in so long.
-const AGAIN: Time = secs(2);
+/// The round trip between the producer and the leader.
+const PRODUCER_ROUND_TRIP: Time = ms(1);
+/// The time to flush a record to disk.
+const FLUSH_LATENCY: Time = ms(10);
+/// A restarted producer resends the records from this period.
+const RESEND_WINDOW: Time = secs(2);
 
-/// Timers. Any other tag is the length of the leader's log up to which its followers have copied now.
+/// Timer tags. Any other tag is the log length that the followers have just replicated.
 const WRITE: u64 = u64::MAX;
 const CONTROL: u64 = u64::MAX - 1;
 
 #[derive(Clone, Default)]
 struct Broker {
-    /// Records, by their number.
+    /// Record IDs.
     log: Vec<u32>,
-    /// So many of them are on its disk.
+    /// The number of records that are on disk.
     flushed: usize,
-    /// Is its log a beginning of the present leader's?
+    /// Whether its log is a prefix of the current leader's.
     follows: bool,
-    /// What is wrong with it, and since when.
+    /// Its current fault, and when that started.
     fault: Option<(What, Time)>,
     in_sync: bool,
     eligible: bool,
     lost_power: bool,
-    /// Since when it has been catching up.
+    /// When it started catching up.
     catching_up: Option<Time>,
 }
 
@@ -44,13 +44,13 @@ impl Broker {
 
 struct Record {
     written: Time,
-    /// Was it acknowledged? Nothing while the producer still tries.
+    /// Whether it was acknowledged, or `None` while the producer is still retrying.
     settled: Option<bool>,
-    /// Has this producer sent it before?
+    /// Whether the current producer has sent it before.
     sent: bool,
 }
 
-/// The node.
+/// The node that simulates the whole system.
 pub struct Partition {
     system: System,
     policy: Answer,
@@ -58,12 +58,12 @@ pub struct Partition {
     brokers: Vec<Broker>,
     leader: Option<usize>,
     records: Vec<Record>,
-    /// What the producer has yet to send, the oldest first.
+    /// The records that the producer has yet to send, oldest first.
     unsent: VecDeque<u32>,
-    /// What the leader has, and has not answered: the length of the log that has it, and the record.
+    /// The records that the leader has not acknowledged yet, each with the log length that includes it.
     pending: VecDeque<(usize, u32)>,
-    /// While answers are lost, the records that they were for.
-    unheard: Option<Vec<u32>>,
+    /// While acknowledgements are being lost, the records that they were for.
+    lost_acks: Option<Vec<u32>>,
     pub(super) leaders: Vec<(Time, Option<usize>)>,
     pub(super) times: Latencies,
 }
@@ -80,14 +80,14 @@ impl Partition {
             records: Vec::new(),
             unsent: VecDeque::new(),
             pending: VecDeque::new(),
-            unheard: None,
+            lost_acks: None,
             leaders: vec![(Time::ZERO, Some(0))],
             times: Latencies::new(),
         }
     }
 
     /// The leader, if it is up.
-    fn leading(&self) -> Option<usize> {
+    fn live_leader(&self) -> Option<usize> {
         self.leader.filter(|leader| self.brokers[*leader].is_up())
     }
 
@@ -95,17 +95,17 @@ impl Partition {
         self.brokers.iter().filter(|b| b.in_sync).count() as u32
     }
 
-    /// How often each record stands in a log.
+    /// How many times each record appears in a log.
     fn counts(&self, log: &[u32]) -> Vec<u32> {
         let mut counts = vec![0; self.records.len()];
         log.iter().for_each(|record| counts[*record as usize] += 1);
         counts
     }
 
-    /// What became of the records that are settled. Without a leader the longest log that is left counts, which an operator would take.
+    /// The fates of the settled records. Without a leader it uses the longest log, as an operator would.
     pub(super) fn fates(&self) -> Vec<(Time, Fate, bool)> {
         let longest = self.brokers.iter().max_by_key(|b| b.log.len());
-        let last = self.leading().map(|leader| &self.brokers[leader]).or(longest);
+        let last = self.live_leader().map(|leader| &self.brokers[leader]).or(longest);
         let counts = self.counts(last.map_or(&[], |b| &b.log));
         let fate = |(record, count): (&Record, u32)| {
             let fate = match (record.settled?, count) {
@@ -119,19 +119,19 @@ impl Partition {
         self.records.iter().zip(counts).filter_map(fate).collect()
     }
 
-    /// The producer sends what it has, if somebody takes it.
+    /// Sends the producer's backlog, if there is a leader that accepts writes.
     fn send(&mut self, cx: &mut Cx<()>) {
         let (settings, in_sync) = (self.system.settings, self.in_sync());
-        let Some(leader) = self.leading() else { return };
+        let Some(leader) = self.live_leader() else { return };
         if !self.policy.accepts(in_sync) {
-            return self.send_again();
+            return self.requeue_pending();
         }
         if self.unsent.is_empty() {
             return;
         }
-        let again = self.unsent.iter().any(|record| self.records[*record as usize].sent);
-        let knows = again && settings.idempotent && settings.acks == Acks::All;
-        let known = knows.then(|| self.counts(&self.brokers[leader].log));
+        let has_retries = self.unsent.iter().any(|record| self.records[*record as usize].sent);
+        let deduplicates = has_retries && settings.idempotent && settings.acks == Acks::All;
+        let known = deduplicates.then(|| self.counts(&self.brokers[leader].log));
         let Broker { log, flushed, .. } = &mut self.brokers[leader];
         for record in self.unsent.drain(..) {
             let sent = std::mem::replace(&mut self.records[record as usize].sent, true);
@@ -143,20 +143,20 @@ impl Partition {
         if settings.flush {
             *flushed = log.len();
         }
-        let takes = self.system.copies.scale(0.5 + cx.rng().unit());
-        cx.set_timer(takes, log.len() as u64);
-        self.answer(cx.now());
+        let latency = self.system.copies.scale(0.5 + cx.rng().unit());
+        cx.set_timer(latency, log.len() as u64);
+        self.acknowledge(cx.now());
     }
 
-    /// What has had no answer is to be sent again.
-    fn send_again(&mut self) {
+    /// Queues the unacknowledged records for a retry.
+    fn requeue_pending(&mut self) {
         for (_, record) in self.pending.drain(..).rev() {
             self.unsent.push_front(record);
         }
     }
 
-    /// A follower makes its log the leader's, up to a length. What the leader lacks, it throws away.
-    fn copy(&mut self, follower: usize, leader: usize, length: usize) {
+    /// Replicates the leader's log to a follower, up to `length`. The follower discards records that the leader lacks.
+    fn replicate(&mut self, follower: usize, leader: usize, length: usize) {
         let Ok([own, Broker { log, .. }]) = self.brokers.get_disjoint_mut([follower, leader]) else {
             return;
         };
@@ -173,10 +173,10 @@ impl Partition {
         };
     }
 
-    /// The leader acknowledges what enough replicas have.
-    fn answer(&mut self, now: Time) {
+    /// Acknowledges the records that enough replicas have.
+    fn acknowledge(&mut self, now: Time) {
         let (settings, in_sync) = (self.system.settings, self.in_sync());
-        if self.leading().is_none() || self.pending.is_empty() || !self.policy.accepts(in_sync) {
+        if self.live_leader().is_none() || self.pending.is_empty() || !self.policy.accepts(in_sync) {
             return;
         }
         let has = |b: &Broker| if b.follows { b.log.len() } else { 0 };
@@ -185,30 +185,33 @@ impl Partition {
         while let Some((_, number)) = self.pending.pop_front_if(|(length, _)| *length <= enough) {
             self.brokers.iter_mut().for_each(|b| b.eligible = b.in_sync);
             let record = &mut self.records[number as usize];
-            if let Some(unheard) = &mut self.unheard {
-                unheard.push(number);
+            if let Some(lost_acks) = &mut self.lost_acks {
+                lost_acks.push(number);
             } else if record.settled.is_none() {
                 record.settled = Some(true);
-                self.times
-                    .record(now - record.written + TRIP + if settings.flush { FLUSH } else { Time::ZERO });
+                self.times.record(
+                    now - record.written
+                        + PRODUCER_ROUND_TRIP
+                        + if settings.flush { FLUSH_LATENCY } else { Time::ZERO },
+                );
             }
         }
     }
 
-    /// The controller takes a broker for gone.
-    fn drop_out(&mut self, broker: usize, now: Time) {
+    /// Removes a broker from the ISR, unless it is the last member, and from the leadership.
+    fn remove_broker(&mut self, broker: usize, now: Time) {
         if self.in_sync() > 1 {
             self.brokers[broker].in_sync = false;
         }
         if self.leader == Some(broker) {
-            self.lead(None, now);
+            self.set_leader(None, now);
         }
     }
 
-    fn lead(&mut self, leader: Option<usize>, now: Time) {
+    fn set_leader(&mut self, leader: Option<usize>, now: Time) {
         self.leader = leader;
         self.leaders.push((now, leader));
-        self.send_again();
+        self.requeue_pending();
         let Some(leader) = leader else { return };
         let alone = !self.brokers[leader].in_sync;
         for (i, b) in self.brokers.iter_mut().enumerate() {
@@ -218,19 +221,21 @@ impl Partition {
         (self.brokers[leader].eligible, self.brokers[leader].lost_power) = (true, false);
     }
 
-    /// A fault begins or ends, if it is time.
-    fn strike(&mut self, Blow { broker, what, from, until }: Blow, now: Time) {
+    /// Starts or ends a fault if that is due in this tick.
+    fn apply_fault(&mut self, Blow { broker, what, from, until }: Blow, now: Time) {
         let due = |at: Time| at <= now && now < at + TICK;
         match (what, self.brokers.get_mut(broker)) {
-            (What::AnswersLost, _) if due(from) => self.unheard = Some(Vec::new()),
+            (What::AnswersLost, _) if due(from) => self.lost_acks = Some(Vec::new()),
             (What::AnswersLost, _) if due(until) => {
-                for record in self.unheard.take().into_iter().flatten().rev() {
+                for record in self.lost_acks.take().into_iter().flatten().rev() {
                     self.unsent.push_front(record);
                 }
             }
             (What::Restarts, _) if due(from) => {
-                // It cannot know which of these the log has, and the log takes it for another producer.
-                let first = self.records.partition_point(|record| record.written + AGAIN < now);
+                // It can't know which of these are in the log, and the leader sees it as a new producer.
+                let first = self
+                    .records
+                    .partition_point(|record| record.written + RESEND_WINDOW < now);
                 self.records[first..].iter_mut().for_each(|record| record.sent = false);
                 self.unsent = (first as u32..self.records.len() as u32).collect();
             }
@@ -245,69 +250,69 @@ impl Partition {
             }
             (_, Some(b)) if due(until) => {
                 b.fault = None;
-                // Whoever starts anew says so, also where nobody had noticed that it was gone.
+                // A restarted broker registers again, even if its crash was never detected.
                 if what != What::Hangs {
-                    self.drop_out(broker, now);
+                    self.remove_broker(broker, now);
                 }
             }
             _ => {}
         }
     }
 
-    /// Who is in the set, and who leads.
+    /// Updates the ISR, and elects a leader if there is none.
     fn control(&mut self, now: Time) {
-        // The leader last: of several that go at once, it stays in the set.
+        // Handle the leader last, so that it stays in the ISR if several brokers fail at once.
         let followers = (0..self.brokers.len()).filter(|i| Some(*i) != self.leader);
         for i in followers.chain(self.leader).collect::<Vec<_>>() {
-            let (leading, b) = (self.leading(), &mut self.brokers[i]);
-            // The machines flush in turn, the first one 10 s after the beginning.
+            let (live_leader, b) = (self.live_leader(), &mut self.brokers[i]);
+            // The machines take turns to flush, starting 10 s into the run.
             if b.fault.is_none_or(|(what, _)| what != What::LosesPower)
                 && now.as_ns() % FLUSH_EVERY.as_ns() == (FLUSH_EVERY / 3 * ((i as u64 + 1) % 3)).as_ns()
             {
                 b.flushed = b.log.len();
             }
             b.catching_up =
-                (b.fault.is_none() && !b.in_sync && leading.is_some()).then(|| b.catching_up.unwrap_or(now));
-            match (b.fault, b.catching_up.zip(leading)) {
-                (Some((What::Hangs, since)), _) if now >= since + self.system.drops => self.drop_out(i, now),
+                (b.fault.is_none() && !b.in_sync && live_leader.is_some()).then(|| b.catching_up.unwrap_or(now));
+            match (b.fault, b.catching_up.zip(live_leader)) {
+                (Some((What::Hangs, since)), _) if now >= since + self.system.drops => self.remove_broker(i, now),
                 (Some((what, since)), _) if what != What::Hangs && now >= since + self.system.notices => {
-                    self.drop_out(i, now)
+                    self.remove_broker(i, now)
                 }
                 (None, Some((since, leader))) if now >= since + self.system.catches_up => {
                     (b.in_sync, b.eligible, b.lost_power) = (true, true, false);
-                    self.copy(i, leader, usize::MAX);
+                    self.replicate(i, leader, usize::MAX);
                 }
                 _ => {}
             }
         }
         if self.leader.is_none() {
-            let seen = |(number, b): (usize, &Broker)| {
+            let describe = |(number, b): (usize, &Broker)| {
                 let (up, &Broker { in_sync, eligible, lost_power, .. }) = (b.is_up(), b);
                 let records = if up { b.log.len() as u64 } else { 0 };
                 Replica { number, up, in_sync, eligible, lost_power, records }
             };
-            let replicas: Vec<Replica> = self.brokers.iter().enumerate().map(seen).collect();
+            let replicas: Vec<Replica> = self.brokers.iter().enumerate().map(describe).collect();
             if let Elect::Broker(i) = self.policy.elect(&replicas)
                 && replicas.get(i).is_some_and(|replica| replica.up)
             {
-                self.lead(Some(i), now);
+                self.set_leader(Some(i), now);
             }
         }
     }
 
-    /// The producer gives up on what has waited for too long.
-    fn give_up(&mut self, now: Time) {
+    /// Fails the records that have exceeded the delivery timeout.
+    fn expire_records(&mut self, now: Time) {
         let Partition { records, unsent, pending, system, .. } = self;
-        let mut is_over = |number: u32| {
+        let mut expire = |number: u32| {
             let record = &mut records[number as usize];
-            let over = record.written + system.patience <= now;
-            if over {
+            let expired = record.written + system.patience <= now;
+            if expired {
                 record.settled.get_or_insert(false);
             }
-            over
+            expired
         };
-        while unsent.pop_front_if(|number| is_over(*number)).is_some() {}
-        while pending.pop_front_if(|(_, number)| is_over(*number)).is_some() {}
+        while unsent.pop_front_if(|number| expire(*number)).is_some() {}
+        while pending.pop_front_if(|(_, number)| expire(*number)).is_some() {}
     }
 
     fn next_record(&mut self, cx: &mut Cx<()>) {
@@ -338,28 +343,28 @@ impl Node for Partition {
                 self.send(cx);
             }
             CONTROL => {
-                (0..self.system.blows.len()).for_each(|i| self.strike(self.system.blows[i], now));
+                (0..self.system.blows.len()).for_each(|i| self.apply_fault(self.system.blows[i], now));
                 self.control(now);
-                self.give_up(now);
+                self.expire_records(now);
                 self.send(cx);
-                self.answer(now);
+                self.acknowledge(now);
                 if now <= WRITES + self.system.patience {
                     cx.set_timer(TICK, CONTROL);
                 }
             }
             length => {
-                let Some(leader) = self.leading() else { return };
+                let Some(leader) = self.live_leader() else { return };
                 for i in 0..self.brokers.len() {
                     if self.brokers[i].in_sync && self.brokers[i].fault.is_none() {
-                        self.copy(i, leader, length as usize);
+                        self.replicate(i, leader, length as usize);
                     }
                 }
-                self.answer(now);
+                self.acknowledge(now);
             }
         }
     }
 
-    /// Each broker with the hundreds of records that it has.
+    /// Shows each broker's log length, in hundreds of records.
     fn look(&self, _: Time) -> NodeView {
         let health = |b: &Broker| match b {
             b if !b.is_up() => Health::Silent,

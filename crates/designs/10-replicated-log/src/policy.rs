@@ -27,7 +27,8 @@ pub struct Settings {
     pub replicas: u32,
     /// Which replicas must have a record before it is acknowledged.
     pub acks: Acks,
-    /// Min ISR (`min.insync.replicas`), from 1 to 3. With `Acks::All`, the leader rejects writes while the ISR is smaller than this.
+    /// Min ISR (`min.insync.replicas`), from 1 to 3. With `Acks::All`, the leader rejects writes while the ISR is
+    /// smaller than this.
     pub min_in_sync: u32,
     /// Whether a broker flushes each record to disk (`fsync`) before confirming that it has the record.
     pub flush: bool,
