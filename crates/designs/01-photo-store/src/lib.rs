@@ -1,1 +1,53 @@
-//! Design 01. Its code has not moved here from the `designs` crate yet.
+//! Design 01: a photo store behind an edge cache, using either files on appliances or needles in large volumes.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`sizing`] | Configurations, their prices, and the disks required for each resource |
+//! | [`system`] | The simulated pod: reads, machines, disks and faults |
+//! | [`predict`], [`calculate`], [`choose`], [`attack`] | The four steps of the exercise |
+//! | [`trial`], `misconceptions`, [`claims`] | How the choose step measures an answer and explains a failure |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`], [`figure`] | The numbers and figures in the text |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod choose;
+pub mod claims;
+mod comparison;
+pub mod facts;
+pub mod figure;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+mod overview;
+pub mod predict;
+pub mod sizing;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::Attack;
+pub use calculate::{Load, Store};
+pub use choose::Plan;
+pub use claims::{Claim, Expect, Quantity, Resource};
+pub use design_kit::units;
+pub use judge::{Percent, at_least, at_most, percent};
+pub use sim::{Time, ms, secs};
+pub use sizing::{Choice, Layout, Needs};
+pub use units::{Bytes, Dollars, bytes, dollars, gb, kb, tb};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "01-photo-store";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: &[],
+    figure: figure::figure,
+};

@@ -2,26 +2,10 @@
 
 #![allow(non_snake_case)]
 
-use super::Expect;
-use super::attack::Judged;
+use crate::Expect;
+use crate::attack::Judged;
 use judge::Percent;
 use sim::Time;
-
-/// Re-exported from `choose`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::choose::{
-        archive_in_the_bad_hour as archive_with_a_machine_gone,
-        photos_after_losing_two_machines as photos_after_two_machines,
-        photos_at_the_daily_peak as photos_on_an_ordinary_day,
-    };
-}
-
-/// Re-exported from `calculate`.
-pub(super) mod formulas {
-    #[doc(hidden)]
-    pub use super::super::calculate::{Bottleneck as Binds, bottleneck as binds};
-}
 
 impl Expect {
     #[doc(hidden)]

@@ -1,10 +1,10 @@
-//! What is built, what it costs, and the disks that each resource asks for: arithmetic, without a run.
+//! Calculates a configuration's price and the disks that each resource requires, without simulating it.
 //!
-//! A read of a file needs its directory, its inode and its bytes; each of the first two comes from memory when the metadata of that
-//! file is there. A read of a needle looks its place up in an index and reads its bytes: one operation when the index is in memory,
-//! two when that part of it is not.
+//! Reading a file takes a directory lookup, an inode lookup and a data read. The two lookups come from memory if that
+//! file's metadata is cached. Reading a needle takes one disk operation if its index entry is in memory, and two if it
+//! is not.
 
-use super::units::{Bytes, Dollars, bytes, dollars, gb, kb, tb};
+use design_kit::units::{Bytes, Dollars, bytes, dollars, gb, kb, tb};
 use judge::{Percent, percent};
 use models::storage;
 use sim::{Time, ms};
@@ -19,8 +19,8 @@ pub enum Layout {
 }
 
 impl Layout {
-    /// Memory that one photo's metadata takes: the inode of a file, or a needle's entry in the index, on average; both as published
-    /// (Beaver and others 2010, section 3.6.2).
+    /// The average size of one photo's metadata in memory: a file's inode, or a needle's index entry. Both are
+    /// published figures (Beaver et al., 2010, section 3.6.2).
     pub fn index_of_a_photo(self) -> Bytes {
         match self {
             Layout::Files => bytes(536),
@@ -28,8 +28,8 @@ impl Layout {
         }
     }
 
-    /// Price of a machine without its memory. The needles' is 28 % less for the same usable space, as was published; the
-    /// dollars themselves are the brief's.
+    /// The price of a machine without its memory. The 28% saving with needles for the same usable space is a published
+    /// figure, and the dollar amounts come from the brief.
     pub fn machine(self) -> Dollars {
         match self {
             Layout::Files => dollars(10_000),
@@ -38,11 +38,11 @@ impl Layout {
     }
 }
 
-/// Price of writing and keeping software of one's own, for a whole site (the brief's).
+/// The brief's cost of writing and maintaining custom software, for a whole site.
 pub const SOFTWARE: Dollars = Dollars(300_000.0);
-/// Disks of a machine.
+/// Disks per machine.
 pub const DISKS: u32 = 12;
-/// Share of a disk's time that the owner plans with.
+/// The maximum disk utilisation to plan for.
 pub const PLANNED_BUSY: f64 = 0.7;
 
 /// The configuration of one pod.
@@ -58,35 +58,36 @@ pub struct Choice {
     pub memory: Bytes,
 }
 
-/// What a pod has to hold and to serve, and what its disks are like.
+/// A pod's workload, hardware and prices.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct World {
-    /// Images; each copy is counted once more.
+    /// The number of images, not counting replicas.
     pub images: f64,
-    /// Bytes of one image.
+    /// The size of an image.
     pub image: Bytes,
-    /// Requests a second at the edge, at the daily peak.
+    /// Requests per second at the edge cache, at the daily peak.
     pub requests: f64,
-    /// Share of them that the edge answers.
+    /// The hit rate of the edge cache.
     pub hits: Percent,
-    /// Points that the hit rate falls in the bad hour.
+    /// The drop in the hit rate during the bad hour, in percentage points.
     pub fall: Percent,
-    /// Pods that share the cost of software of one's own.
+    /// The number of pods that share the cost of the custom software.
     pub pods: f64,
     /// Price of a gigabyte of memory.
     pub memory_price: Dollars,
     /// Usable space of a machine.
     pub space: Bytes,
-    /// A disk operation takes between these two, any value alike.
+    /// The bounds of a disk operation's duration, which is uniformly distributed.
     pub operation: (Time, Time),
-    /// How unevenly the store's reads fall on its photos: 0 for evenly. The best-liked share `f` of photos gets `f^(1 − skew)` of reads.
+    /// The read skew, which is 0 for uniform reads. The most popular fraction `f` of photos gets `f^(1 − skew)` of the
+    /// reads.
     pub skew: f64,
-    /// Operations before a file's bytes, when nothing is in memory.
+    /// The lookups needed to find a file when none of its metadata is in memory.
     pub file_lookups: u32,
 }
 
 impl Default for World {
-    /// The pod of the brief.
+    /// The brief's pod.
     fn default() -> World {
         World {
             images: 450e6,
@@ -116,7 +117,7 @@ pub struct Needs {
 }
 
 impl World {
-    /// Reads a second that reach the store at a hit rate.
+    /// The reads per second that reach the store at a hit rate.
     pub fn reads(&self, hits: Percent) -> f64 {
         models::caches::misses(self.requests, hits.fraction())
     }
@@ -126,24 +127,24 @@ impl World {
         Percent((self.hits - self.fall).0.max(0.0))
     }
 
-    /// Operations a second of a disk that never rests.
+    /// The IOPS of one disk at 100% utilisation.
     pub fn disk_operations(&self) -> f64 {
         2_000.0 / (self.operation.0 + self.operation.1).as_ms()
     }
 
-    /// Metadata of one machine of a choice.
+    /// The size of the metadata on each machine.
     pub fn index(&self, c: &Choice) -> Bytes {
         let copies = f64::from(c.copies.min(c.machines));
         self.images * copies / f64::from(c.machines) * c.layout.index_of_a_photo()
     }
 
-    /// Share of reads whose metadata is in memory, 0 to 1.
+    /// The fraction of reads whose metadata is in memory.
     pub fn in_memory(&self, c: &Choice) -> f64 {
         let held = (c.memory / self.index(c)).clamp(0.0, 1.0);
         libm::pow(held, 1.0 - self.skew)
     }
 
-    /// Lookups before a photo's bytes, when nothing is in memory.
+    /// The lookups needed to find a photo when none of its metadata is in memory.
     pub fn lookups(&self, layout: Layout) -> u32 {
         match layout {
             Layout::Files => self.file_lookups,
@@ -151,12 +152,12 @@ impl World {
         }
     }
 
-    /// Disk operations of a read, on average.
+    /// The mean number of disk operations per read.
     pub fn per_read(&self, c: &Choice) -> f64 {
         1.0 + f64::from(self.lookups(c.layout)) * (1.0 - self.in_memory(c))
     }
 
-    /// Share of the disks' time that reads ask for while `lost` machines are gone; above 1 they cannot do it.
+    /// The read load as a fraction of disk capacity, with `lost` machines down. Above 1, the disks are overloaded.
     pub fn asked(&self, c: &Choice, hits: Percent, lost: u32) -> f64 {
         let disks = c.machines.saturating_sub(lost) * DISKS;
         if disks == 0 {
@@ -165,7 +166,7 @@ impl World {
         self.reads(hits) * self.per_read(c) / (f64::from(disks) * self.disk_operations())
     }
 
-    /// What a choice costs, with its share of the software.
+    /// The price of a choice, including its share of the software.
     pub fn price(&self, c: &Choice) -> Dollars {
         let machine = c.layout.machine() + self.memory_price * c.memory.as_gb();
         let software = match c.layout {
@@ -175,18 +176,19 @@ impl World {
         machine * f64::from(c.machines) + software
     }
 
-    /// Share of the copies for which there is room, 0 to 1.
+    /// The fraction of the requested replicas that can be stored.
     pub fn room(&self, c: &Choice) -> f64 {
         self.stored(c) * f64::from(c.machines.min(c.copies)) / f64::from(c.copies.max(1))
     }
 
-    /// Share of the photos for which there is room, with a copy on each machine that should hold one, 0 to 1.
+    /// The fraction of photos that fit, with at most one replica of each per machine.
     pub fn stored(&self, c: &Choice) -> f64 {
         let wanted = self.images * f64::from(c.copies.min(c.machines).max(1)) * self.image;
         (f64::from(c.machines) * self.space / wanted).min(1.0)
     }
 
-    /// Share of the photos of which a copy is left when `dead` machines are gone for good, 0 to 1. Copies lie on any machines alike.
+    /// The fraction of photos that still have a replica after `dead` machines are lost permanently. Replicas are placed
+    /// uniformly at random.
     pub fn left(&self, c: &Choice, dead: u32) -> f64 {
         let (copies, dead) = (c.copies.min(c.machines), dead.min(c.machines));
         let all_dead = (0..copies).fold(1.0, |p, i| {
@@ -195,11 +197,11 @@ impl World {
         self.room(c) * (1.0 - all_dead)
     }
 
-    /// The disks that each resource asks for: in the bad hour, and within the share of time that is planned with.
+    /// The disks that each resource requires in the bad hour, within the planned utilisation.
     pub fn disks(&self, c: &Choice) -> Needs {
-        let (copies, of_one) = (f64::from(c.copies), f64::from(DISKS));
+        let (copies, per_machine) = (f64::from(c.copies), f64::from(DISKS));
         let (reads, operations) = (self.reads(self.bad_hits()), self.disk_operations());
-        let (space, memory) = (self.space.0 / of_one, c.memory.0 / of_one);
+        let (space, memory) = (self.space.0 / per_machine, c.memory.0 / per_machine);
         let disk = |need: Result<f64, String>| need.unwrap_or(f64::INFINITY);
         Needs {
             space: disk(storage::disks_for_space(self.images, self.image.0, copies, space)),
@@ -218,7 +220,7 @@ impl World {
         }
     }
 
-    /// What each memory of a machine would cost with a layout and so many copies, on the fewest machines for it: the cheapest first.
+    /// For each memory size, the choice with the fewest machines and its price. The cheapest comes first.
     pub fn offers(&self, layout: Layout, copies: u32, lost: u32) -> Vec<(Dollars, Choice)> {
         const MEMORIES: [f64; 14] = [
             1.0, 2.0, 4.0, 8.0, 16.0, 24.0, 32.0, 48.0, 64.0, 96.0, 128.0, 160.0, 192.0, 256.0,
@@ -235,8 +237,8 @@ impl World {
         offers
     }
 
-    /// The fewest machines with which a layout keeps the planned share of disk time in the bad hour while `lost` machines are gone,
-    /// and with which all copies have room.
+    /// The fewest machines that can store every replica and stay within the planned utilisation in the bad hour, with
+    /// `lost` machines down.
     pub fn fewest(&self, c: &Choice, lost: u32) -> Option<u32> {
         (c.copies.max(1)..=2_000).find(|machines| {
             let c = Choice { machines: *machines, ..*c };
@@ -245,17 +247,17 @@ impl World {
     }
 }
 
-/// The two designs on the brief's table: on the same machines, with the same memory.
+/// The brief's two designs, which have the same machine count and memory.
 pub fn on_the_table() -> [Choice; 2] {
     [Layout::Files, Layout::Needles].map(|layout| Choice { layout, machines: 6, copies: 3, memory: gb(48) })
 }
 
-/// A pod of the archive: pictures older than a year, hardly read, over which the edge holds little.
+/// A pod of the archive, whose photos are over a year old, rarely read and seldom cached.
 pub fn archive() -> World {
     World { images: 3.5e9, requests: 500.0, hits: percent(40), ..World::default() }
 }
 
-/// The club's album: one pod of its own.
+/// The club's album, which is a single pod.
 pub fn album() -> World {
     World { images: 20e6, requests: 1_500.0, pods: 1.0, ..World::default() }
 }
@@ -264,92 +266,95 @@ pub fn album() -> World {
 mod tests {
     use super::*;
 
-    fn near(a: f64, b: f64) {
+    fn assert_near(a: f64, b: f64) {
         assert!((a - b).abs() < 1e-9 * b.abs().max(1.0), "{a} is not {b}");
     }
 
     #[test]
-    fn the_briefs_pod_is_what_its_numbers_say() {
+    fn the_default_pod_matches_the_brief() {
         let w = World::default();
         let [files, needles] = on_the_table();
-        near(w.reads(w.hits), 2_100.0);
-        near(w.reads(w.bad_hits()), 4_200.0);
-        near(w.disk_operations(), 100.0);
-        near(w.index(&files).as_gb(), 120.6);
-        near(w.index(&needles).as_gb(), 2.25);
-        near(w.per_read(&needles), 1.0);
-        near(w.per_read(&files), 1.0 + 2.0 * (1.0 - 48.0 / 120.6));
-        near(w.asked(&needles, w.bad_hits(), 1), 0.7);
+        assert_near(w.reads(w.hits), 2_100.0);
+        assert_near(w.reads(w.bad_hits()), 4_200.0);
+        assert_near(w.disk_operations(), 100.0);
+        assert_near(w.index(&files).as_gb(), 120.6);
+        assert_near(w.index(&needles).as_gb(), 2.25);
+        assert_near(w.per_read(&needles), 1.0);
+        assert_near(w.per_read(&files), 1.0 + 2.0 * (1.0 - 48.0 / 120.6));
+        assert_near(w.asked(&needles, w.bad_hits(), 1), 0.7);
         assert_eq!((w.fewest(&files, 1), w.fewest(&needles, 1)), (Some(10), Some(6)));
-        // The published difference in price: 28 % less for the same usable space.
-        near(Layout::Needles.machine().0 / Layout::Files.machine().0, 0.72);
+        // The published saving is 28% for the same usable space.
+        assert_near(Layout::Needles.machine().0 / Layout::Files.machine().0, 0.72);
     }
 
     #[test]
-    fn disks_are_asked_for_by_three_resources() {
+    fn each_service_has_a_different_bottleneck() {
         let w = World::default();
         let disks = w.disks(&on_the_table()[1]);
-        near(disks.space, 36.0);
-        near(disks.operations, 60.0);
-        near(disks.memory, 450e6 * 3.0 * 10.0 / 4e9);
-        // The two other services are bound by other needs.
+        assert_near(disks.space, 36.0);
+        assert_near(disks.operations, 60.0);
+        assert_near(disks.memory, 450e6 * 3.0 * 10.0 / 4e9);
+        // The other two services have different bottlenecks.
         let two = Choice { copies: 2, memory: gb(2), ..on_the_table()[0] };
-        let of_archive = archive().disks(&Choice { layout: Layout::Needles, ..two });
-        assert!(of_archive.space > 10.0 * of_archive.operations);
-        let of_album = album().disks(&Choice { machines: 2, ..two });
-        assert!(of_album.memory > 2.0 * of_album.space.max(of_album.operations));
+        let archive_needs = archive().disks(&Choice { layout: Layout::Needles, ..two });
+        assert!(archive_needs.space > 10.0 * archive_needs.operations);
+        let album_needs = album().disks(&Choice { machines: 2, ..two });
+        assert!(album_needs.memory > 2.0 * album_needs.space.max(album_needs.operations));
     }
 
-    /// The primers are read before the sheet is committed: as they open, their calculators are about some other store.
+    /// Learners read the primers before committing the worksheet, so the calculators' defaults must not give away its
+    /// answers.
     #[test]
-    fn the_primers_calculators_open_with_other_numbers_than_the_briefs() {
-        let opens = |m: &models::Model| {
+    fn the_primers_calculators_do_not_default_to_the_brief() {
+        let default_outputs = |m: &models::Model| {
             let defaults: Vec<f64> = m.inputs.iter().map(|i| i.default).collect();
             m.call(&defaults).unwrap()
         };
         let w = World::default();
         let growth = w.reads(w.bad_hits()) / w.reads(w.hits);
-        assert!(opens(&models::caches::MISSES)[2] < 0.8 * growth);
+        assert!(default_outputs(&models::caches::MISSES)[2] < 0.8 * growth);
         let disks = w.disks(&on_the_table()[1]);
-        for (opens, brief) in opens(&storage::NEEDS)
-            .into_iter()
-            .zip([disks.space, disks.operations, disks.memory])
+        for (output, brief) in
+            default_outputs(&storage::NEEDS)
+                .into_iter()
+                .zip([disks.space, disks.operations, disks.memory])
         {
-            assert!((opens / brief - 1.0).abs() > 0.2, "{opens} and {brief}");
+            assert!((output / brief - 1.0).abs() > 0.2, "{output} and {brief}");
         }
     }
 
-    /// The promise is about one dead machine: two copies on two machines keep it, and one of them alone bears the reads.
+    /// The SLO covers the loss of one machine. Two replicas on two machines survive that, and one machine can serve all
+    /// the reads.
     #[test]
-    fn the_album_needs_two_copies() {
+    fn the_album_needs_two_replicas() {
         let w = album();
         let two = Choice { layout: Layout::Files, machines: 2, copies: 2, memory: gb(8) };
-        near(w.left(&two, 1), 1.0);
+        assert_near(w.left(&two, 1), 1.0);
         assert!(w.asked(&two, w.bad_hits(), 1) < PLANNED_BUSY);
         assert!(w.left(&Choice { copies: 1, ..two }, 1) < 0.999);
     }
 
     #[test]
-    fn copies_need_room_and_machines_of_their_own() {
+    fn replicas_need_space_and_separate_machines() {
         let w = World::default();
         let c = |machines, copies| Choice { machines, copies, ..on_the_table()[1] };
-        near(w.room(&c(3, 3)), 1.0);
-        near(w.room(&c(2, 3)), 2.0 / 3.0);
-        near(w.room(&c(6, 6)), 1.0);
+        assert_near(w.room(&c(3, 3)), 1.0);
+        assert_near(w.room(&c(2, 3)), 2.0 / 3.0);
+        assert_near(w.room(&c(6, 6)), 1.0);
         assert!(w.room(&c(5, 0)) <= 1.0);
-        near(w.left(&c(6, 3), 2), 1.0);
-        near(w.left(&c(6, 2), 2), 1.0 - 1.0 / 15.0);
-        near(w.left(&c(6, 1), 1), 5.0 / 6.0);
-        near(w.left(&c(6, 3), 0), 1.0);
-        near(w.left(&c(1, 1), 2), 0.0);
+        assert_near(w.left(&c(6, 3), 2), 1.0);
+        assert_near(w.left(&c(6, 2), 2), 1.0 - 1.0 / 15.0);
+        assert_near(w.left(&c(6, 1), 1), 5.0 / 6.0);
+        assert_near(w.left(&c(6, 3), 0), 1.0);
+        assert_near(w.left(&c(1, 1), 2), 0.0);
     }
 
     #[test]
-    fn uneven_reads_find_more_in_memory() {
+    fn skewed_reads_find_more_metadata_in_memory() {
         let files = on_the_table()[0];
-        let even = World::default();
-        let uneven = World { skew: 0.5, ..even };
-        assert!(uneven.in_memory(&files) > even.in_memory(&files));
-        near(even.in_memory(&Choice { memory: gb(300), ..files }), 1.0);
+        let uniform = World::default();
+        let skewed = World { skew: 0.5, ..uniform };
+        assert!(skewed.in_memory(&files) > uniform.in_memory(&files));
+        assert_near(uniform.in_memory(&Choice { memory: gb(300), ..files }), 1.0);
     }
 }

@@ -1,13 +1,13 @@
-//! Design 01 behaves as its chapter says, whatever is bought.
+//! Checks that design 01 behaves as its chapter describes.
 
-use designs::photo_store::choose;
-use designs::photo_store::claims::{relieve, turn};
-use designs::photo_store::sizing::{self, World, on_the_table};
-use designs::photo_store::system::{Phase, Pod, PodRun, SLOW, Totals, steady};
-use designs::photo_store::{
+use design_kit::slices::{SLICE, Slice};
+use photo_store_design::choose;
+use photo_store_design::claims::{relieve, turn};
+use photo_store_design::sizing::{self, World, on_the_table};
+use photo_store_design::system::{Phase, Pod, PodRun, SLOW, Totals, steady};
+use photo_store_design::{
     Choice, Claim, Expect, Layout, Plan, Quantity, Resource, at_least, at_most, dollars, gb, ms, percent,
 };
-use designs::slices::{SLICE, Slice};
 use sim::secs;
 
 fn pod(world: World, choice: Choice, lost: u32, hits: f64) -> Pod {
@@ -30,7 +30,7 @@ fn the_same_seed_gives_the_same_run() {
 }
 
 #[test]
-fn more_of_anything_never_makes_reads_slower() {
+fn more_of_any_resource_lowers_latency() {
     let world = World::default();
     let p99 = |machines, memory: u32, lost, hits| {
         let choice = Choice { layout: Layout::Files, memory: gb(memory), ..needles(machines) };
@@ -39,12 +39,12 @@ fn more_of_anything_never_makes_reads_slower() {
     let base = p99(8, 48, 1, 85.0);
     assert!(p99(10, 48, 1, 85.0) < base, "machines");
     assert!(p99(8, 96, 1, 85.0) < base, "memory");
-    assert!(p99(8, 48, 0, 85.0) < base, "a machine less gone");
+    assert!(p99(8, 48, 0, 85.0) < base, "one fewer machine down");
     assert!(p99(8, 48, 1, 90.0) < base, "hit rate");
 }
 
 #[test]
-fn with_all_metadata_in_memory_the_layouts_are_alike() {
+fn the_layouts_perform_equally_with_all_metadata_in_memory() {
     let world = World::default();
     let [files, needles] = on_the_table().map(|c| Choice { memory: gb(128), ..c });
     let [a, b] = [files, needles].map(|c| run(&pod(world, c, 1, 80.0), 2));
@@ -53,7 +53,7 @@ fn with_all_metadata_in_memory_the_layouts_are_alike() {
 }
 
 #[test]
-fn relief_helps_where_something_binds() {
+fn only_relaxing_the_bottleneck_helps() {
     let world = World::default();
     let p99 = |resource: Option<Resource>| {
         let (w, c) = resource.map_or((world, needles(6)), |r| relieve(world, needles(6), r));
@@ -65,14 +65,14 @@ fn relief_helps_where_something_binds() {
 }
 
 #[test]
-fn smaller_images_are_more_images_in_as_many_bytes() {
+fn smaller_images_mean_more_images_in_the_same_space() {
     let (small, brief) = (turn(Quantity::ImageSize, 8.0), World::default());
     assert!((small.images / brief.images - 10.0).abs() < 1e-9);
     assert!(small.index(&needles(6)) > gb(8));
     assert_eq!(small.room(&needles(6)), 1.0);
 }
 
-/// A plan whose photos are needles in three copies; the other services are somebody else's.
+/// A plan with needles and three replicas for the photo site. The other services and the claim are filler.
 fn plan(machines: u32, memory: u32) -> Plan {
     let photos = Choice { memory: gb(memory), ..needles(machines) };
     let expects = [
@@ -90,9 +90,10 @@ fn in_the_bad_hour(plan: fn() -> Plan) -> judge::verdict::Verdict {
         .verdict()
 }
 
-/// Whoever bought machines for the bad hour and too little memory has forgotten neither the fall nor the lost machine.
+/// A pod with enough machines for the bad hour but too little memory has allowed for both the drop and the lost
+/// machine.
 #[test]
-fn an_index_that_does_not_fit_is_no_belief_about_the_load() {
+fn an_index_that_does_not_fit_is_not_blamed_on_the_load() {
     for plan in [
         || plan(6, 1),
         || plan(6, 2),
@@ -111,35 +112,35 @@ fn an_index_that_does_not_fit_is_no_belief_about_the_load() {
     let named = |plan| in_the_bad_hour(plan).belief.unwrap_or_default();
     assert_eq!(named(|| plan(5, 8)), "one_thing_at_a_time");
     assert_eq!(named(|| plan(4, 8)), "ten_points_are_ten_per_cent");
-    // A little too little memory does not hide a load that no memory makes bearable.
+    // A small memory shortfall doesn't hide a load that no amount of memory could handle.
     assert_eq!(named(|| plan(4, 3)), "ten_points_are_ten_per_cent");
-    // In three machines more memory would not have been enough.
+    // With three machines, more memory would not have been enough.
     assert_eq!(named(|| plan(3, 2)), "a_store_is_its_bytes");
 }
 
-/// Where the layout is what costs too much, the question is about the layouts and not about machines to spare.
+/// If the layout is what costs too much, the verdict asks about layouts rather than spare machines.
 #[test]
-fn a_layout_that_is_too_dear_is_asked_about() {
-    let asks = |plan: fn() -> Plan| {
+fn an_expensive_layout_prompts_a_question_about_layouts() {
+    let question = |plan: fn() -> Plan| {
         let trial = choose::photos_in_the_bad_hour().run(plan);
         trial.price(at_most(dollars(65_000))).verdict().ask
     };
-    let files = asks(|| {
+    let files = question(|| {
         let p = plan(6, 128);
         Plan { photos: Choice { layout: Layout::Files, ..p.photos }, ..p }
     });
     assert!(files.contains("each of the two layouts"), "{files}");
-    let spare = asks(|| plan(12, 8));
+    let spare = question(|| plan(12, 8));
     assert!(spare.contains("more than you need"), "{spare}");
 }
 
-/// A run of the brief's world.
+/// Runs the brief's workload.
 fn brief(choice: Choice, lost: u32, hits: f64) -> Totals {
     run(&pod(World::default(), choice, lost, hits), 3)
 }
 
 #[test]
-fn disks_are_as_busy_as_arithmetic_says() {
+fn disk_utilisation_matches_the_calculation() {
     let (w, [files, needles]) = (World::default(), on_the_table());
     for (choice, lost, hits) in [(needles, 0, 90.0), (needles, 1, 80.0), (files, 0, 90.0)] {
         let t = brief(choice, lost, hits);
@@ -151,15 +152,15 @@ fn disks_are_as_busy_as_arithmetic_says() {
 }
 
 #[test]
-fn a_disk_alone_waits_as_pollaczek_and_khinchine_say() {
-    // Uniform from 3 to 17 ms: mean 10 ms, squared coefficient of variation 16.3 / 100. At 70 %: mean wait ρ/(1−ρ) · (1+c²)/2 · 10 ms.
+fn mean_latency_matches_pollaczek_khinchine() {
+    // Uniform from 3 to 17 ms gives a mean of 10 ms and c² = 0.163. The mean wait is ρ/(1−ρ) · (1+c²)/2 · 10 ms.
     let wait = 0.7 / 0.3 * (1.0 + 0.1633) / 2.0 * 10.0;
     let mean = brief(on_the_table()[1], 1, 80.0).times.mean().as_ms();
     assert!((mean - 10.0 - wait).abs() < 2.0, "{mean} ms");
 }
 
 #[test]
-fn a_copy_is_gone_with_its_machine_and_every_read_with_all_of_them() {
+fn reads_fail_when_all_their_replicas_are_down() {
     let unreadable = |copies, lost| {
         let t = brief(Choice { copies, ..on_the_table()[1] }, lost, 90.0);
         t.unreadable as f64 / t.reads as f64
@@ -170,14 +171,14 @@ fn a_copy_is_gone_with_its_machine_and_every_read_with_all_of_them() {
 }
 
 #[test]
-fn a_photo_without_room_is_not_found() {
-    let (world, lack) = (sizing::archive(), Choice { copies: 3, ..needles(8) });
-    let t = run(&pod(world, lack, 0, 30.0), 3);
+fn photos_that_do_not_fit_are_unreadable() {
+    let (world, too_small) = (sizing::archive(), Choice { copies: 3, ..needles(8) });
+    let t = run(&pod(world, too_small, 0, 30.0), 3);
     assert!((t.readable() - 8.0 * 36.0 / 840.0).abs() < 0.03, "{}", t.readable());
 }
 
 #[test]
-fn a_fall_takes_effect_in_its_phase_and_leaves_a_backlog_where_disks_are_too_few() {
+fn a_hit_rate_drop_leaves_a_backlog_if_there_are_too_few_disks() {
     let phases = [(5, 90), (10, 80), (30, 90)].map(|(s, hits)| Phase { until: secs(s), hits: percent(hits) });
     let (world, choice) = (World::default(), on_the_table()[0]);
     let run = PodRun::new(&Pod { world, choice, lost: 0, phases: phases.to_vec() }, 1);
@@ -188,7 +189,7 @@ fn a_fall_takes_effect_in_its_phase_and_leaves_a_backlog_where_disks_are_too_few
     assert!(after.times.quantile(0.99) > ms(100));
     let slow = |s: &Slice| s.quantile_ms(0.5) > Some(SLOW.as_ms());
     let last = run.slices().iter().rposition(slow).expect("some are slow") as u64;
-    // 5 s at 128 % leave 1.4 s of work, which 64 % of load lets drain in about 4 s.
+    // 5 s at 128% load leaves 1.4 s of work, which drains in about 4 s at 64% load.
     assert!(SLICE * last > secs(10) && SLICE * last < secs(17), "slice {last}");
 }
 
@@ -202,7 +203,7 @@ fn archive(choice: fn() -> Plan) -> judge::Verdict {
 }
 
 #[test]
-fn reads_that_nobody_answers_are_not_quick() {
+fn failed_reads_do_not_count_as_fast() {
     let v = archive(|| plan(1, 8));
     assert!(
         v.instead
@@ -222,19 +223,19 @@ fn reads_that_nobody_answers_are_not_quick() {
 }
 
 #[test]
-fn only_as_many_machines_for_a_terabyte_as_new_photos_have_are_a_belief_about_heat() {
+fn overprovisioning_the_archive_is_attributed_to_the_right_misconception() {
     fn bought(machines: u32, copies: u32) -> Plan {
         Plan { archive: Choice { copies, ..needles(machines) }, ..plan(6, 8) }
     }
-    let told = |v: judge::Verdict| v.belief.unwrap_or_default();
-    assert_eq!(told(archive(|| bought(30, 2))), "");
-    assert_eq!(told(archive(|| bought(47, 2))), "every_terabyte_is_as_hot");
-    assert_eq!(told(archive(|| bought(24, 3))), "a_third_copy_is_free");
-    assert_eq!(told(archive(|| bought(40, 3))), "");
+    let outcome = |v: judge::Verdict| v.belief.unwrap_or_default();
+    assert_eq!(outcome(archive(|| bought(30, 2))), "");
+    assert_eq!(outcome(archive(|| bought(47, 2))), "every_terabyte_is_as_hot");
+    assert_eq!(outcome(archive(|| bought(24, 3))), "a_third_copy_is_free");
+    assert_eq!(outcome(archive(|| bought(40, 3))), "");
 }
 
 #[test]
-fn a_price_that_no_right_choice_can_miss_is_no_expectation() {
+fn a_price_interval_that_cannot_be_wrong_is_rejected() {
     fn with(low: u32, high: u32) -> Plan {
         let p = plan(6, 8);
         let expects = [
@@ -250,14 +251,14 @@ fn a_price_that_no_right_choice_can_miss_is_no_expectation() {
 }
 
 #[test]
-fn disks_that_are_too_busy_before_the_hit_rate_falls_show_no_belief_about_its_fall() {
-    let told = |plan: fn() -> Plan| {
+fn overload_before_the_drop_is_not_blamed_on_the_drop() {
+    let outcome = |plan: fn() -> Plan| {
         let trial = choose::photos_in_the_bad_hour().run(plan);
         trial.reads_p99(at_most(ms(130))).verdict()
     };
-    let v = told(|| plan(4, 8));
+    let v = outcome(|| plan(4, 8));
     assert_eq!(v.belief.as_deref(), Some("ten_points_are_ten_per_cent"), "{v}");
-    let v = told(|| Plan { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
+    let v = outcome(|| Plan { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
     assert!(
         !v.passed && v.belief.as_deref() != Some("ten_points_are_ten_per_cent"),
         "{v}"

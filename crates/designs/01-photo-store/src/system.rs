@@ -1,72 +1,75 @@
-//! The simulated pod: reads that the edge does not answer, machines with disks, a fall of the hit rate, machines that are gone.
+//! Simulates a pod that serves the edge cache's misses, while the hit rate changes and machines are down.
 //!
-//! One node holds the whole pod, since nothing in it travels: a read goes to a machine that holds a copy and does its disk operations one
-//! after the other, each on a disk of that machine, first come, first served. Arrivals have a stream of their own, so that two
-//! designs meet the same ones.
+//! The network isn't modelled, so one node holds the whole pod. A read goes to a machine with a replica and performs
+//! its operations in sequence, each on one of that machine's disks. Each disk has a FIFO queue. Arrivals use their own
+//! random stream, so two designs get the same reads.
 
 mod measure;
 
 pub use measure::{SLOW, Totals};
 
-use super::sizing::{Choice, DISKS, World};
-use crate::run::Run;
-use crate::slices::{SLICE, Slice};
+use crate::sizing::{Choice, DISKS, World};
+use design_kit::Simulation;
+use design_kit::slices::{SLICE, Slice};
 use judge::Percent;
 use sim::parts::{Arrivals, Capacity, Phases, Pool, Rate, slice_at};
 use sim::{Arrival, Cx, Discipline, Dist, Id, Node, NodeView, Sim, Stream, Time};
+use std::ops::{Deref, DerefMut};
 
-/// Reads that may wait at one disk; a read that finds more is given up.
-const QUEUE: usize = 4_000;
-/// Timers with this tag bring the next read.
+/// The capacity of each disk's queue. Further reads are rejected.
+const QUEUE_CAPACITY: usize = 4_000;
+/// The timer tag for the next arrival.
 const ARRIVE: u64 = u64::MAX;
-/// Stream of arrivals: none of a node's.
+/// The ID of the random stream for arrivals, which no node uses.
 const ARRIVALS: u64 = u64::MAX - 3;
 
-/// A stretch of time with one hit rate.
+/// A period with a constant hit rate.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Phase {
-    /// It ends here; it begins where the one before ends.
+    /// When it ends. It starts when the previous phase ends.
     pub until: Time,
-    /// Share of requests that the edge answers.
+    /// The hit rate of the edge cache.
     pub hits: Percent,
 }
 
-/// Some time to fill, and then what is measured: both at one hit rate.
-pub fn steady(hits: Percent, fill: Time, measured: Time) -> Vec<Phase> {
-    [fill, fill + measured].map(|until| Phase { until, hits }).to_vec()
+/// A warm-up phase followed by a measured phase, at the same hit rate.
+pub fn steady(hits: Percent, warm_up: Time, measured: Time) -> Vec<Phase> {
+    [warm_up, warm_up + measured]
+        .map(|until| Phase { until, hits })
+        .to_vec()
 }
 
-/// A pod, what befalls it, and when.
+/// A pod's configuration, workload and faults.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pod {
-    /// What it holds and serves.
+    /// The workload and hardware.
     pub world: World,
-    /// What was bought.
+    /// The configuration.
     pub choice: Choice,
-    /// Machines that are gone throughout.
+    /// The number of machines that are down for the whole run.
     pub lost: u32,
-    /// One after the other.
+    /// The phases, in order.
     pub phases: Vec<Phase>,
 }
 
-/// A read on its way.
+/// A read in flight.
 #[derive(Clone, Copy, Debug)]
 struct Read {
     arrived: Time,
     phase: usize,
     machine: u32,
-    /// Operations that are still to do, the running one included.
-    left: u32,
+    /// The remaining disk operations, including the current one.
+    remaining: u32,
 }
 
-/// The node: all machines with all disks.
+/// The only node, which contains every machine and disk.
 pub struct Machines {
     pod: Pod,
     stored: f64,
     in_memory: f64,
     lookups: u32,
     arrivals: Arrivals,
-    gaps: Stream,
+    arrival_rng: Stream,
     disks: Vec<Pool<Read>>,
     phases: Phases,
     totals: Vec<Totals>,
@@ -76,7 +79,7 @@ pub struct Machines {
 impl Machines {
     fn new(pod: &Pod, seed: u64) -> Machines {
         let disks = (pod.choice.machines * DISKS) as usize;
-        let disk = Pool::new(Capacity { slots: 1, queue: QUEUE, discipline: Discipline::Fifo });
+        let disk = Pool::new(Capacity { slots: 1, queue: QUEUE_CAPACITY, discipline: Discipline::Fifo });
         let rate = |phase: &Phase| Rate { per_s: pod.world.reads(phase.hits), until: phase.until };
         let arrivals = Arrivals::Varying(pod.phases.iter().map(rate).collect());
         Machines {
@@ -84,7 +87,7 @@ impl Machines {
             in_memory: pod.world.in_memory(&pod.choice),
             lookups: pod.world.lookups(pod.choice.layout),
             arrivals,
-            gaps: Stream::new(seed, ARRIVALS),
+            arrival_rng: Stream::new(seed, ARRIVALS),
             disks: vec![disk; disks],
             phases: Phases(pod.phases.iter().map(|phase| phase.until).collect()),
             totals: vec![Totals::default(); pod.phases.len()],
@@ -101,38 +104,38 @@ impl Machines {
             self.totals[phase].unreadable += 1;
             return;
         }
-        // Copies lie on any machines alike; a read takes one that is there.
+        // Replicas are placed uniformly at random, and a read uses one on a machine that is up.
         let all = self.pod.choice.machines;
         let copies = self.pod.choice.copies.min(all);
         let mut lost_among = self.pod.lost.min(all);
         let mut machine = None;
-        for tried in 0..copies {
-            let pick = cx.rng().below(0, u64::from(all - tried)) as u32;
+        for replica in 0..copies {
+            let pick = cx.rng().below(0, u64::from(all - replica)) as u32;
             if pick >= lost_among {
                 machine = Some(cx.rng().below(u64::from(self.pod.lost.min(all)), u64::from(all)) as u32);
                 break;
             }
             lost_among -= 1;
         }
-        let mut left = 1;
+        let mut remaining = 1;
         for _ in 0..self.lookups {
-            left += u32::from(!cx.rng().chance(self.in_memory));
+            remaining += u32::from(!cx.rng().chance(self.in_memory));
         }
         match machine {
             Some(machine) => {
-                self.totals[phase].operations += u64::from(left);
-                let read = Read { arrived: now, phase, machine, left };
-                self.go_on(read, cx);
+                self.totals[phase].operations += u64::from(remaining);
+                let read = Read { arrived: now, phase, machine, remaining };
+                self.dispatch(read, cx);
             }
             None => self.totals[phase].unreadable += 1,
         }
     }
 
     /// Sends a read to one of its machine's disks.
-    fn go_on(&mut self, read: Read, cx: &mut Cx<()>) {
+    fn dispatch(&mut self, read: Read, cx: &mut Cx<()>) {
         let disk = read.machine * DISKS + cx.rng().below(0, u64::from(DISKS)) as u32;
         match self.disks[disk as usize].arrive(read) {
-            Arrival::Start(read) => self.begin(read, disk as usize, cx),
+            Arrival::Start(read) => self.start_operation(read, disk as usize, cx),
             Arrival::Queued => {}
             Arrival::Rejected(read) => {
                 self.totals[read.phase].given_up += 1;
@@ -140,30 +143,30 @@ impl Machines {
         }
     }
 
-    fn begin(&mut self, read: Read, disk: usize, cx: &mut Cx<()>) {
-        let (least, most) = self.pod.world.operation;
-        let width = most.max(least) - least;
-        let time = least + width.scale(cx.rng().unit());
+    fn start_operation(&mut self, read: Read, disk: usize, cx: &mut Cx<()>) {
+        let (min, max) = self.pod.world.operation;
+        let width = max.max(min) - min;
+        let time = min + width.scale(cx.rng().unit());
         self.phases
             .split(cx.now(), time, |phase, time| self.totals[phase].work += time);
-        // A disk has one slot: the tag is the disk's number.
+        // A disk serves one operation at a time, so its index is enough for a tag.
         self.disks[disk].serve(read);
         cx.set_timer(time, disk as u64);
     }
 
-    fn finished(&mut self, disk: usize, cx: &mut Cx<()>) {
+    fn finish_operation(&mut self, disk: usize, cx: &mut Cx<()>) {
         let (read, next) = self.disks[disk].finish(0);
         if let Some(next) = next {
-            self.begin(next, disk, cx);
+            self.start_operation(next, disk, cx);
         }
-        if read.left > 1 {
-            self.go_on(Read { left: read.left - 1, ..read }, cx);
+        if read.remaining > 1 {
+            self.dispatch(Read { remaining: read.remaining - 1, ..read }, cx);
         } else {
-            self.answered(read, cx.now());
+            self.complete(read, cx.now());
         }
     }
 
-    fn answered(&mut self, read: Read, now: Time) {
+    fn complete(&mut self, read: Read, now: Time) {
         let time = now - read.arrived;
         self.totals[read.phase].times.record(time);
         if let Some(slices) = &mut self.slices {
@@ -180,7 +183,7 @@ impl Node for Machines {
     }
 
     fn start(&mut self, cx: &mut Cx<()>) {
-        self.arrivals.schedule(&mut self.gaps, ARRIVE, cx);
+        self.arrivals.schedule(&mut self.arrival_rng, ARRIVE, cx);
     }
 
     fn message(&mut self, _: Id, (): (), _: &mut Cx<()>) {}
@@ -188,43 +191,66 @@ impl Node for Machines {
     fn timer(&mut self, tag: u64, cx: &mut Cx<()>) {
         if tag == ARRIVE {
             self.arrive(cx);
-            self.arrivals.schedule(&mut self.gaps, ARRIVE, cx);
+            self.arrivals.schedule(&mut self.arrival_rng, ARRIVE, cx);
         } else {
-            self.finished(tag as usize, cx);
+            self.finish_operation(tag as usize, cx);
         }
     }
 }
 
-/// A pod under way.
-pub type PodRun = Run<Machines, ()>;
+/// A run in progress. It dereferences to the [`Simulation`] that advances it.
+pub struct PodRun {
+    simulation: Simulation<Machines>,
+}
+
+impl Deref for PodRun {
+    type Target = Simulation<Machines>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for PodRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
 
 impl PodRun {
-    /// Sets a pod up.
+    /// Sets up a run.
     pub fn new(pod: &Pod, seed: u64) -> PodRun {
         let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
         sim.add(Machines::new(pod, seed));
-        Run::of(sim, ())
+        PodRun { simulation: Simulation::new(sim) }
     }
 
-    /// Keeps what is needed to draw pictures over time.
+    /// Runs to the end.
+    #[must_use]
+    pub fn finish(mut self) -> PodRun {
+        self.simulation.run_to_end();
+        self
+    }
+
+    /// Also records latencies by time slice, for charts.
     pub fn with_slices(mut self) -> PodRun {
         self.sim.node_mut(0).slices = Some(Vec::new());
         self
     }
 
-    /// What was measured, one entry a phase.
+    /// The measurements of each phase.
     pub fn totals(&self) -> Vec<Totals> {
         (0..self.sim.node(0).totals.len()).map(|i| self.totals_of(i)).collect()
     }
 
-    /// What was measured in one phase. A picture asks for few phases, and each is a histogram to copy.
+    /// The measurements of one phase. This is cheaper than [`PodRun::totals`], which copies every phase's histogram.
     pub fn totals_of(&self, phase: usize) -> Totals {
         let node = self.sim.node(0);
         let live = u64::from(node.pod.choice.machines.saturating_sub(node.pod.lost)) * u64::from(DISKS);
         Totals { room: node.phases.length(phase, self.now()) * live, ..node.totals[phase].clone() }
     }
 
-    /// The slices of time, when they were asked for.
+    /// The time slices, which are empty without [`PodRun::with_slices`].
     pub fn slices(&self) -> &[Slice] {
         self.sim.node(0).slices.as_deref().unwrap_or_default()
     }

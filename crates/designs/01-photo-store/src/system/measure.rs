@@ -1,44 +1,44 @@
-//! What is measured about a run.
+//! The measurements of a run.
 
 use sim::parts::ratio;
 use sim::{Latencies, Time, ms};
 
-/// While the median of the reads that arrive in a slice takes longer than this, reads are slow.
+/// A time slice counts as slow if its median read latency is above this.
 pub const SLOW: Time = ms(100);
 
-/// What was measured about the reads that arrived in one phase.
+/// The measurements of the reads that arrived in one phase.
 #[derive(Clone, Debug, Default)]
 pub struct Totals {
-    /// Time from a read's arrival at the store until its bytes are there.
+    /// Read latencies, measured at the store.
     pub times: Latencies,
     /// Reads that arrived.
     pub reads: u64,
-    /// Disk operations that they asked for.
+    /// The disk operations that those reads needed.
     pub operations: u64,
-    /// Reads whose photo had no room, or has no copy on a machine that is there.
+    /// Reads of a photo that didn't fit, or that has no replica on a machine that is up.
     pub unreadable: u64,
-    /// Reads given up before a queue that is full.
+    /// Reads rejected because a disk's queue was full.
     pub given_up: u64,
-    /// Disk time in use in this phase.
+    /// Disk time used in this phase.
     pub work: Time,
-    /// Disk time that there was in this phase.
+    /// Disk time available in this phase.
     pub room: Time,
 }
 
 sim::merge!(Totals { times, reads, operations, unreadable, given_up, work, room });
 
 impl Totals {
-    /// Disk operations of a read, on average.
+    /// The mean number of disk operations per read.
     pub fn per_read(&self) -> f64 {
         ratio(self.operations, self.reads - self.unreadable)
     }
 
-    /// Share of the disks' time in use, 0 to 1.
+    /// Disk utilisation, from 0 to 1.
     pub fn busy(&self) -> f64 {
         ratio(self.work.as_ns(), self.room.as_ns())
     }
 
-    /// Share of reads that were answered or still will be, 0 to 1.
+    /// The fraction of reads that have succeeded or are still in flight.
     pub fn readable(&self) -> f64 {
         1.0 - ratio(self.unreadable + self.given_up, self.reads)
     }

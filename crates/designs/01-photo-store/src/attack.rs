@@ -1,0 +1,276 @@
+//! Step `attack`: find a workload, within the allowed ranges, that overloads one plausible design but not another.
+
+use crate::FOLDER;
+use crate::claims::PROMISE;
+use crate::comparison::Pair;
+use crate::knobs::{HIT_RATE, HIT_RATE_DROP, IMAGE_SIZE, IMAGES, MACHINES_DOWN, REQUEST_RATE};
+use crate::lab::settings_for;
+use crate::sizing::{Choice, Layout, World};
+use crate::system::{Pod, Totals, steady};
+use crate::trial::{pooled, time};
+use design_kit::Comparison;
+use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Diagnosis, check_range, explain};
+use design_kit::comparison::{ReportedPhase, SideNames};
+use design_kit::experiment::Experiment;
+use design_kit::lab::Fact;
+use design_kit::replay::Replay;
+use design_kit::units::{Bytes, gb, kb};
+use judge::replay::Lab;
+use judge::{Percent, Verdict, percent};
+use sim::{Time, ms, secs};
+use std::ops::Deref;
+
+/// An image size and a load. The pod always holds the brief's 36 TB, whatever the image size.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Attack {
+    /// The size of an image, from 2 to 200 KB. The brief uses 80 KB.
+    pub image: Bytes,
+    /// The request rate at the edge cache, from 5,000 to 40,000 requests/s.
+    pub requests_per_second: f64,
+    /// The hit rate of the edge cache, from 70% to 95%.
+    pub edge_hits: Percent,
+}
+
+/// The two designs, with the 4 GB one first.
+fn designs() -> [Choice; 2] {
+    [4, 32].map(|memory| Choice { layout: Layout::Needles, machines: 6, copies: 3, memory: gb(memory) })
+}
+
+/// Runs the attack against two designs, each with needles on six machines and one machine down. One has 4 GB of index
+/// memory per machine, and the other has 32 GB.
+///
+/// It passes if only the 4 GB design misses its SLO, and both meet it at the same load with 80 KB images.
+#[track_caller]
+pub fn strike(answer: fn() -> Attack) -> Judged {
+    Judged(AttackTrial::run::<Outcome>(answer))
+}
+
+/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Judged(AttackTrial);
+
+impl Deref for Judged {
+    type Target = AttackTrial;
+
+    fn deref(&self) -> &AttackTrial {
+        &self.0
+    }
+}
+
+/// The results of both designs, with the 4 GB design first.
+#[derive(Clone)]
+struct Outcome {
+    attack: Attack,
+    /// At the attack's load, with the brief's image size.
+    baseline: [Totals; 2],
+    /// At the attack's load and image size.
+    attacked: [Totals; 2],
+}
+
+impl AttackOutcome for Outcome {
+    const FOLDER: &'static str = FOLDER;
+    const RUNS: u64 = Totals::INITIAL_RUNS;
+    type Attack = Attack;
+
+    fn validate(attack: &Attack) -> Result<(), String> {
+        let Attack { image, requests_per_second, edge_hits } = *attack;
+        check_range(
+            "image",
+            image,
+            Bytes(2e3)..=Bytes(200e3),
+            "it must be between 2 KB and 200 KB",
+        )?;
+        let allowed = "it must be between 5,000 and 40,000";
+        check_range("requests_per_second", requests_per_second, 5_000.0..=40_000.0, allowed)?;
+        check_range(
+            "edge_hits",
+            edge_hits,
+            percent(70)..=percent(95),
+            "it must be between 70% and 95%",
+        )
+    }
+
+    fn run(attack: Attack) -> Outcome {
+        let baseline = measure(&Attack { image: World::default().image, ..attack });
+        Outcome { attack, baseline, attacked: measure(&attack) }
+    }
+
+    fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
+        let times = |both: &[Totals; 2]| {
+            let [lean, roomy] = both.each_ref().map(|t| time(p99(t)));
+            format!("{lean} with 4 GB and {roomy} with 32 GB (SLO: {} ms)", PROMISE.as_ms())
+        };
+        if !self.baseline.iter().all(meets_slo) {
+            let observed = format!(
+                "at your load with 80 KB images, p99 read latency was {}",
+                times(&self.baseline)
+            );
+            let ask = "how many reads per second can 60 disks handle when each read takes one operation?";
+            let mut verdict = attempt.no_result(observed, ask);
+            verdict.assumes = "a fair comparison for a heavier load".into();
+            verdict.instead = "at your load, the SLO is missed even with 80 KB images, so missing it at your image \
+                               size would prove nothing about memory"
+                .into();
+            return verdict;
+        }
+        let [lean, roomy] = &self.attacked;
+        if !meets_slo(lean) && meets_slo(roomy) {
+            return attempt.holds();
+        }
+        let mut verdict = attempt.fails();
+        verdict.observed = format!("under your attack, p99 read latency was {}", times(&self.attacked));
+        explain(verdict, self, DIAGNOSES)
+    }
+
+    fn observations(&self) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        for (key, images, both) in [
+            ("baseline", "80 KB images", &self.baseline),
+            ("attacked", "your image size", &self.attacked),
+        ] {
+            for (names, totals) in [LEAN, ROOMY].iter().zip(both) {
+                let key = format!("p99_{key}_{}", names.key);
+                let label = format!("p99 read latency at {images}, {}", names.label);
+                facts.push(Fact::new(&key, &label, p99(totals).as_ms(), "ms", 0));
+            }
+        }
+        facts
+    }
+
+    fn lab_settings(&self) -> Lab {
+        lab_settings(&self.attack)
+    }
+
+    fn replay(&self, seed: u64) -> Replay {
+        replay(&self.attack, seed)
+    }
+}
+
+/// The workload under an attack: the same total size, in images of a different size.
+fn world(attack: &Attack) -> World {
+    let brief = World::default();
+    let stored = brief.images * brief.image;
+    World {
+        images: stored / attack.image,
+        image: attack.image,
+        requests: attack.requests_per_second,
+        hits: attack.edge_hits,
+        fall: percent(0),
+        ..brief
+    }
+}
+
+/// Both designs under an attack's workload.
+fn pods(attack: &Attack) -> [Pod; 2] {
+    let world = world(attack);
+    designs().map(|choice| Pod { world, choice, lost: 1, phases: steady(world.hits, ms(500), secs(5)) })
+}
+
+fn measure(attack: &Attack) -> [Totals; 2] {
+    pods(attack).map(|pod| pooled(&pod, Outcome::RUNS))
+}
+
+fn lab_settings(attack: &Attack) -> Lab {
+    let [lean, _] = designs();
+    settings_for(&lean)
+        .set(&MACHINES_DOWN, 1.0)
+        .set(&IMAGE_SIZE, attack.image.0 / 1e3)
+        .set(&IMAGES, world(attack).images / 1e6)
+        .set(&REQUEST_RATE, attack.requests_per_second)
+        .set(&HIT_RATE, attack.edge_hits.0)
+        .set(&HIT_RATE_DROP, 0.0)
+        .into_replay_lab("The lab compares needles and files, both with 4 GB. Set memory=32 to see the other design.")
+}
+
+const LEAN: SideNames = SideNames { key: "lean", legend: "4 GB", label: "with 4 GB", subject: "needles with 4 GB" };
+const ROOMY: SideNames =
+    SideNames { key: "roomy", legend: "32 GB", label: "with 32 GB", subject: "needles with 32 GB" };
+
+fn replay(attack: &Attack, seed: u64) -> Replay {
+    let reported = ReportedPhase {
+        phase: 1,
+        when: "Under your attack".into(),
+        caption: "Reads that arrived under your attack".into(),
+    };
+    let [lean, roomy] = pods(attack);
+    Pair::new([(LEAN, lean), (ROOMY, roomy)], reported, seed).into_replay()
+}
+
+fn p99(t: &Totals) -> Time {
+    t.times.quantile(0.99)
+}
+
+fn meets_slo(t: &Totals) -> bool {
+    p99(t) <= PROMISE
+}
+
+/// Why the attack does not tell the two designs apart.
+static DIAGNOSES: &[Diagnosis<Outcome>] = &[
+    Diagnosis {
+        misconception: Some("harder_is_better"),
+        applies: |o| !meets_slo(&o.attacked[0]),
+        assumes: "the more extreme the attack, the more it proves",
+        instead: |o| {
+            format!(
+                "the 32 GB design also missed the SLO, with {:.2} disk operations per read, so your attack does not \
+                 tell the two designs apart",
+                o.attacked[1].per_read()
+            )
+        },
+        ask: |_| "how large is each machine's index under your attack, and how much memory does each design have?",
+    },
+    Diagnosis {
+        misconception: Some("bytes_are_the_load"),
+        applies: |o| o.attack.image > kb(80),
+        assumes: "larger images put more load on the store",
+        instead: |o| {
+            format!(
+                "the same 36 TB held {:.0} million images instead of 450 million, and a read still took {:.2} disk \
+                 operations",
+                world(&o.attack).images / 1e6,
+                o.attacked[0].per_read()
+            )
+        },
+        ask: |_| "what does the store keep for each image, regardless of the image's size?",
+    },
+    Diagnosis {
+        misconception: None,
+        applies: |_| true,
+        assumes: "",
+        instead: |o| {
+            format!(
+                "at your hit rate of {}, the store got {} reads/s. With 4 GB, a read took {:.2} disk operations, and \
+                 disk utilisation was {}",
+                o.attack.edge_hits,
+                figures::number(world(&o.attack).reads(o.attack.edge_hits), 0, ""),
+                o.attacked[0].per_read(),
+                Percent::of(o.attacked[0].busy())
+            )
+        },
+        ask: |o| {
+            if o.attacked[0].per_read() > 1.5 {
+                "how many of these reads per second would saturate 60 disks, and which two of your settings determine \
+                 the read rate?"
+            } else {
+                "when does a read take two disk operations, and how many such reads can 60 disks handle per second?"
+            }
+        },
+    },
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use design_kit::testing;
+    use design_kit::units::tb;
+
+    #[test]
+    fn an_attack_can_be_replayed_and_opened_in_the_lab() {
+        let attack = Attack { image: kb(8), requests_per_second: 15_000.0, edge_hits: percent(80) };
+        testing::assert_replay_is_complete(&replay(&attack, 2));
+        testing::assert_lab_accepts(&LAB, &lab_settings(&attack));
+        assert_eq!(world(&attack).images * attack.image, tb(36));
+        assert!(Outcome::validate(&Attack { edge_hits: percent(50), ..attack }).is_err());
+    }
+}

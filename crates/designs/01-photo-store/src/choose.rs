@@ -1,0 +1,189 @@
+//! Step `choose`: a configuration for each of three services, and a claim about one of them.
+
+use crate::claims::{self, Claim};
+use crate::sizing::{self, Choice, World, on_the_table};
+use crate::system::{Pod, Totals, steady};
+use crate::{FOLDER, misconceptions};
+use design_kit::experiment::ScenarioSpec;
+use judge::Percent;
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use sim::{ms, secs};
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use {
+    archive_in_the_bad_hour as archive_with_a_machine_gone,
+    photos_after_losing_two_machines as photos_after_two_machines,
+    photos_at_the_daily_peak as photos_on_an_ordinary_day,
+};
+
+/// A learner's answer: three configurations and a claim.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plan {
+    /// The configuration for one pod of the photo site.
+    pub photos: Choice,
+    /// The configuration for one pod of the archive.
+    pub archive: Choice,
+    /// The configuration for the club's album.
+    pub album: Choice,
+    /// The reasoning behind the photo site's configuration.
+    pub claim: Claim,
+}
+
+/// A service in one scenario, ready to run a learner's plan.
+pub type Scenario = design_kit::trial::Scenario<Plan, Totals>;
+
+/// The name of [`Scenario`] in earlier releases.
+#[doc(hidden)]
+pub type Trying = Scenario;
+
+/// A pod at the hit rate that `hits` selects, with `lost` machines down.
+fn scenario(
+    select: fn(Plan) -> Choice,
+    key: &'static str,
+    description: &'static str,
+    world: World,
+    hits: fn(&World) -> Percent,
+    lost: u32,
+) -> Scenario {
+    let hits = hits(&world);
+    // Simulate about the same number of reads in every scenario, over at least four seconds.
+    let seconds = libm::ceil(20_000.0 / world.reads(hits)).clamp(4.0, 40.0) as u64;
+    // The learner's choice replaces this one before the run.
+    let choice = on_the_table()[0];
+    let system = Pod { world, choice, lost, phases: steady(hits, ms(500), secs(seconds)) };
+    Scenario {
+        spec: ScenarioSpec { key, description, knobs: "", system },
+        misconceptions: misconceptions::CHOOSE,
+        select,
+    }
+}
+
+/// A pod of the photo site.
+fn photos(key: &'static str, description: &'static str, hits: fn(&World) -> Percent, lost: u32) -> Scenario {
+    scenario(|plan| plan.photos, key, description, World::default(), hits, lost)
+}
+
+/// A pod of the photo site at its daily peak.
+pub fn photos_at_the_daily_peak() -> Scenario {
+    photos(
+        "photos ordinary",
+        "in the photo site's daily-peak scenario",
+        |w| w.hits,
+        0,
+    )
+}
+
+/// A pod of the photo site at its daily peak, with the hit rate ten points lower and one machine down.
+pub fn photos_in_the_bad_hour() -> Scenario {
+    photos(
+        "photos bad",
+        "in the photo site's bad-hour scenario",
+        World::bad_hits,
+        1,
+    )
+}
+
+/// A pod of the photo site after two machines are lost permanently, before their replicas can be rebuilt.
+pub fn photos_after_losing_two_machines() -> Scenario {
+    photos(
+        "photos dead",
+        "in the photo site's scenario with two machines lost",
+        |w| w.hits,
+        2,
+    )
+}
+
+/// A pod of the archive in its bad hour, with the hit rate ten points lower and one machine down.
+pub fn archive_in_the_bad_hour() -> Scenario {
+    let description = "in the archive's bad-hour scenario";
+    scenario(
+        |plan| plan.archive,
+        "archive",
+        description,
+        sizing::archive(),
+        World::bad_hits,
+        1,
+    )
+}
+
+/// The album in its bad hour, with the hit rate ten points lower and one machine down.
+pub fn album_in_the_bad_hour() -> Scenario {
+    scenario(
+        |plan| plan.album,
+        "album",
+        "in the album's bad-hour scenario",
+        sizing::album(),
+        World::bad_hits,
+        1,
+    )
+}
+
+/// Checks the claim about the photo site's configuration.
+#[track_caller]
+pub fn claim_of(plan: fn() -> Plan) -> Judged {
+    Judged::by(FOLDER, claims::CLAIM_RUNS, TestId::of(Location::caller()), move || {
+        let Plan { photos, claim, .. } = plan();
+        claims::check_predictions(&claim, &photos)?;
+        claims::check_bottleneck(&claim, &photos)?;
+        claims::check_crossover(&claim)
+    })
+    .lab_shows(claims::LAB_NOTE)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use crate::system::PodRun;
+    use design_kit::experiment::Experiment;
+    use design_kit::replay::sentence;
+    use design_kit::testing::assert_scenarios_replay;
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let choice = || Choice { machines: 5, ..on_the_table()[0] };
+        let scenarios = [
+            photos_at_the_daily_peak(),
+            photos_in_the_bad_hour(),
+            photos_after_losing_two_machines(),
+            archive_in_the_bad_hour(),
+            album_in_the_bad_hour(),
+        ];
+        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &choice) {
+            let summary = replay.summary;
+            assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
+        }
+    }
+
+    #[test]
+    fn a_replay_compares_with_a_store_that_has_space_for_its_replicas() {
+        let choice = Choice { machines: 8, copies: 1, ..on_the_table()[1] };
+        let mut scenario = archive_in_the_bad_hour().spec;
+        scenario.system.choice = choice;
+        let replay = Totals::replay(&scenario, &|| choice, 3);
+        let row = |what: &str| replay.table.rows.iter().find(|r| r[0] == what).unwrap()[1].clone();
+        assert_eq!(
+            [row("replicas per image"), row("disks needed for space")],
+            ["1", "93.3"]
+        );
+        assert!(
+            replay.summary.contains("a read success rate of 8"),
+            "{}",
+            replay.summary
+        );
+    }
+
+    #[test]
+    fn a_replay_shows_the_results_of_one_run() {
+        let choice = Choice { machines: 5, ..on_the_table()[1] };
+        let mut scenario = photos_in_the_bad_hour().spec;
+        scenario.system.choice = choice;
+        let totals = PodRun::new(&scenario.system, 3).finish().totals();
+        let replay = Totals::replay(&scenario, &|| choice, 3);
+        let row = replay.table.rows.iter().find(|r| r[0] == "disk utilisation").unwrap();
+        assert_eq!(row[2], figures::number(totals[1].busy() * 100.0, 0, "%"));
+        assert_ne!(row[1], row[2]);
+    }
+}
