@@ -1,10 +1,11 @@
-//! Design 17 behaves as its chapter says: neither proposal dominates, and one sentence of the brief turns the decision.
+//! Checks that design 17 behaves as its chapter describes: neither proposal dominates, and one requirement decides
+//! between them.
 
-use designs::capstone::claims::{prefer, turn};
-use designs::capstone::sizing::{World, on_the_table};
-use designs::capstone::system::{BEFORE, DURING, PHASES, PartitionRun, Scenario, Totals};
-use designs::capstone::{Card, Cards, Choice, Fault, Plan, Proposal, Quantity, at_most, ms, percent, secs};
-use designs::capstone::{attack, choose};
+use capstone_design::claims::{prefer, turn};
+use capstone_design::sizing::{World, on_the_table};
+use capstone_design::system::{BEFORE, DURING, PHASES, PartitionRun, Scenario, Totals};
+use capstone_design::{Card, Cards, Choice, Fault, Plan, Proposal, Quantity, at_most, ms, percent, secs};
+use capstone_design::{attack, choose};
 use judge::claim::Preference;
 
 fn scenario(choice: Choice, fault: Fault) -> Scenario {
@@ -15,7 +16,7 @@ fn run(s: &Scenario, seed: u64) -> Totals {
     PartitionRun::new(s, seed).finish().totals().swap_remove(DURING)
 }
 
-fn twice(proposal: Proposal) -> Choice {
+fn with_two_cache_replicas(proposal: Proposal) -> Choice {
     Choice { proposal, partitions: 70, cache_copies: 2 }
 }
 
@@ -29,24 +30,28 @@ fn the_same_seed_gives_the_same_run() {
 }
 
 #[test]
-fn one_sentence_of_the_brief_turns_the_decision() {
-    let [a, b] = Proposal::BOTH.map(twice);
-    // A depot keeps scanning while a region is away.
-    let away = |c| run(&scenario(c, Fault::Region), 1).acknowledged();
-    assert_eq!(away(a), 0.0);
-    // Half of the depots are switched after 30 of the 60 seconds.
-    assert!((away(b) - 0.75).abs() < 0.03, "{}", away(b));
+fn one_requirement_reverses_the_decision() {
+    let [a, b] = Proposal::BOTH.map(with_two_cache_replicas);
+    // Depots must keep scanning during a region outage.
+    let acknowledged_in_outage = |c| run(&scenario(c, Fault::Region), 1).acknowledged();
+    assert_eq!(acknowledged_in_outage(a), 0.0);
+    // Half of the depots fail over after 30 of the 60 seconds.
+    assert!(
+        (acknowledged_in_outage(b) - 0.75).abs() < 0.03,
+        "{}",
+        acknowledged_in_outage(b)
+    );
     // An officer's read sees the last acknowledged scan.
-    let seen = |c| run(&scenario(c, Fault::Nothing), 1).ages.quantile(0.99);
-    assert!(seen(a) < ms(10) && seen(b) > ms(500));
-    // Neither is bought off with machines.
-    let large = |p| Choice { partitions: 300, ..twice(p) };
-    assert!(away(large(Proposal::Zones)) < 0.01);
-    assert!(seen(large(Proposal::Regions)) > ms(500));
+    let lag = |c| run(&scenario(c, Fault::Nothing), 1).ages.quantile(0.99);
+    assert!(lag(a) < ms(10) && lag(b) > ms(500));
+    // More machines fix neither weakness.
+    let large = |p| Choice { partitions: 300, ..with_two_cache_replicas(p) };
+    assert!(acknowledged_in_outage(large(Proposal::Zones)) < 0.01);
+    assert!(lag(large(Proposal::Regions)) > ms(500));
 }
 
 #[test]
-fn each_number_that_turns_the_decision_turns_it_once() {
+fn each_quantity_has_at_most_one_crossover() {
     let (a, b) = (Preference::new("A", ""), Preference::new("B", ""));
     for (quantity, values, first, then) in [
         (Quantity::DowntimeCostPerHour, [20_000.0, 45_400.0, 200_000.0], a, b),
@@ -66,16 +71,16 @@ fn each_number_that_turns_the_decision_turns_it_once() {
 }
 
 #[test]
-fn more_of_anything_never_answers_less() {
+fn more_partitions_or_cache_replicas_raise_the_success_rate() {
     let base = on_the_table()[0];
     let answered = |c: Choice| run(&scenario(c, Fault::Zone), 2).answered();
-    let least = answered(base);
-    assert!(answered(Choice { partitions: 120, ..base }) > least);
-    assert!(least < 0.9 && answered(Choice { cache_copies: 2, ..base }) > 0.985);
+    let baseline = answered(base);
+    assert!(answered(Choice { partitions: 120, ..base }) > baseline);
+    assert!(baseline < 0.9 && answered(Choice { cache_copies: 2, ..base }) > 0.985);
 }
 
 #[test]
-fn a_lost_cache_stops_scans_that_need_none() {
+fn losing_a_cache_also_fails_scans() {
     let [one, two] = [1, 2].map(|cache_copies| {
         let s = scenario(Choice { cache_copies, ..on_the_table()[0] }, Fault::Zone);
         run(&s, 1).acknowledged()
@@ -85,13 +90,13 @@ fn a_lost_cache_stops_scans_that_need_none() {
 }
 
 #[test]
-fn machines_are_as_busy_as_arithmetic_says_and_both_meet_the_same_load() {
+fn utilisation_matches_the_calculation_and_both_get_the_same_load() {
     let [a, b] = on_the_table().map(|choice| {
         let t = run(&scenario(choice, Fault::Nothing), 3);
-        let says = World::default().busy(&choice, Fault::Nothing);
+        let expected = World::default().busy(&choice, Fault::Nothing);
         assert!(
-            (t.busy() - says).abs() < 0.03,
-            "{choice:?}: {} against {says}",
+            (t.busy() - expected).abs() < 0.03,
+            "{choice:?}: {} against {expected}",
             t.busy()
         );
         assert!((t.hit_share() - 0.9).abs() < 0.01 && t.failed == 0.0 && t.acknowledged() > 0.995);
@@ -102,7 +107,7 @@ fn machines_are_as_busy_as_arithmetic_says_and_both_meet_the_same_load() {
 }
 
 #[test]
-fn a_region_strands_what_its_log_had_not_sent_at_that_moment() {
+fn a_region_outage_strands_the_unshipped_scans() {
     let [a, b] = on_the_table().map(|choice| scenario(choice, Fault::Region));
     let stranded = PartitionRun::new(&Scenario { fault: Fault::Nothing, ..b }, 3).would_strand(b.from);
     assert!(stranded > 0.0);
@@ -110,9 +115,9 @@ fn a_region_strands_what_its_log_had_not_sent_at_that_moment() {
     assert_eq!(PartitionRun::new(&a, 3).finish().stranded(), 0.0, "A has no log");
 }
 
-/// However soon the fault comes, and however long it holds up what was on its way.
+/// This holds however early the fault begins, and however long it delays the scans in flight.
 #[test]
-fn before_a_fault_a_scan_is_seen_as_soon_as_on_any_day() {
+fn a_fault_does_not_affect_the_visibility_lag_before_it() {
     for fault in [Fault::Nothing, Fault::NetworkPartition, Fault::Region] {
         let s = Scenario::new(on_the_table()[1], fault, 120);
         let run = PartitionRun::new(&Scenario { end: s.until + secs(80), ..s }, 3).finish();
@@ -122,7 +127,7 @@ fn before_a_fault_a_scan_is_seen_as_soon_as_on_any_day() {
 }
 
 #[test]
-fn a_cut_makes_views_old_and_a_lost_identity_is_lost_to_both() {
+fn a_partition_makes_views_stale_and_a_login_outage_affects_both() {
     let [a, b] = on_the_table().map(|choice| run(&scenario(choice, Fault::NetworkPartition), 3));
     assert!(b.acknowledged() > 0.999 && b.answered() > 0.999);
     assert!(a.ages.quantile(0.99) < ms(10) && b.ages.quantile(0.99) > secs(30));
@@ -136,9 +141,9 @@ fn a_cut_makes_views_old_and_a_lost_identity_is_lost_to_both() {
 }
 
 #[test]
-fn restarted_caches_fill_and_cost_little_where_the_other_region_has_a_copy() {
+fn cold_caches_warm_up_and_a_remote_replica_hides_them() {
     let answered = |choice| run(&scenario(choice, Fault::ColdCaches), 3).answered();
-    let [a, b] = Proposal::BOTH.map(twice);
+    let [a, b] = Proposal::BOTH.map(with_two_cache_replicas);
     assert!(answered(a) < 0.8 && answered(on_the_table()[1]) < 0.9 && answered(b) > 0.999);
     let night = scenario(a, Fault::ColdCaches);
     let night = Scenario { load: 0.3, end: night.until + secs(20), ..night };
@@ -148,7 +153,7 @@ fn restarted_caches_fill_and_cost_little_where_the_other_region_has_a_copy() {
 }
 
 #[test]
-fn what_many_partitions_are_bought_for_depends_on_the_caches() {
+fn the_misconception_behind_excess_partitions_depends_on_the_caches() {
     let bill = |choice: fn() -> Plan| {
         let trial = choose::customs_at_peak().run(choice);
         trial.bill_relative_to_b(at_most(percent(130))).verdict().belief
@@ -158,21 +163,21 @@ fn what_many_partitions_are_bought_for_depends_on_the_caches() {
         Plan { depots: customs, customs }
     }
     assert_eq!(bill(|| plan(240, 1)).as_deref(), Some("a_cache_is_a_luxury"));
-    // They would bear far more than any cache can lose.
+    // This is far more than any cache loss requires.
     assert_eq!(bill(|| plan(400, 1)).as_deref(), Some("more_is_safer"));
     assert_eq!(bill(|| plan(0, 1)), None);
 }
 
 #[test]
-fn a_card_is_told_of_the_proposal_that_it_breaks() {
+fn a_cards_verdict_names_the_proposal_that_it_breaks() {
     fn cards(fault: Fault, load: u32) -> Cards {
         let card = Card { fault, seconds: 120, load: percent(load) };
         Cards { against_a: card, against_b: card }
     }
-    // A bears a cut at any load: nobody can say that no proposal does.
+    // A survives a network partition at any load, so the verdict must blame only B.
     let v = attack::against_b(|| cards(Fault::NetworkPartition, 100)).verdict();
     assert!(v.belief.is_none() && v.instead.contains("B already missed"), "{v}");
-    // Where watching ends first, the time is no measurement.
+    // If the run ends before the views catch up, the verdict gives no catch-up time.
     assert!(v.observed.contains("still stale when the run stopped"), "{v}");
     // More load does not make this a card against B.
     let v = attack::against_b(|| cards(Fault::Region, 25)).verdict();

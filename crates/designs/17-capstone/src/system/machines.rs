@@ -1,37 +1,37 @@
-//! The machines of the store or of the views: operations wait for a slot, and take their time.
+//! The store or view machines, which queue operations and run several concurrently.
 
-use super::{BETWEEN_ZONES, HIT, Job, Partition};
-use crate::capstone::sizing::SLOTS;
+use super::{CROSS_ZONE_LATENCY, HIT, Job, Partition};
+use crate::sizing::SLOTS;
 use sim::{Arrival, Cx};
 
 impl Partition {
-    pub(super) fn ask(&mut self, machine: usize, job: Job, cx: &mut Cx<()>) {
+    pub(super) fn submit(&mut self, machine: usize, job: Job, cx: &mut Cx<()>) {
         match self.machines[machine].arrive(job) {
-            Arrival::Start(job) => self.begin(job, machine, cx),
+            Arrival::Start(job) => self.start_operation(job, machine, cx),
             Arrival::Queued => {}
-            // A scan that a copy does not take may still find two others; a view that is behind on a copy catches up by itself.
+            // A rejected write may still reach the other two replicas, and a view's replica catches up by itself.
             Arrival::Rejected(Job::Read { arrived, .. }) => self.fail(arrived),
             Arrival::Rejected(_) => {}
         }
     }
 
-    fn begin(&mut self, job: Job, machine: usize, cx: &mut Cx<()>) {
-        let mean = self.s.world.operation;
+    fn start_operation(&mut self, job: Job, machine: usize, cx: &mut Cx<()>) {
+        let mean = self.scenario.world.operation;
         let time = mean.scale(0.3 + 1.4 * cx.rng().unit());
         self.totals(cx.now()).work += time;
         let slot = self.machines[machine].serve(job);
         cx.set_timer(time, (machine * SLOTS) as u64 + slot);
     }
 
-    pub(super) fn finished(&mut self, slot: usize, cx: &mut Cx<()>) {
+    pub(super) fn finish_operation(&mut self, slot: usize, cx: &mut Cx<()>) {
         let machine = slot / SLOTS;
         let (done, next) = self.machines[machine].finish((slot % SLOTS) as u64);
         if let Some(next) = next {
-            self.begin(next, machine, cx);
+            self.start_operation(next, machine, cx);
         }
         let now = cx.now();
-        // What a machine that is gone was doing is lost.
-        if !self.there(machine, now) {
+        // A failed machine loses its operations in flight.
+        if !self.is_up(machine, now) {
             if let Job::Read { arrived, .. } = done {
                 self.fail(arrived);
             }
@@ -45,12 +45,12 @@ impl Partition {
                 }
             }
             Job::Write { scan } => {
-                self.waiting[scan].written += 1;
-                if self.waiting[scan].written == 2 {
-                    let at = now + BETWEEN_ZONES;
-                    self.acknowledged(self.waiting[scan].arrived, at);
-                    // The leader has it, and drops the cached answer.
-                    self.seen(at, BETWEEN_ZONES);
+                self.pending[scan].written += 1;
+                if self.pending[scan].written == 2 {
+                    let at = now + CROSS_ZONE_LATENCY;
+                    self.acknowledged(self.pending[scan].arrived, at);
+                    // The leader has the scan and invalidates the cache entry.
+                    self.record_visible(at, CROSS_ZONE_LATENCY);
                 }
             }
             Job::Applied => {}

@@ -1,10 +1,11 @@
-//! Two proposals, what they are built of, what each part costs a month, and how busy it is: arithmetic, without a run.
+//! Calculates each proposal's machine counts, monthly bill and utilisation, without simulating it.
 //!
-//! *Zones* keeps everything in one region, in three zones: a partition of the store lies on three machines, one a zone. *Regions*
-//! has two regions: each has a log, and a view of all parcels whose partitions lie on two machines, one a zone.
+//! Proposal A runs in three zones of one region, and each partition of its store has a replica in every zone. Proposal
+//! B runs in two regions. Each region has a log and a view of all parcels, whose partitions have a replica in each of
+//! two zones.
 
-use super::prices;
-use super::units::{Bytes, Dollars, bytes, kb};
+use crate::prices;
+use design_kit::units::{Bytes, Dollars, bytes, kb};
 use judge::{Percent, percent};
 use sim::{Time, ms, secs};
 
@@ -38,7 +39,7 @@ impl Proposal {
     /// A and B.
     pub const BOTH: [Proposal; 2] = [Proposal::Zones, Proposal::Regions];
 
-    /// Regions that it stands in.
+    /// The number of regions that it runs in.
     pub fn regions(self) -> usize {
         match self {
             Proposal::Zones => 1,
@@ -46,7 +47,7 @@ impl Proposal {
         }
     }
 
-    /// Machines that hold a given partition in one region, each in a zone of its own.
+    /// A partition's replicas in one region, each in a different zone.
     pub fn copies(self) -> usize {
         match self {
             Proposal::Zones => 3,
@@ -54,12 +55,12 @@ impl Proposal {
         }
     }
 
-    /// Machines of a partition, in all regions.
+    /// A partition's machines across all regions.
     pub fn machines(self) -> usize {
         self.copies() * self.regions()
     }
 
-    /// The loss that it is bought for.
+    /// The outage that it is designed to survive.
     pub fn bought_for(self) -> Fault {
         match self {
             Proposal::Zones => Fault::Zone,
@@ -67,7 +68,7 @@ impl Proposal {
         }
     }
 
-    /// Its letter on the wall.
+    /// The letter that readers know it by.
     pub fn letter(self) -> &'static str {
         match self {
             Proposal::Zones => "A",
@@ -87,77 +88,77 @@ pub struct Choice {
     pub cache_copies: u32,
 }
 
-/// The proposals as their pages have them.
+/// Both designs as proposed.
 pub fn on_the_table() -> [Choice; 2] {
     Proposal::BOTH.map(|proposal| Choice { proposal, partitions: 70, cache_copies: 1 })
 }
 
-/// The load, the parts' rates, and what failures cost: everything that is not chosen.
+/// Everything that the learner doesn't choose: the workload, the components' speeds and the cost of failures.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct World {
-    /// Scans a second in the busiest hour.
+    /// Scans per second at peak.
     pub scans: f64,
-    /// Reads a second in the busiest hour.
+    /// Reads per second at peak.
     pub reads: f64,
-    /// How many times the mean of a month that is.
+    /// The ratio of the peak load to the monthly mean.
     pub peak: f64,
-    /// Share of reads that a warm cache answers.
+    /// The hit rate of a warm cache.
     pub hits: Percent,
-    /// Parcels that are looked up again and again.
+    /// The number of parcels that are read repeatedly.
     pub hot: f64,
-    /// Bytes of a scan as it is stored, rounded up.
+    /// The stored size of a scan, rounded up.
     pub record: Bytes,
-    /// Bytes of an answer on its way to a reader.
+    /// The size of a response.
     pub answer: Bytes,
-    /// Bytes that an answer takes in a cache.
+    /// The size of a cache entry.
     pub entry: Bytes,
     /// Days of history.
     pub days: f64,
-    /// Mean time of an operation on one of a machine's slots; it lies anywhere between 30 % and 170 % of that.
+    /// The mean duration of an operation. Durations are uniform between 30% and 170% of this.
     pub operation: Time,
-    /// Scans a second, over all partitions, that a region's view can apply.
+    /// The scans per second that a region's view can apply, across all partitions.
     pub apply: f64,
-    /// The log is read, and sent to the other region, this often.
+    /// How often a log is read and shipped to the other region.
     pub poll: Time,
-    /// One way between the regions.
+    /// The one-way latency between the regions.
     pub link: Time,
-    /// From the loss of a region until its users and depots ask the other.
+    /// The time from a region's failure until its readers and depots use the other region.
     pub switch: Time,
-    /// From the loss of a zone until others lead what was led there.
+    /// The time from a zone's failure until its leaders have been replaced.
     pub elect: Time,
     /// Share of reads that need the identity service.
     pub login: Percent,
-    /// Hours a year in which a region is away.
+    /// A region's downtime, in hours per year.
     pub away: f64,
-    /// What an hour costs in which no depot can scan.
+    /// The cost of an hour in which no depot can scan.
     pub hour: Dollars,
-    /// A scan must be seen by readers within this.
+    /// The longest acceptable visibility lag.
     pub seen_within: Time,
 }
 
-/// Slots of a machine of the store or the view.
+/// The number of operations that a store or view machine runs concurrently.
 pub const SLOTS: usize = 4;
-/// Disk of a machine of the store or the view.
+/// The disk space of a store or view machine.
 pub const DISK: Bytes = Bytes(500e9);
-/// Bits a second of a machine's network card.
+/// A machine's network bandwidth, in bits/s.
 pub const CARD: f64 = 1e9;
-/// Share of their time that the owner lets machines be busy.
+/// The utilisation limit.
 pub const BUSY: f64 = 0.6;
-/// Requests a second of a front machine that never rests.
+/// The capacity of a frontend, in requests/s.
 pub const FRONT: f64 = 5_000.0;
 /// Usable memory of a cache machine.
 pub const CACHE_MEMORY: Bytes = Bytes(12e9);
-/// Requests a second of a cache machine that never rests.
+/// The capacity of a cache machine, in requests/s.
 pub const CACHE: f64 = 25_000.0;
-/// Log machines of both regions of B.
+/// B's log machines, across both regions.
 pub const LOGS: f64 = 6.0;
-/// Share of a disk that may be full.
+/// The fraction of a disk that may be filled.
 pub const FULL: f64 = 0.6;
-/// Days that B's view keeps; what is older lies in the object store.
+/// The days of history in B's views. Older scans are in the object store.
 pub const VIEW_DAYS: f64 = 5.0;
 
 impl Default for World {
-    /// The brief's.
+    /// The brief's values.
     fn default() -> World {
         World {
             scans: 6_000.0,
@@ -184,25 +185,25 @@ impl Default for World {
 }
 
 impl World {
-    /// Reads a second that pass a warm cache, in the busiest hour.
+    /// Cache misses per second at peak, with warm caches.
     pub fn misses(&self) -> f64 {
         models::caches::misses(self.reads, self.hits.fraction())
     }
 
-    /// GB of all reads' answers in a month.
+    /// The total size of a month's responses, in GB.
     pub fn answers_of_a_month(&self) -> f64 {
         self.reads / self.peak * prices::MONTH * 3_600.0 * self.answer.as_gb()
     }
 
-    /// One copy of so many days of scans.
+    /// The size of one replica of this many days of scans.
     pub fn history(&self, days: f64) -> Bytes {
         self.scans / self.peak * 86_400.0 * days * self.record
     }
 
-    /// Share of the machines' time that the busiest hour asks for after a loss, in the region that has most of it; above 1 they cannot do
-    /// it. Answers that only a lost cache had are looked up again: a second copy spares that.
+    /// The peak load during a fault, as a fraction of capacity in the busiest region. Above 1, the machines are
+    /// overloaded. It includes the misses on lost cache entries, which a second cache replica prevents.
     pub fn busy(&self, c: &Choice, fault: Fault) -> f64 {
-        // Machines of a partition that are there, and the region's share of the reads.
+        // A partition's surviving machines in the region, and the region's share of the reads.
         let (machines, share) = match (c.proposal, fault) {
             (Proposal::Zones, Fault::Zone) => (2.0, 1.0),
             (Proposal::Zones, Fault::Region) => return f64::INFINITY,
@@ -218,19 +219,19 @@ impl World {
             _ => 0.0,
         };
         let misses = self.misses() + self.reads * self.hits.fraction() * cold;
-        // Every copy there writes every scan.
-        let asked = (misses * share + self.scans * machines) / f64::from(c.partitions);
-        let of_a_machine = SLOTS as f64 * 1_000.0 / self.operation.as_ms().max(1e-6);
-        asked / (machines * of_a_machine)
+        // Every surviving replica writes every scan.
+        let demand = (misses * share + self.scans * machines) / f64::from(c.partitions);
+        let per_machine = SLOTS as f64 * 1_000.0 / self.operation.as_ms().max(1e-6);
+        demand / (machines * per_machine)
     }
 
-    /// Fewest partitions with which the machines stay within their share of busy time after the loss that the proposal is
-    /// bought for; not rounded.
+    /// The fewest partitions that meet the utilisation limit during the outage that the proposal is designed to
+    /// survive, not rounded.
     pub fn fewest(&self, proposal: Proposal, cache_copies: u32) -> f64 {
         self.busy(&Choice { proposal, partitions: 1, cache_copies }, proposal.bought_for()) / BUSY
     }
 
-    /// Front machines: in A the rest must do when a zone is gone, in B each region alone.
+    /// The number of frontends. Two of A's zones, or one of B's regions, must be able to handle the whole load.
     pub fn fronts(&self, proposal: Proposal) -> f64 {
         let needed = libm::ceil(self.reads / (FRONT * BUSY) - 1e-9);
         match proposal {
@@ -239,7 +240,7 @@ impl World {
         }
     }
 
-    /// Cache machines: for the bytes of all copies, or for the requests, whichever is more.
+    /// The number of cache machines needed for memory or for throughput, whichever is larger.
     pub fn caches(&self, c: &Choice) -> f64 {
         let bytes = self.hot * f64::from(c.cache_copies) * self.entry / CACHE_MEMORY;
         let requests = self.reads / (CACHE * BUSY);
@@ -251,23 +252,24 @@ impl World {
         f64::from(c.partitions) * c.proposal.machines() as f64
     }
 
-    /// The bill of a month, line by line: its key, what is paid for, and what. A proposal pays nothing for what it does not have.
+    /// The monthly bill's items, each with its key, label and amount. Components that a proposal lacks cost nothing.
     pub fn bill(&self, c: &Choice) -> [(&'static str, &'static str, Dollars); 10] {
         let answers = self.answers_of_a_month();
-        // One copy of a month's scans.
+        // One replica of a month's scans.
         let scans = self.scans / self.peak * prices::MONTH * 3_600.0 * self.record.as_gb();
         let history = self.history(self.days);
-        let (logs, kept, objects, between_zones, between_regions) = match c.proposal {
-            // Three copies of all days, and a backup. Two followers in other zones; a reader's front, cache and leader are in the
-            // same zone one time in three.
+        let (logs, on_disk, objects, between_zones, between_regions) = match c.proposal {
+            // Three replicas of the whole history, plus a backup. Each scan goes to two followers in other zones, and a
+            // read stays within one zone a third of the time.
             Proposal::Zones => (0.0, history * 3.0, history, scans * 2.0 + answers * 2.0 / 3.0, 0.0),
-            // Two copies of few days in each region, all days in both object stores. Two followers of the log, and the view's
-            // second copy in each region; two zones, so half of the answers cross.
+            // Each region has two replicas of recent scans, and the whole history in its object store. Each scan goes
+            // to two log followers and to the second view replica in each region. With two zones, half of the responses
+            // cross zones.
             Proposal::Regions => {
-                let kept = self.history(VIEW_DAYS) * 4.0;
+                let on_disk = self.history(VIEW_DAYS) * 4.0;
                 (
                     LOGS,
-                    kept,
+                    on_disk,
                     history * 2.0,
                     scans * 2.0 + scans * 2.0 + answers / 2.0,
                     scans,
@@ -275,15 +277,15 @@ impl World {
             }
         };
         let fronts = self.fronts(c.proposal);
-        let hired = |price: Dollars, count: f64| price * prices::MONTH * count;
-        // Both ends of a border are charged.
+        let rental = |price: Dollars, count: f64| price * prices::MONTH * count;
+        // Cross-zone traffic is charged at both ends.
         let crossed = prices::ZONE_END * (between_zones * 2.0);
         [
-            ("fronts", "frontends", hired(prices::VM, fronts)),
-            ("store", "store or views", hired(prices::VM, self.machines(c))),
-            ("log", "logs", hired(prices::VM, logs)),
-            ("caches", "caches", hired(prices::MEMORY_VM, self.caches(c))),
-            ("disks", "disks", prices::SSD * (kept.as_gb() / FULL)),
+            ("fronts", "frontends", rental(prices::VM, fronts)),
+            ("store", "store or views", rental(prices::VM, self.machines(c))),
+            ("log", "logs", rental(prices::VM, logs)),
+            ("caches", "caches", rental(prices::MEMORY_VM, self.caches(c))),
+            ("disks", "disks", prices::SSD * (on_disk.as_gb() / FULL)),
             ("objects", "backup and history", prices::OBJECTS * objects.as_gb()),
             ("out", "egress", prices::out_to_the_internet(answers)),
             ("between_zones", "cross-zone traffic", crossed),
@@ -292,33 +294,33 @@ impl World {
                 "cross-region traffic",
                 prices::REGION * between_regions,
             ),
-            ("addresses", "IP addresses", hired(prices::ADDRESS, fronts)),
+            ("addresses", "IP addresses", rental(prices::ADDRESS, fronts)),
         ]
     }
 
-    /// The bill of a month.
+    /// The total monthly bill.
     pub fn month(&self, c: &Choice) -> Dollars {
         self.bill(c)
             .into_iter()
-            .fold(Dollars(0.0), |sum, (.., paid)| sum + paid)
+            .fold(Dollars(0.0), |sum, (.., amount)| sum + amount)
     }
 
-    /// A year's bill, and what a year's absences of a region cost where they stop the depots.
+    /// The annual bill, plus the cost of region outages if they stop the depots from scanning.
     pub fn year(&self, c: &Choice) -> Dollars {
-        let stopped = match c.proposal {
+        let downtime_cost = match c.proposal {
             Proposal::Zones => self.hour * self.away,
             Proposal::Regions => Dollars(0.0),
         };
-        self.month(c) * 12.0 + stopped
+        self.month(c) * 12.0 + downtime_cost
     }
 
-    /// The least choice of a proposal that bears the loss it is bought for, with its answers cached twice.
+    /// The smallest sizing with two cache replicas that meets the utilisation limit.
     pub fn suited(&self, proposal: Proposal) -> Choice {
         let partitions = libm::ceil(self.fewest(proposal, 2) - 1e-9).clamp(1.0, 1e6) as u32;
         Choice { proposal, partitions, cache_copies: 2 }
     }
 
-    /// Machines that each of three currencies asks for in the store or the views: operations a second, bytes, bits a second.
+    /// The store or view machines required for throughput, for storage and for bandwidth.
     pub fn currencies(&self, c: &Choice) -> [f64; 3] {
         let copies = c.proposal.machines() as f64;
         let days = match c.proposal {
@@ -328,7 +330,7 @@ impl World {
         let operations = self.fewest(c.proposal, 2) * copies;
         let bytes = self.history(days) * copies / (DISK * FULL);
         let bits = (self.misses() * self.entry.0 + self.scans * copies * self.record.0) * 8.0;
-        // Where nothing is bought, nothing binds.
+        // With no machines, there is no bottleneck.
         [operations, bytes, bits / (CARD * BUSY)].map(|n| n.min(self.machines(c) * 1e3))
     }
 }
@@ -338,7 +340,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_proposals_on_the_table_bear_their_loss_on_paper() {
+    fn the_proposals_meet_the_utilisation_limit_with_warm_caches() {
         let w = World::default();
         for c in on_the_table() {
             let suited = w.suited(c.proposal);
@@ -351,11 +353,11 @@ mod tests {
     }
 
     #[test]
-    fn history_and_traffic_by_hand() {
+    fn history_and_traffic_match_a_manual_calculation() {
         let w = World::default();
         // 199 million scans a day of 500 bytes are 0.1 TB; 30 days are 3 TB.
         assert!((w.history(30.0).as_tb() - 2.99).abs() < 0.01);
-        // Ten thousand million answers a day of 2 KB, 30.4 days.
+        // 10 billion responses of 2 KB per day, for 30.4 days.
         assert!((w.answers_of_a_month() - 606_461.0).abs() < 1.0);
     }
 }

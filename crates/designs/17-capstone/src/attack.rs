@@ -1,0 +1,393 @@
+//! Step `attack`: two fault cards, one for each proposal, each with the load at which proposal B starts to miss the
+//! SLO.
+
+mod diagnoses;
+
+use crate::comparison::{A, B, Pair};
+use crate::sizing::{Fault, on_the_table};
+use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals, not_current, until_well};
+use crate::{FOLDER, trial};
+use design_kit::Comparison;
+use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, check_range, explain};
+use design_kit::comparison::ReportedPhase;
+use design_kit::experiment::{Experiment, pool_runs};
+use design_kit::format::fraction;
+use design_kit::lab::Fact;
+use design_kit::replay::{Replay, from_view};
+use diagnoses::DIAGNOSES;
+use judge::verdict::{TestId, Verdict};
+use judge::{Percent, percent};
+use sim::{Time, secs};
+use std::ops::Deref;
+use std::panic::Location;
+
+/// A fault card.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Card {
+    /// The fault to inject.
+    pub fault: Fault,
+    /// How long the fault lasts: 120 to 180 s.
+    pub seconds: u64,
+    /// The load at which proposal B starts to miss the SLO under this fault, from 10% to 100% of peak. B must meet the
+    /// SLO at 0.85× this load and miss it at 1.25×.
+    pub load: Percent,
+}
+
+/// Your two fault cards.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Cards {
+    /// A fault that breaks proposal A, and the highest load at which B survives it.
+    pub against_a: Card,
+    /// A fault that proposal A survives, and the lowest load at which it breaks B.
+    pub against_b: Card,
+}
+
+/// The SLO for both proposals: the share of reads that must succeed, and of scans that must be acknowledged, in every
+/// [`WINDOW`] from [`GRACE`] after the fault starts until it ends.
+pub const PROMISED: f64 = 0.95;
+/// How soon after the fault ends the views must have caught up.
+pub const CURRENT_AFTER: Time = secs(60);
+/// Time allowed for detecting a fault and reacting to it.
+pub const GRACE: Time = secs(40);
+/// The length of a measurement window, in seconds.
+pub const WINDOW: usize = 10;
+/// A card is run at these multiples of its load.
+pub const PLAYED: [f64; 2] = [0.85, 1.25];
+
+/// How long a run continues after the fault. It must exceed [`CURRENT_AFTER`].
+const RUN_ON: Time = secs(80);
+
+/// One proposal's results under a card at one load.
+#[derive(Clone, Copy, Debug)]
+struct Results {
+    /// The read success rate in the worst window, from 0 to 1.
+    read_success: f64,
+    /// The fraction of scans acknowledged in the worst window.
+    acknowledged: f64,
+    /// Seconds from the end of the fault until the views catch up, up to [`RUN_ON`].
+    catch_up: f64,
+}
+
+impl Results {
+    fn meets_slo(&self) -> bool {
+        self.violations().is_empty()
+    }
+
+    /// Describes each part of the SLO that was missed.
+    fn violations(&self) -> Vec<String> {
+        let shares = [
+            (self.read_success, "reads succeeded"),
+            (self.acknowledged, "scans were acknowledged"),
+        ];
+        let too_few = shares
+            .into_iter()
+            .filter(|(share, _)| *share < PROMISED)
+            .map(|(share, what)| {
+                // Round down, so that a miss can't look equal to the limit.
+                let share = fraction(libm::floor(1e3 * share) / 1e3);
+                format!(
+                    "{share} of {what} in the worst 10 s window (required: at least {:.0}%)",
+                    100.0 * PROMISED
+                )
+            });
+        let (after, limit) = (RUN_ON.as_secs(), CURRENT_AFTER.as_secs());
+        let too_late = (self.catch_up > limit).then(|| {
+            if self.catch_up + 1.0 >= after {
+                format!(
+                    "the views were still stale when the run stopped, {after} s after the fault ended \
+                     (limit {limit} s)"
+                )
+            } else {
+                format!(
+                    "the views caught up {:.0} s after the fault ended (limit {limit} s)",
+                    self.catch_up
+                )
+            }
+        });
+        too_few.chain(too_late).collect()
+    }
+}
+
+/// A card and its results.
+#[derive(Clone)]
+struct Outcome {
+    /// Both proposals, at each of the [`PLAYED`] loads.
+    at: [[Results; 2]; 2],
+    card: Card,
+    against: Against,
+}
+
+/// Which proposal a card is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Against {
+    A,
+    B,
+}
+
+/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Judged(AttackTrial);
+
+impl Deref for Judged {
+    type Target = AttackTrial;
+
+    fn deref(&self) -> &AttackTrial {
+        &self.0
+    }
+}
+
+/// Runs the card against A on both designs as proposed, at 0.85× and 1.25× its load.
+///
+/// It passes if only B meets the SLO at 0.85×, and B misses it at 1.25×.
+#[track_caller]
+pub fn against_a(answer: fn() -> Cards) -> Judged {
+    strike(TestId::of(Location::caller()), Against::A, move || answer().against_a)
+}
+
+/// Runs the card against B in the same way.
+///
+/// It passes if B meets the SLO at 0.85×, and only A meets it at 1.25×.
+#[track_caller]
+pub fn against_b(answer: fn() -> Cards) -> Judged {
+    strike(TestId::of(Location::caller()), Against::B, move || answer().against_b)
+}
+
+fn strike(test: TestId, against: Against, card: impl Fn() -> Card + Send + 'static) -> Judged {
+    let attempt = Attempt::by(FOLDER, Outcome::RUNS, test, move || {
+        let attack = (card(), against);
+        Outcome::validate(&attack)?;
+        Ok(Outcome::run(attack))
+    });
+    Judged(AttackTrial::of(&attempt))
+}
+
+impl AttackOutcome for Outcome {
+    const FOLDER: &'static str = FOLDER;
+    const RUNS: u64 = Totals::INITIAL_RUNS;
+    type Attack = (Card, Against);
+
+    fn validate((card, _): &(Card, Against)) -> Result<(), String> {
+        validate(card)
+    }
+
+    fn run((card, against): (Card, Against)) -> Outcome {
+        let at = PLAYED.map(|factor| measure(&scaled(&card, factor)));
+        Outcome { at, card, against }
+    }
+
+    fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
+        if self.fails() == [false; 2] {
+            return attempt.holds();
+        }
+        explain(
+            Verdict { observed: self.observed(), ..attempt.fails() },
+            self,
+            DIAGNOSES,
+        )
+    }
+
+    fn observations(&self) -> Vec<Fact> {
+        let mut facts = Vec::new();
+        for ((load, factor), both) in ["low", "high"].into_iter().zip(PLAYED).zip(&self.at) {
+            for (names, results) in [A, B].iter().zip(both) {
+                let fact = |key: &str, label: &str, value, unit| {
+                    let key = format!("{key}_{load}_{}", names.key);
+                    let label = format!("{label} at {factor}× the card's load, {}", names.label);
+                    Fact::new(&key, &label, value, unit, 1)
+                };
+                facts.extend([
+                    fact("reads", "Worst read success rate", 100.0 * results.read_success, "%"),
+                    fact("scans", "Worst scan success rate", 100.0 * results.acknowledged, "%"),
+                    fact("catch_up", "Time for the views to catch up", results.catch_up, "s"),
+                ]);
+            }
+        }
+        facts
+    }
+
+    fn lab_settings(&self) -> judge::replay::Lab {
+        trial::lab(&scenarios(&self.reported_card())[0])
+    }
+
+    fn replay(&self, seed: u64) -> Replay {
+        replay(&self.reported_card(), seed)
+    }
+}
+
+fn validate(card: &Card) -> Result<(), String> {
+    check_range("seconds", card.seconds, 120..=180, "it must be from 120 to 180")?;
+    check_range(
+        "load",
+        card.load,
+        percent(10)..=percent(100),
+        "it must be from 10% to 100%",
+    )
+}
+
+/// The card with its load multiplied by `factor`.
+fn scaled(card: &Card, factor: f64) -> Card {
+    Card { load: percent(card.load.0 * factor), ..*card }
+}
+
+/// Both proposals under a card.
+fn scenarios(card: &Card) -> [Scenario; 2] {
+    on_the_table().map(|choice| {
+        let s = Scenario::new(choice, card.fault, card.seconds);
+        Scenario { load: card.load.fraction(), end: s.until + RUN_ON, ..s }
+    })
+}
+
+/// Runs both proposals under a card, pooling several seeds.
+fn measure(card: &Card) -> [Results; 2] {
+    scenarios(card).map(|s| {
+        let second = |at: Time| at.as_secs() as usize;
+        let run = |seed| PartitionRun::new(&s, seed).finish().slices().to_vec();
+        let slices = pool_runs(Outcome::RUNS, run);
+        let measured = &slices[second(s.from + GRACE)..second(s.until)];
+        let worst = |share: fn(&Slice) -> Option<f64>| {
+            let windows = measured.as_chunks::<WINDOW>().0.iter().map(|window| Slice::of(window));
+            windows.map(|window| share(&window).unwrap_or(1.0)).fold(1.0, f64::min)
+        };
+        Results {
+            read_success: worst(Slice::answered),
+            acknowledged: worst(Slice::acknowledged),
+            catch_up: until_well(&slices, s.until.as_secs(), not_current),
+        }
+    })
+}
+
+/// One run of both proposals under a card, without an animation.
+fn replay(card: &Card, seed: u64) -> Replay {
+    let when = format!("During your fault, at {} of peak load", card.load);
+    let reported =
+        ReportedPhase { phase: DURING, when, caption: "Reads and scans that arrived during your fault".into() };
+    let [a, b] = scenarios(card);
+    let mut pair = Pair::new([(A, a), (B, b)], reported, seed);
+    while pair.advance(1 << 20) {}
+    from_view(&pair.view(), pair.names(), pair.fact_names())
+}
+
+/// The index of the lower load in [`PLAYED`].
+const LOW: usize = 0;
+/// The index of the higher load.
+const HIGH: usize = 1;
+
+impl Outcome {
+    fn a_meets_slo(&self, load: usize) -> bool {
+        self.at[load][0].meets_slo()
+    }
+
+    fn b_meets_slo(&self, load: usize) -> bool {
+        self.at[load][1].meets_slo()
+    }
+
+    /// Whether the card fails at the lower load, and at the higher one.
+    ///
+    /// B must meet the SLO at the lower load and miss it at the higher one. A must miss it at the lower load under the
+    /// card against A, and meet it at the higher load under the card against B.
+    fn fails(&self) -> [bool; 2] {
+        match self.against {
+            Against::A => [self.a_meets_slo(LOW) || !self.b_meets_slo(LOW), self.b_meets_slo(HIGH)],
+            Against::B => [
+                !self.b_meets_slo(LOW),
+                self.b_meets_slo(HIGH) || !self.a_meets_slo(HIGH),
+            ],
+        }
+    }
+
+    /// The index of the load that the verdict reports on.
+    fn reported_load(&self) -> usize {
+        usize::from(self.fails() == [false, true])
+    }
+
+    /// The card at the load that the verdict reports on.
+    fn reported_card(&self) -> Card {
+        scaled(&self.card, PLAYED[self.reported_load()])
+    }
+
+    /// Describes both proposals' results at that load.
+    fn observed(&self) -> String {
+        let [a, b] = self.at[self.reported_load()].map(|results| {
+            if results.meets_slo() {
+                "met the SLO".into()
+            } else {
+                format!("missed the SLO: {}", results.violations().join(", and "))
+            }
+        });
+        format!("at {}× your load, A {a}; B {b}", PLAYED[self.reported_load()])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use crate::sizing::World;
+    use design_kit::testing;
+
+    #[test]
+    fn a_card_can_be_replayed_and_opened_in_the_lab() {
+        let card = Card { fault: Fault::NetworkPartition, seconds: 130, load: percent(50) };
+        testing::assert_replay_is_complete(&replay(&card, 2));
+        // If the run ends before the views catch up, the replay says so.
+        let late = replay(&Card { load: percent(89), seconds: 180, ..card }, 1).facts.rows;
+        let old = late
+            .iter()
+            .find(|row| row[0] == "Time views stay stale after the fault")
+            .unwrap();
+        assert_eq!(old[1..], ["0\u{202f}s", "at least 80\u{202f}s"]);
+        testing::assert_lab_accepts(&LAB, &trial::lab(&scenarios(&card)[0]));
+        assert!(validate(&Card { seconds: 90, ..card }).is_err());
+        assert!(validate(&Card { load: percent(120), ..card }).is_err());
+    }
+
+    #[test]
+    fn both_proposals_meet_the_slo_at_the_highest_load_without_a_fault() {
+        let steady = Card { fault: Fault::Nothing, seconds: 180, load: percent(125) };
+        assert!(measure(&steady).iter().all(Results::meets_slo));
+    }
+
+    /// A zone outage of any length overloads B's first region at a lower load than it overloads A.
+    #[test]
+    fn a_zone_outage_breaks_b_before_a() {
+        for seconds in [120, 180] {
+            let [a, b] = measure(&Card { fault: Fault::Zone, seconds, load: percent(55) });
+            assert!(a.meets_slo() && !b.meets_slo(), "{seconds} s: {a:?} {b:?}");
+        }
+    }
+
+    /// The load at which B starts to miss the SLO can be calculated. At 0.85× and 1.25× that load, the results are at
+    /// least 20% away from the limits.
+    #[test]
+    fn b_fails_at_the_calculated_load() {
+        let world = World::default();
+        let [_, b] = on_the_table();
+        let region = 1.0 / world.busy(&b, Fault::Region);
+        let limit = CURRENT_AFTER.as_secs();
+        let partition = |seconds: u64| world.apply * limit / (world.scans * (seconds as f64 / 2.0 + limit));
+        for (fault, seconds, load) in [
+            (Fault::Region, 120, region),
+            (Fault::Region, 180, region),
+            (Fault::NetworkPartition, 120, partition(120)),
+            (Fault::NetworkPartition, 180, partition(180)),
+        ] {
+            let card = Card { fault, seconds, load: percent(load * 100.0) };
+            let [low, high] = PLAYED.map(|factor| measure(&scaled(&card, factor)));
+            // The fraction of each limit that is used.
+            let used = |results: &Results| {
+                [
+                    (1.0 - results.read_success) / (1.0 - PROMISED),
+                    results.catch_up / limit,
+                ]
+            };
+            assert!(used(&low[1]).iter().all(|u| *u < 0.8), "{card:?} {low:?}");
+            assert!(used(&high[1]).iter().any(|u| *u > 1.2), "{card:?} {high:?}");
+            let a = if fault == Fault::NetworkPartition {
+                &high[0]
+            } else {
+                &low[0]
+            };
+            assert_eq!(a.meets_slo(), fault == Fault::NetworkPartition, "{card:?} {a:?}");
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! Step `choose`: choose and size a proposal for each customer, and make a claim about the depots' choice.
+
+use crate::claims::{self, Claim};
+use crate::sizing::{Choice, Fault, on_the_table};
+use crate::system::Totals;
+use crate::trial::tried;
+use crate::{FOLDER, misconceptions};
+use design_kit::experiment::ScenarioSpec;
+use judge::claim::Judged;
+use judge::verdict::TestId;
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use {
+    customs_at_peak as customs_in_the_busiest_hour, customs_zone_outage as customs_without_a_zone,
+    depots_at_peak as depots_in_the_busiest_hour, depots_region_outage as depots_without_a_region,
+    depots_zone_outage as depots_without_a_zone,
+};
+
+/// Your two decisions. The claim is a separate function, so you can test the decisions before you write it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plan {
+    /// For the depots: scanning continues during a region outage, and a scan is visible within 60 s.
+    pub depots: Choice,
+    /// For the customs authority: an officer's read returns the latest acknowledged scan.
+    pub customs: Choice,
+}
+
+/// One customer's scenario, ready to run with your decisions.
+pub type Scenario = design_kit::trial::Scenario<Plan, Totals>;
+
+/// The name of [`Scenario`] in earlier releases.
+#[doc(hidden)]
+pub type Trying = Scenario;
+
+fn scenario(select: fn(Plan) -> Choice, key: &'static str, description: &'static str, fault: Fault) -> Scenario {
+    // The learner's choice replaces this one before the run.
+    let system = tried(on_the_table()[0], fault);
+    Scenario {
+        spec: ScenarioSpec { key, description, knobs: "", system },
+        misconceptions: misconceptions::CHOOSE,
+        select,
+    }
+}
+
+/// The depots' choice at peak load, with no failures.
+pub fn depots_at_peak() -> Scenario {
+    scenario(
+        |plan| plan.depots,
+        "depots ordinary",
+        "for the depots at peak load",
+        Fault::Nothing,
+    )
+}
+
+/// The depots' choice during a two-minute region outage.
+pub fn depots_region_outage() -> Scenario {
+    scenario(
+        |plan| plan.depots,
+        "depots region",
+        "for the depots during a region outage",
+        Fault::Region,
+    )
+}
+
+/// The depots' choice during a two-minute zone outage.
+pub fn depots_zone_outage() -> Scenario {
+    scenario(
+        |plan| plan.depots,
+        "depots zone",
+        "for the depots during a zone outage",
+        Fault::Zone,
+    )
+}
+
+/// The customs authority's choice at peak load, with no failures.
+pub fn customs_at_peak() -> Scenario {
+    scenario(
+        |plan| plan.customs,
+        "customs ordinary",
+        "for customs at peak load",
+        Fault::Nothing,
+    )
+}
+
+/// The customs authority's choice during a two-minute zone outage.
+pub fn customs_zone_outage() -> Scenario {
+    scenario(
+        |plan| plan.customs,
+        "customs zone",
+        "for customs during a zone outage",
+        Fault::Zone,
+    )
+}
+
+/// Checks the claim about the depots' choice.
+#[track_caller]
+pub fn claim_of(plan: fn() -> Plan, claim: fn() -> Claim) -> Judged {
+    Judged::by(FOLDER, claims::CLAIM_RUNS, TestId::of(Location::caller()), move || {
+        let (Plan { depots, .. }, claim) = (plan(), claim());
+        claims::check_predictions(&claim, &depots)?;
+        claims::check_bottleneck(&claim, &depots)?;
+        claims::check_crossover(&claim)
+    })
+    .lab_shows(claims::LAB_NOTE)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::LAB;
+    use design_kit::replay::sentence;
+    use design_kit::testing::assert_scenarios_replay;
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let scenarios = [
+            depots_at_peak(),
+            depots_region_outage(),
+            depots_zone_outage(),
+            customs_at_peak(),
+            customs_zone_outage(),
+        ];
+        let [_, b] = on_the_table();
+        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &|| b) {
+            let summary = replay.summary;
+            assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! The lab, which runs both proposals with the same load and one fault.
+
+use crate::comparison::{A, B, Pair};
+use crate::knobs::{self, KNOBS};
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::sizing::{Choice, Fault, Proposal, World};
+use crate::system::{DURING, Scenario};
+use design_kit::Comparison;
+use design_kit::comparison::ReportedPhase;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, LabSettings, MapAxes, NumberKnob};
+use design_kit::replay::sentence;
+use design_kit::units::Dollars;
+use judge::percent;
+use sim::{Time, secs};
+
+/// When the fault begins.
+const FAULT_START: Time = secs(60);
+/// When the run ends.
+const END: Time = secs(600);
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "Two proposals, one fault",
+    setup: "Proposal A runs in one region and proposal B in two. Both get the same load for ten minutes, and a fault \
+            starts after 60 s. The lab simulates one partition of each proposal and scales the counts up to all \
+            partitions. It does not average over different start times for the fault. The bill covers the whole \
+            system.",
+    knobs: &KNOBS,
+    map: MapAxes { across: knobs::PARTITIONS.name, down: knobs::LOAD.name, result: "answered_a" },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let when = if values.get(&knobs::FAULT) == Fault::Nothing {
+        "after the first 60 s"
+    } else {
+        "during the fault"
+    };
+    let caption = format!("Reads and scans that arrived {when}");
+    let reported = ReportedPhase { phase: DURING, when: sentence(when), caption };
+    let sides =
+        [(A, Proposal::Zones), (B, Proposal::Regions)].map(|(names, proposal)| (names, scenario(values, proposal)));
+    Pair::new(sides, reported, seed).into_lab_run()
+}
+
+/// The scenario that the knobs describe.
+fn scenario(values: &KnobValues, proposal: Proposal) -> Scenario {
+    let fault = values.get(&knobs::FAULT);
+    let world = World {
+        reads: values.get(&knobs::READ_RATE),
+        hits: percent(values.get(&knobs::HIT_RATE)),
+        hot: values.get(&knobs::HOT_PARCELS) * 1e6,
+        operation: Time::from_ms_f64(values.get(&knobs::OPERATION_TIME)),
+        apply: values.get(&knobs::APPLY_RATE),
+        poll: Time::from_ms_f64(values.get(&knobs::POLL_INTERVAL)),
+        switch: Time::from_ms_f64(values.get(&knobs::FAILOVER_TIME) * 1e3),
+        login: percent(values.get(&knobs::LOGIN_SHARE)),
+        away: values.get(&knobs::REGION_DOWNTIME),
+        hour: Dollars(values.get(&knobs::DOWNTIME_COST)),
+        ..World::default()
+    };
+    let choice = Choice {
+        proposal,
+        partitions: values.get(&knobs::PARTITIONS) as u32,
+        cache_copies: values.get(&knobs::CACHE_REPLICAS) as u32,
+    };
+    let until = FAULT_START + Time::from_ms_f64(values.get(&knobs::FAULT_DURATION) * 1e3);
+    Scenario {
+        world,
+        choice,
+        load: values.get(&knobs::LOAD) / 100.0,
+        fault,
+        from: FAULT_START,
+        until,
+        end: END,
+    }
+}
+
+/// The lab settings for a fault, any `others`, and a choice.
+pub(crate) fn settings_for(fault: Fault, others: &[(&NumberKnob, f64)], choice: &Choice) -> LabSettings {
+    // The faults' words contain spaces, so a command line gives the option's index instead.
+    let mut settings = LabSettings::new(&KNOBS).set_by_name(knobs::FAULT.name, f64::from(fault as u32));
+    for (knob, value) in others {
+        settings = settings.set(knob, *value);
+    }
+    settings
+        .set(&knobs::PARTITIONS, f64::from(choice.partitions))
+        .set(&knobs::CACHE_REPLICAS, f64::from(choice.cache_copies))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sizing::on_the_table;
+    use design_kit::lab::{Lab, read_knobs};
+    use design_kit::testing;
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        let values = KNOBS.defaults();
+        for (proposal, on_the_table) in Proposal::BOTH.into_iter().zip(on_the_table()) {
+            let s = scenario(&values, proposal);
+            assert_eq!((s.world, s.choice), (World::default(), on_the_table));
+        }
+    }
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("load", "30")], 20_000);
+    }
+
+    #[test]
+    fn there_is_no_latency_if_no_read_succeeds() {
+        let values = read_knobs(&LAB, [("fault", "2"), ("load", "20")]).unwrap();
+        let mut run = Lab::start(&LAB, &values, 7);
+        while run.advance(1 << 20) {}
+        let picture = run.picture(720.0);
+        let row = |what: &str| picture.table.rows.iter().find(|r| r[0] == what).unwrap()[1].clone();
+        assert_eq!(row("read success rate"), "0.0%");
+        assert_eq!(row("p99 latency of successful reads"), "none succeeded");
+        let has = |key| picture.facts.iter().any(|f| f.key == key);
+        assert!(!has("bad_p99_a") && !has("bad_age_a") && has("bad_p99_b"));
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[("load", "20")]);
+    }
+}

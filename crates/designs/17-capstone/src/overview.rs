@@ -1,0 +1,43 @@
+//! What the lab shows first, and which of its runs answer the worksheet.
+
+use crate::knobs;
+use crate::sizing::Fault;
+use design_kit::lab::{LabScenario, Overview, WorksheetAnswer};
+
+pub(crate) static OVERVIEW: Overview = Overview {
+    headline_fact: "acknowledged_a",
+    headline_text: |_| "of scans are acknowledged",
+    chart: "acknowledged",
+    side_names: |_| Some(["proposal A".into(), "proposal B".into()]),
+    summary: |run| {
+        format!(
+            "The read success rate is {} for A and {} for B; the monthly bill is ${} for A and ${} for B.",
+            run.text("answered_a"),
+            run.text("answered_b"),
+            run.text("month_a"),
+            run.text("month_b")
+        )
+    },
+    main_knobs: &[knobs::LOAD.name, knobs::PARTITIONS.name, knobs::CACHE_REPLICAS.name],
+    conditional_knobs: |run| vec![(knobs::LOGIN_SHARE.name, run.knobs.get(&knobs::FAULT) == Fault::Login)],
+    scenes: &[
+        LabScenario::new("steady state", &[("fault", "none")]).formerly("all-is-well"),
+        LabScenario::new("zone outage", &[])
+            .formerly("a-zone-is-down")
+            .approximating(&[("p99_a", "p99_a")]),
+        LabScenario::new("region outage", &[("fault", "region away")]).formerly("a-region-is-down"),
+        LabScenario::new("network partition", &[("fault", "regions cut"), ("seconds", "60")])
+            .formerly("the-regions-are-cut-off"),
+        LabScenario::new("cold caches", &[("fault", "caches empty")]).formerly("the-caches-are-empty"),
+    ],
+    ..Overview::DEFAULT
+};
+
+/// A zone outage that lasts for most of the run.
+const LONG_ZONE_OUTAGE: &[(&str, &str)] = &[("seconds", "400")];
+
+pub(crate) static ANSWERS: [WorksheetAnswer; 3] = [
+    WorksheetAnswer::fact("p99_a", LONG_ZONE_OUTAGE, "p99_a"),
+    WorksheetAnswer::fact("unanswered_a", LONG_ZONE_OUTAGE, "unanswered_a"),
+    WorksheetAnswer::fact("old_b", &[("fault", "regions cut"), ("seconds", "60")], "old_b"),
+];

@@ -1,0 +1,125 @@
+//! The utilisation limit, which applies after the outage that a proposal is designed to survive. It is calculated
+//! rather than simulated, so a choice that is exactly at the limit passes.
+
+use crate::FOLDER;
+use crate::choose::Plan;
+use crate::claims::LAB_NOTE;
+use crate::knobs::FAULT_DURATION;
+use crate::lab::settings_for;
+use crate::sizing::{BUSY, Choice, Fault, Proposal, World};
+use design_kit::format::fraction;
+use judge::guard;
+use judge::verdict::{self, Kind, TestId, Verdict};
+use std::panic::Location;
+
+#[doc(hidden)]
+pub use utilisation_after_outage as busy_after_the_loss;
+
+/// Calculates the utilisation of both choices after a zone outage (A) or a region outage (B), assuming warm caches, and
+/// checks it against the limit.
+#[track_caller]
+pub fn utilisation_after_outage(plan: fn() -> Plan) -> Verdict {
+    let test = TestId::of(Location::caller());
+    match guard::run(plan) {
+        Ok(plan) => check(&test, &plan),
+        Err(stopped) => verdict::fault(FOLDER, &test, &stopped),
+    }
+}
+
+/// A choice's utilisation during a fault, with warm caches.
+fn utilisation(choice: &Choice, fault: Fault) -> f64 {
+    let warm = Choice { partitions: choice.partitions.max(1), cache_copies: 2, ..*choice };
+    World::default().busy(&warm, fault)
+}
+
+/// The lowest steady-state utilisation that sizing for steady state and rounding up can explain.
+const SIZED_FOR_STEADY_STATE: f64 = BUSY * 0.95;
+
+/// Whether a utilisation meets the limit, allowing for floating-point error.
+fn meets_limit(utilisation: f64) -> bool {
+    utilisation <= BUSY + 1e-9
+}
+
+fn check(test: &TestId, plan: &Plan) -> Verdict {
+    let mut decisions = [("the depots", &plan.depots), ("customs", &plan.customs)].into_iter();
+    let Some((customer, choice)) =
+        decisions.find(|(_, choice)| !meets_limit(utilisation(choice, choice.proposal.bought_for())))
+    else {
+        return Verdict::pass(FOLDER, test);
+    };
+    let fault = choice.proposal.bought_for();
+    let lost = match choice.proposal {
+        Proposal::Zones => "a zone",
+        Proposal::Regions => "a region",
+    };
+    let steady = utilisation(choice, Fault::Nothing);
+    let mut v = Verdict::fail(FOLDER, test, Kind::Trade);
+    v.observed = format!(
+        "for {customer}, proposal {} with {} partitions: after losing {lost}, utilisation is {} with warm caches \
+         (limit {})",
+        choice.proposal.letter(),
+        choice.partitions,
+        fraction(utilisation(choice, fault)),
+        fraction(BUSY)
+    );
+    if meets_limit(steady) && steady >= SIZED_FOR_STEADY_STATE {
+        v.kind = Kind::Belief;
+        v.belief = Some("the_rule_is_for_ordinary_days".into());
+        v.assumes = "the utilisation limit applies only in steady state".into();
+        v.instead = format!(
+            "your utilisation is {} in normal operation, but the limit applies after the outage that the proposal is \
+             designed to survive",
+            fraction(steady)
+        );
+        v.ask = "when does the utilisation limit apply, and which machines are still running then?".into();
+    } else {
+        v.assumes = "behaviour under failure (headroom) for cost (fewer machines)".into();
+        v.instead = format!("in normal operation, utilisation is {}", fraction(steady));
+        v.ask = "after that outage, how many reads and scan writes per second do the surviving replicas get, and how \
+                 many operations can they handle?"
+            .into();
+    }
+    let settings = settings_for(fault, &[(&FAULT_DURATION, 120.0)], choice);
+    for caveat in &settings.caveats {
+        v.instead += ". ";
+        v.instead += caveat.trim_end_matches('.');
+    }
+    v.replay = format!(
+        "cargo learn lab 17 {}   (one run of this scenario, {LAB_NOTE})",
+        settings.arguments
+    );
+    v
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(depots: u32, customs: u32) -> Verdict {
+        let choice = |proposal, partitions| Choice { proposal, partitions, cache_copies: 2 };
+        let test = TestId { step: "step3_choose".into(), test: "t".into() };
+        let plan = Plan { depots: choice(Proposal::Regions, depots), customs: choice(Proposal::Zones, customs) };
+        super::check(&test, &plan)
+    }
+
+    #[test]
+    fn the_proposals_meet_the_limit_with_no_partition_to_spare() {
+        assert!(check(70, 70).passed);
+        assert!(!check(70, 69).passed && !check(69, 70).passed);
+        assert!(!check(0, 70).passed, "zero partitions have no capacity");
+    }
+
+    #[test]
+    fn only_sizing_for_steady_state_shows_the_misconception() {
+        let v = check(46, 70);
+        assert_eq!(v.belief.as_deref(), Some("the_rule_is_for_ordinary_days"));
+        assert!(v.observed.contains("91.3%"), "{}", v.observed);
+        let knobs = "fault=2 seconds=120 partitions=46 cache_copies=2";
+        assert!(v.replay.contains(knobs), "{}", v.replay);
+        // A choice of 60 may come from counting each scan once instead of on both machines.
+        for partitions in [30, 60, 65] {
+            let v = check(partitions, 70);
+            assert_eq!((v.kind, v.belief), (Kind::Trade, None), "{partitions}");
+        }
+    }
+}

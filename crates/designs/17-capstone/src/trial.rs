@@ -1,0 +1,290 @@
+//! Runs and measures a learner's choice, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::{Pair, format_time};
+use crate::knobs::{FAULT_DURATION, LOAD};
+use crate::lab::settings_for;
+use crate::sizing::{Choice, Fault, Proposal, on_the_table};
+use crate::system::{DURING, PartitionRun, Scenario, Totals};
+use design_kit::comparison::{ReportedPhase, SideNames};
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::{fraction, percentage};
+use design_kit::replay::{Replay, sentence};
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::replay::Lab;
+use judge::trial::Unfit;
+use judge::{Bound, Percent};
+use sim::Time;
+use std::ops::Deref;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Totals>;
+
+/// The monthly bill, as a percentage of the bill for B as proposed.
+fn relative_bill(e: &Evidence) -> Percent {
+    let ([_, b], Scenario { world, choice, .. }) = (on_the_table(), &e.scenario.system);
+    Percent::of(world.month(choice).0 / world.month(&b).0)
+}
+
+/// Whether the scenario has a fault.
+pub(crate) fn has_fault(e: &Evidence) -> bool {
+    e.scenario.system.fault != Fault::Nothing
+}
+
+/// The load as a fraction of the surviving machines' capacity during a fault, if the caches stay warm.
+pub(crate) fn warm_load(e: &Evidence, fault: Fault) -> f64 {
+    let Scenario { world, choice, .. } = &e.scenario.system;
+    world.busy(&Choice { cache_copies: 2, ..*choice }, fault)
+}
+
+/// The peak-load scenario that tests a choice: 30 s without a fault, or two minutes with one.
+pub fn tried(choice: Choice, fault: Fault) -> Scenario {
+    let seconds = if fault == Fault::Nothing { 30 } else { 120 };
+    Scenario::new(choice, fault, seconds)
+}
+
+/// Runs a scenario and measures the period of its fault, even if that is [`Fault::Nothing`].
+fn run_once(s: &Scenario, seed: u64) -> Totals {
+    PartitionRun::new(&simulated(s), seed)
+        .finish()
+        .totals()
+        .swap_remove(DURING)
+}
+
+/// Runs a scenario with each of `runs` seeds and pools the results.
+pub fn pooled(s: &Scenario, runs: u64) -> Totals {
+    pool_runs(runs, |seed| run_once(s, seed))
+}
+
+/// The fewest partitions to simulate. Fewer would be just as clearly overloaded, and slower to simulate.
+const MIN_PARTITIONS: u32 = 16;
+
+/// The scenario with its partition count clamped.
+fn simulated(s: &Scenario) -> Scenario {
+    let partitions = s.choice.partitions.clamp(MIN_PARTITIONS, 100_000);
+    Scenario { choice: Choice { partitions, ..s.choice }, ..*s }
+}
+
+impl Experiment for Totals {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 2;
+    const MAX_RUNS: u64 = 64;
+    type System = Scenario;
+    type Answer = Choice;
+    type Trial = Trial;
+
+    fn configure(s: Scenario, choice: &dyn Fn() -> Choice) -> Scenario {
+        Scenario { choice: choice(), ..s }
+    }
+
+    fn run(s: &Scenario, _: &dyn Fn() -> Choice, seed: u64) -> Totals {
+        run_once(s, seed)
+    }
+
+    /// Compares the choice with the other proposal, as proposed.
+    fn replay(scenario: &ScenarioSpec<Scenario>, _: &dyn Fn() -> Choice, seed: u64) -> Replay {
+        let description = scenario.description;
+        let reported = ReportedPhase {
+            phase: DURING,
+            when: sentence(description),
+            caption: format!("Reads and scans that arrived in the measurement period, {description}"),
+        };
+        let yours = simulated(&scenario.system);
+        let [a, b] = on_the_table();
+        let (legend, label, other) = match yours.choice.proposal {
+            Proposal::Zones => ("B as proposed", "proposal B as proposed", b),
+            Proposal::Regions => ("A as proposed", "proposal A as proposed", a),
+        };
+        let names = SideNames { key: "table", legend, label, subject: label };
+        let sides = [(names, Scenario { choice: other, ..yours }), (YOURS, yours)];
+        Pair::new(sides, reported, seed).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        lab(&e.scenario.system)
+    }
+
+    fn invalid_output(e: &Evidence) -> Option<Unfit> {
+        let Choice { partitions, cache_copies, .. } = e.scenario.system.choice;
+        (partitions == 0 || cache_copies == 0).then(|| Unfit {
+            observed: format!(
+                "partitions: {partitions}, cache_copies: {cache_copies}, {}",
+                e.scenario.description
+            ),
+            wanted: "you need at least one partition, and one or two cache replicas",
+            ask: "how many partitions and cache replicas does the proposal itself use?",
+        })
+    }
+
+    fn question(e: &Evidence, unmet: &Objective) -> &'static str {
+        if unmet.axis != Axis::Cost && *unmet != VISIBILITY_LAG && warm_load(e, Fault::Nothing) > 1.0 {
+            return "how many operations per second does peak load need in normal operation, and how many can your \
+                    machines handle?";
+        }
+        unmet.ask
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let Scenario { world, choice, .. } = &e.scenario.system;
+        let as_simulated = match choice.partitions {
+            ..MIN_PARTITIONS => format!(" (simulated with {MIN_PARTITIONS})"),
+            _ => String::new(),
+        };
+        format!(
+            "proposal {} with {} partitions{as_simulated} cost {} per month; {} of reads succeeded, with a p99 latency \
+             of {}; {} of scans were acknowledged; utilisation was {}",
+            choice.proposal.letter(),
+            choice.partitions,
+            world.month(choice),
+            fraction(e.answered()),
+            format_time(e.reads_within(0.99)),
+            fraction(e.acknowledged()),
+            fraction(e.busy().min(1.0)),
+        )
+    }
+}
+
+const YOURS: SideNames = SideNames { key: "yours", legend: "yours", label: "your choice", subject: "your choice" };
+
+/// The lab settings that come closest to a scenario. They apply its partitions and cache replicas to both proposals.
+pub fn lab(s: &Scenario) -> Lab {
+    let seconds = (&FAULT_DURATION, (s.until - s.from).as_secs());
+    let partitions = s.choice.partitions.clamp(20, 400);
+    let clamped = Choice { partitions, cache_copies: s.choice.cache_copies.clamp(1, 2), ..s.choice };
+    settings_for(s.fault, &[seconds, (&LOAD, s.load * 100.0)], &clamped)
+        .into_replay_lab("The lab runs both proposals with your partition and cache replica counts.")
+}
+
+pub(crate) static BILL: Metric<Totals, Percent> = Metric {
+    objective: Objective {
+        key: "bill_relative_to_b",
+        axis: Axis::Cost,
+        name: "monthly bill relative to B's",
+        success_share: false,
+        ask: "which of the items you control costs the most, and what determines its size?",
+    },
+    measure: relative_bill,
+    to_number: |value| value.0,
+    format: |value, _| percentage(value),
+    phrase: "of proposal B's original bill was needed",
+};
+
+pub(crate) static VISIBILITY_LAG: Metric<Totals, Time> = Metric {
+    objective: Objective {
+        key: "visibility_lag",
+        axis: Axis::Performance,
+        name: "p99 visibility lag",
+        success_share: false,
+        ask: "which steps does a scan go through between the depot's ack and an officer's screen?",
+    },
+    measure: |e| e.ages.quantile(0.99),
+    to_number: Time::as_ms,
+    format: |value, _| format_time(value),
+    phrase: "p99 visibility lag",
+};
+
+pub(crate) static READ_SUCCESS_RATE: Metric<Totals, Percent> = Metric {
+    objective: Objective {
+        key: "read_success_rate",
+        axis: Axis::Failure,
+        name: "read success rate",
+        success_share: true,
+        ask: "which machines take over the failed machines' reads, how soon, and what is in their caches?",
+    },
+    measure: |e| Percent::of(e.answered()),
+    to_number: |value| value.0,
+    format: |value, _| percentage(value),
+    phrase: "of reads succeeded",
+};
+
+pub(crate) static ACKNOWLEDGED: Metric<Totals, Percent> = Metric {
+    objective: Objective {
+        key: "acknowledged",
+        axis: Axis::Failure,
+        name: "scans acknowledged",
+        success_share: true,
+        ask: "where do a depot's scans go during the outage, and can those machines accept them?",
+    },
+    measure: |e| Percent::of(e.acknowledged()),
+    to_number: |value| value.0,
+    format: |value, _| percentage(value),
+    phrase: "of scans were acknowledged",
+};
+
+pub(crate) static READS_P99: Metric<Totals, Time> = Metric {
+    objective: Objective {
+        key: "reads_p99",
+        axis: Axis::Performance,
+        name: "p99 read latency",
+        success_share: false,
+        ask: "which reads are the slowest 1%, and what are they waiting for?",
+    },
+    measure: |e| e.reads_within(0.99),
+    to_number: Time::as_ms,
+    format: |value, _| format_time(value),
+    phrase: "p99 read latency",
+};
+
+/// [`READS_P99`] during a fault, when it counts as behaviour under failure. The two share a key.
+static OUTAGE_READS_P99: Metric<Totals, Time> = Metric {
+    objective: Objective {
+        axis: Axis::Failure,
+        name: "p99 read latency during the outage",
+        ask: "which machines survive, and what is their utilisation from reads and scans together?",
+        ..READS_P99.objective
+    },
+    ..READS_P99
+};
+
+/// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Totals>);
+
+impl Trial {
+    /// The monthly bill, as a percentage of the bill for B as proposed. A limit in dollars would give away a worksheet
+    /// answer.
+    pub fn bill_relative_to_b(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&BILL, bound))
+    }
+
+    /// p99 visibility lag: the time from a scan's acknowledgement until readers can see it.
+    pub fn visibility_lag(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&VISIBILITY_LAG, bound))
+    }
+
+    /// The percentage of reads that succeed.
+    pub fn read_success_rate(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&READ_SUCCESS_RATE, bound))
+    }
+
+    /// The percentage of scans that are acknowledged.
+    pub fn acknowledged(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&ACKNOWLEDGED, bound))
+    }
+
+    /// p99 latency of the reads that succeed.
+    pub fn reads_p99(self, bound: Bound<Time>) -> Self {
+        let metric = if self.satisfies(has_fault) {
+            &OUTAGE_READS_P99
+        } else {
+            &READS_P99
+        };
+        Self(self.0.require(metric, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Totals>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Totals>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Totals>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
