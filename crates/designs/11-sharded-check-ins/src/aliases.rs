@@ -2,9 +2,9 @@
 
 #![allow(non_snake_case)]
 
-use super::Expect;
-use super::attack::Judged;
-use super::trial::Trial;
+use crate::Expect;
+use crate::attack::Judged;
+use crate::trial::Trial;
 use judge::{Bound, Percent};
 
 impl Expect {
@@ -21,19 +21,16 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn answered(self, bound: Bound<Percent>) -> Self {
         self.success_rate(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn third_shard(self, bound: Bound<f64>) -> Self {
         self.third_shard_days(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn shards_asked(self, bound: Bound<f64>) -> Self {
         self.shards_queried(bound)
     }

@@ -1,63 +1,64 @@
-//! The simulated site: requests at the daily peak, shards that answer from memory as far as it goes, and a disk behind each of them.
+//! Simulates a site at its daily peak. Each shard serves what it can from memory and reads the rest from its disk.
 //!
-//! One node holds the whole site, since nothing in it travels. What lies where is known beforehand, from [`Course`].
+//! The network isn't modelled, so one node holds the whole site. The shards' sizes are precomputed in a [`Course`].
 
-use super::growth::{Choice, Course, Key, Service};
-use crate::run::Run;
+use crate::growth::{Choice, Course, Key, Service};
+use design_kit::Simulation;
 use sim::parts::{Arrivals, place, ratio};
 use sim::{Cx, Dist, Health, Id, Latencies, Node, NodeView, Sim, Stream, Time, ms, secs};
+use std::ops::{Deref, DerefMut};
 
-/// Of each day so much of its peak is simulated.
+/// The simulated time that represents one day's peak.
 pub const DAY: Time = secs(4);
-/// Whoever would have to wait longer has an error.
-const PATIENCE: Time = secs(1);
-/// Time of a request that needs no disk.
+/// A request fails if it would take longer than this.
+const TIMEOUT: Time = secs(1);
+/// The latency of a request that needs no disk reads.
 const HIT: Time = ms(1);
 
 /// A service with a choice.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Site {
-    /// What it keeps.
+    /// The workload and hardware.
     pub service: Service,
-    /// How it is divided.
+    /// The sharding scheme and alert.
     pub choice: Choice,
 }
 
-/// What was counted before the move, in its time, or after it.
+/// The measurements from before, during or after the migration.
 #[derive(Clone, Debug, Default)]
 pub struct Counts {
     /// Requests.
     pub requests: u64,
-    /// Of these, the ones that were answered in time.
+    /// Requests that succeeded within the timeout.
     pub served: u64,
-    /// Shards that they asked.
+    /// The total number of shard queries.
     pub asked: u64,
-    /// How long they took.
+    /// The latencies of successful requests.
     pub times: Latencies,
 }
 
 sim::merge!(Counts { requests, served, asked, times });
 
 impl Counts {
-    /// Share of the requests that were answered, 0 to 1.
+    /// The success rate, from 0 to 1.
     pub fn share(&self) -> f64 {
         ratio(self.served, self.requests)
     }
 }
 
-/// What was measured, over one run or several.
+/// The measurements of one or more runs.
 #[derive(Clone, Debug, Default)]
 pub struct Totals {
-    /// Before the move, while it goes on, and after it.
+    /// Before, during and after the migration.
     pub phases: [Counts; 3],
-    /// Day by day: requests, and those that were answered.
+    /// Each day's requests and successes.
     pub days: Vec<[u64; 2]>,
 }
 
 sim::merge!(Totals { phases, days });
 
 impl Totals {
-    /// The whole time together.
+    /// The measurements of all three phases combined.
     pub fn all(&self) -> Counts {
         let mut all = Counts::default();
         self.phases.iter().for_each(|phase| all.merge(phase));
@@ -65,20 +66,20 @@ impl Totals {
     }
 }
 
-/// The node: router, shards and disks.
+/// The only node, which contains the router, the shards and their disks.
 pub struct Shards {
     service: Service,
-    /// Are records that are read together spread over all shards?
+    /// Whether each request has to query every shard.
     scattered: bool,
     course: Course,
     arrivals: Arrivals,
-    gaps: Stream,
-    /// When each disk has done what it was asked for.
-    free: [Time; 3],
+    arrival_rng: Stream,
+    /// When each disk will have finished its queued reads.
+    idle_at: [Time; 3],
     totals: Totals,
 }
 
-/// The day of a moment.
+/// Converts simulated time to days.
 fn day(now: Time) -> f64 {
     now.as_secs() / DAY.as_secs()
 }
@@ -88,33 +89,33 @@ impl Shards {
         let (now, day) = (cx.now(), day(cx.now()));
         let phase = self.course.phase(day);
         let shards = self.course.at(day);
-        // One draw for the shard, and one for the pages, whatever the choice: so both sides of a comparison meet the same requests.
-        let (mut whose, luck) = (cx.rng().unit(), cx.rng().unit());
+        // Always draw one number for the shard and one for the pages, so that every choice gets the same requests.
+        let (mut pick, rounding) = (cx.rng().unit(), cx.rng().unit());
         let in_use = shards.iter().filter(|shard| shard.used > 0.0).count();
         let (mut asked, mut last) = (0, now);
-        for (shard, free) in shards.iter().zip(&mut self.free) {
-            let mine = (0.0..shard.takes()).contains(&whose);
-            whose -= shard.takes();
-            if !(mine || self.scattered && shard.used > 0.0) {
+        for (shard, idle_at) in shards.iter().zip(&mut self.idle_at) {
+            let is_owner = (0.0..shard.takes()).contains(&pick);
+            pick -= shard.takes();
+            if !(is_owner || self.scattered && shard.used > 0.0) {
                 continue;
             }
             asked += 1;
             let pages = self.service.pages / if self.scattered { in_use as f64 } else { 1.0 };
-            let reads = (pages * self.service.missing(shard) + luck).floor();
+            let reads = (pages * self.service.missing(shard) + rounding).floor();
             if reads > 0.0 {
-                let left = if phase == 1 {
+                let available = if phase == 1 {
                     1.0 - self.service.pace.fraction()
                 } else {
                     1.0
                 };
-                let done = now.max(*free) + Time::from_ms_f64(1e3 * reads / (self.service.disk * left));
+                let done = now.max(*idle_at) + Time::from_ms_f64(1e3 * reads / (self.service.disk * available));
                 last = last.max(done);
-                if done - now <= PATIENCE {
-                    *free = done;
+                if done - now <= TIMEOUT {
+                    *idle_at = done;
                 }
             }
         }
-        let took = last - now;
+        let latency = last - now;
         let (counts, today) = (
             &mut self.totals.phases[phase],
             place(&mut self.totals.days, day as usize),
@@ -122,9 +123,9 @@ impl Shards {
         counts.requests += 1;
         counts.asked += asked;
         today[0] += 1;
-        if took <= PATIENCE {
+        if latency <= TIMEOUT {
             counts.served += 1;
-            counts.times.record(HIT + took);
+            counts.times.record(HIT + latency);
             today[1] += 1;
         }
     }
@@ -134,17 +135,17 @@ impl Node for Shards {
     type Msg = ();
 
     fn start(&mut self, cx: &mut Cx<()>) {
-        self.arrivals.schedule(&mut self.gaps, 0, cx);
+        self.arrivals.schedule(&mut self.arrival_rng, 0, cx);
     }
 
     fn message(&mut self, _: Id, (): (), _: &mut Cx<()>) {}
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<()>) {
         self.arrive(cx);
-        self.arrivals.schedule(&mut self.gaps, tag, cx);
+        self.arrivals.schedule(&mut self.arrival_rng, tag, cx);
     }
 
-    /// Each shard with the gigabytes that it has in use.
+    /// Shows each shard's size in GB.
     fn look(&self, now: Time) -> NodeView {
         let health = |full| if full { Health::Slow } else { Health::Well };
         let shards = self.course.at(day(now)).iter();
@@ -153,11 +154,28 @@ impl Node for Shards {
     }
 }
 
-/// A site under way.
-pub type SiteRun = Run<Shards, Site>;
+/// A run in progress. It dereferences to the [`Simulation`] that advances it.
+pub struct SiteRun {
+    simulation: Simulation<Shards>,
+    pub(crate) site: Site,
+}
+
+impl Deref for SiteRun {
+    type Target = Simulation<Shards>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for SiteRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
 
 impl SiteRun {
-    /// Sets a site up.
+    /// Sets up a run.
     pub fn new(site: &Site, seed: u64) -> SiteRun {
         let Site { service, choice } = *site;
         let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
@@ -166,19 +184,26 @@ impl SiteRun {
             scattered: service.neighbours && choice.key == Key::Hash,
             course: Course::of(&service, &choice),
             arrivals: Arrivals::Steady { per_s: service.requests, until: DAY.scale(service.days) },
-            gaps: Stream::new(seed, u64::MAX),
-            free: [Time::ZERO; 3],
+            arrival_rng: Stream::new(seed, u64::MAX),
+            idle_at: [Time::ZERO; 3],
             totals: Totals::default(),
         });
-        Run::of(sim, *site)
+        SiteRun { simulation: Simulation::new(sim), site: *site }
     }
 
-    /// What was measured so far.
+    /// Runs to the end.
+    #[must_use]
+    pub fn finish(mut self) -> SiteRun {
+        self.simulation.run_to_end();
+        self
+    }
+
+    /// The measurements so far.
     pub fn totals(&self) -> &Totals {
         &self.sim.node(0).totals
     }
 
-    /// What lies where.
+    /// The shards' sizes over time.
     pub fn course(&self) -> &Course {
         &self.sim.node(0).course
     }

@@ -1,4 +1,5 @@
-//! Calculates each shard's size over time, the day a third shard is added, and the migration to it. No simulation is needed.
+//! Calculates each shard's size over time, the day a third shard is added, and the migration to it. No simulation is
+//! needed.
 
 use judge::{Percent, percent};
 
@@ -31,35 +32,35 @@ pub struct Choice {
     pub at: Percent,
 }
 
-/// What a service keeps, how it grows, and what its shards are like.
+/// A service's workload, growth and hardware.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Service {
-    /// Requests a second at the daily peak. Over the day there are a third as many, and each adds a record.
+    /// Requests per second at the daily peak. The daily mean is a third of this, and each request adds a record.
     pub requests: f64,
-    /// Share of the requests that the first half of the ids makes.
+    /// The share of requests that come from the first half of the IDs, not counting the largest customer.
     pub first_half: Percent,
-    /// Share of all requests that one id makes, beside the others.
+    /// The largest customer's share of all requests. It has a single ID.
     pub largest: Percent,
-    /// Does a request read what belongs to neighbouring ids?
+    /// Whether each request is a range query over adjacent IDs.
     pub neighbours: bool,
-    /// Days that are looked at.
+    /// The length of the run, in days.
     pub days: f64,
-    /// Memory of a shard, GB.
+    /// Memory per shard, in GB.
     pub memory: f64,
-    /// Pages that a request reads.
+    /// Pages read per request.
     pub pages: f64,
-    /// Records that lie on a page.
+    /// Records per page.
     pub per_page: f64,
-    /// Reads a second that a shard's disk can do.
+    /// The read capacity of a shard's disk (IOPS).
     pub disk: f64,
-    /// Share of its time that a disk gives to a move.
+    /// The share of disk time that the migration uses.
     pub pace: Percent,
-    /// Share of their records that the old shards hand to the new one. What belongs to one id stays together.
+    /// The share of their records that the old shards migrate to the new one. An ID's records stay together.
     pub moved: Percent,
 }
 
 impl Default for Service {
-    /// The check-ins of the brief.
+    /// The brief's check-in service.
     fn default() -> Service {
         Service {
             requests: 100.0,
@@ -77,54 +78,57 @@ impl Default for Service {
     }
 }
 
-/// What each of the two shards has on the first day, GB.
-const BEGIN: f64 = 33.0;
-/// What a disk that does nothing else moves in a day, GB.
-const MOVED_A_DAY: f64 = 12.0;
-/// Moments of a day at which somebody looks.
-const LOOKS: f64 = 10.0;
+/// Each shard's size on the first day, in GB.
+const INITIAL_GB: f64 = 33.0;
+/// The GB per day that a disk could migrate if it did nothing else.
+const MIGRATED_GB_PER_DAY: f64 = 12.0;
+/// Time steps per day.
+const STEPS_PER_DAY: f64 = 10.0;
 
 impl Service {
-    /// What all shards together grow by in a day, GB: a record has 300 bytes.
+    /// The total growth in GB per day, at 300 bytes per record.
     pub fn growth(&self) -> f64 {
         self.requests / 3.0 * 86_400.0 * 300.0 / 1e9
     }
 
-    /// Share of a shard's pages that do not fit into its memory, 0 to 1.
+    /// The fraction of a shard's pages that don't fit in memory.
     pub fn missing(&self, shard: &Shard) -> f64 {
         (1.0 - self.memory / shard.used.max(self.memory)).max(0.0)
     }
 }
 
-/// A shard at some moment. What one large id has is counted apart from what all others have, since no move divides it.
+/// A shard's state at one time. The largest customer is tracked separately, because a migration can't split it.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Shard {
-    /// Pages in use, GB: what has left a page leaves a hole, which new records fill.
+    /// The pages in use, in GB. A migrated record leaves a hole in its page, which a new record can fill.
     pub used: f64,
-    /// Records of the many, and of the one, GB.
+    /// The GB of records that belong to the other customers, and to the largest one.
     records: [f64; 2],
-    /// Shares of all requests that are for the many, and for the one.
-    takes: [f64; 2],
+    /// The fraction of all requests that it gets from the other customers, and from the largest one.
+    traffic: [f64; 2],
 }
 
 impl Shard {
-    /// Share of all requests that it takes, 0 to 1.
+    /// The fraction of all requests that it gets.
     pub fn takes(&self) -> f64 {
-        self.takes[0] + self.takes[1]
+        self.traffic[0] + self.traffic[1]
     }
 
     fn grow(&mut self, all: f64) {
-        for (records, takes) in self.records.iter_mut().zip(self.takes) {
-            *records += all * takes;
+        for (records, traffic) in self.records.iter_mut().zip(self.traffic) {
+            *records += all * traffic;
         }
         self.used = self.used.max(self.records[0] + self.records[1]);
     }
 
-    /// Hands a share of the many to another shard. A page is free once every record on it has left.
-    fn hand_over(&mut self, share: f64, to: &mut Shard, per_page: f64) {
-        let of_all = share * self.records[0] / (self.records[0] + self.records[1]);
-        self.used *= 1.0 - libm::pow(of_all, per_page);
-        for (ours, theirs) in [(&mut self.records, &mut to.records), (&mut self.takes, &mut to.takes)] {
+    /// Migrates a share of the other customers' records. A page is freed only when all its records have been migrated.
+    fn migrate(&mut self, share: f64, to: &mut Shard, per_page: f64) {
+        let migrated = share * self.records[0] / (self.records[0] + self.records[1]);
+        self.used *= 1.0 - libm::pow(migrated, per_page);
+        for (ours, theirs) in [
+            (&mut self.records, &mut to.records),
+            (&mut self.traffic, &mut to.traffic),
+        ] {
             theirs[0] += share * ours[0];
             ours[0] *= 1.0 - share;
         }
@@ -132,71 +136,73 @@ impl Shard {
     }
 }
 
-/// How a service goes on with a choice, if nothing but growth happens to it.
+/// The calculated growth of a service's shards under one choice.
 #[derive(Clone, Debug, Default)]
 pub struct Course {
-    /// The shards, ten times a day; the third has nothing until the move is done.
-    moments: Vec<[Shard; 3]>,
-    /// The day on which a shard is full.
+    /// The shards at each time step. The third is empty until the migration finishes.
+    steps: Vec<[Shard; 3]>,
+    /// The day a shard first fills up.
     pub full: Option<f64>,
-    /// The day on which the alarm rings and the move begins.
+    /// The day the alert fires and the migration starts.
     pub begun: Option<f64>,
-    /// The day on which the new shard takes over.
+    /// The day the migration finishes.
     pub done: Option<f64>,
-    /// Days that the move takes.
+    /// The migration time, in days.
     pub lasts: f64,
 }
 
 impl Course {
-    /// Works it out.
-    pub fn of(s: &Service, c: &Choice) -> Course {
-        let (one, memory, moved) = (s.largest.fraction(), s.memory, s.moved.fraction());
-        let first = if c.key == Key::Range {
-            s.first_half.fraction()
+    /// Calculates the growth over the whole run.
+    pub fn of(service: &Service, choice: &Choice) -> Course {
+        let (largest, memory, moved) = (service.largest.fraction(), service.memory, service.moved.fraction());
+        let first = if choice.key == Key::Range {
+            service.first_half.fraction()
         } else {
             0.5
         };
-        let old = |many, one| Shard { used: BEGIN, records: [BEGIN, 0.0], takes: [many, one] };
+        let old = |others, largest| Shard { used: INITIAL_GB, records: [INITIAL_GB, 0.0], traffic: [others, largest] };
         let mut shards = [
-            old((1.0 - one) * first, one),
-            old((1.0 - one) * (1.0 - first), 0.0),
+            old((1.0 - largest) * first, largest),
+            old((1.0 - largest) * (1.0 - first), 0.0),
             Shard::default(),
         ];
         let mut course = Course::default();
-        for look in 0..(s.days * LOOKS) as u32 {
-            let day = f64::from(look) / LOOKS;
+        for step in 0..(service.days * STEPS_PER_DAY) as u32 {
+            let day = f64::from(step) / STEPS_PER_DAY;
             if course.done.is_none() && course.begun.is_some_and(|begun| day >= begun + course.lasts) {
                 let [a, b, new] = &mut shards;
                 for old in [a, b] {
-                    old.hand_over(moved, new, s.per_page);
+                    old.migrate(moved, new, service.per_page);
                 }
                 course.done = Some(day);
             }
             let fullest = shards.iter().map(|shard| shard.used).fold(0.0, f64::max);
-            let watched = match c.watch {
+            let watched = match choice.watch {
                 Watch::Mean => (shards[0].used + shards[1].used) / 2.0,
                 Watch::Fullest => fullest,
             };
             if course.full.is_none() && fullest >= memory {
                 course.full = Some(day);
             }
-            if course.begun.is_none() && watched >= c.at.fraction() * memory {
-                let most = shards[0].records[0].max(shards[1].records[0]);
+            if course.begun.is_none() && watched >= choice.at.fraction() * memory {
+                let fullest_records = shards[0].records[0].max(shards[1].records[0]);
                 course.begun = Some(day);
-                course.lasts = moved * most / (MOVED_A_DAY * s.pace.fraction());
+                course.lasts = moved * fullest_records / (MIGRATED_GB_PER_DAY * service.pace.fraction());
             }
-            course.moments.push(shards);
-            shards.iter_mut().for_each(|shard| shard.grow(s.growth() / LOOKS));
+            course.steps.push(shards);
+            shards
+                .iter_mut()
+                .for_each(|shard| shard.grow(service.growth() / STEPS_PER_DAY));
         }
         course
     }
 
     /// The shards on a day.
     pub fn at(&self, day: f64) -> &[Shard; 3] {
-        &self.moments[((day * LOOKS) as usize).min(self.moments.len() - 1)]
+        &self.steps[((day * STEPS_PER_DAY) as usize).min(self.steps.len() - 1)]
     }
 
-    /// Before the move, while it goes on, or after it: 0, 1 or 2.
+    /// Returns 0 before the migration, 1 during it and 2 after it.
     pub fn phase(&self, day: f64) -> usize {
         [self.begun, self.done]
             .iter()
@@ -205,10 +211,10 @@ impl Course {
             .count()
     }
 
-    /// Days for which the third shard is paid.
+    /// The number of days that the third shard is paid for.
     pub fn paid(&self) -> f64 {
         self.begun
-            .map_or(0.0, |begun| self.moments.len() as f64 / LOOKS - begun)
+            .map_or(0.0, |begun| self.steps.len() as f64 / STEPS_PER_DAY - begun)
     }
 }
 
@@ -233,25 +239,25 @@ mod tests {
     }
 
     #[test]
-    fn what_leaves_makes_holes_and_frees_no_page() {
+    fn migrating_records_leaves_holes_and_frees_no_pages() {
         let moved = course(&Service::default(), Key::Range, Watch::Fullest, 90);
         let (begun, done) = (moved.begun.unwrap(), moved.done.unwrap());
         assert!(moved.at(done)[0].used > moved.at(begun)[0].used);
         assert_eq!(moved.at(done + 3.0)[0].used, moved.at(done)[0].used);
-        // With one record on each page, a third of them is free at once.
-        let one = Service { per_page: 1.0, ..Service::default() };
-        let freed = course(&one, Key::Range, Watch::Fullest, 90);
+        // With one record per page, a third of the pages are freed immediately.
+        let sparse = Service { per_page: 1.0, ..Service::default() };
+        let freed = course(&sparse, Key::Range, Watch::Fullest, 90);
         assert!(freed.at(done)[0].used < 0.7 * moved.at(done)[0].used);
     }
 
     #[test]
-    fn nothing_is_lost_on_the_way() {
+    fn a_migration_conserves_records_and_traffic() {
         let service = Service { largest: percent(40), ..Service::default() };
         let course = course(&service, Key::Hash, Watch::Fullest, 90);
         for day in [0.0, 45.0, 60.0, 79.0] {
             let sum = |of: fn(&Shard) -> f64| course.at(day).iter().map(of).sum::<f64>();
             assert!((sum(Shard::takes) - 1.0).abs() < 1e-9);
-            let records = sum(|s| s.records[0] + s.records[1]);
+            let records = sum(|service| service.records[0] + service.records[1]);
             assert!(
                 (records - 66.0 - day * service.growth()).abs() < 1e-6,
                 "day {day}: {records}"

@@ -1,0 +1,91 @@
+//! The lab, which runs two sharding and alerting policies with the same growth and the same requests.
+
+use crate::comparison::Pair;
+use crate::growth::{Choice, Service};
+use crate::knobs::{self, BuiltInPolicy, KNOBS, NEVER};
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::system::Site;
+use design_kit::Comparison;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, LabSettings, MapAxes};
+use judge::Percent;
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "When to add a shard",
+    setup: "Two shards store a growing number of records. When an alert fires, a third shard is added and a third of \
+            the records are migrated to it. Both policies handle the same growth and the same requests.",
+    knobs: &KNOBS,
+    map: MapAxes {
+        across: knobs::LARGEST_CUSTOMER.name,
+        down: knobs::ALERT_THRESHOLD.name,
+        result: "answered_chosen",
+    },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let threshold = values.get(&knobs::ALERT_THRESHOLD);
+    let at = Percent(if threshold == NEVER { f64::INFINITY } else { threshold });
+    let sides = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| {
+        let policy = values.get(&knob);
+        let choice = Choice { key: policy.key, watch: policy.watch, at };
+        (knob.option(policy).label, Site { service: service(values), choice })
+    });
+    Pair::new(sides, seed).into_lab_run()
+}
+
+fn service(values: &KnobValues) -> Service {
+    Service {
+        requests: values.get(&knobs::REQUEST_RATE),
+        first_half: Percent(values.get(&knobs::FIRST_HALF)),
+        largest: Percent(values.get(&knobs::LARGEST_CUSTOMER)),
+        neighbours: values.get(&knobs::RANGE_QUERIES),
+        days: values.get(&knobs::RUN_LENGTH),
+        memory: values.get(&knobs::MEMORY),
+        pages: values.get(&knobs::PAGES_PER_REQUEST),
+        per_page: values.get(&knobs::RECORDS_PER_PAGE),
+        disk: values.get(&knobs::DISK_READS),
+        pace: Percent(values.get(&knobs::MIGRATION_DISK_TIME)),
+        moved: Percent(values.get(&knobs::RECORDS_MIGRATED)),
+    }
+}
+
+/// The service for lab settings such as `first_half=50`. Scenarios use it so that the lab can reproduce them.
+pub(crate) fn service_with(settings: &str) -> Service {
+    service(&KNOBS.parse(settings))
+}
+
+/// Adds a choice to a scenario's lab settings.
+pub(crate) fn settings_for(scenario: &str, Choice { key, watch, at }: Choice) -> LabSettings {
+    // Verdicts give the policy by its index.
+    let policy = BuiltInPolicy { key, watch };
+    let index = knobs::POLICY.options.iter().position(|option| option.value == policy);
+    let index = index.expect("every sharding scheme and alert metric is an option");
+    LabSettings::new(&KNOBS)
+        .argument(scenario)
+        .set_by_name(knobs::POLICY.name, index as f64)
+        .set(&knobs::ALERT_THRESHOLD, at.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use design_kit::testing;
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        assert_eq!(service(&KNOBS.defaults()), Service::default());
+    }
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("run_lasts", "70")], 8_000);
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[("run_lasts", "20")]);
+    }
+}

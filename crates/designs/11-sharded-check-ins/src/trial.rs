@@ -1,0 +1,164 @@
+//! Runs and measures a learner's choice, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::{Pair, on_day};
+use crate::growth::{Choice, Course, Key, Service, Watch};
+use crate::lab::settings_for;
+use crate::system::{Site, SiteRun, Totals};
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::{distinct_from_limit, fraction, percentage};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::replay::Lab;
+use judge::{Bound, Percent, percent};
+use sim::parts::ratio;
+use std::ops::Deref;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Totals>;
+
+/// The brief's design, which replays compare a learner's choice with.
+pub const BRIEF: Choice = Choice { key: Key::Range, watch: Watch::Mean, at: Percent(90.0) };
+
+/// A site that never adds a third shard.
+pub fn alone(service: Service) -> Site {
+    Site { service, choice: Choice { at: percent(1_000), ..BRIEF } }
+}
+
+/// Runs a site with each of `runs` seeds and pools the results.
+pub fn pooled(site: &Site, runs: u64) -> Totals {
+    pool_runs(runs, |seed| SiteRun::new(site, seed).finish().totals().clone())
+}
+
+impl Experiment for Totals {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 3;
+    const MAX_RUNS: u64 = 24;
+    type System = Site;
+    type Answer = Choice;
+    type Trial = Trial;
+
+    fn configure(site: Site, choice: &dyn Fn() -> Choice) -> Site {
+        Site { choice: choice(), ..site }
+    }
+
+    fn run(site: &Site, _: &dyn Fn() -> Choice, seed: u64) -> Totals {
+        SiteRun::new(site, seed).finish().totals().clone()
+    }
+
+    fn replay(scenario: &ScenarioSpec<Site>, _: &dyn Fn() -> Choice, seed: u64) -> Replay {
+        let yours = scenario.system;
+        let sides = [
+            ("your choice", yours),
+            ("the brief's design", Site { choice: BRIEF, ..yours }),
+        ];
+        Pair::new(sides, seed).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        settings_for(e.scenario.knobs, e.scenario.system.choice).into_replay_lab("")
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let Course { full, begun, lasts, .. } = course(e);
+        let mut events = match begun {
+            Some(_) => format!("the migration started {} and took {lasts:.1} days", on_day(begun)),
+            None => "no third shard was added".into(),
+        };
+        if full.is_some() {
+            events += &format!("; a shard filled up {}", on_day(full));
+        }
+        format!("{events}; {} of requests succeeded", fraction(e.all().share()))
+    }
+}
+
+/// The shards' growth with the learner's choice.
+pub(crate) fn course(e: &Evidence) -> Course {
+    let Site { service, choice } = &e.scenario.system;
+    Course::of(service, choice)
+}
+
+/// The mean number of shards that a request queried.
+pub(crate) fn shards_per_request(e: &Evidence) -> f64 {
+    let all = e.all();
+    ratio(all.asked, all.requests)
+}
+
+pub(crate) static SUCCESS_RATE: Metric<Totals, Percent> = Metric {
+    objective: Objective {
+        key: "success_rate",
+        axis: Axis::Failure,
+        name: "success rate",
+        success_share: true,
+        ask: "which shard fills up first, and what does its disk have to handle after that?",
+    },
+    measure: |e| Percent::of(e.all().share()),
+    to_number: |value| value.0,
+    format: |value, limit| distinct_from_limit(value, limit, percentage, 2),
+    phrase: "of requests succeeded",
+};
+
+pub(crate) static THIRD_SHARD_DAYS: Metric<Totals, f64> = Metric {
+    objective: Objective {
+        key: "third_shard_days",
+        axis: Axis::Cost,
+        name: "days paid for a third shard",
+        success_share: false,
+        ask: "on which day would this data no longer fit on two shards?",
+    },
+    measure: |e| course(e).paid(),
+    to_number: |value| value,
+    format: |value, _| format!("{value:.1}"),
+    phrase: "days of paying for a third shard",
+};
+
+pub(crate) static SHARDS_QUERIED: Metric<Totals, f64> = Metric {
+    objective: Objective {
+        key: "shards_queried",
+        axis: Axis::Performance,
+        name: "shards queried per request",
+        success_share: false,
+        ask: "which shards store the records that one request reads?",
+    },
+    measure: shards_per_request,
+    to_number: |value| value,
+    format: |value, _| format!("{value:.1}"),
+    phrase: "shards queried per request",
+};
+
+/// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Totals>);
+
+impl Trial {
+    /// The percentage of requests that get a response within 1 s.
+    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&SUCCESS_RATE, bound))
+    }
+
+    /// The number of days you pay for the third shard.
+    pub fn third_shard_days(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&THIRD_SHARD_DAYS, bound))
+    }
+
+    /// The average number of shards that a request queries.
+    pub fn shards_queried(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&SHARDS_QUERIED, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Totals>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Totals>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Totals>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
