@@ -1,32 +1,32 @@
-//! Two policies on the same arrivals, side by side: what the lab and a replay draw.
+//! Presents two policies on the same queries, for the lab and for replays.
 
-use super::policy::Policy;
-use super::system::{Cell, CellRun, Totals};
-pub(super) use crate::beside::Reported;
-use crate::beside::side_by_side;
-use crate::lab::{Drawn, Fact, Table, View, measured};
-use crate::manifest::Axis;
-use crate::slices::over_time;
+use crate::policy::Policy;
+use crate::system::{Cell, CellRun, Totals};
+use design_kit::comparison::progress_until;
+use design_kit::lab::{Chart, Column, Fact, Table, View};
+use design_kit::playback::Playable;
+use design_kit::slices::over_time;
+use design_kit::{Axis, Comparison};
 use figures::{About, Bars, Bucket, Distribution, Series, TimeSeries, number};
 use sim::Latencies;
 
-/// What a side is called.
+/// The names of one side.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Names {
-    /// In the keys of its facts.
-    pub(super) key: &'static str,
-    /// In the figures.
-    pub(super) legend: &'static str,
-    /// Over its column.
-    pub(super) column: &'static str,
-    /// Behind the labels of its facts.
-    pub(super) label: &'static str,
-    /// As the subject of a sentence.
-    pub(super) subject: &'static str,
+pub(crate) struct Names {
+    /// The suffix of its facts' keys.
+    pub(crate) key: &'static str,
+    /// Its name in figures.
+    pub(crate) legend: &'static str,
+    /// Its column heading.
+    pub(crate) column: &'static str,
+    /// The suffix of its facts' labels.
+    pub(crate) label: &'static str,
+    /// Its name as the subject of a sentence.
+    pub(crate) subject: &'static str,
 }
 
-/// Waiting for every leaf.
-pub(super) const WAIT: Names = Names {
+/// The side that never hedges.
+pub(crate) const NO_HEDGING: Names = Names {
     key: "wait",
     legend: "no hedging",
     column: "no hedging",
@@ -34,8 +34,18 @@ pub(super) const WAIT: Names = Names {
     subject: "waiting for all leaves",
 };
 
-/// Second requests that the owner of the brief's cell allows for every 100 first ones.
-pub(super) const ALLOWED: f64 = 8.0;
+/// The brief's limit on hedged requests, as a percentage of original requests.
+pub(crate) const MAX_EXTRA_PERCENT: f64 = 8.0;
+
+/// The part of a run that is reported on.
+pub(crate) struct Reported {
+    /// The index of the phase.
+    pub(crate) phase: usize,
+    /// The opening words of the summary.
+    pub(crate) when: String,
+    /// The table's caption.
+    pub(crate) caption: String,
+}
 
 /// One policy and its run.
 struct Side {
@@ -43,59 +53,73 @@ struct Side {
     run: CellRun,
 }
 
-/// Two policies and what is reported about them.
-pub(super) struct Pair {
+/// Two policies, run on the same queries.
+pub(crate) struct Pair {
     sides: [Side; 2],
     cell: Cell,
     reported: Reported,
-    /// Is how it went over time drawn?
-    pub(super) over_time: bool,
-    /// Second requests that are allowed for every 100 first ones, where a limit is to be drawn.
-    pub(super) allowed: Option<f64>,
+    /// Whether to draw latency over time.
+    pub(crate) over_time: bool,
+    /// The limit on hedged requests to draw, if any, as a percentage of original requests.
+    pub(crate) allowed: Option<f64>,
 }
 
-side_by_side!(
-    |pair| pair.cell.phases[pair.cell.phases.len() - 1],
-    |s| s.names.column,
-    |s| s.names.label
-);
-
-impl Pair {
-    /// Sets both runs up.
-    pub(super) fn new(sides: [(Names, Box<dyn Policy>); 2], cell: Cell, reported: Reported, seed: u64) -> Pair {
-        let sides = sides.map(|(names, policy)| Side { names, run: CellRun::new(&cell, policy, seed).with_slices() });
-        Pair { sides, cell, reported, over_time: true, allowed: None }
+impl Comparison for Pair {
+    fn runs(&mut self) -> [&mut dyn Playable; 2] {
+        self.sides.each_mut().map(|side| &mut *side.run as &mut dyn Playable)
     }
 
-    /// What they show.
-    pub(super) fn view(&self) -> View {
+    fn names(&self) -> [&'static str; 2] {
+        self.sides.each_ref().map(|side| side.names.column)
+    }
+
+    fn progress(&self) -> f64 {
+        progress_until(
+            self.sides.each_ref().map(|side| side.run.now()),
+            self.cell.phases[self.cell.phases.len() - 1],
+        )
+    }
+
+    fn fact_names(&self) -> [&'static str; 2] {
+        self.sides.each_ref().map(|side| side.names.label)
+    }
+
+    fn view(&self) -> View {
         let totals = self
             .sides
             .each_ref()
             .map(|s| s.run.totals().swap_remove(self.reported.phase));
-        let mut drawn = vec![Drawn::new(
+        let mut charts = vec![Chart::new(
             "times",
             "The distribution of query latency, with p50, p90 and p99 marked.",
             self.distribution(&totals),
         )];
         if self.over_time {
-            drawn.push(Drawn::new(
+            charts.push(Chart::new(
                 "over_time",
                 "p90 latency over time, by when each query arrived.",
                 self.p90_over_time(),
             ));
         }
-        drawn.push(Drawn::new(
+        charts.push(Chart::new(
             "extra",
             "Hedged requests, as a percentage of original requests.",
             self.extra(&totals),
         ));
         View {
             summary: self.summary(&totals),
-            charts: drawn,
+            charts,
             facts: self.facts(&totals),
             table: self.table(&totals),
         }
+    }
+}
+
+impl Pair {
+    /// Sets up both runs.
+    pub(crate) fn new(sides: [(Names, Box<dyn Policy>); 2], cell: Cell, reported: Reported, seed: u64) -> Pair {
+        let sides = sides.map(|(names, policy)| Side { names, run: CellRun::new(&cell, policy, seed).with_slices() });
+        Pair { sides, cell, reported, over_time: true, allowed: None }
     }
 
     fn named<'a>(&self, totals: &'a [Totals; 2]) -> [(Names, &'a Totals); 2] {
@@ -107,13 +131,20 @@ impl Pair {
         let mut facts = Vec::new();
         for (side, (Names { key, label, .. }, t)) in self.named(totals).into_iter().enumerate() {
             let ms = |q| t.users.quantile(q).as_ms();
-            measured! { facts, side, key, label;
-                Performance "p50" "Median latency" => ms(0.5), "ms", 0;
-                Performance "p90" "p90 latency" => ms(0.9), "ms", 0;
-                Performance "p99" "p99 latency" => ms(0.99), "ms", 0;
-                Failure "complete" "Complete responses" => t.complete_share() * 100.0, "%", 1;
-                Cost "busy" "Busy workers per machine" => t.busy() * slots, "", 2;
-            }
+            let column = Column { index: side, key, name: label };
+            facts.extend([
+                column.fact(Axis::Performance, Fact::new("p50", "Median latency", ms(0.5), "ms", 0)),
+                column.fact(Axis::Performance, Fact::new("p90", "p90 latency", ms(0.9), "ms", 0)),
+                column.fact(Axis::Performance, Fact::new("p99", "p99 latency", ms(0.99), "ms", 0)),
+                column.fact(
+                    Axis::Failure,
+                    Fact::new("complete", "Complete responses", t.complete_share() * 100.0, "%", 1),
+                ),
+                column.fact(
+                    Axis::Cost,
+                    Fact::new("busy", "Busy workers per machine", t.busy() * slots, "", 2),
+                ),
+            ]);
         }
         let extra = "Extra requests";
         facts.push(Fact::new("extra", extra, totals[1].extra() * 100.0, "%", 1).in_table(Axis::Cost, extra, 1));
@@ -126,11 +157,16 @@ impl Pair {
             return format!("{when}, no queries have completed yet.");
         }
         let [one, other] = self.sides.each_ref().map(|s| s.names.subject);
-        let told = |t: &Totals| (within(t, 0.5), within(t, 0.99), complete(t));
-        let [(half, most, whole), (then_half, then_most, then_whole)] = totals.each_ref().map(told);
+        let describe = |t: &Totals| (latency(t, 0.5), latency(t, 0.99), complete(t));
+        let [
+            (median, p99, completeness),
+            (other_median, other_p99, other_completeness),
+        ] = totals.each_ref().map(describe);
         let extra = number(totals[1].extra() * 100.0, 1, "%");
         format!(
-            "{when}, {one} gave a median latency of {half} and a p99 of {most}, and {whole} of responses were complete. {other} gave a median of {then_half} and a p99 of {then_most}, with {then_whole} of responses complete and {extra} extra requests."
+            "{when}, {one} gave a median latency of {median} and a p99 of {p99}, and {completeness} of responses \
+             were complete. {other} gave a median of {other_median} and a p99 of {other_p99}, with \
+             {other_completeness} of responses complete and {extra} extra requests."
         )
     }
 
@@ -170,11 +206,11 @@ impl Pair {
     }
 
     fn extra(&self, totals: &[Totals; 2]) -> Bars {
-        // Who waits for all has no bar.
+        // The side that never hedges has no bar.
         let sides = self.named(totals).into_iter().enumerate();
-        let asking: Vec<_> = sides.filter(|(_, (names, _))| names.key != WAIT.key).collect();
-        let said = asking.iter().map(|(_, (names, t))| {
-            let whose = if asking.len() > 1 {
+        let hedging: Vec<_> = sides.filter(|(_, (names, _))| names.key != NO_HEDGING.key).collect();
+        let descriptions = hedging.iter().map(|(_, (names, t))| {
+            let whose = if hedging.len() > 1 {
                 format!("{}: ", names.legend)
             } else {
                 String::new()
@@ -183,15 +219,15 @@ impl Pair {
             format!("{whose}{extra} hedged requests per 100 original requests")
         });
         let limit = self.allowed.map(|at| format!("the limit is {}", number(at, 0, "")));
-        let told: Vec<String> = said.chain(limit).collect();
+        let clauses: Vec<String> = descriptions.chain(limit).collect();
         let about = About::new(
             "lab-02-extra",
             "Hedged requests per 100 original requests",
-            format!("{}.", told.join("; ")),
+            format!("{}.", clauses.join("; ")),
         );
-        let most = asking.iter().map(|(_, (_, t))| t.extra() * 100.0).fold(20.0, f64::max);
-        let mut bars = Bars::new(about, "%").end(most);
-        for (i, (names, t)) in asking {
+        let longest = hedging.iter().map(|(_, (_, t))| t.extra() * 100.0).fold(20.0, f64::max);
+        let mut bars = Bars::new(about, "%").end(longest);
+        for (i, (names, t)) in hedging {
             let extra = t.extra() * 100.0;
             bars = match i {
                 0 => bars.bar(names.legend, extra),
@@ -213,9 +249,9 @@ impl Pair {
             head: both("", self.sides.each_ref().map(|s| s.names.column.into())),
             rows: vec![
                 row("queries", &|t| number(t.queries as f64, 0, "")),
-                row("median latency", &|t| within(t, 0.5)),
-                row("p90 latency", &|t| within(t, 0.9)),
-                row("p99 latency", &|t| within(t, 0.99)),
+                row("median latency", &|t| latency(t, 0.5)),
+                row("p90 latency", &|t| latency(t, 0.9)),
+                row("p99 latency", &|t| latency(t, 0.99)),
                 row("complete responses", &complete),
                 row("hedged requests per 100 original requests", &|t| {
                     number(t.extra() * 100.0, 1, "")
@@ -227,27 +263,27 @@ impl Pair {
     }
 }
 
-/// The time within which a share of the users had an answer, in words.
-fn within(t: &Totals, share: f64) -> String {
+/// Formats a latency quantile.
+fn latency(t: &Totals, share: f64) -> String {
     number(t.users.quantile(share).as_ms(), 0, "ms")
 }
 
-/// The share of the answers that were complete, in words.
+/// Formats the percentage of complete responses.
 fn complete(t: &Totals) -> String {
     number(t.complete_share() * 100.0, 1, "%")
 }
 
 /// A policy's latencies as a series of a distribution figure.
 fn series(name: &str, users: &Latencies) -> Series {
-    // A twentieth of a decade a strip: fine enough to show two humps, coarse enough to read.
+    // Twenty bins per decade are enough to show two modes, and few enough to read.
     let edge = |i: usize| libm::pow(10.0, 1.0 + i as f64 / 20.0);
-    let mut strips = vec![0u64; 60];
+    let mut bins = vec![0u64; 60];
     for (time, count) in users.buckets() {
-        // A strip holds what lies after its beginning up to its end, so that an answer at the deadline stands before it.
+        // Bins include their upper edge, so that a response at the deadline is drawn before the deadline.
         let i = libm::ceil((libm::log10(time.as_ms().max(10.0)) - 1.0) * 20.0 - 1e-6) as usize;
-        strips[i.saturating_sub(1).min(59)] += count;
+        bins[i.saturating_sub(1).min(59)] += count;
     }
-    let filled = strips.iter().enumerate().filter(|(_, c)| **c > 0);
+    let filled = bins.iter().enumerate().filter(|(_, c)| **c > 0);
     let buckets: Vec<Bucket> = filled
         .map(|(i, c)| Bucket { from: edge(i), to: edge(i + 1), count: *c as f64 })
         .collect();

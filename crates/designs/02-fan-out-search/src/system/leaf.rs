@@ -1,4 +1,4 @@
-//! A leaf machine: slots, a bounded queue, and one request at a time in each slot.
+//! A leaf machine: a pool of workers with a bounded queue.
 
 use super::{Job, Msg};
 use sim::parts::{Capacity, Phases, Pool};
@@ -8,12 +8,11 @@ use sim::{Arrival, Cx, Discipline, Id, Node, Time};
 pub struct Leaf {
     pool: Pool<(Id, Job)>,
     phases: Phases,
-    /// Slot time in use in each phase.
+    /// Busy worker time in each phase.
     pub(super) work: Vec<Time>,
 }
 
 impl Leaf {
-    /// A machine of the cell.
     pub(super) fn new(cell: &super::Cell) -> Leaf {
         Leaf {
             pool: Pool::new(Capacity { slots: cell.slots, queue: cell.queue, discipline: Discipline::Fifo }),

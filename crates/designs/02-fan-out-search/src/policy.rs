@@ -15,7 +15,7 @@ pub enum Action {
 
 /// What a policy can see when it is called for a leaf request.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// How long this request has been outstanding. It is 0 ms on the first call.
     pub waited: Time,
     /// The number of leaves that this query called.
@@ -28,8 +28,13 @@ pub struct Seen {
     pub hedges_last_second: u32,
 }
 
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
+
 /// A hedging policy. One instance handles all of a root's queries, one decision at a time.
 pub trait Policy {
-    /// Called when a leaf request is sent, and again after each [`Action::AskAgain`] if the request is still outstanding.
-    fn decide(&mut self, seen: &Seen) -> Action;
+    /// Called when a leaf request is sent, and again after each [`Action::AskAgain`] if the request is still
+    /// outstanding.
+    fn decide(&mut self, observation: &Observation) -> Action;
 }

@@ -2,17 +2,11 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Limit};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Expect, Limit};
 use judge::{Bound, Percent};
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::steady_state as ordinary_day;
-}
 
 impl Limit {
     #[doc(hidden)]
@@ -28,13 +22,11 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn users_p99(self, bound: Bound<Time>) -> Self {
         self.p99_latency(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn complete_answers(self, bound: Bound<Percent>) -> Self {
         self.complete_responses(bound)
     }

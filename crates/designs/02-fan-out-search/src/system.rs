@@ -1,8 +1,7 @@
-//! The simulated cell: one root, its leaves in two replicas each, and the queries that arrive.
+//! The simulated cell: one root, two replicas of each shard, and the queries that arrive.
 //!
-//! The root draws the work of both copies of every leaf request from the workload's own stream, whether or not the second
-//! copy is ever sent. So two policies run on the same arrivals and on the same luck (common random numbers), and what
-//! differs between them is what they did.
+//! The root draws both replicas' processing times for every leaf request, whether or not it is hedged. Two policies
+//! therefore see the same workload (common random numbers), and differ only in their decisions.
 
 mod leaf;
 mod measure;
@@ -12,14 +11,15 @@ pub use leaf::Leaf;
 pub use measure::Totals;
 pub use root::Root;
 
-use super::policy::Policy;
-use crate::run::Run;
-use crate::slices::Slice;
+use crate::policy::Policy;
+use design_kit::Simulation;
+use design_kit::slices::Slice;
 use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
 use sim::parts::Phases;
 use sim::{Dist, Quantiles, Sim, Time, ms, us};
+use std::ops::{Deref, DerefMut};
 
-/// The brief's leaf: share of answers, and the time within which they come when the leaf has nothing else to do.
+/// The processing time of the brief's leaf, as pairs of a quantile and a time in ms.
 pub const LEAF_QUANTILES: [(f64, f64); 13] = [
     (0.0, 4.0),
     (0.25, 8.0),
@@ -36,12 +36,12 @@ pub const LEAF_QUANTILES: [(f64, f64); 13] = [
     (1.0, 3_000.0),
 ];
 
-/// A slow-down of many leaves at once. Our model: no published measurement of hedging in one is known.
+/// A slowdown of many leaves at once. This is our own model, as we know of no published measurements.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Storm {
     /// How many times slower a leaf works.
     pub factor: f64,
-    /// Share of the leaf machines that slow down, 0 to 1.
+    /// The fraction of leaf machines that slow down.
     pub share: f64,
     /// When it begins.
     pub from: Time,
@@ -49,34 +49,34 @@ pub struct Storm {
     pub lasting: Time,
 }
 
-/// Everything that defines a run, but the policy and the seed.
+/// Everything that defines a run, except the policy and the seed.
 #[derive(Clone, Debug)]
 pub struct Cell {
-    /// Leaves that every query asks.
+    /// The number of leaves that each query calls.
     pub leaves: u32,
-    /// Requests that a leaf machine works on at once.
+    /// Workers per leaf machine.
     pub slots: usize,
-    /// Requests that may wait at a leaf machine; more are refused.
+    /// The queue limit per leaf machine. Further requests are rejected.
     pub queue: usize,
-    /// Queries a second, arriving at random (Poisson).
+    /// Queries per second, with Poisson arrivals.
     pub rate: f64,
-    /// Time that a leaf needs for one request: share of requests, milliseconds.
+    /// A leaf's processing time, as pairs of a quantile and a time in ms.
     pub work: Vec<(f64, f64)>,
-    /// One-way delay between root and leaf.
+    /// One-way latency between root and leaf.
     pub network: Time,
-    /// After this long the root answers with what it has.
+    /// How long the root waits before it returns a partial response.
     pub deadline: Time,
-    /// Share of requests whose slowness is common to both replicas, 0 to 1.
+    /// The fraction of requests that take the same time on either replica.
     pub shared: f64,
-    /// Is a copy that is no longer needed withdrawn while it still queues?
+    /// Whether a queued request is cancelled once it is no longer needed.
     pub withdraw: bool,
-    /// A slow-down of many leaves.
+    /// A slowdown of many leaves.
     pub storm: Option<Storm>,
     /// One machine that is this many times slower throughout.
     pub slow_machine: Option<f64>,
-    /// One machine that is silently off throughout.
+    /// Whether one machine silently drops every request.
     pub machine_off: bool,
-    /// Ends of the phases in which queries are counted, in order. No query arrives after the last.
+    /// The end of each measurement phase, in order. No query arrives after the last.
     pub phases: Vec<Time>,
 }
 
@@ -101,10 +101,10 @@ impl Default for Cell {
 }
 
 impl Cell {
-    /// The distribution of [`Cell::work`]: straight lines between its quantiles.
+    /// The distribution of [`Cell::work`], interpolated linearly between its quantiles.
     ///
     /// # Panics
-    /// When the table is not a table of quantiles; the brief's is.
+    /// If [`Cell::work`] is not a valid table of quantiles.
     pub fn leaf_times(&self) -> Quantiles {
         let table: Vec<(f64, Time)> = self.work.iter().map(|(p, t)| (*p, Time::from_ms_f64(*t))).collect();
         Quantiles::new(&table).expect("the leaf's quantiles are a table of quantiles")
@@ -114,22 +114,22 @@ impl Cell {
 /// A message between root and leaf.
 #[derive(Clone, Copy, Debug)]
 pub enum Msg {
-    /// Work on this request.
+    /// A request.
     Ask(Job),
-    /// The answer to a request.
+    /// The response to a request.
     Answer(Key),
-    /// Forget this request if it has not begun.
+    /// Cancels a request if it is still queued.
     Withdraw(Key),
     /// The leaf's queue is full.
     Refused(Key),
 }
 
-/// Names one copy of one leaf request.
+/// Identifies one leaf request to one replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Key {
     query: sim::parts::Key,
     shard: u16,
-    copy: u8,
+    replica: u8,
 }
 
 /// A request as a leaf sees it.
@@ -144,14 +144,31 @@ sim::nodes! {
     pub enum Machine: Msg { Root, Leaf }
 }
 
-/// A cell under way.
-pub type CellRun = Run<Machine, Cell>;
+/// A run of a cell.
+pub struct CellRun {
+    simulation: Simulation<Machine>,
+    cell: Cell,
+}
+
+impl Deref for CellRun {
+    type Target = Simulation<Machine>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for CellRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
 
 impl CellRun {
-    /// Sets a cell up.
+    /// Sets up a run.
     ///
     /// # Panics
-    /// When the cell's table of work is not a table of quantiles; the built-in one is.
+    /// If [`Cell::work`] is not a valid table of quantiles.
     pub fn new(cell: &Cell, policy: Box<dyn Policy>, seed: u64) -> CellRun {
         let mut sim = Sim::new(seed, Dist::Constant(cell.network));
         sim.add(Root::new(cell, policy, seed).into());
@@ -159,10 +176,16 @@ impl CellRun {
             sim.add(Leaf::new(cell).into());
         }
         sim.faults(faults(cell));
-        Run::of(sim, cell.clone())
+        CellRun { simulation: Simulation::new(sim), cell: cell.clone() }
     }
 
-    /// Keeps what is needed to draw pictures over time.
+    /// Runs to the end.
+    pub fn finish(mut self) -> Self {
+        self.run_to_end();
+        self
+    }
+
+    /// Also records latencies by time slice, for charts.
     pub fn with_slices(mut self) -> Self {
         if let Machine::Root(root) = self.sim.node_mut(0) {
             root.slices = Some(Vec::new());
@@ -170,12 +193,12 @@ impl CellRun {
         self
     }
 
-    /// What was measured, one entry a phase.
+    /// The measurements of each phase.
     pub fn totals(&self) -> Vec<Totals> {
-        let phases = Phases(self.setup.phases.clone());
+        let phases = Phases(self.cell.phases.clone());
         let mut totals = self.sim.only::<Root>().totals.clone();
         totals.truncate(phases.0.len());
-        let slots = 2 * u64::from(self.setup.leaves) * self.setup.slots as u64;
+        let slots = 2 * u64::from(self.cell.leaves) * self.cell.slots as u64;
         for (i, total) in totals.iter_mut().enumerate() {
             total.room = phases.length(i, self.now()) * slots;
             total.work = self.sim.each::<Leaf>().fold(total.work, |sum, leaf| sum + leaf.work[i]);
@@ -183,13 +206,13 @@ impl CellRun {
         totals
     }
 
-    /// The slices of time, when they were asked for.
+    /// The time slices, which are empty unless [`CellRun::with_slices`] was called.
     pub fn slices(&self) -> &[Slice] {
         self.sim.only::<Root>().slices.as_deref().unwrap_or_default()
     }
 }
 
-/// The cell's faults as the engine's data. Which machines a partial storm hits is fixed: every n-th, spread over the shards.
+/// The cell's fault schedule. A partial storm affects every n-th machine, so it is spread over the shards.
 fn faults(cell: &Cell) -> Schedule {
     let mut list = Vec::new();
     if let Some(storm) = cell.storm {

@@ -1,6 +1,6 @@
 //! The built-in policies, which the lab shows and answers are compared with, and the settings that select one.
 
-use super::policy::{Action, Policy, Seen};
+use crate::policy::{Action, Observation, Policy};
 use judge::Percent;
 use sim::Time;
 
@@ -9,7 +9,7 @@ use sim::Time;
 pub struct NeverHedge;
 
 impl Policy for NeverHedge {
-    fn decide(&mut self, _: &Seen) -> Action {
+    fn decide(&mut self, _: &Observation) -> Action {
         Action::Wait
     }
 }
@@ -24,15 +24,15 @@ pub struct HedgeAfter {
 }
 
 impl Policy for HedgeAfter {
-    fn decide(&mut self, seen: &Seen) -> Action {
-        if seen.waited < self.after {
-            return Action::AskAgain(self.after - seen.waited);
+    fn decide(&mut self, observation: &Observation) -> Action {
+        if observation.waited < self.after {
+            return Action::AskAgain(self.after - observation.waited);
         }
-        let allowed = f64::from(seen.requests_last_second) * self.budget.fraction();
-        if f64::from(seen.hedges_last_second) < allowed || self.budget.0 >= 100.0 {
+        let allowed = f64::from(observation.requests_last_second) * self.budget.fraction();
+        if f64::from(observation.hedges_last_second) < allowed || self.budget.0 >= 100.0 {
             Action::Hedge
         } else {
-            // The budget is spent for now; this request may still be worth a copy when there is room again.
+            // The budget is used up for now, but hedging may still be worthwhile later.
             Action::AskAgain(sim::ms(20))
         }
     }

@@ -1,36 +1,36 @@
-//! The root: takes queries, asks the leaves, lets its policy decide about second requests, answers by the deadline.
+//! The root, which fans queries out to the leaves, hedges as its policy decides, and responds by the deadline.
 
 use super::measure::Totals;
 use super::{Cell, Job, Key, Msg};
-use crate::fan_out_search::policy::{Action, Policy, Seen};
-use crate::slices::{SLICE, Slice};
+use crate::policy::{Action, Observation, Policy};
+use design_kit::slices::{SLICE, Slice};
 use sim::parts::{self, Arrivals, InFlight, Phases, Window, slice_at};
 use sim::{Cx, Id, Node, NodeView, Quantiles, Stream, Time, TimerId, ms, secs};
 
-/// How many times a policy is asked about one request before its answer is taken as "wait".
-const MOST_QUESTIONS: u8 = 50;
-/// The shortest time after which a policy is asked again.
-const SHORTEST_PAUSE: Time = ms(1);
+/// The maximum number of calls to the policy for one request.
+const MAX_POLICY_CALLS: u8 = 50;
+/// The minimum interval between two calls to the policy for one request.
+const MIN_CALL_INTERVAL: Time = ms(1);
 
 #[derive(Default)]
 struct Shard {
     primary: u8,
     hedged: bool,
     answered: bool,
-    questions: u8,
-    refused: u8,
+    policy_calls: u8,
+    rejections: u8,
     work: [Time; 2],
     check: Option<TimerId>,
 }
 
 impl Shard {
-    /// Copies that were asked.
-    fn copies(&self) -> usize {
+    /// The number of replicas that were called.
+    fn replicas_called(&self) -> usize {
         1 + usize::from(self.hedged)
     }
 
-    fn all_refused(&self) -> bool {
-        usize::from(self.refused) == self.copies()
+    fn all_rejected(&self) -> bool {
+        usize::from(self.rejections) == self.replicas_called()
     }
 }
 
@@ -38,12 +38,12 @@ struct Query {
     began: Time,
     phase: usize,
     waiting: u32,
-    refused: u64,
+    rejections: u64,
     deadline: Option<TimerId>,
     shards: Vec<Shard>,
 }
 
-/// Requests that left lately.
+/// Counts of recently sent requests.
 #[derive(Clone, Copy, Debug, Default)]
 struct Recent {
     requests: u32,
@@ -52,13 +52,13 @@ struct Recent {
 
 sim::merge!(Recent { requests, hedges });
 
-/// Kinds of timers.
+/// Timer kinds.
 const ARRIVAL: u16 = 0;
 const DEADLINE: u16 = 1;
-/// And one a shard from here: the policy is asked again about its request.
+/// `CHECK + shard` calls the policy again for that shard's request.
 const CHECK: u16 = 2;
 
-/// The root: takes queries, asks the leaves, lets its policy decide about second requests, answers by the deadline.
+/// The root of a cell.
 pub struct Root {
     cell: Cell,
     policy: Box<dyn Policy>,
@@ -68,20 +68,20 @@ pub struct Root {
     fastest: Time,
     phases: Phases,
     queries: InFlight<Query>,
-    /// In the last second.
+    /// Requests sent in the last second.
     recent: Window<Recent, 10>,
-    /// What was measured, one entry a phase and one for whatever comes after the last.
+    /// The measurements of each phase, plus an entry for anything after the last.
     pub(super) totals: Vec<Totals>,
-    /// Kept only where pictures over time are wanted.
+    /// Recorded only if a chart needs them.
     pub(super) slices: Option<Vec<Slice>>,
 }
 
-/// The leaf machine that holds a copy of a shard. The root is node 0.
-fn machine(shard: u16, copy: u8) -> Id {
-    1 + 2 * Id::from(shard) + Id::from(copy)
+/// The leaf machine that holds one replica of a shard. The root is node 0.
+fn machine(shard: u16, replica: u8) -> Id {
+    1 + 2 * Id::from(shard) + Id::from(replica)
 }
 
-/// The query of a leaf request that has no answer yet.
+/// The query that a leaf request belongs to, if that request is still outstanding.
 fn waiting(queries: &mut InFlight<Query>, key: Key) -> Option<&mut Query> {
     queries
         .get_mut(key.query)
@@ -89,10 +89,10 @@ fn waiting(queries: &mut InFlight<Query>, key: Key) -> Option<&mut Query> {
 }
 
 impl Root {
-    /// The root of a cell.
+    /// Creates the root.
     ///
     /// # Panics
-    /// When the cell's table of work is not a table of quantiles; the built-in one is.
+    /// If [`Cell::work`] is not a valid table of quantiles.
     pub(super) fn new(cell: &Cell, policy: Box<dyn Policy>, seed: u64) -> Root {
         let work = cell.leaf_times();
         Root {
@@ -114,19 +114,22 @@ impl Root {
         let now = cx.now();
         let phase = self.phases.of(now);
         let shards = Vec::with_capacity(self.cell.leaves as usize);
-        let query = Query { began: now, phase, waiting: self.cell.leaves, refused: 0, deadline: None, shards };
+        let query = Query { began: now, phase, waiting: self.cell.leaves, rejections: 0, deadline: None, shards };
         let key = self.queries.open(query);
         let query = &mut self.queries[key];
         query.deadline = Some(cx.set_timer(self.cell.deadline, key.tag(DEADLINE)));
         for shard in 0..self.cell.leaves as u16 {
-            // Always the same number of draws, whatever the policy does: see the module's head.
+            // Make the same draws whatever the policy does, so that policies see the same workload.
             let primary = (self.workload.below(0, 2)) as u8;
             let first = self.workload.unit();
             let other = self.workload.unit();
-            let alike = self.workload.unit() < self.cell.shared;
-            let work = [self.work.at(first), self.work.at(if alike { first } else { other })];
+            let correlated = self.workload.unit() < self.cell.shared;
+            let work = [
+                self.work.at(first),
+                self.work.at(if correlated { first } else { other }),
+            ];
             query.shards.push(Shard { primary, work, ..Shard::default() });
-            let key = Key { query: key, shard, copy: primary };
+            let key = Key { query: key, shard, replica: primary };
             cx.send(machine(shard, primary), Msg::Ask(Job { key, work: work[0] }));
         }
         let leaves = self.cell.leaves;
@@ -137,44 +140,44 @@ impl Root {
         }
     }
 
-    /// Asks the policy about one request that has no answer yet.
+    /// Calls the policy for one outstanding request.
     fn consult(&mut self, key: parts::Key, shard: u16, cx: &mut Cx<Msg>) {
         let Recent { requests, hedges } = self.recent.sum(cx.now());
         let query = &mut self.queries[key];
         let state = &mut query.shards[usize::from(shard)];
-        if state.answered || state.hedged || state.questions >= MOST_QUESTIONS {
+        if state.answered || state.hedged || state.policy_calls >= MAX_POLICY_CALLS {
             return;
         }
-        state.questions += 1;
-        let seen = Seen {
+        state.policy_calls += 1;
+        let observation = Observation {
             waited: cx.now() - query.began,
             leaves: self.cell.leaves,
             still_waiting: query.waiting,
             requests_last_second: requests,
             hedges_last_second: hedges,
         };
-        match self.policy.decide(&seen) {
-            Action::Wait => state.questions = MOST_QUESTIONS,
+        match self.policy.decide(&observation) {
+            Action::Wait => state.policy_calls = MAX_POLICY_CALLS,
             Action::AskAgain(after) => {
-                state.check = Some(cx.set_timer(after.max(SHORTEST_PAUSE), key.tag(CHECK + shard)));
+                state.check = Some(cx.set_timer(after.max(MIN_CALL_INTERVAL), key.tag(CHECK + shard)));
             }
-            Action::Hedge => self.hedge(key, shard, seen, cx),
+            Action::Hedge => self.hedge(key, shard, observation, cx),
         }
     }
 
-    fn hedge(&mut self, key: parts::Key, shard: u16, seen: Seen, cx: &mut Cx<Msg>) {
+    fn hedge(&mut self, key: parts::Key, shard: u16, observation: Observation, cx: &mut Cx<Msg>) {
         let query = &mut self.queries[key];
         let state = &mut query.shards[usize::from(shard)];
         state.hedged = true;
-        let copy = 1 - state.primary;
-        let key = Key { query: key, shard, copy };
-        cx.send(machine(shard, copy), Msg::Ask(Job { key, work: state.work[1] }));
-        // Where it is sent and not where its query arrived: so a limit on any second is one on each phase.
+        let replica = 1 - state.primary;
+        let key = Key { query: key, shard, replica };
+        cx.send(machine(shard, replica), Msg::Ask(Job { key, work: state.work[1] }));
+        // Count it in the phase in which it is sent, so that a per-second budget also bounds each phase.
         let totals = &mut self.totals[self.phases.of(cx.now())];
         totals.hedges += 1;
-        totals.hedges_at_once += u64::from(seen.waited < self.fastest);
-        totals.hedges_in_crowd += u64::from(2 * seen.still_waiting >= seen.leaves);
-        totals.hedge_waits.record(seen.waited);
+        totals.hedges_at_once += u64::from(observation.waited < self.fastest);
+        totals.hedges_in_crowd += u64::from(2 * observation.still_waiting >= observation.leaves);
+        totals.hedge_waits.record(observation.waited);
         self.recent.count(cx.now(), |recent| recent.hedges += 1);
     }
 
@@ -188,8 +191,8 @@ impl Root {
             cx.cancel(check);
         }
         if state.hedged && self.cell.withdraw {
-            let other = 1 - key.copy;
-            cx.send(machine(key.shard, other), Msg::Withdraw(Key { copy: other, ..key }));
+            let other = 1 - key.replica;
+            cx.send(machine(key.shard, other), Msg::Withdraw(Key { replica: other, ..key }));
         }
         query.waiting -= 1;
         if query.waiting == 0 {
@@ -197,19 +200,19 @@ impl Root {
         }
     }
 
-    /// A leaf refused: nothing more comes from it. The root learns it at once; what remains is the other copy, if one was sent.
-    fn refused(&mut self, key: Key, cx: &mut Cx<Msg>) {
+    /// Handles a rejection by a leaf. The other replica may still respond, if it was called.
+    fn rejected(&mut self, key: Key, cx: &mut Cx<Msg>) {
         let Some(query) = waiting(&mut self.queries, key) else {
             return;
         };
-        query.refused += 1;
+        query.rejections += 1;
         let state = &mut query.shards[usize::from(key.shard)];
-        state.refused += 1;
-        // The shard is lost for this query when no copy is under way and the policy has nothing more to say.
-        if state.all_refused() && (state.hedged || state.check.is_none()) {
+        state.rejections += 1;
+        // The query loses this shard if no request is in flight and the policy won't be called again.
+        if state.all_rejected() && (state.hedged || state.check.is_none()) {
             state.answered = true;
             query.waiting -= 1;
-            // Counted as missing: `complete` below looks at refusals.
+            // `finish` checks for rejections, and counts the response as partial.
             if query.waiting == 0 {
                 self.finish(key.query, cx);
             }
@@ -218,7 +221,7 @@ impl Root {
 
     fn finish(&mut self, key: parts::Key, cx: &mut Cx<Msg>) {
         let Some(query) = self.queries.close(key) else { return };
-        let complete = query.waiting == 0 && !query.shards.iter().any(Shard::all_refused);
+        let complete = query.waiting == 0 && !query.shards.iter().any(Shard::all_rejected);
         let timers = query.shards.iter().map(|shard| shard.check);
         timers
             .chain([query.deadline])
@@ -226,8 +229,14 @@ impl Root {
             .for_each(|timer| cx.cancel(timer));
         for (shard, state) in (0..).zip(&query.shards) {
             if !state.answered && self.cell.withdraw {
-                for copy in [state.primary, 1 - state.primary].into_iter().take(state.copies()) {
-                    cx.send(machine(shard, copy), Msg::Withdraw(Key { query: key, shard, copy }));
+                for replica in [state.primary, 1 - state.primary]
+                    .into_iter()
+                    .take(state.replicas_called())
+                {
+                    cx.send(
+                        machine(shard, replica),
+                        Msg::Withdraw(Key { query: key, shard, replica }),
+                    );
                 }
             }
         }
@@ -236,7 +245,7 @@ impl Root {
         totals.users.record(took);
         totals.queries += 1;
         totals.complete += u64::from(complete);
-        totals.refused += query.refused;
+        totals.refused += query.rejections;
         if let Some(slices) = &mut self.slices {
             slice_at(slices, SLICE, query.began).record(took);
         }
@@ -254,7 +263,7 @@ impl Node for Root {
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         match msg {
             Msg::Answer(key) => self.answered(key, cx),
-            Msg::Refused(key) => self.refused(key, cx),
+            Msg::Refused(key) => self.rejected(key, cx),
             Msg::Ask(_) | Msg::Withdraw(_) => {}
         }
     }

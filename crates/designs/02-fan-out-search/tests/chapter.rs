@@ -1,10 +1,12 @@
-//! Design 02 behaves as its chapter says, whatever the policy.
+//! Checks that design 02 behaves as its chapter says.
 
-use designs::fan_out_search::policy::Policy;
-use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
-use designs::fan_out_search::system::{Cell, CellRun, LEAF_QUANTILES, Storm, Totals};
-use designs::fan_out_search::{Action, Attack, Claim, Expect, Hedge, Limit, Plan, Quantity, Seen, Settings};
-use designs::fan_out_search::{at_least, attack, choose};
+use fan_out_search_design::policy::Policy;
+use fan_out_search_design::rules::{HedgeAfter, NeverHedge};
+use fan_out_search_design::system::{Cell, CellRun, LEAF_QUANTILES, Storm, Totals};
+use fan_out_search_design::{
+    Action, Attack, Claim, DESIGN, Expect, Hedge, Limit, Observation, Plan, Quantity, Settings, at_least, attack,
+    choose,
+};
 use judge::percent;
 use sim::{Time, ms, secs};
 
@@ -23,6 +25,13 @@ fn small() -> Cell {
     Cell { leaves: 30, phases: vec![ms(500), secs(4)], ..Cell::default() }
 }
 
+/// A value that the brief gives.
+fn given(key: &str) -> f64 {
+    let givens = DESIGN.manifest().unwrap().given;
+    let found = givens.iter().find(|given| given.key == key);
+    found.unwrap_or_else(|| panic!("the brief has no value `{key}`")).value
+}
+
 #[test]
 fn the_same_seed_gives_the_same_run() {
     let one = run(&small(), hedge(18, 6.0), 3);
@@ -33,17 +42,17 @@ fn the_same_seed_gives_the_same_run() {
 }
 
 #[test]
-fn policies_run_on_the_same_arrivals_and_the_same_luck() {
+fn policies_see_the_same_workload() {
     let wait = run(&small(), NeverHedge, 3);
     let late = run(&small(), hedge(999, 100.0), 3);
-    // A second request one millisecond before the deadline changes hardly anything, and no arrival.
+    // Hedging 1 ms before the deadline changes almost nothing, and doesn't affect arrivals.
     assert_eq!(wait.queries, late.queries);
     assert_eq!(wait.requests, late.requests);
     assert_eq!(wait.users.quantile(0.5), late.users.quantile(0.5));
 }
 
 #[test]
-fn no_query_is_lost_and_none_answers_after_the_deadline() {
+fn every_query_gets_a_response_by_the_deadline() {
     for cell in [
         small(),
         Cell { machine_off: true, ..small() },
@@ -70,7 +79,7 @@ fn no_query_is_lost_and_none_answers_after_the_deadline() {
 
 #[test]
 fn a_query_waits_for_the_slowest_leaf() {
-    // Without queueing the users' median is the leaf quantile 0.5^(1/n), plus two network trips.
+    // Without queueing, the median query latency is the leaf quantile 0.5^(1/n) plus a network round trip.
     let cell = Cell { rate: 20.0, leaves: 69, phases: vec![ms(500), secs(200)], ..Cell::default() };
     let t = run(&cell, NeverHedge, 1);
     // 69 leaves: the leaf's p99, which is 40 ms.
@@ -79,14 +88,14 @@ fn a_query_waits_for_the_slowest_leaf() {
 }
 
 #[test]
-fn a_limit_on_second_requests_holds_in_every_second() {
+fn the_hedge_budget_holds_in_a_storm() {
     let cell = Cell { storm: Some(Storm { factor: 8.0, share: 1.0, from: ms(500), lasting: secs(4) }), ..small() };
     let t = run(&cell, hedge(10, 5.0), 2);
     assert!(t.extra() > 0.04 && t.extra() < 0.06, "{}", t.extra());
 }
 
 #[test]
-fn a_dead_machine_costs_its_shard_half_of_the_answers() {
+fn a_dead_machine_makes_half_of_the_responses_partial() {
     let cell = Cell { machine_off: true, ..small() };
     let waiting = run(&cell, NeverHedge, 1);
     assert!(
@@ -94,21 +103,20 @@ fn a_dead_machine_costs_its_shard_half_of_the_answers() {
         "{}",
         waiting.complete_share()
     );
-    let asking = run(&cell, hedge(20, 6.0), 1);
-    assert!(asking.complete_share() > 0.99, "{}", asking.complete_share());
+    let hedging = run(&cell, hedge(20, 6.0), 1);
+    assert!(hedging.complete_share() > 0.99, "{}", hedging.complete_share());
 }
 
 #[test]
-fn replicas_that_share_their_cause_gain_nothing() {
+fn hedging_does_not_help_with_correlated_latency() {
     let cell = Cell { shared: 1.0, ..small() };
     let wait = run(&cell, NeverHedge, 1).users.quantile(0.9).as_ms();
-    let asking = run(&cell, hedge(20, 100.0), 1).users.quantile(0.9).as_ms();
-    assert!((asking / wait - 1.0).abs() < 0.05, "{wait} {asking}");
+    let hedging = run(&cell, hedge(20, 100.0), 1).users.quantile(0.9).as_ms();
+    assert!((hedging / wait - 1.0).abs() < 0.05, "{wait} {hedging}");
 }
 
 #[test]
-fn the_leafs_table_is_the_briefs() {
-    let given = super::givens(&designs::fan_out_search::DESIGN);
+fn the_defaults_match_the_brief() {
     for (key, share) in [
         ("leaf_p50", 0.5),
         ("leaf_p95", 0.95),
@@ -128,12 +136,12 @@ fn the_leafs_table_is_the_briefs() {
     assert_eq!(cell.deadline.as_ms(), given("deadline"));
 }
 
-/// A policy that is asked as often as it likes is still asked a bounded number of times.
-struct Nagging(u32);
+/// A policy that always asks to be called again.
+struct AlwaysAskAgain(u32);
 
-impl Policy for Nagging {
-    fn decide(&mut self, seen: &Seen) -> Action {
-        if seen.waited == Time::ZERO {
+impl Policy for AlwaysAskAgain {
+    fn decide(&mut self, observation: &Observation) -> Action {
+        if observation.waited == Time::ZERO {
             self.0 = 0;
         }
         self.0 += 1;
@@ -144,21 +152,21 @@ impl Policy for Nagging {
 #[test]
 fn a_policy_that_always_asks_again_does_not_stall_the_run() {
     let cell = Cell { leaves: 2, phases: vec![ms(500), secs(2)], ..Cell::default() };
-    let run = CellRun::new(&cell, Box::new(Nagging(0)), 1).finish();
+    let run = CellRun::new(&cell, Box::new(AlwaysAskAgain(0)), 1).finish();
     let t = &run.totals()[1];
     assert_eq!(t.hedges, 0);
     assert!(run.events() < t.requests * 200, "{} events", run.events());
 }
 
 #[test]
-fn no_more_slot_time_is_in_use_than_there_is() {
+fn utilisation_never_exceeds_capacity() {
     let storm = Storm { factor: 10.0, share: 1.0, from: secs(1), lasting: secs(3) };
     let cell = Cell { storm: Some(storm), ..small() };
     let busy = run(&cell, hedge(0, 100.0), 1).busy();
     assert!(busy > 0.7 && busy <= 1.0, "{busy}");
 }
 
-/// The same settings for each service: a second request after so many milliseconds within a budget, or none.
+/// The same settings for every service. `after` is the hedge delay in ms and the budget, if the plan hedges.
 fn plan(after: Option<(u64, u32)>, deadline: u64) -> Plan {
     let hedge = after.map_or(Hedge::Never, |(delay, budget)| Hedge::After {
         delay: ms(delay),
@@ -177,7 +185,7 @@ fn plan(after: Option<(u64, u32)>, deadline: u64) -> Plan {
 }
 
 #[test]
-fn the_lab_takes_every_command_that_it_is_given() {
+fn the_lab_accepts_the_settings_of_any_plan() {
     for plan in [
         || plan(Some((20, 6)), 5_000),
         || plan(Some((2_000, 250)), 0),
@@ -187,7 +195,7 @@ fn the_lab_takes_every_command_that_it_is_given() {
         let lab = choose::web_search_in_a_storm().run(plan).lab().unwrap();
         let knobs = lab.knobs.unwrap();
         let typed = knobs.split(' ').map(|knob| knob.split_once('=').unwrap());
-        let read = designs::lab::read_knobs(designs::fan_out_search::DESIGN.lab, typed);
+        let read = design_kit::lab::read_knobs(DESIGN.lab, typed);
         assert!(
             read.is_ok() && lab.otherwise.contains("ms"),
             "{knobs}: {read:?} {}",
@@ -197,17 +205,20 @@ fn the_lab_takes_every_command_that_it_is_given() {
 }
 
 #[test]
-fn only_who_stops_waiting_is_told_that_early_is_not_complete() {
-    let told = |plan: fn() -> Plan| {
+fn only_a_short_deadline_is_diagnosed_as_too_early() {
+    let diagnosis = |plan: fn() -> Plan| {
         let trial = choose::web_search_in_a_storm().run(plan);
         trial.complete_responses(at_least(percent(55))).verdict().belief
     };
-    assert_eq!(told(|| plan(Some((20, 6)), 90)).as_deref(), Some("early_is_complete"));
-    assert_eq!(told(|| plan(Some((0, 100)), 1_000)), None);
+    assert_eq!(
+        diagnosis(|| plan(Some((20, 6)), 90)).as_deref(),
+        Some("early_is_complete")
+    );
+    assert_eq!(diagnosis(|| plan(Some((0, 100)), 1_000)), None);
 }
 
 #[test]
-fn one_machine_in_ten_is_not_one_machine() {
+fn slowing_many_machines_is_not_diagnosed_as_slowing_one() {
     fn slow(machines: f64) -> Attack {
         Attack { queries_per_second: 320.0, machines: percent(machines), factor: 3.0, lasting: secs(4) }
     }
@@ -217,7 +228,7 @@ fn one_machine_in_ten_is_not_one_machine() {
 }
 
 #[test]
-fn a_p99_that_no_right_answer_can_miss_is_no_expectation() {
+fn an_interval_that_covers_every_correct_answer_is_rejected() {
     let v = choose::claim_of(|| plan(Some((20, 6)), 1_000)).verdict();
     assert!(v.instead.contains("cannot be wrong"), "{v}");
 }

@@ -1,8 +1,9 @@
-//! What the lab shows first, and what of it the worksheet asks.
+//! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::lab::{Answer, Front, Of, Scene, Seen};
+use crate::knobs;
+use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
-pub(super) static FRONT: Front = Front {
+pub(crate) static OVERVIEW: Overview = Overview {
     headline_fact: "p99_wait",
     headline_text: |_| "p99 latency",
     chart: "times",
@@ -14,58 +15,57 @@ pub(super) static FRONT: Front = Front {
             run.text("complete_wait")
         )
     },
-    main_knobs: &["hedge_after", "leaves", "queries_per_second"],
+    main_knobs: &[knobs::HEDGE_DELAY.name, knobs::LEAVES.name, knobs::QUERY_RATE.name],
     scenes: &[
-        Scene::new("steady state", &[]).formerly("an-ordinary-day"),
-        Scene::new("one machine slow", &[("slow_machine", "10")]),
-        Scene::new("one machine down", &[("machine_off", "1")]).formerly("one-machine-off"),
-        Scene::new("every leaf slow", &[("storm_factor", "5")]),
+        LabScenario::new("steady state", &[]).formerly("an-ordinary-day"),
+        LabScenario::new("one machine slow", &[("slow_machine", "10")]),
+        LabScenario::new("one machine down", &[("machine_off", "1")]).formerly("one-machine-off"),
+        LabScenario::new("every leaf slow", &[("storm_factor", "5")]),
     ],
-    ..Front::DEFAULT
+    ..Overview::DEFAULT
 };
 
 const STORM: &[(&str, &str)] = &[("storm_factor", "5")];
 
-/// What the worksheet asks.
-pub(super) static ANSWERS: [Answer; 8] = [
-    Answer::fact("busy_slots", &[], "busy_wait"),
-    Answer::fact("p90_wait", &[], "p90_wait"),
-    Answer::fact("p90_hedged", &[], "p90_hedge"),
-    Answer::fact("storm_extra", STORM, "extra"),
-    Answer {
+pub(crate) static ANSWERS: [WorksheetAnswer; 8] = [
+    WorksheetAnswer::fact("busy_slots", &[], "busy_wait"),
+    WorksheetAnswer::fact("p90_wait", &[], "p90_wait"),
+    WorksheetAnswer::fact("p90_hedged", &[], "p90_hedge"),
+    WorksheetAnswer::fact("storm_extra", STORM, "extra"),
+    WorksheetAnswer {
         key: "haste_work",
         knobs: &[("hedge_after", "10")],
-        source: Of::Derived {
+        source: AnswerSource::Derived {
             label: "Increase in busy workers with hedging",
             unit: "%",
             digits: 0,
             value: |run| 100.0 * (run.value("busy_hedge") / run.value("busy_wait") - 1.0),
         },
     },
-    Answer {
+    WorksheetAnswer {
         key: "p90_gain",
         knobs: &[],
-        source: Of::Derived {
+        source: AnswerSource::Derived {
             label: "p90 latency, no hedging ÷ hedging",
             unit: "×",
             digits: 0,
             value: |run| run.value("p90_wait") / run.value("p90_hedge"),
         },
     },
-    Answer {
+    WorksheetAnswer {
         key: "machine_off",
         knobs: &[("machine_off", "1")],
-        source: Of::Derived {
+        source: AnswerSource::Derived {
             label: "Responses per partial response, without hedging",
             unit: "",
             digits: 1,
             value: |run| 1.0 / partial(run, "complete_wait"),
         },
     },
-    Answer {
+    WorksheetAnswer {
         key: "storm_harm",
         knobs: STORM,
-        source: Of::Derived {
+        source: AnswerSource::Derived {
             label: "Partial responses, hedging ÷ no hedging",
             unit: "",
             digits: 1,
@@ -74,7 +74,7 @@ pub(super) static ANSWERS: [Answer; 8] = [
     },
 ];
 
-/// Partial answers, as a share of all.
-fn partial(run: &Seen<'_>, complete: &str) -> f64 {
+/// The fraction of responses that were partial.
+fn partial(run: &RunResults<'_>, complete: &str) -> f64 {
     1.0 - run.value(complete) / 100.0
 }

@@ -1,0 +1,304 @@
+//! The misconceptions that a failed choose or operate step can demonstrate.
+//!
+//! A verdict names a misconception only if its signature matches the measurements. Otherwise it describes the
+//! trade-off.
+
+use crate::system::Cell;
+use crate::trial::{
+    COMPLETE_RESPONSES, EXTRA_REQUESTS, Evidence, P99_LATENCY, PAGE_TIMEOUT, budget_used_up, cell, format_budget,
+    format_time, hedge_budget,
+};
+use design_kit::format::fraction;
+use design_kit::trial::Misconception;
+use judge::Percent;
+use sim::parts::ratio;
+use sim::{Time, ms};
+
+/// The fraction of hedged requests that were sent before any leaf could have responded.
+fn hedged_immediately(e: &Evidence) -> f64 {
+    ratio(e.last_phase().hedges_at_once, e.last_phase().hedges)
+}
+
+/// The fraction of hedged requests that were sent while at least half of the query's leaves were outstanding.
+fn hedged_with_most_outstanding(e: &Evidence) -> f64 {
+    ratio(e.last_phase().hedges_in_crowd, e.last_phase().hedges)
+}
+
+/// Whether early hedging used up the answer's budget in steady state.
+fn spent_early(e: &Evidence) -> bool {
+    let is_steady_state = ["ordinary", "web search"].contains(&e.scenario.key);
+    // A leaf's p95 is 18 ms.
+    is_steady_state && budget_used_up(e) && median_hedge_delay(e) < ms(16)
+}
+
+/// Describes how the budget was spent.
+fn describe_spending(e: &Evidence) -> String {
+    let limit = format_budget(hedge_budget(e).unwrap_or_default());
+    let waited = match median_hedge_delay(e) {
+        Time::ZERO => "immediately".into(),
+        waited => format!("within {}", format_time(waited)),
+    };
+    format!("your {limit}% budget was used up, and at least half of the hedged requests were sent {waited}")
+}
+
+/// The time from the median hedge delay to the deadline.
+fn time_left(e: &Evidence) -> Time {
+    cell(e).deadline - median_hedge_delay(e)
+}
+
+/// Whether the root's deadline is well short of the time that users will wait.
+fn deadline_is_short(e: &Evidence) -> bool {
+    let usual = match e.scenario.key {
+        "suggestions" => PAGE_TIMEOUT,
+        _ => Cell::default().deadline,
+    };
+    cell(e).deadline * 10 / 9 < usual
+}
+
+/// The median hedge delay.
+fn median_hedge_delay(e: &Evidence) -> Time {
+    e.last_phase().hedge_waits.quantile(0.5)
+}
+
+/// Misconceptions about the policy, in step `operate`.
+pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
+    Misconception {
+        key: "never_hedge",
+        signature: |e, unmet| {
+            *unmet != EXTRA_REQUESTS
+                && !e.probes.hedges
+                && !e.probes.keeps_asking
+                && e.phases.iter().all(|p| p.hedges == 0)
+        },
+        assumes: "if each leaf is fast for 99% of requests, then 99% of queries are fast",
+        instead: |e| {
+            format!(
+                "no requests were hedged. Median query latency was {}, and p99 was {}",
+                e.format_latency(0.5),
+                e.format_latency(0.99)
+            )
+        },
+        ask: "how many of the 100 leaves have to be fast for a query to be fast?",
+    },
+    Misconception {
+        key: "hedge_at_once",
+        signature: |e, unmet| *unmet == EXTRA_REQUESTS && e.last_phase().extra() >= 0.5 && hedged_immediately(e) >= 0.5,
+        assumes: "hedged requests are free",
+        instead: |e| {
+            format!(
+                "{} of the hedged requests were sent before any leaf could have responded, so they duplicated work \
+                 that was already in progress",
+                Percent::of(hedged_immediately(e))
+            )
+        },
+        ask: "whose capacity does a hedged request use, and what would you learn by waiting a little before sending \
+              it?",
+    },
+    Misconception {
+        key: "hedge_at_the_median",
+        signature: |e, unmet| {
+            e.scenario.key == "ordinary"
+                && *unmet == EXTRA_REQUESTS
+                && (ms(8)..=ms(14)).contains(&median_hedge_delay(e))
+                && hedged_immediately(e) < 0.5
+        },
+        assumes: "a request that is slower than the median is stuck",
+        instead: |e| {
+            format!(
+                "the median hedge delay was {}. By then, most of the original requests were about to complete",
+                format_time(median_hedge_delay(e))
+            )
+        },
+        ask: "how many of the requests you hedged would have completed within the next few milliseconds?",
+    },
+    Misconception {
+        key: "limit_pays_for_haste",
+        signature: |e, unmet| *unmet == P99_LATENCY && spent_early(e),
+        assumes: "as long as there is a budget, hedging earlier is always better",
+        instead: describe_spending,
+        ask: "which few requests are worth hedging, and how long does it take to identify them?",
+    },
+    Misconception {
+        key: "one_late_leaf",
+        signature: |e, unmet| *unmet == P99_LATENCY && e.probes.hedges_with_outstanding[..2] == [true, false],
+        assumes: "a slow query is waiting for only one slow leaf",
+        instead: |_| {
+            "after a request has waited 500 ms, your policy hedges it if it is the query's only outstanding request, \
+             but not if five are outstanding"
+                .into()
+        },
+        ask: "if each of 100 leaves is slow 1% of the time, how many can be slow in the same query?",
+    },
+    Misconception {
+        key: "only_rare_stalls",
+        signature: |e, unmet| {
+            *unmet == P99_LATENCY && e.last_phase().hedges > 0 && median_hedge_delay(e) >= ms(100) && !budget_used_up(e)
+        },
+        assumes: "only a leaf's rarest stalls affect query latency",
+        instead: |e| {
+            format!(
+                "the median hedge delay was {}, so the queries that needed a hedged request were already slow when \
+                 it was sent",
+                format_time(median_hedge_delay(e))
+            )
+        },
+        ask: "with 100 leaves, how often does a query hit a delay that affects 1% of leaf requests?",
+    },
+    Misconception {
+        key: "lifetime_budget",
+        signature: |e, unmet| {
+            let (before, t) = (e.before(), e.last_phase());
+            let overall = ratio(before.hedges + t.hedges, before.requests + t.requests);
+            e.scenario.key == "storm"
+                && *unmet == EXTRA_REQUESTS
+                && before.hedges > 0
+                && e.probes.keeps_own_count
+                && t.extra() >= 1.5 * before.extra()
+                && overall <= 0.105
+        },
+        assumes: "a budget averaged over the whole day also limits the worst minute",
+        instead: |e| {
+            format!(
+                "extra requests rose from {} before the storm to {} during it. The budget saved up beforehand was \
+                 spent when the leaves were busiest",
+                fraction(e.before().extra()),
+                fraction(e.last_phase().extra())
+            )
+        },
+        ask: "over what time window must a budget apply to protect a machine that is overloaded right now?",
+    },
+    Misconception {
+        key: "crowd_is_a_limit",
+        signature: |e, unmet| {
+            ["storm", "slower"].contains(&e.scenario.key)
+                && *unmet == EXTRA_REQUESTS
+                && hedged_with_most_outstanding(e) < 0.5
+                && e.probes.budget_percent.is_none()
+                && !e.probes.hedges_with_outstanding[2]
+        },
+        assumes: "whenever every leaf is slow, most of a query's leaves are still outstanding",
+        instead: |e| {
+            format!(
+                "your policy sent {} extra requests, and {} of them were sent while fewer than half of the query's \
+                 leaves were outstanding",
+                fraction(e.last_phase().extra()),
+                fraction(1.0 - hedged_with_most_outstanding(e))
+            )
+        },
+        ask: "if every leaf is a little slower, but most have already responded, how many requests does your policy \
+              hedge?",
+    },
+    Misconception {
+        key: "no_budget",
+        signature: |e, unmet| {
+            e.scenario.key == "storm"
+                && *unmet == EXTRA_REQUESTS
+                && e.probes.budget_percent.is_none()
+                && e.last_phase().extra() >= 0.5
+                && e.before().extra() <= 0.10
+                && hedged_with_most_outstanding(e) >= 0.5
+        },
+        assumes: "leaves are always slow independently of each other",
+        instead: |e| {
+            format!(
+                "{} of the hedged requests were sent while at least half of the query's leaves were still outstanding",
+                fraction(hedged_with_most_outstanding(e))
+            )
+        },
+        ask: "how many requests does your policy hedge when every leaf is slow, not just this one?",
+    },
+    Misconception {
+        key: "latched_brake",
+        signature: |e, unmet| {
+            e.scenario.key == "after"
+                && *unmet != EXTRA_REQUESTS
+                && e.last_phase().hedges == 0
+                && e.phases[1].hedges > 0
+        },
+        assumes: "once a storm has turned hedging off, it can stay off",
+        instead: |e| {
+            format!(
+                "no requests were hedged after the storm, and p99 latency stayed at {}",
+                e.format_latency(0.99)
+            )
+        },
+        ask: "what would your policy have to observe to start hedging again, and is it still checking?",
+    },
+];
+
+/// Misconceptions about the settings of the three services, in step `choose`.
+pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
+    Misconception {
+        key: "early_is_complete",
+        signature: |e, unmet| {
+            *unmet == COMPLETE_RESPONSES
+            && deadline_is_short(e)
+            // In a storm, waiting longer may not help.
+            && e.last_phase().complete_share() < if cell(e).storm.is_some() { 0.5 } else { 0.85 }
+            && e.last_phase().users.quantile(e.last_phase().complete_share() + 0.01) >= cell(e).deadline * 99 / 100
+        },
+        assumes: "enough responses are complete by your deadline",
+        instead: |e| {
+            format!(
+                "{} of responses were sent at the {} deadline with shards missing",
+                fraction(1.0 - e.last_phase().complete_share()),
+                format_time(cell(e).deadline)
+            )
+        },
+        ask: "how long does the slowest of a query's leaves take, and does your deadline allow for that?",
+    },
+    Misconception {
+        key: "copies_fail_apart",
+        signature: |e, unmet| cell(e).shared >= 0.5 && *unmet != COMPLETE_RESPONSES && e.last_phase().hedges > 0,
+        assumes: "two replicas give you two independent chances",
+        instead: |e| {
+            format!(
+                "you sent {} extra requests to the same disks, and {} of requests take the same time on either \
+                 replica",
+                Percent::of(e.last_phase().extra()),
+                Percent::of(cell(e).shared)
+            )
+        },
+        ask: "when one replica is slow, what does it have in common with the other?",
+    },
+    Misconception {
+        key: "one_setting_for_all",
+        signature: |e, _| e.scenario.system.chosen.is_some_and(|c| c.reused),
+        assumes: "the same hedging settings are best for every service",
+        instead: |e| {
+            format!(
+                "with the settings you chose for web search, {} of the responses for suggestions were complete, with \
+                 {} extra requests",
+                Percent::of(e.last_phase().complete_share()),
+                Percent::of(e.last_phase().extra())
+            )
+        },
+        ask: "how does this service differ from web search in its SLO and its spare capacity?",
+    },
+    Misconception {
+        key: "late_is_soon_enough",
+        signature: |e, unmet| {
+            *unmet == COMPLETE_RESPONSES
+                && e.last_phase().extra() > 0.01
+                && time_left(e) > ms(0)
+                && time_left(e) <= ms(10)
+        },
+        assumes: "a hedged request helps no matter when it is sent",
+        instead: |e| {
+            format!(
+                "the median hedge delay was {}, which left only {} before the root had to respond. A leaf's median \
+                 latency is 10 ms",
+                format_time(median_hedge_delay(e)),
+                format_time(time_left(e))
+            )
+        },
+        ask: "how early must a hedged request be sent for its response to arrive in time?",
+    },
+    Misconception {
+        key: "limit_pays_for_haste",
+        signature: |e, unmet| *unmet == P99_LATENCY && spent_early(e),
+        assumes: "as long as there is a budget, hedging earlier is always better",
+        instead: describe_spending,
+        ask: "which few requests are worth hedging, and how long does it take to identify them?",
+    },
+];

@@ -1,0 +1,74 @@
+//! Calls a policy with made-up inputs, so that feedback can tell similar failures apart.
+
+use crate::policy::{Action, Observation, Policy};
+use crate::system::Cell;
+use sim::{Time, ms};
+
+/// How a policy responds to a request that has been outstanding for 500 ms.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Probes {
+    /// Whether it hedges, if this is the first call for the request.
+    pub hedges: bool,
+    /// Whether it still returns `AskAgain`, if it was also called when the request was sent.
+    pub keeps_asking: bool,
+    /// Whether it hedges in that case with one, five and all leaves outstanding.
+    pub hedges_with_outstanding: [bool; 3],
+    /// The budget at which it stops hedging, as a percentage of the last second's original requests. A budget above 100
+    /// is never reached.
+    pub budget_percent: Option<f64>,
+    /// The budget as a number of hedged requests per second, if that number doesn't depend on the load.
+    pub fixed_budget: Option<u32>,
+    /// Whether it stops hedging although the input shows no recent hedges, which means that it keeps its own count.
+    pub keeps_own_count: bool,
+    /// Whether it returns `Wait` when its budget is used up.
+    pub waits_at_budget: bool,
+}
+
+impl Probes {
+    /// Probes at the cell's own load, because a budget may depend on the load.
+    pub(crate) fn of(cell: &Cell, new_policy: &dyn Fn() -> Box<dyn Policy>) -> Probes {
+        let leaves = cell.leaves;
+        let observation_at = |requests, waited, still_waiting, hedges| Observation {
+            waited,
+            leaves,
+            still_waiting,
+            requests_last_second: requests,
+            hedges_last_second: hedges,
+        };
+        let late_at = |requests, still_waiting, hedges| {
+            let mut policy = new_policy();
+            match policy.decide(&observation_at(requests, Time::ZERO, leaves, hedges)) {
+                Action::AskAgain(_) => policy.decide(&observation_at(requests, ms(500), still_waiting, hedges)),
+                action => action,
+            }
+        };
+        let usual = (cell.rate * f64::from(leaves)) as u32;
+        let observation = |waited, still_waiting, hedges| observation_at(usual, waited, still_waiting, hedges);
+        let late = |still_waiting, hedges| late_at(usual, still_waiting, hedges);
+        let hedges = |still_waiting, hedges| late(still_waiting, hedges) == Action::Hedge;
+        // Search in steps of 0.1% up to 100%, then in steps of 100%, and finally one request at a time.
+        let stops = |requests: u32| {
+            let steps = (0..=1_000).map(|n| n * requests / 1_000);
+            let all: Vec<u32> = steps.chain((2..=200).map(|n| n * requests)).collect();
+            let sends = |hedges: &u32| late_at(requests, 1, *hedges) == Action::Hedge;
+            let first = all.iter().position(|n| !sends(n))?;
+            let before = first.checked_sub(1).map_or(0, |i| all[i]);
+            (before..=all[first]).find(|n| !sends(n))
+        };
+        let stop = stops(usual);
+        Probes {
+            hedges: new_policy().decide(&observation(ms(500), 1, 0)) == Action::Hedge,
+            keeps_asking: matches!(late(1, 0), Action::AskAgain(_)),
+            hedges_with_outstanding: [1, 5.min(leaves), leaves].map(|out| hedges(out, 0)),
+            budget_percent: stop.map(|n| 100.0 * f64::from(n) / f64::from(usual)),
+            fixed_budget: stop.filter(|n| *n > 0 && stops(usual / 2) == Some(*n)),
+            waits_at_budget: stop.is_some_and(|n| late(1, n) == Action::Wait),
+            keeps_own_count: {
+                let mut policy = new_policy();
+                (0..1_000).for_each(|_| _ = policy.decide(&observation(Time::ZERO, leaves, 0)));
+                let sent = (0..1_000).filter(|_| policy.decide(&observation(ms(500), 1, 0)) == Action::Hedge);
+                (1..1_000).contains(&sent.count())
+            },
+        }
+    }
+}

@@ -1,0 +1,416 @@
+//! Runs and measures a learner's answer, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::{MAX_EXTRA_PERCENT, NO_HEDGING, Names, Pair, Reported};
+use crate::knobs::{self, KNOBS};
+use crate::policy::Policy;
+use crate::probes::Probes;
+use crate::rules::{Hedge, NeverHedge, Settings};
+use crate::system::{Cell, CellRun, Totals};
+use design_kit::experiment::{Chosen, Experiment, ScenarioSpec, pool_runs};
+use design_kit::format::{fraction, percentage};
+use design_kit::lab::LabSettings;
+use design_kit::replay::{Replay, sentence};
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::replay::Lab;
+use judge::trial::Unfit;
+use judge::{Bound, Percent};
+use sim::{Time, ms};
+use std::ops::Deref;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The system under test. Only the queries in its last phase are measured.
+#[derive(Clone, Debug)]
+pub struct Setup {
+    /// The cell and its faults.
+    pub cell: Cell,
+    /// The learner's settings, in step `choose`.
+    pub chosen: Option<Chosen<Settings>>,
+}
+
+/// How long a page waits for suggestions. It ignores later responses.
+pub(crate) const PAGE_TIMEOUT: Time = ms(26);
+
+/// A policy and, in step `choose`, the settings that it was built from.
+pub type Candidate = (Box<dyn Policy>, Option<Chosen<Settings>>);
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of each phase.
+    pub phases: Vec<Totals>,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+impl Measured {
+    /// The results of the last phase, which objectives are checked on.
+    pub fn last_phase(&self) -> &Totals {
+        &self.phases[self.phases.len() - 1]
+    }
+
+    /// The results before the last phase, excluding the 500 ms warm-up.
+    pub fn before(&self) -> Totals {
+        let mut sum = Totals::default();
+        self.phases[1..self.phases.len() - 1]
+            .iter()
+            .for_each(|phase| sum.merge(phase));
+        sum
+    }
+
+    /// Formats a quantile of query latency.
+    pub fn format_latency(&self, quantile: f64) -> String {
+        format_time(self.last_phase().users.quantile(quantile))
+    }
+}
+
+/// The scenario's cell.
+pub(crate) fn cell(e: &Evidence) -> &Cell {
+    &e.scenario.system.cell
+}
+
+/// The answer's hedge budget as a percentage of original requests, if it has one.
+pub(crate) fn hedge_budget(e: &Evidence) -> Option<f64> {
+    let limit = match &e.scenario.system.chosen {
+        // Trust the probed budget only if the runs stayed within it.
+        None => e
+            .probes
+            .budget_percent
+            .filter(|limit| 100.0 * e.last_phase().extra() <= 1.1 * limit + 0.1),
+        Some(Chosen { settings: Settings { hedge: Hedge::After { budget, .. }, .. }, .. }) => Some(budget.0),
+        Some(_) => None,
+    };
+    limit.filter(|limit| *limit > 0.0 && (*limit < 100.0 || e.scenario.system.chosen.is_none()))
+}
+
+/// Whether that budget was used up, or nearly.
+pub(crate) fn budget_used_up(e: &Evidence) -> bool {
+    hedge_budget(e).is_some_and(|limit| 100.0 * e.last_phase().extra() >= 0.85 * limit)
+}
+
+/// Runs a cell with each of `runs` seeds and pools the results of each phase.
+pub fn pooled(runs: u64, cell: &Cell, mut policy: impl FnMut() -> Box<dyn Policy>) -> Vec<Totals> {
+    let run = |seed| CellRun::new(cell, policy(), seed).finish().totals();
+    pool_runs(runs, run)
+}
+
+impl sim::parts::Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.phases.merge(&other.phases);
+    }
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 5;
+    const MAX_RUNS: u64 = 20;
+
+    type System = Setup;
+    type Answer = Candidate;
+    type Trial = Trial;
+
+    /// Applies the chosen deadline, capped at the scenario's own.
+    fn configure(mut setup: Setup, answer: &dyn Fn() -> Candidate) -> Setup {
+        setup.chosen = answer().1;
+        if let Some(chosen) = &setup.chosen {
+            setup.cell.deadline = chosen.settings.deadline.clamp(ms(1), setup.cell.deadline);
+        }
+        setup
+    }
+
+    fn run(setup: &Setup, answer: &dyn Fn() -> Candidate, seed: u64) -> Measured {
+        let phases = CellRun::new(&setup.cell, answer().0, seed).finish().totals();
+        Measured { phases, ..Measured::default() }
+    }
+
+    fn probe(&mut self, setup: &Setup, answer: &dyn Fn() -> Candidate) {
+        self.probes = Probes::of(&setup.cell, &|| answer().0);
+    }
+
+    fn invalid_output(e: &Evidence) -> Option<Unfit> {
+        let Hedge::After { budget, .. } = e.scenario.system.chosen?.settings.hedge else {
+            return None;
+        };
+        let observed = format!("a hedge budget of {}%", budget.0);
+        let wanted = "the budget must be at least 0%";
+        (budget.0 < 0.0 || budget.0.is_nan()).then_some(Unfit {
+            observed,
+            wanted,
+            ask: "what percentage of the original requests may be hedged?",
+        })
+    }
+
+    fn question(e: &Evidence, unmet: &Objective) -> &'static str {
+        let exceeds_limit = hedge_budget(e).is_some_and(|limit| limit > MAX_EXTRA_PERCENT);
+        let (sent, keeps_own_count) = (100.0 * e.last_phase().extra(), e.probes.keeps_own_count);
+        if *unmet == EXTRA_REQUESTS && keeps_own_count {
+            "does your own counter count original requests, or every call to your policy? Over what period does it \
+             count?"
+        } else if *unmet == P99_LATENCY
+            && sent > 0.0
+            && 4.0 * sent < MAX_EXTRA_PERCENT
+            && e.last_phase().hedge_waits.quantile(0.5) < ms(30)
+        {
+            "what percentage of requests did you hedge, and what percentage are you allowed to hedge?"
+        } else if e.probes.fixed_budget.is_some() && budget_used_up(e) {
+            "how many requests does the root send per second, and how many of them are you allowed to hedge?"
+        } else if *unmet == EXTRA_REQUESTS && hedge_budget(e) == Some(100.0) {
+            "which two numbers does your budget check compare, and what happens to a fraction in integer division?"
+        } else if *unmet == EXTRA_REQUESTS && exceeds_limit {
+            "how does your hedge budget compare with the limit on extra requests?"
+        } else if *unmet == EXTRA_REQUESTS && cell(e).storm.is_some() && e.probes.budget_percent.is_none() {
+            "when every leaf is slower, how many requests exceed your hedge delay, and what stops you from hedging \
+             them all?"
+        } else if *unmet == P99_LATENCY && budget_used_up(e) {
+            "which requests used up your budget, and how much was left for the slowest requests?"
+        } else {
+            unmet.ask
+        }
+    }
+
+    /// Compares the answer with a policy that never hedges.
+    fn replay(scenario: &ScenarioSpec<Self::System>, answer: &dyn Fn() -> Candidate, seed: u64) -> Replay {
+        let cell = &scenario.system.cell;
+        let reported = Reported {
+            phase: cell.phases.len() - 1,
+            when: sentence(scenario.description),
+            caption: format!(
+                "Queries that arrived during the measured period, {}",
+                scenario.description
+            ),
+        };
+        let (policy, chosen) = answer();
+        let (label, subject) = match chosen {
+            Some(_) => ("your settings", "Your settings"),
+            None => ("your policy", "Your policy"),
+        };
+        let yours = Names { key: "yours", legend: "yours", column: label, label, subject };
+        let sides: [(Names, Box<dyn Policy>); 2] = [(NO_HEDGING, Box::new(NeverHedge)), (yours, policy)];
+        Pair::new(sides, cell.clone(), reported, seed).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        let knobs = e.scenario.knobs;
+        let Some(Chosen { settings, .. }) = &e.scenario.system.chosen else {
+            let otherwise = match e.scenario.key {
+                "after" => {
+                    "The lab runs a built-in policy instead of yours: hedging after 18 ms, with no limit. It also \
+                     reports on the storm itself, not on the period after it."
+                }
+                _ => "The lab runs a built-in policy instead of yours: hedging after 18 ms, with no limit.",
+            };
+            return Lab { knobs: Some(knobs.into()), otherwise: otherwise.into() };
+        };
+        let lab = knobs_for(&Settings { deadline: cell(e).deadline, ..*settings }).into_replay_lab("");
+        let knobs = lab
+            .knobs
+            .map(|chosen| format!("{chosen} {knobs}").trim_end().to_owned());
+        Lab { knobs, otherwise: lab.otherwise.trim_start().into() }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let t = e.last_phase();
+        let delay = match t.hedges {
+            0 => String::new(),
+            _ => format!(" (median hedge delay {})", format_time(t.hedge_waits.quantile(0.5))),
+        };
+        let mut summary = format!(
+            "the root hedged {:.1}% of leaf requests{delay}. Median query latency was {}, p99 was {}, and {} of \
+             responses were complete",
+            t.extra() * 100.0,
+            e.format_latency(0.5),
+            e.format_latency(0.99),
+            fraction(t.complete_share()),
+        );
+        if let Some(limit) = hedge_budget(e).filter(|limit| *limit > MAX_EXTRA_PERCENT || budget_used_up(e)) {
+            summary += &match e.probes.fixed_budget {
+                Some(number) => {
+                    format!(". Your budget for hedged requests is a fixed {number} per second, regardless of load")
+                }
+                None => format!(". Your budget is {}% of original requests", format_budget(limit)),
+            };
+            if e.probes.waits_at_budget && budget_used_up(e) && e.scenario.system.chosen.is_none() {
+                summary += ". A request that finds the budget used up is never hedged, because Wait is final";
+            }
+        }
+        // This applies only to policies. With settings, the deadline decides whether a request is ever hedged.
+        if t.hedges == 0 && e.scenario.system.chosen.is_none() {
+            if e.probes.keeps_asking {
+                summary += ". Your policy kept returning AskAgain, but it is called at most 50 times per request, at \
+                            least 1 ms apart";
+            } else if e.probes.hedges {
+                summary += ". Your policy would hedge a late request, but it was never called late enough: Wait is \
+                            final, and there are at most 50 calls per request";
+            }
+        }
+        summary
+    }
+}
+
+/// The lab settings that correspond to a service's settings.
+pub(crate) fn knobs_for(settings: &Settings) -> LabSettings {
+    let lab = LabSettings::new(&KNOBS).set(&knobs::DEADLINE, settings.deadline.as_ms());
+    match settings.hedge {
+        Hedge::Never => lab,
+        Hedge::After { delay, budget } => lab
+            .set(&knobs::HEDGE_DELAY, delay.as_ms())
+            .set(&knobs::HEDGE_BUDGET, budget.0.clamp(0.0, 100.0)),
+    }
+}
+
+/// Formats a hedge budget without trailing zeros.
+pub fn format_budget(limit: f64) -> String {
+    let text = format!("{limit:.2}");
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+/// Formats a time in milliseconds.
+pub fn format_time(t: Time) -> String {
+    let digits = usize::from(t < ms(100));
+    format!("{:.digits$} ms", t.as_ms())
+}
+
+pub(crate) static EXTRA_REQUESTS: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "extra_requests",
+        axis: Axis::Cost,
+        name: "extra requests",
+        success_share: false,
+        ask: "which of your hedged requests made a query faster, and which were wasted?",
+    },
+    measure: |e| Percent::of(e.last_phase().extra()),
+    to_number: |value| value.0,
+    format: |value, _| percentage(value),
+    phrase: "extra requests",
+};
+
+pub(crate) static P99_LATENCY: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "p99_latency",
+        axis: Axis::Performance,
+        name: "p99 latency",
+        success_share: false,
+        ask: "what are the slowest 1% of queries waiting for, and what could shorten that wait?",
+    },
+    measure: |e| e.last_phase().users.quantile(0.99),
+    to_number: Time::as_ms,
+    format: |value, _| format_time(value),
+    phrase: "p99 latency",
+};
+
+pub(crate) static COMPLETE_RESPONSES: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "complete_responses",
+        axis: Axis::Failure,
+        name: "complete responses",
+        success_share: true,
+        ask: "which results were still missing when the root had to respond, and how could they have arrived in time?",
+    },
+    measure: |e| Percent::of(e.last_phase().complete_share()),
+    to_number: |value| value.0,
+    format: |value, _| percentage(value),
+    phrase: "of responses were complete",
+};
+
+/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// Hedged requests, as a percentage of original requests.
+    pub fn extra_requests(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&EXTRA_REQUESTS, bound))
+    }
+
+    /// The time within which 99% of queries get a response, whether complete or partial.
+    pub fn p99_latency(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&P99_LATENCY, bound))
+    }
+
+    /// The percentage of responses that include results from every shard.
+    pub fn complete_responses(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&COMPLETE_RESPONSES, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::policy::{Action, Observation};
+    use crate::rules::HedgeAfter;
+    use crate::{DESIGN, choose, operate};
+    use design_kit::testing::assert_scenarios_replay;
+    use judge::percent;
+
+    fn hedge() -> Box<dyn Policy> {
+        Box::new(HedgeAfter { after: ms(18), budget: percent(6) })
+    }
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let operated = assert_scenarios_replay(operate::all_scenarios(), DESIGN.lab, &|| (hedge(), None));
+        let hedge = Hedge::After { delay: ms(18), budget: Percent(7.4) };
+        let settings = || choose::candidate(Settings { hedge, deadline: ms(555) }, false);
+        let chosen = assert_scenarios_replay(choose::all_scenarios(), DESIGN.lab, &settings);
+        for (scenario, replay) in operated.into_iter().chain(chosen) {
+            let summary = replay.summary;
+            assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
+        }
+    }
+
+    #[test]
+    fn the_budget_is_probed_at_the_scenarios_load() {
+        struct ByLoad;
+        impl Policy for ByLoad {
+            fn decide(&mut self, observation: &Observation) -> Action {
+                let allowed = if observation.requests_last_second < 15_000 {
+                    9
+                } else {
+                    5
+                };
+                match observation.waited {
+                    Time::ZERO => Action::AskAgain(ms(20)),
+                    _ if 100 * observation.hedges_last_second < allowed * observation.requests_last_second => {
+                        Action::Hedge
+                    }
+                    _ => Action::Wait,
+                }
+            }
+        }
+        let probes = |rate| Probes::of(&Cell { rate, ..Cell::default() }, &|| Box::new(ByLoad));
+        assert_eq!(
+            [100.0, 200.0].map(|rate| probes(rate).budget_percent),
+            [Some(9.0), Some(5.0)]
+        );
+        assert!(probes(200.0).waits_at_budget);
+    }
+
+    #[test]
+    fn a_replay_matches_a_single_run() {
+        let scenario = operate::every_leaf_slow().spec;
+        let run = CellRun::new(&scenario.system.cell, hedge(), 3).finish();
+        let complete = run.totals()[2].complete_share() * 100.0;
+        let replay = Measured::replay(&scenario, &|| (hedge(), None), 3);
+        let row = replay.table.rows.iter().find(|r| r[0] == "complete responses").unwrap();
+        assert_eq!(row[2], figures::number(complete, 1, "%"));
+        assert_ne!(row[1], row[2]);
+    }
+}
