@@ -1,4 +1,4 @@
-//! A server: slots, a queue without a bound, and what may be wrong with it.
+//! A server: a pool of workers with an unbounded queue, which may be faulty.
 
 use super::{Msg, System};
 use sim::parts::{Capacity, InFlight, Key, Pool};
@@ -16,17 +16,16 @@ pub struct Server {
     system: System,
     number: u32,
     pool: Pool<Job>,
-    /// Failed replies that are on their way out.
+    /// Errors that are waiting to be sent.
     failing: InFlight<(Id, Key)>,
-    /// Work begun on requests in the judged span, in all.
+    /// The total service time of the work that began in the measurement period.
     pub(super) worked: Time,
 }
 
-/// Kind of the timers for failed replies; those of the pool are below.
+/// The timer kind for sending an error. The pool's timers have kind 0.
 const FAILED: u16 = 1;
 
 impl Server {
-    /// The server of a number.
     pub(super) fn new(system: &System, number: u32) -> Server {
         Server {
             number,
@@ -56,13 +55,13 @@ impl Node for Server {
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<Msg>) {
         let Msg::Ask { key, mut work, luck } = msg else { return };
         let now = cx.now();
-        // A number below `errors` is an ordinary error. The rest, spread over 0 to 1 again, is the luck at a failing server.
+        // A draw below `errors` is a background error. Otherwise, rescale it to 0–1 and reuse it for the fault.
         if luck < self.system.errors {
             return self.fail(from, key, ms(1), cx);
         }
         let luck = (luck - self.system.errors) / (1.0 - self.system.errors);
         for fault in &self.system.faults {
-            if !fault.strikes(self.number, now) {
+            if !fault.affects(self.number, now) {
                 continue;
             }
             if luck < fault.fails {
@@ -100,7 +99,7 @@ impl Node for Server {
             .system
             .faults
             .iter()
-            .filter(|fault| fault.strikes(self.number, now));
+            .filter(|fault| fault.affects(self.number, now));
         let health = faults.map(|fault| match fault.fails {
             0.0 => Health::Slow,
             _ if fault.silent => Health::Silent,

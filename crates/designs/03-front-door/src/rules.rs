@@ -1,11 +1,11 @@
-//! The policies that are built in: the rules of the lab, and those that answers are held against.
+//! The built-in policies, which the lab shows and answers are compared with.
 
-use super::policy::{Answer, Choice, Counts, Fleet, Policy, Server, View, Weights};
+use crate::policy::{Answer, Choice, Counts, Fleet, Policy, Server, View, Weights};
 use sim::{Stream, Time};
 use std::cell::Cell;
 use std::rc::Rc;
 
-/// One after the other.
+/// Round robin.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct InTurn {
     next: usize,
@@ -19,7 +19,7 @@ impl Policy for InTurn {
     }
 }
 
-/// Any server, at random.
+/// Picks a server at random.
 #[derive(Clone, Copy, Debug)]
 pub struct AtRandom;
 
@@ -29,26 +29,26 @@ impl Policy for AtRandom {
     }
 }
 
-/// Which of several servers with equally few open requests is taken.
+/// How least connections breaks ties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ties {
-    /// Any of them, at random.
+    /// At random.
     Random,
-    /// The one that stands first in the list.
+    /// By list order.
     First,
 }
 
-/// The server with the fewest open requests.
+/// Least connections: picks the server with the fewest requests in flight.
 #[derive(Clone, Copy, Debug)]
 pub struct FewestOpen {
-    /// What decides between equals.
+    /// How ties are broken.
     pub ties: Ties,
-    /// Do errors of the last seconds count as open requests?
+    /// Whether recent errors count as requests in flight.
     pub count_errors: bool,
 }
 
 impl FewestOpen {
-    /// By open requests alone.
+    /// Plain least connections, without error counting.
     pub fn new(ties: Ties) -> FewestOpen {
         FewestOpen { ties, count_errors: false }
     }
@@ -56,16 +56,16 @@ impl FewestOpen {
 
 impl Policy for FewestOpen {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
-        let (mut best, mut fewest, mut equals) = (0, u32::MAX, 0);
+        let (mut best, mut fewest, mut tied) = (0, u32::MAX, 0);
         for (i, open) in view.open.iter().enumerate() {
             let errors = if self.count_errors { view.counts[i].errors } else { 0 };
             let open = open + errors;
             if open < fewest {
-                (best, fewest, equals) = (i, open, 1);
+                (best, fewest, tied) = (i, open, 1);
             } else if open == fewest && self.ties == Ties::Random {
-                equals += 1;
-                // The n-th of equals takes the place with chance 1/n, so that each has the same in the end.
-                if random.below(0, equals) == 0 {
+                tied += 1;
+                // Reservoir sampling: the n-th tied server wins with probability 1/n.
+                if random.below(0, tied) == 0 {
                     best = i;
                 }
             }
@@ -78,27 +78,27 @@ impl Policy for FewestOpen {
     }
 }
 
-/// The server with the fewest open requests of those that do well. Of those that do not, some are left out; the others get an equal share.
+/// Least connections with capped ejection. Failing servers beyond the cap get an equal share of the traffic.
 #[derive(Clone, Copy, Debug)]
 pub struct LeaveOutSome {
-    /// How many are left out at once, at most: fewer than the load can spare.
+    /// The maximum number of servers that are ejected at a time.
     pub most: u32,
 }
 
 impl Policy for LeaveOutSome {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
         let servers = 0..view.open.len();
-        let (failing, well): (Vec<usize>, Vec<usize>) = servers.partition(|i| fails(&view.counts[*i]));
+        let (failing, healthy): (Vec<usize>, Vec<usize>) = servers.partition(|i| fails(&view.counts[*i]));
         let kept = failing.get(self.most as usize..).unwrap_or_default();
-        let at = random.below(0, (well.len() + kept.len()).max(1) as u64) as usize;
+        let at = random.below(0, (healthy.len() + kept.len()).max(1) as u64) as usize;
         if let Some(server) = kept.get(at) {
             return Choice::Server(*server);
         }
-        let fewest = well.iter().map(|i| view.open[*i]).min();
-        let equals: Vec<usize> = well.into_iter().filter(|i| Some(view.open[*i]) == fewest).collect();
-        match equals.len() {
+        let fewest = healthy.iter().map(|i| view.open[*i]).min();
+        let tied: Vec<usize> = healthy.into_iter().filter(|i| Some(view.open[*i]) == fewest).collect();
+        match tied.len() {
             0 => Choice::Nobody,
-            n => Choice::Server(equals[random.below(0, n as u64) as usize]),
+            n => Choice::Server(tied[random.below(0, n as u64) as usize]),
         }
     }
 
@@ -107,15 +107,15 @@ impl Policy for LeaveOutSome {
     }
 }
 
-/// Did at least half of what came back from a server fail?
+/// Whether at least half of a server's recent requests failed.
 fn fails(counts: &Counts) -> bool {
     counts.errors > 0 && counts.errors >= counts.answers
 }
 
-/// The one with fewer open requests of a few that are drawn at random.
+/// Power of N choices: picks the server with the fewest requests in flight from a random sample.
 #[derive(Clone, Copy, Debug)]
 pub struct FewestOfSome {
-    /// How many different servers are drawn.
+    /// The sample size. Servers are sampled without replacement.
     pub drawn: u32,
 }
 
@@ -125,14 +125,14 @@ impl Policy for FewestOfSome {
         let (mut best, mut fewest) = (0, u32::MAX);
         let mut taken: Vec<u64> = Vec::with_capacity(self.drawn as usize);
         for k in 0..u64::from(self.drawn).min(servers) {
-            // The k-th of those that are left: skips the ones taken, which are kept in order.
+            // Sample from the remaining servers by skipping those already taken, which are kept sorted.
             let mut at = random.below(0, servers - k);
             for t in &taken {
                 at += u64::from(at >= *t);
             }
             let place = taken.partition_point(|t| *t < at);
             taken.insert(place, at);
-            // The order of drawing is random, so the first of equals is any of them.
+            // The sample is in random order, so keeping the first of several tied servers is fair.
             if view.open[at as usize] < fewest {
                 (best, fewest) = (at as usize, view.open[at as usize]);
             }
@@ -141,37 +141,37 @@ impl Policy for FewestOfSome {
     }
 }
 
-/// Something given as a weight that is none: not a number, infinite, or less than nothing.
+/// An invalid weight: NaN, infinite or negative.
 #[derive(Clone, Copy, Debug)]
 pub struct NoWeight {
-    /// Number of the server that it was given for, counted from 0.
+    /// The index of the server that it was returned for.
     pub server: usize,
     /// Time since the run began.
     pub at: Time,
-    /// What was given.
+    /// The invalid value.
     pub given: f64,
 }
 
-/// The first of these in some runs, if there was any.
+/// Records the first invalid weight, if there is one.
 pub type FirstNoWeight = Rc<Cell<Option<NoWeight>>>;
 
-/// In proportion to weights that are set anew once in a while.
+/// Weighted random selection, with weights that are updated periodically.
 pub struct ByWeight<W> {
     weights: W,
-    /// Sums of the weights up to each server.
-    sums: Vec<f64>,
-    no_weight: FirstNoWeight,
+    /// The cumulative weights.
+    cumulative: Vec<f64>,
+    invalid_weight: FirstNoWeight,
 }
 
 impl<W: Weights> ByWeight<W> {
-    /// With these weights.
+    /// Creates the policy.
     pub fn new(weights: W) -> Self {
         ByWeight::watched(weights, FirstNoWeight::default())
     }
 
-    /// With these weights, of which the first that is none is noted.
-    pub fn watched(weights: W, no_weight: FirstNoWeight) -> Self {
-        ByWeight { weights, sums: Vec::new(), no_weight }
+    /// Creates a policy that records its first invalid weight in `invalid_weight`.
+    pub fn watched(weights: W, invalid_weight: FirstNoWeight) -> Self {
+        ByWeight { weights, cumulative: Vec::new(), invalid_weight }
     }
 }
 
@@ -183,27 +183,31 @@ impl Weights for Answer {
 
 impl<W: Weights> Policy for ByWeight<W> {
     fn choose(&mut self, _: &View, random: &mut Stream) -> Choice {
-        let all = self.sums.last().copied().unwrap_or(0.0);
+        let all = self.cumulative.last().copied().unwrap_or(0.0);
         if all <= 0.0 {
             return Choice::Nobody;
         }
         let at = random.unit() * all;
-        Choice::Server(self.sums.partition_point(|s| *s <= at).min(self.sums.len() - 1))
+        Choice::Server(
+            self.cumulative
+                .partition_point(|s| *s <= at)
+                .min(self.cumulative.len() - 1),
+        )
     }
 
     fn refresh(&mut self, view: &View) {
-        let (servers, fleet) = seen(view);
+        let (servers, fleet) = weight_inputs(view);
         let mut sum = 0.0;
-        self.sums.clear();
+        self.cumulative.clear();
         for server in &servers {
             let weight = self.weights.weight(server, &fleet);
-            if !(weight.is_finite() && weight >= 0.0) && self.no_weight.get().is_none() {
+            if !(weight.is_finite() && weight >= 0.0) && self.invalid_weight.get().is_none() {
                 let found = NoWeight { server: server.number, at: view.now, given: weight };
-                self.no_weight.set(Some(found));
+                self.invalid_weight.set(Some(found));
             }
-            // Less than nothing, or no number at all, is nothing; more than a million is a million.
+            // Treat negative weights and NaN as zero, and cap weights at one million.
             sum += if weight > 0.0 { weight.min(1e6) } else { 0.0 };
-            self.sums.push(sum);
+            self.cumulative.push(sum);
         }
     }
 }
@@ -213,8 +217,8 @@ fn mean(counts: &Counts) -> Option<Time> {
     (replies > 0).then(|| counts.time / replies)
 }
 
-/// A view as weights see it.
-pub(super) fn seen(view: &View) -> (Vec<Server>, Fleet) {
+/// Converts a load balancer's view to the inputs of [`Weights::weight`].
+fn weight_inputs(view: &View) -> (Vec<Server>, Fleet) {
     let mut all = Counts::default();
     let mut failing = 0.0;
     for counts in view.counts {
@@ -240,7 +244,7 @@ pub(super) fn seen(view: &View) -> (Vec<Server>, Fleet) {
     (view.counts.iter().enumerate().map(server).collect(), fleet)
 }
 
-/// The same weight for all.
+/// Equal weights.
 #[derive(Clone, Copy, Debug)]
 pub struct AllAlike;
 
@@ -250,7 +254,7 @@ impl Weights for AllAlike {
     }
 }
 
-/// Nothing for every server that fails half of its requests, however many these are.
+/// Ejects every server that fails at least half of its requests, however many there are.
 #[derive(Clone, Copy, Debug)]
 pub struct WithoutFailing;
 
@@ -276,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn equals_are_drawn_alike_or_the_first_is_taken() {
+    fn ties_are_broken_at_random_or_by_list_order() {
         let open = [3, 1, 2, 1, 1];
         for server in [1, 3, 4] {
             assert!((share(&mut FewestOpen::new(Ties::Random), &open, server) - 0.333).abs() < 0.02);
@@ -285,7 +289,7 @@ mod tests {
     }
 
     #[test]
-    fn some_that_fail_are_left_out_and_the_others_get_an_equal_share() {
+    fn failing_servers_beyond_the_cap_get_an_equal_share() {
         let mut counts = [Counts { answers: 9, ..Counts::default() }; 5];
         for server in [0, 1, 2] {
             counts[server] = Counts { errors: 9, ..Counts::default() };
@@ -305,8 +309,8 @@ mod tests {
     }
 
     #[test]
-    fn of_some_that_differ_the_one_with_fewer_is_taken() {
-        // Server 1 is drawn in two of five, and wins; server 0 never does.
+    fn the_least_loaded_server_in_the_sample_wins() {
+        // Server 1 is in two samples out of five, and always wins. Server 0 never does.
         let open = [9, 0, 2, 3, 4];
         assert!((share(&mut FewestOfSome { drawn: 2 }, &open, 1) - 0.4).abs() < 0.02);
         assert_eq!(share(&mut FewestOfSome { drawn: 2 }, &open, 0), 0.0);
@@ -322,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_weight_that_is_none_is_noted() {
+    fn the_first_invalid_weight_is_recorded() {
         let counts = [Counts::default(); 3];
         let first = FirstNoWeight::default();
         let mut policy = ByWeight::watched(Open, first.clone());
@@ -333,7 +337,7 @@ mod tests {
     }
 
     #[test]
-    fn weights_spread_in_proportion_and_none_is_nobody() {
+    fn traffic_follows_the_weights_and_all_zero_rejects() {
         let counts = [Counts::default(); 3];
         let mut policy = ByWeight::new(Open);
         policy.refresh(&view(&[0, 2, 4], &counts));

@@ -1,8 +1,8 @@
-//! The front door: balancers that take requests, ask their policies where to send each, and tell users what came back.
+//! The load balancers, which send each request to the server that their policy picks and record the outcome.
 
 use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
-use crate::front_door::policy::{Choice, Counts, Policy, View};
+use crate::policy::{Choice, Counts, Policy, View};
 use sim::parts::{Arrivals, Client, Next, RetryPolicy, Window, slice_at};
 use sim::{Cx, Id, Node, NodeView, Stream, Time};
 
@@ -14,52 +14,51 @@ struct Request {
     judged: bool,
 }
 
-/// One balancer: what it knows of each server, and what decides for it.
+/// One load balancer, with its policy and its view of each server.
 struct Balancer {
     policy: Box<dyn Policy>,
-    /// Requests that it sent and that are not answered, for each server.
+    /// Its in-flight requests to each server.
     open: Vec<u32>,
-    /// The same, as old as its policy sees it.
-    seen: Vec<u32>,
-    /// What came back.
-    back: Vec<Window<Counts, 20>>,
-    /// Picks at random: a stream of its own, so that picking changes no request's luck.
+    /// The in-flight counts at the last refresh, which may be stale.
+    stale_open: Vec<u32>,
+    /// Each server's recent responses.
+    responses: Vec<Window<Counts, 20>>,
+    /// The policy's own random stream, so that its choices don't affect the workload.
     random: Stream,
 }
 
-/// What a timer is for; the client has its own.
+/// Timer tags. The client uses its own.
 const ARRIVAL: u64 = 0;
 const REFRESH: u64 = 1;
-const RENEW: u64 = 2;
+const REFRESH_COUNTS: u64 = 2;
 const END: u64 = 3;
 
-/// All balancers.
+/// All of the load balancers, as one node.
 pub struct Door {
     system: System,
     balancers: Vec<Balancer>,
     arrivals: Arrivals,
     gaps: Stream,
     seed: u64,
-    /// Who waits for the servers.
+    /// Tracks the requests in flight and their timeouts.
     client: Client<Request>,
     arrived: u64,
     counts: Vec<Counts>,
-    /// What was measured.
     pub(super) totals: Totals,
 }
 
-/// Requests draw from streams of this number and above.
+/// The first of the random streams that requests use.
 const FIRST_REQUEST: u64 = 1 << 32;
 
 impl Door {
-    /// The balancers of a system, each with a fresh policy.
+    /// Creates the load balancers, each with its own instance of the policy.
     pub(super) fn new(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> Door {
         let servers = system.servers as usize;
         let balancer = |number: u32| Balancer {
             policy: policy(),
             open: vec![0; servers],
-            seen: vec![0; servers],
-            back: vec![Window::new(system.window); servers],
+            stale_open: vec![0; servers],
+            responses: vec![Window::new(system.window); servers],
             random: Stream::new(seed, u64::MAX - 1 - u64::from(number)),
         };
         Door {
@@ -75,15 +74,15 @@ impl Door {
         }
     }
 
-    /// Lets policies that work with weights set them anew.
+    /// Lets weighted policies update their weights.
     fn refresh(&mut self, cx: &mut Cx<Msg>) {
         let now = cx.now();
         for balancer in &mut self.balancers {
-            for (counts, back) in self.counts.iter_mut().zip(&mut balancer.back) {
-                *counts = back.sum(now);
+            for (counts, responses) in self.counts.iter_mut().zip(&mut balancer.responses) {
+                *counts = responses.sum(now);
             }
             let (counts, system) = (&self.counts, &self.system);
-            let check = |server: usize| !(system.check_sees && system.struck(server as u32, now));
+            let check = |server: usize| !(system.check_sees && system.is_faulty(server as u32, now));
             balancer
                 .policy
                 .refresh(&View { now, open: &balancer.open, counts, check: &check });
@@ -91,33 +90,33 @@ impl Door {
         cx.set_timer(self.system.refresh, REFRESH);
     }
 
-    /// Renews what policies see of the open requests.
-    fn renew(&mut self, cx: &mut Cx<Msg>) {
+    /// Refreshes the in-flight counts that policies see.
+    fn refresh_counts(&mut self, cx: &mut Cx<Msg>) {
         if self.system.renewed > Time::ZERO {
             for balancer in &mut self.balancers {
-                balancer.seen.copy_from_slice(&balancer.open);
+                balancer.stale_open.copy_from_slice(&balancer.open);
             }
-            cx.set_timer(self.system.renewed, RENEW);
+            cx.set_timer(self.system.renewed, REFRESH_COUNTS);
         }
     }
 
     fn arrive(&mut self, cx: &mut Cx<Msg>) {
         let now = cx.now();
-        let mut luck = Stream::new(self.seed, FIRST_REQUEST + self.arrived);
+        let mut random = Stream::new(self.seed, FIRST_REQUEST + self.arrived);
         self.arrived += 1;
-        // Three draws a request, whatever comes of it.
-        let number = luck.below(0, self.system.balancers.into()) as usize;
-        let work = luck.exponential(self.system.work);
-        let luck = luck.unit();
+        // Make the same three draws for every request, whatever its outcome.
+        let number = random.below(0, self.system.balancers.into()) as usize;
+        let work = random.exponential(self.system.work);
+        let luck = random.unit();
         let judged = (self.system.judged.0..self.system.judged.1).contains(&now);
         self.slice(now).requests += 1;
         self.totals.requests += u64::from(judged);
         let balancer = &mut self.balancers[number];
         let fresh = self.system.renewed == Time::ZERO;
-        let open = if fresh { &balancer.open } else { &balancer.seen };
+        let open = if fresh { &balancer.open } else { &balancer.stale_open };
         if balancer.policy.needs_counts() {
-            for (counts, back) in self.counts.iter_mut().zip(&mut balancer.back) {
-                *counts = back.sum(now);
+            for (counts, responses) in self.counts.iter_mut().zip(&mut balancer.responses) {
+                *counts = responses.sum(now);
             }
         }
         let check = |_: usize| true;
@@ -133,27 +132,27 @@ impl Door {
         cx.send(1 + server as Id, Msg::Ask { key, work, luck });
     }
 
-    fn over(&mut self, request: Request, ending: Ending, now: Time) {
+    fn complete(&mut self, request: Request, outcome: Outcome, now: Time) {
         let Request { began, balancer, server, judged } = request;
         let took = now - began;
         let balancer = &mut self.balancers[balancer];
         balancer.open[server] -= 1;
-        let answered = ending == Ending::Answered;
+        let answered = outcome == Outcome::Answered;
         let one = Counts { answers: answered.into(), errors: (!answered).into(), time: took };
-        balancer.back[server].count(now, |counts| counts.merge(&one));
+        balancer.responses[server].count(now, |counts| counts.merge(&one));
         if answered {
             self.slice(began).answered += 1;
         }
         if !judged {
             return;
         }
-        match ending {
-            Ending::Answered => {
+        match outcome {
+            Outcome::Answered => {
                 self.totals.answered += 1;
                 self.totals.users.record(took);
             }
-            Ending::Failed => self.totals.errors += 1,
-            Ending::TimedOut => self.totals.timed_out += 1,
+            Outcome::Failed => self.totals.errors += 1,
+            Outcome::TimedOut => self.totals.timed_out += 1,
         }
         self.totals.lost[server] += u64::from(!answered);
     }
@@ -169,21 +168,21 @@ impl Node for Door {
     fn start(&mut self, cx: &mut Cx<Msg>) {
         cx.set_timer(self.system.end + self.system.time_out, END);
         self.refresh(cx);
-        self.renew(cx);
+        self.refresh_counts(cx);
         self.arrivals.schedule(&mut self.gaps, ARRIVAL, cx);
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
-        // What comes after the time-out finds nobody.
+        // The client ignores responses that arrive after the timeout.
         match msg {
             Msg::Answer(key) => {
                 if let Some(request) = self.client.answered(key, cx) {
-                    self.over(request, Ending::Answered, cx.now());
+                    self.complete(request, Outcome::Answered, cx.now());
                 }
             }
             Msg::Error(key) => {
                 if let Next::GiveUp(request) = self.client.failed(key, cx) {
-                    self.over(request, Ending::Failed, cx.now());
+                    self.complete(request, Outcome::Failed, cx.now());
                 }
             }
             Msg::Ask { .. } => {}
@@ -197,11 +196,11 @@ impl Node for Door {
                 self.arrivals.schedule(&mut self.gaps, ARRIVAL, cx);
             }
             REFRESH => self.refresh(cx),
-            RENEW => self.renew(cx),
+            REFRESH_COUNTS => self.refresh_counts(cx),
             END => cx.stop(),
             tag => {
                 if let Next::GiveUp(request) = self.client.timer(tag, cx) {
-                    self.over(request, Ending::TimedOut, cx.now());
+                    self.complete(request, Outcome::TimedOut, cx.now());
                 }
             }
         }
@@ -218,7 +217,7 @@ impl Node for Door {
 
 /// How a request ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Ending {
+enum Outcome {
     Answered,
     Failed,
     TimedOut,

@@ -1,15 +1,15 @@
-//! Published results, simulated again: the ledger calls these as it calls the closed forms.
+//! Simulations of published results, which the ledger recomputes.
 
-use super::rules::FewestOfSome;
-use super::system::{System, SystemRun};
-use crate::lab::SEED;
+use crate::rules::FewestOfSome;
+use crate::system::{System, SystemRun};
+use design_kit::lab::SEED;
 use models::{Model, exactly, input, output};
 use sim::{Stream, Time, ms, secs};
 
 /// The experiments of this design.
 pub static ALL: &[Model] = &[CHOICES, SUBSETS, HASHED];
 
-/// Mean time in mean services when each request goes to the shortest of `choices` queues out of `servers`.
+/// Mean latency, in mean service times, when each request joins the shortest of `choices` randomly sampled queues.
 fn mean_time(servers: u32, load: f64, choices: u32) -> f64 {
     let judged = (secs(200), secs(600));
     let system = System {
@@ -66,8 +66,8 @@ pub const CHOICES: Model = Model {
     },
 };
 
-/// Clients and backends, and how many of the backends each client draws; gives the least and the most connections of a backend,
-/// as shares of the mean, averaged over runs.
+/// The fewest and the most connections to any backend, relative to the mean and averaged over runs, when each client
+/// connects to a random `share` of the backends.
 fn random_subsets(clients: u32, backends: u32, share: f64, runs: u64) -> [f64; 2] {
     let drawn = (f64::from(backends) * share).round() as usize;
     let mean = f64::from(clients) * drawn as f64 / f64::from(backends);
@@ -77,7 +77,7 @@ fn random_subsets(clients: u32, backends: u32, share: f64, runs: u64) -> [f64; 2
         let mut connections = vec![0_u32; backends as usize];
         let mut order: Vec<usize> = (0..backends as usize).collect();
         for _ in 0..clients {
-            // The first part of a shuffle.
+            // A partial Fisher–Yates shuffle.
             for i in 0..drawn {
                 let j = random.below(i as u64, order.len() as u64) as usize;
                 order.swap(i, j);
@@ -92,7 +92,8 @@ fn random_subsets(clients: u32, backends: u32, share: f64, runs: u64) -> [f64; 2
     sums.map(|s| s / runs.max(1) as f64)
 }
 
-/// *Site Reliability Engineering*, chapter 20: connections of the least and the most loaded backend with random subsets.
+/// *Site Reliability Engineering*, chapter 20: connections of the least and the most loaded backend with random
+/// subsets.
 pub const SUBSETS: Model = Model {
     id: "front_door.subsets",
     title: "Connections per backend when each client picks a random subset",
@@ -121,8 +122,8 @@ pub const SUBSETS: Model = Model {
     },
 };
 
-/// A table whose entries each go to a backend drawn at random, as rendezvous hashing gives it: how much more than the mean the
-/// largest share is, averaged over runs.
+/// How far the largest backend's share exceeds the mean, averaged over runs, when each table entry goes to a random
+/// backend, as with rendezvous hashing.
 fn hashed_table(backends: u32, entries: u32, runs: u64) -> f64 {
     let mut sum = 0.0;
     for run in 0..runs {
@@ -137,7 +138,7 @@ fn hashed_table(backends: u32, entries: u32, runs: u64) -> f64 {
     sum / runs.max(1) as f64
 }
 
-/// *Maglev*, section 5.3: how much more than its share the fullest backend has when each entry of the table is hashed by itself.
+/// *Maglev*, section 5.3: the busiest backend's excess over the mean when table entries are hashed independently.
 pub const HASHED: Model = Model {
     id: "front_door.hashed_table",
     title: "Headroom needed by the busiest backend when table entries are hashed independently",

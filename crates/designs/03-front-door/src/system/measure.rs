@@ -1,4 +1,4 @@
-//! What is measured about a run.
+//! The measurements of a run.
 
 pub use sim::parts::ratio;
 use sim::parts::slices_between;
@@ -7,41 +7,41 @@ use sim::{Latencies, Time, secs};
 /// Length of a slice.
 pub(super) const SLICE: Time = secs(1);
 
-/// What became of the requests of one second.
+/// The outcomes of the requests sent in one second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slice {
-    /// Requests that users made.
+    /// Requests sent.
     pub requests: u64,
-    /// Of these, the ones that were answered in time.
+    /// Requests that succeeded within the timeout.
     pub answered: u64,
 }
 
-/// What was measured, over one run or several.
+/// The measurements of one or more runs.
 #[derive(Clone, Debug, Default)]
 pub struct Totals {
-    /// Runs in it.
+    /// The number of runs.
     pub runs: u64,
-    /// Requests of the judged span.
+    /// Requests sent in the measurement period.
     pub requests: u64,
-    /// Of these, answered in time.
+    /// Requests that succeeded within the timeout.
     pub answered: u64,
-    /// Answered with an error.
+    /// Requests that returned an error.
     pub errors: u64,
-    /// Not answered within the time-out.
+    /// Requests that timed out.
     pub timed_out: u64,
-    /// Not sent to any server, since every weight was zero.
+    /// Requests that were rejected because every weight was zero.
     pub turned_away: u64,
-    /// Requests of the judged span that each server was sent.
+    /// Requests sent to each server.
     pub sent: Vec<u64>,
-    /// Of these, the ones that failed.
+    /// Failed requests, by server.
     pub lost: Vec<u64>,
-    /// How long users waited who were answered.
+    /// The latencies of successful requests.
     pub users: Latencies,
-    /// Second by second, over the whole run.
+    /// The outcomes in each second of the whole run.
     pub slices: Vec<Slice>,
-    /// Work begun in the judged span.
+    /// The total service time of the work that began in the measurement period.
     pub worked: Time,
-    /// Length of the judged span, as far as the run has come.
+    /// The length of the measurement period so far.
     pub span: Time,
 }
 
@@ -62,32 +62,32 @@ sim::merge!(Totals {
 });
 
 impl Totals {
-    /// Share of the users who got an error, or no answer in time, 0 to 1.
+    /// The fraction of requests that failed, timed out or were rejected.
     pub fn failed(&self) -> f64 {
-        ratio(self.errors + self.timed_out + self.turned_away, self.decided())
+        ratio(self.errors + self.timed_out + self.turned_away, self.completed())
     }
 
-    /// Share of the users who were answered in time.
+    /// The fraction of requests that succeeded within the timeout.
     pub fn served(&self) -> f64 {
-        ratio(self.answered, self.decided())
+        ratio(self.answered, self.completed())
     }
 
-    /// Requests of which it is known how they ended.
-    fn decided(&self) -> u64 {
+    /// Requests whose outcome is known.
+    fn completed(&self) -> u64 {
         self.answered + self.errors + self.timed_out + self.turned_away
     }
 
-    /// Share of the requests that one server was sent, 0 to 1.
+    /// The fraction of requests that were sent to one server.
     pub fn share(&self, server: usize) -> f64 {
         ratio(self.sent.get(server).copied().unwrap_or(0), self.sent.iter().sum())
     }
 
-    /// Slots at work, on average over the judged span.
+    /// The mean number of busy workers in the measurement period.
     pub fn busy_slots(&self) -> f64 {
         self.worked.as_secs() / self.span.as_secs().max(1e-9)
     }
 
-    /// Share of the users of a span of whole seconds who were answered in time.
+    /// The success rate of the requests sent in a range of whole seconds, from 0 to 1.
     pub fn served_between(&self, from: Time, to: Time) -> f64 {
         let mut sum = Slice::default();
         slices_between(&self.slices, SLICE, from, to)

@@ -1,11 +1,9 @@
-//! Design 03 behaves as its chapter says, whatever the policy.
+//! Checks that design 03 behaves as its chapter says.
 
-use designs::front_door::policy::Policy;
-use designs::front_door::rules::{
-    AllAlike, AtRandom, ByWeight, FewestOfSome, FewestOpen, InTurn, Ties, WithoutFailing,
-};
-use designs::front_door::system::{Fault, System, SystemRun, Totals};
-use designs::front_door::{Answer, Claim, Expect, Fleet, Limit, Quantity, Server, Weights, operate};
+use front_door_design::policy::Policy;
+use front_door_design::rules::{AllAlike, AtRandom, ByWeight, FewestOfSome, FewestOpen, InTurn, Ties, WithoutFailing};
+use front_door_design::system::{Fault, System, SystemRun, Totals};
+use front_door_design::{Answer, Claim, DESIGN, Expect, Fleet, Limit, Quantity, Server, Weights, operate};
 use judge::{Percent, Verdict, at_least, at_most, percent};
 use sim::{Time, ms, secs};
 
@@ -25,6 +23,13 @@ fn failing(load: f64, takes: Time) -> System {
     let fault = Fault { takes, from: Time::ZERO, ..Fault::FAST };
     let judged = (secs(2), secs(20));
     System { load, faults: vec![fault], judged, end: judged.1, ..System::default() }
+}
+
+/// A value that the brief gives.
+fn given(key: &str) -> f64 {
+    let givens = DESIGN.manifest().unwrap().given;
+    let found = givens.iter().find(|given| given.key == key);
+    found.unwrap_or_else(|| panic!("the brief has no value `{key}`")).value
 }
 
 #[test]
@@ -52,7 +57,7 @@ fn policies_run_on_the_same_requests() {
 }
 
 #[test]
-fn every_request_ends_in_one_way() {
+fn every_request_has_exactly_one_outcome() {
     let silent = Fault { silent: true, ..Fault::FAST };
     let slow = Fault { first: 4, servers: 3, fails: 0.2, slower: 5.0, ..Fault::FAST };
     for faults in [vec![], vec![silent], vec![Fault::FAST, slow]] {
@@ -68,15 +73,15 @@ fn every_request_ends_in_one_way() {
 }
 
 #[test]
-fn equal_open_requests_are_shares_in_proportion_to_one_over_the_time() {
-    // Errors that take half the time of an answer, at a load that keeps many open.
+fn least_connections_shares_are_inversely_proportional_to_latency() {
+    // Errors take half as long as successes, and the load keeps many requests in flight.
     let t = run(&failing(0.9, ms(49)), &mut fewest, 1);
     let formula = models::balancing::least_connections_share(20, 0.101, 0.050);
     assert!((t.share(0) / formula - 1.0).abs() < 0.12, "{} {formula}", t.share(0));
 }
 
 #[test]
-fn two_drawn_bound_the_share_and_counting_errors_ends_the_sink() {
+fn two_choices_limit_the_black_hole_and_error_counting_removes_it() {
     let system = failing(0.8, ms(1));
     assert!(run(&system, &mut fewest, 1).share(0) > 0.4);
     assert!(run(&system, &mut || Box::new(FewestOfSome { drawn: 2 }), 1).share(0) < 0.11);
@@ -84,7 +89,7 @@ fn two_drawn_bound_the_share_and_counting_errors_ends_the_sink() {
 }
 
 #[test]
-fn leaving_out_pays_while_the_others_can_carry_it() {
+fn ejection_helps_only_while_the_rest_can_carry_the_load() {
     let served = |servers: u32, without: bool| {
         let faults = vec![Fault { servers, ..Fault::FAST }];
         let system = System { faults, judged: (secs(10), secs(30)), ..System::default() };
@@ -102,8 +107,7 @@ fn leaving_out_pays_while_the_others_can_carry_it() {
 }
 
 #[test]
-fn the_system_is_the_briefs() {
-    let given = super::givens(&designs::front_door::DESIGN);
+fn the_defaults_match_the_brief() {
     let s = System::default();
     assert_eq!(f64::from(s.servers), given("servers"));
     assert_eq!(s.slots as f64, given("slots"));
@@ -116,7 +120,7 @@ fn the_system_is_the_briefs() {
     assert_eq!(Fault::FAST.takes.as_ms(), given("error_takes"));
 }
 
-/// Weights that need no memory.
+/// Stateless weights.
 struct By(fn(&Server, &Fleet) -> f64);
 
 impl Weights for By {
@@ -141,11 +145,11 @@ fn half(answer: fn() -> Answer) -> Verdict {
 }
 
 #[test]
-fn nobody_is_told_of_red_checks_where_all_are_green() {
+fn red_checks_are_blamed_only_when_checks_are_red() {
     let answer = || -> Answer {
         Box::new(By(|server, fleet| match server {
             s if !s.check_ok => 0.0,
-            s if s.errors > s.answers && fleet.failing < 6.0 => 0.01, // one that fails alone
+            s if s.errors > s.answers && fleet.failing < 6.0 => 0.01, // An isolated failure.
             _ => 1.0,
         }))
     };
@@ -159,16 +163,18 @@ fn nobody_is_told_of_red_checks_where_all_are_green() {
 }
 
 #[test]
-fn equal_weights_are_told_what_they_do_in_each_situation() {
-    let alike = || -> Answer { Box::new(AllAlike) };
-    // Nothing fails there by itself.
-    assert_eq!(slow(alike).belief, None);
-    let fast = operate::one_fails_fast().run(alike).error_rate(at_most(percent(1)));
+fn equal_weights_are_blamed_only_when_a_server_fails() {
+    let equal_weights = || -> Answer { Box::new(AllAlike) };
+    // No server returns errors in this scenario.
+    assert_eq!(slow(equal_weights).belief, None);
+    let fast = operate::one_fails_fast()
+        .run(equal_weights)
+        .error_rate(at_most(percent(1)));
     assert_eq!(fast.verdict().belief.as_deref(), Some("equal_is_fair"));
 }
 
 #[test]
-fn an_interval_that_no_weights_can_miss_is_refused() {
+fn an_interval_that_no_weights_can_miss_is_rejected() {
     fn claim(low: u64, high: u64) -> Claim {
         Claim {
             binding: Limit::Workers,
@@ -179,28 +185,32 @@ fn an_interval_that_no_weights_can_miss_is_refused() {
             reverses_when: (Quantity::FailingServers, 8.0),
         }
     }
-    let alike = || -> Answer { Box::new(AllAlike) };
-    let v = operate::claim_of(alike, || claim(500, 1_000)).verdict();
+    let equal_weights = || -> Answer { Box::new(AllAlike) };
+    let v = operate::claim_of(equal_weights, || claim(500, 1_000)).verdict();
     assert!(v.instead.contains("no weights could miss this interval"), "{v:?}");
-    let v = operate::claim_of(alike, || claim(500, 900)).verdict();
+    let v = operate::claim_of(equal_weights, || claim(500, 900)).verdict();
     assert!(!v.instead.contains("no weights"), "{v:?}");
 }
 
 #[test]
-fn a_server_that_was_never_forgotten_shows_no_belief_about_silence() {
-    // Who fails keeps enough to be heard of: what goes wrong is that half of the servers are left out.
+fn starvation_is_not_blamed_when_no_server_was_starved() {
+    // Failing servers keep enough traffic to be observed. The real mistake is ejecting half of the servers.
     let v = half(|| {
-        Box::new(By(|server, fleet| match () {
-            () if server.answers + server.errors == 0.0 && fleet.answers > 0.0 => 0.0,
-            () if server.errors > server.answers => 0.02,
-            () => 1.0,
+        Box::new(By(|server, fleet| {
+            if server.answers + server.errors == 0.0 && fleet.answers > 0.0 {
+                0.0
+            } else if server.errors > server.answers {
+                0.02
+            } else {
+                1.0
+            }
         }))
     });
     assert_eq!(v.belief.as_deref(), Some("errors_are_ones_own"), "{v}");
 }
 
 #[test]
-fn weights_that_run_after_open_requests_hold_no_slow_server_for_sick() {
+fn weighting_by_in_flight_requests_is_not_diagnosed_as_avoiding_slow_servers() {
     let v = slow(|| {
         Box::new(By(|server, fleet| {
             if server.answers + server.errors == 0.0 && fleet.answers > 0.0 {

@@ -2,19 +2,11 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Limit};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Expect, Limit};
 use judge::{Bound, Percent};
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::{
-        one_hangs as one_is_silent, rolling_restart as one_after_the_other, steady_state as an_ordinary_day,
-    };
-}
 
 impl Limit {
     #[doc(hidden)]
@@ -42,19 +34,16 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn users_failing(self, bound: Bound<Percent>) -> Self {
         self.error_rate(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn users_served(self, bound: Bound<Percent>) -> Self {
         self.success_rate(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn users_p99(self, bound: Bound<Time>) -> Self {
         self.latency_p99(bound)
     }

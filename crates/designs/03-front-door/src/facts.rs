@@ -1,17 +1,17 @@
-//! Numbers of the chapter beside those that its text reads off a run of the lab: what the worksheet asks.
+//! The numbers that the design's pages quote by key.
 
-use super::lab::{LAB, shown};
-use super::rules::AtRandom;
-use super::system::{SystemRun, Totals};
-use crate::lab::{Fact, SEED, answered};
+use crate::lab::{LAB, system_with};
+use crate::rules::AtRandom;
+use crate::system::{SystemRun, Totals};
+use design_kit::lab::{Fact, SEED, worksheet_answers};
 
-/// Minutes that are pooled where one is too short: at a load of 90 % a queue stays long for seconds, and a minute sees few such times.
+/// The number of one-minute runs to pool. At 90% load, queues stay long for seconds, so one run is too noisy.
 const MINUTES: u64 = 12;
 
-/// The users' p99 at random and a load of 90 %: of all minutes together, of the shortest and of the longest.
+/// The p99 latency with random selection at 90% load: for all runs pooled, and for the best and the worst run.
 fn random_p99() -> [Fact; 3] {
     let (mut all, mut least, mut most) = (Totals::default(), f64::INFINITY, 0.0_f64);
-    let system = shown("run_lasts=60 fault=none load=90");
+    let system = system_with("run_lasts=60 fault=none load=90");
     let p99 = |minutes: &Totals| minutes.users.quantile(0.99).as_ms();
     for seed in SEED..SEED + MINUTES {
         let minute = SystemRun::new(&system, &mut || Box::new(AtRandom), seed)
@@ -31,14 +31,14 @@ fn random_p99() -> [Fact; 3] {
     ]
 }
 
-/// Every number that the debrief prints: no more than the answers.
+/// All of the design's facts. The debrief quotes only the worksheet's answers.
 pub fn all() -> Vec<Fact> {
     answers()
 }
 
 /// The facts that answer the worksheet's questions.
 pub fn answers() -> Vec<Fact> {
-    let mut out = answered(&LAB);
+    let mut out = worksheet_answers(&LAB);
     out.extend(random_p99());
     out
 }
@@ -47,27 +47,31 @@ pub fn answers() -> Vec<Fact> {
 mod tests {
     use super::*;
 
-    /// Share of the users of M/M/8 at a load of 90 % who wait for longer than so many seconds, of those who have their answer within the
-    /// time-out of 1 s.
+    /// The fraction of successful requests that take longer than `than` seconds, in an M/M/8 queue at 90% load with a 1
+    /// s timeout.
     ///
     /// Source: Erlang C for the wait, and an exponential service after it (Harchol-Balter 2013, chapter 14).
-    fn later(than: f64) -> f64 {
+    fn slower_than(than: f64) -> f64 {
         let (slots, offered, work) = (8.0_f64, 7.2, 0.1);
         let waits = models::queueing::erlang_c(8, offered).unwrap();
         let spare = slots - 1.0 - offered;
-        let there_and_back = 0.001;
-        let later = |t: f64| {
-            let t = (t - there_and_back) / work;
+        let round_trip = 0.001;
+        let slower_than = |t: f64| {
+            let t = (t - round_trip) / work;
             libm::exp(-t) * (1.0 + waits * (1.0 - libm::exp(-t * spare)) / spare)
         };
-        (later(than) - later(1.0)) / (1.0 - later(1.0))
+        (slower_than(than) - slower_than(1.0)) / (1.0 - slower_than(1.0))
     }
 
     #[test]
-    fn a_random_choice_makes_twenty_queues_of_their_own() {
+    fn random_selection_matches_independent_queues() {
         let [all, ..] = random_p99();
-        // A twentieth more or less of the time is a third more or less of such a share.
-        let later = later(all.value / 1e3);
-        assert!((0.0075..0.0135).contains(&later), "{} ms: {later}", all.value);
+        // A 5% error in the latency changes this fraction by about a third.
+        let slower_than = slower_than(all.value / 1e3);
+        assert!(
+            (0.0075..0.0135).contains(&slower_than),
+            "{} ms: {slower_than}",
+            all.value
+        );
     }
 }

@@ -1,57 +1,65 @@
-//! Two policies on the same requests, side by side: what the lab and a replay draw.
+//! Presents two policies on the same requests, for the lab and for replays.
 
-use super::system::{System, SystemRun, Totals, ratio};
-use crate::beside::side_by_side;
-use crate::lab::{Drawn, Fact, Table, View, measured};
+use crate::system::{System, SystemRun, Totals, ratio};
+use design_kit::comparison::{Side, progress_until};
+use design_kit::lab::{Chart, Column, Fact, Table, View};
+use design_kit::playback::Playable;
+use design_kit::{Axis, Comparison};
 use figures::{About, Columns, TimeSeries, number};
 use sim::{Latencies, Time, secs};
 
-struct Side {
-    name: &'static str,
-    run: SystemRun,
-}
-
-/// Two policies and what is reported about them.
-pub(super) struct Pair {
-    sides: [Side; 2],
+/// Two policies, run on the same requests.
+pub(crate) struct Pair {
+    sides: [Side<SystemRun>; 2],
     system: System,
 }
 
-side_by_side!(|pair| pair.system.end, |s| s.name, |s| s.name);
-
-impl Pair {
-    /// Two runs of a system, each with the name of its policy.
-    pub(super) fn new(sides: [(&'static str, SystemRun); 2], system: System) -> Pair {
-        Pair { sides: sides.map(|(name, run)| Side { name, run }), system }
+impl Comparison for Pair {
+    fn runs(&mut self) -> [&mut dyn Playable; 2] {
+        self.sides.each_mut().map(|side| &mut *side.run as &mut dyn Playable)
     }
 
-    /// What they show.
-    pub(super) fn view(&self) -> View {
+    fn names(&self) -> [&'static str; 2] {
+        self.sides.each_ref().map(|side| side.name)
+    }
+
+    fn progress(&self) -> f64 {
+        progress_until(self.sides.each_ref().map(|side| side.run.now()), self.system.end)
+    }
+
+    fn view(&self) -> View {
         let totals = self.sides.each_ref().map(|side| side.run.totals());
         View {
             summary: self.summary(&totals),
             charts: vec![
-                Drawn::new(
+                Chart::new(
                     "shares",
                     "Each server's share of all requests. The faint line marks an equal share.",
                     self.shares(&totals),
                 ),
-                Drawn::new("served", "The success rate in each second.", self.served(&totals)),
+                Chart::new("served", "The success rate in each second.", self.served(&totals)),
             ],
             facts: self.facts(&totals),
             table: self.table(&totals),
         }
     }
+}
 
-    /// The servers that the first fault strikes, as the page counts them: from 1.
+impl Pair {
+    /// Takes two runs of a system, each with the name of its policy.
+    pub(crate) fn new(sides: [(&'static str, SystemRun); 2], system: System) -> Pair {
+        Pair { sides: sides.map(|(name, run)| Side { name, run }), system }
+    }
+
+    /// The indices of the servers that the first fault affects.
     fn broken(&self) -> Vec<usize> {
         let fault = self.system.faults.first();
         let all = fault.map_or(0..0, |f| f.first..(f.first + f.servers).min(self.system.servers));
         all.map(|i| i as usize).collect()
     }
 
-    /// Share of the requests that the broken servers were sent together; the first server's where none is broken.
-    fn drawn(&self, t: &Totals) -> f64 {
+    /// The fraction of requests sent to the broken servers, or to the first server if none is broken.
+    fn broken_share(&self, t: &Totals) -> f64 {
         match self.broken() {
             none if none.is_empty() => t.share(0),
             broken => broken.iter().map(|i| t.share(*i)).sum(),
@@ -64,37 +72,78 @@ impl Pair {
         }
         let [a, b] = [0, 1].map(|i| {
             let (t, name) = (&totals[i], self.sides[i].name);
-            let drawn = number(100.0 * self.drawn(t), 1, "%");
+            let broken_share = number(100.0 * self.broken_share(t), 1, "%");
             let failed = number(100.0 * t.failed(), 2, "%");
             let whose = match self.broken().len() {
                 0 => "server 1 gets",
                 1 => "the broken server gets",
                 _ => "the broken servers together get",
             };
-            format!("With “{name}”, {whose} {drawn} of the requests, and the error rate is {failed}.")
+            format!("With “{name}”, {whose} {broken_share} of the requests, and the error rate is {failed}.")
         });
         if a == b { a } else { format!("{a} {b}") }
     }
 
     fn facts(&self, totals: &[Totals; 2]) -> Vec<Fact> {
         let mut facts = Vec::new();
-        for (i, key) in ["chosen", "other"].into_iter().enumerate() {
-            let (t, name) = (&totals[i], self.sides[i].name);
-            let drawn = self.drawn(t);
-            // Where nothing was sent there: one in more than all.
-            let one_in = (1.0 / drawn).min(t.requests as f64 + 1.0);
+        for (i, t) in totals.iter().enumerate() {
+            let name = self.sides[i].name;
+            let broken_share = self.broken_share(t);
+            // If they got no requests, report one in more than the total.
+            let one_in = (1.0 / broken_share).min(t.requests as f64 + 1.0);
             let late = ratio(t.timed_out, t.requests.max(1));
             let ms = |q| t.users.quantile(q).as_ms();
-            measured! { facts, i, key, name;
-                Failure "share" "Share of requests sent to broken servers", "Broken servers' share" => 100.0 * drawn, "%", 1;
-                Failure "one_in" "Requests sent to broken servers, as one in N", "Broken servers get one in" => one_in, "", 0;
-                Failure "failed" "Error rate" => 100.0 * t.failed(), "%", 2;
-                Failure "served" "Success rate" => 100.0 * t.served(), "%", 2;
-                Failure "late" "Requests that timed out" => 100.0 * late, "%", 2;
-                Performance "p50" "p50 latency of successful requests", "p50 latency" => ms(0.5), "ms", 0;
-                Performance "p99" "p99 latency of successful requests", "p99 latency" => ms(0.99), "ms", 0;
-                Cost "busy" "Busy workers across all servers", "Busy workers" => t.busy_slots(), "", 0;
-            }
+            let column = Column::new(i, name);
+            facts.extend([
+                column
+                    .fact(
+                        Axis::Failure,
+                        Fact::new(
+                            "share",
+                            "Share of requests sent to broken servers",
+                            100.0 * broken_share,
+                            "%",
+                            1,
+                        ),
+                    )
+                    .short("Broken servers' share"),
+                column
+                    .fact(
+                        Axis::Failure,
+                        Fact::new("one_in", "Requests sent to broken servers, as one in N", one_in, "", 0),
+                    )
+                    .short("Broken servers get one in"),
+                column.fact(
+                    Axis::Failure,
+                    Fact::new("failed", "Error rate", 100.0 * t.failed(), "%", 2),
+                ),
+                column.fact(
+                    Axis::Failure,
+                    Fact::new("served", "Success rate", 100.0 * t.served(), "%", 2),
+                ),
+                column.fact(
+                    Axis::Failure,
+                    Fact::new("late", "Requests that timed out", 100.0 * late, "%", 2),
+                ),
+                column
+                    .fact(
+                        Axis::Performance,
+                        Fact::new("p50", "p50 latency of successful requests", ms(0.5), "ms", 0),
+                    )
+                    .short("p50 latency"),
+                column
+                    .fact(
+                        Axis::Performance,
+                        Fact::new("p99", "p99 latency of successful requests", ms(0.99), "ms", 0),
+                    )
+                    .short("p99 latency"),
+                column
+                    .fact(
+                        Axis::Cost,
+                        Fact::new("busy", "Busy workers across all servers", t.busy_slots(), "", 0),
+                    )
+                    .short("Busy workers"),
+            ]);
         }
         facts
     }
@@ -119,9 +168,10 @@ impl Pair {
         let about = About::new(
             "lab-03-served",
             "Success rate over time under both policies",
-            "Each line shows one policy: the percentage of requests sent in each second that succeeded within the timeout.",
+            "Each line shows one policy: the percentage of requests sent in each second that succeeded within the \
+             timeout.",
         );
-        // Requests of the last second may still be under way.
+        // Requests from the last second may still be in flight.
         let [a, b] = self.sides.each_ref().map(|side| side.run.now());
         let seconds = (a.min(b).min(self.system.end) - self.system.time_out).as_secs() as u64;
         let mut figure = TimeSeries::new(about, "success rate", "%");
@@ -150,7 +200,7 @@ impl Pair {
             row("error responses", &|t| count(t.errors)),
             row("timeouts", &|t| count(t.timed_out)),
             row("not sent to any server", &|t| count(t.turned_away)),
-            row("broken servers' share", &|t| percent(self.drawn(t))),
+            row("broken servers' share", &|t| percent(self.broken_share(t))),
             row("p99 latency", &|t| p99(&t.users)),
             row("mean busy workers", &|t| number(t.busy_slots(), 1, "")),
         ];

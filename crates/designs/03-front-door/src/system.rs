@@ -1,0 +1,219 @@
+//! The simulated system: load balancers, servers and faults.
+//!
+//! Each request has its own random stream, which decides its load balancer, its service time and whether a faulty
+//! server fails it. Two policies therefore see the same workload, and differ only in where they send it.
+
+mod door;
+mod measure;
+mod server;
+
+pub use door::Door;
+pub use measure::{Slice, Totals, ratio};
+pub use server::Server;
+
+use crate::policy::Policy;
+use design_kit::Simulation;
+use sim::parts::Key;
+use sim::{Dist, Sim, Time, ms, secs};
+use std::ops::{Deref, DerefMut};
+
+/// A fault on a range of servers.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Fault {
+    /// The index of the first affected server.
+    pub first: u32,
+    /// The number of affected servers.
+    pub servers: u32,
+    /// The fraction of requests that an affected server fails.
+    pub fails: f64,
+    /// The latency of an error. An error doesn't occupy a worker.
+    pub takes: Time,
+    /// Whether a failed request gets no response at all.
+    pub silent: bool,
+    /// The factor by which the service time of the other requests increases.
+    pub slower: f64,
+    /// When it begins.
+    pub from: Time,
+    /// How long it lasts.
+    pub lasting: Time,
+}
+
+impl Fault {
+    /// The first server fails every request in 1 ms, from 5 s on.
+    pub const FAST: Fault = Fault {
+        first: 0,
+        servers: 1,
+        fails: 1.0,
+        takes: ms(1),
+        silent: false,
+        slower: 1.0,
+        from: secs(5),
+        lasting: Time::MAX,
+    };
+
+    /// Whether the fault affects a server at a given time.
+    fn affects(&self, server: u32, now: Time) -> bool {
+        (self.first..self.first + self.servers).contains(&server)
+            && (self.from..self.from + self.lasting).contains(&now)
+    }
+}
+
+/// Everything that defines a run, except the policy and the seed. The default is the brief's system, with no faults.
+#[derive(Clone, Debug, PartialEq)]
+pub struct System {
+    /// The number of servers.
+    pub servers: u32,
+    /// Workers per server. Further requests wait in its queue.
+    pub slots: usize,
+    /// The mean service time, which is exponentially distributed.
+    pub work: Time,
+    /// The request rate, as a fraction of the servers' total capacity.
+    pub load: f64,
+    /// The number of load balancers. Each has its own policy, and knows only about the requests that it sent.
+    pub balancers: u32,
+    /// How often a policy's in-flight counts are refreshed. Zero means that they are always current.
+    pub renewed: Time,
+    /// How often weights are updated.
+    pub refresh: Time,
+    /// The window over which responses and latencies are counted.
+    pub window: Time,
+    /// How long a load balancer waits for a server before it returns an error.
+    pub time_out: Time,
+    /// One-way latency between a load balancer and a server.
+    pub network: Time,
+    /// The background error rate: the fraction of requests that fail in 1 ms on any server.
+    pub errors: f64,
+    /// The faults to inject.
+    pub faults: Vec<Fault>,
+    /// Whether a faulty server's health check turns red. A check exercises less of a server than a request does.
+    pub check_sees: bool,
+    /// The measurement period.
+    pub judged: (Time, Time),
+    /// No request arrives after this.
+    pub end: Time,
+}
+
+impl System {
+    /// The servers' total capacity, in requests per second.
+    pub fn capacity(&self) -> f64 {
+        f64::from(self.servers) * self.slots as f64 / self.work.as_secs()
+    }
+
+    /// The request rate, per second.
+    pub fn rate(&self) -> f64 {
+        self.load * self.capacity()
+    }
+
+    /// Whether any fault affects a server at a given time.
+    fn is_faulty(&self, server: u32, now: Time) -> bool {
+        self.faults.iter().any(|f| f.affects(server, now))
+    }
+}
+
+/// A message between a balancer and a server.
+#[derive(Clone, Copy, Debug)]
+pub enum Msg {
+    /// A request.
+    Ask {
+        /// Identifies the request.
+        key: Key,
+        /// Its service time.
+        work: Time,
+        /// A uniform random number that decides whether a faulty server fails it.
+        luck: f64,
+    },
+    /// A successful response.
+    Answer(Key),
+    /// An error.
+    Error(Key),
+}
+
+sim::nodes! {
+    /// A node. [`Door`], which contains all the load balancers, is node 0.
+    pub enum Part: Msg { Door, Server }
+}
+
+/// A run of the system.
+pub struct SystemRun {
+    simulation: Simulation<Part>,
+    system: System,
+}
+
+impl Deref for SystemRun {
+    type Target = Simulation<Part>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for SystemRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
+
+impl SystemRun {
+    /// Sets up a run. `policy` is called once for each load balancer.
+    pub fn new(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> SystemRun {
+        let mut sim = Sim::new(seed, Dist::Constant(system.network));
+        sim.add(Door::new(system, policy, seed).into());
+        for number in 0..system.servers {
+            sim.add(Server::new(system, number).into());
+        }
+        SystemRun { simulation: Simulation::new(sim), system: system.clone() }
+    }
+
+    /// Runs to the end.
+    pub fn finish(mut self) -> Self {
+        self.run_to_end();
+        self
+    }
+
+    /// The measurements so far.
+    pub fn totals(&self) -> Totals {
+        let mut totals = self.sim.only::<Door>().totals.clone();
+        totals.span = self.now().min(self.system.judged.1).min(self.system.end) - self.system.judged.0;
+        self.sim
+            .each::<Server>()
+            .for_each(|server| totals.worked += server.worked);
+        totals
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rules::InTurn;
+
+    fn run(system: &System, policy: fn() -> Box<dyn Policy>) -> Totals {
+        SystemRun::new(system, &mut || policy(), 3).finish().totals()
+    }
+
+    #[test]
+    fn round_robin_spreads_requests_evenly_without_errors() {
+        let t = run(&System::default(), || Box::new(InTurn::default()));
+        let requests = t.requests as f64;
+        assert!((requests / (30.0 * 960.0) - 1.0).abs() < 0.03, "{requests}");
+        assert!(t.sent.iter().all(|s| (*s as f64 * 20.0 / requests - 1.0).abs() < 0.01));
+        assert!(t.failed() < 1e-3, "{}", t.failed());
+        // 60% of 160 workers.
+        assert!((t.busy_slots() - 96.0).abs() < 3.0, "{}", t.busy_slots());
+    }
+
+    #[test]
+    fn a_fault_affects_only_its_servers_and_period() {
+        let f = Fault { first: 3, servers: 2, from: secs(2), lasting: secs(3), ..Fault::FAST };
+        assert!(f.affects(3, secs(2)) && f.affects(4, ms(4_999)));
+        assert!(!f.affects(2, secs(3)) && !f.affects(5, secs(3)));
+        assert!(!f.affects(3, ms(1_999)) && !f.affects(3, secs(5)));
+    }
+
+    #[test]
+    fn requests_to_a_hung_server_time_out() {
+        let faults = vec![Fault { silent: true, from: Time::ZERO, ..Fault::FAST }];
+        let t = run(&System { faults, ..System::default() }, || Box::new(InTurn::default()));
+        assert!((t.failed() - 0.05).abs() < 0.002, "{}", t.failed());
+        assert_eq!(t.errors, 0);
+    }
+}
