@@ -1,1 +1,55 @@
-//! Design 15. Its code has not moved here from the `designs` crate yet.
+//! Design 15: rolling out a data change to a fleet, and the policy that controls the rollout.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated fleet, stages, faults, kill switch and store |
+//! | [`policy`], [`rules`] | The rollout policy interface, and the built-in plans |
+//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
+//! | [`trial`], `probes`, `misconceptions`, [`claims`] | How an answer is measured, and how a failure is explained |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`] | The numbers in the text |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod claims;
+mod comparison;
+pub mod facts;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+pub mod policy;
+pub mod predict;
+mod probes;
+pub mod rules;
+mod scenarios;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::{Attack, Where};
+pub use calculate::Stage;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use judge::{Percent, at_least, at_most, percent};
+#[doc(hidden)]
+pub use policy::Seen;
+pub use policy::{Answer, Group, Next, Observation, Policy};
+pub use sim::Time;
+pub use system::{hours, minutes};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "15-data-rollout";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: &[],
+    figure: facts::figure,
+};

@@ -1,49 +1,50 @@
-//! What the chapter shows beside runs of the lab: what the worksheet asks, numbers of many runs, and a still figure.
+//! The numbers that the design's pages quote by key, and the figure of a fleet-wide restart.
 
-use super::lab::{LAB, run};
-use super::policy::{Next, Policy, Seen};
-use super::system::{System, SystemRun, hours};
-use crate::lab::{Fact, SEED, answered};
+use crate::lab::{LAB, run};
+use crate::policy::{Next, Observation, Policy};
+use crate::system::{System, SystemRun, hours};
+use design_kit::lab::{Fact, SEED, worksheet_answers};
 use figures::{About, Drawing, TimeSeries};
 use judge::Percent;
 use sim::Time;
 
-/// Runs of what is a matter of chance: so many that the mean wait is known to half an hour.
+/// Enough runs to estimate the mean rollout time to within half an hour.
 const RUNS: u64 = 500;
-/// Restless days on which a plan is tried.
+/// The number of noisy days that each plan is tested on.
 const DAYS: u64 = 200;
 
-/// Looks at the errors of the changed machines and at nothing else: when these, as they are, pass a limit, the stage begins anew.
+/// Restarts the stage whenever the updated machines' error rate exceeds a fixed threshold. It has no control group.
 #[derive(Default)]
-struct Alarmed {
-    last_alarm: Time,
+struct RestartOnAlert {
+    last_alert: Time,
 }
 
-/// How long each of its stages lasts.
+/// The bake time of each stage.
 const BAKE: Time = hours(4);
 
-impl Policy for Alarmed {
-    fn next(&mut self, seen: &Seen) -> Next {
-        if seen.changed.errors > Percent(2.0) {
-            self.last_alarm = seen.since_start;
+impl Policy for RestartOnAlert {
+    fn next(&mut self, observation: &Observation) -> Next {
+        if observation.changed.errors > Percent(2.0) {
+            self.last_alert = observation.since_start;
         }
-        match seen.in_stage.min(seen.since_start - self.last_alarm) >= BAKE {
-            true => Next::Advance,
-            false => Next::Hold,
+        if observation.in_stage.min(observation.since_start - self.last_alert) >= BAKE {
+            Next::Advance
+        } else {
+            Next::Hold
         }
     }
 }
 
-/// Share of good changes that a rule stops at any spike, in percent. All that come through meet no spike while the stages last,
-/// and spikes come at random; each lasts for two looks, so none is missed.
+/// The percentage of good changes that are stopped by a policy that stops for any spike. Spikes are a Poisson process,
+/// and each lasts for two checks, so none is missed.
 fn stopped_by_spikes(every: Time) -> f64 {
     100.0 * models::change::at_least_once((BAKE * 3).as_secs() / every.as_secs())
 }
 
-/// When good changes with spikes of errors on the way are everywhere.
+/// The rollout time of a good change in each run, when errors spike at a mean interval of `every`.
 fn with_spikes(every: Time, end: Time) -> Vec<Option<Time>> {
     let system = System { spikes: every, end, ..System::default() };
-    let run = |seed| SystemRun::new(&system, Box::new(Alarmed::default()), seed).finish();
+    let run = |seed| SystemRun::new(&system, Box::new(RestartOnAlert::default()), seed).finish();
     (1..=RUNS).map(|seed| run(seed).outcome().done).collect()
 }
 
@@ -53,17 +54,17 @@ pub fn answers() -> Vec<Fact> {
     let waits = with_spikes(hours(3), end);
     let mean = waits.iter().map(|done| done.unwrap_or(end).as_secs()).sum::<f64>() / waits.len() as f64;
     let stopped = stopped_by_spikes(hours(12));
-    let anew = "Rollout time for a good change when each error spike restarts the stage";
+    let restarted = "Rollout time for a good change when each error spike restarts the stage";
     let by_spike = "Good changes stopped by an error spike";
-    let mut out = answered(&LAB);
+    let mut out = worksheet_answers(&LAB);
     out.extend([
         Fact::new("good_stopped", by_spike, stopped, "%", 0),
-        Fact::new("restless_hours", anew, mean / 3_600.0, "h", 1),
+        Fact::new("restless_hours", restarted, mean / 3_600.0, "h", 1),
     ]);
     out
 }
 
-/// All facts of the chapter: these, and how many good changes each plan of the lab stops, one on each day of a kind.
+/// All of the design's facts: the worksheet's answers, and how many good changes each plan stops on noisy days.
 pub fn all() -> Vec<Fact> {
     let mut out = answers();
     for (plan, short, name) in [
@@ -84,17 +85,19 @@ pub fn all() -> Vec<Fact> {
     out
 }
 
-/// A still figure by name.
+/// Draws a static figure by name.
 pub fn figure(name: &str, _: f64) -> Option<Box<dyn Drawing>> {
     (name == "herd").then(|| Box::new(herd()) as Box<dyn Drawing>)
 }
 
-/// The whole fleet starts again: in step, and at random.
+/// A restart of the whole fleet, in lockstep and with jitter.
 fn herd() -> TimeSeries {
     let about = About::new(
         "design-15-herd",
         "Restarting the whole fleet",
-        "The share of the fleet that is down in each minute after the kill switch is activated. Machines that restart in lockstep recover in rounds, 10% of the fleet every four minutes. With jitter, nearly all of them recover within one or two restart intervals.",
+        "The share of the fleet that is down in each minute after the kill switch is activated. Machines that \
+         restart in lockstep recover in rounds, 10% of the fleet every four minutes. With jitter, nearly all of them \
+         recover within one or two restart intervals.",
     );
     let mut figure = TimeSeries::new(about, "failed requests", "%");
     for (name, jitter) in [("in lockstep", 0), ("with jitter", 100)] {
@@ -116,12 +119,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn runs_agree_with_the_formula_for_good_changes_that_a_spike_stops() {
+    fn runs_match_the_formula_for_changes_stopped_by_spikes() {
         let runs = with_spikes(hours(12), hours(13));
-        // Whoever met no spike is everywhere as soon as the stages are over.
+        // A rollout that saw no spike completes as soon as its stages are over.
         let stopped = runs.iter().filter(|done| **done != Some(BAKE * 3)).count() as f64;
         let share = 100.0 * stopped / RUNS as f64;
-        // Two standard deviations of a share of about 63 % in a thousand runs are 3 points.
+        // Allow for sampling noise in a share of about 63%.
         let formula = stopped_by_spikes(hours(12));
         assert!((share - formula).abs() < 3.5, "{share} and {formula}");
     }

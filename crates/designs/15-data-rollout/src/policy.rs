@@ -12,8 +12,8 @@ pub enum Next {
     Hold,
     /// Roll back by republishing the old rows, which takes 30 minutes. Crashed machines do not receive them.
     Rollback,
-    /// Activate the kill switch, which reverts every machine to its last known good data: running machines immediately, and crashed
-    /// machines on their next restart. The fleet then accepts no new data of any kind for 8 hours.
+    /// Activate the kill switch, which reverts every machine to its last known good data: running machines immediately,
+    /// and crashed machines on their next restart. The fleet then accepts no new data of any kind for 8 hours.
     UseLastGood,
 }
 
@@ -30,7 +30,7 @@ pub struct Group {
 
 /// What a policy can see at each check, every 5 minutes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// The current stage, starting at 1.
     pub stage: u32,
     /// Share of the fleet that has the change.
@@ -49,11 +49,15 @@ pub struct Seen {
     pub reads: u32,
 }
 
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
+
 /// A learner's policy, in the form that the checker takes.
 pub type Answer = Box<dyn Policy>;
 
 /// A policy that controls the rollout of one change.
 pub trait Policy {
     /// Called every 5 minutes, until the rollout is complete or has been stopped.
-    fn next(&mut self, seen: &Seen) -> Next;
+    fn next(&mut self, observation: &Observation) -> Next;
 }

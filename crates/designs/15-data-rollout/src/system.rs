@@ -1,21 +1,22 @@
-//! The simulated system: a fleet of machines that all read the same data, a change of that data, and a store that a machine loads
-//! its data from when it starts.
+//! The simulated system: a fleet of machines that share the same data, a change to that data, and the store that
+//! machines load it from when they start.
 //!
-//! Faults, spikes and breakdowns are drawn from streams of their own. So two policies meet the same change on the same fleet with the
-//! same luck, and what differs between them is what they did.
+//! Faults, spikes and unrelated restarts have their own random streams. Two policies therefore face the same events,
+//! and differ only in their decisions.
 
 mod fleet;
-mod look;
 mod measure;
+mod sampling;
 mod store;
 
 pub use fleet::Fleet;
 pub use measure::{Minute, Outcome, Totals};
 pub use store::Store;
 
-use super::policy::Policy;
-use crate::run::Run;
+use crate::policy::Policy;
+use design_kit::Simulation;
 use sim::{Dist, Id, Sim, Time, ms, secs};
+use std::ops::{Deref, DerefMut};
 
 /// A duration of `n` minutes.
 pub const fn minutes(n: u64) -> Time {
@@ -27,28 +28,28 @@ pub const fn hours(n: u64) -> Time {
     secs(3_600 * n)
 }
 
-/// A time in hours.
-pub(super) fn in_hours(t: Time) -> f64 {
+/// Converts a time to hours.
+pub(crate) fn in_hours(t: Time) -> f64 {
     t.as_secs() / 3_600.0
 }
 
-/// What is wrong with a change.
+/// A fault in a change.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Fault {
     /// How long a machine works with the rows before it begins to fail.
     pub after: Time,
-    /// How long it takes from the first failed requests to as many as will fail.
+    /// How long the error rate takes to ramp up to its final value.
     pub ramp: Time,
-    /// Share of a machine's requests that fail in the end, 0 to 1.
+    /// The fraction of a machine's requests that eventually fail.
     pub fails: f64,
-    /// Does the machine go down instead, and again with every start?
+    /// Whether the machine goes into a crash loop instead.
     pub crashes: bool,
-    /// Only machines of this region have the fault; `None`: all have it.
+    /// The only affected region, or `None` if all are affected.
     pub region: Option<usize>,
 }
 
 impl Fault {
-    /// When a machine that has worked with the rows since `read` begins to fail; never in another region.
+    /// When a machine that first read the rows at `read` begins to fail. In an unaffected region, it never does.
     fn onset(&self, read: Time, region: usize) -> Time {
         match self.region {
             Some(only) if only != region => Time::MAX,
@@ -56,7 +57,7 @@ impl Fault {
         }
     }
 
-    /// Share of its requests that a running machine fails at an instant.
+    /// The error rate that the fault causes on a running machine.
     fn failing(&self, read: Time, region: usize, now: Time) -> f64 {
         let onset = self.onset(read, region);
         if self.crashes || now < onset {
@@ -67,55 +68,56 @@ impl Fault {
     }
 }
 
-/// A look that samples every request.
+/// The sample size for a check that measures every request.
 pub const ALL: f64 = f64::INFINITY;
 
 /// Share of the fleet in each region, in twentieths, the largest first.
 pub const REGIONS: [u64; 5] = [8, 6, 3, 2, 1];
 
-/// Regions of twenty machines that follow each other: whatever part of the fleet is taken from its begin, each region has its share.
+/// The regions of 20 consecutive machines, interleaved so that every stage has its share of each region.
 const PATTERN: [u8; 20] = [0, 1, 0, 2, 1, 0, 3, 1, 0, 0, 1, 2, 0, 1, 3, 0, 2, 0, 1, 4];
 
-/// Everything that defines a run, but the policy and the seed. By default it is the brief's, as the lab opens with nothing wrong.
+/// Everything that defines a run, except the policy and the seed. The default is the brief's system, with a good
+/// change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct System {
-    /// Machines of the fleet.
+    /// The number of machines.
     pub machines: u32,
-    /// Shares of the fleet that have the change, stage by stage, 0 to 1; everywhere comes after the last. Without any: everywhere at once.
+    /// The fraction of the fleet that has the change in each stage. After the last stage, every machine gets it.
     pub stages: Vec<f64>,
-    /// What is wrong with the change.
+    /// The change's fault, if it has one.
     pub fault: Option<Fault>,
-    /// When the changed rows are first read, by any machine, good or bad; before that nothing can show.
+    /// When the changed rows are first read. No fault can appear before then.
     pub read_from: Time,
     /// How often a machine reads one of the changed rows, per hour, once they are read at all.
     pub reads: f64,
-    /// How often the policy is asked.
+    /// The interval between calls to the policy.
     pub look: Time,
-    /// Requests of each running machine that one look samples; [`ALL`]: each of them, so that chance has no part in it.
+    /// The number of requests that a check samples from each running machine. [`ALL`] removes the sampling noise.
     pub sample: f64,
-    /// Share of requests that fail on an ordinary day, 0 to 1.
+    /// The steady-state error rate, from 0 to 1.
     pub errors: f64,
-    /// Mean time between two spikes of errors that have nothing to do with the change; zero: none.
+    /// The mean time between error spikes that are unrelated to the change, or zero for none.
     pub spikes: Time,
-    /// Mean time until a machine goes down by itself, change or not; it is back after ten minutes.
+    /// The mean time until a machine goes down for an unrelated reason. It recovers after ten minutes.
     pub breaks: Time,
     /// Time from the decision until a rollback has reached every running machine.
     pub rollback: Time,
-    /// Machines an hour that people bring back by hand.
+    /// Manual repairs per hour.
     pub hands: u32,
-    /// Share of the fleet's requests that must fail for a person to be called, 0 to 1.
+    /// The fleet-wide error rate at which the on-call engineer is paged, from 0 to 1.
     pub notices: f64,
-    /// Time from then until that person throws the switch, unless no machine has the change any more.
+    /// The time from the page until the engineer activates the kill switch, unless the change is gone by then.
     pub person: Time,
-    /// Share of the machines that the switch works on, 0 to 1.
+    /// The fraction of machines on which the kill switch works.
     pub switch_works: f64,
-    /// Time from one start of a machine without data to the next.
+    /// The restart interval of a machine that has no usable data.
     pub period: Time,
-    /// How random that time is, from 0 (all alike) to 1 (anything between none and twice as long).
+    /// The jitter of that interval, from 0 (none) to 1 (anything from zero to twice as long).
     pub jitter: f64,
     /// How long a starting machine waits for its data.
     pub patience: Time,
-    /// Loads that the store works on at once.
+    /// The number of loads that the store processes concurrently.
     pub slots: usize,
     /// Mean time that one load takes; exponentially distributed.
     pub work: Time,
@@ -137,38 +139,58 @@ impl System {
     }
 }
 
-/// A machine's data. The machine asks the store for it, and the store sends it back.
+/// A request for a machine's data. The store sends it back as the response.
 #[derive(Clone, Copy, Debug)]
 pub struct Load {
-    /// Which machine.
+    /// The machine's index.
     machine: u32,
-    /// Which of its starts this is for.
+    /// The restart that it belongs to.
     start: u32,
 }
 
 sim::nodes! {
-    /// A participant: all machines and what decides about the change, or the store that they load from.
+    /// A node: the whole fleet, or the store that its machines load from.
     pub enum Part: Load { Fleet, Store }
 }
 
-/// The fleet's number.
 const FLEET: Id = 0;
-/// The store's number.
 const STORE: Id = 1;
 
-/// A run under way.
-pub type SystemRun = Run<Part, ()>;
+/// A run of the system.
+pub struct SystemRun {
+    simulation: Simulation<Part>,
+}
+
+impl Deref for SystemRun {
+    type Target = Simulation<Part>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for SystemRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
 
 impl SystemRun {
-    /// Sets a run up.
+    /// Sets up a run.
     pub fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> SystemRun {
         let mut sim = Sim::new(seed, Dist::Constant(ms(1)));
         sim.add(Fleet::new(system, policy, seed).into());
         sim.add(Store::new(system).into());
-        Run::of(sim, ())
+        SystemRun { simulation: Simulation::new(sim) }
     }
 
-    /// What was measured.
+    /// Runs to the end.
+    pub fn finish(mut self) -> Self {
+        self.run_to_end();
+        self
+    }
+
+    /// The measurements so far.
     pub fn outcome(&self) -> &Outcome {
         &self.sim.only::<Fleet>().outcome
     }

@@ -1,25 +1,25 @@
-//! What a policy sees: counts of the fleet, and errors as a sample of requests shows them.
+//! Samples the error rates and read counts that a policy sees.
 
 use judge::Percent;
 use sim::Stream;
 
-/// The errors that a look shows: `machines` run, each with this share of failing requests on average, of which so many are sampled.
+/// The observed error rate when `sample` requests are taken from each of `machines`, whose true mean rate is `failing`.
 pub(super) fn errors(stream: &mut Stream, sample: f64, machines: u32, failing: f64) -> Percent {
     if machines == 0 {
         return Percent(0.0);
     }
     if sample.is_infinite() {
-        // To a millionth of a percent, so that equal errors compare as equal.
+        // Round to a millionth of a percent, so that equal error rates compare as equal.
         return Percent((failing * 1e8).round() / 1e6);
     }
     let requests = sample * f64::from(machines);
     Percent::of((poisson(stream, requests * failing) / requests).min(1.0))
 }
 
-/// A count of events that happen independently of each other, `mean` of them on average.
+/// Samples a Poisson distribution.
 pub(super) fn poisson(stream: &mut Stream, mean: f64) -> f64 {
     if mean > 60.0 {
-        // Twelve uniform numbers have the variance of one normal number.
+        // The sum of 12 uniform variables approximates a normal variable with variance 1.
         let normal = (0..12).map(|_| stream.unit()).sum::<f64>() - 6.0;
         return (mean + normal * libm::sqrt(mean)).max(0.0).round();
     }
@@ -33,11 +33,11 @@ pub(super) fn poisson(stream: &mut Stream, mean: f64) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::super::ALL;
     use super::*;
+    use crate::system::ALL;
 
     #[test]
-    fn counts_have_their_mean_and_their_variance() {
+    fn poisson_samples_have_the_right_mean_and_variance() {
         for mean in [0.3, 3.0, 40.0, 300.0] {
             let mut stream = Stream::new(1, 1 << 40);
             let counts: Vec<f64> = (0..20_000).map(|_| poisson(&mut stream, mean)).collect();
@@ -49,7 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn a_look_at_all_requests_shows_what_is_there() {
+    fn sampling_every_request_gives_the_exact_rate() {
         let mut stream = Stream::new(1, 1 << 40);
         let [more, usual] = [0.005 + 0.03, 0.005].map(|failing| errors(&mut stream, ALL, 1, failing));
         assert_eq!(more, usual + Percent(3.0));

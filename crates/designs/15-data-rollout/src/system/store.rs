@@ -1,6 +1,6 @@
-//! The store that a machine loads its data from when it starts: slots, and a queue without a bound.
+//! The store that machines load their data from when they start: a pool of workers with an unbounded queue.
 //!
-//! A load whose machine has given up stays in the queue and is worked off like any other.
+//! A load stays in the queue and is processed even if its machine has timed out.
 
 use super::{FLEET, Load, System};
 use sim::parts::{Capacity, Pool};

@@ -2,21 +2,11 @@
 
 #![allow(non_upper_case_globals, non_snake_case)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Expect, Limit};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Expect, Limit};
 use judge::Bound;
 use sim::Time;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::{
-        crash_loop as machines_go_down, dormant_rows as rows_are_read_late,
-        good_change_on_a_noisy_day as good_change_on_a_restless_day, regional_fault as one_region_differs,
-        slow_leak as machines_wear_out,
-    };
-}
 
 impl Limit {
     #[doc(hidden)]
@@ -32,19 +22,16 @@ impl Expect {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn machines_by_hand(self, bound: Bound<f64>) -> Self {
         self.manual_repairs(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn without_new_data(self, bound: Bound<Time>) -> Self {
         self.data_freeze(bound)
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn everywhere_within(self, bound: Bound<Time>) -> Self {
         self.rollout_time(bound)
     }

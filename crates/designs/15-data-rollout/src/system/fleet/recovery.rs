@@ -1,26 +1,26 @@
-//! How machines come back: by the switch, by a start that finds its data, or by people.
+//! How machines recover: through the kill switch, a rollback or manual repair.
 
-use super::{Fleet, GIVE_UP, HAND, Machine, START, State, tag};
-use crate::data_rollout::system::{Load, STORE, hours};
+use super::{Fleet, LOAD_TIMEOUT, Machine, REPAIR_DONE, START, State, tag};
+use crate::system::{Load, STORE, hours};
 use sim::{Cx, Time};
 
 impl Fleet {
-    /// Whoever was called throws the switch, unless it has been thrown or the change is gone.
-    pub(super) fn person(&mut self, cx: &mut Cx<Load>) {
+    /// The on-call engineer activates the kill switch, unless it is already active or the change is gone.
+    pub(super) fn respond_to_page(&mut self, cx: &mut Cx<Load>) {
         if self.outcome.frozen.is_none() && self.exposed > 0 {
             self.stop(cx.now(), false);
-            self.throw_the_switch(cx);
+            self.activate_kill_switch(cx);
         }
     }
 
-    /// Back to the data that each machine last worked with.
-    pub(super) fn throw_the_switch(&mut self, cx: &mut Cx<Load>) {
+    /// Reverts every machine to its last known good data.
+    pub(super) fn activate_kill_switch(&mut self, cx: &mut Cx<Load>) {
         let now = cx.now();
         self.outcome.frozen = Some(now);
         for machine in 0..self.machines.len() {
             let m = self.machines[machine];
             match m.state {
-                _ if m.stuck => self.wants_hands(machine, cx),
+                _ if m.stuck => self.request_repair(machine, cx),
                 State::Up | State::Broken => self.drop_change(machine),
                 State::Looping => {
                     self.machines[machine].state = State::Waiting;
@@ -32,53 +32,53 @@ impl Fleet {
         }
     }
 
-    /// From now until the next start of a machine that goes down at every start, since it did so first.
+    /// The time until the next restart of a machine that has been in a crash loop since `since`.
     fn until_next_start(&mut self, since: Time, now: Time) -> Time {
         let period = self.system.period;
-        let gone = Time::ZERO + (now - since);
-        let left = period * gone.as_ns().div_ceil(period.as_ns().max(1)).max(1) - gone;
-        self.pause(left)
+        let elapsed = Time::ZERO + (now - since);
+        let left = period * elapsed.as_ns().div_ceil(period.as_ns().max(1)).max(1) - elapsed;
+        self.with_jitter(left)
     }
 
-    /// A wait, made as random as the machines' starts are.
-    fn pause(&mut self, wait: Time) -> Time {
+    /// Applies the restart jitter to a wait.
+    fn with_jitter(&mut self, wait: Time) -> Time {
         let jitter = self.system.jitter;
-        let random = self.luck.unit();
+        let random = self.random.unit();
         if jitter == 0.0 {
             return wait;
         }
         wait.scale(1.0 - jitter) + self.system.period.scale(2.0 * random * jitter)
     }
 
-    /// The old data has been published again: running machines take it, those that are down wait for people.
-    pub(super) fn rolled(&mut self, cx: &mut Cx<Load>) {
+    /// Completes a rollback. Running machines take the old data, but crashed ones need manual repair.
+    pub(super) fn finish_rollback(&mut self, cx: &mut Cx<Load>) {
         for machine in 0..self.machines.len() {
             match self.machines[machine].state {
-                State::Looping => self.wants_hands(machine, cx),
+                State::Looping => self.request_repair(machine, cx),
                 State::Up | State::Broken => self.drop_change(machine),
                 State::Waiting | State::Loading => {}
             }
         }
     }
 
-    fn wants_hands(&mut self, machine: usize, cx: &mut Cx<Load>) {
+    fn request_repair(&mut self, machine: usize, cx: &mut Cx<Load>) {
         if self.machines[machine].new {
             self.queue.push(machine);
-            self.next_in_queue(cx);
+            self.start_next_repair(cx);
         }
     }
 
-    fn next_in_queue(&mut self, cx: &mut Cx<Load>) {
-        if !self.queue.is_empty() && !self.at_work && self.system.hands > 0 {
-            self.at_work = true;
-            cx.set_timer(hours(1) / u64::from(self.system.hands), tag(HAND, 0, 0));
+    fn start_next_repair(&mut self, cx: &mut Cx<Load>) {
+        if !self.queue.is_empty() && !self.repairing && self.system.hands > 0 {
+            self.repairing = true;
+            cx.set_timer(hours(1) / u64::from(self.system.hands), tag(REPAIR_DONE, 0, 0));
         }
     }
 
-    /// People have brought back one more machine.
-    pub(super) fn hand(&mut self, cx: &mut Cx<Load>) {
-        self.at_work = false;
-        // In order; those that the switch has brought back meanwhile need nobody.
+    /// Completes one manual repair.
+    pub(super) fn finish_repair(&mut self, cx: &mut Cx<Load>) {
+        self.repairing = false;
+        // Repair in FIFO order, skipping machines that the kill switch has recovered in the meantime.
         while !self.queue.is_empty() {
             let machine = self.queue.remove(0);
             let m = self.machines[machine];
@@ -89,19 +89,19 @@ impl Fleet {
             self.drop_change(machine);
             if m.state == State::Looping {
                 self.machines[machine].state = State::Waiting;
-                self.begin(machine, cx);
+                self.restart(machine, cx);
             }
             break;
         }
-        self.next_in_queue(cx);
+        self.start_next_repair(cx);
     }
 
-    /// A machine starts and asks for its data.
-    pub(super) fn begin(&mut self, machine: usize, cx: &mut Cx<Load>) {
+    /// Restarts a machine, which requests its data.
+    pub(super) fn restart(&mut self, machine: usize, cx: &mut Cx<Load>) {
         if !matches!(self.machines[machine].state, State::Waiting | State::Broken) {
             return;
         }
-        // It reads its switch before it reads its data.
+        // A machine checks the kill switch before it reads its data.
         if self.outcome.frozen.is_some() && !self.machines[machine].stuck {
             self.drop_change(machine);
         }
@@ -111,39 +111,39 @@ impl Fleet {
         let start = m.start;
         self.outcome.loads += u32::from(m.hit);
         cx.send(STORE, Load { machine: machine as u32, start });
-        cx.set_timer(self.system.patience, tag(GIVE_UP, machine, start));
+        cx.set_timer(self.system.patience, tag(LOAD_TIMEOUT, machine, start));
     }
 
-    /// A machine, if it still waits for the data of this start.
+    /// The machine, if it is still waiting for the data that it requested on this restart.
     fn loading(&mut self, machine: usize, start: u32) -> Option<&mut Machine> {
         let m = &mut self.machines[machine];
         (m.state == State::Loading && m.start == start).then_some(m)
     }
 
-    /// A machine has its data.
+    /// Handles the arrival of a machine's data.
     pub(super) fn loaded(&mut self, machine: usize, start: u32, now: Time) {
         let Some(m) = self.loading(machine, start) else { return };
         let Machine { hit, new, .. } = *m;
         (m.state, m.hit) = (State::Up, false);
         if hit {
-            self.down_hit -= 1;
+            self.down_by_change -= 1;
             self.outcome.back += 1;
         }
         if new {
             if self.crash_at(machine) <= now {
                 self.goes_down(machine, now);
             } else {
-                *self.running_like(machine) += 1;
+                *self.running_peers(machine) += 1;
             }
         }
     }
 
-    /// A machine that has waited long enough for its data starts anew some time later.
-    pub(super) fn give_up(&mut self, machine: usize, start: u32, cx: &mut Cx<Load>) {
+    /// Handles a load timeout by scheduling the machine's next restart.
+    pub(super) fn load_timed_out(&mut self, machine: usize, start: u32, cx: &mut Cx<Load>) {
         let Some(m) = self.loading(machine, start) else { return };
         m.state = State::Waiting;
         let rest = self.system.period - self.system.patience;
-        let wait = self.pause(rest);
+        let wait = self.with_jitter(rest);
         cx.set_timer(wait, tag(START, machine, 0));
     }
 }
@@ -151,11 +151,11 @@ impl Fleet {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::data_rollout::rules::AlwaysOn;
-    use crate::data_rollout::system::{System, minutes};
+    use crate::rules::AlwaysOn;
+    use crate::system::{System, minutes};
 
     #[test]
-    fn machines_that_fail_at_every_start_keep_in_step() {
+    fn crash_looping_machines_restart_in_lockstep() {
         let mut fleet = Fleet::new(&System::default(), Box::new(AlwaysOn), 1);
         assert_eq!(fleet.until_next_start(minutes(1), minutes(6)), minutes(3));
         assert_eq!(fleet.until_next_start(minutes(1), minutes(1)), minutes(4));

@@ -1,8 +1,8 @@
-//! Design 15 behaves as its chapter says, whatever the policy.
+//! Checks that design 15 behaves as its chapter says.
 
-use designs::data_rollout::rules::{AlwaysOn, Staged};
-use designs::data_rollout::system::{Fault, Outcome, System, SystemRun};
-use designs::data_rollout::{Answer, Attack, Next, Policy, Seen, Where, attack, hours, minutes, operate};
+use data_rollout_design::rules::{AlwaysOn, Staged};
+use data_rollout_design::system::{Fault, Outcome, System, SystemRun};
+use data_rollout_design::{Answer, Attack, DESIGN, Next, Observation, Policy, Where, attack, hours, minutes, operate};
 use judge::{Verdict, at_most, percent};
 use sim::Time;
 use std::sync::{Arc, Mutex};
@@ -24,13 +24,20 @@ fn staged() -> Staged {
     Staged { bake: hours(4), margin: percent(3), by_region: true, reads: 10 }
 }
 
-/// Does one thing at the first look.
+/// Makes the same decision at every check.
 struct Once(Next);
 
 impl Policy for Once {
-    fn next(&mut self, _: &Seen) -> Next {
+    fn next(&mut self, _: &Observation) -> Next {
         self.0
     }
+}
+
+/// A value that the brief gives.
+fn given(key: &str) -> f64 {
+    let givens = DESIGN.manifest().unwrap().given;
+    let found = givens.iter().find(|given| given.key == key);
+    found.unwrap_or_else(|| panic!("the brief has no value `{key}`")).value
 }
 
 #[test]
@@ -41,18 +48,18 @@ fn the_same_seed_gives_the_same_run() {
 }
 
 #[test]
-fn a_good_change_does_no_harm_and_is_everywhere() {
+fn a_good_change_completes_without_harm() {
     let o = run(&System::default(), AlwaysOn, 1);
     assert_eq!(o.done, Some(minutes(15)));
     assert_eq!((o.harm, o.by_hand, o.loads, o.reach), (0.0, 0, 0, 1.0));
-    // 1 % for 5 min, 10 % for 5 min, 50 % for 5 min, and all for the rest of 48 h.
-    let should = 48.0 - 0.25 + (0.01 + 0.1 + 0.5) / 12.0;
-    assert!((o.exposure - should).abs() < 1e-6, "{}", o.exposure);
+    // 1% for 5 min, 10% for 5 min, 50% for 5 min, and 100% for the rest of 48 h.
+    let expected = 48.0 - 0.25 + (0.01 + 0.1 + 0.5) / 12.0;
+    assert!((o.exposure - expected).abs() < 1e-6, "{}", o.exposure);
 }
 
 #[test]
-fn harm_is_what_is_exposed_times_how_long() {
-    // One stage of a tenth; every request of it fails until it is taken back: 5 min to the look, 30 min to roll back.
+fn harm_is_exposed_share_times_duration() {
+    // A tenth of the fleet fails every request for 5 min until the check, and for 30 min more during the rollback.
     let fault = Fault { crashes: false, ..CRASH };
     let system = System { stages: vec![0.1], notices: 1.0, ..with(fault) };
     let o = run(&system, Once(Next::Rollback), 1);
@@ -62,7 +69,7 @@ fn harm_is_what_is_exposed_times_how_long() {
 }
 
 #[test]
-fn the_switch_is_at_once_where_machines_run() {
+fn the_kill_switch_reverts_running_machines_immediately() {
     let fault = Fault { crashes: false, ..CRASH };
     let system = System { stages: vec![0.1], ..with(fault) };
     let o = run(&system, Once(Next::UseLastGood), 1);
@@ -71,7 +78,7 @@ fn the_switch_is_at_once_where_machines_run() {
 }
 
 #[test]
-fn a_machine_that_is_down_takes_no_rollback() {
+fn a_rollback_does_not_reach_crashed_machines() {
     let system = with(CRASH);
     let back = run(&system, Once(Next::Rollback), 1);
     assert_eq!(back.by_hand, 20);
@@ -82,19 +89,19 @@ fn a_machine_that_is_down_takes_no_rollback() {
 }
 
 #[test]
-fn people_bring_back_what_the_switch_does_not() {
+fn machines_that_the_kill_switch_misses_are_repaired_by_hand() {
     let system = System { switch_works: 0.0, ..with(CRASH) };
     let o = run(&system, Once(Next::UseLastGood), 1);
     assert_eq!((o.by_hand, o.back), (20, 20));
 }
 
 #[test]
-fn a_fleet_that_starts_in_step_takes_rounds() {
+fn a_fleet_that_restarts_in_lockstep_recovers_in_rounds() {
     let system = System { stages: Vec::new(), ..with(CRASH) };
     let in_step = run(&system, AlwaysOn, 1);
     let random = run(&System { jitter: 1.0, ..system }, AlwaysOn, 1);
     assert_eq!((in_step.back, random.back), (2_000, 2_000));
-    // All are down within the first minute; the person who is called then needs twenty.
+    // Every machine crashes in the first minute, and the on-call engineer then takes 20 min.
     assert_eq!(in_step.stopped, Some(minutes(21)));
     assert!(in_step.recovery() > random.recovery() * 3);
     assert!(in_step.loads > 2 * random.loads);
@@ -110,7 +117,7 @@ fn rows_that_nobody_reads_do_nothing() {
 }
 
 #[test]
-fn a_plan_that_waits_for_reads_keeps_a_good_change_waiting_for_them() {
+fn a_read_gated_plan_delays_a_good_change_until_it_is_read() {
     let good = System { read_from: hours(30), ..System::default() };
     let o = run(&good, staged(), 1);
     let done = o.done.unwrap();
@@ -121,54 +128,54 @@ fn a_plan_that_waits_for_reads_keeps_a_good_change_waiting_for_them() {
 }
 
 #[test]
-fn a_fault_of_one_region_stays_there() {
+fn a_regional_fault_affects_only_its_region() {
     let fault = Fault { crashes: false, fails: 0.05, region: Some(4), ..CRASH };
     let o = run(
         &System { end: hours(1), stages: Vec::new(), ..with(fault) },
         AlwaysOn,
         1,
     );
-    // A twentieth of the machines fails a twentieth of its requests, for an hour.
+    // 5% of the machines fail 5% of their requests for an hour.
     assert!((o.harm - 60.0 / 400.0).abs() < 0.001, "{}", o.harm);
     assert_eq!(o.called, None);
 }
 
-/// Keeps what it sees.
-struct Watching(Arc<Mutex<Vec<Seen>>>);
+/// Records its observations.
+struct Watching(Arc<Mutex<Vec<Observation>>>);
 
 impl Policy for Watching {
-    fn next(&mut self, seen: &Seen) -> Next {
-        self.0.lock().unwrap().push(*seen);
+    fn next(&mut self, observation: &Observation) -> Next {
+        self.0.lock().unwrap().push(*observation);
         Next::Hold
     }
 }
 
-fn watched(system: &System) -> Vec<Seen> {
-    let seen = Arc::new(Mutex::new(Vec::new()));
-    run(system, Watching(seen.clone()), 5);
-    seen.lock().unwrap().clone()
+fn watched(system: &System) -> Vec<Observation> {
+    let observation = Arc::new(Mutex::new(Vec::new()));
+    run(system, Watching(observation.clone()), 5);
+    observation.lock().unwrap().clone()
 }
 
 #[test]
 fn a_policy_sees_counts_that_add_up() {
-    let seen = watched(&System { end: hours(24), ..System::default() });
-    assert_eq!(seen.len(), 24 * 12);
-    for s in &seen {
+    let observation = watched(&System { end: hours(24), ..System::default() });
+    assert_eq!(observation.len(), 24 * 12);
+    for s in &observation {
         assert_eq!(s.changed.machines + s.unchanged.machines, 2_000);
         assert_eq!(s.regions.map(|r| r.machines), [8, 6, 3, 2, 1]);
         assert_eq!(s.regions.iter().map(|r| r.down).sum::<u32>(), s.changed.down);
     }
-    let mean = seen.iter().map(|s| s.unchanged.errors.0).sum::<f64>() / seen.len() as f64;
+    let mean = observation.iter().map(|s| s.unchanged.errors.0).sum::<f64>() / observation.len() as f64;
     assert!((mean - 0.5).abs() < 0.01, "{mean}");
     // 20 machines, half a read an hour, a day.
-    let reads = f64::from(seen.last().unwrap().reads);
+    let reads = f64::from(observation.last().unwrap().reads);
     assert!((reads / 240.0 - 1.0).abs() < 0.3, "{reads}");
 }
 
 #[test]
 fn machines_that_are_down_report_no_errors() {
-    let seen = watched(&with(CRASH));
-    let last = seen[3];
+    let observation = watched(&with(CRASH));
+    let last = observation[3];
     assert_eq!((last.changed.down, last.changed.errors), (20, percent(0)));
     assert_eq!(last.reads, 0);
 }
@@ -183,8 +190,7 @@ fn a_staged_plan_tells_the_faults_apart() {
 }
 
 #[test]
-fn the_system_is_the_briefs() {
-    let given = super::givens(&designs::data_rollout::DESIGN);
+fn the_defaults_match_the_brief() {
     let s = System::default();
     let minutes = |t: Time| t.as_secs() / 60.0;
     assert_eq!(f64::from(s.machines), given("machines"));
@@ -203,81 +209,95 @@ fn the_system_is_the_briefs() {
     assert_eq!(s.patience.as_secs(), given("patience"));
     assert_eq!(s.slots as f64, given("slots"));
     assert_eq!(s.work.as_secs(), given("work"));
-    let knobs = designs::data_rollout::DESIGN.lab.knobs();
+    let knobs = DESIGN.lab.knobs();
     let leak = knobs.iter().find(|k| k.name == "shows_after").unwrap();
     assert_eq!(leak.default, given("leak"));
 }
 
-/// A policy that remembers for how many looks nothing was wrong.
-struct By(fn(&Seen, u32) -> Next, u32);
+/// A policy that counts consecutive healthy checks.
+struct By(fn(&Observation, u32) -> Next, u32);
 
 impl Policy for By {
-    fn next(&mut self, seen: &Seen) -> Next {
-        let usual = seen.unchanged.errors < percent(1) && seen.changed.errors < percent(1);
+    fn next(&mut self, observation: &Observation) -> Next {
+        let usual = observation.unchanged.errors < percent(1) && observation.changed.errors < percent(1);
         self.1 = if usual { self.1 + 1 } else { 0 };
-        (self.0)(seen, self.1)
+        (self.0)(observation, self.1)
     }
 }
 
-fn by(next: fn(&Seen, u32) -> Next) -> Answer {
+fn by(next: fn(&Observation, u32) -> Next) -> Answer {
     Box::new(By(next, 0))
 }
 
-/// What a policy is told on a restless day with a good change.
-fn restless(answer: fn() -> Answer) -> Verdict {
+/// The verdict for a good change on a noisy day.
+fn noisy_day(answer: fn() -> Answer) -> Verdict {
     let day = operate::good_change_on_a_noisy_day().run(answer);
     day.rollout_time(at_most(hours(24)))
         .good_changes_stopped(at_most(percent(10)))
         .verdict()
 }
 
-/// What it is told of rows that crash machines.
+/// The verdict for rows that crash machines.
 fn crash(answer: fn() -> Answer) -> Verdict {
     let trial = operate::crash_loop().run(answer);
     trial.harm(at_most(0.25)).manual_repairs(at_most(4.0)).verdict()
 }
 
-/// What it is told of rows that wear machines out.
+/// The verdict for a slow leak.
 fn leak(answer: fn() -> Answer) -> Verdict {
     let trial = operate::slow_leak().run(answer);
     trial.harm(at_most(0.5)).data_freeze(at_most(hours(1))).verdict()
 }
 
-fn after(bake: Time, seen: &Seen) -> Next {
-    if seen.in_stage >= bake {
+fn after(bake: Time, observation: &Observation) -> Next {
+    if observation.in_stage >= bake {
         Next::Advance
     } else {
         Next::Hold
     }
 }
 
+fn watch_errors(observation: &Observation) -> Next {
+    if observation.changed.errors > percent(5) {
+        Next::Rollback
+    } else {
+        after(hours(4), observation)
+    }
+}
+
 #[test]
-fn whoever_stops_good_changes_is_asked_why_it_stopped() {
-    // A limit of its own, whatever the other machines do.
-    let v = restless(|| {
-        by(|seen, _| match seen.regions.iter().any(|r| r.errors > percent(3)) {
-            true => Next::Rollback,
-            false => after(hours(4), seen),
+fn stopping_good_changes_prompts_a_question_about_the_control_group() {
+    // A fixed threshold, with no control group.
+    let v = noisy_day(|| {
+        by(|observation, _| {
+            if observation.regions.iter().any(|r| r.errors > percent(3)) {
+                Next::Rollback
+            } else {
+                after(hours(4), observation)
+            }
         })
     });
     assert!(!v.passed && v.ask.contains("without"), "{v:?}");
 }
 
 #[test]
-fn whoever_waits_for_quiet_hours_does_not_wait_for_ever() {
-    // It goes on after ten hours without a spike, which a restless day seldom has.
-    let v = restless(|| by(|_, quiet| if quiet >= 120 { Next::Advance } else { Next::Hold }));
+fn waiting_for_quiet_hours_is_not_diagnosed_as_holding_forever() {
+    // It advances after ten hours without a spike, which is rare on a noisy day.
+    let v = noisy_day(|| by(|_, quiet| if quiet >= 120 { Next::Advance } else { Next::Hold }));
     assert!(!v.passed && v.belief.is_none(), "{v:?}");
-    let v = restless(|| by(|_, _| Next::Hold));
+    let v = noisy_day(|| by(|_, _| Next::Hold));
     assert_eq!(v.belief.as_deref(), Some("holding_is_safe"));
 }
 
 #[test]
-fn whoever_looks_at_something_does_not_take_data_for_harmless() {
+fn only_a_policy_that_monitors_nothing_is_diagnosed_as_trusting_data() {
     let v = leak(|| {
-        by(|seen, _| match seen.changed.down * 2 > seen.changed.machines {
-            true => Next::UseLastGood,
-            false => after(minutes(10), seen),
+        by(|observation, _| {
+            if observation.changed.down * 2 > observation.changed.machines {
+                Next::UseLastGood
+            } else {
+                after(minutes(10), observation)
+            }
         })
     });
     assert!(!v.passed && v.belief.is_none(), "{v:?}");
@@ -288,41 +308,34 @@ fn whoever_looks_at_something_does_not_take_data_for_harmless() {
 }
 
 #[test]
-fn whoever_waits_while_machines_are_down_has_noticed_them() {
-    let answer = |waits: bool| -> fn() -> Answer {
-        match waits {
-            true => || {
-                by(|seen, _| match seen.changed.down > 2 {
-                    true => Next::Hold,
-                    false if seen.changed.errors > percent(5) => Next::Rollback,
-                    false => after(hours(4), seen),
-                })
-            },
-            false => || {
-                by(|seen, _| match seen.changed.errors > percent(5) {
-                    true => Next::Rollback,
-                    false => after(hours(4), seen),
-                })
-            },
-        }
+fn holding_while_machines_are_down_is_not_diagnosed_as_ignoring_them() {
+    let holds_while_down = || {
+        by(|observation, _| {
+            if observation.changed.down > 2 {
+                Next::Hold
+            } else {
+                watch_errors(observation)
+            }
+        })
     };
-    let v = crash(answer(true));
+    let v = crash(holds_while_down);
     assert!(!v.passed && v.belief.is_none(), "{v:?}");
-    assert_eq!(crash(answer(false)).belief.as_deref(), Some("no_news_is_good_news"));
+    let ignores_down = || by(|observation, _| watch_errors(observation));
+    assert_eq!(crash(ignores_down).belief.as_deref(), Some("no_news_is_good_news"));
 }
 
 #[test]
-fn an_attack_is_told_what_its_runs_show() {
-    let told = |answer: fn() -> Attack| attack::strike(answer).verdict();
-    let v = told(|| Attack {
+fn attack_feedback_matches_the_runs() {
+    let verdict_on = |answer: fn() -> Attack| attack::strike(answer).verdict();
+    let v = verdict_on(|| Attack {
         read_from: hours(48),
         shows_after: hours(48),
         fails: percent(50),
         machines: Where::Everywhere,
     });
     assert!(v.instead.contains("nothing failed within 96 h"), "{v:?}");
-    // Read late, and worn out later still: nobody read these rows from early on.
-    let v = told(|| Attack {
+    // The rows are read late and fail later still, so the verdict must not say that they were read early.
+    let v = verdict_on(|| Attack {
         read_from: hours(30),
         shows_after: hours(14),
         fails: percent(50),

@@ -1,26 +1,26 @@
-//! The fleet: all machines, the stages of the change, the switch, and the people who are called.
+//! The fleet: all machines, the rollout's stages, the kill switch and the on-call engineer.
 
 mod recovery;
 
-use super::look::{errors, poisson};
 use super::measure::{Minute, Outcome};
+use super::sampling::{errors, poisson};
 use super::{Load, System, minutes};
-use crate::data_rollout::policy::{Group, Next, Policy, Seen};
+use crate::policy::{Group, Next, Observation, Policy};
 use judge::Percent;
 use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, secs};
 
-/// What a machine does.
+/// The state of a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum State {
-    /// It serves requests.
+    /// Serving requests.
     Up,
-    /// It went down by itself, as machines do, and is seen to soon.
+    /// Down for an unrelated reason, and about to be repaired.
     Broken,
-    /// It goes down at every start, as soon as it reads the data that it has.
+    /// In a crash loop caused by its data.
     Looping,
-    /// It waits for its next start.
+    /// Waiting for its next restart.
     Waiting,
-    /// It has started and waits for its data from the store.
+    /// Waiting for its data from the store.
     Loading,
 }
 
@@ -28,114 +28,115 @@ enum State {
 #[derive(Clone, Copy, Debug)]
 struct Machine {
     state: State,
-    /// Has it the change?
+    /// Whether it has the change.
     new: bool,
-    /// Is it down because of the change?
+    /// Whether it is down because of the change.
     hit: bool,
-    /// Does the switch do nothing on it?
+    /// Whether the kill switch fails to work on it.
     stuck: bool,
-    /// Starts so far.
+    /// The number of restarts so far.
     start: u32,
     /// When it went down because of the change.
     crashed: Time,
-    /// Seconds between the instant at which the change could crash it and the one at which it does.
+    /// How long after the fault's onset it crashes.
     delay: Time,
 }
 
 /// Time between the first and the last machine that a change crashes.
 const SPREAD: Time = secs(10);
-/// A machine that went down by itself is back after this.
+/// How long a machine stays down for an unrelated reason.
 const REPAIR: Time = minutes(10);
-/// A spike of errors lasts for this long …
+/// The duration of an error spike.
 const SPIKE: Time = minutes(10);
-/// … and adds this share of failed requests in every machine.
+/// The error rate that a spike adds on every machine.
 const SPIKE_ERRORS: f64 = 0.02;
-/// From this share of failed requests on, the fleet counts as ill.
-const ILL: f64 = 0.01;
+/// Above this error rate, the fleet counts as unhealthy.
+const UNHEALTHY: f64 = 0.01;
 
-/// Streams of random numbers, apart from those of the engine.
-const LUCK: u64 = 1 << 33;
-const LOOKS: u64 = 1 << 34;
-const OUTSIDE: u64 = 1 << 35;
+/// The IDs of our random streams, which are separate from the engine's.
+const MACHINE_STREAM: u64 = 1 << 33;
+const CHECK_STREAMS: u64 = 1 << 34;
+const BACKGROUND_STREAM: u64 = 1 << 35;
 
-/// What a timer is for; the machine and its start stand below.
+/// Timer kinds. The lower bits of a tag hold the machine and its restart count.
 const MINUTE: u64 = 0;
-const LOOK: u64 = 1;
+const CHECK: u64 = 1;
 const CRASH: u64 = 2;
 const START: u64 = 3;
-const GIVE_UP: u64 = 4;
-const ROLLED: u64 = 5;
-const PERSON: u64 = 6;
+const LOAD_TIMEOUT: u64 = 4;
+const ROLLBACK_DONE: u64 = 5;
+const ON_CALL: u64 = 6;
 const BREAK: u64 = 7;
-const HAND: u64 = 8;
+const REPAIR_DONE: u64 = 8;
 
 const fn tag(kind: u64, machine: usize, start: u32) -> u64 {
     kind << 56 | (start as u64 & 0xffff_ffff) << 24 | machine as u64
 }
 
-/// What happens at random moments until the end, with so much time between two of them on average.
-fn moments<T>(luck: &mut Stream, every: Time, end: Time, what: impl Fn(Time, &mut Stream) -> T) -> Vec<T> {
-    let (mut at, mut all) = (luck.exponential(every), Vec::new());
+/// Generates events until `end` as a Poisson process, with a mean interval of `every`.
+fn poisson_events<T>(random: &mut Stream, every: Time, end: Time, what: impl Fn(Time, &mut Stream) -> T) -> Vec<T> {
+    let (mut at, mut all) = (random.exponential(every), Vec::new());
     while at < end {
-        all.push(what(at, luck));
-        at += luck.exponential(every);
+        all.push(what(at, random));
+        at += random.exponential(every);
     }
     all
 }
 
-/// All machines, and what decides about the change.
+/// All of the machines and the rollout controller, as one node.
 pub struct Fleet {
     system: System,
     policy: Box<dyn Policy>,
     machines: Vec<Machine>,
     seed: u64,
-    /// For random times between two starts.
-    luck: Stream,
-    /// When errors spike everywhere, and what breaks by itself: the next time and machine last.
+    /// The random stream for restart jitter.
+    random: Stream,
+    /// The start of each fleet-wide error spike.
     spikes: Vec<Time>,
+    /// The time and machine of each unrelated restart, with the next one last.
     breaks: Vec<(Time, usize)>,
-    /// The stage, counted from 0; as many as there are stages: everywhere.
+    /// The index of the current stage. It equals the number of stages once the rollout is complete.
     stage: usize,
     stage_began: Time,
-    /// Is the policy still asked?
-    asked: bool,
-    /// When each stage's own machines got the change.
-    got: Vec<Time>,
+    /// Whether the policy is still being called.
+    policy_active: bool,
+    /// When each stage's machines got the change.
+    deployed_at: Vec<Time>,
     /// Running machines with the change, by stage and region.
-    up_new: Vec<[u32; 5]>,
+    running_updated: Vec<[u32; 5]>,
     exposed: u32,
-    down_hit: u32,
+    down_by_change: u32,
     reads: f64,
-    /// Machines that wait for people.
+    /// Machines that are waiting for manual repair.
     queue: Vec<usize>,
-    at_work: bool,
-    /// Up to when harm has been added up.
+    repairing: bool,
+    /// The time up to which harm has been accumulated.
     counted: Time,
     pub(super) outcome: Outcome,
 }
 
 impl Fleet {
     pub(super) fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> Fleet {
-        let mut luck = Stream::new(seed, LUCK);
+        let mut random = Stream::new(seed, MACHINE_STREAM);
         let machine = |_| Machine {
             state: State::Up,
             new: false,
             hit: false,
-            stuck: !luck.chance(system.switch_works),
+            stuck: !random.chance(system.switch_works),
             start: 0,
             crashed: Time::ZERO,
-            delay: SPREAD.scale(luck.unit()),
+            delay: SPREAD.scale(random.unit()),
         };
         let machines: Vec<Machine> = (0..system.machines).map(machine).collect();
-        let mut outside = Stream::new(seed, OUTSIDE);
+        let mut background = Stream::new(seed, BACKGROUND_STREAM);
         let every = system.breaks / u64::from(system.machines);
-        let mut breaks = moments(&mut outside, every, system.end, |at, luck| {
-            (at, luck.below(0, machines.len() as u64) as usize)
+        let mut breaks = poisson_events(&mut background, every, system.end, |at, random| {
+            (at, random.below(0, machines.len() as u64) as usize)
         });
         breaks.reverse();
         let spikes = match system.spikes {
             Time::ZERO => Vec::new(),
-            every => moments(&mut outside, every, system.end, |at, _| at),
+            every => poisson_events(&mut background, every, system.end, |at, _| at),
         };
         let stages = system.stages.len() + 1;
         Fleet {
@@ -143,19 +144,19 @@ impl Fleet {
             policy,
             machines,
             seed,
-            luck,
+            random,
             spikes,
             breaks,
             stage: 0,
             stage_began: Time::ZERO,
-            asked: true,
-            got: vec![Time::MAX; stages],
-            up_new: vec![[0; 5]; stages],
+            policy_active: true,
+            deployed_at: vec![Time::MAX; stages],
+            running_updated: vec![[0; 5]; stages],
             exposed: 0,
-            down_hit: 0,
+            down_by_change: 0,
             reads: 0.0,
             queue: Vec::new(),
-            at_work: false,
+            repairing: false,
             counted: Time::ZERO,
             outcome: Outcome::default(),
         }
@@ -167,10 +168,10 @@ impl Fleet {
         (0..stages).find(|s| machine < self.system.reach(*s)).unwrap_or(stages)
     }
 
-    /// The count of running machines with the change, of a machine's stage and region.
-    fn running_like(&mut self, machine: usize) -> &mut u32 {
+    /// The count of running, updated machines in the same stage and region as a machine.
+    fn running_peers(&mut self, machine: usize) -> &mut u32 {
         let stage = self.stage_of(machine);
-        &mut self.up_new[stage][System::region(machine)]
+        &mut self.running_updated[stage][System::region(machine)]
     }
 
     /// Share of the fleet that has the change.
@@ -178,16 +179,16 @@ impl Fleet {
         f64::from(self.exposed) / self.machines.len() as f64
     }
 
-    /// Share of its requests that a running machine of a stage and region fails now because of the change.
+    /// The error rate that the change causes on a running machine in a given stage and region.
     fn fails(&self, stage: usize, region: usize, now: Time) -> f64 {
         let fault = self.system.fault.as_ref();
         fault.map_or(0.0, |fault| fault.failing(self.read(stage), region, now))
     }
 
-    /// Share of the fleet's requests that fail now because of the change.
+    /// The fraction of the fleet's requests that fail because of the change.
     fn failing(&self, now: Time) -> f64 {
-        let mut failing = f64::from(self.down_hit);
-        for (stage, up) in self.up_new.iter().enumerate() {
+        let mut failing = f64::from(self.down_by_change);
+        for (stage, up) in self.running_updated.iter().enumerate() {
             for (region, machines) in up.iter().enumerate() {
                 failing += f64::from(*machines) * self.fails(stage, region, now);
             }
@@ -195,8 +196,8 @@ impl Fleet {
         failing / self.machines.len() as f64
     }
 
-    /// Adds up harm and exposure up to an instant.
-    fn count_to(&mut self, now: Time) {
+    /// Accumulates harm and exposure up to `now`.
+    fn accumulate_to(&mut self, now: Time) {
         let span = now - self.counted;
         if span == Time::ZERO {
             return;
@@ -208,7 +209,7 @@ impl Fleet {
         if failing > 0.0 {
             self.outcome.hit.get_or_insert(now);
         }
-        if failing > ILL {
+        if failing > UNHEALTHY {
             self.outcome.ill = Some(now);
         }
     }
@@ -219,7 +220,7 @@ impl Fleet {
         self.outcome.minutes.push(Minute { exposed: self.share(), failing });
         if failing >= self.system.notices && self.outcome.called.is_none() && self.outcome.frozen.is_none() {
             self.outcome.called = Some(now);
-            cx.set_timer(self.system.person, tag(PERSON, 0, 0));
+            cx.set_timer(self.system.person, tag(ON_CALL, 0, 0));
         }
         if now >= self.system.end {
             cx.stop();
@@ -228,17 +229,17 @@ impl Fleet {
         }
     }
 
-    /// Gives the change to the machines of the stage.
-    fn give(&mut self, cx: &mut Cx<Load>) {
+    /// Deploys the change to the current stage's machines.
+    fn deploy(&mut self, cx: &mut Cx<Load>) {
         let now = cx.now();
         self.stage_began = now;
-        self.got[self.stage] = now;
-        // Those that are exposed already have it from the stages before.
+        self.deployed_at[self.stage] = now;
+        // The machines of earlier stages already have it.
         for machine in self.exposed as usize..self.system.reach(self.stage) {
             self.machines[machine].new = true;
             self.exposed += 1;
             if self.machines[machine].state == State::Up {
-                *self.running_like(machine) += 1;
+                *self.running_peers(machine) += 1;
             }
             let onset = self.crash_at(machine);
             if onset < Time::MAX {
@@ -249,16 +250,16 @@ impl Fleet {
         self.outcome.reach = self.outcome.reach.max(self.share());
         if self.stage >= self.system.stages.len() {
             self.outcome.done = Some(now);
-            self.asked = false;
+            self.policy_active = false;
         }
     }
 
     /// When the machines of a stage first read the rows of the change.
     fn read(&self, stage: usize) -> Time {
-        self.got[stage].max(self.system.read_from)
+        self.deployed_at[stage].max(self.system.read_from)
     }
 
-    /// When a machine goes down because of the change, if it runs then.
+    /// When the change would crash a machine, if it is running then.
     fn crash_at(&self, machine: usize) -> Time {
         match &self.system.fault {
             Some(fault) if fault.crashes => fault.onset(self.read(self.stage_of(machine)), System::region(machine)),
@@ -269,21 +270,21 @@ impl Fleet {
     fn crash(&mut self, machine: usize, now: Time) {
         let m = self.machines[machine];
         if m.new && m.state == State::Up {
-            *self.running_like(machine) -= 1;
+            *self.running_peers(machine) -= 1;
             self.goes_down(machine, now);
         }
     }
 
-    /// A machine goes down because of the change.
+    /// Records that the change has crashed a machine.
     fn goes_down(&mut self, machine: usize, now: Time) {
         let m = &mut self.machines[machine];
         (m.state, m.hit, m.crashed) = (State::Looping, true, now);
-        self.down_hit += 1;
-        self.outcome.most_down = self.outcome.most_down.max(self.down_hit);
+        self.down_by_change += 1;
+        self.outcome.most_down = self.outcome.most_down.max(self.down_by_change);
         self.outcome.hit.get_or_insert(now);
     }
 
-    /// A machine has the change no more.
+    /// Removes the change from a machine.
     fn drop_change(&mut self, machine: usize) {
         if !self.machines[machine].new {
             return;
@@ -291,52 +292,53 @@ impl Fleet {
         self.machines[machine].new = false;
         self.exposed -= 1;
         if self.machines[machine].state == State::Up {
-            *self.running_like(machine) -= 1;
+            *self.running_peers(machine) -= 1;
         }
     }
 
-    fn look(&mut self, cx: &mut Cx<Load>) {
-        if !self.asked {
+    fn check(&mut self, cx: &mut Cx<Load>) {
+        if !self.policy_active {
             return;
         }
-        cx.set_timer(self.system.look, tag(LOOK, 0, 0));
-        let seen = self.seen(cx.now());
-        match self.policy.next(&seen) {
+        cx.set_timer(self.system.look, tag(CHECK, 0, 0));
+        let observation = self.observe(cx.now());
+        match self.policy.next(&observation) {
             Next::Hold => {}
             Next::Advance => {
                 self.stage += 1;
-                self.give(cx);
+                self.deploy(cx);
             }
             Next::Rollback => {
                 self.stop(cx.now(), true);
-                cx.set_timer(self.system.rollback, tag(ROLLED, 0, 0));
+                cx.set_timer(self.system.rollback, tag(ROLLBACK_DONE, 0, 0));
             }
             Next::UseLastGood => {
                 self.stop(cx.now(), true);
-                self.throw_the_switch(cx);
+                self.activate_kill_switch(cx);
             }
         }
     }
 
     fn stop(&mut self, now: Time, by_policy: bool) {
-        self.asked = false;
+        self.policy_active = false;
         if self.outcome.stopped.is_none() {
             self.outcome.stopped = Some(now);
             self.outcome.by_policy = by_policy;
         }
     }
 
-    fn seen(&mut self, now: Time) -> Seen {
+    fn observe(&mut self, now: Time) -> Observation {
         let system = &self.system;
-        // Each look has a stream of its own.
-        let mut stream = Stream::new(self.seed, LOOKS + now.as_ns() / system.look.as_ns());
+        // Each check has its own random stream.
+        let mut stream = Stream::new(self.seed, CHECK_STREAMS + now.as_ns() / system.look.as_ns());
         let spike = self.spikes.iter().any(|from| (*from..*from + SPIKE).contains(&now));
         let usual = system.errors + if spike { SPIKE_ERRORS } else { 0.0 };
         let (mut regions, mut changed, mut unchanged) = ([Group::default(); 5], Group::default(), Group::default());
         for (i, m) in self.machines.iter().enumerate() {
-            let group = match m.new {
-                true => &mut regions[System::region(i)],
-                false => &mut unchanged,
+            let group = if m.new {
+                &mut regions[System::region(i)]
+            } else {
+                &mut unchanged
             };
             group.machines += 1;
             group.down += u32::from(m.state != State::Up);
@@ -344,7 +346,7 @@ impl Fleet {
         let mut failed = 0.0;
         for (i, region) in regions.iter_mut().enumerate() {
             let mut failing = 0.0;
-            for (stage, up) in self.up_new.iter().enumerate() {
+            for (stage, up) in self.running_updated.iter().enumerate() {
                 failing += f64::from(up[i]) * (usual + self.fails(stage, i, now)).min(1.0);
             }
             let up = region.machines - region.down;
@@ -358,7 +360,7 @@ impl Fleet {
         let read_for = now - system.read_from.max(now - system.look).min(now);
         let reading = f64::from(changed.machines - changed.down);
         self.reads += poisson(&mut stream, system.reads * reading * read_for.as_secs() / 3_600.0);
-        Seen {
+        Observation {
             stage: self.stage as u32 + 1,
             share: Percent::of(self.share()),
             in_stage: now - self.stage_began,
@@ -376,13 +378,13 @@ impl Fleet {
         }
     }
 
-    /// A machine goes down by itself.
+    /// Takes a machine down for an unrelated reason.
     fn breaks_down(&mut self, cx: &mut Cx<Load>) {
         if let Some((_, machine)) = self.breaks.pop()
             && self.machines[machine].state == State::Up
         {
             if self.machines[machine].new {
-                *self.running_like(machine) -= 1;
+                *self.running_peers(machine) -= 1;
             }
             self.machines[machine].state = State::Broken;
             cx.set_timer(REPAIR, tag(START, machine, 0));
@@ -395,39 +397,41 @@ impl Node for Fleet {
     type Msg = Load;
 
     fn start(&mut self, cx: &mut Cx<Load>) {
-        self.give(cx);
+        self.deploy(cx);
         self.minute(cx);
-        cx.set_timer(self.system.look, tag(LOOK, 0, 0));
+        cx.set_timer(self.system.look, tag(CHECK, 0, 0));
         self.next_break(cx);
     }
 
     fn message(&mut self, _: Id, load: Load, cx: &mut Cx<Load>) {
-        self.count_to(cx.now());
+        self.accumulate_to(cx.now());
         self.loaded(load.machine as usize, load.start, cx.now());
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<Load>) {
-        self.count_to(cx.now());
+        self.accumulate_to(cx.now());
         let (kind, machine, start) = (tag >> 56, (tag & 0xff_ffff) as usize, (tag >> 24) as u32);
         match kind {
             MINUTE => self.minute(cx),
-            LOOK => self.look(cx),
+            CHECK => self.check(cx),
             CRASH => self.crash(machine, cx.now()),
-            START => self.begin(machine, cx),
-            GIVE_UP => self.give_up(machine, start, cx),
-            ROLLED => self.rolled(cx),
-            PERSON => self.person(cx),
+            START => self.restart(machine, cx),
+            LOAD_TIMEOUT => self.load_timed_out(machine, start, cx),
+            ROLLBACK_DONE => self.finish_rollback(cx),
+            ON_CALL => self.respond_to_page(cx),
             BREAK => self.breaks_down(cx),
-            HAND => self.hand(cx),
+            REPAIR_DONE => self.finish_repair(cx),
             _ => unreachable!("a timer of an unknown kind"),
         }
     }
 
-    /// Its machines: whether each has the change, and whether that does harm.
+    /// Reports whether each machine has the change, and its health.
     fn look(&self, now: Time) -> NodeView {
         let member = |(i, m): (usize, &Machine)| {
             let health = match m.state {
-                State::Up if m.new && self.fails(self.stage_of(i), System::region(i), now) > ILL => Health::Failing,
+                State::Up if m.new && self.fails(self.stage_of(i), System::region(i), now) > UNHEALTHY => {
+                    Health::Failing
+                }
                 State::Up => Health::Well,
                 _ => Health::Silent,
             };
@@ -440,9 +444,9 @@ impl Node for Fleet {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Fault, REGIONS, SystemRun, hours};
     use super::*;
-    use crate::data_rollout::rules::AlwaysOn;
+    use crate::rules::AlwaysOn;
+    use crate::system::{Fault, REGIONS, SystemRun, hours};
 
     #[test]
     fn every_stage_has_its_share_of_every_region() {
@@ -452,8 +456,8 @@ mod tests {
             for m in 0..system.reach(stage) {
                 machines[System::region(m)] += 1;
             }
-            let should = REGIONS.map(|r| r * share);
-            assert_eq!(machines, should, "stage {stage}");
+            let expected = REGIONS.map(|r| r * share);
+            assert_eq!(machines, expected, "stage {stage}");
         }
     }
 
@@ -464,9 +468,9 @@ mod tests {
         assert_eq!(stages, [0, 0, 1, 1, 2, 2, 3, 3]);
     }
 
-    /// Two in a hundred requests fail, a little less whenever one of the machines is down for another reason.
+    /// The error rate is 2%, or slightly less whenever a machine is down for an unrelated reason.
     #[test]
-    fn a_person_who_was_called_throws_the_switch() {
+    fn a_paged_engineer_activates_the_kill_switch() {
         let fault = Fault { after: hours(9), ramp: Time::ZERO, fails: 0.02, crashes: false, region: None };
         for seed in 1..=8 {
             let system = System { stages: Vec::new(), fault: Some(fault), end: hours(14), ..System::default() };

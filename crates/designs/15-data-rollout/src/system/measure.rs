@@ -1,10 +1,10 @@
-//! What is measured in a run, and over a pool of runs.
+//! The measurements of one run, and of pooled runs.
 
 use super::hours;
 use judge::Percent;
 use sim::Time;
 
-/// One minute of a run, at its begin.
+/// The state of a run at the start of a minute.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Minute {
     /// Share of the fleet that has the change, 0 to 1.
@@ -13,48 +13,48 @@ pub struct Minute {
     pub failing: f64,
 }
 
-/// What a run showed.
+/// The measurements of one run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Outcome {
-    /// Minute by minute.
+    /// The state at the start of each minute.
     pub minutes: Vec<Minute>,
     /// Failed requests because of the change: one fleet-minute is the whole fleet failing for a minute.
     pub harm: f64,
-    /// Machines with the change, times the time that they had it, in fleet-hours.
+    /// The share of the fleet with the change, integrated over time, in fleet-hours.
     pub exposure: f64,
-    /// When the change was everywhere.
+    /// When the change had reached every machine.
     pub done: Option<Time>,
-    /// When the change was stopped, by the policy or by a person.
+    /// When the policy or the on-call engineer stopped the change.
     pub stopped: Option<Time>,
-    /// Did the policy stop it? A person did where this is false.
+    /// Whether the policy stopped it, rather than the on-call engineer.
     pub by_policy: bool,
-    /// When the switch was thrown.
+    /// When the kill switch was activated.
     pub frozen: Option<Time>,
-    /// When a person was called.
+    /// When the on-call engineer was paged.
     pub called: Option<Time>,
     /// When the first machine failed because of the change.
     pub hit: Option<Time>,
-    /// The last instant at which more than one in a hundred of the fleet's requests failed because of the change.
+    /// The last time at which more than 1% of the fleet's requests failed because of the change.
     pub ill: Option<Time>,
     /// Largest share of the fleet that had the change, 0 to 1.
     pub reach: f64,
-    /// Machines that people brought back.
+    /// Machines that were repaired by hand.
     pub by_hand: u32,
-    /// Loads that machines hit by the change asked for.
+    /// Loads requested by machines that the change had crashed.
     pub loads: u32,
-    /// Machines that came back with the data that they had asked for.
+    /// Crashed machines that recovered.
     pub back: u32,
-    /// Largest count of machines that were down because of the change at the same time.
+    /// The peak number of machines that were down because of the change.
     pub most_down: u32,
 }
 
 impl Outcome {
-    /// How long the fleet took no new data: the switch keeps it from that for 8 hours.
+    /// How long the fleet accepted no new data. The kill switch freezes data for 8 hours.
     pub fn frozen_for(&self) -> Time {
         if self.frozen.is_some() { hours(8) } else { Time::ZERO }
     }
 
-    /// From the stop until 99 of 100 requests were served again; zero where never more than one in a hundred failed.
+    /// The time from the stop until at most 1% of requests failed. It is zero if the error rate never exceeded 1%.
     pub fn recovery(&self) -> Time {
         match (self.stopped, self.ill) {
             (Some(stopped), Some(ill)) => ill - stopped.min(ill),
@@ -63,7 +63,7 @@ impl Outcome {
     }
 }
 
-/// Runs of a pool together.
+/// The measurements of pooled runs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Totals {
     /// The runs.
@@ -82,7 +82,7 @@ impl Totals {
         self.runs.iter().map(of).sum::<f64>() / self.runs.len().max(1) as f64
     }
 
-    /// Share of the runs of which something is true, 0 to 1.
+    /// The fraction of runs that satisfy a condition.
     pub fn share(&self, of: impl Fn(&Outcome) -> bool) -> f64 {
         self.mean(|run| f64::from(of(run)))
     }
@@ -92,17 +92,17 @@ impl Totals {
         Percent::of(self.share(|run| run.stopped.is_some() && run.by_policy))
     }
 
-    /// Share of the fleet that had the change at most, a run.
+    /// The mean of each run's peak share of the fleet with the change.
     pub fn reach(&self) -> Percent {
         Percent::of(self.mean(|run| run.reach))
     }
 
-    /// Fleet-minutes of harm a run.
+    /// The mean harm per run, in fleet-minutes.
     pub fn harm(&self) -> f64 {
         self.mean(|run| run.harm)
     }
 
-    /// Hours until the change was everywhere; a run in which it never was counts with its whole length.
+    /// The mean rollout time. A rollout that never completes counts as taking until `end`.
     pub fn done(&self, end: Time) -> Time {
         let seconds = self.mean(|run| run.done.unwrap_or(end).as_secs());
         Time::from_ms_f64(1_000.0 * seconds)

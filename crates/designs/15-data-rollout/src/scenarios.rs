@@ -1,0 +1,75 @@
+//! The scenarios that test a learner's policy.
+
+use crate::lab::system_with;
+use crate::misconceptions;
+use crate::policy::Answer;
+use crate::trial::Measured;
+use design_kit::experiment::ScenarioSpec;
+
+/// A scenario in which a policy is tested.
+pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
+
+/// Builds a scenario from lab settings.
+fn scenario(key: &'static str, description: &'static str, knobs: &'static str) -> Scenario {
+    let spec = ScenarioSpec { key, description, knobs, system: system_with(knobs) };
+    Scenario { spec, misconceptions: misconceptions::OPERATE, select: |policy| policy }
+}
+
+/// A good change, in steady state.
+pub fn good_change() -> Scenario {
+    scenario("good", "with a good change", "fault=none")
+}
+
+/// A good change, but errors spike on all machines for ten minutes every three hours on average, and each machine
+/// restarts every two hours on average.
+pub fn good_change_on_a_noisy_day() -> Scenario {
+    scenario(
+        "restless",
+        "with a good change on a noisy day",
+        "fault=none spikes=3 breaks=2",
+    )
+}
+
+/// Every updated machine crashes immediately, and again on every restart.
+pub fn crash_loop() -> Scenario {
+    scenario(
+        "crash",
+        "with rows that crash machines immediately",
+        "fault=crash run_lasts=24",
+    )
+}
+
+/// A machine starts to fail requests after three hours with the rows.
+pub fn slow_leak() -> Scenario {
+    scenario("leak", "with rows that cause a slow leak", "fault=leak run_lasts=24")
+}
+
+/// The rows are not read for 72 hours, and then crash every updated machine.
+pub fn dormant_rows() -> Scenario {
+    scenario(
+        "dormant",
+        "with dormant rows that are first read after 72 h",
+        "fault=crash read_from=72 run_lasts=96",
+    )
+}
+
+/// In the smallest region only, 5% of requests fail.
+pub fn regional_fault() -> Scenario {
+    scenario(
+        "region",
+        "with rows that cause errors in the smallest region",
+        "fault=region run_lasts=72",
+    )
+}
+
+#[cfg(test)]
+pub(crate) fn all_scenarios() -> Vec<Scenario> {
+    vec![
+        good_change(),
+        good_change_on_a_noisy_day(),
+        crash_loop(),
+        slow_leak(),
+        dormant_rows(),
+        regional_fault(),
+    ]
+}

@@ -1,0 +1,326 @@
+//! Runs and measures a learner's policy, and defines the objectives that tests can set limits on.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::policy::{Answer, Next, Observation, Policy};
+use crate::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
+use crate::rules::AlwaysOn;
+use crate::system::{Outcome, System, SystemRun, Totals, in_hours};
+use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::replay::Lab;
+use judge::{Bound, Percent};
+use sim::Time;
+use sim::parts::Merge;
+use std::cell::Cell;
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// A scenario and its pooled measurements.
+pub type Evidence = design_kit::experiment::Evidence<Measured>;
+
+/// The measurements of one or more runs.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// The results of the runs.
+    pub totals: Totals,
+    /// Why the policy stopped, in the runs in which it did.
+    pub stops: Stops,
+    /// The policy's responses to made-up inputs.
+    pub probes: Probes,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Self) {
+        self.totals.merge(&other.totals);
+        self.stops.merge(&other.stops);
+    }
+}
+
+impl Measured {
+    /// The longest rollout time, if the rollout completed in every run.
+    pub fn all_done(&self) -> Option<Time> {
+        let done: Option<Vec<Time>> = self.totals.runs.iter().map(|run| run.done).collect();
+        done?.into_iter().max()
+    }
+
+    /// Whether the mean rollout time is too long because some rollouts were stopped, rather than because the rest were
+    /// slow.
+    pub fn stops_delay(&self) -> bool {
+        let runs = &self.totals.runs;
+        let took: Vec<f64> = runs.iter().filter_map(|run| run.done).map(in_hours).collect();
+        let in_time = took.iter().sum::<f64>() <= DEADLINE * took.len() as f64;
+        in_time && runs.iter().all(|run| run.done.is_some() || run.by_policy)
+    }
+
+    /// Whether most stops happened although the updated machines matched the control group.
+    pub fn stops_without_difference(&self) -> bool {
+        self.stops.is_majority(self.stops.no_difference)
+    }
+
+    /// Whether most stops happened only because updated machines were down.
+    pub fn stops_at_down(&self) -> bool {
+        self.stops.is_majority(self.stops.down)
+    }
+
+    /// Whether the kill switch was activated, and always by the policy.
+    pub fn policy_used_kill_switch(&self) -> bool {
+        let frozen = || self.totals.runs.iter().filter(|run| run.frozen.is_some());
+        frozen().count() > 0 && frozen().all(|run| run.by_policy && run.frozen == run.stopped)
+    }
+
+    /// Whether the change crashed machines while the policy was still being called.
+    pub fn crashed_during_rollout(&self) -> bool {
+        let before = |hit: Option<Time>, done: Option<Time>| hit.is_some_and(|hit| done.is_none_or(|done| hit < done));
+        self.totals
+            .runs
+            .iter()
+            .any(|run| run.most_down > 0 && before(run.hit, run.done))
+    }
+
+    /// The mean number of manual repairs per run.
+    pub fn by_hand(&self) -> f64 {
+        self.totals.mean(|run| f64::from(run.by_hand))
+    }
+
+    /// The mean duration of the data freeze per run.
+    pub fn frozen(&self) -> Time {
+        Time::from_ms_f64(self.totals.mean(|run| run.frozen_for().as_ms()))
+    }
+}
+
+/// The deadline for rolling out a good change, in hours.
+const DEADLINE: f64 = 24.0;
+
+/// Runs a system with one seed.
+fn run_once(system: &System, policy: Answer, seed: u64) -> Totals {
+    let run = SystemRun::new(system, policy, seed).finish();
+    // Drop the thousands of per-minute samples, which no objective uses.
+    Totals { runs: vec![Outcome { minutes: Vec::new(), ..run.outcome().clone() }] }
+}
+
+/// Runs a system with each of `runs` seeds and pools the results.
+pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
+    pool_runs(runs, |seed| run_once(system, policy(), seed))
+}
+
+/// Wraps a policy to record the observation that made it stop.
+struct RecordStop(Answer, Rc<Cell<Option<Observation>>>);
+
+impl Policy for RecordStop {
+    fn next(&mut self, observation: &Observation) -> Next {
+        let next = self.0.next(observation);
+        if stops(next) {
+            self.1.set(Some(*observation));
+        }
+        next
+    }
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    /// One objective is a percentage of runs, which needs a large sample.
+    const INITIAL_RUNS: u64 = 48;
+    const MAX_RUNS: u64 = 192;
+
+    type System = System;
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        let trigger = Rc::default();
+        let totals = run_once(system, Box::new(RecordStop(answer(), Rc::clone(&trigger))), seed);
+        let stops = trigger
+            .get()
+            .map_or_else(Stops::default, |trigger| cause_of_stop(answer, &trigger));
+        Measured { totals, stops, ..Measured::default() }
+    }
+
+    fn probe(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
+        self.probes = probe_policy(answer);
+    }
+
+    /// Compares the answer with a policy that always advances.
+    fn replay(scenario: &ScenarioSpec<Self::System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let policies = [("your policy", answer()), ("always advance", Box::new(AlwaysOn))];
+        let runs = policies.map(|(name, policy)| (name, SystemRun::new(&scenario.system, policy, seed)));
+        Pair::new(runs, scenario.system.clone()).into_replay()
+    }
+
+    fn lab_settings(e: &Evidence) -> Lab {
+        Lab { knobs: Some(e.scenario.knobs.into()), otherwise: "The lab runs its built-in plans.".into() }
+    }
+
+    fn question(e: &Evidence, unmet: &Objective) -> &'static str {
+        if *unmet == ROLLOUT_TIME && e.stops_delay() {
+            GOOD_CHANGES_STOPPED.objective.ask
+        } else {
+            unmet.ask
+        }
+    }
+
+    fn summary(e: &Evidence) -> String {
+        let stopped = format_percent(Percent::of(e.totals.share(|run| run.stopped.is_some())));
+        let (reach, harm) = (format_percent(e.totals.reach()), format_harm(e.totals.harm()));
+        let mut summary = format!(
+            "the change reached {reach} of the fleet, was stopped in {stopped} of runs and caused {harm} of harm"
+        );
+        if e.by_hand() > 0.0 {
+            summary += &format!("; manual repairs per run: {:.0}", e.by_hand());
+        }
+        if e.frozen() > Time::ZERO {
+            summary += &format!("; data was frozen for {}", format_time(e.frozen()));
+        }
+        summary
+    }
+}
+
+/// Formats a percentage with no decimal places.
+pub fn format_percent(p: Percent) -> String {
+    format!("{:.0}%", p.0)
+}
+
+/// Formats an amount of harm.
+pub fn format_harm(fleet_minutes: f64) -> String {
+    format!("{fleet_minutes:.2} fleet-minutes")
+}
+
+/// Formats a time in hours.
+pub fn format_time(t: Time) -> String {
+    format!("{:.1} h", in_hours(t))
+}
+
+pub(crate) static HARM: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "harm",
+        axis: Axis::Failure,
+        name: "harm",
+        success_share: false,
+        ask: "how much of the fleet had the change when the fault first appeared, and how long did those machines \
+              keep it?",
+    },
+    measure: |e| e.totals.harm(),
+    to_number: |value| value,
+    format: |value, _| format_harm(value),
+    phrase: "of harm",
+};
+
+pub(crate) static MANUAL_REPAIRS: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "manual_repairs",
+        axis: Axis::Cost,
+        name: "manual repairs",
+        success_share: false,
+        ask: "how does a crashed machine find out what your policy decided?",
+    },
+    measure: |e| e.by_hand(),
+    to_number: |value| value,
+    format: |value, _| format!("{value:.0}"),
+    phrase: "manual repairs",
+};
+
+pub(crate) static DATA_FREEZE: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "data_freeze",
+        axis: Axis::Performance,
+        name: "data freeze",
+        success_share: false,
+        ask: "what other data was waiting to go out to the fleet?",
+    },
+    measure: |e| e.frozen(),
+    to_number: Time::as_secs,
+    format: |value, _| format_time(value),
+    phrase: "of data freeze",
+};
+
+pub(crate) static ROLLOUT_TIME: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "rollout_time",
+        axis: Axis::Performance,
+        name: "rollout time",
+        success_share: false,
+        ask: "what is your policy waiting for, and how long does that take to happen?",
+    },
+    measure: |e| e.totals.done(e.scenario.system.end),
+    to_number: Time::as_secs,
+    format: |value, _| format_time(value),
+    phrase: "to complete the rollout on average (48 h if it never completes)",
+};
+
+pub(crate) static GOOD_CHANGES_STOPPED: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "good_changes_stopped",
+        axis: Axis::Cost,
+        name: "good changes stopped",
+        success_share: false,
+        ask: "what did your policy see when it stopped the rollout, and would it have seen the same thing without \
+              the change?",
+    },
+    measure: |e| e.totals.stopped(),
+    to_number: |value| value.0,
+    format: |value, _| format_percent(value),
+    phrase: "of rollouts were stopped",
+};
+
+/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// Requests that fail because of the change, in fleet-minutes.
+    pub fn harm(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&HARM, bound))
+    }
+
+    /// The number of machines that had to be repaired by hand.
+    pub fn manual_repairs(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&MANUAL_REPAIRS, bound))
+    }
+
+    /// How long the kill switch blocked all new data.
+    pub fn data_freeze(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&DATA_FREEZE, bound))
+    }
+
+    /// Mean time until the change reached every machine.
+    pub fn rollout_time(self, bound: Bound<Time>) -> Self {
+        Self(self.0.require(&ROLLOUT_TIME, bound))
+    }
+
+    /// The percentage of good changes that were stopped.
+    pub fn good_changes_stopped(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&GOOD_CHANGES_STOPPED, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::DESIGN;
+    use crate::rules::Staged;
+    use crate::system::hours;
+    use design_kit::testing::assert_scenarios_replay;
+    use judge::percent;
+
+    #[test]
+    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+        let staged = Staged { bake: hours(4), margin: percent(3), by_region: true, reads: 20 };
+        assert_scenarios_replay(crate::scenarios::all_scenarios(), DESIGN.lab, &|| Box::new(staged));
+    }
+}
