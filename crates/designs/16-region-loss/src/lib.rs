@@ -1,1 +1,55 @@
-//! Design 16. Its code has not moved here from the `designs` crate yet.
+//! Design 16: a service that runs in three regions and loses one of them.
+//!
+//! | Module | Contents |
+//! |---|---|
+//! | [`system`] | The simulated service: the surviving regions, their load, and newly launched machines |
+//! | [`plane`] | The shared control plane, with its runtime and startup dependencies |
+//! | [`policy`] | The evacuation policy interface, and the built-in policies |
+//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
+//! | [`trial`], `misconceptions`, [`claims`] | How an answer is measured, and how a failure is explained |
+//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`facts`] | The numbers in the text |
+
+mod aliases;
+pub mod attack;
+pub mod calculate;
+pub mod claims;
+mod comparison;
+pub mod facts;
+mod knobs;
+pub mod lab;
+mod misconceptions;
+pub mod operate;
+mod overview;
+pub mod plane;
+pub mod policy;
+pub mod predict;
+mod scenarios;
+pub mod system;
+pub mod trial;
+
+use design_kit::Design;
+
+// Everything that learners import.
+pub use attack::Attack;
+pub use claims::{Claim, Expect, Limit, Quantity};
+pub use design_kit::units::mins;
+pub use judge::{Percent, at_least, at_most, percent};
+pub use plane::Service;
+#[doc(hidden)]
+pub use policy::Seen;
+pub use policy::{Answer, Observation, Order, Policy};
+pub use sim::{Time, ms, secs};
+
+/// The name of this design's folders.
+pub const FOLDER: &str = "16-region-loss";
+
+/// This design's entry in the registry.
+pub static DESIGN: Design = Design {
+    manifest_toml: include_str!("../design.toml"),
+    lab: &lab::LAB,
+    facts: facts::all,
+    answers: facts::answers,
+    experiments: &[],
+    figure: |_, _| None,
+};

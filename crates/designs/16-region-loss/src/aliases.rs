@@ -2,19 +2,10 @@
 
 #![allow(non_upper_case_globals)]
 
-use super::attack::Judged;
-use super::trial::Trial;
-use super::{Limit, Quantity};
+use crate::attack::Judged;
+use crate::trial::Trial;
+use crate::{Limit, Quantity};
 use judge::Bound;
-
-/// Re-exported from `operate`.
-pub(super) mod scenarios {
-    #[doc(hidden)]
-    pub use super::super::operate::{
-        with_growing_traffic as as_the_evening_comes, with_high_headroom as with_much_room,
-        with_low_headroom as with_little_room,
-    };
-}
 
 impl Limit {
     #[doc(hidden)]
@@ -34,7 +25,6 @@ impl Quantity {
 
 impl Trial {
     #[doc(hidden)]
-    #[must_use]
     pub fn harm_to_the_others(self, bound: Bound<f64>) -> Self {
         self.healthy_region_downtime(bound)
     }

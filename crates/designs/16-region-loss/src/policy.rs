@@ -5,7 +5,7 @@ use sim::Time;
 
 /// What a policy sees, once a minute.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Seen {
+pub struct Observation {
     /// How long ago the region was lost.
     pub since: Time,
     /// The percentage of the lost region's users who have been moved to the surviving regions.
@@ -17,6 +17,10 @@ pub struct Seen {
     /// New machines that are running, as a percentage of the surviving regions' original fleet.
     pub machines: Percent,
 }
+
+/// The name of [`Observation`] in earlier releases.
+#[doc(hidden)]
+pub type Seen = Observation;
 
 /// The desired state from now on. Both values are totals, and are clamped to between 0% and 100%.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,7 +37,7 @@ pub type Answer = Box<dyn Policy>;
 /// A policy for evacuating a region.
 pub trait Policy {
     /// Called once a minute, starting when the decision to evacuate is made.
-    fn evacuate(&mut self, seen: &Seen) -> Order;
+    fn evacuate(&mut self, observation: &Observation) -> Order;
 }
 
 /// The built-in policies.
@@ -50,15 +54,19 @@ pub enum Rule {
 }
 
 impl Policy for Rule {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, observation: &Observation) -> Order {
         let (moved, machines) = match *self {
             Rule::Wait => (percent(0), percent(0)),
             Rule::AtOnce(machines) => (percent(100), machines),
             Rule::MachinesFirst(machines) => (
-                percent(if seen.machines.0 + 0.01 < machines.0 { 0 } else { 100 }),
+                percent(if observation.machines.0 + 0.01 < machines.0 {
+                    0
+                } else {
+                    100
+                }),
                 machines,
             ),
-            Rule::ByRoom(machines, step) => (seen.moved + (percent(95) - seen.busy) * step, machines),
+            Rule::ByRoom(machines, step) => (observation.moved + (percent(95) - observation.busy) * step, machines),
         };
         Order { moved, machines }
     }

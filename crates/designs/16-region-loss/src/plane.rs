@@ -19,20 +19,20 @@ pub enum Service {
     Launcher,
 }
 
-/// All of them.
+/// All of the services.
 pub const SERVICES: [Service; 6] = [Names, Table, SignIn, Console, Secrets, Launcher];
-/// What they are called in a sentence.
+/// The services' display names, in the same order.
 pub const NAMES: [&str; 6] = ["DNS", "Table", "Sign-in", "Console", "Secrets", "Launcher"];
-/// For so many minutes all is watched.
+/// The length of a run, in minutes.
 pub const MINUTES: usize = 120;
-/// Minutes that a service takes to start, while all that it needs for that is up.
-const STARTS: u32 = 3;
-/// The same for Secrets, when it is unlocked with a key from a safe.
-const BY_HAND: u32 = 15;
+/// The minutes that a service takes to start, once its startup dependencies are up.
+const STARTUP_MINUTES: u32 = 3;
+/// The minutes that it takes to unlock Secrets with the break-glass key.
+const BREAK_GLASS_MINUTES: u32 = 15;
 
 impl Service {
-    /// What it needs to go on running, and for how many minutes it can do without.
-    fn runs_with(self) -> &'static [(Service, u32)] {
+    /// The runtime dependencies, each with the number of minutes that this service survives without it.
+    fn runtime_dependencies(self) -> &'static [(Service, u32)] {
         match self {
             Names => &[],
             Table => &[(Names, 5)],
@@ -56,53 +56,58 @@ impl Service {
     }
 }
 
-/// What happens to the control plane as the region is lost.
+/// An outage of the control plane that begins when the region is lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plane {
     /// The service that stops.
     pub stops: Service,
-    /// After so many minutes it may start again; with 0 it never stopped.
+    /// The minutes until the service may restart. Zero means that there is no outage.
     pub minutes: u32,
-    /// Can Secrets be unlocked without the console?
+    /// Whether a break-glass key can unlock Secrets without the console.
     pub spare_key: bool,
 }
 
 impl Plane {
-    /// Nothing happens to it.
+    /// A healthy control plane.
     pub const WELL: Plane = Plane { stops: Names, minutes: 0, spare_key: false };
 
     /// Which services are up, in each minute.
     pub fn course(self) -> Vec<[bool; 6]> {
         let mut up = SERVICES.map(|s| s != self.stops || self.minutes == 0);
-        // For how long each has been down, and for how long it has been starting.
+        // How long each service has been down, and how long it has been starting.
         let (mut down, mut starting, mut unlocking) = ([0; 6], [0; 6], 0);
         let minute = |minute: u32| {
             let now = up;
             let is_up = |s: &Service| now[*s as usize];
             down = SERVICES.map(|s| if is_up(&s) { 0 } else { down[s as usize] + 1 });
             for (i, s) in SERVICES.into_iter().enumerate() {
-                let may = !now[i] && (s != self.stops || minute >= self.minutes);
-                starting[i] = if may && s.starts_with().iter().all(is_up) {
+                let may_start = !now[i] && (s != self.stops || minute >= self.minutes);
+                starting[i] = if may_start && s.starts_with().iter().all(is_up) {
                     starting[i] + 1
                 } else {
                     0
                 };
                 if s == Secrets {
-                    unlocking = if may && self.spare_key && is_up(&Names) {
+                    unlocking = if may_start && self.spare_key && is_up(&Names) {
                         unlocking + 1
                     } else {
                         0
                     };
                 }
-                let bears = s.runs_with().iter().all(|(need, bears)| down[*need as usize] < *bears);
-                up[i] = now[i] && bears || starting[i] >= STARTS || s == Secrets && unlocking >= BY_HAND;
+                let survives = s
+                    .runtime_dependencies()
+                    .iter()
+                    .all(|(need, grace)| down[*need as usize] < *grace);
+                up[i] = now[i] && survives
+                    || starting[i] >= STARTUP_MINUTES
+                    || s == Secrets && unlocking >= BREAK_GLASS_MINUTES;
             }
             now
         };
         (0..MINUTES as u32).map(minute).collect()
     }
 
-    /// The minute from which on a service is up to the end, if it is then.
+    /// The minute from which a service stays up, or `None` if it is down at the end of the run.
     pub fn back(self, service: Service) -> Option<usize> {
         let last_down = self.course().iter().rposition(|up| !up[service as usize]);
         Some(last_down.map_or(0, |minute| minute + 1)).filter(|minute| *minute < MINUTES)
@@ -114,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_service_alone_closes_the_circle_and_a_spare_key_opens_it() {
+    fn only_a_long_dns_outage_triggers_the_cycle_and_a_break_glass_key_breaks_it() {
         for (stops, minutes) in SERVICES
             .into_iter()
             .flat_map(|s| (0..=60).map(move |minutes| (s, minutes)))
@@ -133,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_down_starts_one_after_the_other() {
+    fn services_restart_in_dependency_order() {
         let plane = Plane { minutes: 12, ..Plane::WELL };
         assert_eq!(SERVICES.map(|s| plane.back(s).unwrap()), [15, 18, 21, 0, 0, 21]);
     }

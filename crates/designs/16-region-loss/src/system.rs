@@ -1,48 +1,50 @@
-//! The simulated service, for two hours from the loss of a region on.
+//! The simulated service, for the two hours after it loses a region.
 //!
-//! Its users are too many to count, so they flow: second by second the regions that are left are asked for so much, and do so much.
+//! There are too many users to simulate individually, so this is a fluid model: it computes the surviving regions'
+//! offered load and throughput for each second.
 
-use super::mins;
-use super::plane::{MINUTES, Plane, Service};
-use super::policy::{Answer, Order, Seen};
-use crate::run::Run;
+use crate::mins;
+use crate::plane::{MINUTES, Plane, Service};
+use crate::policy::{Answer, Observation, Order};
+use design_kit::Simulation;
 use judge::Percent;
 use sim::parts::place;
 use sim::{Cx, Dist, Health, Id, Node, NodeView, Sim, Time, secs};
+use std::ops::{Deref, DerefMut};
 
-/// For so long a user waits for an answer, in seconds.
-const PATIENCE: f64 = 2.0;
-/// So many seconds of work can wait in the queues.
-const QUEUE: f64 = 10.0;
-/// An answer takes so long where nobody else asks, in milliseconds.
-const WORK: f64 = 20.0;
-/// And so much longer for a user who was moved.
-const DISTANCE: f64 = 80.0;
-/// For so long all is watched.
+/// The users' timeout, in seconds.
+const TIMEOUT: f64 = 2.0;
+/// The queue limit, in seconds of work.
+const QUEUE_LIMIT: f64 = 10.0;
+/// The latency of an idle region, in milliseconds.
+const BASE_LATENCY: f64 = 20.0;
+/// The extra latency for a user who has been moved, in milliseconds.
+const REMOTE_LATENCY: f64 = 80.0;
+/// The length of a run.
 pub const END: Time = mins(MINUTES as u64);
 
-/// What is simulated.
+/// Everything that defines a run, except the policy and the seed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct System {
-    /// Regions before the loss, all alike.
+    /// The number of identical regions before the loss.
     pub regions: f64,
-    /// How busy they are then, 0 to 1.
+    /// Their utilisation before the loss, from 0 to 1.
     pub usual: f64,
-    /// A user who has just been moved makes so many times the work of another.
+    /// The load from a newly moved user, relative to any other user.
     pub cold: f64,
-    /// For so long.
+    /// How long the caches take to warm up for a moved user.
     pub warms: Time,
-    /// Until somebody has decided to do something.
+    /// The time until the decision to evacuate.
     pub decides: Time,
-    /// What a new machine takes until it works, on average.
+    /// The mean launch time of a new machine.
     pub starts: Time,
-    /// How often a user tries.
+    /// Attempts per user, including the first.
     pub tries: f64,
-    /// Do the regions refuse at once what they cannot do?
+    /// Whether the regions shed the load that exceeds their capacity.
     pub sheds: bool,
-    /// By which share the users are more at the end.
+    /// The fraction by which traffic grows over the run.
     pub growth: f64,
-    /// What happens to the control plane.
+    /// The control plane's outage, if any.
     pub plane: Plane,
 }
 
@@ -64,50 +66,51 @@ impl Default for System {
 }
 
 impl System {
-    /// How busy the regions that are left are, without new machines, with a share of the lost one's users who each make so much work.
+    /// The surviving regions' utilisation without new machines, if the fraction `moved` of the lost region's users is
+    /// moved and each generates `work` times the usual load.
     pub fn busy_with(&self, moved: f64, work: f64) -> f64 {
         self.usual * (1.0 + moved * work / (self.regions - 1.0))
     }
 }
 
-/// One minute: each number is its mean, shares from 0 to 1.
+/// The means over one minute. Shares are fractions of 1.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Minute {
-    /// Share of all users who get no answer.
+    /// The share of all users who get no service.
     pub lost: f64,
-    /// The same of those whose region is well.
+    /// The share of the healthy regions' own users who get no service.
     pub harmed: f64,
-    /// Share of the lost region's users who are moved.
+    /// The share of the lost region's users who have been moved.
     pub moved: f64,
-    /// How busy the regions are.
+    /// The regions' utilisation.
     pub busy: f64,
-    /// New machines that are paid for, as a share of the old ones.
+    /// New machines that are paid for, as a share of the original fleet.
     pub paid: f64,
-    /// Mean time of an answer, ms.
+    /// Latency, in milliseconds.
     pub time: f64,
 }
 
 sim::merge!(Minute { lost, harmed, moved, busy, paid, time });
 
-/// What was measured, summed over one run or several.
+/// The measurements of one or more runs, summed.
 #[derive(Clone, Debug, Default)]
 pub struct Totals {
-    /// Runs.
+    /// The number of runs.
     pub runs: u64,
-    /// Minute by minute.
+    /// The results of each minute.
     pub minutes: Vec<Minute>,
-    /// The share that the first order moved.
+    /// The share of users that the first order moved.
     pub first: f64,
-    /// The largest share that one order moved.
+    /// The largest share of users that any one order moved.
     pub leap: f64,
-    /// The most machines that were wanted.
+    /// The most machines that were requested.
     pub wanted: f64,
 }
 
 sim::merge!(Totals { runs, minutes, first, leap, wanted });
 
 impl Totals {
-    /// A sum as the mean of a run.
+    /// Converts a sum over the runs to a mean per run.
     pub fn each(&self, sum: f64) -> f64 {
         sum / self.runs.max(1) as f64
     }
@@ -116,12 +119,12 @@ impl Totals {
         self.each(self.minutes.iter().map(of).sum())
     }
 
-    /// Minutes of the whole service that were lost.
+    /// Service-minutes lost.
     pub fn lost(&self) -> f64 {
         self.sum(|m| m.lost)
     }
 
-    /// Minutes for which a user had no answers whose own region was well.
+    /// Minutes of downtime for users in the healthy regions.
     pub fn harmed(&self) -> f64 {
         self.sum(|m| m.harmed)
     }
@@ -131,14 +134,14 @@ impl Totals {
         Percent::of(self.sum(|m| m.paid) / MINUTES as f64)
     }
 
-    /// The mean over the last ten minutes that were run.
+    /// The mean over the last ten minutes so far.
     pub fn lately(&self, of: fn(&Minute) -> f64) -> f64 {
         let last = &self.minutes[self.minutes.len().saturating_sub(10)..];
         self.each(last.iter().map(of).sum::<f64>() / last.len().max(1) as f64)
     }
 }
 
-/// Amounts that each need some time yet, the newest last.
+/// Amounts of users or machines, each with the time until it is ready. The newest is last.
 #[derive(Default)]
 struct Batches(Vec<(f64, Time)>);
 
@@ -155,27 +158,27 @@ impl Batches {
             .sum()
     }
 
-    /// Adds a batch, or takes from the newest ones, until there is so much.
-    fn make(&mut self, share: Percent, takes: Time) {
+    /// Sets the total to `share`, by adding a batch or shrinking the newest ones.
+    fn resize_to(&mut self, share: Percent, takes: Time) {
         let wanted = if share.0.is_nan() {
             0.0
         } else {
             share.fraction().clamp(0.0, 1.0)
         };
-        let mut room = wanted;
+        let mut remaining = wanted;
         self.0.retain_mut(|(amount, _)| {
-            *amount = amount.min(room);
-            room -= *amount;
+            *amount = amount.min(remaining);
+            remaining -= *amount;
             *amount > 0.0
         });
-        if room > 1e-9 {
-            self.0.push((room, takes));
+        if remaining > 1e-9 {
+            self.0.push((remaining, takes));
         }
     }
 
-    fn second(&mut self) {
+    fn tick(&mut self) {
         self.0.iter_mut().for_each(|(_, left)| *left -= secs(1));
-        // Those that are ready are one.
+        // Merge the batches that are ready.
         let ready = self.0.iter().take_while(|(_, left)| *left == Time::ZERO).count();
         if ready > 1 {
             let amount = self.0.drain(1..ready).map(|(amount, _)| amount).sum::<f64>();
@@ -184,16 +187,16 @@ impl Batches {
     }
 }
 
-/// The node: all regions that are left, taken together.
+/// All of the surviving regions, as one node.
 pub struct Regions {
     system: System,
     policy: Answer,
     plane: Vec<[bool; 6]>,
     users: Batches,
     machines: Batches,
-    /// By which share the users are more than usual just now.
-    wobble: f64,
-    /// Seconds of work that wait.
+    /// The current random deviation from the usual traffic, as a fraction.
+    drift: f64,
+    /// The queue length, in seconds of work.
     queue: f64,
     busy: f64,
     totals: Totals,
@@ -203,48 +206,51 @@ impl Regions {
     fn decide(&mut self, now: Time) {
         let [moved, busy, usual, machines] =
             [self.users.all(), self.busy, self.system.usual, self.machines.ready()].map(Percent::of);
-        let Order { moved, machines } = self.policy.evacuate(&Seen { since: now, moved, busy, usual, machines });
+        let Order { moved, machines } = self
+            .policy
+            .evacuate(&Observation { since: now, moved, busy, usual, machines });
         let before = self.users.all();
-        self.users.make(moved, self.system.warms);
+        self.users.resize_to(moved, self.system.warms);
         self.totals.leap = self.totals.leap.max(self.users.all() - before);
-        self.machines.make(machines, self.system.starts);
+        self.machines.resize_to(machines, self.system.starts);
         if now == self.system.decides {
             self.totals.first = self.users.all();
         }
         self.totals.wanted = self.totals.wanted.max(self.machines.all());
     }
 
-    fn second(&mut self, now: Time, luck: f64) {
+    fn tick(&mut self, now: Time, random: f64) {
         let (system, minute) = (&self.system, (now.as_secs() / 60.0) as usize);
-        // It wanders by about half a per cent, and forgets within a minute.
-        self.wobble = 0.983 * self.wobble + 0.003 * (luck - 0.5);
+        // Traffic drifts by about 0.5%, and reverts to the mean in about a minute.
+        self.drift = 0.983 * self.drift + 0.003 * (random - 0.5);
         let (moved, warm, ready) = (self.users.all(), self.users.ready(), self.machines.ready());
-        let users = 1.0 + self.wobble + system.growth * now.as_secs() / END.as_secs();
-        let asked = users * system.busy_with(warm + (moved - warm) * system.cold, 1.0) / (1.0 + ready);
-        // Behind a queue that is longer than their patience all users try again, and all work is for those who have left.
-        let drowned = self.queue > PATIENCE;
-        self.busy = if drowned { asked * system.tries } else { asked };
-        let served = match system.sheds {
-            true => (1.0 / asked).min(1.0),
-            false => f64::from(!drowned),
+        let users = 1.0 + self.drift + system.growth * now.as_secs() / END.as_secs();
+        let offered = users * system.busy_with(warm + (moved - warm) * system.cold, 1.0) / (1.0 + ready);
+        // Once the queueing delay exceeds the timeout, every user retries and goodput falls to zero.
+        let overloaded = self.queue > TIMEOUT;
+        self.busy = if overloaded { offered * system.tries } else { offered };
+        let served = if system.sheds {
+            (1.0 / offered).min(1.0)
+        } else {
+            f64::from(!overloaded)
         };
         if !system.sheds {
-            self.queue = (self.queue + self.busy - 1.0).clamp(0.0, QUEUE);
+            self.queue = (self.queue + self.busy - 1.0).clamp(0.0, QUEUE_LIMIT);
         }
         let (own, launches) = (system.regions - 1.0, self.plane[minute][Service::Launcher as usize]);
-        let time = WORK / (1.0 - asked).max(0.02) + 1e3 * self.queue + DISTANCE * moved / (own + moved);
-        let second = Minute {
+        let time = BASE_LATENCY / (1.0 - offered).max(0.02) + 1e3 * self.queue + REMOTE_LATENCY * moved / (own + moved);
+        let tick = Minute {
             lost: (1.0 - served * (own + moved) / system.regions) / 60.0,
             harmed: (1.0 - served) / 60.0,
             moved: moved / 60.0,
             busy: self.busy / 60.0,
             paid: if launches { self.machines.all() } else { ready } / 60.0,
-            time: time.min(1e3 * PATIENCE) / 60.0,
+            time: time.min(1e3 * TIMEOUT) / 60.0,
         };
-        place(&mut self.totals.minutes, minute).merge(&second);
-        self.users.second();
+        place(&mut self.totals.minutes, minute).merge(&tick);
+        self.users.tick();
         if launches {
-            self.machines.second();
+            self.machines.tick();
         }
     }
 }
@@ -264,15 +270,15 @@ impl Node for Regions {
         if now >= self.system.decides && (now - self.system.decides).as_ns().is_multiple_of(mins(1).as_ns()) {
             self.decide(now);
         }
-        self.second(now, cx.rng().unit());
+        self.tick(now, cx.rng().unit());
         if now + secs(1) < END {
             cx.set_timer(secs(1), 0);
         }
     }
 
-    /// Each region with how busy it is.
+    /// Reports each region's utilisation and health.
     fn look(&self, _: Time) -> NodeView {
-        let health = if self.queue > PATIENCE {
+        let health = if self.queue > TIMEOUT {
             Health::Failing
         } else {
             Health::Well
@@ -283,11 +289,28 @@ impl Node for Regions {
     }
 }
 
-/// A system under way.
-pub type SystemRun = Run<Regions, System>;
+/// A run of the system.
+pub struct SystemRun {
+    simulation: Simulation<Regions>,
+    pub(crate) system: System,
+}
+
+impl Deref for SystemRun {
+    type Target = Simulation<Regions>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.simulation
+    }
+}
+
+impl DerefMut for SystemRun {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.simulation
+    }
+}
 
 impl SystemRun {
-    /// Sets a system up.
+    /// Sets up a run.
     pub fn new(system: &System, policy: Answer, seed: u64) -> SystemRun {
         let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
         sim.add(Regions {
@@ -296,15 +319,21 @@ impl SystemRun {
             plane: system.plane.course(),
             users: Batches::default(),
             machines: Batches::default(),
-            wobble: 0.0,
+            drift: 0.0,
             queue: 0.0,
             busy: system.usual,
             totals: Totals { runs: 1, ..Totals::default() },
         });
-        Run::of(sim, *system)
+        SystemRun { simulation: Simulation::new(sim), system: *system }
     }
 
-    /// What was measured, in the minutes that are over.
+    /// Runs to the end.
+    pub fn finish(mut self) -> Self {
+        self.run_to_end();
+        self
+    }
+
+    /// The measurements of the minutes that are complete.
     pub fn totals(&self) -> Totals {
         let mut totals = self.sim.node(0).totals.clone();
         totals
@@ -316,11 +345,11 @@ impl SystemRun {
 
 #[cfg(test)]
 mod tests {
-    use super::super::policy::Rule;
     use super::*;
+    use crate::policy::Rule;
 
     #[test]
-    fn everybody_fits_at_once_up_to_the_share_that_the_formula_gives() {
+    fn moving_everyone_is_safe_up_to_the_calculated_utilisation() {
         for (regions, cold) in [(3.0, 1.0), (3.0, 2.0), (2.0, 2.0), (6.0, 3.0)] {
             let harmed = |times: f64| {
                 let usual = times * (regions - 1.0) / (regions - 1.0 + cold);

@@ -1,0 +1,77 @@
+//! The lab, which runs two evacuation policies after the same loss.
+
+use crate::comparison::Pair;
+use crate::knobs::{self, KNOBS};
+use crate::mins;
+use crate::overview::{ANSWERS, OVERVIEW};
+use crate::plane::Plane;
+use crate::system::{System, SystemRun};
+use design_kit::Comparison;
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+
+fn system(values: &KnobValues) -> System {
+    System {
+        regions: values.get(&knobs::REGIONS),
+        usual: values.get(&knobs::UTILISATION) / 100.0,
+        cold: values.get(&knobs::COLD_CACHE_LOAD),
+        decides: mins(values.get(&knobs::DECISION_TIME) as u64),
+        starts: mins(values.get(&knobs::LAUNCH_TIME) as u64),
+        tries: values.get(&knobs::ATTEMPTS_PER_USER),
+        sheds: values.get(&knobs::LOAD_SHEDDING),
+        growth: values.get(&knobs::TRAFFIC_GROWTH) / 100.0,
+        plane: Plane {
+            stops: values.get(&knobs::STOPPED_SERVICE),
+            minutes: values.get(&knobs::OUTAGE_DURATION) as u32,
+            spare_key: values.get(&knobs::BREAK_GLASS_KEY),
+        },
+        ..System::default()
+    }
+}
+
+/// The system for lab settings such as `usual=80`.
+pub(crate) fn system_with(knobs: &str) -> System {
+    system(&KNOBS.parse(knobs))
+}
+
+/// This design's lab.
+pub static LAB: LabDefinition = LabDefinition {
+    title: "Evacuating a region",
+    setup: "One region is lost. Its users can be moved to the surviving regions, which can also launch new machines. \
+            The lab compares two policies on the same traffic.",
+    knobs: &KNOBS,
+    map: MapAxes { across: knobs::UTILISATION.name, down: knobs::REGIONS.name, result: "lost_chosen" },
+    overview: &OVERVIEW,
+    answers: &ANSWERS,
+    start,
+};
+
+fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
+    let system = system(values);
+    let sides = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| {
+        let policy = values.get(&knob);
+        let rule = policy.build(&system, values.get(&knobs::STEP_SIZE));
+        (knob.option(policy).label, SystemRun::new(&system, Box::new(rule), seed))
+    });
+    Pair::new(sides).into_lab_run()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use design_kit::testing;
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        assert_eq!(system_with(""), System::default());
+    }
+
+    #[test]
+    fn batching_changes_nothing() {
+        testing::assert_batching_changes_nothing(&LAB, &[("stops_for", "30")], 2_000);
+    }
+
+    #[test]
+    fn extreme_knobs_draw() {
+        testing::assert_extreme_knobs_draw(&LAB, &[]);
+    }
+}

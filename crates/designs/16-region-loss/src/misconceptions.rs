@@ -1,0 +1,113 @@
+//! The misconceptions that a failed operate step can demonstrate.
+
+use crate::plane::Service;
+use crate::trial::{Evidence, HEALTHY_REGION_DOWNTIME, MINUTES_LOST};
+use design_kit::format::fraction;
+use design_kit::trial::Misconception;
+
+/// The utilisation after the first order, if each moved user generates `work` times the usual load.
+fn utilisation_after_first_order(e: &Evidence, work: f64) -> f64 {
+    e.scenario.system.busy_with(e.first_step(), work)
+}
+
+/// Whether the first order overloaded the regions.
+fn first_order_overloads(e: &Evidence) -> bool {
+    utilisation_after_first_order(e, e.scenario.system.cold) > 1.0
+}
+
+fn has_machines(e: &Evidence) -> bool {
+    e.scenario.system.plane.back(Service::Launcher).is_some()
+}
+
+/// Misconceptions about the evacuation.
+pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
+    Misconception {
+        key: "everybody_at_once",
+        signature: |e, unmet| *unmet == HEALTHY_REGION_DOWNTIME && e.first_step() >= 0.9 && first_order_overloads(e),
+        assumes: "the sooner everyone is moved, the shorter the outage",
+        instead: |e| {
+            format!(
+                "your first step raised the load on the surviving regions to {} of capacity, so responses arrived \
+                 too late and every user retried",
+                fraction(utilisation_after_first_order(e, e.scenario.system.cold))
+            )
+        },
+        ask: "what does your evacuation do to the users in the healthy regions?",
+    },
+    Misconception {
+        key: "a_user_is_a_user",
+        signature: |e, unmet| {
+            *unmet == HEALTHY_REGION_DOWNTIME
+                && e.first_step() < 0.9
+                && first_order_overloads(e)
+                && utilisation_after_first_order(e, 1.0) <= 1.0
+        },
+        assumes: "you can predict how much load the moved users will add",
+        instead: |e| {
+            format!(
+                "your first step would have raised utilisation to {} with warm caches, but the caches were cold, so \
+                 it reached {}",
+                fraction(utilisation_after_first_order(e, 1.0)),
+                fraction(utilisation_after_first_order(e, e.scenario.system.cold))
+            )
+        },
+        ask: "when do you find out how much load the moved users add, and how much headroom can you safely use \
+              before then?",
+    },
+    Misconception {
+        key: "slow_is_safe",
+        signature: |e, unmet| {
+            *unmet == HEALTHY_REGION_DOWNTIME
+                && !first_order_overloads(e)
+                && e.steps_when_overloaded[1] > 0.0
+                && e.totals.each(e.totals.leap) <= 0.25
+        },
+        assumes: "as long as users are moved slowly, there will be capacity for them",
+        instead: |_| "your policy keeps moving users even when the regions are already overloaded".into(),
+        ask: "how could your policy tell that the next step would overload the regions?",
+    },
+    Misconception {
+        key: "moved_is_moved",
+        signature: |e, unmet| {
+            *unmet == HEALTHY_REGION_DOWNTIME
+                && !first_order_overloads(e)
+                && e.steps_when_overloaded == [0.0; 2]
+                && e.scenario.system.growth > 0.0
+        },
+        assumes: "the headroom you have at noon will still be there in the evening",
+        instead: |_| {
+            "traffic grew until the regions were overloaded, and your policy did not move any users back out".into()
+        },
+        ask: "if you cannot serve everyone, is it better to drop some users or to lose them all?",
+    },
+    Misconception {
+        key: "machines_will_come",
+        signature: |e, unmet| {
+            *unmet == MINUTES_LOST && !has_machines(e) && e.machines_requested() > 0.0 && e.totals.leap == 0.0
+        },
+        assumes: "you can rely on launching new machines after a region is lost",
+        instead: |_| {
+            "the Launcher was down, so no machines arrived, and your policy left the existing headroom unused".into()
+        },
+        ask: "what launches the machines while the control plane is down?",
+    },
+    Misconception {
+        key: "the_room_is_all_there_is",
+        signature: |e, unmet| {
+            *unmet == MINUTES_LOST
+                && has_machines(e)
+                && e.machines_requested() == 0.0
+                && e.scenario.system.busy_with(1.0, 1.0) > 1.05
+        },
+        assumes: "new machines might not arrive, so there is no point in requesting them",
+        instead: |e| {
+            format!(
+                "the Launcher was healthy, but your policy requested no machines and had moved {} of the lost \
+                 region's users by the end of the run",
+                fraction(e.totals.lately(|m| m.moved))
+            )
+        },
+        ask: "which costs more: requesting machines that never arrive, or not requesting machines that would have \
+              arrived?",
+    },
+];
