@@ -197,8 +197,8 @@ impl Deref for Trial {
 
 #[cfg(test)]
 mod tests {
-    use crate::policy::Rule;
     use crate::DESIGN;
+    use crate::policy::Rule;
     use design_kit::testing::assert_scenarios_replay;
 
     #[test]
