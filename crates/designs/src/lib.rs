@@ -3,50 +3,6 @@
 //! Each design is its own crate in a folder next to this one, built on [`design_kit`]. Exercises import it from here,
 //! as in `designs::retry_storm`, and tools find it in [`DESIGNS`].
 
-#![allow(dead_code, unused_imports, unused_macros)] // Until every design has moved to its own crate.
-
-/// Declares what every design has where every design has it: its folder, its entry for the registry, and its first step.
-macro_rules! design {
-    ($folder:literal, experiments: $experiments:expr) => {
-        design!($folder, experiments: $experiments, figure: |_, _| None);
-    };
-    ($folder:literal, experiments: $experiments:expr, figure: $figure:expr) => {
-        /// The folder of this design.
-        pub const FOLDER: &str = $folder;
-
-        /// This design in the registry.
-        pub static DESIGN: crate::Design = crate::Design {
-            manifest_toml: include_str!(concat!("../../", $folder, "/design.toml")),
-            lab: &lab::LAB,
-            facts: facts::all,
-            answers: facts::answers,
-            experiments: $experiments,
-            figure: $figure,
-        };
-
-        /// Step `predict`: the worksheet, held against the simulator.
-        pub mod predict {
-            use judge::verdict::Verdict;
-
-            /// Reads and judges the worksheet at a path: the first commit where there is one, the answer otherwise.
-            #[track_caller]
-            pub fn worksheet(path: &str) -> Verdict {
-                super::DESIGN.judge_worksheet(path)
-            }
-        }
-    };
-}
-
-mod beside;
-mod claimed;
-mod formulas;
-pub mod judged;
-pub mod lab;
-pub mod playback;
-pub mod replay;
-mod run;
-pub(crate) use design_schema::manifest;
-
 #[cfg(feature = "photo-store")]
 pub use photo_store_design as photo_store;
 
@@ -89,7 +45,7 @@ pub use region_loss_design as region_loss;
 #[cfg(feature = "capstone")]
 pub use capstone_design as capstone;
 
-pub use design_kit::{Design, slices, units};
+pub use design_kit::{Design, lab, playback, replay, slices, units};
 use design_schema::manifest::Manifest;
 
 /// The enabled designs, in order of number.

@@ -1,9 +1,9 @@
 //! Every design behaves as its chapter says.
 
-mod arrows;
 mod briefs;
 mod claims;
 mod figures;
+mod imports;
 mod knobs;
 mod manifests;
 mod maps;
