@@ -18,7 +18,7 @@ pub use knobs::{
     AnyKnob, ChoiceKnob, ChoiceOption, Knob, KnobKind, KnobSet, KnobValues, LabSettings, MAX_GRID_SIZE, NumberKnob,
     SwitchKnob, TypedKnob, read_knobs,
 };
-pub use overview::{Headline, LabScenario, Overview, glance};
+pub use overview::{Headline, LabScenario, Overview, headline};
 pub use picture::{Chart, Column, Fact, Figure, Picture, TablePosition, View};
 pub use results::RunResults;
 
@@ -71,7 +71,7 @@ pub trait Lab {
     /// The initial axes of the heat map.
     fn map(&self) -> MapAxes;
     /// What the lab shows first.
-    fn front(&self) -> &'static Overview {
+    fn overview(&self) -> &'static Overview {
         &Overview::DEFAULT
     }
     /// The worksheet answers that come from this lab.
@@ -117,7 +117,7 @@ impl Lab for LabDefinition {
         self.map
     }
 
-    fn front(&self) -> &'static Overview {
+    fn overview(&self) -> &'static Overview {
         self.overview
     }
 

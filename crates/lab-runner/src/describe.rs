@@ -23,7 +23,7 @@ pub(super) fn scenes(lab: &dyn Lab) -> Vec<Scene> {
         knobs: s.knobs.iter().map(|(name, value)| format!("{name}={value}")).collect(),
         former_key: s.former_key.map(Into::into),
     };
-    lab.front().scenes.iter().map(scene).collect()
+    lab.overview().scenarios.iter().map(scene).collect()
 }
 
 /// The knobs that differ from their default.

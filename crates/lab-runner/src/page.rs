@@ -122,10 +122,10 @@ fn facts(design: &Design) -> Vec<Fact> {
 }
 
 fn form(lab: &dyn Lab) -> Form {
-    let (map, front) = (lab.map(), lab.front());
+    let (map, overview) = (lab.map(), lab.overview());
     let shelf = |name: &str| match name {
-        _ if front.policy_knobs.contains(&name) => KnobPlacement::Rule,
-        _ if front.main_knobs.contains(&name) => KnobPlacement::Front,
+        _ if overview.policy_knobs.contains(&name) => KnobPlacement::Rule,
+        _ if overview.main_knobs.contains(&name) => KnobPlacement::Front,
         _ => KnobPlacement::Back,
     };
     let knob = |k: &lab::Knob| Knob {
@@ -147,7 +147,7 @@ fn form(lab: &dyn Lab) -> Form {
         setup: lab.setup().into(),
         knobs: lab.knobs().iter().map(knob).collect(),
         map: [map.across, map.down, map.result].map(Into::into),
-        result: [front.headline_fact, front.chart].map(Into::into),
+        result: [overview.headline_fact, overview.chart].map(Into::into),
         scenes: crate::describe::scenes(lab),
     }
 }

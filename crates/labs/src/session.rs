@@ -2,7 +2,7 @@
 
 use crate::map::{Grid, KnobPair, Map, Rendered};
 use crate::module::LabEntry;
-use designs::lab::{Fact, Headline, Knob, Lab, LabRun, Picture, glance, read_knobs};
+use designs::lab::{Fact, Headline, Knob, Lab, LabRun, Picture, headline, read_knobs};
 use designs::playback::{Length, Segment};
 use models::{Input, Model};
 use serde::{Deserialize, Serialize};
@@ -173,7 +173,7 @@ impl Session {
             Request::Glance { run } => {
                 let active = self.runs.get(&run).ok_or_else(|| no_run(run))?;
                 let (facts, sides) = &active.drawn;
-                Ok(Response::Glance(glance(active.lab, &active.values, facts, sides)))
+                Ok(Response::Glance(headline(active.lab, &active.values, facts, sides)))
             }
             Request::Length { run } => {
                 let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;

@@ -22,7 +22,7 @@ pub struct Overview {
     /// Lists the knobs that only apply under some settings, each with whether it applies to this run.
     pub conditional_knobs: fn(&RunResults<'_>) -> Vec<(&'static str, bool)>,
     /// Preset scenarios. One of them must match the lab's defaults.
-    pub scenes: &'static [LabScenario],
+    pub scenarios: &'static [LabScenario],
 }
 
 impl Overview {
@@ -36,7 +36,7 @@ impl Overview {
         policy_knobs: &[],
         main_knobs: &[],
         conditional_knobs: |_| Vec::new(),
-        scenes: &[],
+        scenarios: &[],
     };
 }
 
@@ -106,11 +106,11 @@ pub struct Headline {
 }
 
 /// Fills in a lab's overview from a run's knob values, facts and column headings.
-pub fn glance(lab: &dyn Lab, values: &[f64], facts: &[Fact], headings: &[String]) -> Headline {
-    let overview = lab.front();
+pub fn headline(lab: &dyn Lab, values: &[f64], facts: &[Fact], headings: &[String]) -> Headline {
+    let overview = lab.overview();
     let run = RunResults::new(lab, values, facts);
     let mut answers = Vec::new();
-    if let Some(scenario) = overview.scenes.iter().find(|s| s.values(lab) == values) {
+    if let Some(scenario) = overview.scenarios.iter().find(|s| s.values(lab) == values) {
         let exact = lab.answers().iter().filter(|answer| answer.values(lab) == values);
         answers.extend(exact.filter_map(|answer| answer.read(&run)));
         let approximate = scenario.approximates.iter();

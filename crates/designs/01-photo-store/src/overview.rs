@@ -18,7 +18,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
         )
     },
     main_knobs: &[knobs::MACHINES.name, knobs::MEMORY.name],
-    scenes: &[
+    scenarios: &[
         LabScenario::new("daily peak", &[("fall", "0")]).formerly("an-ordinary-hour"),
         LabScenario::new("hit rate drops", &[]).formerly("the-cache-misses-more"),
         LabScenario::new("one machine down", &[("fall", "0"), ("machines_lost", "1")]).formerly("a-machine-is-gone"),

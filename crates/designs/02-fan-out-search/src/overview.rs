@@ -16,7 +16,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
         )
     },
     main_knobs: &[knobs::HEDGE_DELAY.name, knobs::LEAVES.name, knobs::QUERY_RATE.name],
-    scenes: &[
+    scenarios: &[
         LabScenario::new("steady state", &[]).formerly("an-ordinary-day"),
         LabScenario::new("one machine slow", &[("slow_machine", "10")]),
         LabScenario::new("one machine down", &[("machine_off", "1")]).formerly("one-machine-off"),

@@ -42,7 +42,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::LOAD.name, knobs::BROKEN_SERVERS.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("steady state", &[("fault", "none")]).formerly("an-ordinary-day"),
         LabScenario::new("one server fails fast", &[])
             .formerly("one-answers-with-errors")

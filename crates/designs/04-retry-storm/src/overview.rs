@@ -59,7 +59,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::REQUEST_RATE.name, knobs::FAULT_DURATION.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("10 s stall", &[]).formerly("a-stall-of-ten-seconds"),
         LabScenario::new("1 s stall", &[("stall_lasts", "1")]).formerly("a-stall-of-one-second"),
         LabScenario::new("half capacity", &[("capacity_left", "50"), ("stall_lasts", "20")])

@@ -24,7 +24,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::COLD_NODES.name, knobs::DATABASE_CONCURRENCY.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("steady state", STEADY_STATE).formerly("an-ordinary-day"),
         LabScenario::new("3 cold nodes", &[("emptied", "3")]).formerly("three-nodes-emptied"),
         LabScenario::new("4 cold nodes", &[]).formerly("four-nodes-emptied"),

@@ -22,7 +22,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::OUTAGE_DURATION.name, knobs::NOTIFICATION_TTL.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("steady state", STEADY_STATE).formerly("an-ordinary-day"),
         LabScenario::new("30-minute outage", &[]).formerly("half-an-hour-without-workers"),
         LabScenario::new("one-hour TTL", &[("useful", "60")]).formerly("notices-of-use-for-an-hour"),

@@ -36,7 +36,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
         knobs::READ_DELAY.name,
     ],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("steady state", &[]).formerly("an-ordinary-day"),
         LabScenario::new("zone outage", &[("lost", "1")]).formerly("a-zone-is-lost"),
         LabScenario::new("zone recovers", &[("lost", "1"), ("back", "1")]).formerly("a-lost-zone-comes-back"),

@@ -25,7 +25,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
         knobs::PARTITION_DURATION.name,
     ],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("43 s partition", &[]).formerly("a-cut-of-43-seconds"),
         LabScenario::new("5-minute partition", &[("cut", "300")]).formerly("a-cut-of-five-minutes"),
         LabScenario::new("flapping link", &[("flaps", "5")]).formerly("the-link-comes-and-goes"),

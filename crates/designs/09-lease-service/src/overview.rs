@@ -34,7 +34,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::LEASE_DURATION.name, knobs::PREPARATION_TIME.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("pauses of all lengths", &[]),
         LabScenario::new("40 s pause", LONG_PAUSE).formerly("paused-for-40-seconds"),
         LabScenario::new("40 s partition", PARTITION).formerly("cut-off-for-40-seconds"),

@@ -31,7 +31,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::ELECTION.name, knobs::FLUSH.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("a follower hangs", HANGS),
         LabScenario::new("both followers crash", BOTH),
         LabScenario::new("the last broker is destroyed", &[]).formerly("the-last-one-burns"),

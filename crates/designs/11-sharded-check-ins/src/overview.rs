@@ -22,7 +22,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::ALERT_THRESHOLD.name, knobs::LARGEST_CUSTOMER.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("uneven growth", &[]).formerly("the-first-half-grows-faster"),
         LabScenario::new("even growth", &[("first_half", "50")]).formerly("both-halves-grow-alike"),
         LabScenario::new("one large customer", &[("first_half", "50"), ("largest", "40")]),

@@ -52,7 +52,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::PLAN.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::BAKE_TIME.name, knobs::FAULT_DELAY.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("good change", &[("fault", "none")]).formerly("a-good-change"),
         LabScenario::new("slow leak", &[]).formerly("it-breaks-machines-after-hours"),
         LabScenario::new("immediate crash", &[("fault", "crash")]).formerly("it-crashes-machines-at-once"),

@@ -22,7 +22,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
     main_knobs: &[knobs::UTILISATION.name, knobs::OUTAGE_DURATION.name],
     conditional_knobs,
-    scenes: &[
+    scenarios: &[
         LabScenario::new("normal headroom", &[]).formerly("two-thirds-busy"),
         LabScenario::new("high headroom", &[("usual", "45")]).formerly("less-than-half-busy"),
         LabScenario::new("short control plane outage", SHORT_OUTAGE).formerly("a-shared-service-stops"),

@@ -20,7 +20,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
     },
     main_knobs: &[knobs::LOAD.name, knobs::PARTITIONS.name, knobs::CACHE_REPLICAS.name],
     conditional_knobs: |run| vec![(knobs::LOGIN_SHARE.name, run.knobs.get(&knobs::FAULT) == Fault::Login)],
-    scenes: &[
+    scenarios: &[
         LabScenario::new("steady state", &[("fault", "none")]).formerly("all-is-well"),
         LabScenario::new("zone outage", &[])
             .formerly("a-zone-is-down")

@@ -24,7 +24,7 @@ fn every_released_key_still_selects_one_scenario() {
     for (number, keys) in RELEASED {
         let (design, _) = designs::find(number).expect("a released design");
         for key in keys.split(' ') {
-            let scenarios = design.lab.front().scenes.iter();
+            let scenarios = design.lab.overview().scenarios.iter();
             let matching = scenarios.filter(|s| s.key() == key || s.former_key == Some(key));
             assert_eq!(matching.count(), 1, "design {number}, scenario {key}");
         }
