@@ -229,6 +229,8 @@
       const place = dialog.open ? message : blocked;
       place.hidden = notes !== null;
       if (!notes) place.replaceChildren('The browser blocked the second window. ', make('a', { href: link.href, target: name }, 'Open the notes'), ' yourself, or allow pop-ups for this page.');
+      // The message takes space from the prompt, and the resize observer would not refit it until the next frame.
+      fit();
     }
 
     for (const [i, { section, title }] of all.entries()) {
