@@ -11,8 +11,11 @@ const root = new URL('../../', import.meta.url);
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, root), 'utf8');
 const TOKENS = 'theme/css/tokens.css';
 
-/** Features that are missing from at least one of the minimum browsers in src/how-to-use.md. */
-const TOO_NEW = /light-dark\(|@scope|@starting-style|\(from (var|#)|\.(checkVisibility|groupBy|withResolvers|fromAsync|fromBase64|isSubsetOf|randomUUID)\(|URL\.(canParse|parse)\(|AbortSignal\.any|requestIdleCallback\(/;
+/**
+ * Features that are missing from at least one of the minimum browsers in src/how-to-use.md. According to MDN's compatibility data,
+ * those minimums come from DecompressionStream and lookbehind (Safari), color-mix() (Chrome) and :has() (Firefox).
+ */
+const TOO_NEW = /light-dark\(|@scope|@starting-style|text-decoration: *[\w-]+ [\w.]|\(from (var|#)|\.(checkVisibility|groupBy|withResolvers|fromAsync|fromBase64|isSubsetOf|randomUUID)\(|URL\.(canParse|parse)\(|AbortSignal\.any|requestIdleCallback\(/;
 for (const folder of ['theme', 'crates']) {
   for (const name of readdirSync(new URL(folder, root), { recursive: true, encoding: 'utf8' })) {
     const path = `${folder}/${name}`;
