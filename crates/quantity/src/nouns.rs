@@ -36,6 +36,16 @@ const LEADING_QUALIFIERS: &str = "to or up about than e + -";
 /// Letters that turn the digits after them into a quantity (`x3`, `p99`) rather than part of a name (`S3`).
 const NUMERIC_PREFIXES: &str = "e x p to or and";
 
+/// Names that look like quantities but never are.
+const NAMES: &str = "HTTP/1.1 HTTP/2 HTTP/3 2xx 3xx 4xx 5xx 2FA k8s e2e A/B P2P M2M 2D 3D 3DS 3rd-party T-shirts \
+                     B-tree P0 P1 P2 P3 P4 360p 480p 720p 1080p 1440p 2160p & + -";
+
+/// Words that describe the noun in `4K streams`, but could be a quantity in `100 reads and 4K writes`.
+const MODIFIERS: &str = "4K 8K 3G 4G 5G x86 double triple";
+
+/// Words that a version or category follows: `TLS 1.3`, `SHA-256`, `tier 1`.
+const LABELS: &str = "HTTP TLS OAuth SHA AES RSA UTF GPT H X tier level layer class type priority version";
+
 /// Whether a space-separated list contains `word`, ignoring case.
 pub(crate) fn listed(list: &str, word: &str) -> bool {
     list.split(' ').any(|entry| entry.eq_ignore_ascii_case(word))
@@ -55,21 +65,58 @@ pub(crate) fn check_after_number(text: &str) -> Result<(), String> {
 
 /// Returns an error that names the first word that could affect the value.
 pub(crate) fn check(text: &str) -> Result<(), String> {
-    text.replace("third part", "third-part")
-        .split_whitespace()
-        .try_for_each(check_word)
+    without_names(text).split_whitespace().try_for_each(check_word)
+}
+
+/// Like [`check`], for the requests that an SLO applies to: `of all 4K streams`, `of GET /cart requests`.
+pub(crate) fn check_population(text: &str) -> Result<(), String> {
+    let Some(population) = text.strip_prefix("of ") else {
+        return check(text);
+    };
+    // A percentage is the same however many requests there are, so a modifier is harmless anywhere.
+    let is_path = |word: &str| {
+        word.strip_prefix('/')
+            .is_some_and(|rest| rest.starts_with(char::is_alphabetic))
+    };
+    let words: Vec<_> = population
+        .split(' ')
+        .filter(|word| !is_path(word) && !listed(MODIFIERS, word))
+        .collect();
+    check(&words.join(" "))
+}
+
+/// Removes the names, versions and leading modifier, whose digits say what is counted rather than how many.
+fn without_names(text: &str) -> String {
+    let text = text.replace("third part", "third-part").replace("3rd part", "3rd-part");
+    let words: Vec<_> = text.split_whitespace().collect();
+    let is_name = |i: usize| {
+        let word = words[i];
+        let precedes_noun = words
+            .get(i + 1)
+            .is_some_and(|next| next.starts_with(char::is_alphabetic));
+        let is_modifier = i == 0 && listed(MODIFIERS, word);
+        // A longer number could be a count: `100 HTTP 200 HTTPS`.
+        let is_category =
+            i > 0 && listed(LABELS, words[i - 1]) && is_version(word) && word.split('.').all(|n| n.len() == 1);
+        let is_versioned = word
+            .split_once(['-', '.'])
+            .is_some_and(|(label, version)| listed(LABELS, label) && is_version(version));
+        listed(NAMES, word) || precedes_noun && (is_modifier || is_category || is_versioned)
+    };
+    let kept: Vec<_> = (0..words.len()).filter(|i| !is_name(*i)).map(|i| words[i]).collect();
+    kept.join(" ")
+}
+
+fn is_version(text: &str) -> bool {
+    text.split('.').all(|number| number.parse::<u16>().is_ok())
 }
 
 fn check_word(word: &str) -> Result<(), String> {
-    // `4-KB reads` and `HTTP/2 calls` are kinds of request.
+    // `4-KB reads` are a kind of request.
     let (digits, rest) = split_while(word, |c| c.is_ascii_digit());
     let name = rest.strip_prefix('-').filter(|_| !digits.is_empty()).unwrap_or(word);
-    if listed(
-        "HTTP/1.1 HTTP/2 HTTP/3 2xx 4xx 5xx 2FA k8s e2e A/B P2P 3D T-shirts & + -",
-        word,
-    ) {
-        return Ok(());
-    }
+    // `#hashtags`, `@mentions` and `.jpg uploads`.
+    let name = name.strip_prefix(['#', '@', '.']).unwrap_or(name);
     let starts_like_a_word = name.starts_with(|c: char| c.is_alphabetic() || "°$€£¥₹%‰×(\"“'".contains(c));
     if !starts_like_a_word || listed(QUALIFIERS, word) || NUMBER_WORDS.iter().any(|n| n.eq_ignore_ascii_case(word)) {
         return Err(not_understood(word));
@@ -112,5 +159,5 @@ pub(crate) fn is_counted_noun(text: &str) -> bool {
         && !is_per_instance
         // These could be thousands or millions of requests, but `kr` is also a currency.
         && !listed("kr mr", text)
-        && (matches!(text, "times" | "x" | "×") || !text.split([' ', '/', '(', ')', ',']).any(is_unit))
+        && (matches!(text, "times" | "x" | "×") || !without_names(text).split([' ', '/', '(', ')', ',']).any(is_unit))
 }

@@ -59,7 +59,7 @@ fn read(text: &str) -> Result<Slo, String> {
         .trim_start()
         .trim_start_matches("or more")
         .trim_matches([' ', ',', ':']);
-    if nouns::check(words).is_err()
+    if nouns::check_population(words).is_err()
         || words.contains(['>', '!'])
         || words.split(' ').any(|word| listed(NEGATIONS, word))
     {

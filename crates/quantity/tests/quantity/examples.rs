@@ -116,6 +116,71 @@ fn rates() {
     );
 }
 
+/// Release 0.3.0 read all of these correctly.
+#[test]
+fn nouns_that_look_like_quantities_are_skipped() {
+    let nouns = [
+        "4K streams",
+        "1080p streams",
+        "H.264 frames",
+        "5G sessions",
+        "x86 builds",
+        "M2M messages",
+        "P1 alerts",
+        "3rd party calls",
+        "TLS 1.3 handshakes",
+        "SHA-256 hashes",
+        "tier 1 requests",
+        "B-tree lookups",
+        "double writes",
+        "@mentions",
+        ".jpg uploads",
+    ];
+    for noun in nouns {
+        accepts(
+            per_second,
+            2e3,
+            &[&format!("2k {noun}/s"), &format!("2 thousand {noun} a second")],
+        );
+    }
+    for noun in nouns
+        .iter()
+        .chain(&["all live 4K streams", "GET /api/v2/cart requests"])
+    {
+        let slo = |text: &str| Slo::parse(text).map(|slo| slo.fraction * slo.seconds);
+        accepts(slo, 0.99 * 2.0, &[&format!("99% of {noun} within 2 s")]);
+    }
+}
+
+#[test]
+fn a_name_does_not_hide_a_multiplier_or_second_quantity() {
+    rejects(
+        per_second,
+        &[
+            ("100 reads and 4K writes per second", "“4K”"),
+            ("100 reads + 4K writes per second", "“4K”"),
+            ("100 to 4K requests per second", "“to”"),
+            ("100 4K per second", "“4K per second”"),
+            ("100 requests, double at peak, per second", "“double”"),
+            ("100 double million requests a day", "“million”"),
+            ("100 tier 1 million requests a day", "“million”"),
+            ("100 HTTP 200 HTTPS requests per second", "“200”"),
+            ("100 orders-200 orders a second", "“orders-200”"),
+            ("100 requests @200 per second", "“@200”"),
+        ],
+    );
+    rejects(
+        Slo::parse,
+        &[
+            ("99% of 4K streams and 95% of others within 1 s", "95%"),
+            ("99% of /cart within 200 ms, 99.9% within 1 s", "200 ms"),
+            ("99% of requests at 500 rps within 1 s", "500 rps"),
+            ("99% of half the requests within 1 s", "half"),
+            ("999 of 1 Mio requests within 1 s", "Mio"),
+        ],
+    );
+}
+
 #[test]
 fn durations() {
     accepts(
