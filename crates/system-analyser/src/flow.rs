@@ -1,6 +1,7 @@
 //! Operational analysis: visit ratios, utilisation by Little's law, and monthly cost.
 
-use crate::description::{Call, Copies, Kind, MONTH, Part, Step, System};
+use crate::description::{Call, Copies, Kind, MONTH, Part, Step, System, time};
+use sim::Quantiles;
 
 /// The iteration limit for call graphs with cycles.
 const ROUNDS: usize = 1_000;
@@ -62,14 +63,11 @@ pub(crate) fn visits_from(system: &System, forwarded_share: fn(&Part) -> f64) ->
 
 /// A lower bound on the mean time for which a request holds a worker, excluding queueing and retries.
 ///
-/// A call counts only if its caller is certain to wait for it. With `is_estimate`, every call counts as a wait for one
-/// request, which is more accurate but no longer a bound.
+/// A call counts only as far as its caller is certain to wait for it. With `is_estimate`, every call counts as a wait
+/// for one request, which is more accurate but no longer a bound.
 pub(crate) fn held(system: &System, is_estimate: bool) -> Vec<f64> {
-    let own: Vec<f64> = system
-        .parts
-        .iter()
-        .map(|part| part.takes.quantiles().mean().as_secs())
-        .collect();
+    let service_times: Vec<_> = system.parts.iter().map(|part| part.takes.quantiles()).collect();
+    let own: Vec<f64> = service_times.iter().map(|times| times.mean().as_secs()).collect();
     let answers = fixed_point(own.len(), |p, answers| {
         let waits = |c: &usize| {
             let call = &system.calls[*c];
@@ -77,6 +75,9 @@ pub(crate) fn held(system: &System, is_estimate: bool) -> Vec<f64> {
             let counts = is_estimate || (is_whole && call.time_out.is_infinite());
             if counts {
                 call.share * call.times * answers[call.to].min(call.time_out)
+            } else if is_whole && system.parts[call.to].waiting.is_infinite() {
+                // A timeout can cut short the callee's own calls and the rest of a sequence, so neither counts.
+                call.share * call.times.min(1.0) * capped_mean(&service_times[call.to], call.time_out)
             } else {
                 0.0
             }
@@ -99,6 +100,14 @@ pub(crate) fn held(system: &System, is_estimate: bool) -> Vec<f64> {
         }
     };
     (0..own.len()).map(slot).collect()
+}
+
+/// A lower bound on the mean of `times` when each is cut off at `cap` seconds.
+fn capped_mean(times: &Quantiles, cap: f64) -> f64 {
+    let longest = times.at(1.0).as_secs();
+    let cap = cap.min(longest);
+    let beyond = times.survival(time(cap));
+    (times.mean().as_secs() - beyond * (longest - cap)).max(beyond * cap)
 }
 
 /// Each component's peak utilisation, based on [`held`].

@@ -81,6 +81,10 @@ impl Parameter {
     }
 
     pub(crate) fn is_assumed(&self, system: &System) -> bool {
+        // `takes = "20 ms"` is listed as an assumption because it is read as a mean, but the value is the user's own.
+        if self.key.ends_with(".takes.mean") {
+            return false;
+        }
         let is_below = |rest: &str| rest.is_empty() || rest.starts_with('.');
         system
             .assumed

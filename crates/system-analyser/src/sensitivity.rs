@@ -38,6 +38,30 @@ struct Search {
     /// The bracket: a factor at which the verdict stands, and one at which it does not.
     between: [f64; 2],
     found: Option<f64>,
+    /// The bracket between a factor at which the verdict does not apply and the one that gave `found`.
+    skipped: Option<[f64; 2]>,
+}
+
+impl Search {
+    /// Narrows the bracket. Where the verdict does not apply, the search continues nearer unless `is_outward`.
+    fn record(&mut self, factor: f64, trial: Trial, is_outward: bool) {
+        match trial {
+            Trial::Stands => self.between[0] = factor,
+            Trial::Beyond if is_outward => self.between[0] = factor,
+            Trial::Beyond => {
+                self.skipped = self.skipped.or(self.found.map(|_| [factor, self.between[1]]));
+                self.between[1] = factor;
+            }
+            Trial::Reversed => {
+                (self.found, self.skipped) = (Some(self.parameter.times(factor)), None);
+                self.between[1] = factor;
+            }
+        }
+    }
+}
+
+fn midpoint([near, far]: [f64; 2]) -> f64 {
+    (near * far).sqrt()
 }
 
 /// Finds crossovers, nearest first. If `is_good` is given, directions that can only reinforce the verdict are skipped.
@@ -52,7 +76,7 @@ pub(crate) async fn nearest<T: Into<Trial>>(
         for (factor, way) in [(MAX_FACTOR, Better::More), (MAX_FACTOR.recip(), Better::Less)] {
             let may = parameter.better == Better::Either || is_good != Some(parameter.better == way);
             if may && parameter.times(factor) != parameter.value {
-                open.push(Search { parameter: parameter.clone(), between: [1.0, factor], found: None });
+                open.push(Search { parameter: parameter.clone(), between: [1.0, factor], found: None, skipped: None });
             }
         }
     }
@@ -61,19 +85,15 @@ pub(crate) async fn nearest<T: Into<Trial>>(
         value if Some(value) == search.found => Trial::Reversed,
         value => with(&search.parameter.key, value).into(),
     };
-    let narrow = async |open: &mut [Search], factor: fn([f64; 2]) -> f64| {
+    let narrow = async |open: &mut [Search], factor: fn([f64; 2]) -> f64, is_outward: bool| {
         let trials = executor
             .sweep(open, |search| trial(search, factor(search.between)))
             .await;
         for (search, trial) in open.iter_mut().zip(trials) {
-            let factor = factor(search.between);
-            search.between[usize::from(trial != Trial::Stands)] = factor;
-            if trial == Trial::Reversed {
-                search.found = Some(search.parameter.times(factor));
-            }
+            search.record(factor(search.between), trial, is_outward);
         }
     };
-    narrow(&mut open, |[_, far]| far).await;
+    narrow(&mut open, |[_, far]| far, false).await;
     open.retain(|search| search.between[0] != search.between[1]);
     let distance = |search: &Search| {
         search
@@ -91,8 +111,20 @@ pub(crate) async fn nearest<T: Into<Trial>>(
                     .into_iter()
                     .filter(|search| search.between[0].max(search.between[0].recip()) < last),
             );
-            narrow(&mut open, |[near, far]| (near * far).sqrt()).await;
+            narrow(&mut open, midpoint, false).await;
         }
+    }
+    // If nothing nearer reversed the verdict, the crossover is in the range that the search skipped.
+    let (mut coarse, mut open): (Vec<_>, Vec<_>) = open.into_iter().partition(|search| search.skipped.is_some());
+    if !coarse.is_empty() {
+        for search in &mut coarse {
+            search.between = search.skipped.unwrap_or(search.between);
+        }
+        for _ in 1..ROUNDS {
+            narrow(&mut coarse, midpoint, true).await;
+        }
+        open.append(&mut coarse);
+        open.sort_by(|a, b| distance(a).total_cmp(&distance(b)));
     }
     open.into_iter()
         .filter_map(|Search { parameter, found, .. }| Some(Crossover { parameter, value: found? }))

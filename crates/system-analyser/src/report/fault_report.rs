@@ -17,7 +17,9 @@ pub(super) struct Hang {
     lasts: f64,
     /// The fraction of requests served on time meanwhile.
     share: f64,
-    /// Whether users were harmed although no request needs this dependency to succeed.
+    /// The queue whose consumers stopped making progress, if any.
+    stalled_queue: Option<usize>,
+    /// Whether users or a queue were harmed although nothing needs this dependency to succeed.
     is_unexpected: bool,
 }
 
@@ -48,16 +50,55 @@ impl Report<'_> {
         let part = outcome.hung_dependency().filter(|_| self.is_representative(outcome))?;
         let share = outcome.during.share();
         let is_harmful = share < self.system.promise.share.min(outcome.baseline.share() - 0.05);
-        let is_unexpected = is_harmful && impact(self.system, part, 1.0, false).users < 1e-9;
-        Some(Hang { part, lasts: outcome.fault.lasts, share, is_unexpected })
+        let (queue, age) = outcome.oldest;
+        // A stalled queue misses its SLO eventually, even if this fault is too short for that.
+        let is_stalled = queue != part
+            && age > outcome.fault.lasts / 2.0
+            && impact(self.system, part, 1.0, true).downstream[queue] > 0.0
+            && matches!(self.system.parts[queue].kind, Kind::Queue(_));
+        let needed = impact(self.system, part, 1.0, false);
+        let is_unexpected = needed.users < 1e-9 && (is_harmful || is_stalled && needed.downstream[queue] < 1e-9);
+        Some(Hang {
+            part,
+            lasts: outcome.fault.lasts,
+            share,
+            stalled_queue: is_stalled.then_some(queue),
+            is_unexpected,
+        })
+    }
+
+    /// The dependency whose downtime the availability formula understates most, and the availability if that hang's
+    /// measured impact applied instead. The formula misses requests that only wait for a worker behind the hung ones.
+    pub(super) fn understated_outage(&self) -> Option<(usize, f64)> {
+        let availability = |hang: &Hang| {
+            let counted = impact(self.system, hang.part, 1.0, true).users;
+            let measured = self.steady.on_time.share - hang.share;
+            let (_, cost) = self
+                .availability
+                .causes
+                .iter()
+                .find(|(name, _)| name == self.name(hang.part))?;
+            (counted > 0.0 && measured > (2.0 * counted).max(0.5)).then(|| {
+                (
+                    hang.part,
+                    (self.availability.up - cost * (measured / counted - 1.0)).max(0.0),
+                )
+            })
+        };
+        self.hangs
+            .iter()
+            .filter_map(availability)
+            .min_by(|a, b| a.1.total_cmp(&b.1))
     }
 
     fn hung_dependencies(&self) -> Option<Finding> {
-        let each: Vec<_> = self
-            .hangs
-            .iter()
-            .map(|hang| format!("{} {}", self.name(hang.part), share(hang.share)))
-            .collect();
+        let describe = |hang: &Hang| {
+            let stall = hang.stalled_queue.map_or(String::new(), |queue| {
+                format!(" (but the {} queue stalls)", self.name(queue))
+            });
+            format!("{} {}{stall}", self.name(hang.part), share(hang.share))
+        };
+        let each: Vec<_> = self.hangs.iter().map(describe).collect();
         let mut text = format!(
             "Hung dependencies: each is frozen in turn for {}. Requests served on time: {}.",
             given(self.hangs.first()?.lasts),

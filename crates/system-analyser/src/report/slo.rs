@@ -110,10 +110,15 @@ impl Report<'_> {
             .is_some_and(|target| self.availability.up >= target && self.steady.success_rate().high < target)
     }
 
+    /// Whether overload fails far more requests than the formula counts, because they share workers with its victims.
+    fn is_collapsed(&self) -> bool {
+        !self.steady.overloads.is_empty() && self.steady.success_rate().high < self.availability.up - 0.1
+    }
+
     pub(super) fn availability_finding(&self) -> Finding {
         let mut sentences = self.downtime();
         let (up, success) = (self.availability.up, self.steady.success_rate());
-        if success.high < up {
+        if success.high < up && !self.is_collapsed() {
             sentences.push(format!(
                 "The total excludes timeouts and rejections: at peak load, {} of requests fail.",
                 share(1.0 - success.share)
@@ -126,12 +131,28 @@ impl Report<'_> {
         {
             sentences.push("This excludes the extra downtime when the system fails to recover from a fault.".into());
         }
+        let is_decisive = |lower: f64| self.system.up.is_some_and(|target| lower < target && target <= up);
+        let understated = self
+            .understated_outage()
+            .filter(|(_, lower)| is_decisive(*lower) || 1.0 - lower > 2.0 * (1.0 - up));
+        if let Some((p, lower)) = understated {
+            sentences.push(format!(
+                "This counts only the requests that call {}, but a hang there also ties up the workers that other \
+                 requests need. Availability could be as low as {}.",
+                self.name(p),
+                self.system
+                    .up
+                    .map_or_else(|| share(lower), |target| share_beside(lower, target))
+            ));
+        }
         let text = sentences.join(" ");
         let Some(target) = self.system.up else {
             return text.into();
         };
         let mark = if self.is_unavailable_at_peak() {
             Some(Mark::Bad("MISSED AT PEAK LOAD"))
+        } else if understated.is_some_and(|(_, lower)| is_decisive(lower)) {
+            Some(Mark::Open("INCONCLUSIVE"))
         } else {
             verdict(Some(up >= target))
         };
@@ -152,6 +173,11 @@ impl Report<'_> {
             .up
             .map_or_else(|| share(*up), |target| share_beside(*up, target));
         if !self.steady.overloads.is_empty() {
+            let shown = if self.is_collapsed() {
+                share(self.steady.success_rate().share)
+            } else {
+                shown
+            };
             return vec![format!("Under sustained overload, availability is {shown}.")];
         }
         let monthly = |down: f64| span(down * MONTH);

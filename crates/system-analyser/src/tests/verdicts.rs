@@ -3,6 +3,7 @@
 use super::{near, system};
 use crate::description::{Fault, FaultKind, FaultTarget};
 use crate::faults::FaultImpact;
+use crate::overload::Overload;
 use crate::recovery::Recovery;
 use crate::steady_state::SteadyState;
 use crate::{Effort, Mark, Report, Section, System, against, availability, format};
@@ -284,4 +285,201 @@ fn overload_too_slight_to_show_in_a_run_misses_only_the_slo_that_it_affects() {
     let system = fixture("stalled-consumer", "").with("load.requests", 1_005.0);
     let marks: Vec<_> = report(&system)[0].findings.iter().map(|finding| finding.mark).collect();
     assert_eq!(marks, [MET, MISSED, Some(Mark::Bad("OVERLOADED"))]);
+}
+
+/// A web tier with 20 workers that calls `dep`, at 100 requests/s.
+fn web_calling(rest: &str) -> System {
+    let web = r#"
+        promise = "99% within 300 ms"
+        up = "99.9%"
+        load.requests = "100/s"
+        part.web = { machines = 2, slots = 10, takes = "5 ms", asks = "dep" }
+    "#;
+    crate::read(&format!("{web}{rest}")).unwrap()
+}
+
+/// A queue called `jobs` that receives 100 items/s and feeds `worker`.
+fn queue_feeding(queue_keys: &str, rest: &str) -> System {
+    let queue = format!(
+        r#"[part.jobs]
+        kind = "queue"
+        feeds = "worker"
+        {queue_keys}"#
+    );
+    system("99% within 100 ms", 100.0, &format!("{queue}\n{rest}"))
+}
+
+#[test]
+fn nothing_stops_calls_to_a_dead_dependency_that_has_no_replica() {
+    const DB: &str = r#"part.db = { kind = "store", takes = "10 ms" }"#;
+    for (dep, db, machines, expected) in [
+        (r#"kind = "third party""#, "", "", 0.0),
+        (
+            r#"kind = "cache", machines = 1, in_front_of = "db", hits = "90%""#,
+            DB,
+            "",
+            0.0,
+        ),
+        // Only the requests for one shard in four wait.
+        (r#"kind = "store", shards = 4, copies = 1"#, "", "machines = 1,", 0.75),
+    ] {
+        let system = web_calling(&format!(
+            r#"part.dep = {{ {dep}, takes = "2 ms" }}
+            {db}
+            call.web.dep = {{ time_out = "310 ms", optional = true }}
+            fault.f = {{ part = "dep", {machines} is = "silent", lasts = "2 min" }}"#
+        ));
+        let result = inject(&system, 1);
+        assert!(
+            (result.during.share() - expected).abs() < 0.04,
+            "{dep}: {}",
+            result.during.share()
+        );
+        assert_eq!(result.detected, None, "{dep}");
+    }
+}
+
+#[test]
+fn an_optional_call_deep_in_the_graph_that_exhausts_the_entry_point_is_flagged() {
+    let [.., faults, availability] = report(&web_calling(
+        r#"part.dep = { machines = 2, slots = 500, takes = "10 ms", asks = "features" }
+        part.features = { kind = "store", copies = 1, takes = "2 ms", up = "99.5%" }
+        call.dep.features = { time_out = "800 ms", optional = true }"#,
+    ));
+    assert_says(&faults, "Requests can succeed without features, but");
+    assert_eq!(availability.findings[0].mark, MISSED);
+}
+
+#[test]
+fn a_rare_call_that_exhausts_the_workers_does_not_pass_the_availability_target() {
+    // Five calls a second that each wait for 20 s need 100 workers, so nearly every request fails while dep is down.
+    let system = web_calling(
+        r#"part.dep = { kind = "third party", takes = "20 ms", up = "99%" }
+        call.web.dep = { share = "5%", time_out = "20 s", optional = true }"#,
+    );
+    let [.., availability] = report(&system);
+    assert_eq!(availability.findings[0].mark, Some(Mark::Open("INCONCLUSIVE")));
+    assert_says(&availability, "could be as low as 99.");
+    let [.., availability] = report(&system.with("call.web.dep.time_out", 0.1));
+    assert_eq!(availability.findings[0].mark, MET);
+}
+
+#[test]
+fn an_optional_dependency_that_stalls_a_queue_is_flagged() {
+    let system = queue_feeding(
+        r#"promise = "99% within 60 s""#,
+        r#"[part.worker]
+        machines = 2
+        slots = 4
+        takes = "10 ms"
+        asks = "stats"
+        [part.stats]
+        kind = "third party"
+        takes = "5 ms"
+        [call.worker.stats]
+        time_out = "1 s"
+        optional = true"#,
+    );
+    let faults = &report(&system)[4];
+    assert_says(
+        faults,
+        "worker 100% (but the jobs queue stalls), stats 100% (but the jobs queue stalls).",
+    );
+    assert_says(faults, "Requests can succeed without stats, but");
+    assert_says(
+        &report(&system.with("call.worker.stats.time_out", 0.02))[4],
+        "stats 100%.",
+    );
+}
+
+#[test]
+fn recovery_fails_from_the_load_that_saturates_the_bottleneck() {
+    // Each system is 80% busy, so it saturates at 125 requests/s.
+    for system in [
+        web_calling(r#"part.dep = { kind = "store", copies = 1, slots = 2, takes = "16 ms" }"#),
+        web_calling(
+            r#"part.dep = { kind = "third party", takes = { p50 = "150 ms", p99 = "270 ms" } }
+            call.web.dep.time_out = "5 s""#,
+        ),
+        queue_feeding(
+            r#"promise = "99% within 60 s""#,
+            "[part.worker]\nmachines = 2\nslots = 1\ntakes = \"16 ms\"",
+        ),
+    ] {
+        let all = text(&Report::of(&system, super::effort(&system).times(0.1)).crossovers());
+        let (_, recovery) = all.split_once("fails to recover if").expect(&all);
+        assert!(recovery.contains("load.requests is 130/s"), "{all}");
+    }
+}
+
+#[test]
+fn a_service_time_given_without_a_key_is_not_called_a_default() {
+    let system = web_calling(r#"part.dep = { machines = 1, takes = "10 ms" }"#);
+    let is_assumed = |key: &str| {
+        system
+            .parameters()
+            .iter()
+            .find(|one| one.key == key)
+            .unwrap()
+            .is_assumed(&system)
+    };
+    assert!(!is_assumed("part.dep.takes.mean") && is_assumed("part.dep.slots"));
+}
+
+#[test]
+fn drain_time_follows_from_the_backlog_after_other_faults() {
+    // Capacity is 125 items/s, so a backlog drains at 25/s. The SLO tolerates a backlog of 3,000.
+    for (queue_keys, fault, backlog) in [
+        ("", "part = 'worker'\nis = 'slow'\nby = 5", (100.0 - 25.0) * 600.0),
+        (
+            "",
+            "part = 'worker'\nis = 'frozen'\nmachines = 1",
+            (100.0 - 62.5) * 600.0,
+        ),
+        ("waiting = 10000", "part = 'worker'\nis = 'frozen'", 10_000.0),
+    ] {
+        let system = queue_feeding(
+            &format!("promise = '99% within 30 s'\n{queue_keys}"),
+            &format!("[part.worker]\nmachines = 2\nslots = 1\ntakes = '16 ms'\n[fault.f]\nlasts = '10 min'\n{fault}"),
+        );
+        near(recovery_time(&system, 1), (backlog - 3_000.0) / 25.0, 0.12);
+    }
+}
+
+#[test]
+fn overload_is_found_behind_a_timeout_a_cache_and_a_quorum() {
+    for (rest, expected) in [
+        (
+            r#"part.dep = { kind = "third party", takes = "245 ms" }
+            call.web.dep.time_out = "5 s""#,
+            "That requires 25 workers, and it has 20. The backlog grows by about 20 requests/s",
+        ),
+        (
+            r#"part.dep = { kind = "cache", in_front_of = "db", hits = "80%", takes = "1 ms" }
+            part.db = { kind = "store", copies = 1, slots = 1, takes = "100 ms" }"#,
+            "That requires 2 workers, and it has 1. The backlog grows by about 10 requests/s",
+        ),
+        (
+            r#"part.dep = { kind = "store", copies = 3, slots = 1, takes = "15 ms" }
+            call.web.dep.copies = "most""#,
+            "That requires 4.5 workers, and it has 3. The backlog grows by about 100 requests/s",
+        ),
+    ] {
+        let [slo, .., availability] = report(&web_calling(rest));
+        assert_eq!([slo.findings[0].mark, availability.findings[0].mark], [MISSED; 2]);
+        assert_says(&slo, expected);
+        assert_says(&availability, "Under sustained overload, availability is 0%.");
+    }
+}
+
+#[test]
+fn a_short_timeout_or_load_shedding_keeps_the_caller_from_overload() {
+    for (dep, time_out) in [("", "100 ms"), ("waiting = 0,", "5 s")] {
+        let system = web_calling(&format!(
+            r#"part.dep = {{ machines = 1, slots = 2, {dep} takes = "1 s" }}
+            call.web.dep = {{ time_out = "{time_out}", optional = true }}"#
+        ));
+        let overloaded: Vec<_> = Overload::all(&system).iter().map(|overload| overload.part).collect();
+        assert_eq!(overloaded, [1]);
+    }
 }
