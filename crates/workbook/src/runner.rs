@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result};
 use judge::Verdict;
-use judge::patience::Patience;
+use judge::watchdog::Watchdog;
 use std::env;
 use std::ffi::OsString;
 use std::io::{ErrorKind, Read};
@@ -77,13 +77,13 @@ pub fn run(
         drain(child.stdout.take().expect("piped"), Arc::clone(&printed)),
         drain(child.stderr.take().expect("piped"), Arc::clone(&printed)),
     ];
-    let wait = Patience::with_process(child.id(), timeout);
+    let watchdog = Watchdog::for_process(child.id(), timeout);
     let mut ran = Ran::default();
     let status = loop {
         if let Some(status) = child.try_wait()? {
             break Some(status);
         }
-        ran.timed_out = wait.is_over() || printed.load(Ordering::Relaxed) > MAX_OUTPUT_BYTES;
+        ran.timed_out = watchdog.has_expired() || printed.load(Ordering::Relaxed) > MAX_OUTPUT_BYTES;
         ran.stopped = !ran.timed_out && stop();
         if ran.timed_out || ran.stopped {
             kill(&mut child);

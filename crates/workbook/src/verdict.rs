@@ -166,8 +166,8 @@ fn panic_location(block: &str, step: &str) -> Option<String> {
 
 /// Builds a verdict for a test that ended without writing one.
 fn fallback_verdict(ran: &Ran, design: &str, step: &str, test: &str, block: &str) -> Verdict {
-    let place = judge::verdict::Place { step: step.into(), test: test.into() };
-    let fail = |kind| Verdict::fail(design, &place, kind);
+    let id = judge::verdict::TestId { step: step.into(), test: test.into() };
+    let fail = |kind| Verdict::fail(design, &id, kind);
     if ran.timed_out {
         let mut v = fail(Kind::Timeout);
         v.observed = if ran.printed > runner::MAX_OUTPUT_BYTES {
@@ -272,8 +272,8 @@ mod tests {
     const SOURCE: &str = "//! fn no\n#[test]\nfn zeta() {\n    helper();\n}\n\nfn helper() {}\n\n#[test]\n#[ignore]\n// fn not_me\npub fn alpha() {}\n";
 
     fn verdict(test: &str, kind: Kind) -> Verdict {
-        let place = judge::verdict::Place { step: "step4_operate".into(), test: test.into() };
-        let mut v = Verdict::fail("02-x", &place, kind);
+        let id = judge::verdict::TestId { step: "step4_operate".into(), test: test.into() };
+        let mut v = Verdict::fail("02-x", &id, kind);
         (v.observed, v.assumes, v.instead) = ("extra 38 %".into(), "one leaf".into(), "all were slow".into());
         (v.ask, v.replay) = (
             "what then?".into(),

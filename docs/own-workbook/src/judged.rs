@@ -1,5 +1,5 @@
 use judge::trial::{Belief, Evidence, Objective, Trial};
-use judge::verdict::Place;
+use judge::verdict::TestId;
 use judge::worksheet::Axis;
 use judge::{at_most, pool, replay::Lab};
 use sim::{Latencies, Time};
@@ -60,8 +60,8 @@ static BELIEFS: [Belief<Days>; 1] = [Belief {
 #[track_caller]
 pub fn saturday(answer: fn(f64) -> usize, most_tills: usize, longest_wait: Time) {
     let customers = 3.8;
-    let place = Place::of(std::panic::Location::caller());
-    let trial = Trial::run(place, &BELIEFS, move || {
+    let test = TestId::of(std::panic::Location::caller());
+    let trial = Trial::run(test, &BELIEFS, move || {
         let (tills, mut waits) = (answer(customers), Latencies::new());
         for seed in pool::seeds(Days::POOL) {
             waits.merge(&crate::shop::day(customers, tills, seed));

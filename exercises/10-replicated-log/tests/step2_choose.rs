@@ -9,7 +9,7 @@ fn the_audit_log_survives_a_fire() {
         .run(answer)
         .lost(at_most(0.1)) // an objective on one axis
         .median(at_most(ms(50))) // an objective on another axis
-        .or_explain(); // prints a verdict if an objective is missed
+        .assert_passes(); // prints a verdict if an objective is missed
 }
 
 #[test]
@@ -18,7 +18,7 @@ fn the_audit_log_survives_one_crash_after_the_other() {
         .run(answer)
         .lost(at_most(0.1))
         .median(at_most(ms(50)))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn the_audit_log_survives_a_power_cut() {
         .run(answer)
         .lost(at_most(0.1))
         .median(at_most(ms(50)))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn the_audit_log_goes_on_without_a_follower() {
         .run(answer)
         .timed_out(at_most(100.0))
         .median(at_most(ms(50)))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -45,7 +45,7 @@ fn the_clicks_go_on_without_a_follower() {
         .run(answer)
         .timed_out(at_most(100.0))
         .replicas(at_most(2.5))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn the_clicks_go_on_without_their_leader() {
         .run(answer)
         .timed_out(at_most(100.0))
         .replicas(at_most(2.5))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -63,7 +63,7 @@ fn the_clicks_are_counted_once() {
         .run(answer)
         .duplicated(at_most(10.0))
         .timed_out(at_most(100.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn the_ticker_is_quick() {
         .run(answer)
         .median(at_most(ms(4)))
         .timed_out(at_most(100.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -81,10 +81,10 @@ fn the_ticker_goes_on() {
         .run(answer)
         .timed_out(at_most(1_000.0))
         .duplicated(at_most(100.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
 fn the_claim_about_the_audit_log_holds() {
-    choose::claim_of(answer, claim).or_explain();
+    choose::claim_of(answer, claim).assert_passes();
 }

@@ -10,7 +10,7 @@ fn goes_on_when_the_leader_crashes() {
         .lost(at_most(0.1)) // an objective on one axis
         .timed_out(at_most(100.0))
         .duplicated(at_most(10.0)) // an objective on another axis
-        .or_explain(); // prints a verdict if an objective is missed
+        .assert_passes(); // prints a verdict if an objective is missed
 }
 
 #[test]
@@ -20,7 +20,7 @@ fn survives_a_fire() {
         .lost(at_most(0.1))
         .timed_out(at_most(6_000.0))
         .duplicated(at_most(10.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn survives_one_crash_after_the_other() {
         .lost(at_most(0.1))
         .timed_out(at_most(3_500.0))
         .duplicated(at_most(10.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn survives_a_leader_without_power() {
         .lost(at_most(0.1))
         .timed_out(at_most(4_000.0))
         .duplicated(at_most(10.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
@@ -50,10 +50,10 @@ fn saves_what_it_can_after_a_power_cut() {
         .lost(at_most(900.0))
         .timed_out(at_most(1_500.0))
         .duplicated(at_most(10.0))
-        .or_explain();
+        .assert_passes();
 }
 
 #[test]
 fn the_claim_holds() {
-    operate::claim_of(answer, claim).or_explain();
+    operate::claim_of(answer, claim).assert_passes();
 }

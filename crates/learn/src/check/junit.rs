@@ -94,7 +94,7 @@ fn allowed(c: char) -> bool {
 mod tests {
     use super::*;
     use judge::Verdict;
-    use judge::verdict::{Kind, Place};
+    use judge::verdict::{Kind, TestId};
     use std::time::Duration;
     use workbook::steps::StepId;
     use workbook::verdict::{Failure, Finding};
@@ -113,8 +113,8 @@ mod tests {
     fn has_a_suite_per_design_and_a_case_per_step() {
         let catalogue = Catalogue::chosen(&workbook::workspace::source_root(), "02, 04, 08").unwrap();
         let at = |design, step| StepId { design, step };
-        let place = Place { step: "step4_operate".into(), test: "t".into() };
-        let mut verdict = Verdict::fail("02-x", &place, Kind::Crash);
+        let id = TestId { step: "step4_operate".into(), test: "t".into() };
+        let mut verdict = Verdict::fail("02-x", &id, Kind::Crash);
         verdict.observed = "your code panicked: a < \u{1}b".into();
         let failure = Failure { verdict, place: None, passing: 0, tests: 1 };
         let duration = Duration::from_millis(1500);

@@ -108,7 +108,7 @@ fn summary(session: &Session, all: &[StepResult]) -> String {
 mod tests {
     use super::*;
     use judge::Verdict;
-    use judge::verdict::Place;
+    use judge::verdict::TestId;
     use std::time::Duration;
     use workbook::steps::StepId;
     use workbook::verdict::Finding;
@@ -116,8 +116,8 @@ mod tests {
     const AT: StepId = StepId { design: 0, step: 0 };
 
     fn failing(kind: Kind, observed: &str) -> StepResult {
-        let place = Place { step: "step4_operate".into(), test: "stays_within".into() };
-        let mut verdict = Verdict::fail("02-x", &place, kind);
+        let id = TestId { step: "step4_operate".into(), test: "stays_within".into() };
+        let mut verdict = Verdict::fail("02-x", &id, kind);
         verdict.observed = observed.into();
         let failure = Failure { verdict, place: None, passing: 2, tests: 5 };
         StepResult::of(AT, Finding::Fails(Box::new(failure)), Duration::ZERO)

@@ -259,8 +259,8 @@ mod tests {
 
     #[test]
     fn omits_measurements_that_would_reveal_a_claim() {
-        let place = judge::verdict::Place { step: "step4_operate".into(), test: "t".into() };
-        let mut verdict = Verdict::pass("02-x", &place);
+        let id = judge::verdict::TestId { step: "step4_operate".into(), test: "t".into() };
+        let mut verdict = Verdict::pass("02-x", &id);
         verdict.measured.push(judge::Measured {
             objective: "performance (users' p99)".into(),
             value: 61.25,

@@ -10,7 +10,7 @@ use cli_support::term::{Tone, say};
 use design_schema::replay::RunComparison;
 use judge::Verdict;
 use judge::replay::Replay;
-use judge::verdict::{Kind, Place};
+use judge::verdict::{Kind, TestId};
 use std::path::Path;
 use std::time::Duration;
 use workbook::runner::{self, Ran};
@@ -213,11 +213,11 @@ fn outcome(ran: &Ran, design: &str, step: &str, test: &str, replay: Option<Repla
         Finding::Fails(failure) if !judged.is_some_and(|v| v.passed) => Some(failure),
         _ => None,
     };
-    let place = Place { step: step.into(), test: test.into() };
+    let id = TestId { step: step.into(), test: test.into() };
     let verdict = failure
         .as_ref()
         .map(|f| f.verdict.clone())
         .or_else(|| judged.cloned())
-        .unwrap_or_else(|| Verdict::pass(design, &place));
+        .unwrap_or_else(|| Verdict::pass(design, &id));
     Outcome { verdict, failure, judged: judged.is_some(), replay }
 }

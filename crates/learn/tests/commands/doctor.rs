@@ -83,7 +83,7 @@ fn each_problem_has_a_fix() {
     fs::set_permissions(&sheet, locked).unwrap();
     let result = fixture.learn(&["doctor"]);
     assert_eq!(result.code, 1, "{}{}", result.out, result.err);
-    for (about, mark, says, mend) in [
+    for (about, mark, problem, remedy) in [
         ("Rust", '✗', "cargo is 1.80.1; 1.95 or newer", "rustup update"),
         ("downloads", '!', "error: offline", "cargo fetch --locked"),
         ("folders", '✗', "worksheet.toml is read-only", "chmod u+w"),
@@ -93,11 +93,11 @@ fn each_problem_has_a_fix() {
     ] {
         let lines = line(&result, about);
         assert!(
-            lines[0].starts_with(mark) && lines[0].contains(says),
+            lines[0].starts_with(mark) && lines[0].contains(problem),
             "{about}: {}",
             result.out
         );
-        assert!(lines[1].contains(mend), "{about}: {}", result.out);
+        assert!(lines[1].contains(remedy), "{about}: {}", result.out);
     }
     assert!(result.out.contains("Found 4 problems"), "{}", result.out);
 }
