@@ -95,7 +95,7 @@ impl<T> Disk<T> {
     /// Starts syncing everything written so far. Returns the number of records covered, to pass to [`Disk::sync_done`].
     ///
     /// Syncs may overlap and complete in any order.
-    #[must_use = "the sync is done when this number is handed back"]
+    #[must_use = "pass this to `sync_done` when the sync completes"]
     pub fn sync_begin(&mut self) -> u64 {
         self.begun = self.records.len();
         self.begun as u64
@@ -108,7 +108,7 @@ impl<T> Disk<T> {
     pub fn sync_done(&mut self, sync: u64) {
         assert!(
             sync <= self.begun as u64,
-            "a sync of {sync} records is done, but none of more than {} has begun since the last crash",
+            "a sync of {sync} records completed, but syncs started since the last crash cover only {}",
             self.begun
         );
         self.synced = self.synced.max(sync as usize);
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "a sync of 2 records is done, but none of more than 0 has begun since the last crash")]
+    #[should_panic(expected = "a sync of 2 records completed, but syncs started since the last crash cover only 0")]
     fn completing_a_sync_from_before_a_crash_panics() {
         let mut disk = Disk::new();
         disk.write(1);

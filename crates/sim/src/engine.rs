@@ -130,7 +130,7 @@ impl<N: Node> Sim<N> {
     pub fn bandwidth(&mut self, from: FaultTarget, to: FaultTarget, bytes_per_second: u64) {
         assert!(
             bytes_per_second > 0,
-            "a way without any bandwidth is a cut: use a fault"
+            "bandwidth must be positive; use a fault to model a partition"
         );
         self.core.network.set_bandwidth(from, to, bytes_per_second);
     }

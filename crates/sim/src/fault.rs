@@ -154,7 +154,10 @@ impl Fault {
                 "a node cannot be slowed down by a factor of {factor}"
             ),
             FaultKind::Loss { share, .. } | FaultKind::Duplicate { share, .. } => {
-                assert!((0.0..=1.0).contains(&share), "{share} is no chance between 0 and 1");
+                assert!(
+                    (0.0..=1.0).contains(&share),
+                    "probability {share} must be between 0 and 1"
+                );
             }
             _ => {}
         }
@@ -217,34 +220,34 @@ impl fmt::Display for FaultTarget {
     }
 }
 
-/// `from 5 s for 43 s: nodes 0, 1 cut off from sending to node 2`.
+/// `from 5 s for 43 s: nodes 0, 1 partitioned from node 2 (one way)`.
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "from {} ", self.from)?;
         match self.lasting {
-            Time::MAX => f.write_str("for good: ")?,
+            Time::MAX => f.write_str("onwards: ")?,
             lasting => write!(f, "for {lasting}: ")?,
         }
         match &self.what {
-            FaultKind::Slow { factor } => write!(f, "{} slower by a factor of {factor}", self.who),
+            FaultKind::Slow { factor } => write!(f, "{} slowed {factor}×", self.who),
             FaultKind::Down => write!(f, "{} down", self.who),
             FaultKind::Crash => write!(f, "{} crashed", self.who),
-            FaultKind::Cut { to } => write!(f, "{} cut off from sending to {to}", self.who),
+            FaultKind::Cut { to } => write!(f, "{} partitioned from {to} (one way)", self.who),
             FaultKind::Pause => write!(f, "{} paused", self.who),
-            FaultKind::ClockAhead { by } => write!(f, "{} with a clock ahead by {by}", self.who),
-            FaultKind::ClockBehind { by } => write!(f, "{} with a clock behind by {by}", self.who),
-            FaultKind::DiskLoss => write!(f, "{} crashed without a disk left", self.who),
+            FaultKind::ClockAhead { by } => write!(f, "{} clock ahead by {by}", self.who),
+            FaultKind::ClockBehind { by } => write!(f, "{} clock behind by {by}", self.who),
+            FaultKind::DiskLoss => write!(f, "{} crashed with disk loss", self.who),
             FaultKind::Loss { to, share } => {
-                write!(f, "{} to {to}: each message lost with a chance of {share}", self.who)
+                write!(f, "{} to {to}: messages lost with probability {share}", self.who)
             }
             FaultKind::Duplicate { to, share } => {
-                write!(f, "{} to {to}: each message doubled with a chance of {share}", self.who)
+                write!(f, "{} to {to}: messages duplicated with probability {share}", self.who)
             }
             FaultKind::Delay { to, by, jitter: Time::ZERO } => {
-                write!(f, "{} to {to}: messages later by {by}", self.who)
+                write!(f, "{} to {to}: messages delayed by {by}", self.who)
             }
             FaultKind::Delay { to, by, jitter } => {
-                write!(f, "{} to {to}: messages later by {by} to {}", self.who, *by + *jitter)
+                write!(f, "{} to {to}: messages delayed by {by} to {}", self.who, *by + *jitter)
             }
         }
     }
@@ -316,18 +319,18 @@ mod tests {
         ]);
         assert_eq!(
             schedule.to_string(),
-            "from 5 s for 1.5 s: every node slower by a factor of 2.5\n\
-             from 5 s for good: node 3 crashed\n\
+            "from 5 s for 1.5 s: every node slowed 2.5×\n\
+             from 5 s onwards: node 3 crashed\n\
              from 5 s for 1 s: node 1 down\n\
-             from 5 s for 43 s: nodes 0, 1 cut off from sending to node 2\n\
+             from 5 s for 43 s: nodes 0, 1 partitioned from node 2 (one way)\n\
              from 5 s for 15 s: node 1 paused\n\
-             from 5 s for 1 s: node 1 with a clock ahead by 250 ms\n\
-             from 5 s for 1 s: node 1 with a clock behind by 250 ms\n\
-             from 5 s for 1 s: node 1 crashed without a disk left\n\
-             from 5 s for 1 s: node 1 to every node: each message lost with a chance of 0.1\n\
-             from 5 s for 1 s: every node to node 1: each message doubled with a chance of 0.05\n\
-             from 5 s for 1 s: node 1 to node 2: messages later by 5 ms\n\
-             from 5 s for 1 s: node 1 to node 2: messages later by 5 ms to 25 ms\n"
+             from 5 s for 1 s: node 1 clock ahead by 250 ms\n\
+             from 5 s for 1 s: node 1 clock behind by 250 ms\n\
+             from 5 s for 1 s: node 1 crashed with disk loss\n\
+             from 5 s for 1 s: node 1 to every node: messages lost with probability 0.1\n\
+             from 5 s for 1 s: every node to node 1: messages duplicated with probability 0.05\n\
+             from 5 s for 1 s: node 1 to node 2: messages delayed by 5 ms\n\
+             from 5 s for 1 s: node 1 to node 2: messages delayed by 5 ms to 25 ms\n"
         );
         assert_eq!(schedule.end(), Time::MAX);
         assert_eq!(Schedule::default().end(), Time::ZERO);

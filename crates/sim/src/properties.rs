@@ -80,12 +80,16 @@ impl fmt::Display for Property {
         };
         write!(f, "{kind} \"{}\": ", self.name)?;
         match (self.violated_at(), self.kind) {
-            (None, Kind::Always) => write!(f, "held at all {} looks", self.looks),
-            (None, Kind::Eventually) => write!(f, "holds since {}", self.since),
-            (None, Kind::Sometimes) => write!(f, "held at {} of {} looks", self.looks - self.misses, self.looks),
-            (Some(at), Kind::Always) => write!(f, "missed {} of {} looks, first at {at}", self.misses, self.looks),
-            (Some(at), Kind::Eventually) => write!(f, "missing since {at}"),
-            (Some(_), Kind::Sometimes) => write!(f, "held at none of {} looks", self.looks),
+            (None, Kind::Always) => write!(f, "true in {0} of {0} observations", self.looks),
+            (None, Kind::Eventually) => write!(f, "true since {}", self.since),
+            (None, Kind::Sometimes) => write!(f, "true in {} of {} observations", self.looks - self.misses, self.looks),
+            (Some(at), Kind::Always) => write!(
+                f,
+                "false in {} of {} observations, first at {at}",
+                self.misses, self.looks
+            ),
+            (Some(at), Kind::Eventually) => write!(f, "false since {at}"),
+            (Some(_), Kind::Sometimes) => write!(f, "true in 0 of {} observations", self.looks),
         }
     }
 }
@@ -277,19 +281,19 @@ mod tests {
         assert_eq!(
             text(&[false, true]),
             [
-                "always \"a\": missed 1 of 2 looks, first at 1 s",
-                "eventually \"e\": holds since 2 s",
-                "sometimes \"s\": held at 1 of 2 looks",
+                "always \"a\": false in 1 of 2 observations, first at 1 s",
+                "eventually \"e\": true since 2 s",
+                "sometimes \"s\": true in 1 of 2 observations",
             ]
         );
         assert_eq!(
             text(&[false]),
             [
-                "always \"a\": missed 1 of 1 looks, first at 1 s",
-                "eventually \"e\": missing since 1 s",
-                "sometimes \"s\": held at none of 1 looks",
+                "always \"a\": false in 1 of 1 observations, first at 1 s",
+                "eventually \"e\": false since 1 s",
+                "sometimes \"s\": true in 0 of 1 observations",
             ]
         );
-        assert_eq!(text(&[true])[0], "always \"a\": held at all 1 looks");
+        assert_eq!(text(&[true])[0], "always \"a\": true in 1 of 1 observations");
     }
 }

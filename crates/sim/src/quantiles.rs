@@ -53,13 +53,13 @@ impl Quantiles {
         };
         if first.0 != 0.0 {
             return Err(format!(
-                "the first quantile must be the least time, at share 0; it is at {}",
+                "the first quantile must be the minimum, at probability 0; it is at {}",
                 first.0
             ));
         }
         if last.0 != 1.0 {
             return Err(format!(
-                "the last quantile must be the largest time, at share 1; it is at {}",
+                "the last quantile must be the maximum, at probability 1; it is at {}",
                 last.0
             ));
         }
@@ -67,11 +67,11 @@ impl Quantiles {
         for (i, pair) in table.windows(2).enumerate() {
             let [(p, t), (q, u)] = [pair[0], pair[1]];
             if q <= p || q.is_nan() {
-                return Err(format!("shares must rise: pair {} has {q} after {p}", i + 2));
+                return Err(format!("probabilities must increase: pair {} has {q} after {p}", i + 2));
             }
             if u < t {
                 return Err(format!(
-                    "times must not fall: share {q} has {u}, less than {t} at share {p}"
+                    "times must not decrease: quantile {q} is {u}, less than {t} at quantile {p}"
                 ));
             }
             let start = t.as_ns() as f64;
@@ -228,28 +228,31 @@ mod tests {
 
     #[test]
     fn invalid_tables_give_descriptive_errors() {
-        let says = |table: &[(f64, Time)], part: &str| {
+        let rejects = |table: &[(f64, Time)], part: &str| {
             let err = Quantiles::new(table).unwrap_err();
             assert!(err.contains(part), "{err}");
         };
-        says(&[], "at least two pairs");
-        says(&[(0.0, ms(1))], "it has 1");
-        says(
+        rejects(&[], "at least two pairs");
+        rejects(&[(0.0, ms(1))], "it has 1");
+        rejects(
             &[(0.1, ms(1)), (1.0, ms(2))],
-            "first quantile must be the least time, at share 0; it is at 0.1",
+            "first quantile must be the minimum, at probability 0; it is at 0.1",
         );
-        says(
+        rejects(
             &[(0.0, ms(1)), (0.9, ms(2))],
-            "last quantile must be the largest time, at share 1; it is at 0.9",
+            "last quantile must be the maximum, at probability 1; it is at 0.9",
         );
-        says(
+        rejects(
             &[(0.0, ms(1)), (0.5, ms(2)), (0.5, ms(3)), (1.0, ms(4))],
             "pair 3 has 0.5 after 0.5",
         );
-        says(&[(0.0, ms(1)), (f64::NAN, ms(2)), (1.0, ms(4))], "shares must rise");
-        says(
+        rejects(
+            &[(0.0, ms(1)), (f64::NAN, ms(2)), (1.0, ms(4))],
+            "probabilities must increase",
+        );
+        rejects(
             &[(0.0, ms(3)), (0.5, ms(2)), (1.0, ms(4))],
-            "share 0.5 has 2 ms, less than 3 ms at share 0",
+            "quantile 0.5 is 2 ms, less than 3 ms at quantile 0",
         );
     }
 }

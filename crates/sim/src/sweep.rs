@@ -85,17 +85,17 @@ mod tests {
         let seeds: Vec<u64> = (0..23).collect();
         let alone: Vec<u64> = seeds.iter().map(|seed| trace_hash(*seed)).collect();
         for threads in [0, 1, 2, 7, 100] {
-            let told = Mutex::new(Vec::new());
+            let reported = Mutex::new(Vec::new());
             let hashes = sweep_on(
                 threads,
                 &seeds,
                 |seed| trace_hash(*seed),
-                |done| told.lock().unwrap().push(done),
+                |done| reported.lock().unwrap().push(done),
             );
             assert_eq!(hashes, alone, "{threads} threads");
-            let mut told = told.into_inner().unwrap();
-            told.sort_unstable();
-            assert!(told.into_iter().eq(1..=23));
+            let mut reported = reported.into_inner().unwrap();
+            reported.sort_unstable();
+            assert!(reported.into_iter().eq(1..=23));
         }
         assert_eq!(sweep(&seeds, |seed| trace_hash(*seed)), alone);
         assert!(sweep(&[], |seed: &u64| *seed).is_empty());

@@ -102,16 +102,16 @@ impl Generator {
     fn incident(&self, rng: &mut Stream) -> Vec<Fault> {
         assert!(
             self.from < self.until,
-            "no time is left between {} and {}",
+            "`from` ({}) must be earlier than `until` ({})",
             self.from,
             self.until
         );
-        assert!(!self.kinds.is_empty(), "a schedule is made of some kind of fault");
+        assert!(!self.kinds.is_empty(), "`kinds` must not be empty");
         let kind = self.kinds[rng.below(0, self.kinds.len() as u64) as usize];
         let from = crate::ns(rng.below(self.from.as_ns(), self.until.as_ns()));
         let lasting = self.lasting.sample(rng).min(self.until - from);
         let one = |what, rng: &mut Stream| {
-            assert!(!self.nodes.is_empty(), "a fault strikes some node");
+            assert!(!self.nodes.is_empty(), "`nodes` must not be empty");
             let node = self.nodes[rng.below(0, self.nodes.len() as u64) as usize];
             vec![Fault { who: FaultTarget::One(node), what, from, lasting }]
         };
@@ -119,7 +119,7 @@ impl Generator {
             FaultTemplate::Slow { most } => {
                 assert!(
                     most >= 1.0 && most.is_finite(),
-                    "a factor of {most} makes no node slower"
+                    "slowdown factor {most} must be finite and at least 1"
                 );
                 // Round to hundredths for readability.
                 let factor = 1.0 + libm::floor((most - 1.0) * rng.unit() * 100.0) / 100.0;
@@ -163,7 +163,10 @@ impl Generator {
 
     /// Draws a probability up to `most`, rounded to thousandths for readability.
     fn share(most: f64, rng: &mut Stream) -> f64 {
-        assert!((0.0..=1.0).contains(&most), "{most} is no chance between 0 and 1");
+        assert!(
+            (0.0..=1.0).contains(&most),
+            "probability {most} must be between 0 and 1"
+        );
         libm::ceil(most * rng.unit() * 1_000.0) / 1_000.0
     }
 
@@ -175,14 +178,14 @@ impl Generator {
 
     /// Builds a network fault that covers every pair of nodes.
     fn between_all(&self, what: impl FnOnce(FaultTarget) -> FaultKind, from: Time, lasting: Time) -> Vec<Fault> {
-        assert!(!self.nodes.is_empty(), "a fault strikes some node");
+        assert!(!self.nodes.is_empty(), "`nodes` must not be empty");
         let nodes = FaultTarget::Some(self.nodes.clone());
         vec![Fault { who: nodes.clone(), what: what(nodes), from, lasting }]
     }
 
     /// Splits the nodes into two non-empty groups with a partial Fisher–Yates shuffle. The size is drawn uniformly.
     fn split(&self, rng: &mut Stream) -> (FaultTarget, FaultTarget) {
-        assert!(self.nodes.len() > 1, "a cut needs two nodes at least");
+        assert!(self.nodes.len() > 1, "a partition needs at least two nodes");
         let mut nodes = self.nodes.clone();
         let size = rng.below(1, nodes.len() as u64) as usize;
         for place in 0..size {
@@ -234,7 +237,7 @@ mod tests {
                     assert!(sides.iter().any(|s| s.0) && sides.iter().any(|s| s.1), "{fault:?}");
                     3
                 }
-                other => panic!("nobody asked for {other:?}"),
+                other => panic!("unexpected fault {other:?}"),
             };
             seen[place] += 1;
         }
@@ -315,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    #[should_panic(expected = "a cut needs two nodes at least")]
+    #[should_panic(expected = "a partition needs at least two nodes")]
     fn partitioning_a_single_node_panics() {
         let mut lonely = generator(vec![FaultTemplate::Cut], 1);
         lonely.nodes = vec![1];

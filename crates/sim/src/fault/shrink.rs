@@ -121,7 +121,7 @@ impl<F: FnMut(&Schedule) -> bool> Search<F> {
                 };
                 self.reduce(span, |candidate, t| {
                     let weaker = spans(&mut candidate.0[index].what).nth(which);
-                    *weaker.expect("it is the same fault with another span") = t;
+                    *weaker.expect("the candidate is the same kind of fault") = t;
                 });
             }
         }

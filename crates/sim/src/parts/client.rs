@@ -50,7 +50,7 @@ const HEDGE: u16 = TIMEOUT + 2;
 #[derive(Clone, Debug)]
 struct Call<R> {
     request: R,
-    tries: u32,
+    attempts: u32,
     time_out: Option<TimerId>,
     hedge: Option<TimerId>,
 }
@@ -117,7 +117,9 @@ impl<R> Client<R> {
     /// Starts a request. The owner must send it with the returned key.
     pub fn begin<M>(&mut self, request: R, cx: &mut Cx<'_, M>) -> Key {
         self.tokens = MAX_TOKENS.min(self.tokens + self.policy.budget);
-        let key = self.calls.open(Call { request, tries: 0, time_out: None, hedge: None });
+        let key = self
+            .calls
+            .open(Call { request, attempts: 0, time_out: None, hedge: None });
         self.sent(key, cx);
         key
     }
@@ -135,16 +137,16 @@ impl<R> Client<R> {
             return Next::Wait;
         };
         call.cancel_timers(cx);
-        let tries = call.tries;
-        if tries >= self.policy.tries || !self.spend() {
+        let attempts = call.attempts;
+        if attempts >= self.policy.tries || !self.spend() {
             return self
                 .calls
                 .close(key)
                 .map_or(Next::Wait, |call| Next::GiveUp(call.request));
         }
-        let most = self.policy.pause * (1 << (tries - 1).min(30));
-        let pause = most.scale(cx.rng().unit());
-        cx.set_timer(pause, self.calls.renew(key).tag(RETRY));
+        let max_backoff = self.policy.pause * (1 << (attempts - 1).min(30));
+        let backoff = max_backoff.scale(cx.rng().unit());
+        cx.set_timer(backoff, self.calls.renew(key).tag(RETRY));
         Next::Wait
     }
 
@@ -163,7 +165,7 @@ impl<R> Client<R> {
 
     fn sent<M>(&mut self, key: Key, cx: &mut Cx<'_, M>) {
         let call = &mut self.calls[key];
-        call.tries += 1;
+        call.attempts += 1;
         call.time_out = Some(cx.set_timer(self.policy.time_out, key.tag(TIMEOUT)));
         call.hedge = self.policy.hedge_after.map(|after| cx.set_timer(after, key.tag(HEDGE)));
     }
@@ -193,7 +195,7 @@ mod tests {
     /// Makes one request per second, with a latency of 20 ms.
     struct Caller {
         client: Client<u32>,
-        asked: u32,
+        requests: u32,
         sent: u32,
         answered: Vec<u32>,
         failed: Vec<u32>,
@@ -216,8 +218,8 @@ mod tests {
         type Msg = Key;
 
         fn start(&mut self, cx: &mut Cx<'_, Key>) {
-            let key = self.client.begin(self.asked, cx);
-            self.asked += 1;
+            let key = self.client.begin(self.requests, cx);
+            self.requests += 1;
             self.does(Next::Send(key), cx);
             cx.set_timer(secs(1), 0);
         }
@@ -239,7 +241,7 @@ mod tests {
     fn run(policy: RetryPolicy) -> Sim<Caller> {
         let mut sim = Sim::new(1, Dist::Constant(ms(20)));
         let client = Client::new(policy);
-        sim.add(Caller { client, asked: 0, sent: 0, answered: Vec::new(), failed: Vec::new() });
+        sim.add(Caller { client, requests: 0, sent: 0, answered: Vec::new(), failed: Vec::new() });
         sim.run_until(ms(19_900));
         sim
     }

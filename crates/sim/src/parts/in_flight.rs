@@ -102,7 +102,7 @@ impl<R> InFlight<R> {
     /// If the key is stale.
     #[inline]
     pub fn renew(&mut self, key: Key) -> Key {
-        assert!(self.get_mut(key).is_some(), "the request is over");
+        assert!(self.get_mut(key).is_some(), "the request is no longer in flight");
         self.renumber(key.slot)
     }
 
@@ -140,14 +140,14 @@ impl<R> Index<Key> for InFlight<R> {
         request
             .as_ref()
             .filter(|_| *generation == key.generation)
-            .expect("the request is over")
+            .expect("the request is no longer in flight")
     }
 }
 
 impl<R> IndexMut<Key> for InFlight<R> {
     #[inline]
     fn index_mut(&mut self, key: Key) -> &mut R {
-        self.get_mut(key).expect("the request is over")
+        self.get_mut(key).expect("the request is no longer in flight")
     }
 }
 

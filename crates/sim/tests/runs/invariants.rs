@@ -151,14 +151,14 @@ impl Case {
     }
 
     /// Whether a fault can delay this node's timers.
-    fn stands_still(&self, node: Id) -> bool {
-        let still = |what: &FaultKind| {
+    fn can_halt(&self, node: Id) -> bool {
+        let halts = |what: &FaultKind| {
             matches!(
                 what,
                 FaultKind::Down | FaultKind::Crash | FaultKind::DiskLoss | FaultKind::Pause
             )
         };
-        self.faults.iter().any(|f| f.who.includes(node) && still(&f.what))
+        self.faults.iter().any(|f| f.who.includes(node) && halts(&f.what))
     }
 }
 
@@ -231,7 +231,7 @@ proptest! {
             for timer in &node.timers {
                 let on_time = match timer.fired {
                     None => timer.gone,
-                    Some(at) if case.stands_still(from as Id) => at >= timer.due,
+                    Some(at) if case.can_halt(from as Id) => at >= timer.due,
                     Some(at) => at == timer.due,
                 };
                 prop_assert!(on_time, "node {from}: {timer:?}\n{trace}");
@@ -329,18 +329,18 @@ proptest! {
                 Step::Leave | Step::LeaveInTime if busy == 0 => {}
                 Step::Leave | Step::LeaveInTime => {
                     done += 1;
-                    let patient = matches!(step, Step::Leave);
+                    let ignores_deadline = matches!(step, Step::Leave);
                     let next = loop {
                         let turn = |j: &&Job| (j.priority, if lifo { j.number } else { usize::MAX - j.number });
                         let Some(next) = list.iter().max_by_key(turn).copied() else { break None };
                         list.retain(|j| *j != next);
-                        if patient || next.deadline > now {
+                        if ignores_deadline || next.deadline > now {
                             break Some(next);
                         }
                         dropped += 1;
                     };
                     busy -= usize::from(next.is_none());
-                    let took = if patient { station.leave() } else { station.leave_in_time(|j| j.deadline > now) };
+                    let took = if ignores_deadline { station.leave() } else { station.leave_in_time(|j| j.deadline > now) };
                     prop_assert_eq!(took, next);
                 }
                 Step::Withdraw(number) => {

@@ -270,7 +270,7 @@ fn lost_messages_still_use_bandwidth() {
 }
 
 #[test]
-#[should_panic(expected = "1.5 is no chance between 0 and 1")]
+#[should_panic(expected = "probability 1.5 must be between 0 and 1")]
 fn probability_above_one_panics() {
     run(
         latency(),
@@ -279,7 +279,7 @@ fn probability_above_one_panics() {
 }
 
 #[test]
-#[should_panic(expected = "a way without any bandwidth is a cut")]
+#[should_panic(expected = "bandwidth must be positive")]
 fn zero_bandwidth_panics() {
     copies([&[], &[], &[], &[]], |sim| {
         sim.bandwidth(FaultTarget::All, FaultTarget::All, 0)
