@@ -108,7 +108,7 @@ pub struct TestId {
 }
 
 /// The former name of [`TestId`].
-#[doc(hidden)]
+#[deprecated(note = "renamed to `TestId`")]
 pub type Place = TestId;
 
 impl TestId {
