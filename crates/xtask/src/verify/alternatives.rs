@@ -137,12 +137,12 @@ fn problem(name: &str, pools: u64, failed: &[(u64, Ran)]) -> Option<Problem> {
 mod tests {
     use super::*;
     use judge::Verdict;
-    use judge::verdict::{Kind, Place as At};
+    use judge::verdict::{Kind, TestId};
 
     #[test]
     fn failing_alternative_is_reported_with_its_verdict() {
         assert_eq!(problem("step4_operate/x", 5, &[]), None);
-        let id = At { step: "step4_operate".into(), test: "keeps_within".into() };
+        let id = TestId { step: "step4_operate".into(), test: "keeps_within".into() };
         let mut verdict = Verdict::fail("02-x", &id, Kind::Trade);
         verdict.observed = "12% more requests".into();
         let failed = [

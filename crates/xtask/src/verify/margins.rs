@@ -70,7 +70,7 @@ pub(super) fn distance(m: &Measured) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use judge::verdict::Place;
+    use judge::verdict::TestId;
 
     fn measured(value: f64, limit: f64, success_share: bool) -> Measured {
         Measured { objective: "cost".into(), value, limit, at_most: !success_share, success_share }
@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn margin_uses_the_mean_across_seed_sets() {
-        let id = Place { step: "s".into(), test: "t".into() };
+        let id = TestId { step: "s".into(), test: "t".into() };
         let add = |values: &[f64]| {
             let mut margins = Margins::default();
             for v in values {

@@ -323,7 +323,7 @@ fn table(entry: &Entry, rows: &[(&WrongAnswer, Row)]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ::judge::verdict::{Kind, Place};
+    use ::judge::verdict::{Kind, TestId};
 
     fn wrong(name: &str) -> WrongAnswer {
         let head = Header::of(
@@ -339,7 +339,7 @@ mod tests {
     }
 
     fn diagnosed(test: &str, belief: Option<&str>) -> Verdict {
-        let id = Place { step: "step4_operate".into(), test: test.into() };
+        let id = TestId { step: "step4_operate".into(), test: test.into() };
         let mut v = Verdict::fail("02-x", &id, Kind::Belief);
         (v.belief, v.ask) = (belief.map(str::to_owned), "What then?".into());
         v

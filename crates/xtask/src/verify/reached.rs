@@ -100,10 +100,10 @@ fn file(workspace: &Workspace, entry: &Entry) -> PathBuf {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use judge::verdict::Place as At;
+    use judge::verdict::TestId;
 
     fn verdict(value: f64, at_most: bool) -> Verdict {
-        let id = At { step: "step4_operate".into(), test: "t".into() };
+        let id = TestId { step: "step4_operate".into(), test: "t".into() };
         let measured = Measured { objective: "x".into(), value, limit: 10.0, at_most, success_share: false };
         Verdict { measured: vec![measured], ..Verdict::pass("99-x", &id) }
     }
