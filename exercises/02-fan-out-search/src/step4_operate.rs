@@ -31,14 +31,14 @@
 //!
 //! When your policy passes all five, fill in `claim` below.
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 /// Your policy's state, kept between calls. You can add fields, but most policies need none.
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         todo!("step 4: decide whether to hedge this request")
     }
 }

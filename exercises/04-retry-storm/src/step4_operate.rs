@@ -69,7 +69,7 @@
 //!   earlier requests count, so it can be slightly above the maximum attempts for one request.
 
 use designs::retry_storm::{
-    Answer, Claim, Expect, Failure, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Failure, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
 };
 
 /// Your policy's state, kept between calls. You can add fields (numbers start at 0), but many
@@ -78,13 +78,13 @@ use designs::retry_storm::{
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
+    fn may_send(&mut self, seen: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, seen: &Seen) {}
+    fn on_success(&mut self, seen: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         todo!("step 4: decide whether to retry")
     }
 }

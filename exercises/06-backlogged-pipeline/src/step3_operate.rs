@@ -47,14 +47,16 @@
 //!
 //! When your policy passes all four, fill in `claim` below.
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 /// Your policy's state, kept between calls. You can add fields, but most policies need none.
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         todo!("step 3: choose the next message")
     }
 }

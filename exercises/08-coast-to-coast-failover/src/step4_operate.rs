@@ -57,14 +57,16 @@
 //!
 //! When your policy passes all six, fill in `claim` below.
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 /// Your policy's state, kept between calls. You can add fields, but most policies need none.
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         todo!("step 4: handle both sides of a partition")
     }
 }

@@ -1,13 +1,13 @@
 //! Step 4 · operate: a delay selects the requests to hedge, and a budget limits how many.
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 /// This policy needs no state, because the root keeps the counts.
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         // The request has just been sent. Check again just after the leaf's p95, because hedging
         // earlier would duplicate requests that are about to complete.
         if seen.waited == ms(0) {

@@ -1,7 +1,7 @@
 //! Step 3 · operate: coalesce requests, limit in-flight queries, and fall back on stale entries.
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 /// This policy needs no state.
@@ -9,7 +9,7 @@ use designs::look_aside_cache::{
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         // Another request is already fetching this key, so serve the stale entry or wait.
         // After 1 s that query has timed out, and we have to send a new one.
         if seen.asked < secs(1) {
@@ -26,7 +26,7 @@ impl Policy for Reader {
         OnMiss::ServeStale
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         // A failed query tells us nothing about the cached entry.
         OnError::ServeStale
     }

@@ -1,13 +1,15 @@
 //! Step 3 · operate: check whether a message has expired before sending it.
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 /// This policy needs no state.
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         // Sending takes about 1 s, so discard any message that could expire before it arrives.
         if seen.newest.age + secs(5) > seen.newest.useful_until {
             return Next::DiscardNewest;

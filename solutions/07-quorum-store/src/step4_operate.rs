@@ -1,7 +1,7 @@
 //! Step 4 · operate: keep the descendant, or take the union if the versions are concurrent.
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 /// This policy needs no state, because each version records its own ancestry.
@@ -20,7 +20,7 @@ impl Policy for Rule {
         }
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         // A more recent write is probably still in flight to the slower replicas.
         seen.age > ms(200)
     }

@@ -1,13 +1,15 @@
 //! Step 4 · operate: the minority side freezes first, and then the majority side promotes.
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 /// Needs no state, because the orchestrator tracks the durations.
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         // Minority side: no message can arrive, so stop on our own clock before the others promote.
         if !seen.with_majority && seen.majority_for >= secs(8) {
             return Action::Freeze;

@@ -1,7 +1,7 @@
 //! Step 3 · operate: the fencing token protects the list, and the clock check protects the
 //! couriers, who can't check tokens.
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 /// The highest fencing token that the store has seen.
 #[derive(Default)]
@@ -10,7 +10,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         // Long enough to outlast an election, but shorter than the lease even on a slow clock.
         seen.silence < secs(10)
     }

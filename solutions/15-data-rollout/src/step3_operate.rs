@@ -1,14 +1,14 @@
 //! Step 3 · operate: compare each region with the control group, wait for both bake time and reads,
 //! and use the kill switch only when machines have crashed.
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, percent};
+use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, percent};
 
 /// This policy needs no state.
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         // A crashed machine reports no errors and can't receive a rollback, but it checks the kill
         // switch when it restarts. The threshold is high because some machines are down on any day,
         // and more on a noisy day, but rows that cause a crash take down every updated machine.

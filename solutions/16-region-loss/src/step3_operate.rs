@@ -1,14 +1,14 @@
 //! Step 3 · operate: move users into the available headroom, and request machines without waiting
 //! for them.
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 /// This policy needs no state.
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             // With very cold caches, 1% of the users takes up 1.3 points of headroom. Above 95%
             // utilisation, the same formula moves users back out.

@@ -45,7 +45,7 @@
 //! When your policy passes all four, fill in `claim` below.
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 /// Your policy's state, kept between calls. You can add fields, but most policies need none.
@@ -53,11 +53,11 @@ use designs::look_aside_cache::{
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         todo!("step 3: handle a cache miss")
     }
 
-    fn on_error(&mut self, seen: &Seen) -> OnError {
+    fn on_error(&mut self, seen: &Observation) -> OnError {
         todo!("step 3: handle a failed query")
     }
 }

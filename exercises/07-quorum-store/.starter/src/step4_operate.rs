@@ -65,7 +65,7 @@
 //! When your policy passes all four scenarios, fill in `claim` below.
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent, secs,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent, secs,
 };
 
 /// Your policy's state, kept between calls. You can add fields, but many policies need none.
@@ -79,7 +79,7 @@ impl Policy for Rule {
     }
 
     /// Returns whether to repair these replicas now.
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         todo!("step 4: decide whether to repair")
     }
 }

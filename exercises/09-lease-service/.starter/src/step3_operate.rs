@@ -54,7 +54,7 @@
 //!
 //! When your policy passes all five, fill in `claim` below.
 
-use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Policy, Quantity, Request, Seen, ms, secs};
+use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Observation, Policy, Quantity, Request, ms, secs};
 
 /// Your policy's state, kept between calls. You can add fields, such as `count: u64`. A numeric
 /// field starts at 0, and you read or set it as `self.count`.
@@ -62,7 +62,7 @@ use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Policy, Quantit
 pub struct Rules {}
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         todo!("step 3: decide whether the holder runs this round")
     }
 

@@ -74,7 +74,7 @@
 //! When your policy passes all six scenarios, fill in `claim` below.
 
 use designs::data_rollout::{
-    Answer, Claim, Expect, Group, Limit, Next, Policy, Quantity, Seen, Time, hours, minutes, percent,
+    Answer, Claim, Expect, Group, Limit, Next, Observation, Policy, Quantity, Time, hours, minutes, percent,
 };
 
 /// Your policy's state, kept between calls. You can add fields (numbers start at 0), but many
@@ -83,7 +83,7 @@ use designs::data_rollout::{
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         todo!("step 3: advance, hold or stop")
     }
 }

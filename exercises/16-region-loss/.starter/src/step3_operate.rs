@@ -50,14 +50,14 @@
 //!
 //! When your policy passes all five, fill in `claim` below.
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, mins, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, mins, percent};
 
 /// Your policy's state, kept between calls. You can add fields, but most policies need none.
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         todo!("step 3: how many users to move, and how many machines to request")
     }
 }

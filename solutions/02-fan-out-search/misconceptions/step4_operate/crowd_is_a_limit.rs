@@ -3,13 +3,13 @@
 //! Rejected by: keeps_the_limit_when_every_leaf_is_a_little_slower
 //! Must hear: if every leaf is a little slower, but most have already responded, how many requests does your policy hedge?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited < ms(20) {
             return Action::AskAgain(ms(20) - seen.waited);
         }

@@ -3,7 +3,7 @@
 //! Rejected by: is_back_to_normal_after_the_storm
 //! Must hear: what would your policy have to observe to start hedging again, and is it still checking?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {
@@ -11,7 +11,7 @@ pub struct Hedger {
 }
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited < ms(20) {
             return Action::AskAgain(ms(20) - seen.waited);
         }

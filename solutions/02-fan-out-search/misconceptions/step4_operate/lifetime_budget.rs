@@ -3,7 +3,7 @@
 //! Rejected by: keeps_extra_work_within_the_limit_in_a_storm
 //! Must hear: over what time window must a budget apply to protect a machine that is overloaded right now?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {
@@ -12,7 +12,7 @@ pub struct Hedger {
 }
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited == ms(0) {
             self.first += 1;
         }

@@ -3,13 +3,13 @@
 //! Rejected by: cuts_the_tail_of_an_ordinary_day
 //! Must hear: which few requests are worth hedging, and how long does it take to identify them?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.hedges_last_second * 100 < seen.requests_last_second * 6 {
             return Action::Hedge;
         }

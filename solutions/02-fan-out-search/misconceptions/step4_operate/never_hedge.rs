@@ -3,13 +3,13 @@
 //! Rejected by: cuts_the_tail_of_an_ordinary_day
 //! Must hear: how many of the 100 leaves have to be fast for a query to be fast?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, _seen: &Seen) -> Action {
+    fn decide(&mut self, _seen: &Observation) -> Action {
         Action::Wait
     }
 }

@@ -3,13 +3,13 @@
 //! Rejected by: cuts_the_tail_of_an_ordinary_day
 //! Must hear: if each of 100 leaves is slow 1% of the time, how many can be slow in the same query?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.still_waiting > 2 {
             return Action::AskAgain(ms(5));
         }

@@ -3,13 +3,13 @@
 //! Rejected by: cuts_the_tail_of_an_ordinary_day
 //! Must hear: with 100 leaves, how often does a query hit a delay that affects 1% of leaf requests?
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited < ms(700) {
             return Action::AskAgain(ms(700) - seen.waited);
         }

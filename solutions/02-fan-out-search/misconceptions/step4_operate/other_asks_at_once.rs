@@ -1,13 +1,13 @@
 //! Outside the catalogue: returns AskAgain with no delay until it runs out of calls.
 //! Rejected by: cuts_the_tail_of_an_ordinary_day
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, _: &Seen) -> Action {
+    fn decide(&mut self, _: &Observation) -> Action {
         Action::AskAgain(ms(0))
     }
 }

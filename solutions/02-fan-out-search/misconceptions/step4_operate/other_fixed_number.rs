@@ -1,13 +1,13 @@
 //! Outside the catalogue: uses a fixed number instead of a percentage, which is right only at the usual load.
 //! Rejected by: keeps_the_limit_when_every_leaf_is_a_little_slower
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited < ms(20) {
             return Action::AskAgain(ms(20) - seen.waited);
         }

@@ -1,13 +1,13 @@
 //! Outside the catalogue: hedges after 90 ms, which is too late to meet the SLO.
 //! Rejected by: cuts_the_tail_of_an_ordinary_day
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited < ms(90) {
             return Action::AskAgain(ms(90) - seen.waited);
         }

@@ -1,13 +1,13 @@
 //! Outside the catalogue: has a budget check that integer division rounds away.
 //! Rejected by: keeps_extra_work_within_the_limit_in_a_storm
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited < ms(20) {
             return Action::AskAgain(ms(20) - seen.waited);
         }

@@ -1,13 +1,13 @@
 //! Another way: use no counters. Hedge only when nearly all of the query's other leaves have
 //! responded, so that each query hedges only its last few requests.
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         // If many leaves are outstanding, the slowness is not specific to this leaf.
         if seen.waited < ms(20) || seen.still_waiting * 100 > seen.leaves * 5 {
             return Action::AskAgain(ms(8));

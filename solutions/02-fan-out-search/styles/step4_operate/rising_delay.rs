@@ -1,13 +1,13 @@
 //! Another way: use the delay as the limit. The more requests were hedged in the last second, the
 //! longer the policy waits before hedging the next one.
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {}
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         let used = seen.hedges_last_second * 100;
         let mut delay = ms(16);
         if used > seen.requests_last_second * 3 {

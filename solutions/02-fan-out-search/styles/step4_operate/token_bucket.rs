@@ -1,7 +1,7 @@
 //! Another way: use a token bucket. Original requests earn tokens, hedged requests spend them, and
 //! the bucket is small.
 
-use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, ms, percent};
+use designs::fan_out_search::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Hedger {
@@ -9,7 +9,7 @@ pub struct Hedger {
 }
 
 impl Policy for Hedger {
-    fn decide(&mut self, seen: &Seen) -> Action {
+    fn decide(&mut self, seen: &Observation) -> Action {
         if seen.waited == ms(0) {
             // Twenty original requests earn one token. The bucket holds 0.1 s worth of tokens.
             self.tokens = (self.tokens + 0.05).min(100.0);

@@ -3,13 +3,15 @@
 //! Rejected by: does_no_harm_when_one_shard_is_dead
 //! Must hear: above what failure rate are users better off if you send nothing?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
+    fn may_send(&mut self, seen: &Observation) -> Gate {
         let all = seen.process.successes + seen.process.failures;
         if all >= 20 && seen.process.failures * 10 > all {
             return Gate::Reject;
@@ -17,9 +19,9 @@ impl Policy for Retrier {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 3 {
             return Next::Retry(ms(0));
         }

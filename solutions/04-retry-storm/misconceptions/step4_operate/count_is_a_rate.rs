@@ -3,22 +3,24 @@
 //! Rejected by: does_no_harm_when_one_shard_is_dead
 //! Must hear: which of the requests you rejected would have succeeded, and what can a failure count tell you without the success count?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
+    fn may_send(&mut self, seen: &Observation) -> Gate {
         if seen.process.failures >= 20 {
             return Gate::Reject;
         }
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 3 {
             return Next::Retry(ms(0));
         }

@@ -3,19 +3,21 @@
 //! Rejected by: comes_back_after_a_stall
 //! Must hear: how many requests need a retry in normal operation, and how many when the dependency stops responding?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, _: &Seen) -> Gate {
+    fn may_send(&mut self, _: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         match seen.tries {
             1 | 2 => Next::Retry(ms(0)),
             _ => Next::GiveUp,

@@ -3,7 +3,9 @@
 //! Rejected by: comes_back_after_a_stall
 //! Must hear: what does your policy need to see before it resumes sending, and can it see that while it sends nothing?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Retrier {
@@ -11,7 +13,7 @@ pub struct Retrier {
 }
 
 impl Policy for Retrier {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
+    fn may_send(&mut self, seen: &Observation) -> Gate {
         if seen.process.failures >= 20 && seen.process.failures > seen.process.successes {
             self.off = true;
         }
@@ -21,9 +23,9 @@ impl Policy for Retrier {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 3 {
             return Next::Retry(ms(0));
         }

@@ -3,19 +3,19 @@
 //! Rejected by: hides_lost_tries_from_users
 //! Must hear: what does it cost users when 2% of calls are lost, and what would it cost you to retry those calls?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, percent, secs};
+use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, percent, secs};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, _: &Seen) -> Gate {
+    fn may_send(&mut self, _: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, _: &Seen) -> Next {
+    fn on_failure(&mut self, _: &Observation) -> Next {
         Next::GiveUp
     }
 }

@@ -1,7 +1,9 @@
 //! Outside the catalogue: sends only half of the requests.
 //! Rejected by: hides_lost_tries_from_users
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Retrier {
@@ -9,7 +11,7 @@ pub struct Retrier {
 }
 
 impl Policy for Retrier {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
+    fn may_send(&mut self, seen: &Observation) -> Gate {
         if seen.tries > 0 {
             return Gate::Send;
         }
@@ -17,9 +19,9 @@ impl Policy for Retrier {
         if self.turn { Gate::Send } else { Gate::Reject }
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 3 && seen.process.retries < 1 + seen.process.first_tries / 10 {
             return Next::Retry(ms(50));
         }

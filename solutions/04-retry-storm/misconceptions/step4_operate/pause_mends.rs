@@ -3,19 +3,19 @@
 //! Rejected by: hides_lost_tries_from_users
 //! Must hear: if attempts are lost at random and the dependency is healthy, what do you gain by waiting before a retry?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, percent, secs};
+use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, percent, secs};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, _: &Seen) -> Gate {
+    fn may_send(&mut self, _: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 3 && seen.process.retries < 1 + seen.process.first_tries / 10 {
             return Next::Retry(secs(4));
         }

@@ -3,7 +3,9 @@
 //! Rejected by: comes_back_after_a_stall
 //! Must hear: how many retries has each process saved up when the fault begins, and how long does the dependency take to process them all?
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 /// The size of the token bucket. A retry costs one token, and a success adds one.
 const DEPTH: u32 = 2_000;
@@ -14,15 +16,15 @@ pub struct Retrier {
 }
 
 impl Policy for Retrier {
-    fn may_send(&mut self, _: &Seen) -> Gate {
+    fn may_send(&mut self, _: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {
+    fn on_success(&mut self, _: &Observation) {
         self.taken = self.taken.saturating_sub(1);
     }
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 4 && self.taken < DEPTH {
             self.taken += 1;
             return Next::Retry(ms(50));

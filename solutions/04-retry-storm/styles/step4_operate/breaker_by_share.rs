@@ -1,12 +1,12 @@
 //! Another way: no retry budget, but a circuit breaker that opens above a 50% failure rate.
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent};
+use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, seen: &Seen) -> Gate {
+    fn may_send(&mut self, seen: &Observation) -> Gate {
         let all = seen.process.successes + seen.process.failures;
         if all >= 20 && seen.process.failures * 2 > all {
             return Gate::Reject;
@@ -14,9 +14,9 @@ impl Policy for Retrier {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries < 3 {
             return Next::Retry(ms(0));
         }

@@ -1,6 +1,8 @@
 //! Another way: a bucket of ten tokens, where a retry costs 1 token and a success adds 0.1.
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent, secs};
+use designs::retry_storm::{
+    Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Retrier {
@@ -9,15 +11,15 @@ pub struct Retrier {
 }
 
 impl Policy for Retrier {
-    fn may_send(&mut self, _: &Seen) -> Gate {
+    fn may_send(&mut self, _: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {
+    fn on_success(&mut self, _: &Observation) {
         self.spent = (self.spent - 0.1).max(0.0);
     }
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         if seen.tries >= 4 || self.spent > 9.0 {
             return Next::GiveUp;
         }

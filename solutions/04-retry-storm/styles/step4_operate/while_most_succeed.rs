@@ -1,18 +1,18 @@
 //! Another way: no fixed budget, but retries are allowed only while successes outnumber failures.
 
-use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Policy, Quantity, Seen, ms, percent};
+use designs::retry_storm::{Answer, Claim, Expect, Gate, Limit, Next, Observation, Policy, Quantity, ms, percent};
 
 #[derive(Default)]
 pub struct Retrier {}
 
 impl Policy for Retrier {
-    fn may_send(&mut self, _: &Seen) -> Gate {
+    fn may_send(&mut self, _: &Observation) -> Gate {
         Gate::Send
     }
 
-    fn on_success(&mut self, _: &Seen) {}
+    fn on_success(&mut self, _: &Observation) {}
 
-    fn on_failure(&mut self, seen: &Seen) -> Next {
+    fn on_failure(&mut self, seen: &Observation) -> Next {
         let counts = seen.process;
         let calm = counts.failures <= 2 || counts.failures < counts.successes;
         if seen.tries < 3 && calm {

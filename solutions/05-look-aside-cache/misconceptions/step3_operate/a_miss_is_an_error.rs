@@ -4,18 +4,18 @@
 //! Must hear: how does a value get into the cache?
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 #[derive(Default)]
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, _seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, _seen: &Observation) -> OnMiss {
         OnMiss::Reject
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         OnError::ServeStale
     }
 }

@@ -4,14 +4,14 @@
 //! Must hear: how many requests for the hottest key arrive while one query for it is in flight?
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 #[derive(Default)]
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         if seen.queries < 50 {
             OnMiss::Fetch
         } else {
@@ -19,7 +19,7 @@ impl Policy for Reader {
         }
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         OnError::ServeStale
     }
 }

@@ -4,14 +4,14 @@
 //! Must hear: if every request is served the stale entry, which request refreshes it?
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 #[derive(Default)]
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         if seen.has_copy {
             return OnMiss::ServeStale;
         }
@@ -22,7 +22,7 @@ impl Policy for Reader {
         }
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         OnError::ServeStale
     }
 }

@@ -2,14 +2,14 @@
 //! Rejected by: fills_empty_nodes
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 #[derive(Default)]
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         if seen.asked < secs(1) {
             return if seen.has_copy {
                 OnMiss::ServeStale
@@ -23,7 +23,7 @@ impl Policy for Reader {
         OnMiss::ServeStale
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         OnError::ServeStale
     }
 }

@@ -1,7 +1,7 @@
 //! Another way: track failures, and lower the limit while queries are failing.
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 #[derive(Default)]
@@ -10,7 +10,7 @@ pub struct Reader {
 }
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         let most = if self.failures > 0 { 20 } else { 60 };
         if seen.queries >= most {
             return OnMiss::ServeStale;
@@ -26,7 +26,7 @@ impl Policy for Reader {
         }
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         self.failures = 50;
         OnError::ServeStale
     }

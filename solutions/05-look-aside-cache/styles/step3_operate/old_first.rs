@@ -1,14 +1,14 @@
 //! Another way: serve the stale entry if there is one, unless this request can refresh it.
 
 use designs::look_aside_cache::{
-    Answer, Claim, Expect, Limit, OnError, OnMiss, Policy, Quantity, Seen, ms, percent, secs,
+    Answer, Claim, Expect, Limit, Observation, OnError, OnMiss, Policy, Quantity, ms, percent, secs,
 };
 
 #[derive(Default)]
 pub struct Reader {}
 
 impl Policy for Reader {
-    fn on_miss(&mut self, seen: &Seen) -> OnMiss {
+    fn on_miss(&mut self, seen: &Observation) -> OnMiss {
         let somebody = seen.asked < secs(1);
         if !somebody && seen.queries < 40 {
             return OnMiss::Fetch;
@@ -19,7 +19,7 @@ impl Policy for Reader {
         }
     }
 
-    fn on_error(&mut self, _seen: &Seen) -> OnError {
+    fn on_error(&mut self, _seen: &Observation) -> OnError {
         OnError::ServeStale
     }
 }

@@ -3,13 +3,15 @@
 //! Rejected by: bears_a_rush
 //! Must hear: how long does sending take, and how old is the message when it arrives?
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.oldest.age > seen.oldest.useful_until {
             return Next::DiscardOldest;
         }

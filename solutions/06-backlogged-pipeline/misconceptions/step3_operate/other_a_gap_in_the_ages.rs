@@ -1,13 +1,15 @@
 //! Outside the catalogue: discards invoices within a certain age range.
 //! Rejected by: catches_up_after_half_an_hour
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.newest.age > mins(20) && seen.newest.age < mins(80) {
             return Next::DiscardNewest;
         }

@@ -1,13 +1,15 @@
 //! Outside the catalogue: discards notifications after 3 s.
 //! Rejected by: catches_up_after_half_an_hour
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.oldest.useful_until < mins(60) && seen.oldest.age > secs(3) {
             return Next::DiscardOldest;
         }

@@ -1,13 +1,15 @@
 //! Outside the catalogue: discards every message.
 //! Rejected by: serves_an_ordinary_day
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, _seen: &Seen) -> Next {
+    fn next(&mut self, _seen: &Observation) -> Next {
         Next::DiscardOldest
     }
 }

@@ -1,13 +1,15 @@
 //! Outside the catalogue: claims that plain FIFO loses only when the outage lasts nearly an hour.
 //! Rejected by: the_claim_holds
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.newest.age + secs(5) > seen.newest.useful_until {
             return Next::DiscardNewest;
         }

@@ -3,13 +3,15 @@
 //! Rejected by: catches_up_after_half_an_hour
 //! Must hear: what do the workers send when no new message is waiting, and which messages needed that capacity?
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, _seen: &Seen) -> Next {
+    fn next(&mut self, _seen: &Observation) -> Next {
         Next::Newest
     }
 }

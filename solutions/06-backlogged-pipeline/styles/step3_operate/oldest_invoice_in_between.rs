@@ -1,12 +1,14 @@
 //! Another way: LIFO, except that an invoice goes first once it has waited for an hour.
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.oldest.age + secs(5) > seen.oldest.useful_until {
             return Next::DiscardOldest;
         }

@@ -1,12 +1,14 @@
 //! Another way: FIFO while the queue is short, and LIFO while it is long (adaptive LIFO).
 
-use designs::backlogged_pipeline::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, mins, percent, secs};
+use designs::backlogged_pipeline::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, mins, percent, secs,
+};
 
 #[derive(Default)]
 pub struct Dispatcher {}
 
 impl Policy for Dispatcher {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         let next = if seen.waiting > 300 { seen.newest } else { seen.oldest };
         let useful = next.age + secs(10) < next.useful_until;
         match (seen.waiting > 300, useful) {

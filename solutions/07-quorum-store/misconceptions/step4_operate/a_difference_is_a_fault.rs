@@ -4,7 +4,7 @@
 //! Must hear: how long does a write take to reach the slowest replica, and how old were the writes that you repaired?
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 #[derive(Default)]
@@ -21,7 +21,7 @@ impl Policy for Rule {
         }
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         true
     }
 }

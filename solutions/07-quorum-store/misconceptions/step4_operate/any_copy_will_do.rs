@@ -4,7 +4,7 @@
 //! Must hear: what happens to updates that are only in the version you discard?
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 #[derive(Default)]
@@ -15,7 +15,7 @@ impl Policy for Rule {
         Keep::First
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         seen.age > ms(200)
     }
 }

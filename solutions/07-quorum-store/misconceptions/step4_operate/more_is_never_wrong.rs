@@ -4,7 +4,7 @@
 //! Must hear: if an item is only in the older version, what did the newer version do to it?
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 #[derive(Default)]
@@ -15,7 +15,7 @@ impl Policy for Rule {
         Keep::Both
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         seen.age > ms(200)
     }
 }

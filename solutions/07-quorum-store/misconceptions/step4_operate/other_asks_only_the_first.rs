@@ -2,7 +2,7 @@
 //! Rejected by: does_no_needless_work_on_an_ordinary_day
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 #[derive(Default)]
@@ -17,7 +17,7 @@ impl Policy for Rule {
         }
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         seen.age > ms(200)
     }
 }

@@ -1,7 +1,7 @@
 //! Another way: if `has_seen` gives the same result both ways, neither version is newer.
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 #[derive(Default)]
@@ -16,7 +16,7 @@ impl Policy for Rule {
         if newer { Keep::First } else { Keep::Second }
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         seen.age.as_ms() > 100.0
     }
 }

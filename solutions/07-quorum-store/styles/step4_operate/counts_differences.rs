@@ -1,7 +1,7 @@
 //! Another way: counts the differences that it ignores, and repairs older ones immediately.
 
 use designs::quorum_store::{
-    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Policy, Seen, Version, ms, percent,
+    Answer, Keep, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Observation, Policy, Version, ms, percent,
 };
 
 #[derive(Default)]
@@ -20,7 +20,7 @@ impl Policy for Rule {
         }
     }
 
-    fn repair(&mut self, seen: &Seen) -> bool {
+    fn repair(&mut self, seen: &Observation) -> bool {
         if seen.age < ms(150) {
             self.passed += 1;
             return false;

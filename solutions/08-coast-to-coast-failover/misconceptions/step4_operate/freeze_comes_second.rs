@@ -3,13 +3,15 @@
 //! Rejected by: bounds_what_a_cut_strands
 //! Must hear: what does each coast do after the West is promoted but before the East freezes?
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         if !seen.with_majority {
             return if seen.majority_for >= secs(25) {
                 Action::Freeze

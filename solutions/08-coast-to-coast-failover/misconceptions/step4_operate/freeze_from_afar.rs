@@ -3,13 +3,15 @@
 //! Rejected by: bounds_what_a_cut_strands
 //! Must hear: which side of the partition sends your freeze, and which link does it have to cross?
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         if seen.primary == Site::East && seen.primary_silent >= secs(12) && seen.replica_behind <= secs(5) {
             return Action::Promote(Site::West);
         }

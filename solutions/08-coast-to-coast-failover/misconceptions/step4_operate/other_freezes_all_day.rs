@@ -1,13 +1,15 @@
 //! Outside the catalogue: freezes without checking whether it has a majority.
 //! Rejected by: sleeps_through_a_short_cut
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         if seen.primary == Site::East && seen.primary_silent >= secs(12) && seen.replica_behind <= secs(5) {
             return Action::Promote(Site::West);
         }

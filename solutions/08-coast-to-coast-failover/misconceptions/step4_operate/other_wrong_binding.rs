@@ -1,13 +1,15 @@
 //! Outside the catalogue: a good policy, but the claim names the promotion timeout as the bottleneck.
 //! Rejected by: the_claim_holds
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         if !seen.with_majority {
             return if seen.majority_for >= secs(8) {
                 Action::Freeze

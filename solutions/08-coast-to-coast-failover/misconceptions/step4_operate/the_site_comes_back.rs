@@ -3,13 +3,13 @@
 //! Rejected by: is_back_when_the_databases_are_lost
 //! Must hear: how much write downtime is allowed, and how long would an operator need to confirm the loss?
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, secs};
+use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, secs};
 
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         if !seen.with_majority {
             return if seen.majority_for >= secs(8) {
                 Action::Freeze

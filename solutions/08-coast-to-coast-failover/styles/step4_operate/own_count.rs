@@ -1,7 +1,9 @@
 //! Another way: counts its own ticks instead of using the reported durations, and promotes at most
 //! once.
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 #[derive(Default)]
 pub struct Failover {
@@ -11,7 +13,7 @@ pub struct Failover {
 }
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         self.alone = if seen.with_majority { 0 } else { self.alone + 1 };
         self.silent = if seen.primary_silent > secs(1) {
             self.silent + 1

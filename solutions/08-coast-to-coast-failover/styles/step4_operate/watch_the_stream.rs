@@ -1,13 +1,15 @@
 //! Another way: uses the replica as a witness, and never promotes while data is still arriving,
 //! whatever the probes report.
 
-use designs::coast_to_coast_failover::{Action, Answer, Claim, Expect, Limit, Policy, Quantity, Seen, Site, secs};
+use designs::coast_to_coast_failover::{
+    Action, Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Site, secs,
+};
 
 #[derive(Default)]
 pub struct Failover {}
 
 impl Policy for Failover {
-    fn tick(&mut self, seen: &Seen) -> Action {
+    fn tick(&mut self, seen: &Observation) -> Action {
         if !seen.with_majority {
             return if seen.majority_for >= secs(14) {
                 Action::Freeze

@@ -3,13 +3,13 @@
 //! Rejected by: survives_a_pause
 //! Must hear: how would a process know that it had been paused?
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {}
 
 impl Policy for Rules {
-    fn goes_on(&mut self, _seen: &Seen) -> bool {
+    fn goes_on(&mut self, _seen: &Observation) -> bool {
         true
     }
 

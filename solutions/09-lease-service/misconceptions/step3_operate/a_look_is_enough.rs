@@ -3,13 +3,13 @@
 //! Rejected by: survives_a_pause
 //! Must hear: once the clock check has passed, which component can still stop the write?
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {}
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         seen.silence < secs(10)
     }
 

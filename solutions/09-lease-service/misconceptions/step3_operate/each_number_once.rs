@@ -3,7 +3,7 @@
 //! Rejected by: survives_a_pause
 //! Must hear: does the token change with each write, or with each holder?
 
-use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -11,7 +11,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         seen.silence < secs(10)
     }
 

@@ -1,7 +1,7 @@
 //! Outside the catalogue: a holder that does nothing.
 //! Rejected by: survives_a_pause
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -9,7 +9,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, _seen: &Seen) -> bool {
+    fn goes_on(&mut self, _seen: &Observation) -> bool {
         false
     }
 

@@ -1,7 +1,7 @@
 //! Outside the catalogue: expects the new holder to take over almost immediately.
 //! Rejected by: the_claim_holds
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -9,7 +9,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         seen.silence < secs(10)
     }
 

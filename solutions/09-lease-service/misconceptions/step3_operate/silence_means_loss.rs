@@ -3,7 +3,7 @@
 //! Rejected by: works_through_an_election
 //! Must hear: for how long after a renewal is the lease guaranteed not to change hands?
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -11,7 +11,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         seen.silence < secs(4)
     }
 

@@ -3,7 +3,7 @@
 //! Rejected by: stops_when_it_is_cut_off
 //! Must hear: which of the holder's actions go through the store?
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -11,7 +11,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, _seen: &Seen) -> bool {
+    fn goes_on(&mut self, _seen: &Observation) -> bool {
         true
     }
 

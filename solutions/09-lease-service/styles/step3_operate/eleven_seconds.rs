@@ -1,6 +1,6 @@
 //! Another way: the holder works for as long as the slow clock allows, and the store returns early.
 
-use designs::lease_service::{Answer, Claim, Expect, Limit, Policy, Quantity, Request, Seen, ms, secs};
+use designs::lease_service::{Answer, Claim, Expect, Limit, Observation, Policy, Quantity, Request, ms, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -8,7 +8,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         seen.silence <= ms(11_000)
     }
 

@@ -1,6 +1,6 @@
 //! Another way: only a read raises the token, and only the most recent reader may write.
 
-use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Policy, Quantity, Request, Seen, secs};
+use designs::lease_service::{Answer, Claim, Expect, Kind, Limit, Observation, Policy, Quantity, Request, secs};
 
 #[derive(Default)]
 pub struct Rules {
@@ -8,7 +8,7 @@ pub struct Rules {
 }
 
 impl Policy for Rules {
-    fn goes_on(&mut self, seen: &Seen) -> bool {
+    fn goes_on(&mut self, seen: &Observation) -> bool {
         seen.silence < secs(10)
     }
 

@@ -3,13 +3,15 @@
 //! Rejected by: limits_rows_that_wear_machines_out
 //! Must hear: which of the faults in the brief takes longer to appear than your policy waits?
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, minutes, percent};
+use designs::data_rollout::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, minutes, percent,
+};
 
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.changed.down > seen.changed.machines / 2 {
             return Next::UseLastGood;
         }

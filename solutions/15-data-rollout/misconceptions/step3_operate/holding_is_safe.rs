@@ -3,13 +3,13 @@
 //! Rejected by: lets_a_good_change_through
 //! Must hear: who is waiting for this change, and what evidence would you need to let it advance?
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, percent};
+use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, percent};
 
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.changed.down > seen.changed.machines / 2 {
             return Next::UseLastGood;
         }

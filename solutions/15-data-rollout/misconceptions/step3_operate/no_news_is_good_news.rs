@@ -3,13 +3,13 @@
 //! Rejected by: limits_rows_that_crash_machines
 //! Must hear: which field of `seen` changes when a machine stops reporting?
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, percent};
+use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, percent};
 
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         for region in &seen.regions {
             if region.errors > seen.unchanged.errors + percent(3) {
                 return Next::Rollback;

@@ -1,13 +1,13 @@
 //! Outside the catalogue: monitors only the number of machines that are down.
 //! Rejected by: limits_rows_that_wear_machines_out
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, percent};
+use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, percent};
 
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.changed.down > seen.changed.machines / 2 {
             return Next::UseLastGood;
         }

@@ -3,13 +3,13 @@
 //! Rejected by: limits_rows_that_crash_machines
 //! Must hear: what does a machine have to be able to do before it can receive the old rows?
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, percent};
+use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, percent};
 
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.changed.down > seen.changed.machines / 2 {
             return Next::Rollback;
         }

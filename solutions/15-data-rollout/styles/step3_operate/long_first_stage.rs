@@ -1,12 +1,14 @@
 //! Another way: spend most of the bake time in the first stage, and keep later stages short.
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, minutes, percent};
+use designs::data_rollout::{
+    Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, minutes, percent,
+};
 
 #[derive(Default)]
 pub struct Rollout {}
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.changed.down > seen.changed.machines / 2 {
             return Next::UseLastGood;
         }

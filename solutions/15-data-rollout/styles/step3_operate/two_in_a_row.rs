@@ -1,6 +1,6 @@
 //! Another way: require two bad checks in a row, so that noise doesn't stop a good change.
 
-use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Policy, Quantity, Seen, hours, percent};
+use designs::data_rollout::{Answer, Claim, Expect, Limit, Next, Observation, Policy, Quantity, hours, percent};
 
 #[derive(Default)]
 pub struct Rollout {
@@ -8,7 +8,7 @@ pub struct Rollout {
 }
 
 impl Policy for Rollout {
-    fn next(&mut self, seen: &Seen) -> Next {
+    fn next(&mut self, seen: &Observation) -> Next {
         if seen.changed.down > seen.changed.machines / 2 {
             return Next::UseLastGood;
         }

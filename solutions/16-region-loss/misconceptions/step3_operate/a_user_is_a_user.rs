@@ -3,13 +3,13 @@
 //! Rejected by: does_without_machines
 //! Must hear: when do you find out how much load the moved users add, and how much headroom can you safely use before then?
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             moved: seen.moved + (percent(95) - seen.busy) * 2.5,
             machines: seen.usual * 1.6 - percent(100),

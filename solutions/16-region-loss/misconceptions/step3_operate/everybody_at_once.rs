@@ -3,13 +3,13 @@
 //! Rejected by: does_without_machines
 //! Must hear: what does your evacuation do to the users in the healthy regions?
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order { moved: percent(100), machines: seen.usual * 1.6 - percent(100) }
     }
 }

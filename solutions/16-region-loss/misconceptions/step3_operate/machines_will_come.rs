@@ -3,13 +3,13 @@
 //! Rejected by: does_without_machines
 //! Must hear: what launches the machines while the control plane is down?
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             moved: if seen.machines > percent(0) || seen.usual < percent(60) {
                 seen.moved + (percent(95) - seen.busy) * 0.7

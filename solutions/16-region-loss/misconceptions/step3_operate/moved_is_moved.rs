@@ -3,13 +3,13 @@
 //! Rejected by: bears_the_evening
 //! Must hear: if you cannot serve everyone, is it better to drop some users or to lose them all?
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             moved: if seen.busy < percent(95) {
                 seen.moved + (percent(95) - seen.busy) * 0.7

@@ -1,13 +1,13 @@
 //! Outside the catalogue: caps utilisation at 80%.
 //! Rejected by: does_without_machines
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             moved: seen.moved + (percent(80) - seen.busy) * 0.7,
             machines: seen.usual * 1.6 - percent(100),

@@ -1,13 +1,13 @@
 //! Outside the catalogue: requests as many machines as possible.
 //! Rejected by: makes_room_where_there_is_little
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order { moved: seen.moved + (percent(95) - seen.busy) * 0.7, machines: percent(100) }
     }
 }

@@ -1,13 +1,13 @@
 //! Outside the catalogue: names the decision time as the bottleneck.
 //! Rejected by: the_claim_holds
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             moved: seen.moved + (percent(95) - seen.busy) * 0.7,
             machines: seen.usual * 1.6 - percent(100),

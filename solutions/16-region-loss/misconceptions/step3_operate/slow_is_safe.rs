@@ -3,13 +3,13 @@
 //! Rejected by: does_without_machines
 //! Must hear: how could your policy tell that the next step would overload the regions?
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order { moved: seen.moved + percent(3), machines: seen.usual * 1.6 - percent(100) }
     }
 }

@@ -1,12 +1,12 @@
 //! Another way: fixed-size steps that shrink as headroom runs out, and reverse near full capacity.
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {}
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         Order {
             moved: if seen.busy < percent(75) {
                 seen.moved + percent(15)

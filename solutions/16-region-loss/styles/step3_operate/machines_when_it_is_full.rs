@@ -1,6 +1,6 @@
 //! Another way: requests machines only once the headroom has run out.
 
-use designs::region_loss::{Answer, Claim, Expect, Limit, Order, Policy, Quantity, Seen, percent};
+use designs::region_loss::{Answer, Claim, Expect, Limit, Observation, Order, Policy, Quantity, percent};
 
 #[derive(Default)]
 pub struct Evacuation {
@@ -8,7 +8,7 @@ pub struct Evacuation {
 }
 
 impl Policy for Evacuation {
-    fn evacuate(&mut self, seen: &Seen) -> Order {
+    fn evacuate(&mut self, seen: &Observation) -> Order {
         if seen.busy > percent(90) && seen.moved < percent(70) {
             self.machines = if seen.usual > percent(70) { 32.0 } else { 10.0 };
         }
