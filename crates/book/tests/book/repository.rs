@@ -50,7 +50,8 @@ fn declared(root: &Path) -> Dependencies {
         let uses = package["dependencies"].as_array().unwrap().iter();
         let uses = uses.filter(|d| d["kind"].is_null()).filter_map(|d| d["name"].as_str());
         let to = dependencies.entry(groups[package["name"].as_str().unwrap()].clone());
-        to.or_default().extend(uses.filter_map(|name| groups.get(name).cloned()));
+        to.or_default()
+            .extend(uses.filter_map(|name| groups.get(name).cloned()));
     }
     dependencies
 }

@@ -62,7 +62,10 @@ fn every_scenario_has_a_summary_and_agrees_with_the_worksheet() {
                 headline.summary.chars().count() <= 180 && headline.summary.matches(". ").count() == 0,
                 "one sentence: {context}"
             );
-            assert!(picture.facts.iter().any(|f| f.key == overview.headline_fact), "{context}");
+            assert!(
+                picture.facts.iter().any(|f| f.key == overview.headline_fact),
+                "{context}"
+            );
             assert!(picture.figures.iter().any(|f| f.key == overview.chart), "{context}");
             for answer in headline.answers {
                 // A question may be answered from a longer run than the lab's.
