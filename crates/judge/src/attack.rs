@@ -6,6 +6,7 @@
 use crate::guard::{self, Fault};
 use crate::pool;
 use crate::replay::{self, Lab, ReplayRequest};
+use crate::report::{Findings, Observation, Report, Scenario};
 use crate::verdict::{self, Kind, TestId, Verdict};
 use serde::Serialize;
 
@@ -73,6 +74,30 @@ impl<S> Attempt<S> {
         }
     }
 
+    /// Returns the verdict and the data behind it. If the attack produced a result, `judge` gives the verdict on it,
+    /// `lab` the matching lab settings and `observe` its measurements.
+    pub fn report(
+        &self,
+        judge: impl FnOnce(&S) -> Verdict,
+        lab: impl FnOnce(&S) -> Lab,
+        observe: impl FnOnce(&S) -> Vec<Observation>,
+    ) -> Report {
+        if let Err(fault) = &self.result {
+            return Report::of_fault(self.folder, &self.place, fault);
+        }
+        let shown = match self.shown() {
+            Ok(shown) => shown,
+            Err(out_of_bounds) => return Report::from(*out_of_bounds),
+        };
+        let seeds = pool::seeds(self.pool).collect();
+        Report {
+            scenario: Some(Scenario { lab: lab(shown), ..Scenario::default() }),
+            runs: self.pool,
+            evidence: Findings { seeds, observations: observe(shown), ..Findings::default() },
+            ..judge(shown).into()
+        }
+    }
+
     /// The verdict for an attack that proves nothing because its precondition is not met.
     pub fn no_result(&self, observed: impl Into<String>, ask: &str) -> Verdict {
         let mut v = self.fails();
@@ -113,6 +138,23 @@ mod tests {
             a.fails().replay,
             "cargo learn replay 99/attack --test t --seed 1   (first of 3 pooled runs)"
         );
+    }
+
+    #[test]
+    fn only_an_attack_that_ran_has_evidence() {
+        let report = |a: Attempt<u32>| {
+            let observe = |lost: &u32| vec![Observation::new("writes lost", f64::from(*lost), "")];
+            a.report(|_| a.holds(), |_| Lab::default(), observe)
+        };
+        let ran = report(attempt(|| Ok(7)));
+        assert_eq!(
+            (ran.passed, ran.runs, &ran.evidence.seeds[..]),
+            (true, 3, &[1, 2, 3][..])
+        );
+        assert_eq!(ran.evidence.observations[0].value, 7.0);
+        let refused = report(attempt(|| Err("too long".into())));
+        assert_eq!((refused.passed, refused.runs, refused.scenario), (false, 0, None));
+        assert_eq!(report(attempt(|| panic!("no"))).panic_message.as_deref(), Some("no"));
     }
 
     #[test]

@@ -4,7 +4,8 @@
 //! never reveals the number.
 
 use crate::guard::{self, Fault};
-use crate::replay;
+use crate::replay::{self, Lab};
+use crate::report::{Report, Scenario};
 use crate::verdict::{self, Kind, TestId, Verdict};
 use std::fmt::{self, Debug, Display};
 
@@ -277,7 +278,25 @@ impl Judged {
     /// Fails the test with a verdict on the first part that is wrong.
     #[track_caller]
     pub fn assert_passes(self) {
-        self.verdict().assert_passes();
+        self.report().assert_passes();
+    }
+
+    /// Returns the verdict with the first wrong part and the lab settings that show it. It contains no measurements,
+    /// because they are the answer to the claim.
+    pub fn report(&self) -> Report {
+        let outcome = match &self.result {
+            Ok(outcome) => outcome,
+            Err(fault) => return Report::of_fault(self.folder, &self.place, fault),
+        };
+        let mut report = Report { runs: self.pool, ..self.verdict().into() };
+        if let Err(miss) = outcome {
+            report.failed_part = Some(miss.part.clone());
+            report.scenario = miss.test.is_none().then(|| Scenario {
+                lab: Lab { knobs: Some(miss.knobs.clone()), ..Lab::default() },
+                ..Scenario::default()
+            });
+        }
+        report
     }
 
     /// Returns the verdict without failing the test.
@@ -370,6 +389,20 @@ mod tests {
         );
         assert!(!v.to_string().contains("81"), "never the number: {v}");
         assert_eq!(v.measured, []);
+    }
+
+    #[test]
+    fn report_names_the_wrong_part_but_no_measurement() {
+        let report = |locate: fn(Miss) -> Miss| {
+            let place = TestId { step: "step2_operate".into(), test: "claim".into() };
+            let judge = move || expectation("p99", 40.0, 80.0, Width::Factor, 81.25).map_err(locate);
+            Judged::by("99-x", 6, place, judge).report()
+        };
+        let in_lab = report(|miss| miss.seen_with("load=2"));
+        assert_eq!((in_lab.failed_part.as_deref(), in_lab.runs), (Some("expects p99"), 6));
+        assert!(!serde_json::to_string(&in_lab).unwrap().contains("81"));
+        assert_eq!(in_lab.scenario.unwrap().lab.knobs.as_deref(), Some("load=2"));
+        assert_eq!(report(Miss::shown_nowhere).scenario, None);
     }
 
     #[test]

@@ -1,7 +1,8 @@
 //! Judges the `calculate` step by testing a formula against known results, and diagnoses mistakes by elimination.
 
 use crate::guard;
-use crate::verdict::{self, Kind, TestId, Verdict};
+use crate::report::{Observation, Report};
+use crate::verdict::{Kind, TestId, Verdict};
 use std::panic::Location;
 
 /// A known mistake that can be recognised from a formula's results.
@@ -27,7 +28,8 @@ pub struct Formula {
     unit: &'static str,
     /// What to try when no known mistake fits.
     try_this: &'static str,
-    miss: Option<Verdict>,
+    /// The first wrong case, without a diagnosis.
+    miss: Option<Report>,
     /// Known mistakes that would produce the observed result.
     suspects: Vec<Mistake>,
     /// Keys of mistakes that have been ruled out.
@@ -87,16 +89,17 @@ impl Formula {
             }
         }
         if self.miss.is_none() {
-            self.miss = match result {
+            let miss = match result {
                 Ok(got) => self.compare(case, got, should, tolerance, wrong),
-                Err(fault) => Some(verdict::fault(self.folder, &self.place, &fault)),
+                Err(fault) => Some(Report::of_fault(self.folder, &self.place, &fault)),
             };
+            self.miss = miss.map(|report| Report { failed_part: Some(case.into()), ..report });
         }
         self.suspects.retain(|m| !self.ruled_out.contains(&m.key));
         self
     }
 
-    /// Builds the verdict for a wrong result, without a diagnosis.
+    /// Builds the report for a wrong result, without a diagnosis.
     fn compare(
         &mut self,
         case: &str,
@@ -104,7 +107,7 @@ impl Formula {
         should: f64,
         tolerance: f64,
         wrong: &[(f64, &Mistake)],
-    ) -> Option<Verdict> {
+    ) -> Option<Report> {
         if is_close(got, should, tolerance) {
             return None;
         }
@@ -127,7 +130,9 @@ impl Formula {
             v.instead = unknown(got / should);
             v.ask = self.try_this.into();
         }
-        Some(v)
+        let mut report = Report::from(v);
+        report.evidence.observations = vec![Observation::new("your result", got, self.unit.trim())];
+        Some(report)
     }
 
     /// Asserts that the formula gives the expected result in every case.
@@ -136,14 +141,20 @@ impl Formula {
     /// Fails the test with a verdict on the first case that is wrong.
     #[track_caller]
     pub fn assert_passes(self) {
-        self.verdict().assert_passes();
+        self.report().assert_passes();
     }
 
     /// Returns the verdict without failing the test.
     pub fn verdict(&self) -> Verdict {
-        let Some(mut v) = self.miss.clone() else {
-            return Verdict::pass(self.folder, &self.place);
+        self.report().verdict
+    }
+
+    /// Returns the verdict with the first wrong case and the formula's result for it, but not the expected result.
+    pub fn report(&self) -> Report {
+        let Some(mut report) = self.miss.clone() else {
+            return Verdict::pass(self.folder, &self.place).into();
         };
+        let v = &mut report.verdict;
         let always: Vec<Mistake> = self
             .suspects
             .iter()
@@ -164,7 +175,7 @@ impl Formula {
                     "several common mistakes give this same value, so the checker cannot tell which one you made".into()
             }
         }
-        v
+        report
     }
 }
 

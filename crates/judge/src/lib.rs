@@ -10,6 +10,8 @@
 //! [`stats`] estimates sampling noise, so that a result near its limit gets more runs. [`register`] is a
 //! linearizability checker. [`calibration`] scores worksheet predictions across designs.
 //!
+//! A [`Report`] adds the data behind a verdict, for tools to render.
+//!
 //! A panic or infinite loop in a learner's code also becomes a verdict: see [`guard`].
 //!
 //! ```
@@ -44,6 +46,7 @@ pub mod pool;
 pub mod predict;
 pub mod register;
 pub mod replay;
+pub mod report;
 pub mod stats;
 pub mod text;
 pub mod trial;
@@ -55,6 +58,7 @@ pub mod worksheet;
 #[doc(hidden)]
 pub use aliases::{patience, scatter};
 pub use objective::{Bound, at_least, at_most};
+pub use report::Report;
 pub use units::{Percent, percent};
 pub use verdict::{Kind, Measured, Verdict};
 

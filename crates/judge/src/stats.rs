@@ -33,7 +33,7 @@ pub fn margin_of_error(leave_one_out: &[f64]) -> f64 {
 }
 
 /// Once no more runs can be added, a value passes if it misses its limit by at most this many standard errors.
-const TOLERANCE: f64 = 1.5;
+pub(crate) const TOLERANCE: f64 = 1.5;
 
 /// Whether a value is close enough to its limit to get the benefit of the doubt.
 pub fn within_tolerance(value: f64, limit: f64, leave_one_out: &[f64]) -> bool {

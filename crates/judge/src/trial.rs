@@ -10,6 +10,7 @@ use crate::guard::{self, Fault};
 use crate::objective::Bound;
 use crate::pool;
 use crate::replay::{self, Lab, ReplayRequest};
+use crate::report::{Direction, Findings, ObjectiveResult, Observation, Report, Scenario, Uncertainty};
 use crate::stats;
 use crate::verdict::{self, Kind, Measured, TestId, Verdict};
 use crate::worksheet::Axis;
@@ -51,6 +52,14 @@ pub trait Evidence: Send + 'static {
     const POOL: u64;
     /// A phrase for the scenario that can follow a number: "in steady state".
     fn words(&self) -> &str;
+    /// The scenario's key in a [`Report`].
+    fn scenario_key(&self) -> Option<&str> {
+        None
+    }
+    /// Measurements to include in a [`Report`], in addition to the objectives.
+    fn observations(&self) -> Vec<Observation> {
+        Vec::new()
+    }
     /// The lab settings for this scenario.
     fn lab(&self) -> Lab;
     /// An optional note to print after the replay command.
@@ -128,14 +137,31 @@ pub struct One<E> {
 #[derive(Clone, Debug)]
 struct CheckedObjective {
     objective: &'static Objective,
-    /// Whether the value meets its limit, within the statistical tolerance.
-    met: bool,
-    /// Whether other seeds would give the same outcome.
-    clear: bool,
-    /// The seeds of the runs that individually violate the limit.
-    alone: Vec<u64>,
-    text: String,
-    measured: Measured,
+    result: ObjectiveResult,
+    /// The verdict's first line, if this is the first unmet objective.
+    observed: String,
+}
+
+impl CheckedObjective {
+    fn measured(&self) -> Measured {
+        Measured {
+            objective: self.objective.words(),
+            value: self.result.value,
+            limit: self.result.limit,
+            at_most: self.result.direction == Direction::AtMost,
+            success_share: self.objective.success_share,
+        }
+    }
+}
+
+/// Estimates the sampling noise from leave-one-out values.
+fn uncertainty(leave_one_out: &[f64]) -> Option<Uncertainty> {
+    let standard_error = stats::jackknife_se(leave_one_out);
+    (leave_one_out.len() > 1 && standard_error.is_finite()).then(|| Uncertainty {
+        standard_error,
+        margin_of_error: stats::margin_of_error(leave_one_out),
+        tolerance: stats::TOLERANCE * standard_error,
+    })
 }
 
 /// An answer that is being checked.
@@ -160,17 +186,8 @@ impl<E: Evidence> Trial<E> {
 
     /// Writes a replay if one was requested. `draw` receives the run's seed.
     pub fn replay<T: Serialize + Send + 'static>(&self, draw: impl FnOnce(u64) -> T + Send + 'static) {
-        let seeds = self
-            .result
-            .as_ref()
-            .map_or_else(|_| Vec::new(), |p| p.runs.iter().map(|run| run.seed).collect());
-        let of_pool = || pool::seeds(E::POOL).collect();
-        let spoken_of = self
-            .checked
-            .iter()
-            .find(|l| !l.met)
-            .and_then(|l| l.alone.first().copied());
-        let Some(wanted) = ReplayRequest::find(if seeds.is_empty() { of_pool() } else { seeds }, spoken_of) else {
+        let cited_seed = self.unmet().and_then(|l| l.result.failing_seeds.first().copied());
+        let Some(wanted) = ReplayRequest::find(self.seeds(), cited_seed) else {
             return;
         };
         let replay = match &self.result {
@@ -187,8 +204,8 @@ impl<E: Evidence> Trial<E> {
 
     /// Whether the verdict is too close to call and needs more runs.
     pub fn is_open(&self) -> bool {
-        let decides = self.checked.iter().find(|l| !l.clear || !l.met);
-        decides.is_some_and(|l| !l.clear)
+        let decides = self.checked.iter().find(|l| !l.result.conclusive || !l.result.met);
+        decides.is_some_and(|l| !l.result.conclusive)
     }
 
     /// Checks one objective. `plain` converts a value to a number and `print` formats it. The verdict reads "{printed}
@@ -206,28 +223,40 @@ impl<E: Evidence> Trial<E> {
         if let Ok(Pooled { together: evidence, runs }) = &self.result {
             let value = measure(evidence);
             let leave_one_out: Vec<f64> = runs.iter().map(|run| plain(measure(&run.others))).collect();
-            let limit = match bound {
-                Bound::AtMost(limit) => format!("limit {}", print(limit)),
-                Bound::AtLeast(limit) => format!("required: at least {}", print(limit)),
+            let (value_text, limit_text) = (print(value), print(bound.limit()));
+            let (direction, requirement) = match bound {
+                Bound::AtMost(_) => (Direction::AtMost, format!("limit {limit_text}")),
+                Bound::AtLeast(_) => (Direction::AtLeast, format!("required: at least {limit_text}")),
             };
-            self.checked.push(CheckedObjective {
-                objective,
-                met: bound.holds(value) || stats::within_tolerance(plain(value), plain(bound.limit()), &leave_one_out),
-                clear: stats::is_clear(plain(value), plain(bound.limit()), &leave_one_out),
-                alone: runs
-                    .iter()
-                    .filter(|run| !bound.holds(measure(&run.alone)))
-                    .map(|run| run.seed)
-                    .collect(),
-                text: format!("{} {what} {} ({limit})", print(value), evidence.words()),
-                measured: Measured {
-                    objective: objective.words(),
-                    value: plain(value),
-                    limit: plain(bound.limit()),
-                    at_most: matches!(bound, Bound::AtMost(_)),
-                    success_share: objective.success_share,
-                },
-            });
+            let observed = format!("{value_text} {what} {} ({requirement})", evidence.words());
+            let (number, limit) = (plain(value), plain(bound.limit()));
+            let failing = runs.iter().filter(|run| !bound.holds(measure(&run.alone)));
+            let result = ObjectiveResult {
+                key: objective.key.into(),
+                name: objective.name.into(),
+                axis: objective.axis,
+                value: number,
+                limit,
+                direction,
+                unit: None,
+                value_text,
+                limit_text,
+                uncertainty: uncertainty(&leave_one_out),
+                met: bound.holds(value) || stats::within_tolerance(number, limit, &leave_one_out),
+                conclusive: stats::is_clear(number, limit, &leave_one_out),
+                failing_seeds: failing.map(|run| run.seed).collect(),
+            };
+            self.checked.push(CheckedObjective { objective, result, observed });
+        }
+        self
+    }
+
+    /// States the unit of the numbers that `plain` returned in the last call to [`Trial::look`]: `"ms"`, `"%"`, or `""`
+    /// for a plain number. An objective's standard error is printed only if its unit is known.
+    #[must_use]
+    pub fn in_unit(mut self, unit: &str) -> Self {
+        if let Some(last) = self.checked.last_mut() {
+            last.result.unit = Some(unit.into());
         }
         self
     }
@@ -238,7 +267,46 @@ impl<E: Evidence> Trial<E> {
     /// Fails the test with a verdict on the first objective that is not met.
     #[track_caller]
     pub fn assert_passes(self) {
-        self.verdict().assert_passes();
+        self.report().assert_passes();
+    }
+
+    /// Returns the verdict and the data behind it, without failing the test.
+    pub fn report(&self) -> Report {
+        let evidence = match &self.result {
+            Ok(pooled) => &pooled.together,
+            Err(fault) => return Report::of_fault(E::FOLDER, &self.place, fault),
+        };
+        let seeds = self.seeds();
+        let mut report = Report {
+            scenario: Some(Scenario {
+                key: evidence.scenario_key().map(Into::into),
+                description: Some(evidence.words().to_owned()).filter(|words| !words.is_empty()),
+                lab: evidence.lab(),
+            }),
+            runs: seeds.len() as u64,
+            evidence: Findings { seeds, ..Findings::default() },
+            ..self.verdict().into()
+        };
+        // Measurements of invalid output would be meaningless.
+        if evidence.unfit().is_none() {
+            report.objectives = self.checked.iter().map(|l| l.result.clone()).collect();
+            report.evidence.failing_seeds = self.unmet().map_or_else(Vec::new, |l| l.result.failing_seeds.clone());
+            report.evidence.observations = evidence.observations();
+        }
+        report
+    }
+
+    /// The first objective that is not met.
+    fn unmet(&self) -> Option<&CheckedObjective> {
+        self.checked.iter().find(|l| !l.result.met)
+    }
+
+    /// The seeds of the pooled runs. Evidence without individual runs is taken to use the default pool.
+    fn seeds(&self) -> Vec<u64> {
+        match &self.result {
+            Ok(pooled) if !pooled.runs.is_empty() => pooled.runs.iter().map(|run| run.seed).collect(),
+            _ => pool::seeds(E::POOL).collect(),
+        }
     }
 
     /// Returns the verdict without failing the test.
@@ -255,15 +323,15 @@ impl<E: Evidence> Trial<E> {
                 ..Verdict::fail(E::FOLDER, &self.place, Kind::Trade)
             };
         }
-        let measured: Vec<Measured> = self.checked.iter().map(|l| l.measured.clone()).collect();
-        let Some(unmet) = self.checked.iter().find(|l| !l.met) else {
+        let measured: Vec<Measured> = self.checked.iter().map(CheckedObjective::measured).collect();
+        let Some(unmet) = self.unmet() else {
             return Verdict { measured, ..Verdict::pass(E::FOLDER, &self.place) };
         };
         let named = self.beliefs.iter().find(|b| (b.signature)(evidence, unmet.objective));
         let kind = if named.is_some() { Kind::Belief } else { Kind::Trade };
         let mut verdict = Verdict::fail(E::FOLDER, &self.place, kind);
         verdict.measured = measured;
-        verdict.observed.clone_from(&unmet.text);
+        verdict.observed.clone_from(&unmet.observed);
         verdict.replay = self.replay_command(evidence, unmet);
         match named {
             Some(belief) => {
@@ -285,11 +353,11 @@ impl<E: Evidence> Trial<E> {
     /// and failed once counts as unmet.
     fn trade_off(&self, evidence: &E, unmet: &'static Objective) -> String {
         let mut kept: Vec<&'static Objective> = Vec::new();
-        let bought = |l: &CheckedObjective| match evidence.reached(&self.place.test, &l.measured.objective) {
-            Some(best) => l.measured.beats(best),
+        let bought = |l: &CheckedObjective| match evidence.reached(&self.place.test, &l.objective.words()) {
+            Some(best) => l.measured().beats(best),
             None => evidence.bought(l.objective),
         };
-        for l in self.checked.iter().filter(|l| l.met && l.objective != unmet) {
+        for l in self.checked.iter().filter(|l| l.result.met && l.objective != unmet) {
             if !kept.contains(&l.objective) && bought(l) {
                 kept.push(l.objective);
             }
@@ -323,8 +391,9 @@ impl<E: Evidence> Trial<E> {
     fn replay_command(&self, evidence: &E, unmet: &CheckedObjective) -> String {
         let runs = self.result.as_ref().map_or(0, |pooled| pooled.runs.len() as u64).max(1);
         let of = if runs > 1 { runs } else { E::POOL };
-        let command = replay::command(E::FOLDER, &self.place, E::POOL, unmet.alone.first().copied());
-        let which = match unmet.alone.len() as u64 {
+        let failing = &unmet.result.failing_seeds;
+        let command = replay::command(E::FOLDER, &self.place, E::POOL, failing.first().copied());
+        let which = match failing.len() as u64 {
             0 => format!("first of {of} pooled runs"),
             alone if 2 * alone < of => format!("{alone} of {of} pooled runs missed the limit, including this one"),
             _ => format!("one of {of} pooled runs"),

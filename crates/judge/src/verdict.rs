@@ -1,6 +1,7 @@
 //! Defines and formats the verdict: five lines that explain a mistake without revealing the answer.
 
 use crate::guard::Fault;
+use crate::report::{Report, float};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::panic::Location;
@@ -48,8 +49,10 @@ pub struct Measured {
     /// Which objective.
     pub objective: String,
     /// What was measured.
+    #[serde(deserialize_with = "float::deserialize")]
     pub value: f64,
     /// The limit, in the same unit.
+    #[serde(deserialize_with = "float::deserialize")]
     pub limit: f64,
     /// Whether the limit is an upper bound rather than a lower bound.
     pub at_most: bool,
@@ -165,14 +168,7 @@ impl Verdict {
     /// Fails the test if the answer did not pass, with the verdict as the panic message.
     #[track_caller]
     pub fn assert_passes(self) {
-        if let Some(folder) = std::env::var_os("DSR_VERDICTS") {
-            let file = Path::new(&folder).join(format!("{}.{}.json", self.step, self.test));
-            let text = serde_json::to_string(&self).expect("a verdict is plain text");
-            if let Err(e) = std::fs::write(&file, text) {
-                eprintln!("cannot write {}: {e}", file.display());
-            }
-        }
-        assert!(self.passed, "{self}");
+        Report::from(self).assert_passes();
     }
 }
 
@@ -203,16 +199,28 @@ pub fn fault(design: &str, place: &TestId, fault: &Fault) -> Verdict {
 
 impl fmt::Display for Verdict {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let place = TestId { step: self.step.clone(), test: self.test.clone() };
-        let mark = if self.passed { "✓" } else { "✗" };
-        writeln!(f, "\n{mark} {}  {}\n", place.short(&self.design), self.test)?;
-        for (head, text) in [
+        self.write(f, &self.test, "")
+    }
+}
+
+impl Verdict {
+    /// The five lines with their labels. A line with empty text is not shown.
+    pub fn lines(&self) -> [(&'static str, &str); 5] {
+        [
             ("observed", &self.observed),
             (self.kind.head(), &self.assumes),
             ("what happened instead", &self.instead),
             ("ask yourself", &self.ask),
             ("replay", &self.replay),
-        ] {
+        ]
+    }
+
+    /// Formats the verdict for `cargo test`, followed by a list of objectives that may be empty.
+    pub(crate) fn write(&self, f: &mut fmt::Formatter<'_>, title: &str, objectives: &str) -> fmt::Result {
+        let place = TestId { step: self.step.clone(), test: self.test.clone() };
+        let mark = if self.passed { "✓" } else { "✗" };
+        writeln!(f, "\n{mark} {}  {title}\n", place.short(&self.design))?;
+        for (head, text) in self.lines().into_iter().chain([("objectives", objectives)]) {
             if !text.is_empty() {
                 write_labelled(f, head, text)?;
             }

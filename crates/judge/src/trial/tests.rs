@@ -151,6 +151,7 @@ fn invalid_output_takes_precedence() {
     assert_eq!(v.observed, "you spent NaN");
     assert_eq!(v.instead, "a cost is a number; this run was not evaluated");
     assert_eq!(v.ask, "of what?");
+    assert_eq!(pooled(&[f64::NAN, 1.0]).report().objectives, []);
 }
 
 /// Builds runs with these costs and their leave-one-out means.
@@ -196,4 +197,5 @@ fn a_panic_is_a_verdict() {
     let place = TestId { step: "step2_operate".into(), test: "t".into() };
     let trial: Trial<Runs> = Trial::run(place, BELIEFS, || panic!("no"));
     assert_eq!(trial.verdict().kind, Kind::Crash);
+    assert_eq!(trial.report().panic_message.as_deref(), Some("no"));
 }

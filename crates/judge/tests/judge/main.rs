@@ -3,3 +3,4 @@
 mod edges;
 mod properties;
 mod replay;
+mod verdicts;

@@ -1,0 +1,206 @@
+//! A verdict together with the data behind it: the scenario, each objective's result and the evidence.
+//!
+//! Tests write a [`Report`] as JSON, and tools render it. Its JSON extends that of [`Verdict`], so each type can read
+//! what the other wrote. JSON has no non-finite numbers, so the added fields write them as the strings `"Infinity"`,
+//! `"-Infinity"` and `"NaN"`.
+
+pub(crate) mod float;
+mod text;
+
+#[cfg(test)]
+mod tests;
+
+use crate::guard::Fault;
+use crate::replay::Lab;
+use crate::verdict::{self, TestId, Verdict};
+use crate::worksheet::Axis;
+use serde::{Deserialize, Serialize};
+use std::ops::Deref;
+use std::path::Path;
+
+/// A [`Verdict`] and the data behind it. It dereferences to the verdict.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Report {
+    /// The outcome and its explanation.
+    #[serde(flatten)]
+    pub verdict: Verdict,
+    /// The scenario in which the answer ran, if there was one.
+    #[serde(default)]
+    pub scenario: Option<Scenario>,
+    /// Every objective, in the order in which the test checks them.
+    #[serde(default)]
+    pub objectives: Vec<ObjectiveResult>,
+    /// The number of pooled runs, or 0 if the verdict is not based on simulation.
+    #[serde(default)]
+    pub runs: u64,
+    /// What the runs showed.
+    #[serde(default)]
+    pub evidence: Findings,
+    /// The first case that a formula got wrong, or the first wrong part of a claim.
+    #[serde(default)]
+    pub failed_part: Option<String>,
+    /// The message with which the learner's code panicked.
+    #[serde(default)]
+    pub panic_message: Option<String>,
+}
+
+/// The conditions under which an answer ran.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Scenario {
+    /// The design's key for it, such as `stall`.
+    pub key: Option<String>,
+    /// A phrase that can follow a measurement, such as "in steady state".
+    pub description: Option<String>,
+    /// The lab settings that reproduce it.
+    pub lab: Lab,
+}
+
+/// Which side of its limit a value must be on. Both include the limit itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Direction {
+    /// The limit is an upper bound.
+    AtMost,
+    /// The limit is a lower bound.
+    AtLeast,
+}
+
+/// One objective, measured on the pooled runs.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ObjectiveResult {
+    /// The objective's key, such as `latency_p99`.
+    pub key: String,
+    /// Its display name, such as `p99 latency`.
+    pub name: String,
+    /// The axis that it belongs to.
+    pub axis: Axis,
+    /// The measured value.
+    #[serde(with = "float")]
+    pub value: f64,
+    /// The limit.
+    #[serde(with = "float")]
+    pub limit: f64,
+    /// Which side of the limit the value must be on.
+    pub direction: Direction,
+    /// The unit of the value, limit and uncertainty: empty for a plain number, or `None` if it was not stated.
+    pub unit: Option<String>,
+    /// The value as the verdict prints it, possibly in another unit: `1.25 s` for 1,250 ms.
+    pub value_text: String,
+    /// The limit as the verdict prints it.
+    pub limit_text: String,
+    /// The sampling noise in the value. It is unknown with fewer than two runs, or if a measurement is not finite.
+    pub uncertainty: Option<Uncertainty>,
+    /// Whether the value is on the right side of the limit, or within [`Uncertainty::tolerance`] of it.
+    pub met: bool,
+    /// Whether other seeds would give the same outcome. A trial stops adding runs once its verdict is settled, so the
+    /// objectives after the first unmet one may be inconclusive.
+    pub conclusive: bool,
+    /// The seeds of the runs that miss the limit on their own.
+    pub failing_seeds: Vec<u64>,
+}
+
+/// The sampling noise in a pooled value, in the value's unit. [`stats`](crate::stats) has the definitions.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Uncertainty {
+    /// The jackknife standard error.
+    pub standard_error: f64,
+    /// The smallest significant distance from the limit. A trial adds runs while the value is closer than this.
+    pub margin_of_error: f64,
+    /// How far the value may miss its limit and still pass.
+    pub tolerance: f64,
+}
+
+/// The evidence for a verdict.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Findings {
+    /// The seeds of the pooled runs. Claims list none, because each part of a claim has its own runs.
+    pub seeds: Vec<u64>,
+    /// The seeds of the runs that miss the limit of the first unmet objective on their own.
+    pub failing_seeds: Vec<u64>,
+    /// Other measurements of the learner's answer.
+    pub observations: Vec<Observation>,
+}
+
+/// A named measurement that has no limit. Learners can read it, so it must not give away a solution.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Observation {
+    /// What was measured.
+    pub name: String,
+    /// The measured value.
+    #[serde(with = "float")]
+    pub value: f64,
+    /// Its unit, such as `%` or `ms`; empty for a plain number.
+    pub unit: String,
+}
+
+impl Observation {
+    /// Creates an observation.
+    pub fn new(name: impl Into<String>, value: f64, unit: impl Into<String>) -> Observation {
+        Observation { name: name.into(), value, unit: unit.into() }
+    }
+}
+
+impl Report {
+    /// The report for an answer that is unimplemented, panicked or timed out.
+    pub fn of_fault(design: &str, place: &TestId, fault: &Fault) -> Report {
+        let panic_message = match fault {
+            Fault::Panic(message) | Fault::Todo(message) => Some(message.clone()),
+            Fault::Timeout(_) => None,
+        };
+        Report { panic_message, ..verdict::fault(design, place, fault).into() }
+    }
+
+    /// The first unmet objective, which is the one that the verdict explains.
+    pub fn unmet(&self) -> Option<&ObjectiveResult> {
+        self.objectives.iter().find(|objective| !objective.met)
+    }
+
+    /// The scenario's description, such as "in steady state".
+    pub fn description(&self) -> Option<&str> {
+        self.scenario.as_ref()?.description.as_deref()
+    }
+
+    /// Asserts that the answer passed. If `DSR_VERDICTS` names a directory, the report is also written there as JSON.
+    ///
+    /// # Panics
+    /// Fails the test if the answer did not pass, with the report as the panic message.
+    #[track_caller]
+    pub fn assert_passes(self) {
+        if let Some(folder) = std::env::var_os("DSR_VERDICTS") {
+            let file = Path::new(&folder).join(format!("{}.{}.json", self.step, self.test));
+            let text = serde_json::to_string(&self).expect("a report can be serialised");
+            if let Err(e) = std::fs::write(&file, text) {
+                eprintln!("cannot write {}: {e}", file.display());
+            }
+        }
+        assert!(self.passed, "{self}");
+    }
+}
+
+impl From<Verdict> for Report {
+    fn from(verdict: Verdict) -> Report {
+        Report {
+            verdict,
+            scenario: None,
+            objectives: Vec::new(),
+            runs: 0,
+            evidence: Findings::default(),
+            failed_part: None,
+            panic_message: None,
+        }
+    }
+}
+
+impl Deref for Report {
+    type Target = Verdict;
+
+    fn deref(&self) -> &Verdict {
+        &self.verdict
+    }
+}

@@ -1,0 +1,109 @@
+//! The wording that every rendering of a report shares.
+
+use super::{Direction, ObjectiveResult, Report};
+use std::fmt;
+
+/// A standard error above this comes from a value that stands for "never", such as the longest possible time.
+const UNBOUNDED_ERROR: f64 = 1e9;
+/// A standard error below this fraction of the value is floating-point rounding.
+const ROUNDING_ERROR: f64 = 1e-9;
+
+impl Report {
+    /// The test's name and, for a failure, its scenario: `recovers fails in the stall scenario`.
+    pub fn title(&self) -> String {
+        match self.description() {
+            Some(description) if !self.passed => format!("{} fails {description}", self.test),
+            _ => self.test.clone(),
+        }
+    }
+
+    /// Lists the objectives of a failed trial, one a line, followed by their basis. It is empty for a pass, because the
+    /// measurements of a working answer would give away its claim.
+    pub fn objective_list(&self) -> String {
+        if self.unmet().is_none() {
+            return String::new();
+        }
+        let mut lines: Vec<String> = self.objectives.iter().map(ToString::to_string).collect();
+        lines.push(self.basis());
+        lines.join("\n")
+    }
+
+    /// Says what the measurements are based on: `pooled over 12 runs; ± is one standard error`.
+    pub fn basis(&self) -> String {
+        let has_error = self.objectives.iter().any(|o| o.error_text().is_some());
+        match self.runs {
+            1 => "measured in one run".into(),
+            runs if has_error => format!("pooled over {runs} runs; ± is one standard error"),
+            runs => format!("pooled over {runs} runs"),
+        }
+    }
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.verdict.write(f, &self.title(), &self.objective_list())
+    }
+}
+
+impl ObjectiveResult {
+    /// The value with its standard error: `45.2% ± 0.41%`.
+    pub fn measurement(&self) -> String {
+        match (self.error_text(), self.uncertainty) {
+            (Some(error), _) => format!("{} ± {error}", self.value_text),
+            (None, Some(noise)) if noise.standard_error > UNBOUNDED_ERROR => {
+                format!("{}, varying widely between runs", self.value_text)
+            }
+            (None, _) => self.value_text.clone(),
+        }
+    }
+
+    /// The limit with its direction: `at least 99.5%`.
+    pub fn requirement(&self) -> String {
+        match self.direction {
+            Direction::AtMost => format!("at most {}", self.limit_text),
+            Direction::AtLeast => format!("at least {}", self.limit_text),
+        }
+    }
+
+    /// Whether the value misses its limit, but by so little that it passes.
+    pub fn is_within_noise(&self) -> bool {
+        self.met
+            && match self.direction {
+                Direction::AtMost => self.value > self.limit,
+                Direction::AtLeast => self.value < self.limit,
+            }
+    }
+
+    /// The standard error with its unit, if both are known and it is worth printing.
+    fn error_text(&self) -> Option<String> {
+        let (error, unit) = (self.uncertainty?.standard_error, self.unit.as_deref()?);
+        if error <= ROUNDING_ERROR * self.value.abs() || error > UNBOUNDED_ERROR {
+            return None;
+        }
+        // Two significant figures, or every digit before the decimal point.
+        let decimals = (1.0 - libm::floor(libm::log10(error))).max(0.0) as usize;
+        Some(match unit {
+            "" | "%" => format!("{error:.decimals$}{unit}"),
+            "$" => format!("${error:.decimals$}"),
+            _ => format!("{error:.decimals$} {unit}"),
+        })
+    }
+}
+
+impl fmt::Display for ObjectiveResult {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mark = if self.met { "✓" } else { "✗" };
+        let note = if self.is_within_noise() {
+            "; too close to call"
+        } else {
+            ""
+        };
+        write!(
+            f,
+            "{mark} {}: {} (required: {}{note})",
+            self.name,
+            self.measurement(),
+            self.requirement()
+        )
+    }
+}
