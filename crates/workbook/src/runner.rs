@@ -1,7 +1,7 @@
 //! Runs a step's test executable with limits on its running time and output.
 
 use anyhow::{Context, Result};
-use judge::Verdict;
+use judge::Report;
 use judge::watchdog::Watchdog;
 use std::env;
 use std::ffi::OsString;
@@ -33,8 +33,8 @@ pub struct Ran {
     pub output: String,
     /// How many bytes the tests printed, including those not retained.
     pub printed: usize,
-    /// The verdicts that the tests wrote.
-    pub verdicts: Vec<Verdict>,
+    /// The verdicts that the tests wrote, with their data.
+    pub verdicts: Vec<Report>,
     /// How the process exited, if it did so before its tests finished.
     pub abnormal: Option<String>,
 }
@@ -162,7 +162,7 @@ fn drain(mut pipe: impl Read + Send + 'static, printed: Arc<AtomicUsize>) -> Joi
     })
 }
 
-fn read_verdicts(folder: &Path) -> Vec<Verdict> {
+fn read_verdicts(folder: &Path) -> Vec<Report> {
     let mut files: Vec<_> = std::fs::read_dir(folder)
         .into_iter()
         .flatten()

@@ -2,8 +2,7 @@
 
 use crate::runner::{self, Ran};
 use cli_support::term::{Term, Tone, display_width};
-use judge::Verdict;
-use judge::verdict::Kind;
+use judge::{Kind, Report, Verdict};
 
 /// Width of the label column, including padding.
 const INDENT: usize = 26;
@@ -27,8 +26,8 @@ pub enum Finding {
 /// The failing test to report.
 #[derive(Debug, PartialEq)]
 pub struct Failure {
-    /// The judge's verdict.
-    pub verdict: Verdict,
+    /// The judge's verdict, with its data.
+    pub verdict: Report,
     /// Where the learner's code panicked, as `path:line`.
     pub place: Option<String>,
     /// Number of passing tests.
@@ -82,17 +81,17 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
         .or_else(|| tests.iter().find(|t| !ended_well(t)));
     let test = first.cloned().unwrap_or_else(|| "the tests".into());
     let block = block_of(&ran.output, &test);
-    let mut verdict = match ran.verdicts.iter().find(|v| v.test == test && !v.passed) {
+    let mut report = match ran.verdicts.iter().find(|v| v.test == test && !v.passed) {
         Some(v) => v.clone(),
-        None => fallback_verdict(ran, design, step, &test, block),
+        None => fallback_verdict(ran, design, step, &test, block).into(),
     };
-    if verdict.kind == Kind::Timeout && ran.printed > runner::RETAINED_BYTES {
-        verdict.ask =
+    if report.kind == Kind::Timeout && ran.printed > runner::RETAINED_BYTES {
+        report.verdict.ask =
             "is there a `println!` or `dbg!` in a loop, or in a function that is called for every request?".into();
     }
     Finding::Fails(Box::new(Failure {
-        place: panic_with_message(&ran.output, &verdict.observed, step).or_else(|| panic_location(block, step)),
-        verdict,
+        place: panic_with_message(&ran.output, &report, step).or_else(|| panic_location(block, step)),
+        verdict: report,
         passing,
         tests: tests.len(),
     }))
@@ -141,11 +140,12 @@ fn block_of<'a>(output: &'a str, test: &str) -> &'a str {
 }
 
 /// The location of the panic that a verdict quotes. Tests run in parallel, so it need not be the first one printed.
-fn panic_with_message(output: &str, observed: &str, step: &str) -> Option<String> {
-    let observed = observed.lines().next()?;
+fn panic_with_message(output: &str, report: &Report, step: &str) -> Option<String> {
+    let message = report.panic_message.as_ref()?.lines().next()?;
     let pairs = output.lines().zip(output.lines().skip(1));
     pairs
-        .filter(|(_, message)| !message.is_empty() && observed.contains(message))
+        // `todo!` puts a prefix before its message.
+        .filter(|(_, line)| line.strip_prefix("not yet implemented: ").unwrap_or(line) == message)
         .find_map(|(header, _)| panic_location(header, step))
 }
 
@@ -212,7 +212,8 @@ pub fn render(term: &Term, short: &str, failure: &Failure) -> String {
     } else {
         term.tone(Tone::Bad, "✗")
     };
-    out += &format!("{mark} {}  {}", term.tone(Tone::Strong, short), v.test);
+    let head = format!("{mark} {}  ", term.tone(Tone::Strong, short));
+    out += term.hang(&head, 4, &v.title()).trim_end();
     if failure.tests > 1 {
         let count = format!("({} of {} tests pass)", failure.passing, failure.tests);
         let gap = if term.fits(display_width(&out) + 3 + count.len()) {
@@ -224,15 +225,12 @@ pub fn render(term: &Term, short: &str, failure: &Failure) -> String {
         out += &term.tone(Tone::Faint, &count);
     }
     out += "\n\n";
-    let lines = [
-        ("observed", &v.observed),
-        (v.kind.head(), &v.assumes),
-        ("what happened instead", &v.instead),
-        ("ask yourself", &v.ask),
-        ("replay", &v.replay),
-    ];
-    for (head, text) in lines {
+    for (head, text) in v.lines() {
         out += &line_of(term, head, text);
+    }
+    if v.unmet().is_some() {
+        out += "\n";
+        out += &line_of(term, "objectives", &v.objective_list());
     }
     if let (Kind::Crash | Kind::Timeout, Some(place)) = (v.kind, &failure.place) {
         out += &line_of(term, "where", place);
@@ -268,6 +266,7 @@ fn line_of(term: &Term, head: &str, text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use judge::guard::Fault;
 
     const SOURCE: &str = "//! fn no\n#[test]\nfn zeta() {\n    helper();\n}\n\nfn helper() {}\n\n#[test]\n#[ignore]\n// fn not_me\npub fn alpha() {}\n";
 
@@ -283,6 +282,7 @@ mod tests {
     }
 
     fn ran(output: &str, verdicts: Vec<Verdict>) -> Ran {
+        let verdicts = verdicts.into_iter().map(Report::from).collect();
         Ran { output: output.into(), verdicts, ..Ran::default() }
     }
 
@@ -336,6 +336,22 @@ mod tests {
     }
 
     #[test]
+    fn a_panic_is_located_by_its_message() {
+        let output = "thread '<unnamed>' panicked at x/src/step4_operate.rs:5:1:\nno\n\
+            thread '<unnamed>' panicked at x/src/step4_operate.rs:9:1:\nno budget\n\
+            thread '<unnamed>' panicked at x/src/step4_operate.rs:12:1:\nnot yet implemented: backoff\n";
+        let id = judge::verdict::Place { step: "step4_operate".into(), test: "zeta".into() };
+        for (fault, line) in [
+            (Fault::Panic("no budget".into()), 9),
+            (Fault::Todo("backoff".into()), 12),
+        ] {
+            let verdicts = vec![Report::of_fault("02-x", &id, &fault)];
+            let place = failure(&Ran { verdicts, ..ran(output, vec![]) }).place;
+            assert_eq!(place, Some(format!("x/src/step4_operate.rs:{line}")));
+        }
+    }
+
+    #[test]
     fn a_timeout_names_the_unfinished_test() {
         let f = failure(&Ran { timed_out: true, ..ran("test zeta ... ok\n", vec![]) });
         assert_eq!((f.verdict.kind, f.verdict.test.as_str()), (Kind::Timeout, "alpha"));
@@ -347,7 +363,7 @@ mod tests {
     fn a_list_keeps_its_indent_when_it_wraps() {
         let mut v = verdict("zeta", Kind::Unexplained);
         v.instead = "pick one:\np90:\n  key_one\n    waits for the slowest of all the hundred leaves".into();
-        let f = Failure { verdict: v, place: None, passing: 0, tests: 1 };
+        let f = Failure { verdict: v.into(), place: None, passing: 0, tests: 1 };
         let at = |width| render(&Term { terminal: true, width, ..Term::PLAIN }, "02/predict", &f);
         let whole = "p90:\n  key_one\n    waits for the slowest of all the hundred leaves";
         let broken = "p90:\n  key_one\n    waits for the slowest of all the\n    hundred leaves";
@@ -359,7 +375,7 @@ mod tests {
 
     #[test]
     fn five_aligned_lines() {
-        let f = Failure { verdict: verdict("zeta", Kind::Belief), place: None, passing: 1, tests: 2 };
+        let f = Failure { verdict: verdict("zeta", Kind::Belief).into(), place: None, passing: 1, tests: 2 };
         assert_eq!(
             render(&Term::PLAIN, "02/operate", &f),
             "✗ 02/operate  zeta   (1 of 2 tests pass)\n\n\
@@ -380,7 +396,7 @@ mod tests {
             narrow.contains("  what happened instead\n    all were slow\n  ask yourself\n    what then?\n"),
             "{narrow}"
         );
-        let trade = Failure { verdict: verdict("zeta", Kind::Trade), ..f };
+        let trade = Failure { verdict: verdict("zeta", Kind::Trade).into(), ..f };
         assert!(render(&Term::PLAIN, "x", &trade).contains("you traded              one leaf"));
     }
 }

@@ -11,11 +11,13 @@
 //! - `tries`: recorded attempts, including this one.
 //! - `note`: why the tests did not run, or empty.
 //! - `verdict`: `null`, or the first failure's `test`, `kind`, `belief` (a misconception's key, or `null`), `observed`,
-//!   `assumes`, `instead`, `ask` and `replay`.
+//!   `assumes`, `instead`, `ask` and `replay`, and the data behind them: `scenario`, `objectives`, `runs`, `evidence` and
+//!   `failed_part`, as in [`judge::Report`].
 
 use super::{State, StepResult};
 use anyhow::{Context, Result};
 use design_schema::manifest::StepKind;
+use judge::report::{Findings, ObjectiveResult, Scenario};
 use judge::verdict::Kind;
 use serde::Serialize;
 use workbook::steps::Catalogue;
@@ -41,11 +43,11 @@ struct Row<'a> {
     holding: usize,
     tries: u32,
     note: &'a str,
-    verdict: Option<Lines<'a>>,
+    verdict: Option<FailedTest<'a>>,
 }
 
 #[derive(Serialize)]
-struct Lines<'a> {
+struct FailedTest<'a> {
     test: &'a str,
     kind: Kind,
     belief: Option<&'a str>,
@@ -54,6 +56,11 @@ struct Lines<'a> {
     instead: &'a str,
     ask: &'a str,
     replay: &'a str,
+    scenario: Option<&'a Scenario>,
+    objectives: &'a [ObjectiveResult],
+    runs: u64,
+    evidence: &'a Findings,
+    failed_part: Option<&'a str>,
 }
 
 /// Serialises the results.
@@ -80,7 +87,7 @@ fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
         note: &judged.note,
         verdict: judged.failure.as_ref().map(|failure| {
             let v = &failure.verdict;
-            Lines {
+            FailedTest {
                 test: &v.test,
                 kind: v.kind,
                 belief: v.belief.as_deref(),
@@ -89,6 +96,11 @@ fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
                 instead: &v.instead,
                 ask: &v.ask,
                 replay: &v.replay,
+                scenario: v.scenario.as_ref(),
+                objectives: &v.objectives,
+                runs: v.runs,
+                evidence: &v.evidence,
+                failed_part: v.failed_part.as_deref(),
             }
         }),
     }

@@ -1,8 +1,11 @@
 //! `cargo learn check --format junit`: JUnit XML for CI systems.
 //!
-//! Each design is a suite and each step a test case. Compile errors are errors, and unattempted steps are skipped.
+//! Each design is a suite and each step a test case. Compile errors are errors, and unattempted steps are skipped. A
+//! failure's data is in its test case's properties.
 
 use super::{State, StepResult, lines};
+use judge::Report;
+use serde_json::Value;
 use std::fmt::Write;
 use workbook::steps::Catalogue;
 
@@ -69,7 +72,58 @@ fn case(out: &mut String, short: &str, folder: &str, judged: &StepResult) {
         let verdict = text(&lines::verdict_text(short, judged));
         format!("<{element} type=\"{kind}\" message=\"{message}\">{verdict}</{element}>")
     };
-    writeln!(out, "{head}>\n      {body}\n    </testcase>").expect(WRITES);
+    writeln!(out, "{head}>").expect(WRITES);
+    if let (State::Fails, Some(failure)) = (judged.state, &judged.failure) {
+        *out += "      <properties>\n";
+        for (name, value) in properties(&failure.verdict) {
+            let (name, value) = (attribute(&name), attribute(&value));
+            writeln!(out, "        <property name=\"{name}\" value=\"{value}\"/>").expect(WRITES);
+        }
+        *out += "      </properties>\n";
+    }
+    writeln!(out, "      {body}\n    </testcase>").expect(WRITES);
+}
+
+/// Flattens a report into properties. Each is named by its path in the JSON format, such as `objectives.0.value`.
+fn properties(report: &Report) -> Vec<(String, String)> {
+    const FIELDS: [&str; 7] = [
+        "test",
+        "belief",
+        "failed_part",
+        "scenario",
+        "runs",
+        "objectives",
+        "evidence",
+    ];
+    let json = serde_json::json!(report);
+    let mut properties = Vec::new();
+    for field in FIELDS {
+        flatten(field.to_owned(), &json[field], &mut properties);
+    }
+    properties.retain(|(_, value)| !value.is_empty());
+    properties
+}
+
+fn flatten(path: String, value: &Value, properties: &mut Vec<(String, String)>) {
+    match value {
+        Value::Null => {}
+        Value::String(text) => properties.push((path, text.clone())),
+        Value::Bool(_) | Value::Number(_) => properties.push((path, value.to_string())),
+        Value::Array(seeds) if seeds.iter().all(Value::is_number) => {
+            let seeds: Vec<String> = seeds.iter().map(Value::to_string).collect();
+            properties.push((path, seeds.join(" ")));
+        }
+        Value::Array(items) => {
+            for (index, item) in items.iter().enumerate() {
+                flatten(format!("{path}.{index}"), item, properties);
+            }
+        }
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                flatten(format!("{path}.{name}"), field, properties);
+            }
+        }
+    }
 }
 
 /// Escapes element content.
@@ -116,7 +170,7 @@ mod tests {
         let id = TestId { step: "step4_operate".into(), test: "t".into() };
         let mut verdict = Verdict::fail("02-x", &id, Kind::Crash);
         verdict.observed = "your code panicked: a < \u{1}b".into();
-        let failure = Failure { verdict, place: None, passing: 0, tests: 1 };
+        let failure = Failure { verdict: verdict.into(), place: None, passing: 0, tests: 1 };
         let duration = Duration::from_millis(1500);
         let all = [
             StepResult::not_run(at(0, 0), State::NotCommitted, "0 of 6".into()),

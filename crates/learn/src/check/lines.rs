@@ -41,7 +41,7 @@ pub(super) fn describe(judged: &StepResult) -> String {
                 Kind::Timeout | Kind::Crash => format!(": {}", v.observed.lines().next().unwrap_or_default()),
                 _ => String::new(),
             };
-            format!("{}{}{how}", v.test, count(failure))
+            format!("{}{}{how}", v.title(), count(failure))
         }
         (State::Fails, None) => "fails".into(),
         // Mention passing tests, so that the learner knows that part is right.
@@ -119,7 +119,7 @@ mod tests {
         let id = TestId { step: "step4_operate".into(), test: "stays_within".into() };
         let mut verdict = Verdict::fail("02-x", &id, kind);
         verdict.observed = observed.into();
-        let failure = Failure { verdict, place: None, passing: 2, tests: 5 };
+        let failure = Failure { verdict: verdict.into(), place: None, passing: 2, tests: 5 };
         StepResult::of(AT, Finding::Fails(Box::new(failure)), Duration::ZERO)
     }
 

@@ -15,7 +15,7 @@ use std::path::Path;
 use std::process::Command;
 use workbook::runner::{self, Ran};
 use workbook::steps::StepId;
-use workbook::verdict::{self, Failure, Finding};
+use workbook::verdict::{self, Finding};
 use workbook::worksheet::{self, WorksheetFile};
 
 /// Maximum test output to include, in bytes.
@@ -132,7 +132,7 @@ impl Report<'_> {
         );
         out += &fenced("text", &self.verdict());
         out += &format!(
-            "\nSeed set: {pool}. The `replay` line shows the seed of each run. The measurements are omitted because they would give away the claim; they can be reproduced from the answer and the seeds.\n"
+            "\nSeed set: {pool}. The `replay` line shows the seed of each run. Measurements from the other tests are omitted because they would give away the claim; they can be reproduced from the answer and the seeds.\n"
         );
         out += &format!("\nAll verdicts for this step:\n\n{}", fenced("json", &self.verdicts()));
         if !self.ran.passed {
@@ -161,9 +161,9 @@ impl Report<'_> {
 
     /// The judge's verdicts, plus any inferred from the test output.
     fn verdicts(&self) -> String {
-        let mut all: Vec<&Verdict> = self.ran.verdicts.iter().collect();
+        let mut all: Vec<&Verdict> = self.ran.verdicts.iter().map(|report| &report.verdict).collect();
         if let Finding::Fails(failure) = self.finding {
-            let Failure { verdict, .. } = &**failure;
+            let verdict: &Verdict = &failure.verdict;
             if !all.contains(&verdict) {
                 all.push(verdict);
             }

@@ -8,6 +8,7 @@ use crate::page::served;
 use cli_support::term::bind_units;
 use cli_support::text::html;
 use design_schema::replay::{Figure, MinimalFailure, RunComparison, Table};
+use judge::Report;
 use std::fmt::Write as _;
 use workbook::steps::StepId;
 
@@ -39,10 +40,11 @@ pub(super) fn page(session: &Session, at: StepId, recording: &Recording, links: 
     );
     write!(
         out,
-        "<h1>{}</h1>\n<p class=\"quiet\">{} · {} · one run, seed {seed}</p>\n",
-        html(&capital(&test)),
+        "<h1>{}</h1>\n<p class=\"quiet\">{} · {} · <code>{}</code> · one run, seed {seed}</p>\n",
+        html(&capital(recording.verdict.description().unwrap_or(&test))),
         html(design),
-        html(&short)
+        html(&short),
+        html(&recording.verdict.test)
     )
     .expect("writing to a string");
     out += &verdict(recording);
@@ -64,19 +66,34 @@ fn verdict(recording: &Recording) -> String {
     }
     let mut out = String::from("<section class=\"verdict\">\n<h2>✗ Fails</h2>\n<dl>\n");
     let place = recording.place.clone().unwrap_or_default();
-    for (head, text) in [
-        ("observed", &v.observed),
-        (v.kind.head(), &v.assumes),
-        ("what happened instead", &v.instead),
-        ("ask yourself", &v.ask),
-        ("replay", &v.replay),
-        ("where", &place),
-    ] {
+    for (head, text) in v.lines().into_iter().chain([("where", place.as_str())]) {
         if !text.is_empty() {
             let _ = writeln!(out, "<dt>{}</dt><dd>{}</dd>", html(head), html(text));
         }
     }
-    out + "</dl>\n</section>\n"
+    out + "</dl>\n" + &table(&objectives(v), "") + "</section>\n"
+}
+
+/// Tabulates the objectives of a failed trial.
+fn objectives(report: &Report) -> Table {
+    let rows = report.objectives.iter().map(|objective| {
+        let result = match (objective.met, objective.is_within_noise()) {
+            (false, _) => "✗ not met",
+            (true, true) => "✓ too close to call",
+            (true, false) => "✓ met",
+        };
+        vec![
+            objective.name.clone(),
+            objective.measurement(),
+            objective.requirement(),
+            result.into(),
+        ]
+    });
+    Table {
+        caption: format!("Objectives, {}", report.basis()),
+        head: ["objective", "measured", "required", "result"].map(String::from).into(),
+        rows: rows.collect(),
+    }
 }
 
 fn run(shown: &RunComparison, seed: u64) -> String {

@@ -8,9 +8,9 @@ use cli_support::files;
 use cli_support::suggest::closest;
 use cli_support::term::{Tone, say};
 use design_schema::replay::RunComparison;
-use judge::Verdict;
 use judge::replay::Replay;
 use judge::verdict::{Kind, TestId};
+use judge::{Report, Verdict};
 use std::path::Path;
 use std::time::Duration;
 use workbook::runner::{self, Ran};
@@ -22,7 +22,7 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The data behind a replay page.
 pub(super) struct Recording {
-    pub(super) verdict: Verdict,
+    pub(super) verdict: Report,
     /// Where the learner's code panicked, as `path:line`.
     pub(super) place: Option<String>,
     /// `None` if the process exited before writing the replay.
@@ -147,7 +147,7 @@ fn source_of(test: &str) -> String {
 
 /// The result of one test.
 struct Outcome {
-    verdict: Verdict,
+    verdict: Report,
     failure: Option<Box<verdict::Failure>>,
     /// Whether the test got as far as writing a verdict.
     judged: bool,
@@ -174,7 +174,7 @@ impl Outcome {
         // Report a panic on this seed even if the seeds used for the verdict pass.
         let fault = self.replay.as_ref().and_then(|r| r.fault.clone());
         let verdict = if self.verdict.passed {
-            fault.unwrap_or(self.verdict)
+            fault.map_or(self.verdict, Report::from)
         } else {
             self.verdict
         };
@@ -218,6 +218,6 @@ fn outcome(ran: &Ran, design: &str, step: &str, test: &str, replay: Option<Repla
         .as_ref()
         .map(|f| f.verdict.clone())
         .or_else(|| judged.cloned())
-        .unwrap_or_else(|| Verdict::pass(design, &id));
+        .unwrap_or_else(|| Verdict::pass(design, &id).into());
     Outcome { verdict, failure, judged: judged.is_some(), replay }
 }

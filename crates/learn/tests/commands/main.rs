@@ -22,6 +22,7 @@ mod replays;
 mod report;
 mod resets;
 mod terminal;
+mod verdict_data;
 mod watching;
 mod worksheets;
 

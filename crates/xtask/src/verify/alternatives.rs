@@ -146,7 +146,7 @@ mod tests {
         let mut verdict = Verdict::fail("02-x", &id, Kind::Trade);
         verdict.observed = "12% more requests".into();
         let failed = [
-            (3, Ran { verdicts: vec![verdict], ..Ran::default() }),
+            (3, Ran { verdicts: vec![verdict.into()], ..Ran::default() }),
             (4, Ran::default()),
         ];
         let said = problem("step4_operate/x", 5, &failed).unwrap();

@@ -15,7 +15,7 @@ use answers::rust_files;
 use anyhow::Result;
 use design_schema::belief::{self, Header};
 use design_schema::manifest::StepKind;
-use judge::Verdict;
+use judge::{Report, Verdict};
 use std::path::PathBuf;
 
 /// Minimum misconceptions per design.
@@ -195,7 +195,7 @@ pub(super) fn check(entry: &Entry, sandbox: &Sandbox, answers: &[&WrongAnswer], 
 
 /// `order` lists the tests in source order, because a learner sees the first one that fails.
 fn judge(wrong: &WrongAnswer, ran: &Ran, order: &[String]) -> Row {
-    let mut failed: Vec<&Verdict> = ran.verdicts.iter().filter(|v| !v.passed).collect();
+    let mut failed: Vec<&Report> = ran.verdicts.iter().filter(|v| !v.passed).collect();
     failed.sort_by_key(|v| order.iter().position(|t| *t == v.test));
     let mut diagnosed: Vec<String> = failed.iter().filter_map(|v| v.belief.clone()).collect();
     diagnosed.sort();
@@ -347,6 +347,7 @@ mod tests {
 
     fn problems(name: &str, verdicts: Vec<Verdict>) -> Vec<Problem> {
         let wrong = wrong(name);
+        let verdicts = verdicts.into_iter().map(Report::from).collect();
         judge(&wrong, &Ran { verdicts, ..Ran::default() }, &wrong.tests).problems
     }
 
