@@ -3,6 +3,7 @@
 use crate::lab::Fact;
 use crate::replay::{self, Replay};
 use judge::pool;
+use judge::report::{Observation, Report};
 use judge::verdict::{Kind, TestId, Verdict};
 use std::fmt::Display;
 use std::ops::RangeInclusive;
@@ -32,7 +33,8 @@ pub trait AttackOutcome: Clone + Send + 'static {
     /// Decides whether the attack succeeded. Use [`explain`] if it did not.
     fn judge(&self, attempt: &Attempt<Self>) -> Verdict;
 
-    /// The measurements that [`AttackOutcome::judge`] bases its decision on.
+    /// The measurements that [`AttackOutcome::judge`] bases its decision on. Learners can read them in the
+    /// verdict's JSON, so leave out anything that gives away the solution.
     fn observations(&self) -> Vec<Fact>;
 
     /// The lab settings that come closest to this attack.
@@ -50,7 +52,7 @@ pub trait AttackOutcome: Clone + Send + 'static {
 /// An attack that has been checked.
 #[must_use = "call `assert_passes`, or the test checks nothing"]
 pub struct AttackTrial {
-    verdict: Verdict,
+    report: Report,
 }
 
 impl AttackTrial {
@@ -67,7 +69,7 @@ impl AttackTrial {
                 Ok(pool::other(sample, || O::run(attack)))
             })
         };
-        let mut attempt = attempt_with(0);
+        let attempt = attempt_with(0);
         let verdict = verdict_on(&attempt);
         let is_near_miss = !verdict.passed
             && verdict.belief.is_none()
@@ -75,7 +77,9 @@ impl AttackTrial {
         if is_near_miss {
             let retry = attempt_with(1);
             if verdict_on(&retry).passed {
-                attempt = retry;
+                let mut trial = AttackTrial::of(&retry);
+                trial.report.evidence.seeds = pool::other(1, || pool::seeds(O::RUNS).collect());
+                return trial;
             }
         }
         AttackTrial::of(&attempt)
@@ -86,7 +90,8 @@ impl AttackTrial {
         attempt.replay(O::lab_settings, |outcome, seed| {
             replay::with_animation(|| outcome.replay(seed))
         });
-        AttackTrial { verdict: verdict_on(attempt) }
+        let observe = |outcome: &O| outcome.observations().iter().map(observation).collect();
+        AttackTrial { report: attempt.report(|outcome| outcome.judge(attempt), O::lab_settings, observe) }
     }
 
     /// Asserts that the attack has the effect that the step asks for.
@@ -95,13 +100,22 @@ impl AttackTrial {
     /// Fails the test with a verdict if it does not.
     #[track_caller]
     pub fn assert_passes(&self) {
-        self.verdict().assert_passes();
+        self.report().assert_passes();
     }
 
     /// Returns the verdict without failing the test.
     pub fn verdict(&self) -> Verdict {
-        self.verdict.clone()
+        self.report.verdict.clone()
     }
+
+    /// Returns the verdict and the data behind it, without failing the test.
+    pub fn report(&self) -> Report {
+        self.report.clone()
+    }
+}
+
+fn observation(fact: &Fact) -> Observation {
+    Observation::new(&fact.key, &fact.label, fact.value, fact.unit)
 }
 
 fn verdict_on<O: AttackOutcome>(attempt: &Attempt<O>) -> Verdict {

@@ -134,6 +134,10 @@ impl<M: Experiment> judge::trial::Evidence for Evidence<M> {
         self.scenario.description
     }
 
+    fn scenario_key(&self) -> Option<&str> {
+        Some(self.scenario.key)
+    }
+
     fn lab(&self) -> judge::replay::Lab {
         M::lab_settings(self)
     }

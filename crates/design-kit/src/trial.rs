@@ -2,12 +2,13 @@
 
 mod metric;
 mod samples;
+mod unit;
 
 use crate::experiment::{Evidence, Experiment, ScenarioSpec, configured};
 use crate::replay::{self, Replay};
-use judge::Bound;
 use judge::guard::Fault;
 use judge::verdict::{TestId, Verdict};
+use judge::{Bound, Report};
 use metric::Limit;
 use samples::Samples;
 use std::panic::Location;
@@ -78,7 +79,7 @@ impl<M: Experiment> Trial<M> {
     pub fn assert_passes(&self) {
         let assessment = self.assess();
         assessment.replay(self.replayer());
-        M::reword(assessment.verdict()).assert_passes();
+        report_on(&assessment).assert_passes();
     }
 
     /// The name of [`Trial::assert_passes`] in earlier releases.
@@ -91,6 +92,11 @@ impl<M: Experiment> Trial<M> {
     /// Returns the verdict without failing the test.
     pub fn verdict(&self) -> Verdict {
         M::reword(self.assess().verdict())
+    }
+
+    /// Returns the verdict and the data behind it, without failing the test.
+    pub fn report(&self) -> Report {
+        report_on(&self.assess())
     }
 
     /// The lab settings that come closest to this trial, or `None` if the answer panicked or timed out.
@@ -131,4 +137,10 @@ impl<M: Experiment> Trial<M> {
             Replay { least, ..replay::with_animation(|| M::replay(&scenario, &*answer, seed)) }
         }
     }
+}
+
+fn report_on<M: Experiment>(assessment: &Assessment<M>) -> Report {
+    let mut report = assessment.report();
+    report.verdict = M::reword(report.verdict);
+    report
 }

@@ -143,7 +143,7 @@ mod tests {
     #[test]
     fn only_an_attack_that_ran_has_evidence() {
         let report = |a: Attempt<u32>| {
-            let observe = |lost: &u32| vec![Observation::new("writes lost", f64::from(*lost), "")];
+            let observe = |lost: &u32| vec![Observation::new("lost", "writes lost", f64::from(*lost), "")];
             a.report(|_| a.holds(), |_| Lab::default(), observe)
         };
         let ran = report(attempt(|| Ok(7)));

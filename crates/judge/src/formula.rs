@@ -131,7 +131,7 @@ impl Formula {
             v.ask = self.try_this.into();
         }
         let mut report = Report::from(v);
-        report.evidence.observations = vec![Observation::new("your result", got, self.unit.trim())];
+        report.evidence.observations = vec![Observation::new("result", "your result", got, self.unit.trim())];
         Some(report)
     }
 

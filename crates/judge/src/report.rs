@@ -130,6 +130,8 @@ pub struct Findings {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Observation {
+    /// A stable `snake_case` key.
+    pub key: String,
     /// What was measured.
     pub name: String,
     /// The measured value.
@@ -141,8 +143,8 @@ pub struct Observation {
 
 impl Observation {
     /// Creates an observation.
-    pub fn new(name: impl Into<String>, value: f64, unit: impl Into<String>) -> Observation {
-        Observation { name: name.into(), value, unit: unit.into() }
+    pub fn new(key: &str, name: &str, value: f64, unit: &str) -> Observation {
+        Observation { key: key.into(), name: name.into(), value, unit: unit.into() }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The quantities that a test can set limits on.
 
 use super::Assessment;
+use super::unit::unit_of;
 use crate::experiment::{Evidence, Experiment};
 use judge::Bound;
 use judge::trial::Objective;
@@ -58,6 +59,10 @@ impl<M: Experiment, T: PartialOrd + Copy + Send + Sync> Requirement<M> for Limit
     fn check(&self, assessment: Assessment<M>) -> Assessment<M> {
         let Metric { objective, measure, to_number, format, phrase } = self.metric;
         let format = |value| format(value, self.bound.limit());
-        assessment.look(objective, self.bound, measure, to_number, format, phrase)
+        let assessment = assessment.look(objective, self.bound, measure, to_number, format, phrase);
+        match unit_of(*to_number) {
+            Some(unit) => assessment.in_unit(unit),
+            None => assessment,
+        }
     }
 }

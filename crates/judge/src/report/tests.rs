@@ -56,7 +56,7 @@ fn non_finite_numbers_survive_json() {
     ] {
         let mut report = report();
         report.objectives[0].value = value;
-        report.evidence.observations = vec![Observation::new("backlog", value, "")];
+        report.evidence.observations = vec![Observation::new("backlog", "backlog", value, "")];
         report.verdict.measured =
             vec![Measured { objective: "latency".into(), value, limit: 1.0, at_most: true, success_share: false }];
         let written = serde_json::to_value(&report).unwrap();

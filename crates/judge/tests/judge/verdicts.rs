@@ -25,7 +25,7 @@ impl Evidence for Means {
         Some("test")
     }
     fn observations(&self) -> Vec<Observation> {
-        vec![Observation::new("first mean", self.0[0], "ms")]
+        vec![Observation::new("first", "first mean", self.0[0], "ms")]
     }
     fn lab(&self) -> Lab {
         Lab { knobs: Some("load=2".into()), ..Lab::default() }
@@ -226,7 +226,7 @@ proptest! {
         let scenario = report.scenario.as_ref().unwrap();
         prop_assert_eq!((scenario.key.as_deref(), report.description()), (Some("test"), Some("in a test")));
         prop_assert_eq!(scenario.lab.knobs.as_deref(), Some("load=2"));
-        prop_assert_eq!(&report.evidence.observations, &[Observation::new("first mean", mean(&all[0].values), "ms")]);
+        prop_assert_eq!(&report.evidence.observations, &[Observation::new("first", "first mean", mean(&all[0].values), "ms")]);
         for (result, series) in report.objectives.iter().zip(&all) {
             let bound = match result.direction {
                 Direction::AtMost => at_most(result.limit),
@@ -254,7 +254,7 @@ proptest! {
         let first = factors.iter().position(|factor| *factor != 1.0);
         prop_assert_eq!(report.passed, first.is_none());
         prop_assert_eq!(&report.failed_part, &first.map(|i| format!("case {i}")));
-        let result = first.map(|i| Observation::new("your result", factors[i] * EXPECTED, "ms"));
+        let result = first.map(|i| Observation::new("result", "your result", factors[i] * EXPECTED, "ms"));
         prop_assert_eq!(&report.evidence.observations[..], result.as_slice());
         prop_assert_eq!(report.belief.is_some(), factors.iter().all(|factor| *factor == 2.0));
         prop_assert!(!serde_json::to_string(&report).unwrap().contains(&EXPECTED.to_string()));
