@@ -1,0 +1,123 @@
+//! Design 09: built-in policies, attacks and a formula.
+
+use crate::answers::{Drawn, for_random};
+use crate::formulas::Corrupter;
+use crate::remeasure::{Expected, assert_report_is_true, observations};
+use designs::lease_service::policy::{Answer, Fence, Rule};
+use designs::lease_service::system::{System, SystemRun};
+use designs::lease_service::trial::Measured;
+use designs::lease_service::{Attack, Time, at_most, attack, calculate, ms, operate, percent, secs};
+use proptest::prelude::*;
+use proptest::sample::select;
+
+const OBJECTIVES: [Expected<Measured>; 3] = [
+    Expected {
+        key: "corrupted",
+        unit: "%",
+        bound: judge::Bound::AtMost(0.1),
+        measure: |e| 100.0 * (e.totals.spoilt as f64 / e.totals.incidents as f64),
+    },
+    Expected {
+        key: "downtime",
+        unit: "s",
+        bound: judge::Bound::AtMost(22.0),
+        measure: |e| (e.totals.idle / e.totals.incidents).as_secs(),
+    },
+    Expected {
+        key: "orders_without_the_lease",
+        unit: "",
+        bound: judge::Bound::AtMost(1.0),
+        measure: |e| e.totals.orders as f64 / e.totals.incidents as f64,
+    },
+];
+
+/// Whether a built-in policy really has the misconception with this key.
+fn has_misconception(rule: Rule, key: &str) -> bool {
+    let never_stops = rule.gives_up == Time::MAX;
+    match key {
+        "a_lock_held_is_held" => never_stops && rule.fence == Fence::None,
+        "a_look_is_enough" => !never_stops && rule.fence == Fence::None,
+        "the_first_write_is_soon_enough" => rule.fence == Fence::Writes,
+        "the_store_stops_it" => never_stops && rule.fence != Fence::None,
+        "a_second_is_a_second" => !never_stops,
+        "silence_means_loss" => rule.gives_up < secs(8),
+        // No built-in policy compares clocks or rejects a repeated token.
+        _ => false,
+    }
+}
+
+#[test]
+fn policies() {
+    static RULE: Drawn<Rule> = Drawn::new();
+    let answer = || -> Answer { RULE.get().boxed() };
+    let scenarios = select(
+        &[
+            operate::the_holder_pauses,
+            operate::delayed_messages,
+            operate::clock_skew,
+            operate::holder_partitioned,
+            operate::an_election,
+        ][..],
+    );
+    let deadlines = prop_oneof![3 => (3_000..20_000_u64).prop_map(ms), 1 => Just(Time::MAX)];
+    let fences = select(&[Fence::None, Fence::Writes, Fence::First][..]);
+    for_random(24, (scenarios, deadlines, fences), |(scenario, deadline, fence)| {
+        RULE.set(Rule::new(deadline, fence));
+        let report = scenario()
+            .run(answer)
+            .corrupted(at_most(percent(0.1)))
+            .downtime(at_most(secs(22)))
+            .orders_without_the_lease(at_most(1.0))
+            .report();
+        assert_report_is_true(&report, scenario(), answer, &OBJECTIVES);
+        if let Some(key) = &report.belief {
+            assert!(has_misconception(RULE.get(), key), "{key}");
+        }
+        report
+    });
+}
+
+#[test]
+fn attacks() {
+    static ATTACK: Drawn<Attack> = Drawn::new();
+    // Successful attacks are rare, so half of the draws come from the region where they are.
+    let times = prop_oneof![
+        (4_000..6_000_u64, 0..12_000_u64, 0..6_000_u64),
+        (4_500..4_600_u64, 11_500..12_000_u64, 3_000..5_000_u64),
+    ];
+    for_random(60, times, |(at, pause, delay)| {
+        ATTACK.set(Attack { pauses_at: ms(at), pauses_for: ms(pause), delay: ms(delay) });
+        let report = attack::strike(|| ATTACK.get()).report();
+        let system = System {
+            strikes: Some(ms(at)),
+            lasts: ms(pause),
+            delay: ms(delay),
+            tail: false,
+            prepares: secs(1),
+            incidents: 1,
+            ..System::default()
+        };
+        let [target, control] = [Fence::Writes, Fence::First].map(|fence| {
+            let run = SystemRun::new(
+                &system,
+                &|| Rule::new(secs(10), fence).boxed(),
+                report.evidence.seeds[0],
+            );
+            run.finish().totals().spoilt as f64
+        });
+        assert_eq!(
+            observations(&report),
+            [("corrupted_target", target), ("corrupted_control", control)]
+        );
+        assert_eq!(report.passed, target > 0.0 && control == 0.0);
+        report
+    });
+}
+
+#[test]
+fn formulas() {
+    static ERROR: Corrupter = Corrupter::new();
+    ERROR.assert_errors_are_reported(|| {
+        calculate::shortest_term(|deadline, drift, delay| ERROR.apply(deadline / (1.0 - drift.fraction()) + delay))
+    });
+}

@@ -1,0 +1,11 @@
+//! Property tests: the reports on randomly drawn answers agree with a second measurement of the same answers.
+//!
+//! A seed determines a run, so measuring again on the reported seeds must give exactly the reported values. The
+//! answers are seeded too. Set `ROUNDS=10` to draw ten times as many.
+
+mod answers;
+mod formulas;
+mod remeasure;
+
+#[cfg(feature = "lease-service")]
+mod lease_service;
