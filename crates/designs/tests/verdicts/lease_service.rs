@@ -7,6 +7,7 @@ use designs::lease_service::policy::{Answer, Fence, Rule};
 use designs::lease_service::system::{System, SystemRun};
 use designs::lease_service::trial::Measured;
 use designs::lease_service::{Attack, Time, at_most, attack, calculate, ms, operate, percent, secs};
+use judge::Bound;
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -14,19 +15,19 @@ const OBJECTIVES: [Expected<Measured>; 3] = [
     Expected {
         key: "corrupted",
         unit: "%",
-        bound: judge::Bound::AtMost(0.1),
+        bound: Bound::AtMost(0.1),
         measure: |e| 100.0 * (e.totals.spoilt as f64 / e.totals.incidents as f64),
     },
     Expected {
         key: "downtime",
         unit: "s",
-        bound: judge::Bound::AtMost(22.0),
+        bound: Bound::AtMost(22.0),
         measure: |e| (e.totals.idle / e.totals.incidents).as_secs(),
     },
     Expected {
         key: "orders_without_the_lease",
         unit: "",
-        bound: judge::Bound::AtMost(1.0),
+        bound: Bound::AtMost(1.0),
         measure: |e| e.totals.orders as f64 / e.totals.incidents as f64,
     },
 ];
@@ -61,7 +62,7 @@ fn policies() {
     );
     let deadlines = prop_oneof![3 => (3_000..20_000_u64).prop_map(ms), 1 => Just(Time::MAX)];
     let fences = select(&[Fence::None, Fence::Writes, Fence::First][..]);
-    for_random(24, (scenarios, deadlines, fences), |(scenario, deadline, fence)| {
+    for_random(48, (scenarios, deadlines, fences), |(scenario, deadline, fence)| {
         RULE.set(Rule::new(deadline, fence));
         let report = scenario()
             .run(answer)
@@ -73,6 +74,26 @@ fn policies() {
         if let Some(key) = &report.belief {
             assert!(has_misconception(RULE.get(), key), "{key}");
         }
+        report
+    });
+}
+
+/// With the limit this near the value, some runs meet it and others miss it, and the tolerance decides the outcome.
+#[test]
+fn close_calls() {
+    let answer = || -> Answer { Rule::new(secs(10), Fence::First).boxed() };
+    let judge = |limit| {
+        operate::the_holder_pauses()
+            .run(answer)
+            .downtime(at_most(limit))
+            .report()
+    };
+    let downtime = judge(Time::ZERO).objectives[0].value;
+    for_random(6, 0.94..1.04, |factor| {
+        let limit = secs(1).scale(downtime * factor);
+        let report = judge(limit);
+        let objective = Expected { bound: at_most(limit.as_secs()), ..OBJECTIVES[1] };
+        assert_report_is_true(&report, operate::the_holder_pauses(), answer, &[objective]);
         report
     });
 }
