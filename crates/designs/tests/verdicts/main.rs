@@ -7,5 +7,15 @@ mod answers;
 mod formulas;
 mod remeasure;
 
+#[cfg(feature = "fan-out-search")]
+mod fan_out_search;
 #[cfg(feature = "lease-service")]
 mod lease_service;
+#[cfg(feature = "look-aside-cache")]
+mod look_aside_cache;
+#[cfg(feature = "region-loss")]
+mod region_loss;
+#[cfg(feature = "replicated-log")]
+mod replicated_log;
+#[cfg(feature = "retry-storm")]
+mod retry_storm;
