@@ -30,9 +30,15 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 ///
 /// A hung thread cannot be killed, so it is detached and ends with the test process.
 ///
+/// WebAssembly has no threads, clock or unwinding, so there `work` is called directly: a panic traps, and the host must
+/// enforce the timeout.
+///
 /// # Errors
 /// The code is unimplemented, panicked or timed out.
 pub fn run<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Fault> {
+    if cfg!(target_arch = "wasm32") {
+        return Ok(work());
+    }
     within(Duration::from_secs(TIMEOUT_S), work)
 }
 

@@ -37,6 +37,7 @@
 mod aliases;
 pub mod attack;
 pub mod calibration;
+pub mod capture;
 pub mod claim;
 pub mod formula;
 pub mod guard;

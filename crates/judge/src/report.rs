@@ -174,6 +174,9 @@ impl Report {
     /// Fails the test if the answer did not pass, with the report as the panic message.
     #[track_caller]
     pub fn assert_passes(self) {
+        if crate::capture::record(&self, self.passed) {
+            return;
+        }
         if let Some(folder) = std::env::var_os("DSR_VERDICTS") {
             let file = Path::new(&folder).join(format!("{}.{}.json", self.step, self.test));
             let text = serde_json::to_string(&self).expect("a report can be serialised");

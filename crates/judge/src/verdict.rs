@@ -115,8 +115,11 @@ pub struct TestId {
 pub type Place = TestId;
 
 impl TestId {
-    /// Identifies the test that called a `#[track_caller]` function.
+    /// Identifies the test that called a `#[track_caller]` function, or the one being [captured](crate::capture).
     pub fn of(caller: &Location<'_>) -> TestId {
+        if let Some(test) = crate::capture::current_test() {
+            return test;
+        }
         let step = Path::new(caller.file())
             .file_stem()
             .map_or_else(String::new, |s| s.to_string_lossy().into_owned());
