@@ -1,7 +1,7 @@
 //! The C ABI that passes strings through WebAssembly linear memory.
 //!
 //! The caller writes a request into a buffer from [`alloc`], passes it to [`call`], reads the length-prefixed UTF-8
-//! response, and frees both buffers with [`release`].
+//! response, and frees both buffers with [`release`]. `step-runner` also compiles this file, with its own `handle`.
 #![allow(unsafe_code)]
 
 use std::alloc::{Layout, alloc as allocate, dealloc, handle_alloc_error};

@@ -1,0 +1,59 @@
+//! The exercises' tests as functions that return verdicts, natively and in WebAssembly.
+//!
+//! The files in `exercises/NN-slug/tests/` are the only definition of a step's scenarios and limits. The build script
+//! compiles them against a set of answers, and each test becomes a [`Check`]. The worksheet step is left out, because
+//! its test reads a file.
+//!
+//! The answers are the reference solutions, so a course copy has no checks. To choose others, set `STEP_RUNNER_ANSWERS`
+//! at build time to a comma-separated list of paths relative to `solutions/`:
+//!
+//! | entry | answers |
+//! |---|---|
+//! | `04-retry-storm` | the design's reference solution, named `solution` |
+//! | `04-retry-storm/misconceptions/step4_operate/NAME.rs` | a wrong answer, named `NAME` |
+//! | `04-retry-storm/styles/step4_operate/NAME.rs` | an alternative solution, named `NAME` |
+//!
+//! Add `--no-default-features --features designs/retry-storm` to compile only that design.
+
+// Sharing the labs' ABI keeps `unsafe` in one file, and lets the same JavaScript call both kinds of module.
+#[cfg(target_arch = "wasm32")]
+#[path = "../../labs/src/abi.rs"]
+pub mod abi;
+mod protocol;
+
+pub use protocol::handle;
+
+use judge::verdict::TestId;
+use serde::Serialize;
+
+include!(concat!(env!("OUT_DIR"), "/checks.rs"));
+
+/// One test of a step, compiled against one answer.
+#[derive(Debug, Serialize)]
+pub struct Check {
+    /// The design's folder: `04-retry-storm`.
+    pub design: &'static str,
+    /// The step: `step4_operate`.
+    pub step: &'static str,
+    /// `solution`, or the name of a stored answer.
+    pub answer: &'static str,
+    /// The name of the test function.
+    pub test: &'static str,
+    #[serde(skip)]
+    body: fn(),
+}
+
+impl Check {
+    /// Runs the test and returns its verdict as JSON, whether it passes or not. Returns `None` if the test never calls
+    /// `assert_passes`.
+    ///
+    /// In WebAssembly, an answer that panics traps and one that loops never returns: see [`judge::guard::run`].
+    pub fn run(&self) -> Option<String> {
+        judge::capture::verdict_of(TestId { step: self.step.into(), test: self.test.into() }, self.body)
+    }
+}
+
+/// Every check in this build. Each answer's checks are in the order of the test file.
+pub fn checks() -> impl Iterator<Item = &'static Check> {
+    BY_ANSWER.iter().copied().flatten()
+}
