@@ -92,8 +92,8 @@ fn build(root: &Path, modules: &Modules, out: &Path) -> Result<()> {
     }
     let (mut built, mut oversized) = (Vec::new(), Vec::new());
     for (name, feature) in modules {
-        output(build_command(root)?.args(["--no-default-features", "--features", feature]))?;
-        let wasm = fs::read(target_dir(root).join(TARGET).join("wasm/labs.wasm")).context("cannot read labs.wasm")?;
+        output(build_command(root, "labs")?.args(["--no-default-features", "--features", feature]))?;
+        let wasm = fs::read(built_module(root, "labs")).context("cannot read labs.wasm")?;
         let (size, budget) = (download_kib(&wasm), budget_kib(name));
         println!(
             "{name}.wasm: {} KiB, about {size} KiB to download (budget {budget} KiB)",
@@ -194,11 +194,11 @@ fn write_modules(out: &Path, modules: Vec<Built>) -> std::io::Result<()> {
 }
 
 /// Uses the current toolchain if it has the WebAssembly target, or else Debian's with `std` built from source.
-fn build_command(root: &Path) -> Result<Command> {
+pub(crate) fn build_command(root: &Path, package: &str) -> Result<Command> {
     let sysroot_of =
         |rustc| output(Command::new(rustc).args(["--print", "sysroot"]).current_dir(root)).map(PathBuf::from);
     let mut build = wasm_cargo(root, "build");
-    build.args(["--locked", "--package", "labs", "--lib"]);
+    build.args(["--locked", "--package", package, "--lib"]);
     let mut sysroot = sysroot_of("rustc")?;
     if !sysroot.join("lib/rustlib").join(TARGET).is_dir() {
         ensure!(
@@ -231,6 +231,11 @@ fn build_command(root: &Path) -> Result<Command> {
     Ok(build)
 }
 
+/// Where [`build_command`] leaves a library's module.
+pub(crate) fn built_module(root: &Path, library: &str) -> PathBuf {
+    target_dir(root).join(TARGET).join(format!("wasm/{library}.wasm"))
+}
+
 fn target_dir(root: &Path) -> PathBuf {
     root.join("target/labs-build")
 }
@@ -250,7 +255,7 @@ fn cargo(root: &Path) -> Command {
 }
 
 /// Runs a command and returns its trimmed standard output.
-fn output(command: &mut Command) -> Result<String> {
+pub(crate) fn output(command: &mut Command) -> Result<String> {
     let output = command
         .stderr(Stdio::inherit())
         .output()

@@ -13,6 +13,7 @@ mod platforms;
 pub(crate) mod sandbox;
 mod scheduler;
 mod server;
+mod step_runner;
 mod template;
 mod testing;
 

@@ -1,7 +1,7 @@
 //! The steps of the CI and nightly suites, in the order they are started. `docs/testing.md` describes them.
 
 use super::scheduler::Step;
-use super::{book, exercises, folder, install, lint, platforms, template, testing};
+use super::{book, exercises, folder, install, lint, platforms, step_runner, template, testing};
 use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
 use xshell::{Shell, cmd};
@@ -72,6 +72,10 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("exercises/released", |sh| released_answers::check(sh, &[])).after(&["test/build"]),
         cargo("test/slow", "test --locked --no-fail-fast --tests -- --ignored").after(&["test/build"]),
         Step::new("lint/docs", lint::rustdoc),
+        // `labs/build` cleans this step's target directory, and the tests need `step-runner` with its default answers.
+        Step::new("labs/verdicts", |sh| step_runner::parity(sh, &SAMPLE_DESIGNS))
+            .after(&["labs/build"])
+            .apart_from(&["test"]),
     ];
     steps.extend(SAMPLE_DESIGNS.map(verify_design));
     steps.extend(browser_steps(sh, &SAMPLE_DESIGNS)?);
