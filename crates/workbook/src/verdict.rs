@@ -340,7 +340,7 @@ mod tests {
         let output = "thread '<unnamed>' panicked at x/src/step4_operate.rs:5:1:\nno\n\
             thread '<unnamed>' panicked at x/src/step4_operate.rs:9:1:\nno budget\n\
             thread '<unnamed>' panicked at x/src/step4_operate.rs:12:1:\nnot yet implemented: backoff\n";
-        let id = judge::verdict::Place { step: "step4_operate".into(), test: "zeta".into() };
+        let id = judge::verdict::TestId { step: "step4_operate".into(), test: "zeta".into() };
         for (fault, line) in [
             (Fault::Panic("no budget".into()), 9),
             (Fault::Todo("backoff".into()), 12),
