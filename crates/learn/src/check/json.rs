@@ -11,8 +11,8 @@
 //! - `tries`: recorded attempts, including this one.
 //! - `note`: why the tests did not run, or empty.
 //! - `verdict`: `null`, or the first failure's `test`, `kind`, `belief` (a misconception's key, or `null`), `observed`,
-//!   `assumes`, `instead`, `ask` and `replay`, and the data behind them: `scenario`, `objectives`, `runs`, `evidence` and
-//!   `failed_part`, as in [`judge::Report`].
+//!   `assumes`, `instead`, `ask` and `replay`, and the data behind them: `scenario`, `objectives`, `runs`, `evidence`
+//!   and `failed_part`, as in [`judge::Report`].
 
 use super::{State, StepResult};
 use anyhow::{Context, Result};
