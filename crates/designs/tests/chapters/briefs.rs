@@ -1,4 +1,4 @@
-//! What a brief gives is what is simulated.
+//! The values that a brief gives are the ones that are simulated.
 
 use crate::givens;
 use designs::{Design, lease_service, region_loss, replicated_log};
@@ -11,7 +11,7 @@ fn gives(design: &Design, simulated: &[(&str, f64)]) {
 }
 
 #[test]
-fn the_leases() {
+fn the_lease_service_matches_its_brief() {
     let s = lease_service::system::System::default();
     let round = lease_service::system::ROUND;
     let seconds = [("term", s.term), ("asks", s.asks), ("pause", s.lasts)].map(|(key, time)| (key, time.as_secs()));
@@ -20,7 +20,7 @@ fn the_leases() {
 }
 
 #[test]
-fn the_log() {
+fn the_replicated_log_matches_its_brief() {
     let s = replicated_log::system::System::default();
     let flush = replicated_log::system::FLUSH_EVERY;
     let times = [
@@ -40,7 +40,7 @@ fn the_log() {
 }
 
 #[test]
-fn the_regions() {
+fn the_regions_match_their_brief() {
     let s = region_loss::system::System::default();
     let times = [("warms", s.warms), ("decides", s.decides), ("starts", s.starts)];
     gives(

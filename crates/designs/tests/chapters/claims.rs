@@ -1,4 +1,4 @@
-//! A claim's verdict says what it rests on and where its situation is to be seen, and never the number.
+//! A claim's verdict gives its basis and says how to reproduce its scenario, but never reveals the measured value.
 
 use designs::coast_to_coast_failover as failover;
 use designs::data_rollout as rollout;
@@ -10,14 +10,14 @@ use designs::retry_storm as retries;
 use judge::{Kind, Verdict, percent};
 use sim::{Time, ms, secs};
 
-/// The claim misses, its verdict shows these knobs, and the lab can be turned to them.
+/// Asserts that the claim fails, and that its verdict offers these lab settings, which the lab accepts.
 fn shows(verdict: &Verdict, lab: &dyn Lab, number: &str, knobs: &str) {
     is_seen_by(verdict, &format!("cargo learn lab {number} {knobs}"));
     let pairs = knobs.split(' ').map(|k| k.split_once('=').unwrap());
     assert!(read_knobs(lab, pairs).is_ok(), "{knobs}");
 }
 
-/// The claim misses, and its verdict names this command and no number.
+/// Asserts that the claim fails, and that its verdict gives this command but not the measured value.
 fn is_seen_by(verdict: &Verdict, wanted: &str) {
     assert_eq!(verdict.kind, Kind::Claim, "{verdict}");
     assert!(verdict.observed.contains("are pooled over"), "{}", verdict.observed);
@@ -30,7 +30,7 @@ fn is_seen_by(verdict: &Verdict, wanted: &str) {
     assert_eq!(verdict.measured, []);
 }
 
-/// The claim misses, and its verdict names the test whose replay shows the situation with the learner's policy.
+/// Asserts that the claim fails, and that its verdict points to this test's replay.
 fn is_replayed_by(verdict: &Verdict, test: &str) {
     assert_eq!(verdict.kind, Kind::Claim, "{verdict}");
     assert!(
@@ -41,7 +41,7 @@ fn is_replayed_by(verdict: &Verdict, test: &str) {
 }
 
 #[test]
-fn search_in_its_storm() {
+fn search_claims_point_to_their_scenarios() {
     let verdict = search::operate::claim_of(
         || Box::new(search::rules::NeverHedge),
         || search::Claim {
@@ -58,7 +58,7 @@ fn search_in_its_storm() {
 }
 
 #[test]
-fn retries_while_errors_persist() {
+fn retry_claims_point_to_their_scenarios() {
     let verdict = retries::operate::claim_of(
         || Box::new(retries::rules::NeverRetry),
         || retries::Claim {
@@ -75,7 +75,7 @@ fn retries_while_errors_persist() {
 }
 
 #[test]
-fn a_failover_in_its_cut() {
+fn failover_claims_point_to_their_scenarios() {
     let verdict = failover::operate::claim_of(
         || {
             let wait = Time::MAX;
@@ -98,7 +98,7 @@ fn a_failover_in_its_cut() {
 }
 
 #[test]
-fn the_checkouts_users_wait_as_long_in_the_lab() {
+fn the_checkouts_lab_settings_include_its_deadline() {
     let verdict = retries::choose::claim_of(|| {
         let settings =
             retries::Settings { queue: 250, time_out: secs(1), tries: 1, retry_limit: percent(10), calls: 1 };
@@ -122,7 +122,7 @@ fn the_checkouts_users_wait_as_long_in_the_lab() {
 }
 
 #[test]
-fn a_rollout_of_rows_that_wear_machines_out() {
+fn rollout_claims_point_to_their_scenarios() {
     let verdict = rollout::operate::claim_of(
         || Box::new(rollout::rules::AlwaysOn),
         || rollout::Claim {
@@ -142,7 +142,7 @@ fn a_rollout_of_rows_that_wear_machines_out() {
 }
 
 #[test]
-fn a_fleet_of_which_some_are_slow() {
+fn load_balancer_claims_point_to_their_scenarios() {
     let verdict = door::operate::claim_of(
         || Box::new(door::rules::AllAlike),
         || door::Claim {
@@ -162,7 +162,7 @@ fn a_fleet_of_which_some_are_slow() {
 }
 
 #[test]
-fn baskets_and_what_they_wait_for() {
+fn quorum_store_claims_point_to_their_scenarios() {
     let plan = || {
         let settings = store::Settings { copies: 3, read: 2, write: 1, repair: store::Repair::Never };
         store::Plan {

@@ -1,4 +1,4 @@
-//! Every manifest is whole, and everything derived from it agrees with it.
+//! Every manifest is complete, and everything derived from it agrees with it.
 
 use design_schema::manifest::{StepKind, ever};
 use designs::DESIGNS;
@@ -47,7 +47,7 @@ fn day_blocks_and_study_minutes_add_up() {
 
 #[test]
 #[ignore = "slow: simulates every design"]
-fn every_question_is_answered_by_a_fact_that_can_be_asked_for() {
+fn every_question_has_an_answering_fact() {
     for design in DESIGNS {
         let m = design.manifest().unwrap();
         let facts: Vec<Fact> = (design.facts)();
@@ -94,7 +94,7 @@ fn worksheets_ask_the_manifests_questions_in_the_manifests_words() {
                     q.id,
                     q.text
                 );
-                // A mechanism read before the commit is half of the answer: the verdict names them afterwards.
+                // Listing the mechanisms before the commit would give away half of the answer.
                 for x in &q.mechanisms {
                     assert!(
                         !running.contains(&x.text.to_lowercase()),
@@ -151,14 +151,14 @@ fn the_simulators_crates_are_optimised_in_every_profile() {
 }
 
 #[test]
-fn hints_for_a_prediction_are_no_formulas() {
-    // They help to estimate and to find mechanisms. The formulas are what the next step asks to be written.
+fn prediction_hints_contain_no_formulas() {
+    // The next step asks the learner to write the formulas.
     for design in DESIGNS {
         let m = design.manifest().unwrap();
         let predict = m.steps.iter().find(|s| s.kind == StepKind::Predict);
         for hint in predict.iter().flat_map(|s| &s.hints) {
             let signs: Vec<char> = hint.chars().filter(|c| "×÷^=*/−+".contains(*c)).collect();
-            // A unit may have a stroke: MB/s.
+            // A unit may contain a slash: MB/s.
             assert!(
                 signs.iter().all(|c| *c == '/') && !hint.contains(" / "),
                 "{}: {hint:?} has the signs {signs:?}",

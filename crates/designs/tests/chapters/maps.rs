@@ -1,10 +1,10 @@
-//! What a lab's map over two knobs opens with, and how its knobs speak, in every design.
+//! Every lab's heat map has useful initial axes and readable labels.
 
 use designs::DESIGNS;
 use designs::lab::{Fact, Knob, Lab, MAX_GRID_SIZE, SEED, read_knobs};
 use std::collections::BTreeSet;
 
-/// The facts of a whole run with one knob turned.
+/// The facts of a complete run with one knob changed.
 fn facts(lab: &dyn Lab, knob: &Knob, value: f64) -> Vec<Fact> {
     let text = format!("{value:.6}");
     let values = read_knobs(lab, [(knob.name, text.as_str())]).expect("a value of the knob");
@@ -15,7 +15,7 @@ fn facts(lab: &dyn Lab, knob: &Knob, value: f64) -> Vec<Fact> {
 
 #[test]
 #[ignore = "slow: simulates every design"]
-fn the_result_that_a_map_opens_with_depends_on_both_of_its_knobs() {
+fn the_initial_result_depends_on_both_axes() {
     for design in DESIGNS {
         let lab: &dyn Lab = design.lab;
         let map = lab.map();
@@ -42,7 +42,7 @@ fn the_result_that_a_map_opens_with_depends_on_both_of_its_knobs() {
 }
 
 #[test]
-fn every_value_of_every_knob_is_said_in_words_of_its_own() {
+fn every_knob_value_has_a_distinct_phrase() {
     for design in DESIGNS {
         for knob in design.lab.knobs() {
             let grid = knob.grid(MAX_GRID_SIZE.0);
@@ -60,11 +60,11 @@ fn every_value_of_every_knob_is_said_in_words_of_its_own() {
     }
 }
 
-/// What fits a menu at 360 pixels.
+/// The longest label that fits in a menu at 360 px.
 const SHORT: usize = 37;
 
 #[test]
-fn every_result_has_a_place_and_a_name_that_fits_a_menu() {
+fn every_fact_has_a_table_row_and_a_label_that_fits() {
     for design in DESIGNS {
         let lab: &dyn Lab = design.lab;
         for (knobs, seed) in [(vec![], SEED), (lab.knobs().iter().map(|k| k.min).collect(), 1)] {
