@@ -2,7 +2,6 @@
 
 mod metric;
 mod samples;
-mod unit;
 
 use crate::experiment::{Evidence, Experiment, ScenarioSpec, configured};
 use crate::replay::{self, Replay};

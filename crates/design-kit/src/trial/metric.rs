@@ -1,7 +1,6 @@
 //! The quantities that a test can set limits on.
 
 use super::Assessment;
-use super::unit::unit_of;
 use crate::experiment::{Evidence, Experiment};
 use judge::Bound;
 use judge::trial::Objective;
@@ -16,6 +15,8 @@ pub struct Metric<M: Experiment, T> {
     pub measure: fn(&Evidence<M>) -> T,
     /// Converts a value to a number, for statistics and for `reached.toml`.
     pub to_number: fn(T) -> f64,
+    /// The unit of that number: `ms`, `%`, or empty for a count or ratio.
+    pub unit: &'static str,
     /// Formats a value with its unit. It is given the limit so that it can add digits to tell the two apart.
     pub format: fn(value: T, limit: T) -> String,
     /// The words that follow the value: "of requests failed".
@@ -57,12 +58,9 @@ impl<M: Experiment, T: PartialOrd + Copy + Send + Sync> Requirement<M> for Limit
     }
 
     fn check(&self, assessment: Assessment<M>) -> Assessment<M> {
-        let Metric { objective, measure, to_number, format, phrase } = self.metric;
+        let Metric { objective, measure, to_number, unit, format, phrase } = self.metric;
         let format = |value| format(value, self.bound.limit());
         let assessment = assessment.look(objective, self.bound, measure, to_number, format, phrase);
-        match unit_of(*to_number) {
-            Some(unit) => assessment.in_unit(unit),
-            None => assessment,
-        }
+        assessment.in_unit(unit)
     }
 }

@@ -229,6 +229,7 @@ pub(crate) static PRICE: Metric<Totals, Dollars> = Metric {
     },
     measure: price,
     to_number: |value| value.0,
+    unit: "$",
     format: |value, _| value.to_string(),
     phrase: "total price",
 };
@@ -243,6 +244,7 @@ pub(crate) static READABLE: Metric<Totals, Percent> = Metric {
     },
     measure: |e| Percent::of(e.readable()),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of reads succeeded",
 };
@@ -257,6 +259,7 @@ pub(crate) static PHOTOS_LEFT: Metric<Totals, Percent> = Metric {
     },
     measure: |e| Percent::of(pod(e).world.left(&pod(e).choice, pod(e).lost)),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of photos survived",
 };
@@ -271,6 +274,7 @@ pub(crate) static READS_P99: Metric<Totals, Time> = Metric {
     },
     measure: reads_p99,
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| time(value),
     phrase: "p99 read latency",
 };

@@ -284,6 +284,7 @@ pub(crate) static EXTRA_REQUESTS: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.last_phase().extra()),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "extra requests",
 };
@@ -298,6 +299,7 @@ pub(crate) static P99_LATENCY: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.last_phase().users.quantile(0.99),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| format_time(value),
     phrase: "p99 latency",
 };
@@ -312,6 +314,7 @@ pub(crate) static COMPLETE_RESPONSES: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.last_phase().complete_share()),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of responses were complete",
 };

@@ -219,6 +219,7 @@ pub(crate) static ERROR_RATE: Metric<Measured, Percent> = Metric {
     },
     measure: |e| e.failed(),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, limit| distinct_from_limit(value, limit, format_percent, 4),
     phrase: "of requests failed",
 };
@@ -233,6 +234,7 @@ pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
     },
     measure: |e| e.served(),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, limit| distinct_from_limit(value, limit, format_percent, 4),
     phrase: "of requests succeeded",
 };
@@ -247,6 +249,7 @@ pub(crate) static LATENCY_P99: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.totals.users.quantile(0.99),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| format_time(value),
     phrase: "p99 latency",
 };

@@ -300,6 +300,7 @@ pub(crate) static LATENCY_P99: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.totals.users.quantile(0.99),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| format_time(value),
     phrase: "p99 latency",
 };
@@ -314,6 +315,7 @@ pub(crate) static RETRY_RATE: Metric<Measured, Percent> = Metric {
     },
     measure: retry_rate,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "retry rate",
 };
@@ -328,6 +330,7 @@ pub(crate) static PEAK_AMPLIFICATION: Metric<Measured, f64> = Metric {
     },
     measure: peak_amplification,
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.2}"),
     phrase: "attempts per incoming request at the peak (including retries of earlier requests)",
 };
@@ -342,6 +345,7 @@ pub(crate) static RECOVERY_TIME: Metric<Measured, Time> = Metric {
     },
     measure: recovery_time,
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| format_time(value),
     phrase: "to recover",
 };
@@ -356,6 +360,7 @@ pub(crate) static HEALTHY_REQUESTS_REJECTED: Metric<Measured, Percent> = Metric 
     },
     measure: |e| Percent::of(ratio(counts(e).good_held_back, counts(e).good)),
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of requests for healthy shards were rejected locally",
 };
@@ -370,6 +375,7 @@ pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
     },
     measure: success_rate,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of requests succeeded",
 };

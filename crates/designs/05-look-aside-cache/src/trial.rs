@@ -197,6 +197,7 @@ pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
     },
     measure: success_rate,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of requests succeeded",
 };
@@ -211,6 +212,7 @@ pub(crate) static RECOVERY_TIME: Metric<Measured, Time> = Metric {
     },
     measure: recovery_time,
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| format_time(value),
     phrase: "to recover",
 };
@@ -225,6 +227,7 @@ pub(crate) static STALE_RESPONSES: Metric<Measured, Percent> = Metric {
     },
     measure: stale_responses,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of responses were more than 10 s stale",
 };
@@ -239,6 +242,7 @@ pub(crate) static QUERIES: Metric<Measured, f64> = Metric {
     },
     measure: queries_per_100,
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.1}"),
     phrase: "queries per 100 requests",
 };

@@ -128,6 +128,7 @@ pub(crate) static NOTIFICATIONS_ON_TIME: Metric<Measured, Percent> = Metric {
     },
     measure: notifications_on_time,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of notifications were on time",
 };
@@ -142,6 +143,7 @@ pub(crate) static INVOICES_WITHIN_SLO: Metric<Measured, Percent> = Metric {
     },
     measure: invoices_within_slo,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of invoices were sent within 2 hours",
 };
@@ -156,6 +158,7 @@ pub(crate) static DISCARDED_EARLY: Metric<Measured, Percent> = Metric {
     },
     measure: discarded_early,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of notifications were discarded early",
 };
@@ -170,6 +173,7 @@ pub(crate) static WASTED_WORK: Metric<Measured, Percent> = Metric {
     },
     measure: wasted_work,
     to_number: |value| value.0,
+    unit: "%",
     format: percentage_near_limit,
     phrase: "of the work was wasted",
 };

@@ -285,6 +285,7 @@ pub(crate) static DOWNTIME: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.outcome.down(),
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| seconds(value),
     phrase: "of write downtime",
 };
@@ -299,6 +300,7 @@ pub(crate) static STRANDED: Metric<Measured, u32> = Metric {
     },
     measure: |e| e.outcome.stranded_each().round() as u32,
     to_number: f64::from,
+    unit: "",
     format: |n, _| writes(f64::from(n)),
     phrase: "stranded",
 };
@@ -319,6 +321,7 @@ pub(crate) static BOTH_COASTS: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.outcome.both,
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| seconds(value),
     phrase: "of writes on both coasts at once",
 };
@@ -333,6 +336,7 @@ pub(crate) static FREEZES: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.outcome.freezes_each(),
     to_number: |n| n,
+    unit: "",
     format: |n, _| format!("{n:.1}"),
     phrase: "freezes per run",
 };
@@ -347,6 +351,7 @@ pub(crate) static PROMOTIONS: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.outcome.promotions_each(),
     to_number: |n| n,
+    unit: "",
     format: |n, _| format!("{n:.1}"),
     phrase: "promotions per run",
 };
@@ -361,6 +366,7 @@ pub(crate) static REPAIR: Metric<Measured, Hours> = Metric {
     },
     measure: |e| Hours(e.outcome.repair()),
     to_number: |h| h.0,
+    unit: "h",
     format: |h, _| hours_of(h.0),
     phrase: "of repair",
 };
@@ -375,6 +381,7 @@ pub(crate) static PAGE_LATENCY: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.outcome.page(true).unwrap_or(Time::MAX),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| latency(value),
     phrase: "page latency at the end of the run",
 };

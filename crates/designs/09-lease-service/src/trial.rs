@@ -159,6 +159,7 @@ pub(crate) static CORRUPTED: Metric<Measured, Percent> = Metric {
     },
     measure: corrupted,
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of incidents corrupted the list",
 };
@@ -173,6 +174,7 @@ pub(crate) static DOWNTIME: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.totals.idle_each(),
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| format_time(value),
     phrase: "of downtime per incident",
 };
@@ -188,6 +190,7 @@ pub(crate) static ORDERS_WITHOUT_LEASE: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.orders_each(),
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.1}"),
     phrase: "orders per incident were sent without the lease",
 };

@@ -192,6 +192,7 @@ pub(crate) static LOST: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.each(Fate::Lost),
     to_number: |x| x,
+    unit: "",
     format: |value, _| format_count(value),
     phrase: "acknowledged records lost",
 };
@@ -206,6 +207,7 @@ pub(crate) static TIMED_OUT: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.each(Fate::Refused),
     to_number: |x| x,
+    unit: "",
     format: |value, _| format_count(value),
     phrase: "records timed out",
 };
@@ -220,6 +222,7 @@ pub(crate) static DUPLICATED: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.each(Fate::Doubled),
     to_number: |x| x,
+    unit: "",
     format: |value, _| format_count(value),
     phrase: "records duplicated",
 };
@@ -234,6 +237,7 @@ pub(crate) static REPLICAS: Metric<Measured, f64> = Metric {
     },
     measure: |e| f64::from(settings(e).replicas),
     to_number: |x| x,
+    unit: "",
     format: |value, _| format_count(value),
     phrase: "replicas",
 };
@@ -248,6 +252,7 @@ pub(crate) static MEDIAN: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.totals.times.quantile(0.5),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |t, _| format!("{:.0} ms", t.as_ms()),
     phrase: "median ack latency",
 };

@@ -96,6 +96,7 @@ pub(crate) static SUCCESS_RATE: Metric<Totals, Percent> = Metric {
     },
     measure: |e| Percent::of(e.all().share()),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, limit| distinct_from_limit(value, limit, percentage, 2),
     phrase: "of requests succeeded",
 };
@@ -110,6 +111,7 @@ pub(crate) static THIRD_SHARD_DAYS: Metric<Totals, f64> = Metric {
     },
     measure: |e| course(e).paid(),
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.1}"),
     phrase: "days of paying for a third shard",
 };
@@ -124,6 +126,7 @@ pub(crate) static SHARDS_QUERIED: Metric<Totals, f64> = Metric {
     },
     measure: shards_per_request,
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.1}"),
     phrase: "shards queried per request",
 };

@@ -204,6 +204,7 @@ pub(crate) static HARM: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.harm(),
     to_number: |value| value,
+    unit: "fleet-minutes",
     format: |value, _| format_harm(value),
     phrase: "of harm",
 };
@@ -218,6 +219,7 @@ pub(crate) static MANUAL_REPAIRS: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.by_hand(),
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.0}"),
     phrase: "manual repairs",
 };
@@ -232,6 +234,7 @@ pub(crate) static DATA_FREEZE: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.frozen(),
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| format_time(value),
     phrase: "of data freeze",
 };
@@ -246,6 +249,7 @@ pub(crate) static ROLLOUT_TIME: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.totals.done(e.scenario.system.end),
     to_number: Time::as_secs,
+    unit: "s",
     format: |value, _| format_time(value),
     phrase: "to complete the rollout on average (48 h if it never completes)",
 };
@@ -261,6 +265,7 @@ pub(crate) static GOOD_CHANGES_STOPPED: Metric<Measured, Percent> = Metric {
     },
     measure: |e| e.totals.stopped(),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| format_percent(value),
     phrase: "of rollouts were stopped",
 };

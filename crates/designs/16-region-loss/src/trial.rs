@@ -128,6 +128,7 @@ pub(crate) static HEALTHY_REGION_DOWNTIME: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.harmed(),
     to_number: |value| value,
+    unit: "min",
     format: |value, _| format_minutes(value),
     phrase: "of downtime for users in the healthy regions",
 };
@@ -142,6 +143,7 @@ pub(crate) static MINUTES_LOST: Metric<Measured, f64> = Metric {
     },
     measure: |e| e.totals.lost(),
     to_number: |value| value,
+    unit: "",
     format: |value, _| format!("{value:.1}"),
     phrase: "service-minutes lost",
 };
@@ -156,6 +158,7 @@ pub(crate) static NEW_MACHINES: Metric<Measured, Percent> = Metric {
     },
     measure: |e| e.totals.paid(),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "more machines on average",
 };

@@ -167,6 +167,7 @@ pub(crate) static BILL: Metric<Totals, Percent> = Metric {
     },
     measure: relative_bill,
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of proposal B's original bill was needed",
 };
@@ -181,6 +182,7 @@ pub(crate) static VISIBILITY_LAG: Metric<Totals, Time> = Metric {
     },
     measure: |e| e.ages.quantile(0.99),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| format_time(value),
     phrase: "p99 visibility lag",
 };
@@ -195,6 +197,7 @@ pub(crate) static READ_SUCCESS_RATE: Metric<Totals, Percent> = Metric {
     },
     measure: |e| Percent::of(e.answered()),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of reads succeeded",
 };
@@ -209,6 +212,7 @@ pub(crate) static ACKNOWLEDGED: Metric<Totals, Percent> = Metric {
     },
     measure: |e| Percent::of(e.acknowledged()),
     to_number: |value| value.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of scans were acknowledged",
 };
@@ -223,6 +227,7 @@ pub(crate) static READS_P99: Metric<Totals, Time> = Metric {
     },
     measure: |e| e.reads_within(0.99),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| format_time(value),
     phrase: "p99 read latency",
 };

@@ -12,7 +12,7 @@ use proptest::sample::select;
 const OBJECTIVES: [Expected<Measured>; 3] = [
     Expected {
         key: "healthy_region_downtime",
-        unit: "",
+        unit: "min",
         bound: Bound::AtMost(0.5),
         measure: |e| e.totals.harmed(),
     },

@@ -173,6 +173,7 @@ pub(crate) static ITEMS_LOST: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.merged.lost()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of added items were lost",
 };
@@ -187,6 +188,7 @@ pub(crate) static ITEMS_RESURRECTED: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.merged.came_back()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of removed items were resurrected",
 };
@@ -201,6 +203,7 @@ pub(crate) static OUT_OF_DATE: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.merged.behind()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of replicas were out of date at the end",
 };
@@ -215,6 +218,7 @@ pub(crate) static REPAIRS: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.merged.repairs()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "repair rate (repairs per 100 reads)",
 };

@@ -205,6 +205,7 @@ pub(crate) static WRITE_LATENCY: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.write_times.quantile(0.999),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| latency(value),
     phrase: "p99.9 write latency",
 };
@@ -219,6 +220,7 @@ pub(crate) static READ_LATENCY: Metric<Measured, Time> = Metric {
     },
     measure: |e| e.read_times.quantile(0.999),
     to_number: Time::as_ms,
+    unit: "ms",
     format: |value, _| latency(value),
     phrase: "p99.9 read latency",
 };
@@ -233,6 +235,7 @@ pub(crate) static STALE_READS: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.stale()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of reads were stale",
 };
@@ -247,6 +250,7 @@ pub(crate) static WRITE_SUCCESS: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.written()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of writes succeeded",
 };
@@ -261,6 +265,7 @@ pub(crate) static READ_SUCCESS: Metric<Measured, Percent> = Metric {
     },
     measure: |e| Percent::of(e.served()),
     to_number: |p| p.0,
+    unit: "%",
     format: |value, _| percentage(value),
     phrase: "of reads succeeded",
 };
@@ -275,6 +280,7 @@ pub(crate) static STORAGE: Metric<Measured, f64> = Metric {
     },
     measure: storage_gb,
     to_number: |gb| gb,
+    unit: "GB",
     format: |value, _| format_gigabytes(value),
     phrase: "stored",
 };
