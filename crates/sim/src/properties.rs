@@ -112,7 +112,7 @@ impl fmt::Display for Property {
 /// assert_eq!(safe.violated_at(), Some(secs(31)));
 /// assert!(live.holds() && live.since == secs(45));
 /// assert!(shown.holds());
-/// assert_eq!(safe.to_string(), "always \"at most one leader\": missed 1 of 4 looks, first at 31 s");
+/// assert_eq!(safe.to_string(), "always \"at most one leader\": false in 1 of 4 observations, first at 31 s");
 /// assert!(!properties.hold());
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
