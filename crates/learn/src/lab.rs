@@ -33,7 +33,7 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAME", alias = "scene")]
     pub(crate) scenario: Option<String>,
     /// List the parameters and scenarios without running the lab
-    #[arg(long, alias = "knobs", conflicts_with_all = ["knobs", "seed", "anyway", "scenario"])]
+    #[arg(long, alias = "knobs", conflicts_with_all = ["knobs", "seed", "scenario"])]
     pub(crate) parameters: bool,
 }
 

@@ -29,10 +29,10 @@ pub(crate) enum Task {
     Nightly(ci::Args),
     /// Check starters, solutions, misconceptions, alternative solutions, hints and text
     #[command(after_help = "Examples:
-  cargo learn verify
-  cargo learn verify 02 --pools 50
-  cargo learn verify --shard 2/4
-  cargo learn verify 02 --accept-starters")]
+  cargo xtask verify
+  cargo xtask verify 02 --pools 50
+  cargo xtask verify --shard 2/4
+  cargo xtask verify 02 --accept-starters")]
     Verify(VerifyArgs),
     /// Compile the labs to WebAssembly
     #[command(after_help = "Example:\n  cargo xtask labs --out target/labs\n  DSR_LABS_DIR=target/labs cargo book")]
@@ -44,7 +44,7 @@ pub(crate) enum Task {
         all: bool,
     },
     /// Create a design's chapter, exercise, solution and model from a working template
-    #[command(after_help = "Examples:\n  cargo learn new-design 18-job-scheduler")]
+    #[command(after_help = "Examples:\n  cargo xtask new-design 18-job-scheduler")]
     NewDesign {
         /// Design number and slug; neither can be changed later
         #[arg(value_name = "NN-slug")]

@@ -105,6 +105,8 @@ fn results_are_not_shown_before_a_commit() {
         );
     }
     let knobs = fixture.learn(&["lab", "02", "--parameters"]);
+    // A run with `--anyway` suggests adding `--parameters`.
+    assert_eq!(fixture.learn(&["lab", "02", "--anyway", "--parameters"]).out, knobs.out);
     assert_eq!(knobs.code, 0);
     assert!(knobs.out.contains("hedge_after"), "{}", knobs.out);
     assert_eq!(fixture.learn(&["lab", "02", "--knobs"]).out, knobs.out, "an alias");

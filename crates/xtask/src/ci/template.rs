@@ -21,9 +21,9 @@ const EXPECTED_CHANGES: [&str; 9] = [
 const REMAINING_WORK: [&str; 5] = [
     "instructions to the author",
     "a correct answer reaches",
-    "misconceptions; at least 8",
-    "wrong answers outside the catalogue",
-    "alternative solutions; at least 3",
+    "at least 8 misconceptions",
+    "wrong answers that match no misconception",
+    "at least 3 alternative solutions",
 ];
 
 pub(super) fn check(source: &Shell) -> Result<()> {

@@ -46,7 +46,7 @@ fn missing(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Pat
     let mut must = |path: &Path| {
         if !path.is_file() {
             out.push(format!(
-                "{} is missing; for an example, see another design or the output of `cargo learn new-design`",
+                "{} is missing; for an example, see another design or the output of `cargo xtask new-design`",
                 workspace.display_path(path)
             ));
         }

@@ -85,7 +85,7 @@ pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Proble
     let mut least = |have: usize, want: usize, what: &str| {
         if have < want {
             out.push(format!(
-                "solutions/{}/misconceptions: found {have} {what}; at least {want} required, one per file",
+                "solutions/{}/misconceptions: needs at least {want} {what}, one per file, but has {have}",
                 entry.folder
             ));
         }
@@ -94,7 +94,7 @@ pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Proble
     least(
         all.iter().filter(|w| w.is_other()).count(),
         MIN_UNCATALOGUED,
-        "wrong answers outside the catalogue (other_*.rs)",
+        "wrong answers that match no misconception (other_*.rs)",
     );
     for (i, step) in entry
         .manifest
@@ -230,7 +230,9 @@ fn judge(wrong: &WrongAnswer, ran: &Ran, order: &[String]) -> Row {
         if wrong.is_other() {
             for v in failed.iter().filter(|v| v.belief.is_some()) {
                 problems.push(format!(
-                    "{id}: {} diagnoses the misconception {:?}, which this answer does not have; narrow that misconception's signature",
+                    "{id}: {} diagnoses the misconception {:?}, but other_* answers must match none. If this answer \
+                     does not have it, narrow the misconception's signature; otherwise change the answer so that it \
+                     makes a different mistake",
                     v.test,
                     v.belief.as_deref().unwrap_or_default()
                 ));

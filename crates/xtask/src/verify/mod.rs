@@ -64,7 +64,7 @@ impl From<Vec<Problem>> for CheckResult {
     }
 }
 
-/// `cargo learn verify`.
+/// `cargo xtask verify`.
 pub(crate) fn verify(session: &Session, design: Option<usize>, options: &Options) -> Result<Outcome> {
     let shard = Shard::read(options.shard.as_deref())?;
     let mut wrong = 0;
@@ -115,6 +115,9 @@ fn compiled(session: &Session, entry: &Entry, options: &Options, shard: &Shard) 
     let sandbox = sandbox::Sandbox::write(workspace, entry)?;
     // Recording the best values needs only the correct answers.
     let all = !options.accept_reached;
+    if !all {
+        say("  · skipping the starters and wrong answers; to check them, run again without --accept-reached\n");
+    }
     let starters_are_ours = shard.mine() && all;
     let steps: Vec<usize> = (0..entry.manifest.steps.len()).filter(|_| shard.mine()).collect();
     let answers = shard.ours(&sandbox.answers);

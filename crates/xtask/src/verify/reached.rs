@@ -66,8 +66,8 @@ impl Reached {
         });
         let problem = |((test, objective), best): (&(String, String), &Measured)| {
             format!(
-                "crates/designs/{}/reached.toml: {test}, {objective}: a correct answer reaches {:.2}, which is not the \
-                 recorded value; run `cargo xtask verify {} --accept-reached` to record it",
+                "crates/designs/{}/reached.toml: {test}, {objective}: a correct answer reaches {:.2}, but that is not \
+                 recorded; run `cargo xtask verify {} --accept-reached` to record it",
                 entry.folder,
                 best.value,
                 entry.number()

@@ -43,7 +43,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
     let number = entry.number();
     if b.is_empty() {
         return Ok(vec![format!(
-            "{} is missing; run `cargo learn verify {number} --accept-starters` to create it from exercises/{}",
+            "{} is missing; run `cargo xtask verify {number} --accept-starters` to create it from exercises/{}",
             workspace.display_path(&pristine),
             entry.folder
         )]);
@@ -56,7 +56,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
         };
         if read(&exercise)? != read(&pristine)? {
             out.push(format!(
-                "{} differs from its pristine copy in {}.\nIf this is your own answer, verify in a clean clone. If you meant to change the starter, run `cargo learn verify {number} --accept-starters` and commit both copies.",
+                "{} differs from its pristine copy in {}.\nIf this is your own answer, verify in a clean clone. If you meant to change the starter, run `cargo xtask verify {number} --accept-starters` and commit both copies.",
                 workspace.display_path(&exercise.join(file)),
                 workspace.display_path(&pristine)
             ));
@@ -93,7 +93,7 @@ pub(super) fn run(workspace: &Workspace, entry: &Entry, sandbox: &Sandbox) -> Re
 /// Instructions for fixing a starter.
 fn accepting(entry: &Entry) -> String {
     format!(
-        "fix exercises/{}, then run `cargo learn verify {} --accept-starters`",
+        "fix exercises/{}, then run `cargo xtask verify {} --accept-starters`",
         entry.folder,
         entry.number()
     )

@@ -109,7 +109,7 @@ fn worksheets(
                 .iter()
                 .any(|a| !a.reason.is_empty() || !a.mechanism.is_empty())
         {
-            out.push(format!("{}: a pristine worksheet must have no answers; clear them in exercises/{}, then run `cargo learn verify {} --accept-starters`", workspace.display_path(&path), entry.folder, entry.number()));
+            out.push(format!("{}: a pristine worksheet must have no answers; clear them in exercises/{}, then run `cargo xtask verify {} --accept-starters`", workspace.display_path(&path), entry.folder, entry.number()));
         }
     }
     Ok(())
