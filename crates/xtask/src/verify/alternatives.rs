@@ -63,8 +63,8 @@ pub(super) fn headers(workspace: &Workspace, entry: &Entry, out: &mut Vec<Proble
         let have = all.iter().filter(|s| s.step == step).count();
         if have < MIN_ALTERNATIVES {
             out.push(format!(
-                "solutions/{}/styles/{step}: needs at least {MIN_ALTERNATIVES} alternative solutions, each different from \
-                 the reference solution, but has {have}",
+                "solutions/{}/styles/{step}: needs at least {MIN_ALTERNATIVES} alternative solutions, each different \
+                 from the reference solution, but has {have}",
                 entry.folder
             ));
         }
