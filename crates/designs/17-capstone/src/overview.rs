@@ -39,5 +39,6 @@ const LONG_ZONE_OUTAGE: &[(&str, &str)] = &[("seconds", "400")];
 pub(crate) static ANSWERS: [WorksheetAnswer; 3] = [
     WorksheetAnswer::fact("p99_a", LONG_ZONE_OUTAGE, "p99_a"),
     WorksheetAnswer::fact("unanswered_a", LONG_ZONE_OUTAGE, "unanswered_a"),
-    WorksheetAnswer::fact("old_b", &[("fault", "regions cut"), ("seconds", "60")], "old_b"),
+    // Fault 3 is "regions cut". The link to a run separates its settings with spaces, so it can't use that word.
+    WorksheetAnswer::fact("old_b", &[("fault", "3"), ("seconds", "60")], "old_b"),
 ];

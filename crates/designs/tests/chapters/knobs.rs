@@ -75,3 +75,13 @@ fn grids_have_round_values() {
     assert_eq!(grid("15", "bake", 7), [0.0, 0.25, 1.0, 4.0, 16.0]);
     assert_eq!(grid("08", "drift", 7), [-10.0, -5.0, 0.0, 5.0, 10.0]);
 }
+
+/// The book links each worksheet answer to its run with a space-separated list of settings.
+#[test]
+fn the_settings_of_worksheet_answers_contain_no_spaces() {
+    for answer in DESIGNS.iter().flat_map(|design| design.lab.answers()) {
+        for (name, value) in answer.knobs {
+            assert!(!value.contains(' '), "{}: give {name} as a number", answer.key);
+        }
+    }
+}
