@@ -20,6 +20,7 @@ pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.5.0", commit: "5c14ecda", has_archive: true },
     Release { version: "0.6.0", commit: "05ab4b16", has_archive: true },
     Release { version: "0.7.0", commit: "83b77ad1", has_archive: true },
+    Release { version: "0.8.0", commit: "e5aba9b2", has_archive: true },
 ];
 
 impl Release {
