@@ -251,6 +251,9 @@ impl<E: Evidence> Trial<E> {
             };
             let observed = format!("{value_text} {what} {} ({requirement})", evidence.words());
             let (number, limit) = (plain(value), plain(bound.limit()));
+            // Close calls compare failure rates. Twice a limit of 99% would otherwise excuse any success rate.
+            let as_failures = |x: f64| if objective.success_share { 100.0 - x } else { x };
+            let is_close_call = stats::within_tolerance(as_failures(number), as_failures(limit), &leave_one_out);
             let failing = runs.iter().filter(|run| !bound.holds(measure(&run.alone)));
             let result = ObjectiveResult {
                 key: objective.key.into(),
@@ -262,8 +265,8 @@ impl<E: Evidence> Trial<E> {
                 unit: None,
                 value_text,
                 limit_text,
-                uncertainty: uncertainty(limit, &leave_one_out),
-                met: bound.holds(value) || stats::within_tolerance(number, limit, &leave_one_out),
+                uncertainty: uncertainty(as_failures(limit), &leave_one_out),
+                met: bound.holds(value) || is_close_call,
                 conclusive: stats::is_clear(number, limit, &leave_one_out),
                 failing_seeds: failing.map(|run| run.seed).collect(),
             };

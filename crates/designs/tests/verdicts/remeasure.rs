@@ -69,7 +69,11 @@ impl<M: Experiment> Runs<M> {
             "{key}: {noise:?}, but the error is {error}"
         );
 
-        let is_met = bound.holds(value) || (value - bound.limit()).abs() <= (1.5 * error).min(bound.limit());
+        let allowed_failures = match (bound, unit) {
+            (Bound::AtLeast(success_rate), "%") => 100.0 - success_rate,
+            _ => bound.limit(),
+        };
+        let is_met = bound.holds(value) || (value - bound.limit()).abs() <= (1.5 * error).min(allowed_failures);
         assert_eq!(reported.met, is_met, "{key}: outcome");
     }
 }

@@ -75,6 +75,28 @@ fn passing_verdict_records_margins() {
 }
 
 #[test]
+fn a_close_call_allows_at_most_twice_the_failures() {
+    // Eleven perfect runs and one bad one always miss a limit of 99% by less than a standard error.
+    let passes_with = |bad: f64| {
+        let mean = |sum: f64, runs: f64| Runs { cost: 0.0, good: sum / runs };
+        let total = 1_100.0 + bad;
+        let one = |seed| {
+            let good = if seed == 1 { bad } else { 100.0 };
+            One { seed, alone: mean(good, 1.0), others: mean(total - good, 11.0) }
+        };
+        let pooled = Pooled { together: mean(total, 12.0), runs: (1..=12).map(one).collect() };
+        let place = TestId { step: "step2_operate".into(), test: "t".into() };
+        Trial::of(place, BELIEFS, Ok(pooled))
+            .look(&GOOD, at_least(99.0), |e| e.good, |v| v, |v| v.to_string(), "good")
+            .verdict()
+            .passed
+    };
+    assert!(passes_with(77.0), "1.9% failed");
+    assert!(!passes_with(75.0), "2.1% failed");
+    assert!(!passes_with(0.0));
+}
+
+#[test]
 fn reports_only_the_first_unmet_objective() {
     let v = judged(9.0, 80.0);
     assert_eq!(v.kind, Kind::Trade);
