@@ -104,6 +104,11 @@ pub trait Experiment: Merge + Clone + Default + Send + 'static {
         None
     }
 
+    /// Where the result was observed, for the verdict: "in steady state".
+    fn description(evidence: &Evidence<Self>) -> &'static str {
+        evidence.scenario.description
+    }
+
     /// A note to print after the replay command.
     fn replay_note(_evidence: &Evidence<Self>) -> Option<String> {
         None
@@ -136,7 +141,7 @@ impl<M: Experiment> judge::trial::Evidence for Evidence<M> {
     const POOL: u64 = M::INITIAL_RUNS;
 
     fn words(&self) -> &str {
-        self.scenario.description
+        M::description(self)
     }
 
     fn scenario_key(&self) -> Option<&str> {

@@ -4,30 +4,16 @@ use crate::lab::setup_with;
 use crate::misconceptions;
 use crate::policy::Answer;
 use crate::system::Setup;
-use crate::trial::{DOUBLE_CHARGED, Measured, Trial};
-use design_kit::experiment::{Experiment, ScenarioSpec};
+use crate::trial::{DOUBLE_CHARGED, Measured};
+use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 
 /// A scenario that tests a policy.
 pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
 
-/// The last scenario, which includes the separate check so that learners see simulated failures first.
-pub struct CheckedScenario(Scenario);
-
-impl CheckedScenario {
-    /// Runs your answer. A failure of the separate check is reported under its own heading.
-    #[track_caller]
-    pub fn run(self, answer: fn() -> Answer) -> Trial {
-        let spec = ScenarioSpec { description: "on a made-up payment", ..self.0.spec };
-        let renamed = Scenario { spec, ..self.0 };
-        let trial = self.0.run(answer);
-        if trial.satisfies(|e| Measured::invalid_output(e).is_some()) {
-            renamed.run(answer)
-        } else {
-            trial
-        }
-    }
-}
+/// The former return type of [`worker_down_for_a_weekend`].
+#[doc(hidden)]
+pub type CheckedScenario = Scenario;
 
 fn scenario(key: &'static str, description: &'static str, knobs: &'static str) -> Scenario {
     Scenario {
@@ -62,11 +48,12 @@ pub fn worker_down_for_a_day() -> Scenario {
 }
 
 /// The provider refuses connections, and the worker then stops for three days. Also checks made-up payments.
-pub fn worker_down_for_a_weekend() -> CheckedScenario {
+pub fn worker_down_for_a_weekend() -> Scenario {
     let knobs = "fault=outage rate=1 stops_after=2 worker_down=72";
     let mut scenario = scenario("weekend", "when the worker was down for three days", knobs);
+    // This is the last test, so learners see simulated failures first.
     scenario.spec.system.separate_check = true;
-    CheckedScenario(scenario)
+    scenario
 }
 
 /// Measures the claim: the percentage of shoppers who are charged twice when all responses are lost and half reorder.
@@ -95,7 +82,7 @@ mod tests {
             lost_messages(),
             outage(),
             worker_down_for_a_day(),
-            worker_down_for_a_weekend().0,
+            worker_down_for_a_weekend(),
         ];
         assert_scenarios_replay(scenarios, &LAB, &|| Box::new(AlwaysRetry));
     }

@@ -74,6 +74,13 @@ impl Experiment for Measured {
         })
     }
 
+    fn description(e: &Evidence) -> &'static str {
+        match Self::invalid_output(e) {
+            Some(_) => "on a made-up payment",
+            None => e.scenario.description,
+        }
+    }
+
     fn replay(scenario: &ScenarioSpec<Setup>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
         let side = |name, policy| Side { name, run: ShopRun::new(&scenario.system, policy, seed) };
         Pair([
