@@ -17,6 +17,7 @@ mod tracer;
 mod world;
 
 use crate::description::{Fault, System, time};
+use crate::estimate;
 pub(crate) use autoscaler::SCALING_INTERVAL;
 pub(crate) use scale::Scale;
 use serde::{Deserialize, Serialize};
@@ -145,9 +146,7 @@ impl Run {
     /// A latency percentile of the successful requests in `slices`.
     pub(crate) fn percentile(&self, share: f64, slices: Range<usize>) -> Option<f64> {
         let of_slices = self.served.iter().filter(|one| slices.contains(&(one.slice as usize)));
-        let mut times: Vec<f32> = of_slices.map(|one| one.seconds).collect();
-        let at = (times.len().checked_sub(1)? as f64 * share).round() as usize;
-        Some(f64::from(*times.select_nth_unstable_by(at, f32::total_cmp).1))
+        estimate::percentile(&mut of_slices.map(|one| one.seconds).collect::<Vec<_>>(), share)
     }
 
     /// Sums one of a component's metrics over `slices`.

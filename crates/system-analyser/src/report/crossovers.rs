@@ -56,17 +56,17 @@ impl Report<'_> {
             ["The SLO is met", "The SLO is missed"]
         };
         let meets = |system: &System| SteadyState::quick(system, self.effort).meets_slos(system);
+        let verdict = self.steady.meets_slos(self.system);
         let away_from = async |is_met: bool| {
             // With no verdict to confirm, a group passes if it does not reach the outcome that is sought.
-            let is_undecided = self.steady.meets_slos(self.system).is_none();
-            let holds = |system: &System| meets(system).map_or(is_undecided, |now| now == is_met);
+            let holds = |system: &System| meets(system).map_or(verdict.is_none(), |now| now == is_met);
             let suspects = self.suspects(executor, is_met, holds).await;
             let reverses = |key: &str, value| {
                 (self.system.varied(key, value)).is_some_and(|varied| meets(&varied) == Some(!is_met))
             };
             nearest(executor, suspects, Some(is_met), reverses).await
         };
-        if let Some(is_met) = self.steady.meets_slos(self.system) {
+        if let Some(is_met) = verdict {
             let [stands, reversed] = from(is_met, outcomes);
             let stands = format!("{stands}, or the result is too close to call,");
             return vec![sentence([&stands, reversed], &away_from(is_met).await, self.system)];

@@ -132,9 +132,9 @@ fn a_pool_keeps_its_throughput_when_scaled_down() {
     }
 }
 
-/// The fraction of customers who leave an M/M/1 queue because they would wait longer than `patience` (Barrer, 1957).
-fn reneging(arrivals: f64, service: f64, patience: f64) -> f64 {
-    let (load, decay) = (arrivals / service, libm::exp(-(service - arrivals) * patience));
+/// The fraction of customers who leave an M/M/1 queue because they would wait longer than `timeout` (Barrer, 1957).
+fn reneging(arrivals: f64, service: f64, timeout: f64) -> f64 {
+    let (load, decay) = (arrivals / service, libm::exp(-(service - arrivals) * timeout));
     (1.0 - load) * load * decay / (1.0 - load * load * decay)
 }
 
