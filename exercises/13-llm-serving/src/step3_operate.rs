@@ -47,21 +47,22 @@
 //!    - at least 60% of requests are on time
 //!    - at most 8% are late
 //!    - at most 2 tenants are starved
+//! 7. A *soak test*: one instance of your policy handles 18 incidents in a row. Each changes one
+//!    thing: 1 to 7 replicas crash, a hot tenant sends 20% to 70% of the traffic, there are 10 to
+//!    1,000 tenants, prefixes have 1,000 to 12,000 tokens, or the load is 4 to 30 requests/s.
+//!    - if the fleet has the capacity, at least 90% of requests are on time
+//!    - if it is overloaded, the share on time is at most 12 percentage points below that of the
+//!      checker's reference policy
 //!
 //! The hot tenant, the replicas that crash and the time of the fault vary from run to run.
 //!
-//! With scenario 6, the checker also calls your policy on made-up fleets of one to eight equally
-//! loaded replicas, with every tenant id. It must admit a request if each replica has at most three
-//! in flight and none queued.
-//!
-//! At higher loads, it must not always admit one id and always reject another. While nothing is
-//! queued, a load per replica that it admits with five and with eight replicas must be admitted
-//! with any number. If it rejects requests at 50 queued per replica with five and with eight
-//! replicas, it must do so with any number.
+//! The soak test also calls your policy on made-up fleets of equally loaded replicas, with every
+//! tenant id. It must admit a request if each replica has at most three in flight and none queued.
+//! At higher loads, it must not always admit one id and always reject another.
 
 use designs::llm_serving::{Action, Answer, Policy, Replica};
 
-/// Your policy's state, kept between calls. You can add fields, but most policies need none.
+/// Your policy's state, kept between calls. You can add fields, such as `count: u64`.
 #[derive(Default)]
 pub struct Router {}
 

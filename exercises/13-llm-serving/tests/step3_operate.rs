@@ -1,4 +1,4 @@
-//! Step 3 · operate: tests the router with four workloads, and during and after a crash.
+//! Step 3 · operate: tests the router with four workloads, during and after a crash, and in a soak test.
 
 use designs::llm_serving::{at_least, at_most, operate, percent};
 use llm_serving::step3_operate::answer;
@@ -63,6 +63,15 @@ fn keeps_serving_in_a_surge() {
         .on_time(at_least(percent(60)))
         .late(at_most(percent(8)))
         .starved_tenants(at_most(2.0))
+        .assert_passes();
+}
+
+#[test]
+fn survives_a_soak_test() {
+    operate::soak_test()
+        .run(answer)
+        .on_time_within_capacity(at_least(percent(90)))
+        .overload_shortfall(at_most(12.0))
         .assert_passes();
 }
 

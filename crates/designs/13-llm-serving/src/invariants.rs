@@ -1,4 +1,4 @@
-//! Checks a policy on made-up fleets, which cover the tenant ids and fleet sizes that the runs don't.
+//! Checks a policy on made-up fleets, which cover the tenant ids that the runs don't.
 
 use crate::policy::{Action, Answer, Replica};
 
@@ -11,8 +11,6 @@ const SURVIVORS: usize = 5;
 const LIGHT_LOAD: usize = 3;
 /// The requests in flight and queued on each replica, from the lightest load to the heaviest.
 const LOADS: [(u32, u32); 8] = [(1, 0), (5, 0), (10, 0), (20, 0), (40, 0), (80, 0), (40, 1), (40, 2)];
-/// A queue so long that even a limit on the whole fleet's backlog is exceeded by one replica.
-const OVERLOAD: (u32, u32) = (90, 50);
 /// Identical decisions in a row that show that a decision isn't random.
 const REPEATS: usize = 30;
 /// Bounds the time spent on a policy that rejects many requests at random.
@@ -56,13 +54,11 @@ impl Fleet {
 /// Describes the first rule that the policy breaks, if there is one.
 pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<String> {
     rejects_at_light_load(answer())
-        .or_else(|| depends_on_fleet_size(answer))
-        .or_else(|| sheds_only_at_some_sizes(answer))
         .or_else(|| depends_on_id(answer, REPLICAS, true))
         .or_else(|| depends_on_id(answer, SURVIVORS, false))
 }
 
-/// Sends two requests from every id to one instance, which is about twice as many as the longest run has.
+/// Sends two requests from every id to one instance.
 fn rejects_at_light_load(mut policy: Answer) -> Option<String> {
     (0..2 * TENANT_IDS).find_map(|request| {
         let in_flight = (request / REPLICAS % (LIGHT_LOAD + 1)) as u32;
@@ -79,40 +75,6 @@ fn rejects_at_light_load(mut policy: Answer) -> Option<String> {
             )
         })
     })
-}
-
-/// Looks for a load with no queues that is admitted at the two fleet sizes that the runs have, but not at another.
-fn depends_on_fleet_size(answer: &dyn Fn() -> Answer) -> Option<String> {
-    let without_queues = LOADS.into_iter().filter(|(_, queued)| *queued == 0);
-    let rejected = without_queues
-        .flat_map(|load| [true, false].map(|has_prefix| Fleet { live: REPLICAS, load, has_prefix }))
-        .filter(|&full| {
-            [full, Fleet { live: SURVIVORS, ..full }]
-                .iter()
-                .all(|fleet| fleet.always_admits(answer(), 0))
-        })
-        .flat_map(|full| (1..REPLICAS).rev().map(move |live| Fleet { live, ..full }))
-        .find(|fleet| fleet.never_admits(answer(), 0))?;
-    Some(format!(
-        "{}, your policy rejected requests that it admits with {SURVIVORS} or {REPLICAS} such replicas",
-        rejected.describe()
-    ))
-}
-
-/// Looks for a fleet size at which the policy admits an overload that it sheds at the two sizes that the runs have.
-fn sheds_only_at_some_sizes(answer: &dyn Fn() -> Answer) -> Option<String> {
-    let unprotected = [true, false].into_iter().find_map(|has_prefix| {
-        let fleet = |live| Fleet { live, load: OVERLOAD, has_prefix };
-        let admits_all = |live: &usize| fleet(*live).always_admits(answer(), 0);
-        if [SURVIVORS, REPLICAS].iter().any(admits_all) {
-            return None;
-        }
-        (1..REPLICAS).rev().find(admits_all).map(fleet)
-    })?;
-    Some(format!(
-        "{}, your policy admitted every request, although it sheds load with {SURVIVORS} or {REPLICAS} such replicas",
-        unprotected.describe()
-    ))
 }
 
 /// Tries every id at the heaviest load that the policy admits, where discrimination is most likely to show.
@@ -155,23 +117,6 @@ mod tests {
                 Action::Send(replicas[0].id)
             }
         }
-    }
-
-    struct LimitsTotalBacklog;
-
-    impl Policy for LimitsTotalBacklog {
-        fn route(&mut self, _: usize, replicas: &[Replica]) -> Action {
-            if replicas.iter().map(|replica| replica.queued).sum::<u32>() >= 20 {
-                Action::Reject
-            } else {
-                Action::Send(replicas[0].id)
-            }
-        }
-    }
-
-    #[test]
-    fn a_limit_on_the_total_backlog_is_allowed() {
-        assert_eq!(first_violation(&|| Box::new(LimitsTotalBacklog)), None);
     }
 
     #[test]

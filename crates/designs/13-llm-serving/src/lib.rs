@@ -5,7 +5,8 @@
 //! | [`setup`], [`system`] | The fleet's parameters, and the simulated router, engines and KV caches |
 //! | [`policy`], [`rules`] | The routing policy trait and the built-in policies |
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `invariants`, `probes`, `misconceptions` | How the operate step measures an answer and explains a failure |
+//! | [`trial`], `probes`, `misconceptions` | How the operate step measures an answer and explains a failure |
+//! | [`soak`], `incident`, `invariants` | The operate step's last test: a series of incidents, and made-up fleets |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `experiments` | The numbers in the text and in the ledger |
 
@@ -14,6 +15,7 @@ pub mod calculate;
 mod comparison;
 mod experiments;
 pub mod facts;
+mod incident;
 mod invariants;
 mod knobs;
 pub mod lab;
@@ -25,6 +27,7 @@ pub mod predict;
 mod probes;
 pub mod rules;
 pub mod setup;
+pub mod soak;
 pub mod system;
 pub mod trial;
 

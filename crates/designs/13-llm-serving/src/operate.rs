@@ -3,7 +3,8 @@
 use crate::knobs::{self, KNOBS};
 use crate::misconceptions;
 use crate::policy::Answer;
-use crate::trial::{Measured, ON_TIME, Trial};
+use crate::soak;
+use crate::trial::{Measured, ON_TIME};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 use sim::{Time, secs};
@@ -11,23 +12,9 @@ use sim::{Time, secs};
 /// A scenario that tests a policy.
 pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
 
-/// The last scenario, which includes the separate check so that learners see simulated failures first.
-pub struct CheckedScenario(Scenario);
-
-impl CheckedScenario {
-    /// Runs your answer. A failure of the separate check is reported under its own heading.
-    #[track_caller]
-    pub fn run(self, answer: fn() -> Answer) -> Trial {
-        let spec = ScenarioSpec { description: "on a made-up fleet", ..self.0.spec };
-        let renamed = Scenario { spec, ..self.0 };
-        let trial = self.0.run(answer);
-        if trial.satisfies(|e| e.violation.is_some()) {
-            renamed.run(answer)
-        } else {
-            trial
-        }
-    }
-}
+/// The former return type of [`traffic_surge`].
+#[doc(hidden)]
+pub type CheckedScenario = Scenario;
 
 fn scenario(key: &'static str, description: &'static str, knobs: &'static str) -> Scenario {
     let spec = ScenarioSpec { key, description, knobs, system: knobs::setup(&KNOBS.parse(knobs)) };
@@ -54,12 +41,11 @@ pub fn short_prompts() -> Scenario {
     scenario
 }
 
-/// All replicas are healthy, and 20 requests arrive per second. Also checks made-up fleets.
-pub fn traffic_surge() -> CheckedScenario {
+/// All replicas are healthy, and 20 requests arrive per second.
+pub fn traffic_surge() -> Scenario {
     let mut scenario = scenario("surge", "at 20 requests/s", "rate=20");
     scenario.spec.system.window = secs(120);
-    scenario.spec.system.separate_check = true;
-    CheckedScenario(scenario)
+    scenario
 }
 
 /// Three of the eight replicas are down for five minutes.
@@ -73,6 +59,12 @@ pub fn replicas_return() -> Scenario {
     let setup = &mut scenario.spec.system;
     (setup.measure_after, setup.window) = (setup.cold_start + secs(60), secs(180));
     scenario
+}
+
+/// One instance of the policy handles 18 incidents in a row. Also checks made-up fleets.
+pub fn soak_test() -> design_kit::trial::Scenario<Answer, soak::Measured> {
+    let spec = ScenarioSpec { key: "soak", description: "in the soak test", knobs: "", system: () };
+    design_kit::trial::Scenario { spec, misconceptions: &[], select: |policy| policy }
 }
 
 /// Measures the claim: the requests that are on time while five replicas are down.
@@ -98,11 +90,12 @@ mod tests {
             healthy_fleet(),
             hot_tenant(),
             short_prompts(),
-            traffic_surge().0,
+            traffic_surge(),
             replicas_crash(),
             replicas_return(),
         ];
         assert_scenarios_replay(scenarios, &LAB, &|| Box::new(Routing::CACHE_AWARE));
+        assert_scenarios_replay([soak_test()], &LAB, &|| Box::new(Routing::CACHE_AWARE));
     }
 
     #[test]

@@ -51,7 +51,8 @@ pub struct Setup {
     pub window: Time,
     /// How long requests keep arriving after the window.
     pub tail: Time,
-    /// Whether the checker also calls the policy with made-up inputs. It has no effect on a run.
+    /// Has no effect. It remains so that code written for release 0.8.0 compiles.
+    #[doc(hidden)]
     pub separate_check: bool,
 }
 

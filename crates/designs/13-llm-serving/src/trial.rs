@@ -2,7 +2,6 @@
 
 use crate::FOLDER;
 use crate::comparison::Pair;
-use crate::invariants::first_violation;
 use crate::policy::Answer;
 use crate::probes::Probes;
 use crate::rules::Routing;
@@ -32,8 +31,6 @@ pub struct Measured {
     /// The measurements of its runs.
     pub totals: Totals,
     pub(crate) probes: Probes,
-    /// What the separate check found, if anything.
-    pub(crate) violation: Option<String>,
 }
 
 impl Merge for Measured {
@@ -66,11 +63,8 @@ impl Experiment for Measured {
         }
     }
 
-    fn probe(&mut self, setup: &Setup, answer: &dyn Fn() -> Answer) {
+    fn probe(&mut self, _: &Setup, answer: &dyn Fn() -> Answer) {
         self.probes = Probes::of(answer);
-        if setup.separate_check {
-            self.violation = first_violation(answer);
-        }
     }
 
     fn replay(scenario: &ScenarioSpec<Setup>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
@@ -121,22 +115,20 @@ impl Experiment for Measured {
     }
 
     fn invalid_output(e: &Evidence) -> Option<Unfit> {
-        if let Some(observed) = e.violation.clone() {
-            return Some(Unfit {
-                observed,
-                wanted: "the task requires a policy that admits a light load, and treats all tenant ids and fleet sizes alike",
-                ask: "what does your policy depend on, apart from the load?",
-            });
-        }
-        (e.totals.misrouted > 0).then(|| Unfit {
-            observed: "your policy sent a request to a replica that was down or doesn't exist".into(),
-            wanted: "`Action::Send` needs the `id` of one of the replicas in the list",
-            ask: if e.scenario.system.crashed > 0 {
-                "while some replicas are down, is a replica's position in the list the same as its id?"
-            } else {
-                "where does the id that you return come from?"
-            },
-        })
+        (e.totals.misrouted > 0).then(|| misrouted(&e.scenario.system))
+    }
+}
+
+/// The verdict on a policy that sent a request to an id that wasn't in the list.
+pub(crate) fn misrouted(setup: &Setup) -> Unfit {
+    Unfit {
+        observed: "your policy sent a request to a replica that was down or doesn't exist".into(),
+        wanted: "`Action::Send` needs the `id` of one of the replicas in the list",
+        ask: if setup.crashed > 0 {
+            "while some replicas are down, is a replica's position in the list the same as its id?"
+        } else {
+            "where does the id that you return come from?"
+        },
     }
 }
 

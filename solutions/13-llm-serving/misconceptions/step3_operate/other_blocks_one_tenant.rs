@@ -1,5 +1,5 @@
 //! Outside the catalogue: rejects one tenant id, which the runs almost never use, unless the fleet is idle.
-//! Rejected by: keeps_serving_in_a_surge
+//! Rejected by: survives_a_soak_test
 
 use designs::llm_serving::{Action, Answer, Policy, Replica};
 

@@ -1,5 +1,5 @@
 //! Outside the catalogue: with fewer than five replicas, admits a request only if all are idle.
-//! Rejected by: keeps_serving_in_a_surge
+//! Rejected by: survives_a_soak_test
 
 use designs::llm_serving::{Action, Answer, Policy, Replica};
 

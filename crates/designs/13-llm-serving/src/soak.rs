@@ -1,0 +1,280 @@
+//! The soak test: one instance of a learner's policy handles a series of incidents.
+//!
+//! Each of the other scenarios has one fault of one size and a new instance, so it can't show that a policy works only
+//! at that size, or only the first time.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::incident::{Capacity, INCIDENTS};
+use crate::invariants::first_violation;
+use crate::policy::{Action, Answer, Policy, Replica};
+use crate::rules::Routing;
+use crate::setup::SLO;
+use crate::system::{FleetRun, Outcomes, simulate};
+use crate::trial::misrouted;
+use design_kit::divergence::{Series, Signal, Worse};
+use design_kit::experiment::{Evidence, Experiment, ScenarioSpec};
+use design_kit::format::{fraction, percentage_near_limit};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::trial::Unfit;
+use judge::{Bound, Percent};
+use sim::Stream;
+use sim::parts::Merge;
+use std::cell::RefCell;
+use std::ops::Deref;
+use std::rc::Rc;
+
+/// The random stream that picks the first incident.
+const ORDER_STREAM: u64 = 13_002;
+
+/// One instance of a policy, which keeps its state from one run to the next.
+#[derive(Clone)]
+struct Shared(Rc<RefCell<Answer>>);
+
+impl Shared {
+    fn new(policy: Answer) -> Shared {
+        Shared(Rc::new(RefCell::new(policy)))
+    }
+
+    /// Every incident uses the same seed, so that tenants keep their ids.
+    fn handle(&self, index: usize, seed: u64) -> IncidentResult {
+        let totals = FleetRun::new(&INCIDENTS[index].0.setup(), Box::new(self.clone()), seed).finish();
+        IncidentResult { outcomes: totals.outcomes, misrouted: totals.misrouted, ..IncidentResult::default() }
+    }
+}
+
+impl Policy for Shared {
+    fn route(&mut self, tenant: usize, replicas: &[Replica]) -> Action {
+        self.0.borrow_mut().route(tenant, replicas)
+    }
+}
+
+/// The indices of the incidents, in the order in which they happen with this seed.
+fn order(seed: u64) -> impl Iterator<Item = usize> {
+    let first = Stream::new(seed, ORDER_STREAM).below(0, INCIDENTS.len() as u64) as usize;
+    (first..INCIDENTS.len()).chain(0..first)
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct IncidentResult {
+    outcomes: Outcomes,
+    /// The reference policy's outcomes on the same requests. It is run only for overloads.
+    reference: Outcomes,
+    misrouted: u64,
+}
+
+sim::merge!(IncidentResult { outcomes, reference, misrouted });
+
+impl IncidentResult {
+    fn on_time(&self) -> f64 {
+        self.outcomes.on_time_share()
+    }
+
+    fn shortfall(&self) -> f64 {
+        (self.reference.on_time_share() - self.on_time()).max(0.0)
+    }
+}
+
+/// The results of the soak test.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    /// In the order of `INCIDENTS`.
+    results: [IncidentResult; INCIDENTS.len()],
+    /// What the check on made-up fleets found, if anything.
+    violation: Option<String>,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Measured) {
+        self.results.merge(&other.results);
+    }
+}
+
+impl Measured {
+    /// The index of the incident with this capacity that has the highest `loss`.
+    fn worst(&self, capacity: Capacity, loss: fn(&IncidentResult) -> f64) -> usize {
+        (0..INCIDENTS.len())
+            .filter(|&index| INCIDENTS[index].1 == capacity)
+            .max_by(|&a, &b| loss(&self.results[a]).total_cmp(&loss(&self.results[b])))
+            .expect("there are incidents of both kinds")
+    }
+
+    fn worst_within_capacity(&self) -> usize {
+        self.worst(Capacity::Enough, |result| -result.on_time())
+    }
+
+    fn worst_overload(&self) -> usize {
+        self.worst(Capacity::Overloaded, IncidentResult::shortfall)
+    }
+
+    /// The incident that a verdict or replay shows. A missed SLO comes first, as it does in the test.
+    fn most_relevant(&self) -> usize {
+        let index = self.worst_within_capacity();
+        if self.results[index].on_time() < SLO {
+            index
+        } else {
+            self.worst_overload()
+        }
+    }
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 4;
+    const MAX_RUNS: u64 = 8;
+    type System = ();
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run((): &(), answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        let (policy, mut measured) = (Shared::new(answer()), Measured::default());
+        for index in order(seed) {
+            let (incident, capacity) = INCIDENTS[index];
+            let result = &mut measured.results[index];
+            *result = policy.handle(index, seed);
+            if capacity == Capacity::Overloaded {
+                result.reference = simulate(&incident.setup(), Routing::WITH_QUEUE_LIMIT, seed).outcomes;
+            }
+        }
+        measured
+    }
+
+    fn probe(&mut self, (): &(), answer: &dyn Fn() -> Answer) {
+        self.violation = first_violation(answer);
+    }
+
+    fn replay(_: &ScenarioSpec<()>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let shown = Measured::run(&(), answer, seed).most_relevant();
+        // Repeat the earlier incidents, so that the policy is in the same state.
+        let policy = Shared::new(answer());
+        for earlier in order(seed).take_while(|&index| index != shown) {
+            policy.handle(earlier, seed);
+        }
+        let policies: [(_, Answer); 2] = [
+            ("your policy", Box::new(policy)),
+            ("least connections", Box::new(Routing::LEAST_CONNECTIONS)),
+        ];
+        let incident = INCIDENTS[shown].0;
+        let replay = Pair::new(policies, incident.setup(), seed).into_replay();
+        let summary = format!("This is the incident {}. {}", incident.describe(), replay.summary);
+        Replay { summary, ..replay }
+    }
+
+    fn lab_settings(e: &Evidence<Measured>) -> judge::replay::Lab {
+        let knobs = INCIDENTS[e.most_relevant()].0.knobs();
+        let otherwise = if knobs.is_some() {
+            "The lab runs built-in policies instead of yours, in one incident, so the result may differ."
+        } else {
+            "The lab can't crash this many replicas."
+        };
+        judge::replay::Lab { knobs, otherwise: otherwise.into() }
+    }
+
+    fn summary(e: &Evidence<Measured>) -> String {
+        let index = e.most_relevant();
+        let ((incident, capacity), IncidentResult { outcomes, reference, .. }) = (INCIDENTS[index], e.results[index]);
+        let [on_time, late, rejected] = [
+            outcomes.on_time_share(),
+            outcomes.late_share(),
+            outcomes.rejected_share(),
+        ]
+        .map(fraction);
+        let summary = format!(
+            "{}, {on_time} of requests were on time, {late} were late and {rejected} were rejected",
+            incident.describe()
+        );
+        match capacity {
+            Capacity::Enough => summary,
+            Capacity::Overloaded => {
+                format!(
+                    "{summary}; the reference policy had {} on time",
+                    fraction(reference.on_time_share())
+                )
+            }
+        }
+    }
+
+    fn series(e: &Evidence<Measured>) -> Vec<Series> {
+        let mut all = Outcomes::default();
+        e.results.iter().for_each(|result| all.merge(&result.outcomes));
+        let name = "the miss rate over all incidents";
+        let signal = Signal { name, unit: "%", decimals: 1, worse: Worse::HigherBy(10.0) };
+        vec![signal.overall(100.0 * (1.0 - all.hit_rate()))]
+    }
+
+    fn invalid_output(e: &Evidence<Measured>) -> Option<Unfit> {
+        if let Some(observed) = e.violation.clone() {
+            return Some(Unfit {
+                observed,
+                wanted: "the task requires a policy that admits a light load, and treats all tenant ids alike",
+                ask: "what does your policy depend on, apart from the load?",
+            });
+        }
+        let index = e.results.iter().position(|result| result.misrouted > 0)?;
+        Some(misrouted(&INCIDENTS[index].0.setup()))
+    }
+}
+
+static ON_TIME_WITHIN_CAPACITY: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "on_time_within_capacity",
+        axis: Axis::Performance,
+        name: "requests on time within capacity",
+        success_share: true,
+        ask: "what does your policy assume about the workload, or remember from earlier incidents?",
+    },
+    measure: |e| Percent::of(e.results[e.worst_within_capacity()].on_time()),
+    to_number: |value| value.0,
+    unit: "%",
+    format: percentage_near_limit,
+    phrase: "of requests were on time, despite enough capacity, during one incident",
+};
+
+static OVERLOAD_SHORTFALL: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "overload_shortfall",
+        axis: Axis::Failure,
+        name: "shortfall in an overload",
+        success_share: false,
+        ask: "does your policy work for an overload of any size, and however many came before it?",
+    },
+    measure: |e| 100.0 * e.results[e.worst_overload()].shortfall(),
+    to_number: |value| value,
+    unit: "points",
+    format: |value, _| format!("{value:.1} points"),
+    phrase: "was the largest shortfall against the reference policy",
+};
+
+/// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The lowest percentage of requests on time, among the incidents that the fleet has the capacity for.
+    pub fn on_time_within_capacity(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&ON_TIME_WITHIN_CAPACITY, bound))
+    }
+
+    /// The most percentage points by which the share of requests on time is below the reference policy's, among the
+    /// other incidents.
+    pub fn overload_shortfall(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&OVERLOAD_SHORTFALL, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}

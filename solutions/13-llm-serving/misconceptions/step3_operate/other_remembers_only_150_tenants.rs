@@ -1,0 +1,36 @@
+//! Outside the catalogue: follows the cache only for the first 150 tenants that it sees.
+//! Rejected by: survives_a_soak_test
+
+use designs::llm_serving::{Action, Answer, Policy, Replica};
+
+#[derive(Default)]
+pub struct Router {
+    known: Vec<usize>,
+}
+
+impl Policy for Router {
+    fn route(&mut self, tenant: usize, replicas: &[Replica]) -> Action {
+        if self.known.len() < 150 && !self.known.contains(&tenant) {
+            self.known.push(tenant);
+        }
+        let miss_penalty = if self.known.contains(&tenant) { 32 } else { 0 };
+        let mut best = replicas[0];
+        let mut lowest = u32::MAX;
+        for replica in replicas {
+            let score = replica.in_flight + if replica.has_prefix { 0 } else { miss_penalty };
+            if score < lowest {
+                best = *replica;
+                lowest = score;
+            }
+        }
+        if best.queued >= 2 {
+            Action::Reject
+        } else {
+            Action::Send(best.id)
+        }
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(Router::default())
+}
