@@ -1,4 +1,4 @@
-//! Step 3 · operate: tests the router's policy against each kind of tenant.
+//! Step 3 · operate: tests the router's policy against each kind of tenant, and in a soak test.
 
 use designs::tenant_isolation::{at_least, at_most, ms, operate, percent};
 use tenant_isolation::step3_operate::answer;
@@ -52,6 +52,17 @@ fn allows_an_import_at_night() {
         .new_tenant_success_rate(at_least(percent(97)))
         .success_rate(at_least(percent(99.5)))
         .tenants_missing_slo(at_most(percent(0.2)))
+        .assert_passes();
+}
+
+#[test]
+fn survives_a_soak_test() {
+    operate::soak_test()
+        .run(answer)
+        .success_rate_within_capacity(at_least(percent(99)))
+        .crash_shortfall(at_most(3.0))
+        .new_tenant_goodput(at_least(20.0))
+        .tenants_missing_slo_afterwards(at_most(percent(0.2)))
         .assert_passes();
 }
 

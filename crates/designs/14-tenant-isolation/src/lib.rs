@@ -6,6 +6,7 @@
 //! | [`policy`], `rules` | The router's policy interface, and the built-in policies |
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `misconceptions` | How the operate step measures an answer and explains a failure |
+//! | [`soak`], `incident` | The operate step's last test, a series of incidents |
 //! | `invariants`, `uptime` | What stops an answer from depending on the clock or on tenant IDs |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`formulas`], [`facts`] | Closed forms, and the numbers in the text |
@@ -15,6 +16,7 @@ pub mod calculate;
 mod comparison;
 pub mod facts;
 pub mod formulas;
+mod incident;
 mod invariants;
 mod knobs;
 pub mod lab;
@@ -25,6 +27,7 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod rules;
+pub mod soak;
 pub mod system;
 pub mod trial;
 mod uptime;

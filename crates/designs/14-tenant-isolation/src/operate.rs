@@ -3,30 +3,17 @@
 use crate::lab::system_with;
 use crate::misconceptions;
 use crate::policy::Answer;
-use crate::trial::{Measured, SUCCESS_RATE, Trial};
+use crate::soak;
+use crate::trial::{Measured, SUCCESS_RATE};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 
 /// A scenario that tests a policy.
 pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
 
-/// The last scenario, which includes the separate check so that learners see simulated failures first.
-pub struct CheckedScenario(Scenario);
-
-impl CheckedScenario {
-    /// Runs your answer. A failure of the separate check is reported under its own heading.
-    #[track_caller]
-    pub fn run(self, answer: fn() -> Answer) -> Trial {
-        let spec = ScenarioSpec { description: "on made-up traffic", ..self.0.spec };
-        let renamed = Scenario { spec, ..self.0 };
-        let trial = self.0.run(answer);
-        if trial.satisfies(|e| e.violation.is_some()) {
-            renamed.run(answer)
-        } else {
-            trial
-        }
-    }
-}
+/// The former return type of [`night_import`].
+#[doc(hidden)]
+pub type CheckedScenario = Scenario;
 
 fn scenario(key: &'static str, description: &'static str, knobs: &'static str) -> Scenario {
     Scenario {
@@ -62,15 +49,19 @@ pub fn three_floods() -> Scenario {
     scenario("floods", "during the floods", "fault=flood count=3 duration=40")
 }
 
-/// One new tenant sends 100 requests/s, at 40% utilisation. Also checks made-up traffic.
-pub fn night_import() -> CheckedScenario {
-    let mut scenario = scenario(
+/// One new tenant sends 100 requests/s, at 40% utilisation.
+pub fn night_import() -> Scenario {
+    scenario(
         "import",
         "during the import",
         "fault=flood flood=100 utilisation=40 duration=20",
-    );
-    scenario.spec.system.separate_check = true;
-    CheckedScenario(scenario)
+    )
+}
+
+/// One instance of the policy handles 12 incidents, an hour apart. Also checks made-up traffic.
+pub fn soak_test() -> design_kit::trial::Scenario<Answer, soak::Measured> {
+    let spec = ScenarioSpec { key: "soak", description: "in the soak test", knobs: "", system: () };
+    design_kit::trial::Scenario { spec, misconceptions: &[], select: |policy| policy }
 }
 
 /// Measures the claim: the success rate after three hardware failures at 85% utilisation.
@@ -99,8 +90,9 @@ mod tests {
             poison_tenant(),
             poison_at_record_load(),
             three_floods(),
-            night_import().0,
+            night_import(),
         ];
         assert_scenarios_replay(scenarios, &LAB, &|| Rules::BRIEF.build());
+        assert_scenarios_replay([soak_test()], &LAB, &|| Rules::BRIEF.build());
     }
 }

@@ -2,7 +2,6 @@
 
 use crate::FOLDER;
 use crate::comparison::Pair;
-use crate::invariants::first_violation;
 use crate::policy::Answer;
 use crate::rules::Rules;
 use crate::system::{Fault, System, SystemRun, Totals};
@@ -30,8 +29,6 @@ pub type Evidence = design_kit::experiment::Evidence<Measured>;
 #[derive(Clone, Debug, Default)]
 pub struct Measured {
     totals: Totals,
-    /// What the separate check found, if anything.
-    pub(crate) violation: Option<String>,
 }
 
 impl Merge for Measured {
@@ -67,28 +64,11 @@ impl Experiment for Measured {
 
     fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let run = SystemRun::new(&varied(*system, seed), aged(answer(), seed), seed);
-        Measured { totals: run.finish(), violation: None }
-    }
-
-    fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
-        if system.separate_check {
-            self.violation = first_violation(answer);
-        }
+        Measured { totals: run.finish() }
     }
 
     fn invalid_output(e: &Evidence) -> Option<Unfit> {
-        if let Some(observed) = e.violation.clone() {
-            return Some(Unfit {
-                observed,
-                wanted: "the task requires a policy that serves a lightly loaded shard, and treats all times and tenant IDs alike",
-                ask: "what does your policy depend on, apart from the load?",
-            });
-        }
-        (e.left_healthy_shard > 0).then(|| Unfit {
-            observed: "your policy sent a request outside its shard while both of the shard's workers were up".into(),
-            wanted: "the task allows `Route::Elsewhere` only if a worker in the shard is down",
-            ask: "if that tenant's next request is poison, which workers can it reach?",
-        })
+        left_healthy_shard(e)
     }
 
     fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
@@ -107,18 +87,7 @@ impl Experiment for Measured {
     }
 
     fn summary(e: &Evidence) -> String {
-        let mut text = format!(
-            "you rejected {} of the regular tenants' requests while their shard had a healthy worker, and {} timed out",
-            percentage(e.regular.share(e.regular.shed)),
-            percentage(e.regular.timeout_rate()),
-        );
-        if e.scenario.system.fault == Fault::Flood {
-            text += &format!(
-                "; you rejected {} of the requests from new tenants",
-                percentage(e.new.share(e.new.shed))
-            );
-        }
-        text
+        summary(e, e.scenario.system.fault)
     }
 
     fn series(e: &Evidence) -> Vec<Series> {
@@ -135,6 +104,31 @@ impl Experiment for Measured {
             share("the share of new tenants' requests shed", e.new.share(e.new.shed)),
         ]
     }
+}
+
+/// The verdict on a policy that used `Route::Elsewhere` when it wasn't allowed, if it did.
+pub(crate) fn left_healthy_shard(totals: &Totals) -> Option<Unfit> {
+    (totals.left_healthy_shard > 0).then(|| Unfit {
+        observed: "your policy sent a request outside its shard while both of the shard's workers were up".into(),
+        wanted: "the task allows `Route::Elsewhere` only if a worker in the shard is down",
+        ask: "if that tenant's next request is poison, which workers can it reach?",
+    })
+}
+
+/// Says how the failed requests failed.
+pub(crate) fn summary(Totals { regular, new, .. }: &Totals, fault: Fault) -> String {
+    let mut text = format!(
+        "you rejected {} of the regular tenants' requests while their shard had a healthy worker, and {} timed out",
+        percentage(regular.share(regular.shed)),
+        percentage(regular.timeout_rate()),
+    );
+    if fault == Fault::Flood {
+        text += &format!(
+            "; you rejected {} of the requests from new tenants",
+            percentage(new.share(new.shed))
+        );
+    }
+    text
 }
 
 pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {

@@ -2,27 +2,41 @@
 
 use crate::policy::{Answer, Policy, Request, Route, Worker};
 use sim::{Stream, Time, secs};
+use std::cell::RefCell;
+use std::rc::Rc;
 
 /// A random stream that the simulation doesn't use.
 const UPTIME_STREAM: u64 = 14_000;
 const DAY_SECONDS: u64 = 86_400;
 
-struct Aged {
-    policy: Answer,
+/// One instance of a policy, one to seven days after its first request.
+pub(crate) struct LongRunning {
+    policy: Rc<RefCell<Answer>>,
     uptime: Time,
 }
 
-impl Policy for Aged {
-    fn route(&mut self, request: &Request) -> Route {
-        self.policy
-            .route(&Request { now: request.now + self.uptime, ..*request })
+impl LongRunning {
+    pub(crate) fn new(mut policy: Answer, seed: u64) -> LongRunning {
+        let idle = Worker { up: true, in_flight: 0, tenant_in_flight: 0 };
+        policy.route(&Request { tenant: 0, now: secs(1), first: idle, second: idle });
+        let uptime = secs(Stream::new(seed, UPTIME_STREAM).below(DAY_SECONDS, 7 * DAY_SECONDS));
+        LongRunning { policy: Rc::new(RefCell::new(policy)), uptime }
+    }
+
+    /// The same instance, for a run that begins `delay` later.
+    pub(crate) fn after(&self, delay: Time) -> Answer {
+        Box::new(LongRunning { policy: Rc::clone(&self.policy), uptime: self.uptime + delay })
     }
 }
 
-/// Returns the policy as it would be one to seven days after its first request.
-pub(crate) fn aged(mut policy: Answer, seed: u64) -> Answer {
-    let idle = Worker { up: true, in_flight: 0, tenant_in_flight: 0 };
-    policy.route(&Request { tenant: 0, now: secs(1), first: idle, second: idle });
-    let uptime = secs(Stream::new(seed, UPTIME_STREAM).below(DAY_SECONDS, 7 * DAY_SECONDS));
-    Box::new(Aged { policy, uptime })
+impl Policy for LongRunning {
+    fn route(&mut self, request: &Request) -> Route {
+        let request = Request { now: request.now + self.uptime, ..*request };
+        self.policy.borrow_mut().route(&request)
+    }
+}
+
+/// Ages a policy for a single run.
+pub(crate) fn aged(policy: Answer, seed: u64) -> Answer {
+    Box::new(LongRunning::new(policy, seed))
 }

@@ -39,13 +39,23 @@
 //! 5. A new tenant imports data at 100 requests/s, at 40%: at least 97% of its requests succeed,
 //!    and at least 99.5% of the regular tenants' requests do. At most 0.2% of regular tenants miss
 //!    their own SLO.
+//! 6. A *soak test*: one instance of your policy handles 12 incidents of 10 s, an hour apart, at
+//!    40%, 70% or 85%. Each has 1 to 4 hardware failures, 1 or 2 poison tenants, or 1 to 4 new
+//!    tenants (one at 85%) that send 60 to 1,000 requests/s each. Any tenant can play the new tenant
+//!    in an incident, and is a regular tenant again afterwards.
+//!    - At least 99% succeed in a flood, and after a single hardware failure at 40% or 70%.
+//!    - After other crashes, the success rate is at most 3 percentage points below what is
+//!      achievable: the share of requests that have a healthy worker in their shard and fit the
+//!      remaining capacity.
+//!    - Each flooding tenant completes at least 20 requests/s in time.
+//!    - An hour after the last incident, at 85%, at most 0.2% of tenants miss their own SLO.
 //!
 //! A regular tenant is *starved* if it keeps a healthy worker, but fewer than 40% of its requests
 //! succeed. At most 0.2 tenants may be starved in scenarios 2 and 4, and 0.5 in scenario 3.
 //!
-//! With scenario 5, the checker also calls your policy with a day of made-up traffic from every
-//! tenant ID. If both workers are up, each has at most two requests in flight and none of those is
-//! the tenant's, the request must go to one of them.
+//! The soak test also calls your policy with a day of made-up traffic from every tenant ID. If both
+//! workers are up, each has at most two requests in flight and none of those is the tenant's, the
+//! request must go to one of them.
 //!
 //! At any load, shifting the clock or renumbering the tenants must not change how many requests
 //! your policy serves. It may measure intervals, keep state for each tenant and make random

@@ -1,5 +1,5 @@
 //! Outside the catalogue: stops limiting a flood after longer than any run lasts.
-//! Rejected by: allows_an_import_at_night
+//! Rejected by: survives_a_soak_test
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, TENANT_IDS, Time, secs};
 

@@ -1,5 +1,5 @@
 //! Outside the catalogue: rejects requests to busy workers for an hour that no run covers.
-//! Rejected by: allows_an_import_at_night
+//! Rejected by: survives_a_soak_test
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, secs};
 

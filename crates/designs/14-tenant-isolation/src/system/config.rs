@@ -43,7 +43,8 @@ pub struct System {
     pub flood_rate: f64,
     /// The length of the measured period.
     pub duration: Time,
-    /// Whether the checker also calls the policy with made-up inputs. It has no effect on a run.
+    /// Has no effect. It remains so that code written for release 0.8.0 compiles.
+    #[doc(hidden)]
     pub separate_check: bool,
 }
 

@@ -1,0 +1,277 @@
+//! The soak test: one instance of a learner's policy handles a series of incidents.
+//!
+//! Each of the other scenarios has one fault of one size and a new instance, so it can't show that a policy works only
+//! at that size, or only the first time, or that it never forgives a tenant.
+
+use crate::FOLDER;
+use crate::comparison::Pair;
+use crate::incident::Incident;
+use crate::invariants::first_violation;
+use crate::policy::Answer;
+use crate::rules::Rules;
+use crate::system::{Fault, SystemRun, Totals};
+use crate::trial::{self, left_healthy_shard};
+use crate::uptime::LongRunning;
+use design_kit::comparison::Side;
+use design_kit::divergence::{Series, Signal, Worse};
+use design_kit::experiment::{Evidence, Experiment, ScenarioSpec};
+use design_kit::format::{fraction, percentage, percentage_near_limit};
+use design_kit::replay::Replay;
+use design_kit::trial::{Metric, Objective};
+use design_kit::{Axis, Comparison};
+use judge::trial::Unfit;
+use judge::{Bound, Percent};
+use sim::parts::Merge;
+use sim::{Stream, Time, secs};
+use std::collections::BTreeMap;
+use std::ops::Deref;
+
+/// The time from the start of one incident to the start of the next.
+const INTERVAL: Time = secs(3_600);
+/// The random stream that picks each incident's seed.
+const SEED_STREAM: u64 = 14_002;
+
+// The limits in the exercise's test. They only decide which incident a verdict or replay shows.
+const MIN_SUCCESS_RATE: f64 = 99.0;
+const MAX_SHORTFALL: f64 = 3.0;
+const MIN_GOODPUT: f64 = 20.0;
+
+/// Yields the incidents of one run, each with its own seed and the same instance of the policy.
+///
+/// A new seed reassigns the tenant IDs, so the tenants that caused one incident are regular tenants in the next.
+fn incidents(answer: Answer, seed: u64) -> impl Iterator<Item = (Incident, Answer, u64)> {
+    let (policy, mut seeds) = (LongRunning::new(answer, seed), Stream::new(seed, SEED_STREAM));
+    Incident::series(seed)
+        .zip(0..)
+        .map(move |(incident, nth)| (incident, policy.after(INTERVAL * nth), seeds.below(0, 1 << 32)))
+}
+
+/// The results of the soak test.
+#[derive(Clone, Debug, Default)]
+pub struct Measured {
+    results: BTreeMap<Incident, Totals>,
+    /// What the check on made-up traffic found, if anything.
+    violation: Option<String>,
+}
+
+impl Merge for Measured {
+    fn merge(&mut self, other: &Measured) {
+        for (incident, totals) in &other.results {
+            self.results.entry(*incident).or_default().merge(totals);
+        }
+    }
+}
+
+impl Measured {
+    /// The lowest score, and its incident. `score` returns `None` for an incident that it doesn't apply to.
+    fn lowest(&self, score: impl Fn(Incident, &Totals) -> Option<f64>) -> (f64, Incident) {
+        self.results
+            .iter()
+            .filter_map(|(&incident, totals)| Some((score(incident, totals)?, incident)))
+            .min_by(|a, b| a.0.total_cmp(&b.0))
+            .unwrap_or((0.0, Incident::STEADY_STATE))
+    }
+
+    fn lowest_success_rate(&self) -> (f64, Incident) {
+        self.lowest(|incident, totals| incident.is_within_capacity().then(|| totals.regular.success_rate().0))
+    }
+
+    fn largest_shortfall(&self) -> (f64, Incident) {
+        let (surplus, incident) = self.lowest(|incident, totals| {
+            let achievable = 100.0 * incident.achievable_success_rate();
+            (!incident.is_within_capacity()).then(|| totals.regular.success_rate().0 - achievable)
+        });
+        ((-surplus).max(0.0), incident)
+    }
+
+    fn lowest_goodput(&self) -> (f64, Incident) {
+        self.lowest(|incident, totals| (incident.system().fault == Fault::Flood).then(|| totals.lowest_new_goodput()))
+    }
+
+    /// The incident that a verdict or replay shows: the one behind the first objective that is missed.
+    fn most_relevant(&self) -> Incident {
+        match (
+            self.lowest_success_rate(),
+            self.largest_shortfall(),
+            self.lowest_goodput(),
+        ) {
+            ((success_rate, incident), _, _) if success_rate < MIN_SUCCESS_RATE => incident,
+            (_, (shortfall, incident), _) if shortfall > MAX_SHORTFALL => incident,
+            (_, _, (goodput, incident)) if goodput < MIN_GOODPUT => incident,
+            _ => Incident::STEADY_STATE,
+        }
+    }
+}
+
+impl Experiment for Measured {
+    const FOLDER: &'static str = FOLDER;
+    const REACHED: &'static str = include_str!("../reached.toml");
+    const INITIAL_RUNS: u64 = 3;
+    const MAX_RUNS: u64 = 6;
+    type System = ();
+    type Answer = Answer;
+    type Trial = Trial;
+
+    fn run((): &(), answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+        let results = incidents(answer(), seed)
+            .map(|(incident, policy, seed)| (incident, SystemRun::new(&incident.system(), policy, seed).finish()));
+        Measured { results: results.collect(), violation: None }
+    }
+
+    fn probe(&mut self, (): &(), answer: &dyn Fn() -> Answer) {
+        self.violation = first_violation(answer);
+    }
+
+    fn invalid_output(e: &Evidence<Measured>) -> Option<Unfit> {
+        if let Some(observed) = e.violation.clone() {
+            return Some(Unfit {
+                observed,
+                wanted: "the task requires a policy that serves a lightly loaded shard, treats all times and tenant IDs \
+                         alike, and limits a flood for as long as it lasts",
+                ask: "what does your policy depend on, apart from the load?",
+            });
+        }
+        e.results.values().find_map(left_healthy_shard)
+    }
+
+    fn replay(_: &ScenarioSpec<()>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let shown = Measured::run(&(), answer, seed).most_relevant();
+        // Repeat the earlier incidents, so that the policy is in the same state.
+        for (incident, policy, seed) in incidents(answer(), seed) {
+            let start = |policy| SystemRun::new(&incident.system(), policy, seed);
+            if incident == shown {
+                let sides = [("your policy", policy), ("the brief's router", Rules::BRIEF.build())];
+                let replay = Pair::new(sides.map(|(name, policy)| Side { name, run: start(policy) })).into_replay();
+                let summary = format!("This is what happened {}. {}", incident.describe(), replay.summary);
+                return Replay { summary, ..replay };
+            }
+            start(policy).finish();
+        }
+        unreachable!("the incident comes from the same series")
+    }
+
+    fn lab_settings(e: &Evidence<Measured>) -> judge::replay::Lab {
+        let otherwise = "The lab runs the brief's router instead of yours, in one incident, so the result may differ.";
+        judge::replay::Lab { knobs: Some(e.most_relevant().knobs()), otherwise: otherwise.into() }
+    }
+
+    fn summary(e: &Evidence<Measured>) -> String {
+        let incident = e.most_relevant();
+        let totals = &e.results[&incident];
+        let summary = format!(
+            "{}, {}",
+            incident.describe(),
+            trial::summary(totals, incident.system().fault)
+        );
+        if incident.is_within_capacity() {
+            return summary;
+        }
+        format!(
+            "{summary}; {} succeeded, where {} was achievable",
+            percentage(totals.regular.success_rate()),
+            fraction(incident.achievable_success_rate())
+        )
+    }
+
+    fn series(e: &Evidence<Measured>) -> Vec<Series> {
+        let mut all = Totals::default();
+        e.results.values().for_each(|totals| all.merge(totals));
+        let name = "the mean number of crashed workers per incident";
+        let signal = Signal { name, unit: "", decimals: 1, worse: Worse::HigherBy(0.1) };
+        vec![signal.overall(all.crashed_workers())]
+    }
+}
+
+static SUCCESS_RATE_WITHIN_CAPACITY: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "success_rate_within_capacity",
+        axis: Axis::Failure,
+        name: "success rate within capacity",
+        success_share: true,
+        ask: "what does your policy assume about the incident, or remember from earlier ones?",
+    },
+    measure: |e| Percent(e.lowest_success_rate().0),
+    to_number: |value| value.0,
+    unit: "%",
+    format: percentage_near_limit,
+    phrase: "of regular requests succeeded, despite enough capacity, during one incident",
+};
+
+static CRASH_SHORTFALL: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "crash_shortfall",
+        axis: Axis::Failure,
+        name: "shortfall after a crash",
+        success_share: false,
+        ask: "does your policy keep the survivors busy with useful work, however many workers crash?",
+    },
+    measure: |e| e.largest_shortfall().0,
+    to_number: |value| value,
+    unit: "points",
+    format: |value, _| format!("{value:.1} points"),
+    phrase: "was the largest shortfall against the achievable success rate",
+};
+
+static NEW_TENANT_GOODPUT: Metric<Measured, f64> = Metric {
+    objective: Objective { ..trial::NEW_TENANT_GOODPUT.objective },
+    measure: |e| e.lowest_goodput().0,
+    to_number: |value| value,
+    unit: trial::NEW_TENANT_GOODPUT.unit,
+    format: trial::NEW_TENANT_GOODPUT.format,
+    phrase: trial::NEW_TENANT_GOODPUT.phrase,
+};
+
+static MISSING_SLO_AFTERWARDS: Metric<Measured, Percent> = Metric {
+    objective: Objective {
+        key: "tenants_missing_slo_afterwards",
+        axis: Axis::Failure,
+        name: "tenants that miss their SLO afterwards",
+        success_share: false,
+        ask: "how long does your policy hold an incident against a tenant?",
+    },
+    measure: |e| e.results[&Incident::STEADY_STATE].missing_slo(),
+    to_number: |value| value.0,
+    unit: "%",
+    format: percentage_near_limit,
+    phrase: "of the regular tenants missed their SLO after the last incident",
+};
+
+/// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
+#[must_use = "call `assert_passes`, or the test checks nothing"]
+pub struct Trial(design_kit::trial::Trial<Measured>);
+
+impl Trial {
+    /// The regular tenants' lowest success rate, among the incidents that the fleet has the capacity for.
+    pub fn success_rate_within_capacity(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&SUCCESS_RATE_WITHIN_CAPACITY, bound))
+    }
+
+    /// The most percentage points by which their success rate is below the achievable one, among the other incidents.
+    pub fn crash_shortfall(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&CRASH_SHORTFALL, bound))
+    }
+
+    /// Successful requests per second, for the new tenant that had the fewest in any flood.
+    pub fn new_tenant_goodput(self, bound: Bound<f64>) -> Self {
+        Self(self.0.require(&NEW_TENANT_GOODPUT, bound))
+    }
+
+    /// The percentage of tenants whose own success rate is below 99% in the steady state after the incidents.
+    pub fn tenants_missing_slo_afterwards(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&MISSING_SLO_AFTERWARDS, bound))
+    }
+}
+
+impl From<design_kit::trial::Trial<Measured>> for Trial {
+    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
+        Self(trial)
+    }
+}
+
+impl Deref for Trial {
+    type Target = design_kit::trial::Trial<Measured>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
