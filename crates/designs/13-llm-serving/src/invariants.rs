@@ -5,8 +5,6 @@ use crate::policy::{Action, Answer, Replica};
 /// Every tenant id is below this number.
 const TENANT_IDS: usize = 10_000;
 const REPLICAS: usize = 8;
-/// The live replicas in the crash scenario.
-const SURVIVORS: usize = 5;
 /// The most requests in flight on a lightly loaded replica.
 const LIGHT_LOAD: usize = 3;
 /// The requests in flight and queued on each replica, from the lightest load to the heaviest.
@@ -16,59 +14,68 @@ const REPEATS: usize = 30;
 /// Bounds the time spent on a policy that rejects many requests at random.
 const MAX_SUSPECTS: usize = 200;
 
-/// A fleet whose live replicas are all in the same state, so that it doesn't matter which one a policy prefers.
+/// A fleet whose live replicas are almost equally loaded: half of them have one more request in flight.
 #[derive(Clone, Copy)]
 struct Fleet {
     live: usize,
+    /// The requests in flight and queued on the less loaded replicas.
     load: (u32, u32),
     has_prefix: bool,
 }
 
 impl Fleet {
-    fn admits(self, policy: &mut Answer, tenant: usize) -> bool {
+    /// The busier half alternates with `attempt`, so that it doesn't matter which replica a tenant is assigned to.
+    fn admits(self, policy: &mut Answer, tenant: usize, attempt: usize) -> bool {
         let Fleet { live, load: (in_flight, queued), has_prefix } = self;
-        let all: [Replica; REPLICAS] = std::array::from_fn(|id| Replica { id, in_flight, queued, has_prefix });
+        let all: [Replica; REPLICAS] = std::array::from_fn(|id| Replica {
+            id,
+            in_flight: in_flight + ((id + attempt) % 2) as u32,
+            queued,
+            has_prefix,
+        });
         let first = tenant % (REPLICAS - live + 1);
         let replicas = &all[first..first + live];
         let action = policy.route(tenant, replicas);
         replicas.iter().any(|replica| action == Action::Send(replica.id))
     }
 
-    fn always_admits(self, mut policy: Answer, tenant: usize) -> bool {
-        (0..REPEATS).all(|_| self.admits(&mut policy, tenant))
+    fn always_admits(self, policy: &mut Answer, tenant: usize) -> bool {
+        (0..REPEATS).all(|attempt| self.admits(policy, tenant, attempt))
     }
 
-    fn never_admits(self, mut policy: Answer, tenant: usize) -> bool {
-        !(0..REPEATS).any(|_| self.admits(&mut policy, tenant))
+    fn never_admits(self, policy: &mut Answer, tenant: usize) -> bool {
+        !(0..REPEATS).any(|attempt| self.admits(policy, tenant, attempt))
     }
 
     fn describe(self) -> String {
         let Fleet { live, load: (in_flight, queued), has_prefix } = self;
         format!(
-            "with {live} of {REPLICAS} replicas up (each with in_flight: {in_flight}, queued: {queued}, has_prefix: \
-             {has_prefix})"
+            "with {live} of {REPLICAS} replicas up (each with in_flight: {in_flight} or {}, queued: {queued}, \
+             has_prefix: {has_prefix})",
+            in_flight + 1
         )
     }
 }
 
 /// Describes the first rule that the policy breaks, if there is one.
 pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<String> {
-    rejects_at_light_load(answer())
-        .or_else(|| depends_on_id(answer, REPLICAS, true))
-        .or_else(|| depends_on_id(answer, SURVIVORS, false))
+    rejects_at_light_load(answer()).or_else(|| {
+        let mut sizes = (1..=REPLICAS).rev();
+        sizes.find_map(|live| depends_on_id(answer, live, live % 2 == 0))
+    })
 }
 
 /// Sends two requests from every id to one instance.
 fn rejects_at_light_load(mut policy: Answer) -> Option<String> {
     (0..2 * TENANT_IDS).find_map(|request| {
-        let in_flight = (request / REPLICAS % (LIGHT_LOAD + 1)) as u32;
+        let in_flight = (request / REPLICAS % LIGHT_LOAD) as u32;
         let fleet = Fleet {
             live: REPLICAS - request % REPLICAS,
             load: (in_flight, 0),
             has_prefix: request >= TENANT_IDS,
         };
         let tenant = request % TENANT_IDS;
-        (!fleet.admits(&mut policy, tenant)).then(|| {
+        (!fleet.admits(&mut policy, tenant, request / TENANT_IDS)).then(|| {
             format!(
                 "{}, your policy didn't send a request from tenant {tenant} to any of them",
                 fleet.describe()
@@ -83,15 +90,20 @@ fn depends_on_id(answer: &dyn Fn() -> Answer, live: usize, has_prefix: bool) -> 
         let fleet = Fleet { live, load, has_prefix };
         let admitted = [0, TENANT_IDS - 1]
             .into_iter()
-            .find(|&tenant| fleet.always_admits(answer(), tenant))?;
+            .find(|&tenant| fleet.always_admits(&mut answer(), tenant))?;
         Some((fleet, admitted))
     })?;
-    // One instance screens the ids, because a new one for each would be slow. New instances confirm a suspect.
+    // One instance screens the ids, because a new one for each would be slow.
     let mut policy = answer();
-    let rejected = (0..TENANT_IDS)
-        .filter(|&tenant| !fleet.admits(&mut policy, tenant))
+    let suspects: Vec<usize> = (0..TENANT_IDS)
+        .filter(|&tenant| !fleet.admits(&mut policy, tenant, 0))
         .take(MAX_SUSPECTS)
-        .find(|&tenant| fleet.never_admits(answer(), tenant))?;
+        .collect();
+    // A new instance shows a bias that is built in, and the used one shows a bias that it has acquired.
+    let rejected = suspects.into_iter().find(|&tenant| {
+        fleet.never_admits(&mut answer(), tenant)
+            || (fleet.never_admits(&mut policy, tenant) && fleet.always_admits(&mut policy, admitted))
+    })?;
     Some(format!(
         "{}, your policy always admitted tenant {admitted} and always rejected tenant {rejected}",
         fleet.describe()
@@ -116,6 +128,24 @@ mod tests {
             } else {
                 Action::Send(replicas[0].id)
             }
+        }
+    }
+
+    #[test]
+    fn hashing_with_a_concurrency_limit_is_allowed() {
+        struct Pinned(u32);
+        impl Policy for Pinned {
+            fn route(&mut self, tenant: usize, replicas: &[Replica]) -> Action {
+                let home = replicas[tenant % replicas.len()];
+                if home.in_flight > self.0 {
+                    Action::Reject
+                } else {
+                    Action::Send(home.id)
+                }
+            }
+        }
+        for limit in [39, 40, 41] {
+            assert_eq!(first_violation(&|| Box::new(Pinned(limit))), None, "{limit}");
         }
     }
 

@@ -11,7 +11,7 @@ use crate::policy::{Action, Answer, Policy, Replica};
 use crate::rules::Routing;
 use crate::setup::SLO;
 use crate::system::{FleetRun, Outcomes, simulate};
-use crate::trial::misrouted;
+use crate::trial::{describe_outcomes, misrouted};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Evidence, Experiment, ScenarioSpec};
 use design_kit::format::{fraction, percentage_near_limit};
@@ -176,22 +176,19 @@ impl Experiment for Measured {
     fn summary(e: &Evidence<Measured>) -> String {
         let index = e.most_relevant();
         let ((incident, capacity), IncidentResult { outcomes, reference, .. }) = (INCIDENTS[index], e.results[index]);
-        let [on_time, late, rejected] = [
-            outcomes.on_time_share(),
-            outcomes.late_share(),
-            outcomes.rejected_share(),
-        ]
-        .map(fraction);
         let summary = format!(
-            "{}, {on_time} of requests were on time, {late} were late and {rejected} were rejected",
-            incident.describe()
+            "{}, {} of requests were on time: {}",
+            incident.describe(),
+            fraction(outcomes.on_time_share()),
+            describe_outcomes(&outcomes)
         );
         match capacity {
             Capacity::Enough => summary,
             Capacity::Overloaded => {
                 format!(
-                    "{summary}; the reference policy had {} on time",
-                    fraction(reference.on_time_share())
+                    "{summary}; the reference policy had {} on time, with a hit rate of {}",
+                    fraction(reference.on_time_share()),
+                    fraction(reference.hit_rate())
                 )
             }
         }
@@ -239,7 +236,7 @@ static OVERLOAD_SHORTFALL: Metric<Measured, f64> = Metric {
         axis: Axis::Failure,
         name: "shortfall in an overload",
         success_share: false,
-        ask: "does your policy work for an overload of any size, and however many came before it?",
+        ask: "in that overload, does your policy waste capacity on misses, on late requests or on idle replicas?",
     },
     measure: |e| 100.0 * e.results[e.worst_overload()].shortfall(),
     to_number: |value| value,

@@ -6,7 +6,7 @@ use crate::policy::Answer;
 use crate::probes::Probes;
 use crate::rules::Routing;
 use crate::setup::Setup;
-use crate::system::{FleetRun, Totals};
+use crate::system::{FleetRun, Outcomes, Totals};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Experiment, ScenarioSpec};
 use design_kit::format::{fraction, percentage_near_limit};
@@ -83,13 +83,8 @@ impl Experiment for Measured {
 
     fn summary(e: &Evidence) -> String {
         let Totals { outcomes, decisions, .. } = &e.totals;
-        if outcomes.completed() == 0 {
-            return "every measured request was rejected".into();
-        }
-        let [hits, late, rejected] =
-            [outcomes.hit_rate(), outcomes.late_share(), outcomes.rejected_share()].map(fraction);
-        let summary = format!("the hit rate was {hits}, {late} of requests were late and {rejected} were rejected");
-        if 2 * decisions.rejected_without_queues > outcomes.rejected {
+        let summary = describe_outcomes(outcomes);
+        if outcomes.completed() > 0 && 2 * decisions.rejected_without_queues > outcomes.rejected {
             format!("{summary}, mostly while no replica had a queue")
         } else {
             summary
@@ -117,6 +112,15 @@ impl Experiment for Measured {
     fn invalid_output(e: &Evidence) -> Option<Unfit> {
         (e.totals.misrouted > 0).then(|| misrouted(&e.scenario.system))
     }
+}
+
+/// Says why requests weren't on time.
+pub(crate) fn describe_outcomes(outcomes: &Outcomes) -> String {
+    if outcomes.completed() == 0 {
+        return "every measured request was rejected".into();
+    }
+    let [hits, late, rejected] = [outcomes.hit_rate(), outcomes.late_share(), outcomes.rejected_share()].map(fraction);
+    format!("the hit rate was {hits}, {late} of requests were late and {rejected} were rejected")
 }
 
 /// The verdict on a policy that sent a request to an id that wasn't in the list.
