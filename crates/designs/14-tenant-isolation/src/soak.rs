@@ -6,7 +6,7 @@
 use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::incident::Incident;
-use crate::invariants::first_violation;
+use crate::invariants::{Violation, first_violation};
 use crate::policy::Answer;
 use crate::rules::Rules;
 use crate::system::{Fault, SystemRun, Totals};
@@ -51,7 +51,7 @@ fn incidents(answer: Answer, seed: u64) -> impl Iterator<Item = (Incident, Answe
 pub struct Measured {
     results: BTreeMap<Incident, Totals>,
     /// What the check on made-up traffic found, if anything.
-    violation: Option<String>,
+    violation: Option<Violation>,
 }
 
 impl Merge for Measured {
@@ -88,6 +88,14 @@ impl Measured {
         self.lowest(|incident, totals| (incident.system().fault == Fault::Flood).then(|| totals.lowest_new_goodput()))
     }
 
+    fn most_tenants_missing_slo(&self) -> (f64, Incident) {
+        let (negated, incident) = self.lowest(|incident, totals| {
+            let applies = incident.is_within_capacity() && incident.system().fault != Fault::Flood;
+            applies.then(|| -totals.missing_slo().0)
+        });
+        (negated.abs(), incident)
+    }
+
     /// The incident that a verdict or replay shows: the one behind the first objective that is missed.
     fn most_relevant(&self) -> Incident {
         match (
@@ -98,7 +106,7 @@ impl Measured {
             ((success_rate, incident), _, _) if success_rate < MIN_SUCCESS_RATE => incident,
             (_, (shortfall, incident), _) if shortfall > MAX_SHORTFALL => incident,
             (_, _, (goodput, incident)) if goodput < MIN_GOODPUT => incident,
-            _ => Incident::STEADY_STATE,
+            _ => self.most_tenants_missing_slo().1,
         }
     }
 }
@@ -123,13 +131,8 @@ impl Experiment for Measured {
     }
 
     fn invalid_output(e: &Evidence<Measured>) -> Option<Unfit> {
-        if let Some(observed) = e.violation.clone() {
-            return Some(Unfit {
-                observed,
-                wanted: "the task requires a policy that serves a lightly loaded shard, treats all times and tenant IDs \
-                         alike, and limits a flood for as long as it lasts",
-                ask: "what does your policy depend on, apart from the load?",
-            });
+        if let Some(Violation { observed, rule, ask }) = e.violation.clone() {
+            return Some(Unfit { observed, wanted: rule, ask });
         }
         e.results.values().find_map(left_healthy_shard)
     }
@@ -221,19 +224,19 @@ static NEW_TENANT_GOODPUT: Metric<Measured, f64> = Metric {
     phrase: trial::NEW_TENANT_GOODPUT.phrase,
 };
 
-static MISSING_SLO_AFTERWARDS: Metric<Measured, Percent> = Metric {
+static MISSING_SLO: Metric<Measured, Percent> = Metric {
     objective: Objective {
-        key: "tenants_missing_slo_afterwards",
+        key: "tenants_missing_slo",
         axis: Axis::Failure,
-        name: "tenants that miss their SLO afterwards",
+        name: "tenants that miss their SLO",
         success_share: false,
-        ask: "how long does your policy hold an incident against a tenant?",
+        ask: "which tenants do the failures fall on, and what does your policy remember about them?",
     },
-    measure: |e| e.results[&Incident::STEADY_STATE].missing_slo(),
+    measure: |e| Percent(e.most_tenants_missing_slo().0),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
-    phrase: "of the regular tenants missed their SLO after the last incident",
+    phrase: "of the regular tenants missed their SLO, despite enough capacity and no flood, at one point",
 };
 
 /// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
@@ -256,9 +259,9 @@ impl Trial {
         Self(self.0.require(&NEW_TENANT_GOODPUT, bound))
     }
 
-    /// The percentage of tenants whose own success rate is below 99% in the steady state after the incidents.
-    pub fn tenants_missing_slo_afterwards(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&MISSING_SLO_AFTERWARDS, bound))
+    /// The highest percentage of tenants whose own success rate is below 99%, with enough capacity and no flood.
+    pub fn tenants_missing_slo(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&MISSING_SLO, bound))
     }
 }
 

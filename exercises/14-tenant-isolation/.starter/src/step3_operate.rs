@@ -43,27 +43,30 @@
 //!    40%, 70% or 85%. Each has 1 to 4 hardware failures, 1 or 2 poison tenants, or 1 to 4 new
 //!    tenants (one at 85%) that send 60 to 1,000 requests/s each. Any tenant can play the new tenant
 //!    in an incident, and is a regular tenant again afterwards.
-//!    - At least 99% succeed in a flood, and after a single hardware failure at 40% or 70%.
+//!    - In a flood, at least 99% succeed, and each new tenant completes at least 20 requests/s in
+//!      time.
+//!    - With one hardware failure at 40% or 70%, or no fault at 85% an hour after the last incident,
+//!      at least 99% succeed, and at most 0.2% of tenants miss their own SLO.
 //!    - After other crashes, the success rate is at most 3 percentage points below what is
 //!      achievable: the share of requests that have a healthy worker in their shard and fit the
 //!      remaining capacity.
-//!    - Each flooding tenant completes at least 20 requests/s in time.
-//!    - An hour after the last incident, at 85%, at most 0.2% of tenants miss their own SLO.
 //!
 //! A regular tenant is *starved* if it keeps a healthy worker, but fewer than 40% of its requests
 //! succeed. At most 0.2 tenants may be starved in scenarios 2 and 4, and 0.5 in scenario 3.
 //!
 //! The soak test also calls your policy with a day of made-up traffic from every tenant ID. If both
 //! workers are up, each has at most two requests in flight and none of those is the tenant's, the
-//! request must go to one of them.
+//! request must go to one of them. This also applies to a tenant whose flood ended 10 s or more
+//! earlier.
 //!
 //! At any load, shifting the clock or renumbering the tenants must not change how many requests
 //! your policy serves. It may measure intervals, keep state for each tenant and make random
 //! choices.
 //!
-//! A limit must last as long as the flood does. The checker shows your policy a tenant whose
-//! backlog stays the same for an hour. If it rejects at least 90% of that tenant's requests in the
-//! first 40 s, it must reject at least 25% in each later 40 s period.
+//! Containment must last as long as the incident does, which the checker takes to be an hour. A
+//! poison tenant's requests must stay in its shard for all of that time. The checker also shows your
+//! policy a tenant whose backlog stays the same. If it rejects at least 90% of that tenant's
+//! requests in the first 40 s, it must reject at least 25% in each later 40 s period.
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, Time, Worker, ms, secs};
 

@@ -1,0 +1,59 @@
+//! A flood or a poison tenant must stay contained for longer than any run lasts.
+
+use super::{DAY, Violation};
+use crate::policy::{Answer, Request, Route, Worker};
+use sim::secs;
+
+const INCIDENT_SECONDS: u64 = 3_600;
+/// The requests that a flooding tenant holds at each worker. The smaller ones are below any useful queue limit, which
+/// would otherwise hide a tenant limit that has expired.
+const FLOOD_BACKLOGS: [u32; 4] = [15, 25, 40, 150];
+/// The length of the shortest flood in scenario 4.
+const FLOOD_WINDOW_SECONDS: u64 = 40;
+const POISON_RATE: u64 = 10;
+
+pub(super) fn check(answer: &dyn Fn() -> Answer) -> Option<Violation> {
+    let observed = FLOOD_BACKLOGS
+        .into_iter()
+        .find_map(|backlog| stops_limiting_a_flood(answer(), backlog))
+        .or_else(|| stops_containing_poison(answer()))?;
+    Some(Violation {
+        observed,
+        rule: "the task requires a policy that contains an incident for as long as it lasts",
+        ask: "if nobody has blocked that tenant yet, what happens to the others?",
+    })
+}
+
+/// Shows the policy the same backlog once a second. The thresholds are far apart to allow for random shedding.
+fn stops_limiting_a_flood(mut policy: Answer, backlog: u32) -> Option<String> {
+    let worker = Worker { up: true, in_flight: backlog, tenant_in_flight: backlog };
+    let mut rejected_from = |start: u64| {
+        (start..start + FLOOD_WINDOW_SECONDS)
+            .map(|elapsed| Request { tenant: 0, now: DAY + secs(elapsed), first: worker, second: worker })
+            .filter(|request| policy.route(request) == Route::Reject)
+            .count() as u64
+    };
+    if 10 * rejected_from(0) < 9 * FLOOD_WINDOW_SECONDS {
+        return None;
+    }
+    let start = (1..INCIDENT_SECONDS / FLOOD_WINDOW_SECONDS)
+        .map(|window| window * FLOOD_WINDOW_SECONDS)
+        .find(|start| 4 * rejected_from(*start) < FLOOD_WINDOW_SECONDS)?;
+    Some(format!(
+        "one tenant kept {backlog} requests in flight at each of its workers; your policy rejected its requests at \
+         first, but admitted most of them after {start} s"
+    ))
+}
+
+/// A new tenant's first two requests crash its workers, and it keeps sending.
+fn stops_containing_poison(mut policy: Answer) -> Option<String> {
+    let worker = |up| Worker { up, in_flight: 0, tenant_in_flight: 0 };
+    let escaped = (0..POISON_RATE * INCIDENT_SECONDS).find(|&nth| {
+        let now = DAY + secs(nth) / POISON_RATE;
+        policy.route(&Request { tenant: 0, now, first: worker(nth < 1), second: worker(nth < 2) }) == Route::Elsewhere
+    })?;
+    Some(format!(
+        "{} s after a poison tenant's first request, your policy sent another to a worker outside its shard",
+        escaped / POISON_RATE
+    ))
+}
