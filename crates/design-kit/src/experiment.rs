@@ -89,6 +89,11 @@ pub trait Experiment: Merge + Clone + Default + Send + 'static {
         None
     }
 
+    /// Like [`Experiment::summary`], if different parts of a run explain different objectives.
+    fn summary_for(evidence: &Evidence<Self>, _unmet: &Objective) -> String {
+        Self::summary(evidence)
+    }
+
     /// The guiding question for a verdict that names no misconception.
     fn question(_evidence: &Evidence<Self>, unmet: &Objective) -> &'static str {
         unmet.ask
@@ -158,6 +163,10 @@ impl<M: Experiment> judge::trial::Evidence for Evidence<M> {
 
     fn did(&self) -> String {
         M::summary(self)
+    }
+
+    fn explain(&self, unmet: &Objective) -> String {
+        M::summary_for(self, unmet)
     }
 
     fn ask(&self, unmet: &Objective) -> &'static str {

@@ -68,6 +68,10 @@ pub trait Evidence: Send + 'static {
     }
     /// A numerical summary of the answer's behaviour, used when no misconception is diagnosed.
     fn did(&self) -> String;
+    /// Like [`Evidence::did`], for evidence in which different runs or periods explain different objectives.
+    fn explain(&self, _unmet: &Objective) -> String {
+        self.did()
+    }
     /// The guiding question when no misconception is diagnosed. Defaults to the objective's.
     fn ask(&self, unmet: &Objective) -> &'static str {
         unmet.ask
@@ -369,7 +373,7 @@ impl<E: Evidence> Trial<E> {
                 if !(unmet.objective.success_share && unmet.measured().value == 0.0) {
                     verdict.assumes = self.trade_off(evidence, unmet.objective);
                 }
-                verdict.instead = evidence.did();
+                verdict.instead = evidence.explain(unmet.objective);
                 verdict.ask = evidence.ask(unmet.objective).into();
             }
         }
