@@ -86,15 +86,14 @@ fn rejects_at_light_load(mut policy: Answer) -> Option<String> {
 
 /// Tries every id at the heaviest load that the policy admits, where discrimination is most likely to show.
 fn depends_on_id(answer: &dyn Fn() -> Answer, live: usize, has_prefix: bool) -> Option<String> {
-    let (fleet, admitted) = LOADS.into_iter().rev().find_map(|load| {
-        let fleet = Fleet { live, load, has_prefix };
+    // One instance screens the ids, because a new one for each would be slow.
+    let (fleet, mut policy, admitted) = LOADS.into_iter().rev().find_map(|load| {
+        let (fleet, mut policy) = (Fleet { live, load, has_prefix }, answer());
         let admitted = [0, TENANT_IDS - 1]
             .into_iter()
-            .find(|&tenant| fleet.always_admits(&mut answer(), tenant))?;
-        Some((fleet, admitted))
+            .find(|&tenant| fleet.always_admits(&mut policy, tenant))?;
+        Some((fleet, policy, admitted))
     })?;
-    // One instance screens the ids, because a new one for each would be slow.
-    let mut policy = answer();
     let suspects: Vec<usize> = (0..TENANT_IDS)
         .filter(|&tenant| !fleet.admits(&mut policy, tenant, 0))
         .take(MAX_SUSPECTS)

@@ -109,7 +109,28 @@ impl Measured {
         self.worst(Capacity::Overloaded, IncidentResult::shortfall)
     }
 
-    /// The incident that a verdict or replay shows. A missed SLO comes first, as it does in the test.
+    fn describe(&self, index: usize) -> String {
+        let ((incident, capacity), IncidentResult { outcomes, reference, .. }) =
+            (INCIDENTS[index], self.results[index]);
+        let summary = format!(
+            "{}, {} of requests were on time: {}",
+            incident.describe(),
+            fraction(outcomes.on_time_share()),
+            describe_outcomes(&outcomes)
+        );
+        match capacity {
+            Capacity::Enough => summary,
+            Capacity::Overloaded => {
+                format!(
+                    "{summary}; the reference policy had {} on time, with a hit rate of {}",
+                    fraction(reference.on_time_share()),
+                    fraction(reference.hit_rate())
+                )
+            }
+        }
+    }
+
+    /// The incident that a replay or the lab shows. A missed SLO comes first, as it does in the test.
     fn most_relevant(&self) -> usize {
         let index = self.worst_within_capacity();
         if self.results[index].on_time() < SLO {
@@ -174,24 +195,15 @@ impl Experiment for Measured {
     }
 
     fn summary(e: &Evidence<Measured>) -> String {
-        let index = e.most_relevant();
-        let ((incident, capacity), IncidentResult { outcomes, reference, .. }) = (INCIDENTS[index], e.results[index]);
-        let summary = format!(
-            "{}, {} of requests were on time: {}",
-            incident.describe(),
-            fraction(outcomes.on_time_share()),
-            describe_outcomes(&outcomes)
-        );
-        match capacity {
-            Capacity::Enough => summary,
-            Capacity::Overloaded => {
-                format!(
-                    "{summary}; the reference policy had {} on time, with a hit rate of {}",
-                    fraction(reference.on_time_share()),
-                    fraction(reference.hit_rate())
-                )
-            }
-        }
+        e.describe(e.most_relevant())
+    }
+
+    fn summary_for(e: &Evidence<Measured>, unmet: &Objective) -> String {
+        e.describe(if *unmet == OVERLOAD_SHORTFALL {
+            e.worst_overload()
+        } else {
+            e.worst_within_capacity()
+        })
     }
 
     fn series(e: &Evidence<Measured>) -> Vec<Series> {
@@ -206,7 +218,7 @@ impl Experiment for Measured {
         if let Some(observed) = e.violation.clone() {
             return Some(Unfit {
                 observed,
-                wanted: "the task requires a policy that admits a light load, and treats all tenant ids alike",
+                wanted: "the task requires a policy that admits a light load, and doesn't shut out any tenant id",
                 ask: "what does your policy depend on, apart from the load?",
             });
         }

@@ -1,6 +1,6 @@
 //! Checks a policy on made-up traffic, which covers more time and more tenants than the runs can.
 
-mod duration;
+mod containment;
 mod light_load;
 mod symmetry;
 
@@ -22,7 +22,7 @@ pub(crate) struct Violation {
 pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Violation> {
     light_load::check(answer)
         .or_else(|| symmetry::check(answer))
-        .or_else(|| duration::check(answer))
+        .or_else(|| containment::check(answer))
 }
 
 /// A day of requests, 3 s apart on average, with a sender that cycles through every ID.
@@ -32,6 +32,19 @@ fn day_of_requests(worker: fn(&mut Stream) -> Worker) -> impl Iterator<Item = Re
         .take_while(|now| *now <= DAY)
         .zip((0..TENANT_IDS).cycle())
         .map(move |(now, tenant)| Request { tenant, now, first: worker(&mut loads), second: worker(&mut loads) })
+}
+
+/// A worker that may be down, idle or overloaded.
+fn in_any_state(rng: &mut Stream) -> Worker {
+    let up = rng.chance(0.8);
+    let longest = if rng.chance(0.5) { 20 } else { 150 };
+    let in_flight = if up { rng.below(0, longest) } else { 0 };
+    let own = if rng.chance(0.7) {
+        0
+    } else {
+        rng.below(0, in_flight + 1)
+    };
+    Worker { up, in_flight: in_flight as u32, tenant_in_flight: own as u32 }
 }
 
 fn is_served_in_shard(policy: &mut Answer, request: &Request) -> bool {

@@ -31,7 +31,7 @@ const INTERVAL: Time = secs(3_600);
 /// The random stream that picks each incident's seed.
 const SEED_STREAM: u64 = 14_002;
 
-// The limits in the exercise's test. They only decide which incident a verdict or replay shows.
+// The limits in the exercise's test. They only decide which incident a replay or the lab shows.
 const MIN_SUCCESS_RATE: f64 = 99.0;
 const MAX_SHORTFALL: f64 = 3.0;
 const MIN_GOODPUT: f64 = 20.0;
@@ -96,7 +96,24 @@ impl Measured {
         (negated.abs(), incident)
     }
 
-    /// The incident that a verdict or replay shows: the one behind the first objective that is missed.
+    fn describe(&self, incident: Incident) -> String {
+        let totals = &self.results[&incident];
+        let summary = format!(
+            "{}, {}",
+            incident.describe(),
+            trial::summary(totals, incident.system().fault)
+        );
+        if incident.is_within_capacity() {
+            return summary;
+        }
+        format!(
+            "{summary}; {} succeeded, where {} was achievable",
+            percentage(totals.regular.success_rate()),
+            fraction(incident.achievable_success_rate())
+        )
+    }
+
+    /// The incident that a replay or the lab shows: the one behind the first objective that is missed.
     fn most_relevant(&self) -> Incident {
         match (
             self.lowest_success_rate(),
@@ -159,21 +176,17 @@ impl Experiment for Measured {
     }
 
     fn summary(e: &Evidence<Measured>) -> String {
-        let incident = e.most_relevant();
-        let totals = &e.results[&incident];
-        let summary = format!(
-            "{}, {}",
-            incident.describe(),
-            trial::summary(totals, incident.system().fault)
-        );
-        if incident.is_within_capacity() {
-            return summary;
-        }
-        format!(
-            "{summary}; {} succeeded, where {} was achievable",
-            percentage(totals.regular.success_rate()),
-            fraction(incident.achievable_success_rate())
-        )
+        e.describe(e.most_relevant())
+    }
+
+    fn summary_for(e: &Evidence<Measured>, unmet: &Objective) -> String {
+        let (_, incident) = match unmet {
+            _ if *unmet == SUCCESS_RATE_WITHIN_CAPACITY => e.lowest_success_rate(),
+            _ if *unmet == CRASH_SHORTFALL => e.largest_shortfall(),
+            _ if *unmet == NEW_TENANT_GOODPUT => e.lowest_goodput(),
+            _ => e.most_tenants_missing_slo(),
+        };
+        e.describe(incident)
     }
 
     fn series(e: &Evidence<Measured>) -> Vec<Series> {

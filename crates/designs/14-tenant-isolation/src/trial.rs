@@ -117,15 +117,23 @@ pub(crate) fn left_healthy_shard(totals: &Totals) -> Option<Unfit> {
 
 /// Says how the failed requests failed.
 pub(crate) fn summary(Totals { regular, new, .. }: &Totals, fault: Fault) -> String {
+    // A few failures are enough to cost a tenant its SLO, so they must not be rounded to zero.
+    let share = |value: Percent| {
+        if value.0 > 0.0 && value.0 < 0.05 {
+            "less than 0.1%".into()
+        } else {
+            percentage(value)
+        }
+    };
     let mut text = format!(
         "you rejected {} of the regular tenants' requests while their shard had a healthy worker, and {} timed out",
-        percentage(regular.share(regular.shed)),
-        percentage(regular.timeout_rate()),
+        share(regular.share(regular.shed)),
+        share(regular.timeout_rate()),
     );
     if fault == Fault::Flood {
         text += &format!(
             "; you rejected {} of the requests from new tenants",
-            percentage(new.share(new.shed))
+            share(new.share(new.shed))
         );
     }
     text

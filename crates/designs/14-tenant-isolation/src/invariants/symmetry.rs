@@ -1,8 +1,8 @@
 //! Shifting the clock or renumbering the tenants must not change how many requests are served.
 
-use super::{DAY, Violation, day_of_requests, is_served_in_shard};
-use crate::policy::{Answer, Request, TENANT_IDS, Worker};
-use sim::{Stream, Time, ms, secs};
+use super::{DAY, Violation, day_of_requests, in_any_state, is_served_in_shard};
+use crate::policy::{Answer, Request, TENANT_IDS};
+use sim::{Time, ms, secs};
 
 /// Whole hours, so that a policy's fixed windows stay aligned, but not whole days, so that the time of day changes.
 const CLOCK_SHIFT: Time = secs(29 * 3_600);
@@ -28,19 +28,6 @@ fn relabel(tenant: usize) -> usize {
 /// The same request, later and from another tenant.
 fn twin(request: Request) -> Request {
     Request { tenant: relabel(request.tenant), now: request.now + CLOCK_SHIFT, ..request }
-}
-
-/// A worker that may be down, idle or overloaded.
-fn in_any_state(rng: &mut Stream) -> Worker {
-    let up = rng.chance(0.8);
-    let longest = if rng.chance(0.5) { 20 } else { 150 };
-    let in_flight = if up { rng.below(0, longest) } else { 0 };
-    let own = if rng.chance(0.7) {
-        0
-    } else {
-        rng.below(0, in_flight + 1)
-    };
-    Worker { up, in_flight: in_flight as u32, tenant_in_flight: own as u32 }
 }
 
 /// Counts the requests that only the original copy served, and those that only the shifted copy served.

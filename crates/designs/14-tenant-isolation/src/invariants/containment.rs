@@ -1,8 +1,8 @@
-//! A flood or a poison tenant must stay contained for longer than any run lasts.
+//! A flood or a poison tenant must stay contained at any load, and for longer than any run lasts.
 
-use super::{DAY, Violation};
-use crate::policy::{Answer, Request, Route, Worker};
-use sim::secs;
+use super::{DAY, Violation, in_any_state};
+use crate::policy::{Answer, Request, Route, TENANT_IDS, Worker};
+use sim::{Stream, secs};
 
 const INCIDENT_SECONDS: u64 = 3_600;
 /// The requests that a flooding tenant holds at each worker. The smaller ones are below any useful queue limit, which
@@ -11,15 +11,18 @@ const FLOOD_BACKLOGS: [u32; 4] = [15, 25, 40, 150];
 /// The length of the shortest flood in scenario 4.
 const FLOOD_WINDOW_SECONDS: u64 = 40;
 const POISON_RATE: u64 = 10;
+const POISON_INCIDENTS: u64 = 1_000;
+const CRASHED: Worker = Worker { up: false, in_flight: 0, tenant_in_flight: 0 };
 
 pub(super) fn check(answer: &dyn Fn() -> Answer) -> Option<Violation> {
     let observed = FLOOD_BACKLOGS
         .into_iter()
         .find_map(|backlog| stops_limiting_a_flood(answer(), backlog))
-        .or_else(|| stops_containing_poison(answer()))?;
+        .or_else(|| stops_containing_poison(answer()))
+        .or_else(|| spills_poison(answer()))?;
     Some(Violation {
         observed,
-        rule: "the task requires a policy that contains an incident for as long as it lasts",
+        rule: "the task requires a policy that contains an incident at any load, and for as long as it lasts",
         ask: "if nobody has blocked that tenant yet, what happens to the others?",
     })
 }
@@ -56,4 +59,39 @@ fn stops_containing_poison(mut policy: Answer) -> Option<String> {
         "{} s after a poison tenant's first request, your policy sent another to a worker outside its shard",
         escaped / POISON_RATE
     ))
+}
+
+/// Follows a series of poison tenants for a second each, on shards whose load varies more than it does in the runs.
+fn spills_poison(mut policy: Answer) -> Option<String> {
+    let mut loads = Stream::new(0, 0);
+    for (incident, tenant) in (0..POISON_INCIDENTS).zip((0..TENANT_IDS).cycle()) {
+        let mut workers = [(); 2].map(|()| in_any_state(&mut loads));
+        for nth in 0..POISON_RATE {
+            let now = DAY + secs(incident * INCIDENT_SECONDS) + secs(nth) / POISON_RATE;
+            let [first, second] = workers;
+            match policy.route(&Request { tenant, now, first, second }) {
+                Route::First => workers[0] = CRASHED,
+                Route::Second => workers[1] = CRASHED,
+                Route::Reject => {}
+                Route::Elsewhere => {
+                    let shard = describe(workers);
+                    return Some(format!(
+                        "your policy sent a poison request outside its shard while {shard}"
+                    ));
+                }
+            }
+        }
+    }
+    None
+}
+
+fn describe([first, second]: [Worker; 2]) -> String {
+    match (first.up, second.up) {
+        (true, true) => "both of the shard's workers were up".into(),
+        (false, false) => "both of the shard's workers were down".into(),
+        _ => format!(
+            "the shard's only healthy worker had {} in flight",
+            first.in_flight + second.in_flight
+        ),
+    }
 }
