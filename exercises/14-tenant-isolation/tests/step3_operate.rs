@@ -62,7 +62,7 @@ fn survives_a_soak_test() {
         .success_rate_within_capacity(at_least(percent(99)))
         .crash_shortfall(at_most(3.0))
         .new_tenant_goodput(at_least(20.0))
-        .tenants_missing_slo(at_most(percent(0.2)))
+        .degraded_tenants(at_most(percent(0.2)))
         .assert_passes();
 }
 

@@ -58,8 +58,8 @@ impl Incident {
 
     /// The lab settings that reproduce it.
     pub(crate) fn knobs(self) -> String {
-        // In steady state, one failed request must be less than 1% of a tenant's traffic.
-        let duration = if self == Incident::STEADY_STATE { 40 } else { 10 };
+        // The steady state is judged tenant by tenant, which needs more requests.
+        let duration = if self == Incident::STEADY_STATE { 30 } else { 10 };
         format!("{} utilisation={} duration={duration}", self.fault, self.utilisation)
     }
 

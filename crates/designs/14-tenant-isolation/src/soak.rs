@@ -21,7 +21,7 @@ use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
-use sim::parts::Merge;
+use sim::parts::{Merge, ratio};
 use sim::{Stream, Time, secs};
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -88,10 +88,11 @@ impl Measured {
         self.lowest(|incident, totals| (incident.system().fault == Fault::Flood).then(|| totals.lowest_new_goodput()))
     }
 
-    fn most_tenants_missing_slo(&self) -> (f64, Incident) {
+    /// The SLO itself would be too strict here: in a short incident, one failure is more than 1% of a tenant's requests.
+    fn most_degraded_tenants(&self) -> (f64, Incident) {
         let (negated, incident) = self.lowest(|incident, totals| {
             let applies = incident.is_within_capacity() && incident.system().fault != Fault::Flood;
-            applies.then(|| -totals.missing_slo().0)
+            applies.then(|| -100.0 * ratio(totals.degraded_tenants, totals.tenants))
         });
         (negated.abs(), incident)
     }
@@ -123,7 +124,7 @@ impl Measured {
             ((success_rate, incident), _, _) if success_rate < MIN_SUCCESS_RATE => incident,
             (_, (shortfall, incident), _) if shortfall > MAX_SHORTFALL => incident,
             (_, _, (goodput, incident)) if goodput < MIN_GOODPUT => incident,
-            _ => self.most_tenants_missing_slo().1,
+            _ => self.most_degraded_tenants().1,
         }
     }
 }
@@ -184,7 +185,7 @@ impl Experiment for Measured {
             _ if *unmet == SUCCESS_RATE_WITHIN_CAPACITY => e.lowest_success_rate(),
             _ if *unmet == CRASH_SHORTFALL => e.largest_shortfall(),
             _ if *unmet == NEW_TENANT_GOODPUT => e.lowest_goodput(),
-            _ => e.most_tenants_missing_slo(),
+            _ => e.most_degraded_tenants(),
         };
         e.describe(incident)
     }
@@ -237,19 +238,19 @@ static NEW_TENANT_GOODPUT: Metric<Measured, f64> = Metric {
     phrase: trial::NEW_TENANT_GOODPUT.phrase,
 };
 
-static MISSING_SLO: Metric<Measured, Percent> = Metric {
+static DEGRADED_TENANTS: Metric<Measured, Percent> = Metric {
     objective: Objective {
-        key: "tenants_missing_slo",
+        key: "degraded_tenants",
         axis: Axis::Failure,
-        name: "tenants that miss their SLO",
+        name: "degraded tenants",
         success_share: false,
         ask: "which tenants do the failures fall on, and what does your policy remember about them?",
     },
-    measure: |e| Percent(e.most_tenants_missing_slo().0),
+    measure: |e| Percent(e.most_degraded_tenants().0),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
-    phrase: "of the regular tenants missed their SLO, despite enough capacity and no flood, at one point",
+    phrase: "of regular tenants had a success rate below 95%, with enough capacity and no flood,",
 };
 
 /// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
@@ -272,9 +273,9 @@ impl Trial {
         Self(self.0.require(&NEW_TENANT_GOODPUT, bound))
     }
 
-    /// The highest percentage of tenants whose own success rate is below 99%, with enough capacity and no flood.
-    pub fn tenants_missing_slo(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&MISSING_SLO, bound))
+    /// The highest percentage of tenants whose own success rate is below 95%, with enough capacity and no flood.
+    pub fn degraded_tenants(self, bound: Bound<Percent>) -> Self {
+        Self(self.0.require(&DEGRADED_TENANTS, bound))
     }
 }
 

@@ -12,6 +12,7 @@ const REGULAR_ARRIVAL: u64 = 0;
 const NEW_ARRIVAL: u64 = 1;
 const END: u64 = 2;
 const SLO_PERCENT: u64 = 99;
+const DEGRADED_PERCENT: u64 = 95;
 const STARVED_PERCENT: u64 = 40;
 
 /// The router's record of one worker.
@@ -79,6 +80,7 @@ impl Router {
                 u64::from(has_worker && 100 * tenant.succeeded < STARVED_PERCENT * tenant.arrived);
             totals.regular.merge(tenant);
             totals.tenants_missing_slo += u64::from(100 * tenant.succeeded < SLO_PERCENT * tenant.arrived);
+            totals.degraded_tenants += u64::from(100 * tenant.succeeded < DEGRADED_PERCENT * tenant.arrived);
         }
         new.iter().for_each(|tenant| totals.new.merge(tenant));
         let successes = new[..self.system.count].iter().map(|tenant| tenant.succeeded);

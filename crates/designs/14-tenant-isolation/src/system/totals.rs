@@ -55,6 +55,8 @@ pub struct Totals {
     pub(crate) latencies: Latencies,
     pub(crate) tenants: u64,
     pub(crate) tenants_missing_slo: u64,
+    /// The regular tenants that had fewer than 95% of their requests succeed.
+    pub(crate) degraded_tenants: u64,
     /// The regular tenants that kept a healthy worker, but had fewer than 40% of their requests succeed.
     pub(crate) starved_tenants: u64,
     /// Requests sent outside a shard whose workers were both up.
@@ -76,6 +78,7 @@ sim::merge!(Totals {
     latencies,
     tenants,
     tenants_missing_slo,
+    degraded_tenants,
     starved_tenants,
     left_healthy_shard,
     fewest_new_successes,
