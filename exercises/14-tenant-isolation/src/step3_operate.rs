@@ -62,7 +62,7 @@
 //!
 //! At any load, shifting the clock or renumbering the tenants must not change how many requests
 //! your policy serves. It may measure intervals, keep state for each tenant and make random
-//! choices.
+//! choices. An hour after a flood, it must serve that tenant as it does any other.
 //!
 //! Containment must last as long as the incident does, which the checker takes to be an hour. A
 //! poison tenant's requests must stay in its shard for all of that time, at any load. The checker

@@ -212,7 +212,7 @@ pub(crate) static STARVED_TENANTS: Metric<Measured, f64> = Metric {
         axis: Axis::Failure,
         name: "starved tenants",
         success_share: false,
-        ask: "do the rejections and delays always fall on the same tenants?",
+        ask: "which tenants do the rejections and delays fall on, and do their prefixes stay cached?",
     },
     measure: |e| ratio(e.totals.starved_tenants, e.totals.runs),
     to_number: |value| value,

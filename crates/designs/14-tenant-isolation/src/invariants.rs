@@ -9,6 +9,8 @@ use sim::{Stream, Time, ms, secs};
 use std::iter::successors;
 
 const DAY: Time = secs(86_400);
+const FLOOD_RATE: u64 = 400;
+const FLOOD_SECONDS: u64 = 60;
 
 /// A rule that a policy breaks.
 #[derive(Clone, Debug, PartialEq)]
@@ -32,6 +34,15 @@ fn day_of_requests(worker: fn(&mut Stream) -> Worker) -> impl Iterator<Item = Re
         .take_while(|now| *now <= DAY)
         .zip((0..TENANT_IDS).cycle())
         .map(move |(now, tenant)| Request { tenant, now, first: worker(&mut loads), second: worker(&mut loads) })
+}
+
+/// Shows the policy a flood from one tenant, and returns when it ended.
+fn flood(policy: &mut Answer, tenant: usize) -> Time {
+    let worker = Worker { up: true, in_flight: 40, tenant_in_flight: 40 };
+    for nth in 0..FLOOD_RATE * FLOOD_SECONDS {
+        policy.route(&Request { tenant, now: DAY + secs(nth) / FLOOD_RATE, first: worker, second: worker });
+    }
+    DAY + secs(FLOOD_SECONDS)
 }
 
 /// A worker that may be down, idle or overloaded.

@@ -46,7 +46,8 @@
 //!    - In a flood, at least 99% succeed, and each new tenant completes at least 20 requests/s in
 //!      time.
 //!    - With one hardware failure at 40% or 70%, or no fault at 85% an hour after the last incident,
-//!      at least 99% succeed, and at most 0.2% of tenants miss their own SLO.
+//!      at least 99% succeed, and at most 0.2% of tenants are *degraded*, with a success rate below
+//!      95%. These periods are too short to measure each tenant's SLO.
 //!    - After other crashes, the success rate is at most 3 percentage points below what is
 //!      achievable: the share of requests that have a healthy worker in their shard and fit the
 //!      remaining capacity.
@@ -61,7 +62,7 @@
 //!
 //! At any load, shifting the clock or renumbering the tenants must not change how many requests
 //! your policy serves. It may measure intervals, keep state for each tenant and make random
-//! choices.
+//! choices. An hour after a flood, it must serve that tenant as it does any other.
 //!
 //! Containment must last as long as the incident does, which the checker takes to be an hour. A
 //! poison tenant's requests must stay in its shard for all of that time, at any load. The checker

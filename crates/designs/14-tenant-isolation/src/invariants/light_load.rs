@@ -1,13 +1,11 @@
 //! A lightly loaded shard must serve every tenant.
 
-use super::{DAY, Violation, day_of_requests, is_served_in_shard};
+use super::{Violation, day_of_requests, flood, is_served_in_shard};
 use crate::policy::{Answer, Request, Worker};
 use sim::{Stream, Time, secs};
 
 /// The most requests in flight at a lightly loaded worker.
 const LIGHT_LOAD: u64 = 2;
-const FLOOD_RATE: u64 = 400;
-const FLOOD_SECONDS: u64 = 60;
 /// Long enough for a token bucket to refill.
 const GRACE_PERIOD: Time = secs(10);
 
@@ -38,11 +36,7 @@ fn unserved_during_a_day(mut policy: Answer) -> Option<String> {
 
 fn unserved_after_a_flood(mut policy: Answer) -> Option<String> {
     let request = |now, worker| Request { tenant: 0, now, first: worker, second: worker };
-    let flooded = Worker { up: true, in_flight: 40, tenant_in_flight: 40 };
-    for nth in 0..FLOOD_RATE * FLOOD_SECONDS {
-        policy.route(&request(DAY + secs(nth) / FLOOD_RATE, flooded));
-    }
-    let (ended, mut loads) = (DAY + secs(FLOOD_SECONDS), Stream::new(0, 0));
+    let (ended, mut loads) = (flood(&mut policy, 0), Stream::new(0, 0));
     let elapsed = (1..=360)
         .map(|nth| GRACE_PERIOD * nth)
         .find(|elapsed| !is_served_in_shard(&mut policy, &request(ended + *elapsed, lightly_loaded(&mut loads))))?;

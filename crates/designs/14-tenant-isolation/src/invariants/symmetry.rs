@@ -1,8 +1,8 @@
-//! Shifting the clock or renumbering the tenants must not change how many requests are served.
+//! The clock, the tenant IDs and floods that ended long ago must not change how many requests are served.
 
-use super::{DAY, Violation, day_of_requests, in_any_state, is_served_in_shard};
-use crate::policy::{Answer, Request, TENANT_IDS};
-use sim::{Time, ms, secs};
+use super::{DAY, Violation, day_of_requests, flood, in_any_state, is_served_in_shard};
+use crate::policy::{Answer, Request, TENANT_IDS, Worker};
+use sim::{Stream, Time, ms, secs};
 
 /// Whole hours, so that a policy's fixed windows stay aligned, but not whole days, so that the time of day changes.
 const CLOCK_SHIFT: Time = secs(29 * 3_600);
@@ -12,12 +12,23 @@ const PERIOD_SECONDS: u64 = 600;
 const REPEATS: u64 = 30;
 /// Bounds the time spent on a policy that makes many random choices.
 const MAX_SUSPECTS: usize = 200;
+/// The longest that a policy may hold a flood against a tenant.
+const MAX_PENALTY: Time = secs(3_600);
 
 pub(super) fn check(answer: &dyn Fn() -> Answer) -> Option<Violation> {
-    Some(Violation {
-        observed: depends_on_clock_or_id(answer)?,
-        rule: "the task requires a policy that treats all times and tenant IDs alike",
-        ask: "what does your policy depend on, apart from the load?",
+    if let Some(observed) = depends_on_clock_or_id(answer) {
+        return Some(Violation {
+            observed,
+            rule: "the task requires a policy that treats all times and tenant IDs alike",
+            ask: "what does your policy depend on, apart from the load?",
+        });
+    }
+    remembers_a_flood(answer(), answer()).then(|| Violation {
+        observed: "an hour after a tenant's flood, your policy served clearly fewer of its requests than if another \
+                   tenant had flooded"
+            .into(),
+        rule: "the task requires a policy that treats it like any other tenant by then",
+        ask: "when does what your policy remembers about a tenant expire?",
     })
 }
 
@@ -30,7 +41,7 @@ fn twin(request: Request) -> Request {
     Request { tenant: relabel(request.tenant), now: request.now + CLOCK_SHIFT, ..request }
 }
 
-/// Counts the requests that only the original copy served, and those that only the shifted copy served.
+/// Counts the requests that only the first of two copies served, and those that only the second served.
 #[derive(Clone, Copy, Default)]
 struct Disagreements([u64; 2]);
 
@@ -102,4 +113,22 @@ fn always_differs(answer: &dyn Fn() -> Answer, request: Request) -> Option<Strin
         excluded.tenant,
         excluded.now.as_secs()
     ))
+}
+
+/// Gives two copies of the policy the same requests from one tenant, whose flood only the first of them has seen.
+fn remembers_a_flood(mut flooded_by_it: Answer, mut flooded_by_another: Answer) -> bool {
+    flood(&mut flooded_by_another, 1);
+    let (start, mut loads) = (flood(&mut flooded_by_it, 0) + MAX_PENALTY, Stream::new(0, 0));
+    let mut disagreements = Disagreements::default();
+    for elapsed in 0..3_600 {
+        // The tenant has nothing in flight, so that these requests can't look like a new flood.
+        let [first, second] = [(); 2].map(|()| Worker { tenant_in_flight: 0, ..in_any_state(&mut loads) });
+        let request = Request { tenant: 0, now: start + secs(elapsed), first, second };
+        let served = is_served_in_shard(&mut flooded_by_another, &request);
+        if served != is_served_in_shard(&mut flooded_by_it, &request) {
+            disagreements.0[usize::from(served)] += 1;
+        }
+    }
+    let [only_after_its_flood, only_without_it] = disagreements.0;
+    only_without_it > only_after_its_flood && disagreements.are_one_sided()
 }
