@@ -121,8 +121,11 @@ fn remembers_a_flood(mut flooded_by_it: Answer, mut flooded_by_another: Answer) 
     let (start, mut loads) = (flood(&mut flooded_by_it, 0) + MAX_PENALTY, Stream::new(0, 0));
     let mut disagreements = Disagreements::default();
     for elapsed in 0..3_600 {
-        // The tenant has nothing in flight, so that these requests can't look like a new flood.
-        let [first, second] = [(); 2].map(|()| Worker { tenant_in_flight: 0, ..in_any_state(&mut loads) });
+        // The tenant has little in flight, so that these requests don't look like a new flood.
+        let [first, second] = [(); 2].map(|()| {
+            let worker = in_any_state(&mut loads);
+            Worker { tenant_in_flight: worker.in_flight.min(loads.below(0, 4) as u32), ..worker }
+        });
         let request = Request { tenant: 0, now: start + secs(elapsed), first, second };
         let served = is_served_in_shard(&mut flooded_by_another, &request);
         if served != is_served_in_shard(&mut flooded_by_it, &request) {
