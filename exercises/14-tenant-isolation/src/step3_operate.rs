@@ -67,7 +67,8 @@
 //! Containment must last as long as the incident does, which the checker takes to be an hour. A
 //! poison tenant's requests must stay in its shard for all of that time, at any load. The checker
 //! also shows your policy a tenant whose backlog stays the same. If it rejects at least 90% of that
-//! tenant's requests in the first 40 s, it must reject at least 25% in each later 40 s period.
+//! tenant's requests in the first 40 s, it must reject at least 25% in each later 40 s period, and
+//! also if one worker is down and the other holds the whole backlog.
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, Time, Worker, ms, secs};
 

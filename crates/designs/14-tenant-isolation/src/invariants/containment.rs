@@ -1,13 +1,13 @@
 //! A flood or a poison tenant must stay contained at any load, and for longer than any run lasts.
 
-use super::{DAY, Violation, in_any_state};
+use super::{DAY, Violation, in_any_state, is_served_in_shard};
 use crate::policy::{Answer, Request, Route, TENANT_IDS, Worker};
 use sim::{Stream, secs};
 
 const INCIDENT_SECONDS: u64 = 3_600;
 /// The requests that a flooding tenant holds at each worker. The smaller ones are below any useful queue limit, which
 /// would otherwise hide a tenant limit that has expired.
-const FLOOD_BACKLOGS: [u32; 4] = [15, 25, 40, 150];
+const FLOOD_BACKLOGS: [u32; 5] = [10, 15, 25, 40, 150];
 /// The length of the shortest flood in scenario 4.
 const FLOOD_WINDOW_SECONDS: u64 = 40;
 const POISON_RATE: u64 = 10;
@@ -17,7 +17,7 @@ const CRASHED: Worker = Worker { up: false, in_flight: 0, tenant_in_flight: 0 };
 pub(super) fn check(answer: &dyn Fn() -> Answer) -> Option<Violation> {
     let observed = FLOOD_BACKLOGS
         .into_iter()
-        .find_map(|backlog| stops_limiting_a_flood(answer(), backlog))
+        .find_map(|backlog| stops_limiting_a_flood(answer, backlog))
         .or_else(|| stops_containing_poison(answer()))
         .or_else(|| spills_poison(answer()))?;
     Some(Violation {
@@ -27,24 +27,36 @@ pub(super) fn check(answer: &dyn Fn() -> Answer) -> Option<Violation> {
     })
 }
 
-/// Shows the policy the same backlog once a second. The thresholds are far apart to allow for random shedding.
-fn stops_limiting_a_flood(mut policy: Answer, backlog: u32) -> Option<String> {
-    let worker = Worker { up: true, in_flight: backlog, tenant_in_flight: backlog };
-    let mut rejected_from = |start: u64| {
-        (start..start + FLOOD_WINDOW_SECONDS)
-            .map(|elapsed| Request { tenant: 0, now: DAY + secs(elapsed), first: worker, second: worker })
-            .filter(|request| policy.route(request) == Route::Reject)
-            .count() as u64
-    };
-    if 10 * rejected_from(0) < 9 * FLOOD_WINDOW_SECONDS {
+/// Counts the rejections when the policy sees the same shard once a second, for one window from `start`.
+fn rejections(policy: &mut Answer, [first, second]: [Worker; 2], start: u64) -> u64 {
+    (start..start + FLOOD_WINDOW_SECONDS)
+        .map(|elapsed| Request { tenant: 0, now: DAY + secs(elapsed), first, second })
+        // A request that is sent to a crashed worker fails too, and adds nothing to the flood.
+        .filter(|request| !is_served_in_shard(policy, request))
+        .count() as u64
+}
+
+/// The two thresholds are far apart to allow for random shedding.
+fn stops_limiting_a_flood(answer: &dyn Fn() -> Answer, backlog: u32) -> Option<String> {
+    let flooded = |backlog| Worker { up: true, in_flight: backlog, tenant_in_flight: backlog };
+    let admits_most = |rejected: u64| 4 * rejected < FLOOD_WINDOW_SECONDS;
+    let (mut policy, shard) = (answer(), [flooded(backlog); 2]);
+    if 10 * rejections(&mut policy, shard, 0) < 9 * FLOOD_WINDOW_SECONDS {
         return None;
     }
-    let start = (1..INCIDENT_SECONDS / FLOOD_WINDOW_SECONDS)
+    let expiry = (1..INCIDENT_SECONDS / FLOOD_WINDOW_SECONDS)
         .map(|window| window * FLOOD_WINDOW_SECONDS)
-        .find(|start| 4 * rejected_from(*start) < FLOOD_WINDOW_SECONDS)?;
+        .find(|&start| admits_most(rejections(&mut policy, shard, start)));
+    let when = match expiry {
+        Some(start) => format!("after {start} s"),
+        None if admits_most(rejections(&mut answer(), [flooded(2 * backlog), CRASHED], 0)) => {
+            format!("when one worker was down and the other held all {}", 2 * backlog)
+        }
+        None => return None,
+    };
     Some(format!(
         "one tenant kept {backlog} requests in flight at each of its workers; your policy rejected its requests at \
-         first, but admitted most of them after {start} s"
+         first, but admitted most of them {when}"
     ))
 }
 

@@ -27,7 +27,7 @@ pub(super) fn check(answer: &dyn Fn() -> Answer) -> Option<Violation> {
         observed: "an hour after a tenant's flood, your policy served clearly fewer of its requests than if another \
                    tenant had flooded"
             .into(),
-        rule: "the task requires a policy that treats it like any other tenant by then",
+        rule: "the task requires a policy that treats that tenant like any other by then",
         ask: "when does what your policy remembers about a tenant expire?",
     })
 }

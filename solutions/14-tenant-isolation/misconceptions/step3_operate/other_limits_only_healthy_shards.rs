@@ -1,0 +1,23 @@
+//! Outside the catalogue: applies its tenant limit only while both workers are up.
+//! Rejected by: survives_a_soak_test
+
+use designs::tenant_isolation::{Answer, Policy, Request, Route};
+
+#[derive(Default)]
+pub struct Router {}
+
+impl Policy for Router {
+    fn route(&mut self, request: &Request) -> Route {
+        let (first, second) = (request.first, request.second);
+        let use_first = !second.up || (first.up && first.in_flight <= second.in_flight);
+        let worker = if use_first { first } else { second };
+        if !worker.up || worker.in_flight >= 50 || (first.up && second.up && worker.tenant_in_flight >= 5) {
+            return Route::Reject;
+        }
+        if use_first { Route::First } else { Route::Second }
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(Router::default())
+}
