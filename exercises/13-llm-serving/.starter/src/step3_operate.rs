@@ -56,9 +56,10 @@
 //!
 //! The hot tenant, the replicas that crash and the time of the fault vary from run to run.
 //!
-//! The soak test also calls your policy on made-up fleets of one to eight evenly loaded replicas,
-//! with every tenant id. It must admit a request if each replica has at most three in flight and
-//! none queued. At higher loads, it must not always admit one id and always reject another.
+//! The soak test also calls your policy on made-up fleets of one to eight replicas with almost equal
+//! loads, and with every tenant id. It must admit a request if each replica has at most three in
+//! flight and none queued. At higher loads, it must not always admit one id and always reject
+//! another.
 
 use designs::llm_serving::{Action, Answer, Policy, Replica};
 
