@@ -22,6 +22,9 @@ const NAMES = ['<img src=x onerror="document.title=1">', 'W'.repeat(10_000), 'م
 const FIRST = [[200, 400], [20, 40], [100, 200], [600, 1200], [5, 6], [200, 400]];
 const NEAR = [[40, 60], [12, 24], [15, 30], [15, 25], [15, 30]];
 
+/** The first question's answer, as a whole number: the same digits can occur in the random port or in a participant's code. */
+const ANSWER = /The simulated result is|\b311\b/;
+
 /** @param {string} port */
 const start = port => startRoom(['--port', port, '--book', book, '--file', join(scratch, 'room.sqlite')]);
 
@@ -157,7 +160,10 @@ try {
 
     await press(lead, '#step-intervals');
     await shows(wall, '#show', 'fourth member');
-    check(!/The simulated result is|311/.test(await wall.content() + await lead.content() + await first.content()), 'the answer is there before it is asked for');
+    for (const [name, page] of Object.entries({ projector: wall, instructor: lead, phone: first })) {
+      const html = await page.content(), at = html.search(ANSWER);
+      check(at < 0, `the ${name} page contains the answer before it is revealed: ${html.slice(Math.max(0, at - 80), at + 80)}`);
+    }
     await looked(wall, 'wall-intervals');
     await press(lead, '#names');
     await press(lead, '#reveal-four');

@@ -151,7 +151,9 @@ fn a_dispute_is_complete_and_redacted() {
         assert!(text.contains(says), "{says}: {text}");
     }
     let folder = fixture.folder.path().display().to_string();
-    assert!(!text.contains(&folder) && !text.contains("ada"), "{text}");
+    // Compare whole words, because a commit hash can contain "ada".
+    let names_the_user = text.split(|c: char| !c.is_alphanumeric()).any(|word| word == "ada");
+    assert!(!text.contains(&folder) && !names_the_user, "{text}");
     assert_eq!(fixture.progress(), "", "nothing is recorded");
     // What was filled in is not overwritten.
     fs::write(fixture.path(".learn/disputes/02-operate-1.md"), "filled in").unwrap();

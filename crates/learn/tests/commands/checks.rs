@@ -100,7 +100,9 @@ fn the_first_commit_is_frozen_and_restored() {
         result.out
     );
     assert_eq!(fixture.sheet(), changed);
-    assert!(!fixture.progress().contains("600"), "{}", fixture.progress());
+    // The decimal points keep these from matching inside a hash.
+    let progress = fixture.progress();
+    assert!(progress.contains("10.0") && !progress.contains("600.0"), "{progress}");
 }
 
 #[test]
