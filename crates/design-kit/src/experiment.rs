@@ -89,9 +89,11 @@ pub trait Experiment: Merge + Clone + Default + Send + 'static {
         None
     }
 
-    /// Like [`Experiment::summary`], if different parts of a run explain different objectives.
-    fn summary_for(evidence: &Evidence<Self>, _unmet: &Objective) -> String {
-        Self::summary(evidence)
+    /// For a run with several parts, such as a soak test: a system that selects the part behind a missed objective.
+    ///
+    /// `summary`, `lab_settings` and `replay` receive it in place of the scenario's. It must not affect any metric.
+    fn focus(_unmet: &Objective) -> Option<Self::System> {
+        None
     }
 
     /// The guiding question for a verdict that names no misconception.
@@ -163,10 +165,6 @@ impl<M: Experiment> judge::trial::Evidence for Evidence<M> {
 
     fn did(&self) -> String {
         M::summary(self)
-    }
-
-    fn explain(&self, unmet: &Objective) -> String {
-        M::summary_for(self, unmet)
     }
 
     fn ask(&self, unmet: &Objective) -> &'static str {

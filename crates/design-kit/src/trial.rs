@@ -95,7 +95,7 @@ impl<M: Experiment> Trial<M> {
     #[track_caller]
     pub fn assert_passes(&self) {
         let assessment = self.assess();
-        assessment.replay(self.replayer());
+        assessment.replay(self.replayer(&assessment));
         // `cargo test` would show nothing until the diagnosis ends, so bypass its output capture.
         if self.needs_diagnosis(&assessment) && env::var_os("DSR_VERDICTS").is_none() {
             let _ = writeln!(io::stderr(), "✗ {} fails; looking for the cause …", self.test.test);
@@ -127,7 +127,7 @@ impl<M: Experiment> Trial<M> {
 
     /// Builds the replay for one seed.
     pub fn replay(&self, seed: u64) -> Replay {
-        self.replayer()(seed)
+        self.replayer(&self.assess())(seed)
     }
 
     /// Checks the requirements, doubling the number of runs while the result is too close to call.
@@ -139,9 +139,19 @@ impl<M: Experiment> Trial<M> {
                 Ok(so_far) if assessment.is_open() && so_far.count() < M::MAX_RUNS => {
                     samples = so_far.doubled(&self.answer);
                 }
-                _ => return assessment,
+                _ => {
+                    return match Self::focus(&assessment) {
+                        Some(system) => self.check(&samples.map(|samples| samples.with_system(system))),
+                        None => assessment,
+                    };
+                }
             }
         }
+    }
+
+    /// See [`Experiment::focus`].
+    fn focus(assessment: &Assessment<M>) -> Option<M::System> {
+        assessment.unmet_objective().and_then(M::focus)
     }
 
     /// Checks the requirements on a fixed set of runs.
@@ -196,8 +206,9 @@ impl<M: Experiment> Trial<M> {
     }
 
     /// Returns a closure that owns its data, because the judge runs a learner's code on another thread.
-    fn replayer(&self) -> impl FnOnce(u64) -> Replay + Send + 'static {
-        let (scenario, answer) = (self.scenario.clone(), Arc::clone(&self.answer));
+    fn replayer(&self, assessment: &Assessment<M>) -> impl FnOnce(u64) -> Replay + Send + 'static {
+        let system = Self::focus(assessment).unwrap_or_else(|| self.scenario.system.clone());
+        let (scenario, answer) = (ScenarioSpec { system, ..self.scenario }, Arc::clone(&self.answer));
         let requirements = self.requirements.clone();
         move |seed| {
             let scenario = configured::<M>(scenario, &*answer);

@@ -68,10 +68,6 @@ pub trait Evidence: Send + 'static {
     }
     /// A numerical summary of the answer's behaviour, used when no misconception is diagnosed.
     fn did(&self) -> String;
-    /// Like [`Evidence::did`], for evidence in which different runs or periods explain different objectives.
-    fn explain(&self, _unmet: &Objective) -> String {
-        self.did()
-    }
     /// The guiding question when no misconception is diagnosed. Defaults to the objective's.
     fn ask(&self, unmet: &Objective) -> &'static str {
         unmet.ask
@@ -205,6 +201,11 @@ impl<E: Evidence> Trial<E> {
     /// The measurements, if the answer produced any.
     pub fn evidence(&self) -> Option<&E> {
         self.result.as_ref().ok().map(|pooled| &pooled.together)
+    }
+
+    /// The first objective that is not met, which is the one that the verdict explains.
+    pub fn unmet_objective(&self) -> Option<&'static Objective> {
+        self.unmet().map(|checked| checked.objective)
     }
 
     /// The keys of the misconceptions whose signatures match the first unmet objective, in order of priority.
@@ -373,7 +374,7 @@ impl<E: Evidence> Trial<E> {
                 if !(unmet.objective.success_share && unmet.measured().value == 0.0) {
                     verdict.assumes = self.trade_off(evidence, unmet.objective);
                 }
-                verdict.instead = evidence.explain(unmet.objective);
+                verdict.instead = evidence.did();
                 verdict.ask = evidence.ask(unmet.objective).into();
             }
         }

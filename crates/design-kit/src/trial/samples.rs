@@ -41,6 +41,12 @@ impl<M: Experiment> Samples<M> {
         guard::run(move || self.extended_to(count, &*answer))
     }
 
+    /// The same runs, described by another system.
+    pub(super) fn with_system(mut self, system: M::System) -> Self {
+        self.scenario.system = system;
+        self
+    }
+
     pub(super) fn count(&self) -> u64 {
         self.runs.len() as u64
     }

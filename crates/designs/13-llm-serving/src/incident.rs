@@ -25,8 +25,10 @@ pub(crate) enum Incident {
 
 /// Whether the fleet has the capacity to meet the SLO during an incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Capacity {
+pub enum Capacity {
+    /// A good policy meets the SLO.
     Enough,
+    /// No policy can, so the answer is compared with the reference policy.
     Overloaded,
 }
 

@@ -1,5 +1,6 @@
 //! Step `operate`: the scenarios that test a learner's policy.
 
+use crate::incident::Capacity;
 use crate::knobs::{self, KNOBS};
 use crate::misconceptions;
 use crate::policy::Answer;
@@ -63,7 +64,7 @@ pub fn replicas_return() -> Scenario {
 
 /// One instance of the policy handles 18 incidents in a row. Also checks made-up fleets.
 pub fn soak_test() -> design_kit::trial::Scenario<Answer, soak::Measured> {
-    let spec = ScenarioSpec { key: "soak", description: "in the soak test", knobs: "", system: () };
+    let spec = ScenarioSpec { key: "soak", description: "in the soak test", knobs: "", system: Capacity::Overloaded };
     design_kit::trial::Scenario { spec, misconceptions: &[], select: |policy| policy }
 }
 
@@ -78,11 +79,12 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::incident::INCIDENTS;
     use crate::lab::LAB;
     use crate::policy::{Action, Policy, Replica};
     use crate::rules::Routing;
     use design_kit::testing::assert_scenarios_replay;
-    use judge::{at_least, percent};
+    use judge::{at_least, at_most, percent};
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
@@ -96,6 +98,24 @@ mod tests {
         ];
         assert_scenarios_replay(scenarios, &LAB, &|| Box::new(Routing::CACHE_AWARE));
         assert_scenarios_replay([soak_test()], &LAB, &|| Box::new(Routing::CACHE_AWARE));
+    }
+
+    #[test]
+    fn a_soak_replay_shows_the_kind_of_incident_that_missed_its_objective() {
+        let trial = || soak_test().run(|| Box::new(Routing::LEAST_CONNECTIONS));
+        let shown = |trial: soak::Trial| {
+            let summary = trial.replay(1).summary;
+            let named = INCIDENTS
+                .iter()
+                .find(|(incident, _)| summary.contains(&incident.describe()));
+            named.expect("the replay names its incident").1
+        };
+        // Least connections misses both objectives, so the one that the test requires decides.
+        assert_eq!(
+            shown(trial().on_time_within_capacity(at_least(percent(90)))),
+            Capacity::Enough
+        );
+        assert_eq!(shown(trial().overload_shortfall(at_most(12.0))), Capacity::Overloaded);
     }
 
     #[test]

@@ -9,7 +9,6 @@ use crate::incident::{Capacity, INCIDENTS};
 use crate::invariants::first_violation;
 use crate::policy::{Action, Answer, Policy, Replica};
 use crate::rules::Routing;
-use crate::setup::SLO;
 use crate::system::{FleetRun, Outcomes, simulate};
 use crate::trial::{describe_outcomes, misrouted};
 use design_kit::divergence::{Series, Signal, Worse};
@@ -93,20 +92,16 @@ impl Merge for Measured {
 }
 
 impl Measured {
-    /// The index of the incident with this capacity that has the highest `loss`.
-    fn worst(&self, capacity: Capacity, loss: fn(&IncidentResult) -> f64) -> usize {
+    /// The index of the worst incident with this capacity.
+    fn worst(&self, capacity: Capacity) -> usize {
+        let loss = |index: usize| match capacity {
+            Capacity::Enough => -self.results[index].on_time(),
+            Capacity::Overloaded => self.results[index].shortfall(),
+        };
         (0..INCIDENTS.len())
             .filter(|&index| INCIDENTS[index].1 == capacity)
-            .max_by(|&a, &b| loss(&self.results[a]).total_cmp(&loss(&self.results[b])))
+            .max_by(|&a, &b| loss(a).total_cmp(&loss(b)))
             .expect("there are incidents of both kinds")
-    }
-
-    fn worst_within_capacity(&self) -> usize {
-        self.worst(Capacity::Enough, |result| -result.on_time())
-    }
-
-    fn worst_overload(&self) -> usize {
-        self.worst(Capacity::Overloaded, IncidentResult::shortfall)
     }
 
     fn describe(&self, index: usize) -> String {
@@ -129,16 +124,6 @@ impl Measured {
             }
         }
     }
-
-    /// The incident that a replay or the lab shows. A missed SLO comes first, as it does in the test.
-    fn most_relevant(&self) -> usize {
-        let index = self.worst_within_capacity();
-        if self.results[index].on_time() < SLO {
-            index
-        } else {
-            self.worst_overload()
-        }
-    }
 }
 
 impl Experiment for Measured {
@@ -146,11 +131,12 @@ impl Experiment for Measured {
     const REACHED: &'static str = include_str!("../reached.toml");
     const INITIAL_RUNS: u64 = 4;
     const MAX_RUNS: u64 = 8;
-    type System = ();
+    /// Every run has all the incidents. This selects the kind whose worst one a verdict or a replay shows.
+    type System = Capacity;
     type Answer = Answer;
     type Trial = Trial;
 
-    fn run((): &(), answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+    fn run(_: &Capacity, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let (policy, mut measured) = (Shared::new(answer()), Measured::default());
         for index in order(seed) {
             let (incident, capacity) = INCIDENTS[index];
@@ -163,12 +149,12 @@ impl Experiment for Measured {
         measured
     }
 
-    fn probe(&mut self, (): &(), answer: &dyn Fn() -> Answer) {
+    fn probe(&mut self, _: &Capacity, answer: &dyn Fn() -> Answer) {
         self.violation = first_violation(answer);
     }
 
-    fn replay(_: &ScenarioSpec<()>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
-        let shown = Measured::run(&(), answer, seed).most_relevant();
+    fn replay(scenario: &ScenarioSpec<Capacity>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let shown = Measured::run(&scenario.system, answer, seed).worst(scenario.system);
         // Repeat the earlier incidents, so that the policy is in the same state.
         let policy = Shared::new(answer());
         for earlier in order(seed).take_while(|&index| index != shown) {
@@ -185,7 +171,7 @@ impl Experiment for Measured {
     }
 
     fn lab_settings(e: &Evidence<Measured>) -> judge::replay::Lab {
-        let knobs = INCIDENTS[e.most_relevant()].0.knobs();
+        let knobs = INCIDENTS[e.worst(e.scenario.system)].0.knobs();
         let otherwise = if knobs.is_some() {
             "The lab runs built-in policies instead of yours, in one incident, so the result may differ."
         } else {
@@ -195,14 +181,14 @@ impl Experiment for Measured {
     }
 
     fn summary(e: &Evidence<Measured>) -> String {
-        e.describe(e.most_relevant())
+        e.describe(e.worst(e.scenario.system))
     }
 
-    fn summary_for(e: &Evidence<Measured>, unmet: &Objective) -> String {
-        e.describe(if *unmet == OVERLOAD_SHORTFALL {
-            e.worst_overload()
+    fn focus(unmet: &Objective) -> Option<Capacity> {
+        Some(if *unmet == OVERLOAD_SHORTFALL {
+            Capacity::Overloaded
         } else {
-            e.worst_within_capacity()
+            Capacity::Enough
         })
     }
 
@@ -211,7 +197,7 @@ impl Experiment for Measured {
         e.results.iter().for_each(|result| all.merge(&result.outcomes));
         let name = "the miss rate over all incidents";
         let signal = Signal { name, unit: "%", decimals: 1, worse: Worse::HigherBy(10.0) };
-        vec![signal.overall(100.0 * (1.0 - all.hit_rate()))]
+        vec![signal.overall(100.0 * all.miss_rate())]
     }
 
     fn invalid_output(e: &Evidence<Measured>) -> Option<Unfit> {
@@ -235,7 +221,7 @@ static ON_TIME_WITHIN_CAPACITY: Metric<Measured, Percent> = Metric {
         success_share: true,
         ask: "what does your policy assume about the workload, or remember from earlier incidents?",
     },
-    measure: |e| Percent::of(e.results[e.worst_within_capacity()].on_time()),
+    measure: |e| Percent::of(e.results[e.worst(Capacity::Enough)].on_time()),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
@@ -250,7 +236,7 @@ static OVERLOAD_SHORTFALL: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "in that overload, does your policy waste capacity on misses, on late requests or on idle replicas?",
     },
-    measure: |e| 100.0 * e.results[e.worst_overload()].shortfall(),
+    measure: |e| 100.0 * e.results[e.worst(Capacity::Overloaded)].shortfall(),
     to_number: |value| value,
     unit: "points",
     format: |value, _| format!("{value:.1} points"),

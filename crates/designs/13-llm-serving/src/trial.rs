@@ -95,7 +95,7 @@ impl Experiment for Measured {
         let share = |name, worse, value: f64| Signal { name, unit: "%", decimals: 1, worse }.overall(100.0 * value);
         let outcomes = &e.totals.outcomes;
         vec![
-            share("the miss rate", Worse::HigherBy(10.0), miss_rate(e)),
+            share("the miss rate", Worse::HigherBy(10.0), e.totals.outcomes.miss_rate()),
             share(
                 "the share of requests that were rejected",
                 Worse::HigherBy(3.0),
@@ -136,11 +136,6 @@ pub(crate) fn misrouted(setup: &Setup) -> Unfit {
     }
 }
 
-fn miss_rate(e: &Evidence) -> f64 {
-    let outcomes = &e.totals.outcomes;
-    ratio(outcomes.completed() - outcomes.hits, outcomes.completed())
-}
-
 pub(crate) static ON_TIME: Metric<Measured, Percent> = Metric {
     objective: Objective {
         key: "on_time",
@@ -164,7 +159,7 @@ static MISS_RATE: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "how many replicas end up storing each tenant's prefix?",
     },
-    measure: |e| Percent::of(miss_rate(e)),
+    measure: |e| Percent::of(e.totals.outcomes.miss_rate()),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,

@@ -38,7 +38,7 @@ impl Incident {
     /// Ends every run, and shows whether the tenants that caused incidents are served normally again.
     pub(crate) const STEADY_STATE: Incident = Incident { fault: "fault=none", utilisation: 85 };
 
-    /// The incidents of one run. Three consecutive seeds cover every fault at every utilisation.
+    /// The incidents of one run. Three consecutive seeds cover each fault at each utilisation up to its highest.
     pub(crate) fn series(seed: u64) -> impl Iterator<Item = Incident> {
         // A step of 5 is coprime with the number of faults, so each of them gets to be first.
         let first = (5 * (seed % FAULTS.len() as u64)) as usize;
@@ -118,7 +118,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn three_consecutive_seeds_cover_every_fault_at_every_utilisation() {
+    fn three_consecutive_seeds_cover_every_incident() {
         for first in [1, 5, 10_001] {
             let incidents: BTreeSet<_> = (first..first + 3).flat_map(Incident::series).collect();
             // Two faults are left out at the peak, and the steady state is added.

@@ -60,7 +60,12 @@ pub fn night_import() -> Scenario {
 
 /// One instance of the policy handles 12 incidents, an hour apart. Also checks made-up traffic.
 pub fn soak_test() -> design_kit::trial::Scenario<Answer, soak::Measured> {
-    let spec = ScenarioSpec { key: "soak", description: "in the soak test", knobs: "", system: () };
+    let spec = ScenarioSpec {
+        key: "soak",
+        description: "in the soak test",
+        knobs: "",
+        system: soak::Worst::DegradedTenants,
+    };
     design_kit::trial::Scenario { spec, misconceptions: &[], select: |policy| policy }
 }
 
@@ -82,6 +87,7 @@ mod tests {
     use crate::lab::LAB;
     use crate::rules::Rules;
     use design_kit::testing::assert_scenarios_replay;
+    use judge::at_most;
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
@@ -94,5 +100,22 @@ mod tests {
         ];
         assert_scenarios_replay(scenarios, &LAB, &|| Rules::BRIEF.build());
         assert_scenarios_replay([soak_test()], &LAB, &|| Rules::BRIEF.build());
+    }
+
+    #[test]
+    fn a_soak_verdict_and_its_lab_and_replay_follow_the_missed_objective() {
+        // The brief's router also misses the success rate, in a flood, but this trial doesn't require it.
+        let trial = soak_test().run(|| Rules::BRIEF.build()).crash_shortfall(at_most(3.0));
+        let (verdict, knobs) = (trial.verdict(), trial.lab().unwrap().knobs.unwrap());
+        assert!(!verdict.passed && verdict.instead.contains("achievable"), "{verdict}");
+        assert!(
+            knobs.contains("fault=hardware") || knobs.contains("fault=poison"),
+            "{knobs}"
+        );
+        let summary = trial.replay(1).summary;
+        assert!(
+            summary.contains("hardware failure") || summary.contains("poison tenant"),
+            "{summary}"
+        );
     }
 }

@@ -31,10 +31,18 @@ const INTERVAL: Time = secs(3_600);
 /// The random stream that picks each incident's seed.
 const SEED_STREAM: u64 = 14_002;
 
-// The limits in the exercise's test. They only decide which incident a replay or the lab shows.
-const MIN_SUCCESS_RATE: f64 = 99.0;
-const MAX_SHORTFALL: f64 = 3.0;
-const MIN_GOODPUT: f64 = 20.0;
+/// A way to rank the incidents. There is one for each objective.
+#[derive(Clone, Copy, Debug)]
+pub enum Worst {
+    /// The lowest success rate within capacity.
+    SuccessRate,
+    /// The largest shortfall after a crash.
+    Shortfall,
+    /// The lowest goodput of a new tenant.
+    Goodput,
+    /// The most degraded tenants.
+    DegradedTenants,
+}
 
 /// Yields the incidents of one run, each with its own seed and the same instance of the policy.
 ///
@@ -114,18 +122,14 @@ impl Measured {
         )
     }
 
-    /// The incident that a replay or the lab shows: the one behind the first objective that is missed.
-    fn most_relevant(&self) -> Incident {
-        match (
-            self.lowest_success_rate(),
-            self.largest_shortfall(),
-            self.lowest_goodput(),
-        ) {
-            ((success_rate, incident), _, _) if success_rate < MIN_SUCCESS_RATE => incident,
-            (_, (shortfall, incident), _) if shortfall > MAX_SHORTFALL => incident,
-            (_, _, (goodput, incident)) if goodput < MIN_GOODPUT => incident,
-            _ => self.most_degraded_tenants().1,
-        }
+    fn incident(&self, worst: Worst) -> Incident {
+        let (_, incident) = match worst {
+            Worst::SuccessRate => self.lowest_success_rate(),
+            Worst::Shortfall => self.largest_shortfall(),
+            Worst::Goodput => self.lowest_goodput(),
+            Worst::DegradedTenants => self.most_degraded_tenants(),
+        };
+        incident
     }
 }
 
@@ -134,17 +138,18 @@ impl Experiment for Measured {
     const REACHED: &'static str = include_str!("../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 6;
-    type System = ();
+    /// Selects the incident that a verdict or a replay shows. It has no effect on a run.
+    type System = Worst;
     type Answer = Answer;
     type Trial = Trial;
 
-    fn run((): &(), answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
+    fn run(_: &Worst, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let results = incidents(answer(), seed)
             .map(|(incident, policy, seed)| (incident, SystemRun::new(&incident.system(), policy, seed).finish()));
         Measured { results: results.collect(), violation: None }
     }
 
-    fn probe(&mut self, (): &(), answer: &dyn Fn() -> Answer) {
+    fn probe(&mut self, _: &Worst, answer: &dyn Fn() -> Answer) {
         self.violation = first_violation(answer);
     }
 
@@ -155,8 +160,8 @@ impl Experiment for Measured {
         e.results.values().find_map(left_healthy_shard)
     }
 
-    fn replay(_: &ScenarioSpec<()>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
-        let shown = Measured::run(&(), answer, seed).most_relevant();
+    fn replay(scenario: &ScenarioSpec<Worst>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
+        let shown = Measured::run(&scenario.system, answer, seed).incident(scenario.system);
         // Repeat the earlier incidents, so that the policy is in the same state.
         for (incident, policy, seed) in incidents(answer(), seed) {
             let start = |policy| SystemRun::new(&incident.system(), policy, seed);
@@ -173,21 +178,20 @@ impl Experiment for Measured {
 
     fn lab_settings(e: &Evidence<Measured>) -> judge::replay::Lab {
         let otherwise = "The lab runs the brief's router instead of yours, in one incident, so the result may differ.";
-        judge::replay::Lab { knobs: Some(e.most_relevant().knobs()), otherwise: otherwise.into() }
+        judge::replay::Lab { knobs: Some(e.incident(e.scenario.system).knobs()), otherwise: otherwise.into() }
     }
 
     fn summary(e: &Evidence<Measured>) -> String {
-        e.describe(e.most_relevant())
+        e.describe(e.incident(e.scenario.system))
     }
 
-    fn summary_for(e: &Evidence<Measured>, unmet: &Objective) -> String {
-        let (_, incident) = match unmet {
-            _ if *unmet == SUCCESS_RATE_WITHIN_CAPACITY => e.lowest_success_rate(),
-            _ if *unmet == CRASH_SHORTFALL => e.largest_shortfall(),
-            _ if *unmet == NEW_TENANT_GOODPUT => e.lowest_goodput(),
-            _ => e.most_degraded_tenants(),
-        };
-        e.describe(incident)
+    fn focus(unmet: &Objective) -> Option<Worst> {
+        Some(match unmet {
+            _ if *unmet == SUCCESS_RATE_WITHIN_CAPACITY => Worst::SuccessRate,
+            _ if *unmet == CRASH_SHORTFALL => Worst::Shortfall,
+            _ if *unmet == NEW_TENANT_GOODPUT => Worst::Goodput,
+            _ => Worst::DegradedTenants,
+        })
     }
 
     fn series(e: &Evidence<Measured>) -> Vec<Series> {

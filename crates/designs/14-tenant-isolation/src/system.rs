@@ -13,6 +13,7 @@ use router::Router;
 use server::{Message, Server};
 use sim::{Dist, Sim, Time, us};
 
+pub(crate) use config::POISON_RATE;
 pub use config::{Fault, SERVICE_TIME, System, TENANTS, TIMEOUT};
 pub use totals::{Outcomes, Totals};
 

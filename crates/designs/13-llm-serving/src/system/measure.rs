@@ -56,6 +56,11 @@ impl Outcomes {
     pub fn hit_rate(&self) -> f64 {
         ratio(self.hits, self.completed())
     }
+
+    /// The fraction of completed requests that were misses. Like the hit rate, it is 0 if none completed.
+    pub(crate) fn miss_rate(&self) -> f64 {
+        ratio(self.completed() - self.hits, self.completed())
+    }
 }
 
 /// Counts of the routing decisions that a verdict can point to.

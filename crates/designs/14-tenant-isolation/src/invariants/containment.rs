@@ -2,6 +2,7 @@
 
 use super::{DAY, Violation, in_any_state, is_served_in_shard};
 use crate::policy::{Answer, Request, Route, TENANT_IDS, Worker};
+use crate::system::POISON_RATE;
 use sim::{Stream, secs};
 
 const INCIDENT_SECONDS: u64 = 3_600;
@@ -10,7 +11,6 @@ const INCIDENT_SECONDS: u64 = 3_600;
 const FLOOD_BACKLOGS: [u32; 5] = [10, 15, 25, 40, 150];
 /// The length of the shortest flood in scenario 4.
 const FLOOD_WINDOW_SECONDS: u64 = 40;
-const POISON_RATE: u64 = 10;
 const POISON_INCIDENTS: u64 = 1_000;
 const CRASHED: Worker = Worker { up: false, in_flight: 0, tenant_in_flight: 0 };
 

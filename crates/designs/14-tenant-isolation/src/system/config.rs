@@ -11,7 +11,7 @@ pub const SERVICE_TIME: Time = ms(10);
 /// A response that takes longer than this is a failure.
 pub const TIMEOUT: Time = secs(1);
 /// Requests/s from each poison tenant.
-const POISON_RATE: f64 = 10.0;
+pub(crate) const POISON_RATE: u64 = 10;
 /// A random stream that no node uses.
 const PLAN_STREAM: u64 = 1_000;
 
@@ -58,7 +58,7 @@ impl System {
     pub(super) fn new_rate(&self) -> f64 {
         match self.fault {
             Fault::None | Fault::Hardware => 0.0,
-            Fault::Poison => POISON_RATE * self.count as f64,
+            Fault::Poison => POISON_RATE as f64 * self.count as f64,
             Fault::Flood => self.flood_rate * self.count as f64,
         }
     }
