@@ -194,14 +194,25 @@ fn folders_that_share_a_target_directory_can_check_concurrently() {
 
 #[test]
 fn a_save_during_the_build_is_compiled() {
-    let fixture = Fixture::new();
-    let saved = Cell::new(false);
-    let output = fixture.build_with(ARGUMENTS, &|messages| {
-        if messages.iter().any(|m| m.target.name == "exercise") && !saved.replace(true) {
-            fixture.write(ANSWER, WRONG);
-        }
-    });
-    assert!(!run(&output).passed);
+    for (target, file) in [("exercise", ANSWER), ("library", LIBRARY)] {
+        let fixture = Fixture::new();
+        let saved = Cell::new(false);
+        let output = fixture.build_with(ARGUMENTS, &|messages| {
+            if messages.iter().any(|m| m.target.name == target) && !saved.replace(true) {
+                fixture.write(file, WRONG);
+            }
+        });
+        assert!(!run(&output).passed, "{file}");
+    }
+}
+
+#[test]
+fn libraries_that_cannot_be_adopted_are_replaced_in_the_first_attempt() {
+    let elsewhere = tempfile::tempdir().unwrap();
+    let fixture = Fixture { target: elsewhere.path().join("target"), ..Fixture::new() };
+    fixture.plain_cargo();
+    let output = fixture.build_with(ARGUMENTS, &|messages| assert!(messages.iter().all(|m| !m.fresh)));
+    assert_eq!(compiled(&output), ["library", "exercise", "step"]);
 }
 
 #[test]

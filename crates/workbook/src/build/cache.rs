@@ -1,7 +1,7 @@
 //! Records which sources each artifact was compiled from, and evicts the artifacts that no longer match.
 //!
 //! The records live in `learn/` in the target directory, behind a file lock. Losing them only costs a rebuild.
-//! Staleness is detected from cargo's JSON messages; knowledge of its directory layout only saves time.
+//! Artifacts are known only from cargo's JSON messages, because the layout of its build directory is not stable.
 
 use super::sources::{self, Snapshot, modified};
 use super::{Build, Message, cannot_start};
@@ -15,6 +15,8 @@ use std::time::{Duration, SystemTime};
 use tempfile::TempDir;
 
 const RECORDS: &str = "artifacts.json";
+/// Builds of a binary with different features take turns at one path. `lab-runner` has one build per design.
+const MAX_RECORDS_PER_PATH: usize = 64;
 /// The age at which executables left behind by a killed process are deleted.
 const ABANDONED_AFTER: Duration = Duration::from_secs(24 * 3600);
 
@@ -54,7 +56,8 @@ struct Dependency {
 #[derive(PartialEq, Serialize, Deserialize)]
 struct Record {
     package: String,
-    sources: u64,
+    /// The hash of the sources, or `None` if they changed during the build.
+    sources: Option<u64>,
     size: u64,
     written: SystemTime,
 }
@@ -122,6 +125,11 @@ impl<'a> Cache<'a> {
     /// Hashes the sources and evicts what is already known to be stale, so that one attempt is usually enough.
     pub(super) fn begin(&mut self) -> Result<Attempt<'_, 'a>> {
         let stored = fs::read(self.folder.join(RECORDS)).unwrap_or_default();
+        if stored.is_empty() {
+            // Otherwise the simulator would be compiled against plain cargo's libraries, and again once they are evicted.
+            let untrusted = |package: &&Package| !self.is_optional(package) && !self.may_adopt_from(package);
+            self.clean(self.packages.iter().filter(|p| !self.is_selected(p)).filter(untrusted))?;
+        }
         let mut attempt = Attempt {
             before: self.packages.iter().map(|p| self.snapshot(p)).collect(),
             records: serde_json::from_slice(&stored).unwrap_or_default(),
@@ -135,13 +143,22 @@ impl<'a> Cache<'a> {
             if attempt.cache.is_optional(&attempt.cache.packages[package]) {
                 continue;
             }
-            for artifact in attempt.known_artifacts(package) {
-                if !attempt.validate(package, &artifact) {
-                    attempt.evict(&artifact);
-                }
+            for artifact in attempt.outdated_artifacts(package) {
+                attempt.evict(&artifact);
             }
         }
         Ok(attempt)
+    }
+
+    /// Deletes all artifacts of these packages. If that fails, the next validation finds them stale again.
+    fn clean<'p>(&self, packages: impl IntoIterator<Item = &'p Package>) -> Result<()> {
+        let selection: Vec<_> = packages.into_iter().flat_map(|p| ["--package", &p.name]).collect();
+        // Without a selection, cargo would delete the whole target directory.
+        if !selection.is_empty() {
+            let mut command = self.build.cargo(&["clean", "--quiet"]);
+            command.args(selection).status().with_context(cannot_start)?;
+        }
+        Ok(())
     }
 
     fn is_selected(&self, package: &Package) -> bool {
@@ -162,29 +179,33 @@ impl<'a> Cache<'a> {
         }
     }
 
-    /// Whether a dependency that plain cargo compiled can be reused, which saves compiling the simulator twice.
+    /// Adoption is only for dependencies in this folder's own target directory, and needs Unix's inode change times.
+    fn may_adopt_from(&self, package: &Package) -> bool {
+        let owns_target = || {
+            let owner = self.target.parent()?.canonicalize().ok()?;
+            Some(owner.join("Cargo.toml").is_file() && package.manifest_path.canonicalize().ok()?.starts_with(owner))
+        };
+        cfg!(unix) && !self.is_selected(package) && owns_target() == Some(true)
+    }
+
+    /// Whether a library that plain cargo compiled into `files` can be reused, which saves compiling the simulator twice.
     ///
-    /// It must be in this folder's own target directory and name this folder's sources in its metadata, and those must
-    /// be untouched since its compilation began. Any missing evidence means a rebuild.
-    fn can_adopt(&self, package: &Package, library: &Path) -> bool {
+    /// Its metadata must name this folder's sources, and those must be untouched since it was written. Any missing
+    /// evidence means a rebuild.
+    fn can_adopt(&self, package: &Package, files: &[PathBuf]) -> bool {
         let evidence = || {
             let src = package.manifest_path.with_file_name("src").canonicalize().ok()?;
-            let owner = self.target.parent()?.canonicalize().ok()?;
-            let (_, id) = library.file_stem()?.to_str()?.rsplit_once('-')?;
-            let stamp = format!(".fingerprint/{}-{id}/invoked.timestamp", package.name);
-            let started = modified(&library.parent()?.with_file_name(stamp))?.min(modified(library)?);
-            let metadata = fs::read(library.with_extension("rmeta")).ok()?;
+            let metadata = files
+                .iter()
+                .find(|file| file.extension().is_some_and(|e| e == "rmeta"))?;
+            let written = files.iter().filter_map(|file| modified(file)).min()?;
+            let is_untouched = |path: &PathBuf| sources::untouched_since(path, written);
             Some(
-                owner.join("Cargo.toml").is_file()
-                    && src.starts_with(owner)
-                    && package
-                        .library_sources()
-                        .iter()
-                        .all(|path| sources::untouched_since(path, started))
-                    && String::from_utf8_lossy(&metadata).contains(src.to_str()?),
+                package.library_sources().iter().all(is_untouched)
+                    && String::from_utf8_lossy(&fs::read(metadata).ok()?).contains(src.to_str()?),
             )
         };
-        !self.is_selected(package) && evidence() == Some(true)
+        self.may_adopt_from(package) && evidence() == Some(true)
     }
 }
 
@@ -192,7 +213,8 @@ impl<'a> Cache<'a> {
 pub(super) struct Attempt<'c, 'a> {
     cache: &'c mut Cache<'a>,
     before: Vec<Snapshot>,
-    records: BTreeMap<PathBuf, Record>,
+    /// The builds seen at each path, newest first.
+    records: BTreeMap<PathBuf, Vec<Record>>,
     executables: TempDir,
     compiled: BTreeSet<usize>,
     stale: Vec<(usize, PathBuf)>,
@@ -214,8 +236,6 @@ impl Attempt<'_, '_> {
         if message.target.is("custom-build") {
             return Ok(());
         }
-        // Builds with different features take turns at one path, but each has its own original.
-        let artifact = original(&artifact).unwrap_or(artifact);
         if let Some(executable) = &mut message.executable {
             let copy = self.executables.path().join(executable.file_name().unwrap_or_default());
             // Unix linkers replace their output instead of overwriting it, so a hard link is enough there.
@@ -226,9 +246,8 @@ impl Attempt<'_, '_> {
         }
         if !message.fresh {
             self.compiled.insert(package);
-            self.records
-                .extend(self.record(package, &artifact).map(|record| (artifact, record)));
-        } else if !self.validate(package, &artifact) {
+            self.remember(package, &artifact);
+        } else if !self.validate(package, &artifact, &message.filenames) {
             self.stale.push((package, artifact));
         }
         Ok(())
@@ -237,19 +256,24 @@ impl Attempt<'_, '_> {
     /// Saves the records. Returns the folder of executables, or `None` if the build has to be repeated.
     pub(super) fn finish(mut self) -> Result<Option<TempDir>> {
         let mut current = self.stale.is_empty();
+        let mut restored = BTreeSet::new();
         for (package, artifact) in std::mem::take(&mut self.stale) {
             self.evict(&artifact);
+            // `cargo build` reports only a link or a copy, which it restores without compiling.
             if !self.cache.evicted.insert(artifact) {
-                // Cargo restored it from a copy that we did not find.
-                let arguments = ["clean", "--quiet", "--package", &self.cache.packages[package].name];
-                self.cache.build.cargo(&arguments).status().with_context(cannot_start)?;
+                restored.insert(package);
             }
         }
+        self.cache
+            .clean(restored.iter().map(|&package| &self.cache.packages[package]))?;
         for (index, package) in self.cache.packages.iter().enumerate() {
             let was_read = self.compiled.contains(&index) || self.cache.is_selected(package);
             if was_read && self.cache.snapshot(package) != self.before[index] {
                 // A file was saved during the build, and the compiler may have seen either version.
-                self.records.retain(|_, record| record.package != package.name);
+                let records = self.records.values_mut().flatten();
+                for record in records.filter(|record| record.package == package.name) {
+                    record.sources = None;
+                }
                 current = false;
             }
         }
@@ -258,75 +282,65 @@ impl Attempt<'_, '_> {
         Ok(current.then_some(self.executables))
     }
 
-    /// The package's recorded artifacts or, if there are none, the libraries that plain cargo has left.
-    fn known_artifacts(&self, package: usize) -> Vec<PathBuf> {
-        let name = &self.cache.packages[package].name;
-        let recorded = self.records.iter().filter(|(_, record)| record.package == *name);
-        let mut artifacts: Vec<_> = recorded.map(|(path, _)| path.clone()).collect();
-        if artifacts.is_empty() {
-            let files = crate_files(&self.cache.target.join("debug/deps"), &format!("lib{name}"));
-            artifacts.extend(
-                files
-                    .into_iter()
-                    .filter(|path| path.extension().is_some_and(|e| e == "rlib")),
-            );
+    /// The package's recorded artifacts that are certain to fail validation.
+    fn outdated_artifacts(&self, index: usize) -> Vec<PathBuf> {
+        let package = &self.cache.packages[index];
+        let mut outdated = Vec::new();
+        for (artifact, records) in &self.records {
+            if records.iter().any(|record| record.package == package.name)
+                && !self
+                    .matches_record(index, artifact)
+                    .unwrap_or_else(|| self.cache.may_adopt_from(package))
+            {
+                outdated.push(artifact.clone());
+            }
         }
-        artifacts
+        outdated
     }
 
     fn record(&self, package: usize, artifact: &Path) -> Option<Record> {
         let metadata = artifact.metadata().ok()?;
         Some(Record {
             package: self.cache.packages[package].name.clone(),
-            sources: self.before[package].hash,
+            sources: Some(self.before[package].hash),
             size: metadata.len(),
             written: metadata.modified().ok()?,
         })
     }
 
-    /// Whether `artifact` was compiled from the package's current sources. If so, it is recorded.
-    fn validate(&mut self, package: usize, artifact: &Path) -> bool {
-        let Some(expected) = self.record(package, artifact) else {
-            return false;
-        };
-        let valid = match self.records.get(artifact) {
-            Some(record) if record.written == expected.written => *record == expected,
-            _ => self.cache.can_adopt(&self.cache.packages[package], artifact),
-        };
-        if valid {
-            self.records.insert(artifact.to_owned(), expected);
+    fn remember(&mut self, package: usize, artifact: &Path) {
+        if let Some(record) = self.record(package, artifact) {
+            let records = self.records.entry(artifact.to_owned()).or_default();
+            records.retain(|earlier| earlier.sources == record.sources);
+            records.insert(0, record);
+            records.truncate(MAX_RECORDS_PER_PATH);
         }
-        valid
     }
 
-    /// Deletes an artifact, which makes cargo rebuild it. If that fails, the next validation finds it stale again.
+    /// Whether the artifact's record has the current sources, or `None` if another command wrote the artifact.
+    fn matches_record(&self, package: usize, artifact: &Path) -> Option<bool> {
+        let expected = self.record(package, artifact)?;
+        let mut records = self.records.get(artifact)?.iter();
+        Some(*records.find(|record| record.written == expected.written)? == expected)
+    }
+
+    /// Whether `artifact`, one of a target's `files`, was compiled from the current sources. If so, it is recorded.
+    fn validate(&mut self, package: usize, artifact: &Path, files: &[PathBuf]) -> bool {
+        if let Some(matches) = self.matches_record(package, artifact) {
+            return matches;
+        }
+        let adopted = self.cache.can_adopt(&self.cache.packages[package], files);
+        if adopted {
+            self.remember(package, artifact);
+        }
+        adopted
+    }
+
+    /// Deletes an artifact, so that cargo rebuilds it. If it doesn't, the next validation finds it stale again.
     fn evict(&mut self, artifact: &Path) {
         self.records.remove(artifact);
-        // `cargo build` reports a link to, or a copy of, the original in `deps`.
-        let name = artifact.file_stem().unwrap_or_default().to_string_lossy();
-        let size = |path: &Path| path.metadata().ok().map(|metadata| metadata.len());
-        for original in crate_files(&artifact.with_file_name("deps"), &name) {
-            if size(&original) == size(artifact) {
-                let _ = fs::remove_file(original);
-            }
-        }
         let _ = fs::remove_file(artifact);
     }
-}
-
-/// The file in `deps` that `cargo build` has linked or copied to `artifact`.
-fn original(artifact: &Path) -> Option<PathBuf> {
-    let identity = |path: &Path| Some((path.metadata().ok()?.len(), modified(path)?));
-    let wanted = identity(artifact)?;
-    let candidates = crate_files(&artifact.with_file_name("deps"), artifact.file_stem()?.to_str()?);
-    candidates.into_iter().find(|path| identity(path) == Some(wanted))
-}
-
-/// The files in `folder` that are called `NAME` or `NAME-HASH`, with any extension.
-fn crate_files(folder: &Path, name: &str) -> Vec<PathBuf> {
-    let name = name.replace('-', "_");
-    let matches = |path: &PathBuf| path.file_stem().and_then(|stem| stem.to_str()?.split('-').next()) == Some(&name);
-    entries(folder).filter(matches).collect()
 }
 
 fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> {
