@@ -6,15 +6,23 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The Chromium to render with: `$CHROMIUM`, or one on the path.
+/// Where macOS and Windows install the browser, without adding it to the path.
+const STANDARD_LOCATIONS: [&str; 3] = [
+    "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+    "/Applications/Chromium.app/Contents/MacOS/Chromium",
+    r"C:\Program Files\Google\Chrome\Application\chrome.exe",
+];
+
+/// The Chromium to render with: `$CHROMIUM`, one on the path, or one in a standard location.
 pub fn find_chromium() -> Option<PathBuf> {
     if let Some(named) = std::env::var_os("CHROMIUM") {
         return Some(named.into());
     }
-    let path = std::env::var_os("PATH")?;
+    let path = std::env::var_os("PATH").unwrap_or_default();
     ["chromium", "google-chrome", "chromium-browser", "chrome.exe"]
         .iter()
         .flat_map(|name| std::env::split_paths(&path).map(move |folder| folder.join(name)))
+        .chain(STANDARD_LOCATIONS.map(PathBuf::from))
         .find(|program| program.is_file())
 }
 
@@ -27,10 +35,12 @@ fn file_url(path: &Path) -> String {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'/' | b'.' | b'-' | b'_' | b'~' => char::from(b).to_string(),
         b => format!("%{b:02X}"),
     };
-    format!(
-        "file://{}",
-        path.to_string_lossy().bytes().map(byte).collect::<String>()
-    )
+    let encode = |text: &str| text.bytes().map(byte).collect::<String>();
+    let path = path.to_string_lossy();
+    match path.trim_start_matches(r"\\?\").split_once(":\\") {
+        Some((drive, rest)) if drive.len() == 1 => format!("file:///{drive}:/{}", encode(&rest.replace('\\', "/"))),
+        _ => format!("file://{}", encode(&path)),
+    }
 }
 
 /// The kind of file to produce.
@@ -101,6 +111,13 @@ pub(crate) fn render(chromium: &Path, page: &Path, part: &str, format: Format, o
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_windows_path_keeps_its_drive() {
+        for page in [r"C:\my book\a.html", r"\\?\C:\my book\a.html"] {
+            assert_eq!(file_url(Path::new(page)), "file:///C:/my%20book/a.html");
+        }
+    }
 
     #[test]
     fn special_characters_in_paths_are_encoded() {
