@@ -1,9 +1,11 @@
 //! Content fingerprints of the sources behind the generated files, used to detect stale labs and cached results.
 //!
-//! A generated file's fingerprint covers the crates that produce it, and no other design. Files are normalised before
-//! they are hashed, so editing a comment or rewrapping a line makes nothing stale. Modification times are never consulted.
+//! A generated file's fingerprint covers the crates that produce it and their locked dependencies, but no other design.
+//! A module's also covers its cargo profile. Files are normalised before they are hashed, so editing a comment or
+//! rewrapping a line makes nothing stale. Modification times are never consulted.
 
 mod crates;
+mod lock_file;
 mod normalise;
 #[cfg(test)]
 mod tests;
@@ -28,9 +30,12 @@ const LEDGER_ENTRIES: &str = "data/ledger";
 /// Fails if a manifest or source file cannot be read.
 pub fn labs(root: &Path) -> Result<BTreeMap<String, String>> {
     let mut crates = Crates::new(root)?;
-    let mut modules = crates.fingerprint_with_each_design(LABS)?;
-    modules.insert("calculators".into(), crates.fingerprint([LABS])?);
-    modules.insert("system".into(), crates.fingerprint([LABS, SYSTEM_ANALYSER])?);
+    let designs = crates.designs()?;
+    let contents = designs.iter().map(|design| (&*design.number, &*design.folder));
+    let mut modules = BTreeMap::new();
+    for (name, folder) in contents.chain([("calculators", LABS), ("system", SYSTEM_ANALYSER)]) {
+        modules.insert(name.into(), crates.fingerprint_with_profile(&[LABS, folder], "wasm")?);
+    }
     modules.insert("steps".into(), steps(root, &mut crates)?);
     Ok(modules)
 }
@@ -38,7 +43,8 @@ pub fn labs(root: &Path) -> Result<BTreeMap<String, String>> {
 /// The exercise runner contains every design, and is also compiled from files outside its crates' `src` folders.
 fn steps(root: &Path, crates: &mut Crates<'_>) -> Result<String> {
     let designs = crates.designs()?;
-    let mut hashes = crates.fingerprint(designs.iter().map(|design| &*design.folder).chain([STEP_RUNNER]))?;
+    let folders = Vec::from_iter(designs.iter().map(|design| &*design.folder).chain([STEP_RUNNER]));
+    let mut hashes = crates.fingerprint_with_profile(&folders, "steps")?;
     let mut inputs = vec![format!("{STEP_RUNNER}/build"), format!("{LABS}/src/abi.rs")];
     for design in &designs {
         let exercise = design.folder.replacen(DESIGNS, "exercises", 1);
@@ -68,7 +74,6 @@ pub fn crate_folders(root: &Path) -> Result<Vec<String>> {
 pub struct Snapshot {
     designs: BTreeMap<String, String>,
     ledger: String,
-    crates: BTreeMap<String, String>,
 }
 
 impl Snapshot {
@@ -82,7 +87,7 @@ impl Snapshot {
         let with_experiments = crates.designs_enabled_by(LEDGER)?;
         let code = crates.fingerprint(with_experiments.iter().map(|design| &*design.folder).chain([LEDGER]))?;
         let entries = normalise::hash_folder(root, LEDGER_ENTRIES)?;
-        Ok(Self { designs, ledger: fnv64((code + &entries).as_bytes()), crates: crates.into_hashes() })
+        Ok(Self { designs, ledger: fnv64((code + &entries).as_bytes()) })
     }
 
     /// The fingerprint of the results of the design with this two-digit number, if it is registered.
@@ -93,10 +98,5 @@ impl Snapshot {
     /// The fingerprint of the recomputed ledger. Its manifest enables only the designs that have experiments.
     pub fn ledger(&self) -> &str {
         &self.ledger
-    }
-
-    /// The fingerprint of each crate on its own, by package name.
-    pub fn crates(&self) -> &BTreeMap<String, String> {
-        &self.crates
     }
 }

@@ -57,8 +57,8 @@ pub fn stale_notice(root: &Path) -> Option<String> {
         Ok(stale) if stale.is_empty() => None,
         Ok(stale) => Some(format!(
             "Note: the labs in {shown} are stale or missing for {}, so they may differ from the text. A pull request \
-             does not need to update them. To try your changes, run `cargo xtask labs --out target/labs` and set \
-             DSR_LABS_DIR=target/labs.",
+             does not need to update them. To try your changes, run `cargo xtask labs --out target/labs --reuse` \
+             and set DSR_LABS_DIR=target/labs.",
             stale.join(", ")
         )),
         Err(e) => Some(format!("Note: the labs in {shown} may be stale: {e:#}")),

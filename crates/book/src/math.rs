@@ -121,7 +121,11 @@ impl Math {
         let result = if html.starts_with('$') {
             let why = diagnostic
                 .iter()
-                .find_map(|s| s.split("ParseError: ").nth(1))
+                .find_map(|s| {
+                    s[s.find("KaTeX parse error")?..]
+                        .split(": JavaScript runtime error")
+                        .next()
+                })
                 .unwrap_or("KaTeX cannot render it");
             Err(format!(
                 "bad formula “{}”: {}",

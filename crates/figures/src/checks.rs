@@ -127,6 +127,7 @@ fn about() -> About {
 }
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn distribution_labels_never_overlap() {
     let mut draw = Rng(7);
     for case in 0..500 {

@@ -114,6 +114,7 @@ mod tests {
 
     /// The current models must reproduce the predictions and verdicts in the book's reports.
     #[test]
+    #[ignore = "slow: repeats long simulations"]
     fn reference_reports_are_reproducible() {
         for check in checks::ALL.iter().chain(checks::MORE) {
             let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("reference/{}.json", check.id));

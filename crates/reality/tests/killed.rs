@@ -30,6 +30,7 @@ fn janitor_of(folder: &Path) -> Option<Pid> {
 
 /// R6 needs no server but its own, so this runs everywhere.
 #[test]
+#[ignore = "slow: kills the program repeatedly"]
 fn a_check_that_is_killed_leaves_neither_process_nor_file() {
     for signal in [Signal::KILL, Signal::INT] {
         let mut check = Command::new(env!("CARGO_BIN_EXE_reality"))

@@ -13,26 +13,26 @@ use crate::routes::RouteView;
 use models::quorum::quorum_probability;
 
 /// The assumed length of one outage, in seconds. It turns a machine's downtime into a number of failovers.
-pub(crate) const OUTAGE: f64 = 3_600.0;
+pub const OUTAGE: f64 = 3_600.0;
 
-pub(crate) struct Availability {
+pub struct Availability {
     /// The unavailability due to steady-state errors.
     pub(crate) errors: f64,
     /// The unavailability due to calling failed machines before the failure is detected.
     pub(crate) detection: f64,
     /// The unavailability due to waiting for standbys to take over.
-    pub(crate) failover: f64,
+    pub failover: f64,
     /// Optional dependencies that take their caller down when they hang.
     pub(crate) blocking: Vec<String>,
-    pub(crate) up: f64,
-    /// The availability of each [`RouteView`].
-    pub(crate) routes: Vec<f64>,
+    pub up: f64,
+    /// The availability of each `RouteView`.
+    pub routes: Vec<f64>,
     /// The availability gained if each component or shared dependency never failed, largest first.
-    pub(crate) causes: Vec<(String, f64)>,
+    pub causes: Vec<(String, f64)>,
 }
 
 /// `in_use` is each component's number of busy workers at peak load.
-pub(crate) fn of(system: &System, in_use: &[f64]) -> Availability {
+pub fn of(system: &System, in_use: &[f64]) -> Availability {
     let model = Model::new(system, in_use);
     let up = model.availability(system);
     let gain = |fix: &dyn Fn(&mut System)| {
@@ -100,7 +100,7 @@ fn shared_downtime(system: &System, shared: &Shared) -> f64 {
 }
 
 /// Computes the availability without attributing the downtime to causes.
-pub(crate) fn total(system: &System, in_use: &[f64]) -> f64 {
+pub fn total(system: &System, in_use: &[f64]) -> f64 {
     Model::new(system, in_use).availability(system)
 }
 

@@ -5,7 +5,7 @@
 mod controls;
 mod route;
 
-pub(crate) use controls::{Autoscale, CircuitBreaker, ConnectionPool, QueueOrder, RateLimit, ScalingMetric, Standby};
+pub use controls::{Autoscale, CircuitBreaker, ConnectionPool, QueueOrder, RateLimit, ScalingMetric, Standby};
 pub(crate) use route::{Handler, Route};
 use serde::{Deserialize, Serialize};
 use sim::{Quantiles, Time};
@@ -15,22 +15,22 @@ use sim::{Quantiles, Time};
 pub struct System {
     pub(crate) name: String,
     /// With routes, their mean target share and their longest latency target.
-    pub(crate) promise: Slo,
+    pub promise: Slo,
     /// The availability target.
-    pub(crate) up: Option<f64>,
-    pub(crate) load: Load,
-    pub(crate) parts: Vec<Part>,
+    pub up: Option<f64>,
+    pub load: Load,
+    pub parts: Vec<Part>,
     /// The users' call comes first.
-    pub(crate) calls: Vec<Call>,
+    pub calls: Vec<Call>,
     /// Empty if all requests are alike. Otherwise the routes' handlers replace the components' own.
-    pub(crate) routes: Vec<Route>,
-    pub(crate) shared: Vec<Shared>,
+    pub routes: Vec<Route>,
+    pub shared: Vec<Shared>,
     /// Custom faults.
-    pub(crate) faults: Vec<Fault>,
+    pub faults: Vec<Fault>,
     /// Empty if nothing has a price.
     pub(crate) currency: String,
     /// The full name and default value of each omitted key.
-    pub(crate) assumed: Vec<(String, String)>,
+    pub assumed: Vec<(String, String)>,
 }
 
 impl System {
@@ -65,7 +65,7 @@ impl System {
     }
 
     /// A call's table name, such as `call.web.stock`.
-    pub(crate) fn key_of(&self, call: &Call) -> String {
+    pub fn key_of(&self, call: &Call) -> String {
         let from = call.from.map_or(USERS, |from| &self.parts[from].name);
         format!("call.{from}.{}", self.parts[call.to].name)
     }
@@ -75,15 +75,15 @@ impl System {
 pub(crate) const USERS: &str = "users";
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Slo {
-    pub(crate) share: f64,
-    pub(crate) within: f64,
+pub struct Slo {
+    pub share: f64,
+    pub within: f64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Load {
+pub struct Load {
     /// Peak requests per second.
-    pub(crate) per_s: f64,
+    pub per_s: f64,
     pub(crate) peak_to_mean: f64,
     /// Bytes transferred per request; `price` is per byte.
     pub(crate) bytes: f64,
@@ -91,7 +91,7 @@ pub(crate) struct Load {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Kind {
+pub enum Kind {
     Service,
     /// `hot` is the size of the working set, and `fetches` limits in-flight misses.
     Cache {
@@ -107,7 +107,7 @@ pub(crate) enum Kind {
 
 /// A load-balancing policy.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Balance {
+pub enum Balance {
     Random,
     RoundRobin,
     LeastConnections,
@@ -115,17 +115,17 @@ pub(crate) enum Balance {
 
 /// A component: shards of interchangeable replicas. A service has one shard; a cache has one replica per shard.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Part {
-    pub(crate) name: String,
-    pub(crate) line: usize,
-    pub(crate) kind: Kind,
-    pub(crate) shards: f64,
-    pub(crate) copies: f64,
+pub struct Part {
+    pub name: String,
+    pub line: usize,
+    pub kind: Kind,
+    pub shards: f64,
+    pub copies: f64,
     /// Workers per machine. A request holds its worker until the component responds.
-    pub(crate) slots: f64,
+    pub slots: f64,
     /// The queue limit per machine, or the item limit of a queue component.
-    pub(crate) waiting: f64,
-    pub(crate) skips_late: bool,
+    pub waiting: f64,
+    pub skips_late: bool,
     /// A request that has waited this long for a worker is rejected.
     pub(crate) queue_timeout: f64,
     pub(crate) queue_order: QueueOrder,
@@ -134,13 +134,13 @@ pub(crate) struct Part {
     /// The time until a new or restarted machine serves requests.
     pub(crate) startup_time: f64,
     pub(crate) standby: Option<Standby>,
-    pub(crate) balance: Balance,
-    pub(crate) takes: ServiceTime,
-    pub(crate) errors: f64,
+    pub balance: Balance,
+    pub takes: ServiceTime,
+    pub errors: f64,
     /// The availability of one machine.
-    pub(crate) up: f64,
+    pub up: f64,
     /// The failure detection time.
-    pub(crate) detection_time: f64,
+    pub detection_time: f64,
     /// Per machine per month, or per request for a third party.
     pub(crate) price: Option<f64>,
     /// Executed in sequence.
@@ -149,22 +149,22 @@ pub(crate) struct Part {
 
 impl Part {
     /// The machines that serve requests, which excludes standbys.
-    pub(crate) fn machines(&self) -> f64 {
+    pub fn machines(&self) -> f64 {
         self.shards * self.copies
     }
 }
 
 /// Calls that are made in parallel.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Step {
-    pub(crate) calls: Vec<usize>,
+pub struct Step {
+    pub calls: Vec<usize>,
     /// Whether the first response is enough.
     pub(crate) any: bool,
 }
 
 /// How many of a shard's replicas must respond. `Any` calls one replica; the others call all of them.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Copies {
+pub enum Copies {
     Any,
     Most,
     All,
@@ -185,35 +185,35 @@ impl Copies {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Call {
+pub struct Call {
     /// `None` for the users.
     pub(crate) from: Option<usize>,
-    pub(crate) to: usize,
+    pub to: usize,
     /// The route whose own settings these are. Calls between the same two components share their connection pool,
     /// circuit breaker and retry budget.
-    pub(crate) route: Option<usize>,
+    pub route: Option<usize>,
     /// The fraction of the caller's requests that make this call.
-    pub(crate) share: f64,
+    pub share: f64,
     /// The mean number of calls.
-    pub(crate) times: f64,
+    pub times: f64,
     /// How many of those calls are in flight at a time.
-    pub(crate) parallelism: f64,
+    pub parallelism: f64,
     /// Whether the caller continues without waiting for the outcome.
-    pub(crate) is_async: bool,
+    pub is_async: bool,
     /// The fan-out; `None` means every shard.
-    pub(crate) at_once: Option<f64>,
+    pub at_once: Option<f64>,
     /// The fraction of the fan-out that must succeed.
-    pub(crate) needs: f64,
-    pub(crate) copies: Copies,
+    pub needs: f64,
+    pub copies: Copies,
     /// Whether the caller continues if the call fails.
-    pub(crate) optional: bool,
-    pub(crate) time_out: f64,
-    pub(crate) tries: f64,
-    pub(crate) pause: f64,
-    pub(crate) budget: f64,
+    pub optional: bool,
+    pub time_out: f64,
+    pub tries: f64,
+    pub pause: f64,
+    pub budget: f64,
     pub(crate) hedge_after: f64,
-    pub(crate) pool: Option<ConnectionPool>,
-    pub(crate) breaker: Option<CircuitBreaker>,
+    pub pool: Option<ConnectionPool>,
+    pub breaker: Option<CircuitBreaker>,
 }
 
 impl Call {
@@ -226,16 +226,16 @@ impl Call {
 
 /// A shared dependency. Its components' machines are spread evenly across `count` instances.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Shared {
+pub struct Shared {
     pub(crate) name: String,
-    pub(crate) parts: Vec<usize>,
+    pub parts: Vec<usize>,
     pub(crate) count: usize,
-    pub(crate) up: f64,
+    pub up: f64,
 }
 
 /// How a machine misbehaves, or how the load changes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum FaultKind {
+pub enum FaultKind {
     /// Service time is multiplied by this factor.
     Slow(f64),
     /// Returns errors after this many seconds, without using a worker.
@@ -278,7 +278,7 @@ impl FaultKind {
 
 /// What a fault affects.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum FaultTarget {
+pub enum FaultTarget {
     /// `count` machines of one component.
     Machines { part: usize, count: f64 },
     /// The machines in one instance of a shared dependency.
@@ -288,22 +288,22 @@ pub(crate) enum FaultTarget {
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Fault {
+pub struct Fault {
     /// Empty for automatic faults.
-    pub(crate) name: String,
-    pub(crate) target: FaultTarget,
-    pub(crate) kind: FaultKind,
-    pub(crate) lasts: f64,
+    pub name: String,
+    pub target: FaultTarget,
+    pub kind: FaultKind,
+    pub lasts: f64,
     /// The SLO for requests that arrive during the fault.
-    pub(crate) slo: Option<Slo>,
+    pub slo: Option<Slo>,
 }
 
 /// A service-time distribution.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum ServiceTime {
+pub enum ServiceTime {
     /// Exponentially distributed.
     Mean(f64),
-    /// Two or more pairs of an index into [`PERCENTILES`] and a time, in ascending order.
+    /// Two or more pairs of an index into `PERCENTILES` and a time, in ascending order.
     Percentiles(Vec<(usize, f64)>),
 }
 
@@ -322,7 +322,7 @@ pub(crate) const PERCENTILES: [(&str, f64); 8] = [
 impl ServiceTime {
     /// Tabulates the distribution. Percentiles are interpolated and extrapolated as piecewise log-normal, and the tail
     /// is truncated at four standard deviations (about one request in 30,000).
-    pub(crate) fn quantiles(&self) -> Quantiles {
+    pub fn quantiles(&self) -> Quantiles {
         const STEPS: i32 = 160;
         let mut table: Vec<(f64, Time)> = (0..=STEPS)
             .map(|i| {

@@ -15,10 +15,10 @@ const CRITICAL_FOR_FEW: f64 = 3.5;
 
 /// A proportion and its confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Estimate {
-    pub(crate) share: f64,
-    pub(crate) low: f64,
-    pub(crate) high: f64,
+pub struct Estimate {
+    pub share: f64,
+    pub low: f64,
+    pub high: f64,
 }
 
 impl Estimate {
@@ -71,7 +71,7 @@ impl Estimate {
     }
 
     /// Whether the proportion reaches `target`, or `None` if the interval contains the target.
-    pub(crate) fn reaches(self, target: f64) -> Option<bool> {
+    pub fn reaches(self, target: f64) -> Option<bool> {
         (self.low >= target || self.high < target).then_some(self.low >= target)
     }
 

@@ -28,7 +28,7 @@ pub struct Progress {
 }
 
 #[derive(Default)]
-pub(crate) struct Executor {
+pub struct Executor {
     is_local: bool,
     /// Called from every thread of a local run. The page counts its workers' runs itself.
     #[cfg_attr(target_family = "wasm", expect(dead_code))]
@@ -40,7 +40,7 @@ pub(crate) struct Executor {
 
 impl Executor {
     /// Runs `work` to completion in this process.
-    pub(crate) fn run_locally<T>(work: impl AsyncFnOnce(&Executor) -> T) -> T {
+    pub fn run_locally<T>(work: impl AsyncFnOnce(&Executor) -> T) -> T {
         Executor::run_with_progress(|_| {}, work)
     }
 

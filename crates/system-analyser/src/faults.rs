@@ -9,7 +9,7 @@ use crate::routes::RouteView;
 use crate::run::{Count, Plan, SCALING_INTERVAL, Scale};
 use crate::timeline::Timeline;
 use crate::{Effort, flow};
-pub(crate) use effects::{Backlog, Drain, Effects};
+pub use effects::{Backlog, Drain, Effects};
 pub(crate) use replication::{FaultSlo, Replicated};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -173,19 +173,19 @@ pub(crate) fn candidates(system: &System) -> Vec<(Class, Fault)> {
 
 /// The measured effect of a fault.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct FaultImpact {
+pub struct FaultImpact {
     pub(crate) fault: Fault,
     pub(crate) scale: Scale,
-    pub(crate) recovery: Recovery,
+    pub recovery: Recovery,
     /// User requests before and during the fault. For an instantaneous fault, `during` covers the time just after it.
-    pub(crate) baseline: Count,
-    pub(crate) during: Count,
+    pub baseline: Count,
+    pub during: Count,
     /// The same for each route. Empty if the system has none.
     pub(crate) routes: Vec<[Count; 2]>,
     /// The seconds that `during` covers, in whole slices.
     pub(crate) counted: f64,
     /// The p50 and p99 latency during the fault.
-    pub(crate) waits: Option<(f64, f64)>,
+    pub waits: Option<(f64, f64)>,
     /// Seconds observed after the fault ended.
     pub(crate) watched: f64,
     /// The component whose traffic grew most, and the factor.
@@ -193,9 +193,9 @@ pub(crate) struct FaultImpact {
     /// The queue that fell furthest behind relative to its SLO, and the age of its oldest item in seconds.
     pub(crate) oldest: (usize, f64),
     /// The component whose failed machines were the last to be taken out of service, if any were.
-    pub(crate) detected: Option<usize>,
-    pub(crate) timeline: Timeline,
-    pub(crate) effects: Effects,
+    pub detected: Option<usize>,
+    pub timeline: Timeline,
+    pub effects: Effects,
     /// Uncertainty and SLO results, which are only measured for the faults that are reported.
     pub(crate) replicated: Option<Replicated>,
     /// Seconds per slice, the first slice after the fault, and the number of merged runs.
@@ -209,7 +209,7 @@ pub(crate) struct FaultImpact {
 }
 
 impl FaultImpact {
-    pub(crate) fn of(system: &System, fault: &Fault, effort: Effort) -> FaultImpact {
+    pub fn of(system: &System, fault: &Fault, effort: Effort) -> FaultImpact {
         let Layout { slice, ends, after: normal, scale, runs } = Layout::of(system, fault, effort);
         let observe = |after: usize| {
             let one = |n: u64| {
@@ -284,7 +284,7 @@ impl FaultImpact {
     }
 
     /// Reruns the fault with more effort if scaling left a component few workers, or if recovery was inconclusive.
-    pub(crate) fn refined(&self, system: &System, effort: Effort) -> Option<FaultImpact> {
+    pub fn refined(&self, system: &System, effort: Effort) -> Option<FaultImpact> {
         if self.scale.undersized(system).next().is_none() {
             return (self.recovery == Recovery::Inconclusive).then(|| FaultImpact::of(system, &self.fault, effort));
         }

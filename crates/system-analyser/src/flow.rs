@@ -42,7 +42,7 @@ fn sent(system: &System, call: &Call) -> f64 {
 }
 
 /// Requests to each component per user request at peak load, including any that its rate limit rejects.
-pub(crate) fn visits(system: &System) -> Vec<f64> {
+pub fn visits(system: &System) -> Vec<f64> {
     Flow::of(system).visits()
 }
 
@@ -90,7 +90,7 @@ fn traffic_equation(
 }
 
 /// The traffic through a system at one load.
-pub(crate) struct Flow<'a> {
+pub struct Flow<'a> {
     system: &'a System,
     per_s: f64,
     pub(crate) routes: Vec<RouteView<'a>>,
@@ -104,7 +104,7 @@ pub(crate) struct Flow<'a> {
 }
 
 impl<'a> Flow<'a> {
-    pub(crate) fn of(system: &'a System) -> Flow<'a> {
+    pub fn of(system: &'a System) -> Flow<'a> {
         Flow::at(system, system.load.per_s)
     }
 
@@ -317,7 +317,7 @@ struct Timing {
 
 /// The connections from all replicas of one component to another.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct PoolLoad {
+pub struct PoolLoad {
     /// One of the calls that share the pool.
     pub(crate) call: usize,
     pub(crate) from: usize,
@@ -343,7 +343,7 @@ pub(crate) fn rounds(call: &Call, is_estimate: bool) -> f64 {
 ///
 /// A call counts only as far as its caller is certain to wait for it. With `is_estimate`, every call counts as a wait
 /// for one request, which is more accurate but no longer a bound.
-pub(crate) fn held(system: &System, is_estimate: bool) -> Vec<f64> {
+pub fn held(system: &System, is_estimate: bool) -> Vec<f64> {
     let flow = Flow::of(system);
     flow.mean(&flow.route_held(is_estimate))
 }
@@ -364,7 +364,7 @@ fn capped_mean(times: &Quantiles, cap: f64) -> f64 {
 }
 
 /// Each component's peak utilisation, based on [`held`].
-pub(crate) fn busy(system: &System, is_estimate: bool) -> Vec<f64> {
+pub fn busy(system: &System, is_estimate: bool) -> Vec<f64> {
     let each = system.parts.iter().zip(Flow::of(system).demand(is_estimate));
     each.map(|(part, demand)| demand / (part.machines() * part.slots))
         .collect()
@@ -376,7 +376,7 @@ pub(crate) fn paid_machines(part: &Part) -> f64 {
 }
 
 /// The monthly cost of traffic and of each priced component, most expensive first.
-pub(crate) fn bill(system: &System) -> Vec<(&str, f64)> {
+pub fn bill(system: &System) -> Vec<(&str, f64)> {
     let requests = requests_a_month(system);
     let flow = Flow::at(system, requests / MONTH);
     let each = system.parts.iter().zip(flow.visits()).zip(&flow.admitted);
@@ -393,7 +393,7 @@ pub(crate) fn bill(system: &System) -> Vec<(&str, f64)> {
     lines
 }
 
-pub(crate) fn monthly(system: &System) -> f64 {
+pub fn monthly(system: &System) -> f64 {
     bill(system).iter().map(|(_, cost)| cost).sum()
 }
 

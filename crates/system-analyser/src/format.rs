@@ -36,7 +36,7 @@ pub(crate) fn exact_share(share: f64) -> String {
     short(100.0 * share, 9, "%")
 }
 
-pub(crate) fn money(value: f64, currency: &str) -> String {
+pub fn money(value: f64, currency: &str) -> String {
     exact_money(rounded(value, 3), currency)
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn exact_money(value: f64, currency: &str) -> String {
 }
 
 /// Formats a result with enough digits to show which side of `target` it is on.
-pub(crate) fn share_beside(value: f64, target: f64) -> String {
+pub fn share_beside(value: f64, target: f64) -> String {
     let side = |value: f64| rounded(value, 9).total_cmp(&rounded(target, 9));
     let mut candidates = (2..7).map(|digits| rounded_share(value, digits));
     exact_share(candidates.find(|shown| side(*shown) == side(value)).unwrap_or(value))
@@ -62,7 +62,7 @@ fn rounded_share(share: f64, digits: usize) -> f64 {
     }
 }
 
-pub(crate) fn span(seconds: f64) -> String {
+pub fn span(seconds: f64) -> String {
     match rounded(seconds, 3) {
         s if s < 0.995 => short(seconds * 1e3, 2, "ms"),
         s if s < 120.0 => short(seconds, 2, "s"),
@@ -72,7 +72,7 @@ pub(crate) fn span(seconds: f64) -> String {
 }
 
 /// Formats a duration from the description without rounding it.
-pub(crate) fn given(seconds: f64) -> String {
+pub fn given(seconds: f64) -> String {
     // "1.125 s" would be ambiguous if it were pasted back into a description.
     let short = |value, digits, unit| {
         format!(
@@ -88,7 +88,7 @@ pub(crate) fn given(seconds: f64) -> String {
 }
 
 /// Formats a percentage. Above 90%, keeps two significant digits of the complement, as in 99.87%.
-pub(crate) fn share(share: f64) -> String {
+pub fn share(share: f64) -> String {
     exact_share(rounded_share(share, 2))
 }
 
@@ -104,7 +104,7 @@ pub(crate) fn rate(per_s: f64) -> String {
 }
 
 /// A rate with its noun: "120 requests/s".
-pub(crate) fn request_rate(per_s: f64) -> String {
+pub fn request_rate(per_s: f64) -> String {
     let rate = rate(per_s);
     let (number, unit) = rate.split_once('/').expect("a rate has a unit");
     format!("{}/{unit}", counted(number, "request"))
@@ -130,32 +130,5 @@ pub(crate) fn list(items: &[String], last: &str) -> String {
         [] => String::new(),
         [one] => one.clone(),
         [most @ .., end] => format!("{} {last} {end}", most.join(", ")),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn numbers_are_rounded_for_display() {
-        let plain = |text: String| text.replace('\u{202f}', " ");
-        assert_eq!(
-            [0.0123, 0.9996, 1.26, 754.0].map(span).map(plain),
-            ["12 ms", "1 s", "1.3 s", "13 min"]
-        );
-        assert_eq!([0.125, 90.0, 300.0].map(given).map(plain), ["125 ms", "90 s", "5 min"]);
-        assert_eq!(
-            [0.0, 0.0456, 0.5, 0.998_712, 1.0].map(share).map(plain),
-            ["0%", "4.6%", "50%", "99.87%", "100%"]
-        );
-        assert_eq!(
-            ["$", "CHF"].map(|currency| plain(money(13_449.0, currency))),
-            ["$13,400", "13,400 CHF"]
-        );
-        assert_eq!(
-            [2_000.0, 1.0, 0.5, 0.01].map(request_rate),
-            ["2,000 requests/s", "1 request/s", "30 requests/min", "36 requests/h"]
-        );
     }
 }

@@ -17,29 +17,49 @@
 //! # Ok::<(), system_analyser::DescriptionError>(())
 //! ```
 
-mod availability;
 mod call_graph;
 mod check;
-mod description;
 mod estimate;
-mod executor;
-mod faults;
-mod flow;
-mod format;
-mod overload;
-mod page;
-mod parameters;
-mod propagation;
-mod read;
-mod recovery;
 mod report;
-mod review;
 mod routes;
-mod run;
-mod screening;
-mod sensitivity;
-mod steady_state;
-mod timeline;
+
+// Public only for `system-analyser-tests`.
+#[doc(hidden)]
+pub mod availability;
+#[doc(hidden)]
+pub mod description;
+#[doc(hidden)]
+pub mod executor;
+#[doc(hidden)]
+pub mod faults;
+#[doc(hidden)]
+pub mod flow;
+#[doc(hidden)]
+pub mod format;
+#[doc(hidden)]
+pub mod overload;
+#[doc(hidden)]
+pub mod page;
+#[doc(hidden)]
+pub mod parameters;
+#[doc(hidden)]
+pub mod propagation;
+#[doc(hidden)]
+pub mod read;
+#[doc(hidden)]
+pub mod recovery;
+#[doc(hidden)]
+pub mod review;
+#[doc(hidden)]
+pub mod run;
+#[doc(hidden)]
+pub mod screening;
+#[doc(hidden)]
+pub mod sensitivity;
+#[doc(hidden)]
+pub mod steady_state;
+#[doc(hidden)]
+pub mod timeline;
 
 pub use check::DescriptionError;
 pub use description::System;
@@ -93,6 +113,3 @@ impl Effort {
         Effort { steady: self.steady * factor, fault: self.fault * factor, ..self }
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -9,7 +9,7 @@ use crate::routes::RouteView;
 
 /// Something that caps the throughput of a component.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Limit {
+pub enum Limit {
     Workers,
     /// Its rate limit, in requests per second.
     Rate(f64),
@@ -46,9 +46,9 @@ impl Utilisation {
 }
 
 /// A limit that receives more work than it can do.
-pub(crate) struct Overload {
-    pub(crate) part: usize,
-    pub(crate) limit: Limit,
+pub struct Overload {
+    pub part: usize,
+    pub limit: Limit,
     /// Offered load divided by capacity: 1 or more.
     pub(crate) ratio: f64,
     /// Whether the excess is rejected instead of queueing without limit.
@@ -59,7 +59,7 @@ pub(crate) struct Overload {
 
 impl Overload {
     /// Lists the overloaded limits, worst first.
-    pub(crate) fn all(system: &System) -> Vec<Overload> {
+    pub fn all(system: &System) -> Vec<Overload> {
         let overload = |Utilisation { part, limit, ratio }| {
             let (is_shed, queues_at) = match limit {
                 Limit::Workers => (sheds_load(system, part), part),
@@ -80,7 +80,7 @@ impl Overload {
     }
 
     /// The fraction of its requests that exceeds its capacity.
-    pub(crate) fn excess(&self) -> f64 {
+    pub fn excess(&self) -> f64 {
         1.0 - self.ratio.recip()
     }
 

@@ -8,9 +8,9 @@
 //! | `{"judge":{"text":"…","seed":1,"width":480}}` | results so far and the runs `due`; `against` adds a comparison, and `quick` skips the crossovers |
 //! | `{"run":{"case":3}}` | the `result` of one of these |
 //! | `{"take":{"results":[…]}}` | like `judge`; the report is complete when no run is `due` |
-//! | `{"import":{"start":{"bytes":9000}}}` | one step of importing traces: see [`import::Step`] |
+//! | `{"import":{"start":{"bytes":9000}}}` | one step of importing traces: see `import::Step` |
 
-mod call_list;
+pub mod call_list;
 mod charts;
 mod draft;
 mod evaluation;

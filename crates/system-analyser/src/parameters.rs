@@ -32,7 +32,7 @@ pub(crate) enum Better {
 
 /// The results that a parameter affects.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Affects {
+pub enum Affects {
     /// Simulated results, and possibly availability.
     Runs,
     /// Only availability.
@@ -41,12 +41,12 @@ pub(crate) enum Affects {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Parameter {
+pub struct Parameter {
     /// The full key, such as `component.web.concurrency`.
-    pub(crate) key: String,
-    pub(crate) value: f64,
+    pub key: String,
+    pub value: f64,
     pub(crate) better: Better,
-    pub(crate) affects: Affects,
+    pub affects: Affects,
     unit: Unit,
     range: RangeInclusive<f64>,
 }
@@ -82,7 +82,7 @@ impl Parameter {
         format!("{} is {}{now}", self.key, self.print(value, system))
     }
 
-    pub(crate) fn is_assumed(&self, system: &System) -> bool {
+    pub fn is_assumed(&self, system: &System) -> bool {
         // `latency = "20 ms"` is listed as an assumption because it is read as a mean, but the value is the user's own.
         if self.key.ends_with(".latency.mean") {
             return false;
@@ -94,7 +94,7 @@ impl Parameter {
             .any(|(key, _)| self.key.strip_prefix(key).is_some_and(is_below))
     }
 
-    pub(crate) fn print(&self, value: f64, system: &System) -> String {
+    pub fn print(&self, value: f64, system: &System) -> String {
         match self.unit {
             Unit::Count => format::whole(value),
             Unit::Seconds => format::given(value),
@@ -109,7 +109,7 @@ impl Parameter {
 
 impl System {
     /// The parameters that can be scaled, which excludes zeros and unset limits.
-    pub(crate) fn parameters(&self) -> Vec<Parameter> {
+    pub fn parameters(&self) -> Vec<Parameter> {
         let mut all = Vec::new();
         self.clone().visit(&mut |parameter, _| all.push(parameter));
         all.retain(|parameter| {
@@ -119,7 +119,7 @@ impl System {
     }
 
     /// A copy with one parameter changed.
-    pub(crate) fn with(&self, key: &str, value: f64) -> System {
+    pub fn with(&self, key: &str, value: f64) -> System {
         let mut varied = self.clone();
         varied.visit(&mut |parameter, field| {
             if parameter.key == key {

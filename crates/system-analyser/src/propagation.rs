@@ -138,7 +138,7 @@ fn with_hung_callee(system: &System, flow: &Flow<'_>, call: &Call) -> System {
 
 /// An upper bound on the time until call `c`'s circuit breaker opens when the callee hangs. `None` if it has no
 /// breaker, or if too few calls fail within the window: a hung call only fails when it times out.
-pub(crate) fn breaker_opens_after(system: &System, flow: &Flow<'_>, c: usize) -> Option<f64> {
+pub fn breaker_opens_after(system: &System, flow: &Flow<'_>, c: usize) -> Option<f64> {
     let call = &system.calls[c];
     let (breaker, from) = call.breaker.zip(call.from)?;
     let (caller, callee) = (&system.parts[from], &system.parts[call.to]);

@@ -3,12 +3,12 @@
 mod call;
 mod component;
 mod controls;
-pub(crate) mod fault;
+pub mod fault;
 mod hints;
 mod route;
 mod service_time;
 mod table;
-pub(crate) mod vocabulary;
+pub mod vocabulary;
 
 use crate::description::{Kind, Load, MAX_DURATION, Part, Shared, Slo, System};
 use crate::{DescriptionError, check};

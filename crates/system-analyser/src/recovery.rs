@@ -17,7 +17,7 @@ const MEASURED: f64 = -8.0;
 
 /// What happens after a fault ends.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Recovery {
+pub enum Recovery {
     /// Healthy after this many seconds.
     After(f64),
     /// Still catching up when the run ended. Holds the extrapolated recovery time in seconds.
@@ -30,11 +30,11 @@ pub(crate) enum Recovery {
 }
 
 impl Recovery {
-    pub(crate) fn recovers(self) -> bool {
+    pub fn recovers(self) -> bool {
         matches!(self, Recovery::After(_) | Recovery::Draining(_))
     }
 
-    pub(crate) fn stays_down(self) -> bool {
+    pub fn stays_down(self) -> bool {
         matches!(self, Recovery::Never | Recovery::Aborted)
     }
 }

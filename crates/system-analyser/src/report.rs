@@ -83,7 +83,7 @@ impl<'a> Report<'a> {
     }
 
     /// Simulates only the steady state.
-    pub(crate) fn without_faults(system: &'a System, effort: Effort) -> Report<'a> {
+    pub fn without_faults(system: &'a System, effort: Effort) -> Report<'a> {
         let steady = SteadyState::of(system, effort);
         let availability = availability::of(system, &steady.in_use(system));
         Report {

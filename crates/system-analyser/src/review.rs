@@ -4,7 +4,7 @@ mod chart;
 mod component;
 mod json;
 mod markdown;
-mod mermaid;
+pub mod mermaid;
 
 use crate::description::{Fault, FaultTarget, System};
 use crate::estimate::Estimate;

@@ -12,19 +12,19 @@ mod machines;
 mod requests;
 mod rng;
 mod scale;
-mod timers;
+pub mod timers;
 mod tracer;
 mod world;
 
 use crate::description::{Fault, System, time};
 use crate::estimate;
 pub(crate) use autoscaler::SCALING_INTERVAL;
-pub(crate) use scale::Scale;
+pub use scale::Scale;
 use serde::{Deserialize, Serialize};
 use sim::{Dist, Sim, Time};
 use std::ops::Range;
-#[cfg(test)]
-pub(crate) use tracer::{Span, spans};
+#[cfg(feature = "spans")]
+pub use tracer::{Span, spans};
 
 /// Timers beyond this many seconds (over a century) never fire, which keeps the nanosecond clock from overflowing.
 pub(crate) const HORIZON: f64 = 4e9;
@@ -33,15 +33,15 @@ pub(crate) const HORIZON: f64 = 4e9;
 const ERROR_LATENCY: f64 = 0.001;
 
 /// A run's configuration. Time is divided into equal slices, and a request counts in the slice in which it arrived.
-pub(crate) struct Plan<'a> {
-    pub(crate) system: &'a System,
-    pub(crate) scale: &'a Scale,
-    pub(crate) slice: f64,
+pub struct Plan<'a> {
+    pub system: &'a System,
+    pub scale: &'a Scale,
+    pub slice: f64,
     /// The measured slices. Earlier ones are warm-up.
-    pub(crate) measured: Range<usize>,
+    pub measured: Range<usize>,
     /// The fault and the slice in which it starts.
-    pub(crate) fault: Option<(&'a Fault, usize)>,
-    pub(crate) seed: u64,
+    pub fault: Option<(&'a Fault, usize)>,
+    pub seed: u64,
 }
 
 /// The largest single delay on a request's path.
@@ -61,24 +61,24 @@ impl Delay {
 
 /// A successful user request.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Served {
+pub struct Served {
     pub(crate) slice: u16,
     pub(crate) route: u16,
-    pub(crate) seconds: f32,
+    pub seconds: f32,
     pub(crate) delay: Delay,
 }
 
 /// Outcome counts for requests or for a queue's items.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Count {
-    pub(crate) total: f64,
+pub struct Count {
+    pub total: f64,
     pub(crate) in_time: f64,
     /// Timeouts and errors.
-    pub(crate) failed: f64,
+    pub failed: f64,
 }
 
 impl Count {
-    pub(crate) fn sum<'a>(all: impl IntoIterator<Item = &'a Count>) -> Count {
+    pub fn sum<'a>(all: impl IntoIterator<Item = &'a Count>) -> Count {
         all.into_iter().fold(Count::default(), |sum, one| Count {
             total: sum.total + one.total,
             in_time: sum.in_time + one.in_time,
@@ -86,7 +86,7 @@ impl Count {
         })
     }
 
-    pub(crate) fn share(self) -> f64 {
+    pub fn share(self) -> f64 {
         if self.total > 0.0 {
             self.in_time / self.total
         } else {
@@ -97,44 +97,44 @@ impl Count {
 
 /// One component's metrics for one slice.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Metrics {
-    pub(crate) requests: f64,
+pub struct Metrics {
+    pub requests: f64,
     /// Requests rejected by its rate limit, queue limit or queue timeout.
-    pub(crate) rejected: f64,
+    pub rejected: f64,
     /// Worker-seconds used.
     pub(crate) held: f64,
     /// Sampled at the end of the slice: the backlog, a cache's missing entries, and the oldest item's age in seconds.
-    pub(crate) waiting: f64,
+    pub waiting: f64,
     pub(crate) lacks: f64,
     pub(crate) oldest: f64,
     /// Real machines in service at the end of the slice. Merged runs keep the larger number.
-    pub(crate) machines: f64,
+    pub machines: f64,
     /// A queue's completed items.
     pub(crate) items: Count,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Run {
+pub struct Run {
     /// By slice. A request is in time if it meets its own route's latency target.
-    pub(crate) users: Vec<Count>,
+    pub users: Vec<Count>,
     /// By route, then slice. Empty if the system has no routes.
-    pub(crate) routes: Vec<Vec<Count>>,
+    pub routes: Vec<Vec<Count>>,
     /// By slice, then component.
-    pub(crate) metrics: Vec<Vec<Metrics>>,
-    pub(crate) served: Vec<Served>,
+    pub metrics: Vec<Vec<Metrics>>,
+    pub served: Vec<Served>,
     /// Whether the run hit its request or memory limit. Later slices are then empty.
-    pub(crate) is_aborted: bool,
+    pub is_aborted: bool,
     /// The component whose failed machines were the last to be taken out of service, if any were.
     pub(crate) detected: Option<usize>,
     /// The calls whose circuit breaker opened, in the order in which they first did.
-    pub(crate) opened_breakers: Vec<usize>,
+    pub opened_breakers: Vec<usize>,
     /// The components in which a standby took over.
     pub(crate) failed_over: Vec<usize>,
 }
 
 impl Plan<'_> {
     /// Runs the simulation. Load continues for up to `wait` more seconds, until all measured requests have completed.
-    pub(crate) fn run(&self, wait: f64) -> Run {
+    pub fn run(&self, wait: f64) -> Run {
         let mut sim = Sim::new(self.seed, Dist::Constant(Time::ZERO));
         sim.add(world::World::new(self, wait));
         sim.run_until(time(self.slice * self.measured.end as f64 + wait));
@@ -150,7 +150,7 @@ impl Run {
     }
 
     /// Sums one of a component's metrics over `slices`.
-    pub(crate) fn sum(&self, part: usize, slices: Range<usize>, of: impl Fn(&Metrics) -> f64) -> f64 {
+    pub fn sum(&self, part: usize, slices: Range<usize>, of: impl Fn(&Metrics) -> f64) -> f64 {
         self.metrics[slices].iter().map(|slice| of(&slice[part])).sum()
     }
 

@@ -18,7 +18,7 @@ const GROUP_SIZE: usize = 12;
 type Change = (usize, f64);
 
 /// Returns the parameters that may reverse the verdict. `holds` says whether a system clearly has the current verdict.
-pub(crate) async fn screen(
+pub async fn screen(
     executor: &Executor,
     system: &System,
     mut parameters: Vec<Parameter>,
@@ -66,30 +66,4 @@ fn deal(changes: &[Change], size: usize) -> Vec<Vec<Change>> {
     let hands = changes.len().div_ceil(size);
     let hand = |first: usize| changes.iter().skip(first).step_by(hands).copied().collect();
     (0..hands).map(hand).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::sync::atomic::{AtomicUsize, Ordering};
-
-    #[test]
-    fn screening_keeps_the_parameters_that_matter_and_needs_few_trials() {
-        let system = crate::read(include_str!("../tests/twenty.toml")).unwrap();
-        let (all, trials) = (system.parameters(), AtomicUsize::new(0));
-        let holds = |varied: &System| {
-            trials.fetch_add(1, Ordering::Relaxed);
-            let d3 = varied.parts.iter().find(|part| part.name == "d3").unwrap();
-            let call = varied
-                .calls
-                .iter()
-                .find(|call| varied.key_of(call) == "call.edge.s1")
-                .unwrap();
-            d3.slots > 8.0 && call.time_out < 1.0
-        };
-        let kept = Executor::run_locally(async |executor| screen(executor, &system, all.clone(), true, holds).await);
-        let keys: Vec<&str> = kept.iter().map(|parameter| parameter.key.as_str()).collect();
-        assert!(keys.contains(&"component.d3.concurrency") && keys.contains(&"call.edge.s1.timeout"));
-        assert!(kept.len() + trials.into_inner() < all.len() / 3, "{keys:?}");
-    }
 }

@@ -12,7 +12,7 @@ const ROUNDS: usize = 5;
 
 /// The verdict at a trial value.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Trial {
+pub enum Trial {
     Stands,
     Reversed,
     /// The verdict does not apply at this value, but may reverse at a nearer one.
@@ -27,9 +27,9 @@ impl From<bool> for Trial {
 
 /// A parameter and the nearest value found to reverse the verdict.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Crossover {
-    pub(crate) parameter: Parameter,
-    pub(crate) value: f64,
+pub struct Crossover {
+    pub parameter: Parameter,
+    pub value: f64,
 }
 
 /// The bisection of one parameter in one direction.
@@ -74,7 +74,7 @@ pub(crate) fn extremes(parameter: &Parameter, is_good: Option<bool>) -> impl Ite
 }
 
 /// Finds crossovers, nearest first. `is_good` says whether the verdict is favourable, if it is one of two.
-pub(crate) async fn nearest<T: Into<Trial>>(
+pub async fn nearest<T: Into<Trial>>(
     executor: &Executor,
     parameters: Vec<Parameter>,
     is_good: Option<bool>,

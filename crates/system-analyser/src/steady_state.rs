@@ -15,19 +15,19 @@ const NORMAL_REQUESTS: f64 = 200_000.0;
 /// Multiples of the normal run length, tried in turn while a result is close to its SLO.
 const EXTENSIONS: [f64; 2] = [4.0, 16.0];
 
-pub(crate) struct SteadyState {
+pub struct SteadyState {
     run: Run,
     /// The measured duration.
     seconds: f64,
-    pub(crate) scale: Scale,
+    pub scale: Scale,
     /// The run's length as a multiple of the normal length.
     pub(crate) extension: f64,
     /// The fraction of user requests served on time.
-    pub(crate) on_time: Estimate,
+    pub on_time: Estimate,
     /// The same for each route. Empty if the system has none.
     pub(crate) routes: Vec<Estimate>,
     /// The utilisation of each component.
-    pub(crate) busy: Vec<f64>,
+    pub busy: Vec<f64>,
     /// The estimate of [`flow::held`].
     held: Vec<f64>,
     pub(crate) overloads: Vec<Overload>,
@@ -37,7 +37,7 @@ pub(crate) struct SteadyState {
 
 impl SteadyState {
     /// Measures the steady state, running longer while any SLO result is close.
-    pub(crate) fn of(system: &System, effort: Effort) -> SteadyState {
+    pub fn of(system: &System, effort: Effort) -> SteadyState {
         let mut steady = SteadyState::quick(system, effort);
         let seconds = steady.seconds;
         for extension in EXTENSIONS {
@@ -54,7 +54,7 @@ impl SteadyState {
     }
 
     /// Measures one run of normal length, for searches that need hundreds of them.
-    pub(crate) fn quick(system: &System, effort: Effort) -> SteadyState {
+    pub fn quick(system: &System, effort: Effort) -> SteadyState {
         SteadyState::measure(system, effort, 1.0)
     }
 
@@ -155,7 +155,7 @@ impl SteadyState {
     }
 
     /// The fraction of user requests that do not fail, however late they are.
-    pub(crate) fn success_rate(&self) -> Estimate {
+    pub fn success_rate(&self) -> Estimate {
         let slices = self.run.users[MEASURED]
             .iter()
             .map(|count| (count.total - count.failed, count.total));
@@ -168,7 +168,7 @@ impl SteadyState {
     }
 
     /// A confidence interval for a latency percentile of all successful requests.
-    pub(crate) fn percentile_interval(&self, share: f64) -> Option<(f64, f64)> {
+    pub fn percentile_interval(&self, share: f64) -> Option<(f64, f64)> {
         self.latencies(None).interval(share)
     }
 
@@ -176,7 +176,7 @@ impl SteadyState {
         self.run.is_aborted
     }
 
-    pub(crate) fn users(&self) -> Count {
+    pub fn users(&self) -> Count {
         Count::sum(&self.run.users)
     }
 
@@ -186,7 +186,7 @@ impl SteadyState {
     }
 
     /// A latency percentile of the successful requests.
-    pub(crate) fn percentile(&self, share: f64) -> Option<f64> {
+    pub fn percentile(&self, share: f64) -> Option<f64> {
         self.run.percentile(share, MEASURED)
     }
 
@@ -201,7 +201,7 @@ impl SteadyState {
     }
 
     /// The on-time rate of a queue's items. `None` if `p` is not a queue, or the run is too short to tell.
-    pub(crate) fn of_queue(&self, system: &System, p: usize) -> Option<Estimate> {
+    pub fn of_queue(&self, system: &System, p: usize) -> Option<Estimate> {
         let Kind::Queue(promise) = system.parts[p].kind else {
             return None;
         };
@@ -253,7 +253,7 @@ impl SteadyState {
     }
 
     /// The mean number of busy workers in each component.
-    pub(crate) fn in_use(&self, system: &System) -> Vec<f64> {
+    pub fn in_use(&self, system: &System) -> Vec<f64> {
         let each = system.parts.iter().zip(&self.busy);
         each.map(|(part, busy)| {
             if part.slots.is_finite() {

@@ -11,11 +11,11 @@ const DETAILED: usize = 90;
 
 /// A component's metrics, scaled up to the real system. The field names are JSON keys.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct State {
+pub struct State {
     pub(crate) per_s: f32,
     /// Worker utilisation.
-    pub(crate) busy: f32,
-    pub(crate) waiting: f32,
+    pub busy: f32,
+    pub waiting: f32,
     /// The fraction of a cache's working set that is missing.
     pub(crate) cold: f32,
     /// The replicas in service, if the component autoscales.
@@ -24,7 +24,7 @@ pub(crate) struct State {
 
 impl State {
     /// Calculates each component's steady state at peak load, without simulating.
-    pub(crate) fn baseline(system: &System) -> Vec<State> {
+    pub fn baseline(system: &System) -> Vec<State> {
         let each = flow::visits(system).into_iter().zip(flow::busy(system, true));
         each.map(|(visits, busy)| State {
             per_s: (visits * system.load.per_s) as f32,
@@ -38,11 +38,11 @@ impl State {
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Moment {
+pub struct Moment {
     /// The end of the slice, relative to the start of the fault.
-    pub(crate) seconds: f64,
+    pub seconds: f64,
     /// The on-time rate of the requests that arrived in this slice, if any did.
-    pub(crate) in_time: Option<f32>,
+    pub in_time: Option<f32>,
     /// The number of simulated requests that arrived in this slice.
     pub(crate) samples: f32,
     /// Requests per second in the real system: all of them, and those served on time.
@@ -51,11 +51,11 @@ pub(crate) struct Moment {
     /// The latency of the successful requests in seconds, if there were any.
     pub(crate) p50: Option<f32>,
     pub(crate) p99: Option<f32>,
-    pub(crate) parts: Vec<State>,
+    pub parts: Vec<State>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Timeline(pub(crate) Vec<Moment>);
+pub struct Timeline(pub Vec<Moment>);
 
 impl Timeline {
     /// Whether the total backlog grew by over 10% in the last quarter of the run.

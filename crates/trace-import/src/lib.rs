@@ -105,6 +105,3 @@ impl Importer {
         }
     }
 }
-
-#[cfg(test)]
-mod tests;

@@ -4,15 +4,16 @@
 //! exercises, is the `step-runner` crate. The book build wraps the raw modules in scripts.
 
 use anyhow::{Context, Result, ensure};
+use flate2::{Compression, write::GzEncoder};
 use lzma_rust2::{XzOptions, XzWriter};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::{env, fs};
+use std::{env, fs, panic, thread};
 use workbook::steps::Catalogue;
 
-const PREBUILT: &str = "crates/labs/prebuilt";
+pub(crate) const PREBUILT: &str = "crates/labs/prebuilt";
 /// Records which sources each module in a folder was built from, in the format of `cargo book labs-hash`.
 const FINGERPRINTS: &str = "fingerprint.txt";
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -27,9 +28,9 @@ pub(crate) struct Args {
     /// Build only this module: a design's two-digit number, `calculators`, `steps` or `system`
     #[arg(long, value_name = "NAME", requires = "out")]
     pub(crate) only: Option<String>,
-    /// Copy this module from crates/labs/prebuilt instead of building it, unless it is stale
+    /// Copy the modules that aren't stale from crates/labs/prebuilt instead of building them, or only the one named
     #[arg(long, value_name = "NAME", requires = "out", conflicts_with = "only")]
-    pub(crate) reuse: Option<String>,
+    pub(crate) reuse: Option<Option<String>>,
 }
 
 /// What each module is compiled from, by module name.
@@ -89,24 +90,25 @@ pub(crate) fn regenerate(root: &Path, all: bool) -> Result<()> {
         let fresh = fresh_modules(&folder, &current_fingerprints(root)?);
         modules.retain(|name, _| !fresh.contains(name));
     }
-    if !modules.is_empty() {
-        build(root, &modules, &folder)?;
-    }
-    output(
-        cargo(root)
-            .args(["book", "compute"])
-            .args((!all).then_some("--stale-only"))
-            .env_remove("DSR_LABS_DIR")
-            .stdout(Stdio::inherit()),
-    )?;
+    thread::scope(|scope| {
+        let labs = scope.spawn(|| build(root, &modules, &folder));
+        let results = output(
+            cargo(root)
+                .args(["book", "compute"])
+                .args((!all).then_some("--stale-only"))
+                .env_remove("DSR_LABS_DIR")
+                .stdout(Stdio::inherit()),
+        );
+        join(labs).and(results)
+    })?;
     println!("{PREBUILT} and crates/book/cache are up to date.");
     Ok(())
 }
 
-/// Builds the requested modules from source, whether or not they are stale.
+/// Builds the requested modules from source, except those that `--reuse` can copy.
 pub(crate) fn run(root: &Path, args: &Args) -> Result<()> {
     let mut modules = modules(root)?;
-    if let Some(name) = args.only.as_ref().or(args.reuse.as_ref()) {
+    if let Some(name) = args.only.iter().chain(args.reuse.iter().flatten()).next() {
         ensure!(
             modules.contains_key(name),
             "unknown module “{name}”; available: {}",
@@ -122,38 +124,43 @@ pub(crate) fn run(root: &Path, args: &Args) -> Result<()> {
         remove_unknown_modules(&prebuilt, &modules)?;
     }
     let out = args.out.as_ref().unwrap_or(&prebuilt);
-    if let Some(name) = &args.reuse
-        && copy_if_fresh(name, &prebuilt, out, &current_fingerprints(root)?)?
-    {
-        println!("{name}.wasm: copied from {PREBUILT}");
-        modules.remove(name);
+    if let Some(named) = &args.reuse {
+        let mut wanted = current_fingerprints(root)?;
+        wanted.retain(|name, _| named.as_ref().is_none_or(|named| named == name));
+        let copied = copy_fresh(&prebuilt, out, &wanted)?;
+        println!("Copied {} of {} modules from {PREBUILT}.", copied.len(), modules.len());
+        modules.retain(|name, _| !copied.contains(name));
     }
     build(root, &modules, out)
 }
 
-/// Copies a module if it was built from the `current` sources, and returns whether it did.
-fn copy_if_fresh(name: &str, from: &Path, to: &Path, current: &Fingerprints) -> Result<bool> {
-    if !fresh_modules(from, current).iter().any(|fresh| fresh == name) {
-        return Ok(false);
+/// Copies the modules that were built from the `current` sources, and returns their names.
+pub(crate) fn copy_fresh(from: &Path, to: &Path, current: &Fingerprints) -> Result<Vec<String>> {
+    let names = fresh_modules(from, current);
+    let mut modules = Vec::new();
+    for name in &names {
+        let wasm = fs::read(wasm_file(from, name))?;
+        modules.push(Built { name: name.clone(), wasm, fingerprint: current.get(name).cloned() });
     }
-    let wasm = fs::read(wasm_file(from, name))?;
-    let module = Built { name: name.into(), wasm, fingerprint: current.get(name).cloned() };
-    write_modules(to, vec![module]).with_context(|| format!("cannot write to {}", to.display()))?;
-    Ok(true)
+    write_modules(to, modules).with_context(|| format!("cannot write to {}", to.display()))?;
+    Ok(names)
 }
 
 /// Builds modules into `out` and checks their size budgets. Nothing is written unless all of them compile.
 fn build(root: &Path, modules: &Modules, out: &Path) -> Result<()> {
-    let before = current_fingerprints(root)?;
-    // Cargo would miss a source file that was replaced with an older one, and the fingerprint would then be wrong.
-    if target_dir(root).exists() {
-        for profile in modules.values().map(Source::profile).collect::<BTreeSet<_>>() {
-            output(wasm_cargo(root, "clean", profile).arg("--workspace"))?;
-        }
+    if modules.is_empty() {
+        return Ok(());
     }
+    let before = current_fingerprints(root)?;
+    // Link-time optimisation uses one core. Cargo runs one build per profile at a time, so each profile gets a thread.
+    let profiles: BTreeSet<_> = modules.values().map(Source::profile).collect();
+    let compiled: Result<Vec<_>> = thread::scope(|scope| {
+        let start = |profile| scope.spawn(move || compile_profile(root, modules, profile));
+        let threads: Vec<_> = profiles.into_iter().map(start).collect();
+        threads.into_iter().map(join).collect()
+    });
     let (mut built, mut oversized) = (Vec::new(), Vec::new());
-    for (name, source) in modules {
-        let wasm = source.compile(root)?;
+    for (name, wasm) in compiled?.into_iter().flatten() {
         let (size, budget) = (download_kib(name, &wasm)?, budget_kib(name));
         println!(
             "{name}.wasm: {} KiB, about {size} KiB to download (budget {budget} KiB)",
@@ -181,6 +188,24 @@ fn build(root: &Path, modules: &Modules, out: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Compiles the modules that use this cargo profile.
+fn compile_profile<'m>(root: &Path, modules: &'m Modules, profile: &str) -> Result<Vec<(&'m String, Vec<u8>)>> {
+    // Cargo would miss a source file that was replaced with an older one, and the fingerprint would then be wrong.
+    if target_dir(root).exists() {
+        output(wasm_cargo(root, "clean", profile).arg("--workspace"))?;
+    }
+    let mut compiled = Vec::new();
+    for (name, source) in modules.iter().filter(|(_, source)| source.profile() == profile) {
+        println!("Compiling {name}.wasm");
+        compiled.push((name, source.compile(root)?));
+    }
+    Ok(compiled)
+}
+
+fn join<T>(thread: thread::ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|payload| panic::resume_unwind(payload))
+}
+
 /// One module per design, and one each for the calculators, the system analyser and the exercises.
 fn modules(root: &Path) -> Result<Modules> {
     let mut modules = Modules::from(["calculators", "system"].map(|name| (name.into(), Source::Labs(name.into()))));
@@ -196,7 +221,7 @@ fn current_fingerprints(root: &Path) -> Result<Fingerprints> {
     Ok(parse_fingerprints(&listing))
 }
 
-fn recorded_fingerprints(folder: &Path) -> Fingerprints {
+pub(crate) fn recorded_fingerprints(folder: &Path) -> Fingerprints {
     parse_fingerprints(&fs::read_to_string(folder.join(FINGERPRINTS)).unwrap_or_default())
 }
 
@@ -247,7 +272,9 @@ fn download_kib(module: &str, wasm: &[u8]) -> Result<usize> {
         xz.write_all(wasm)?;
         xz.finish()?
     } else {
-        miniz_oxide::deflate::compress_to_vec(wasm, 6)
+        let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
+        gzip.write_all(wasm)?;
+        gzip.finish()?
     };
     Ok((compressed.len() * 101 / 100).div_ceil(1024) + 4)
 }
@@ -363,8 +390,7 @@ mod tests {
         let (from, to) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         write_modules(from.path(), vec![built("01", Some("new")), built("02", Some("old"))]).unwrap();
         let current = parse_fingerprints("01 new\n02 new");
-        let copied = ["01", "02"].map(|name| copy_if_fresh(name, from.path(), to.path(), &current).unwrap());
-        assert_eq!(copied, [true, false]);
+        assert_eq!(copy_fresh(from.path(), to.path(), &current).unwrap(), ["01"]);
         assert_eq!(fresh_modules(to.path(), &current), ["01"]);
     }
 

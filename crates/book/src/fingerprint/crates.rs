@@ -3,6 +3,7 @@
 //! Optional dependencies, such as the designs, are not followed: the caller names those that a build enables. Nor are
 //! target-specific ones, which only serve command-line front ends, because simulated code is the same on every platform.
 
+use super::lock_file::LockFile;
 use super::{DESIGNS, normalise};
 use anyhow::{Context, Result};
 use cli_support::hash::fnv64;
@@ -18,27 +19,35 @@ const CLI_SUPPORT: &str = "crates/cli-support";
 pub(super) struct Crates<'a> {
     root: &'a Path,
     workspace: Table,
+    lock_file: LockFile,
     loaded: BTreeMap<String, Crate>,
 }
 
 struct Crate {
     package: String,
-    /// Covers the sources, and the parts of the manifest that affect the code.
+    /// Covers the sources, the parts of the manifest that affect the code, and the versions of `third_party`.
     hash: String,
     /// The folders of its required path dependencies.
     dependencies: Vec<String>,
+    /// The names of the third-party packages that it uses, directly or not.
+    third_party: Vec<String>,
 }
 
 /// A design that is registered in the `designs` crate.
 pub(super) struct Design {
     pub(super) folder: String,
-    number: String,
+    pub(super) number: String,
     slug: String,
 }
 
 impl<'a> Crates<'a> {
     pub(super) fn new(root: &'a Path) -> Result<Self> {
-        Ok(Self { root, workspace: read_manifest(root)?, loaded: BTreeMap::new() })
+        Ok(Self {
+            root,
+            workspace: read_manifest(root)?,
+            lock_file: LockFile::read(root)?,
+            loaded: BTreeMap::new(),
+        })
     }
 
     /// The fingerprint of the crates in `folders` and everything they depend on.
@@ -46,6 +55,29 @@ impl<'a> Crates<'a> {
         let closure = self.closure(folders)?;
         let hashes: String = closure.iter().map(|folder| &*self.loaded[folder].hash).collect();
         Ok(fnv64(hashes.as_bytes()))
+    }
+
+    /// Like [`Self::fingerprint`], but it also covers the settings of a cargo profile that apply to those crates.
+    pub(super) fn fingerprint_with_profile(&mut self, folders: &[&str], profile: &str) -> Result<String> {
+        let mut inputs = self.fingerprint(folders.iter().copied())?;
+        let closure = self.closure(folders.iter().copied())?;
+        let is_used = |name: &str| {
+            let mut crates = closure.iter().map(|folder| &self.loaded[folder]);
+            crates.any(|used| used.package == name || used.third_party.iter().any(|other| other == name))
+        };
+        let profiles = self.workspace.get("profile").and_then(Value::as_table);
+        let mut profiles = profiles.cloned().unwrap_or_default();
+        let mut next = profiles.remove(profile);
+        while let Some(mut settings) = next {
+            if let Some(overrides) = settings.get_mut("package").and_then(Value::as_table_mut) {
+                overrides.retain(|name, _| name == "*" || is_used(name));
+            }
+            inputs += &settings.to_string();
+            next = settings
+                .get("inherits")
+                .and_then(|parent| profiles.remove(parent.as_str()?));
+        }
+        Ok(fnv64(inputs.as_bytes()))
     }
 
     /// The fingerprint of the crate in `folder` with just one design enabled, by design number.
@@ -98,11 +130,6 @@ impl<'a> Crates<'a> {
         Ok(designs)
     }
 
-    /// The hash of each crate that has been read, by package name.
-    pub(super) fn into_hashes(self) -> BTreeMap<String, String> {
-        self.loaded.into_values().map(|c| (c.package, c.hash)).collect()
-    }
-
     fn load(&self, folder: &str) -> Result<Crate> {
         let manifest = read_manifest(&self.root.join(folder))?;
         let package = manifest.get("package").and_then(|table| table.get("name")?.as_str());
@@ -119,7 +146,7 @@ impl<'a> Crates<'a> {
             inputs.push(normalise::hash_file(self.root, &design_manifest)?);
         }
 
-        let mut required = Vec::new();
+        let (mut required, mut direct) = (Vec::new(), Vec::new());
         for (name, own) in dependencies(&manifest).filter(|(_, own)| !(is_registry && is_optional(own))) {
             let inherited = own
                 .get("workspace")
@@ -127,9 +154,18 @@ impl<'a> Crates<'a> {
             let (base, source) = inherited.map_or((folder, own), |source| ("", source));
             let path = source.get("path").and_then(Value::as_str).filter(|_| !is_optional(own));
             required.extend(path.map(|path| join(base, path)));
+            direct.push(source.get("package").and_then(Value::as_str).unwrap_or(name));
             inputs.push(format!("{name} {own} {source}"));
         }
-        Ok(Crate { package: package.into(), hash: fnv64(inputs.join("\n").as_bytes()), dependencies: required })
+        let locked = self.lock_file.third_party(package, &direct);
+        inputs.extend(locked.iter().map(|package| package.join(" ")));
+        let third_party = locked.iter().map(|&[name, ..]| name.into()).collect();
+        Ok(Crate {
+            package: package.into(),
+            hash: fnv64(inputs.join("\n").as_bytes()),
+            dependencies: required,
+            third_party,
+        })
     }
 }
 

@@ -24,7 +24,7 @@ pub(super) static REGISTRY_ENTRY: LazyLock<Regex> = LazyLock::new(|| {
 pub(super) fn hash_folder(root: &Path, folder: &str) -> Result<String> {
     let mut listing = String::new();
     let entries = WalkDir::new(root.join(folder)).sort_by_file_name().into_iter();
-    for entry in entries.filter_entry(|entry| is_source(&entry.file_name().to_string_lossy())) {
+    for entry in entries.filter_entry(|entry| entry.depth() == 0 || is_source(&entry.file_name().to_string_lossy())) {
         let path = entry?.into_path();
         if path.is_file() {
             let name = path.strip_prefix(root)?.to_string_lossy().replace('\\', "/");
@@ -34,9 +34,9 @@ pub(super) fn hash_folder(root: &Path, folder: &str) -> Result<String> {
     Ok(fnv64(listing.as_bytes()))
 }
 
-/// Excludes editors' temporary files, and the labs' worker, which the book reads afresh on every build.
+/// Excludes editors' temporary files, unit tests, and the labs' worker, which the book reads afresh on every build.
 fn is_source(file_name: &str) -> bool {
-    !file_name.starts_with('.') && !file_name.ends_with('~') && file_name != "worker.js"
+    !file_name.starts_with('.') && !file_name.ends_with('~') && !["tests", "tests.rs", "worker.js"].contains(&file_name)
 }
 
 /// Hashes the normalised contents of the file `name`. A file that does not parse is hashed as it is.

@@ -37,16 +37,19 @@ fn code_that_only_resembles_a_comment_or_formatting_counts() {
 
 /// The generated files that `edit` makes stale.
 fn stale_after(edit: impl FnOnce(&Workspace)) -> String {
-    let workspace = Workspace::new();
+    stale_in(&Workspace::new(), edit)
+}
+
+fn stale_in(workspace: &Workspace, edit: impl FnOnce(&Workspace)) -> String {
     let fingerprints = || {
-        let Snapshot { designs, ledger, .. } = Snapshot::read(workspace.root()).unwrap();
+        let Snapshot { designs, ledger } = Snapshot::read(workspace.root()).unwrap();
         let results = designs.into_iter().chain([("ledger".into(), ledger)]);
         let modules = labs(workspace.root()).unwrap().into_iter();
         let results = results.map(|(name, fingerprint)| (name + ".tsv", fingerprint));
         Vec::from_iter(results.chain(modules.map(|(name, fingerprint)| (name + ".wasm", fingerprint))))
     };
     let before = fingerprints();
-    edit(&workspace);
+    edit(workspace);
     let changed = fingerprints().into_iter().filter(|file| !before.contains(file));
     Vec::from_iter(changed.map(|(name, _)| name)).join(" ")
 }
@@ -63,6 +66,8 @@ fn an_edit_changes_only_the_fingerprints_that_depend_on_it() {
         ("crates/sim/src/lib.rs", "/// Docs.\r\npub const N: u8 = 1;\r\n", ""),
         ("crates/sim/src/lib.rs", "pub const N: u8 = 1; \"unclosed", all),
         ("crates/sim/src/.lib.rs.swp", "x", ""),
+        ("crates/sim/src/tests.rs", code, ""),
+        ("crates/sim/src/tests/queue.rs", code, ""),
         ("crates/quantity/src/lib.rs", code, all),
         ("crates/test-support/src/lib.rs", code, ""),
         ("crates/designs/src/lib.rs", code, all),
@@ -101,6 +106,49 @@ fn an_edit_changes_only_the_fingerprints_that_depend_on_it() {
             stale_after(|workspace| workspace.write(file, text)),
             expected,
             "{file}: {text}"
+        );
+    }
+}
+
+#[test]
+fn locked_versions_and_profiles_affect_only_the_modules_that_use_them() {
+    const LOCK: &str = "package = [
+        { name = 'system-analyser', version = '0.1.0', dependencies = ['parser', 'tester'] },
+        { name = 'parser', version = '1.0.0', source = 'registry', dependencies = ['lexer 2.0.0'] },
+        { name = 'lexer', version = '3.0.0', source = 'registry' },
+        { name = 'lexer', version = '2.0.0', source = 'registry' },
+        { name = 'tester', version = '4.0.0', source = 'registry' },
+    ]";
+    const PROFILES: &str = "[profile]
+        dev.debug = 10
+        release.debug = 11
+        steps.debug = 12
+        wasm = { inherits = 'release', package = { lexer.debug = 13, lease-design.debug = 14 } }";
+    for (file, old, expected) in [
+        ("Cargo.lock", "0.1.0", ""),
+        ("Cargo.lock", "1.0.0", "system.wasm"),
+        ("Cargo.lock", "2.0.0", "system.wasm"),
+        ("Cargo.lock", "3.0.0", ""),
+        ("Cargo.lock", "4.0.0", ""),
+        ("Cargo.toml", "10", ""),
+        ("Cargo.toml", "11", "02.wasm 09.wasm calculators.wasm system.wasm"),
+        ("Cargo.toml", "12", "steps.wasm"),
+        ("Cargo.toml", "13", "system.wasm"),
+        ("Cargo.toml", "14", "09.wasm"),
+    ] {
+        let workspace = Workspace::new();
+        let append = |file, text| workspace.write(file, &(workspace.read(file) + text));
+        append(
+            "crates/system-analyser/Cargo.toml",
+            "parser = '1'\n[dev-dependencies]\ntester = '4'",
+        );
+        append("Cargo.toml", PROFILES);
+        workspace.write("Cargo.lock", LOCK);
+        let edited = workspace.read(file).replace(old, &format!("9{old}"));
+        assert_eq!(
+            stale_in(&workspace, |workspace| workspace.write(file, &edited)),
+            expected,
+            "{file}: {old}"
         );
     }
 }

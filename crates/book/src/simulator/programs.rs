@@ -1,18 +1,15 @@
 //! Compiles `lab-runner` and `ledger` on demand and runs them as subprocesses. Each design has its own `lab-runner`.
 //!
-//! Cargo detects changes by modification time, so it misses a file that was replaced with an older one. The old
-//! program's results would then be cached under the new fingerprint. To rule that out, the programs are built in a
-//! target directory that nothing else uses, and a crate is cleaned from it whenever its fingerprint changes.
+//! [`workbook::build`] ensures that they match the sources' contents, or an old program's results could be cached under
+//! a new fingerprint. It also reuses the designs that `cargo test` has compiled.
 
-use super::{cache, locked};
-use crate::fingerprint::Snapshot;
-use anyhow::{Context, Result, ensure};
+use super::locked;
+use anyhow::{Context, Result};
 use std::collections::BTreeMap;
-use std::env::consts::EXE_SUFFIX;
-use std::fs;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::{Arc, Mutex, OnceLock};
+use workbook::build::{Build, Executable};
 
 /// A program that computes results.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,18 +39,10 @@ impl Program {
         }
         arguments
     }
-
-    /// A file name that no build with other features uses.
-    fn file_name(&self) -> String {
-        match self {
-            Self::LabRunner { slug } => format!("lab-runner-{slug}{EXE_SUFFIX}"),
-            Self::Ledger => format!("ledger{EXE_SUFFIX}"),
-        }
-    }
 }
 
 /// An executable that is built once, while other threads that need it wait.
-type SharedExecutable = Arc<OnceLock<Result<PathBuf, String>>>;
+type SharedExecutable = Arc<OnceLock<Result<Executable, String>>>;
 
 pub(super) struct Programs {
     root: PathBuf,
@@ -75,9 +64,10 @@ impl Programs {
 
     /// Runs a program and returns its JSON output on one line.
     pub(super) fn run(&self, program: &Program, args: &[&str]) -> Result<String, String> {
-        let path = self.executable(program)?;
+        let executable = self.executable(program)?;
+        let path = executable.path();
         let program = program.package();
-        let output = Command::new(&path)
+        let output = Command::new(path)
             .args(args)
             .current_dir(&self.root)
             .stdin(Stdio::null())
@@ -96,7 +86,7 @@ impl Programs {
         }
     }
 
-    fn executable(&self, program: &Program) -> Result<PathBuf, String> {
+    fn executable(&self, program: &Program) -> Result<Executable, String> {
         let build = || {
             let _building = locked(&self.building);
             // An error in shared code would otherwise be printed once per design.
@@ -110,77 +100,18 @@ impl Programs {
         slot.get_or_init(build).clone()
     }
 
-    fn build(&self, program: &Program) -> Result<PathBuf> {
-        let (package, arguments) = (program.package(), program.build_arguments());
-        let folder = self.root.join(cache::LOCAL).join("bin");
-        let lock = fs::create_dir_all(&folder)
-            .and_then(|()| fs::File::create(folder.join("lock")))
-            .with_context(|| format!("cannot write to {}", folder.display()))?;
-        // Excludes any other `cargo book`. Like cargo, carry on if the file system has no locks.
-        let _ = lock.lock();
-        self.clean_changed_crates()?;
-        let output = self
-            .cargo()
-            .args(["build", "--message-format=json-render-diagnostics"])
-            .args(&arguments)
-            .output()
-            .with_context(|| format!("cannot start cargo to compile {package}"))?;
-        let executable = |line: &str| {
-            let message: serde_json::Value = serde_json::from_str(line).ok()?;
-            let path = message["executable"].as_str()?;
-            (message["target"]["name"] == package).then(|| PathBuf::from(path))
-        };
-        let built = String::from_utf8_lossy(&output.stdout).lines().find_map(executable);
-        let built = built.filter(|_| output.status.success()).with_context(|| {
+    fn build(&self, program: &Program) -> Result<Executable> {
+        let (package, selection) = (program.package(), program.build_arguments());
+        let mut arguments = vec!["build", "--message-format=json-render-diagnostics"];
+        arguments.extend(selection.iter().map(String::as_str));
+        let (packages, target) = ([package], self.root.join("target"));
+        let build = Build { target_dir: Some(&target), ..Build::new(&self.root, &packages, &arguments) };
+        let output = build.run(&|_| {}, &|| false)?.unwrap_or_default();
+        output.executable(package).filter(|_| output.success).with_context(|| {
             format!(
                 "{package} does not compile; see cargo’s output above. To reproduce: cargo build {}",
-                arguments.join(" ")
+                selection.join(" ")
             )
-        })?;
-        // The next design's build will use the same path. Cargo restores a missing file without recompiling.
-        let kept = folder.join(program.file_name());
-        fs::rename(built, &kept).with_context(|| format!("cannot write {}", kept.display()))?;
-        Ok(kept)
-    }
-
-    fn clean_changed_crates(&self) -> Result<()> {
-        let folder = self.root.join(cache::LOCAL);
-        let record = folder.join("compiled-crates.json");
-        let compiled: BTreeMap<String, String> =
-            serde_json::from_slice(&fs::read(&record).unwrap_or_default()).unwrap_or_default();
-        let snapshot = Snapshot::read(&self.root)?;
-        let current = snapshot.crates();
-        let changed = current.keys().filter(|name| compiled.get(*name) != current.get(*name));
-        let packages: Vec<_> = changed.map(|name| format!("--package={name}")).collect();
-        if !packages.is_empty() && self.target_dir().exists() {
-            let status = self
-                .cargo()
-                .args(["clean", "--quiet"])
-                .args(packages)
-                .status()
-                .context("cannot start cargo")?;
-            ensure!(
-                status.success(),
-                "`cargo clean` failed; delete {} and try again",
-                folder.display()
-            );
-        }
-        fs::create_dir_all(&folder)?;
-        cli_support::files::write_atomically(&record, &serde_json::to_string(current)?)
-    }
-
-    fn target_dir(&self) -> PathBuf {
-        self.root.join(cache::LOCAL).join("build")
-    }
-
-    fn cargo(&self) -> Command {
-        let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-        cargo
-            .current_dir(&self.root)
-            .env("CARGO_TARGET_DIR", self.target_dir())
-            .env("CARGO_BUILD_BUILD_DIR", self.target_dir())
-            .stdin(Stdio::null())
-            .stderr(Stdio::inherit());
-        cargo
+        })
     }
 }

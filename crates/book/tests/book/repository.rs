@@ -1,4 +1,4 @@
-//! Enforces repository-wide conventions: crate dependencies match docs/architecture.md, and Rust files stay short.
+//! Enforces repository-wide conventions: dependencies match docs/architecture.md, every test runs, and files stay short.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -24,15 +24,19 @@ fn documented(page: &str) -> Dependencies {
         .collect()
 }
 
-/// Reads the normal dependencies from `cargo metadata`. Designs, exercises and solutions each form one group.
-fn declared(root: &Path) -> Dependencies {
+fn metadata(root: &Path) -> serde_json::Value {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".into());
     let out = Command::new(cargo)
         .args(["metadata", "--no-deps", "--offline", "--format-version", "1"])
         .current_dir(root)
         .output()
         .unwrap();
-    let all: serde_json::Value = serde_json::from_slice(&out.stdout).unwrap();
+    serde_json::from_slice(&out.stdout).unwrap()
+}
+
+/// Reads the normal dependencies from `cargo metadata`. Designs, exercises and solutions each form one group.
+fn declared(root: &Path) -> Dependencies {
+    let all = metadata(root);
     let packages = all["packages"].as_array().unwrap();
     let mut groups = BTreeMap::new();
     for package in packages {
@@ -68,6 +72,42 @@ fn crate_dependencies_match_the_architecture_doc() {
         expected,
         "left: the manifests, right: the table in docs/architecture.md. Update the table, or remove the dependency"
     );
+}
+
+/// Empty test targets are turned off to save time, and cargo would not mention a test that is added to one.
+#[test]
+fn no_test_is_in_a_target_that_is_turned_off() {
+    let unit_test = regex::Regex::new(r"(?m)^ *#\[cfg\(test\)\]").unwrap();
+    let code_block = regex::Regex::new(r"(?ms)^ *//[/!] ```(\w*).*?```").unwrap();
+    let all = metadata(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
+    for target in all["packages"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .flat_map(|p| p["targets"].as_array().unwrap())
+    {
+        let root = Path::new(target["src_path"].as_str().unwrap());
+        let (is_library, mut files) = (root.ends_with("src/lib.rs"), Vec::new());
+        if is_library {
+            sources(root.parent().unwrap(), &mut files);
+        } else if root.ends_with("src/main.rs") {
+            files.push(root.into());
+        }
+        for file in files {
+            let text = std::fs::read_to_string(&file).unwrap();
+            let has_doctest = is_library
+                && code_block
+                    .captures_iter(&text)
+                    .any(|block| ["", "rust"].contains(&&block[1]));
+            for (key, has_test) in [("test", unit_test.is_match(&text)), ("doctest", has_doctest)] {
+                assert!(
+                    !has_test || target[key] == true,
+                    "{} has a test; remove `{key} = false` from its Cargo.toml",
+                    file.display()
+                );
+            }
+        }
+    }
 }
 
 /// The maximum length of a Rust file without a stated reason.

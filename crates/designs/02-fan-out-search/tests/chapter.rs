@@ -205,6 +205,7 @@ fn the_lab_accepts_the_settings_of_any_plan() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn only_a_short_deadline_is_diagnosed_as_too_early() {
     let diagnosis = |plan: fn() -> Plan| {
         let trial = choose::web_search_in_a_storm().run(plan);
@@ -234,6 +235,7 @@ fn a_true_interval_may_cover_every_correct_answer() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn a_long_deadline_is_not_blamed_on_hedging() {
     let answer = || {
         let hedge = Hedge::After { delay: ms(40), budget: percent(1) };

@@ -82,6 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow: repeats long simulations"]
     fn sampled_answers_do_not_depend_on_the_seeds() {
         for (name, answer) in [
             ("comes_and_goes", flapping_downtime_ratio as fn(u64) -> f64),

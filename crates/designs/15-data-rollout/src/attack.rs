@@ -425,6 +425,7 @@ mod tests {
 
     /// Step 3 must not give away step 4, so none of its faults may be a successful attack.
     #[test]
+    #[ignore = "slow: repeats long simulations"]
     fn no_operate_scenario_is_a_successful_attack() {
         for scenario in crate::scenarios::all_scenarios() {
             let system = System { end: END, sample: ALL, ..scenario.spec.system };

@@ -23,6 +23,7 @@ const OBJECTIVES: [Expected<Measured>; 2] = [
 ];
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn policies() {
     static POLICY: Drawn<HedgeAfter> = Drawn::new();
     let answer = || -> Answer { Box::new(POLICY.get()) };

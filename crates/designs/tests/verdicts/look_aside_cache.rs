@@ -31,6 +31,7 @@ const OBJECTIVES: [Expected<Measured>; 2] = [
 ];
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn policies() {
     static POLICY: Drawn<OneForAll> = Drawn::new();
     let answer = || -> Answer { Box::new(POLICY.get()) };

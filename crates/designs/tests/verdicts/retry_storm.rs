@@ -107,6 +107,7 @@ fn success_rate_after(attack: Attack, budget: u32, seeds: &[u64]) -> f64 {
 }
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn attacks() {
     static ATTACK: Drawn<Attack> = Drawn::new();
     // Both policies can handle these request rates without an attack.

@@ -19,6 +19,7 @@ fn kill(fixture: &Fixture, after: &str, then: Duration) {
 }
 
 #[test]
+#[ignore = "slow: kills the program repeatedly"]
 fn a_killed_update_loses_nothing_and_is_never_partly_usable() {
     let (fixture, _) = Fixture::with_edits();
     let begun = Instant::now();

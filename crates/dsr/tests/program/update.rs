@@ -112,7 +112,8 @@ fn a_rejected_update_changes_nothing() {
 fn a_course_is_not_replaced_by_the_release_that_it_was_made_from() {
     let fixture = Fixture::new();
     let mut course = release(1);
-    let manifest = format!("[workspace.package]\nversion = \"{}\"\n", env!("CARGO_PKG_VERSION"));
+    fixture.succeeds(&["new", "original"]);
+    let manifest = fs::read_to_string(fixture.0.path().join("original/Cargo.toml")).unwrap();
     course.insert("Cargo.toml".into(), manifest);
     fixture.zip("course.zip", &course);
     fixture.succeeds(&["new", LEARNER_DIR, "--from", "course.zip"]);

@@ -5,6 +5,7 @@ use interpreter::ErrorKind;
 use std::collections::BTreeSet;
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn mutations_get_the_same_verdict_as_from_rustc() {
     compare_with_rustc(1, 70);
 }

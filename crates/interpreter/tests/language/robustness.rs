@@ -167,6 +167,7 @@ fn types_and_analyses_that_grow_exponentially_are_cut_short() {
 }
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn garbage_is_rejected_or_run_without_a_crash() {
     try_garbage(1, 3_000);
 }

@@ -67,8 +67,15 @@ impl Fixture {
     }
 
     fn write_manifests(&self) {
-        for design in designs::DESIGNS {
-            let below = format!("crates/designs/{}", design.manifest().unwrap().folder());
+        static FOLDERS: OnceLock<Vec<String>> = OnceLock::new();
+        let parse = || {
+            designs::DESIGNS
+                .iter()
+                .map(|design| design.manifest().unwrap().folder())
+                .collect()
+        };
+        for (design, name) in designs::DESIGNS.iter().zip(FOLDERS.get_or_init(parse)) {
+            let below = format!("crates/designs/{name}");
             let folder = self.path(&below);
             fs::create_dir_all(&folder).unwrap();
             fs::write(folder.join("design.toml"), design.manifest_toml).unwrap();
@@ -86,9 +93,7 @@ impl Fixture {
     }
 
     pub(crate) fn script(&self, name: &str, text: &str) {
-        use std::os::unix::fs::PermissionsExt;
-        fs::write(self.path(name), text).unwrap();
-        fs::set_permissions(self.path(name), fs::Permissions::from_mode(0o755)).unwrap();
+        write_script(&self.path(name), text);
     }
 
     /// Stubs the test executable's output, exit code and verdicts, given as (file, JSON).
@@ -172,8 +177,9 @@ fn simulator() -> &'static str {
         let done = Command::new(cargo)
             .args(["build", "--quiet", "--message-format=json", "--package", "lab-runner"])
             .current_dir(env!("CARGO_MANIFEST_DIR"))
-            // Set when shuffling tests; it would make cargo rebuild everything.
+            // Shuffling sets it at run time only. Any value other than the build's would make cargo rebuild everything.
             .env_remove("RUSTC_BOOTSTRAP")
+            .envs(option_env!("RUSTC_BOOTSTRAP").map(|value| ("RUSTC_BOOTSTRAP", value)))
             .stderr(Stdio::inherit())
             .output()
             .unwrap();
@@ -188,9 +194,27 @@ fn simulator() -> &'static str {
         let kept = format!("{built}-all-designs");
         let _ = fs::remove_file(&kept);
         fs::hard_link(&built, &kept).unwrap();
-        messages.replace(&built, &kept)
+        let wrapper = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR"))
+            .unwrap()
+            .keep()
+            .join("lab-runner");
+        write_script(&wrapper, &format!("#!/bin/sh\nreal=\"{kept}\"{CACHED_TRUTHS}"));
+        messages.replace(&built, wrapper.to_str().unwrap())
     })
 }
+
+fn write_script(path: &Path, text: &str) {
+    use std::os::unix::fs::PermissionsExt;
+    fs::write(path, text).unwrap();
+    fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
+}
+
+/// Many tests need a worksheet's true values, which take about a second to simulate.
+const CACHED_TRUTHS: &str = r#"
+[ "$1" = truths ] || exec "$real" "$@"
+[ -f "$0.$2" ] || { "$real" "$@" > "$0.$2.$$" && mv "$0.$2.$$" "$0.$2"; } || exit
+cat "$0.$2"
+"#;
 
 const FAKE_CARGO: &str = r#"#!/bin/sh
 case "$*" in *"--package lab-runner"*) echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac

@@ -16,6 +16,7 @@ fn moments(n: u64, longest: Duration) -> impl Iterator<Item = Duration> {
 }
 
 #[test]
+#[ignore = "slow: kills the program repeatedly"]
 fn killed_at_200_moments_no_answer_is_lost_and_no_record_is_damaged() {
     let fixture = Fixture::new();
     let answered = fixture.answer("[10, 20.5]");

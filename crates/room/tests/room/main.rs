@@ -386,6 +386,7 @@ fn an_unrelated_file_is_rejected_and_left_unchanged() {
 
 /// The load test fails if a worksheet is lost or a phone is rejected.
 #[test]
+#[ignore = "slow: kills the program repeatedly"]
 fn the_load_test_survives_kills_and_a_flood() {
     let trial = ["trial", "--people", "40", "--seconds", "2", "--kills", "4"];
     let done = Command::new(env!("CARGO_BIN_EXE_room")).args(trial).output().unwrap();

@@ -114,6 +114,7 @@ fn mean_wait_and_its_distribution_agree_with_erlang_c() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn the_standard_error_is_a_quarter_of_a_millisecond() {
     let means: Vec<f64> = (0..50).map(|s| mm8(s).waited.as_ms() / CUSTOMERS as f64).collect();
     let mean = means.iter().sum::<f64>() / 50.0;

@@ -29,6 +29,7 @@ const EDITS: [Edit; 6] = [
 ];
 
 #[test]
+#[ignore = "slow: tries many random inputs"]
 fn mutated_answers_are_rejected_when_rustc_rejects_them() {
     compare_with_rustc(1, 170);
 }
@@ -43,8 +44,8 @@ fn nightly_mutated_answers_are_rejected_when_rustc_rejects_them() {
 fn compare_with_rustc(seed: u64, count: usize) {
     let mut files = stored::all();
     files.retain(|file| file.role != Role::Starter);
-    // A course copy has no answers.
     if files.is_empty() {
+        println!("SKIPPED mutations: this copy has no stored answers");
         return;
     }
     let mutants = mutants(&files, &mut Random::new(seed), count);

@@ -2,21 +2,21 @@
 
 /// A token bucket in front of a whole component.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct RateLimit {
+pub struct RateLimit {
     pub(crate) per_s: f64,
     pub(crate) burst: f64,
 }
 
 /// The order in which waiting requests, or a queue's items, are served.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum QueueOrder {
+pub enum QueueOrder {
     Fifo,
     Lifo,
 }
 
 /// Adds replicas to a service, and removes them again, to hold a metric at its target.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Autoscale {
+pub struct Autoscale {
     pub(crate) metric: ScalingMetric,
     pub(crate) target: f64,
     /// The largest number of replicas.
@@ -26,7 +26,7 @@ pub(crate) struct Autoscale {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum ScalingMetric {
+pub enum ScalingMetric {
     /// The fraction of workers in use.
     Utilisation,
     /// Requests per second per replica.
@@ -37,7 +37,7 @@ pub(crate) enum ScalingMetric {
 
 /// Idle replicas that take the place of failed ones.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Standby {
+pub struct Standby {
     /// Per shard.
     pub(crate) count: f64,
     pub(crate) failover_time: f64,
@@ -45,7 +45,7 @@ pub(crate) struct Standby {
 
 /// The connections from each of a caller's replicas to one component.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct ConnectionPool {
+pub struct ConnectionPool {
     pub(crate) size: f64,
     /// The longest wait for a connection.
     pub(crate) timeout: f64,
@@ -53,9 +53,9 @@ pub(crate) struct ConnectionPool {
 
 /// Rejects calls for `open_for` once `error_rate` of at least `min_calls` calls in `window` have failed.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct CircuitBreaker {
-    pub(crate) error_rate: f64,
-    pub(crate) min_calls: f64,
-    pub(crate) window: f64,
-    pub(crate) open_for: f64,
+pub struct CircuitBreaker {
+    pub error_rate: f64,
+    pub min_calls: f64,
+    pub window: f64,
+    pub open_for: f64,
 }

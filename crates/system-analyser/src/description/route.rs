@@ -3,28 +3,28 @@
 use super::{Call, Load, ServiceTime, Slo, Step, System};
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Route {
-    pub(crate) name: String,
+pub struct Route {
+    pub name: String,
     /// The fraction of the load. The routes' shares add up to 1.
-    pub(crate) share: f64,
-    pub(crate) slo: Slo,
+    pub share: f64,
+    pub slo: Slo,
     /// The users' call, as an index into [`System::calls`].
     pub(crate) entry: usize,
     /// What each component does on this route, in the order of [`System::parts`].
-    pub(crate) handlers: Vec<Handler>,
+    pub handlers: Vec<Handler>,
 }
 
 /// How one component handles the requests of one route.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Handler {
-    pub(crate) takes: ServiceTime,
-    pub(crate) errors: f64,
-    pub(crate) steps: Vec<Step>,
+pub struct Handler {
+    pub takes: ServiceTime,
+    pub errors: f64,
+    pub steps: Vec<Step>,
 }
 
 impl System {
     /// The component that users call. With routes, use this on the result of [`System::only`].
-    pub(crate) fn entry(&self) -> usize {
+    pub fn entry(&self) -> usize {
         self.calls[0].to
     }
 
@@ -45,7 +45,7 @@ impl System {
 
     /// The system without routes that receives only this route's requests. Components and calls keep their indices,
     /// except that the first call becomes the route's entry. Calls that no step names belong to other routes.
-    pub(crate) fn only(&self, route: &Route) -> System {
+    pub fn only(&self, route: &Route) -> System {
         let mut only = System {
             promise: route.slo,
             load: Load { per_s: self.load.per_s * route.share, ..self.load },

@@ -11,48 +11,48 @@ const DRAINED: f64 = 0.01;
 const MIN_SHED: f64 = 0.005;
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Effects {
+pub struct Effects {
     /// The calls whose circuit breaker opened.
     pub(crate) opened_breakers: Vec<usize>,
     /// The components in which a standby took over.
     pub(crate) failed_over: Vec<usize>,
-    pub(crate) scaled: Vec<ScaleOut>,
+    pub scaled: Vec<ScaleOut>,
     /// Components that rejected requests during the fault, and the fraction of their requests.
-    pub(crate) shed: Vec<(usize, f64)>,
+    pub shed: Vec<(usize, f64)>,
     /// The largest backlog, unless all stayed small.
-    pub(crate) backlog: Option<Backlog>,
+    pub backlog: Option<Backlog>,
     /// The queues whose oldest item was still getting older when the run ended.
-    pub(crate) ageing: Vec<AgeingQueue>,
+    pub ageing: Vec<AgeingQueue>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct AgeingQueue {
+pub struct AgeingQueue {
     pub(crate) part: usize,
     /// The seconds that the last item of the peak backlog will have waited, if the queue is FIFO and draining.
-    pub(crate) longest_wait: Option<f64>,
+    pub longest_wait: Option<f64>,
 }
 
 /// What an autoscaler did.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct ScaleOut {
+pub struct ScaleOut {
     pub(crate) part: usize,
     /// The largest number of replicas in service.
     pub(crate) replicas: f64,
     /// Seconds from the start of the fault until the end of the slice in which the first new replica was ready.
-    pub(crate) after: f64,
+    pub after: f64,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct Backlog {
+pub struct Backlog {
     pub(crate) part: usize,
     /// Requests or items, in the real system.
-    pub(crate) peak: f64,
-    pub(crate) drain: Drain,
+    pub peak: f64,
+    pub drain: Drain,
 }
 
 /// When a backlog is gone. Times are in seconds after the fault ends.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum Drain {
+pub enum Drain {
     Measured(f64),
     Extrapolated(f64),
     /// It was not shrinking when the run ended.

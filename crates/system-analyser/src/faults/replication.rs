@@ -18,12 +18,12 @@ const FOR_SEARCH: u64 = 3;
 
 /// What the replications of one fault measured.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Replicated {
+pub struct Replicated {
     /// Against the system's SLO, or each request's route's.
     pub(crate) on_time: Estimate,
     /// The confidence interval of the p99 latency.
     pub(crate) p99: Option<(f64, f64)>,
-    pub(crate) slos: Vec<FaultSlo>,
+    pub slos: Vec<FaultSlo>,
     requests: Count,
     /// The p50 and p99 latency.
     waits: Option<(f64, f64)>,
@@ -31,9 +31,9 @@ pub(crate) struct Replicated {
 
 /// The result for a fault's own SLO.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct FaultSlo {
+pub struct FaultSlo {
     pub(crate) slo: Slo,
-    pub(crate) result: Estimate,
+    pub result: Estimate,
     pub(crate) requests: f64,
 }
 
@@ -142,7 +142,7 @@ fn estimate(samples: &[Sample], count: impl Fn(&Sample) -> (f64, f64)) -> Estima
 
 impl FaultImpact {
     /// Reruns the fault itself several times, and more often if the result for its SLO is close.
-    pub(crate) fn replicate(&self, system: &System, effort: Effort) -> Replicated {
+    pub fn replicate(&self, system: &System, effort: Effort) -> Replicated {
         let experiment = Experiment::new(system, &self.fault, &self.scale, self.slice, self.ends, effort);
         let runs = self.runs.max(REPLICATIONS);
         let mut samples: Vec<_> = (0..runs).map(|n| experiment.sample(n)).collect();

@@ -4,7 +4,7 @@ use toml_edit::{Array, InlineTable, Value};
 
 /// Components that are called in parallel.
 #[derive(Debug, PartialEq)]
-pub(super) struct Step {
+pub struct Step {
     pub(super) names: Vec<String>,
     /// Whether the first response is enough.
     pub(super) any: bool,
@@ -20,7 +20,7 @@ pub(super) fn field_text(value: &Value) -> String {
         .map_or_else(|| value.clone().decorated("", "").to_string(), String::from)
 }
 
-pub(super) fn of_value(value: &Value) -> Vec<Step> {
+pub fn of_value(value: &Value) -> Vec<Step> {
     fn items(value: &Value) -> Vec<&Value> {
         value.as_array().map_or(vec![value], |list| list.iter().collect())
     }
@@ -34,7 +34,7 @@ pub(super) fn of_value(value: &Value) -> Vec<Step> {
     items(value).into_iter().map(step).collect()
 }
 
-pub(super) fn to_value(steps: &[Step]) -> Option<Value> {
+pub fn to_value(steps: &[Step]) -> Option<Value> {
     let item = |Step { names, any }: &Step| -> Option<Value> {
         let list = Value::from(Array::from_iter(names));
         match (&names[..], any) {
@@ -49,7 +49,7 @@ pub(super) fn to_value(steps: &[Step]) -> Option<Value> {
 }
 
 /// Parses the form's phrasing. A `known` name is never split, even if it contains a separator.
-pub(super) fn parse(text: &str, known: &[&str]) -> Vec<Step> {
+pub fn parse(text: &str, known: &[&str]) -> Vec<Step> {
     let separator = |rest: &str| SEPARATORS.into_iter().find(|separator| rest.starts_with(separator));
     let mut steps = vec![Step { names: Vec::new(), any: false }];
     // The added space lets a trailing separator match while the user is still typing.
@@ -84,37 +84,9 @@ pub(super) fn parse(text: &str, known: &[&str]) -> Vec<Step> {
     steps
 }
 
-pub(super) fn display(steps: &[Step]) -> String {
+pub fn display(steps: &[Step]) -> String {
     let each = steps
         .iter()
         .map(|step| step.names.join(if step.any { " or " } else { " and " }));
     each.collect::<Vec<_>>().join(", then ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn listed(text: &str, known: &[&str]) -> String {
-        to_value(&parse(text, known)).map_or(String::new(), |value| value.to_string())
-    }
-
-    #[test]
-    fn form_text_and_toml_round_trip() {
-        let text = "a, then b and c, then d or e";
-        assert_eq!(listed(text, &[]), r#"["a", ["b", "c"], { any = ["d", "e"] }]"#);
-        assert_eq!(display(&of_value(&listed(text, &[]).parse().unwrap())), text);
-        assert_eq!(listed(" a,b then c, ", &[]), r#"["a", "b", "c"]"#);
-        assert_eq!([listed("a and", &[]), listed(" , ", &[])], [r#"["a"]"#, ""]);
-    }
-
-    #[test]
-    fn a_known_name_is_not_cut() {
-        let known = ["search", "search and rank", "a, b"];
-        assert_eq!(
-            listed("search and rank and a, b", &known),
-            r#"[["search and rank", "a, b"]]"#
-        );
-        assert_eq!(listed("searcher, 検索", &known), r#"["searcher", "検索"]"#);
-    }
 }

@@ -53,7 +53,7 @@ pub(super) fn read(table: &Entry<'_>, system: &System) -> Result<Fault, Descript
 }
 
 /// The keys that have an effect on a fault of this kind.
-pub(crate) fn keys_of(kind: &str) -> &'static [&'static str] {
+pub fn keys_of(kind: &str) -> &'static [&'static str] {
     match kind {
         "slow" => &["kind", "component", "shared", "replicas", "duration", "factor", "slo"],
         "failing" => &["kind", "component", "shared", "replicas", "duration", "latency", "slo"],

@@ -3,7 +3,7 @@
 /// The kind of table that a key is in. One old name can have several meanings: `copies` is `replicas` in a store, but
 /// `quorum` in a call.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Scope {
+pub enum Scope {
     Top,
     Load,
     /// Any component except a store.
@@ -16,17 +16,17 @@ pub(crate) enum Scope {
     Other,
 }
 
-pub(crate) const TOP_KEYS: [&str; 3] = ["name", "slo", "availability"];
+pub const TOP_KEYS: [&str; 3] = ["name", "slo", "availability"];
 pub(crate) const TABLES: [&str; 6] = ["load", "component", "call", "route", "shared", "fault"];
-pub(crate) const LOAD_KEYS: [&str; 4] = ["rate", "peak_to_mean", "size", "price"];
-pub(crate) const SHARED_KEYS: [&str; 3] = ["components", "count", "availability"];
-pub(crate) const ROUTE_KEYS: [&str; 4] = ["share", "rate", "slo", "entry"];
+pub const LOAD_KEYS: [&str; 4] = ["rate", "peak_to_mean", "size", "price"];
+pub const SHARED_KEYS: [&str; 3] = ["components", "count", "availability"];
+pub const ROUTE_KEYS: [&str; 4] = ["share", "rate", "slo", "entry"];
 pub(crate) const ROUTE_TABLES: [&str; 2] = ["component", "call"];
 /// The keys of a component that a route can override.
 pub(crate) const HANDLER_KEYS: [&str; 3] = ["latency", "error_rate", "calls"];
-pub(crate) const AUTOSCALE_KEYS: [&str; 4] = ["metric", "target", "max", "delay"];
-pub(crate) const BREAKER_KEYS: [&str; 4] = ["error_rate", "min_calls", "window", "open_for"];
-pub(crate) const FAULT_KEYS: [&str; 10] = [
+pub const AUTOSCALE_KEYS: [&str; 4] = ["metric", "target", "max", "delay"];
+pub const BREAKER_KEYS: [&str; 4] = ["error_rate", "min_calls", "window", "open_for"];
+pub const FAULT_KEYS: [&str; 10] = [
     "kind",
     "component",
     "shared",
@@ -41,7 +41,7 @@ pub(crate) const FAULT_KEYS: [&str; 10] = [
 pub(crate) const FAULT_KINDS: [&str; 8] = ["slow", "failing", "down", "frozen", "cold", "spike", "ramp", "overload"];
 
 /// Each kind of component, with the keys that are specific to it.
-pub(crate) const KINDS: [(&str, &[&str]); 5] = [
+pub const KINDS: [(&str, &[&str]); 5] = [
     (
         "service",
         &[
@@ -99,7 +99,7 @@ const COMMON_COMPONENT_KEYS: [&str; 12] = [
     "price",
 ];
 
-pub(crate) fn component_keys(kind: &str) -> Vec<&'static str> {
+pub fn component_keys(kind: &str) -> Vec<&'static str> {
     let own = KINDS.iter().filter(|(name, _)| *name == kind);
     own.flat_map(|(_, keys)| keys.iter().copied())
         .chain(COMMON_COMPONENT_KEYS)
@@ -107,10 +107,10 @@ pub(crate) fn component_keys(kind: &str) -> Vec<&'static str> {
 }
 
 /// The keys of a call that describe state shared by all routes, which a route therefore cannot override.
-pub(crate) const CONNECTION_KEYS: [&str; 4] = ["retry_budget", "pool", "pool_timeout", "circuit_breaker"];
+pub const CONNECTION_KEYS: [&str; 4] = ["retry_budget", "pool", "pool_timeout", "circuit_breaker"];
 
 /// The valid keys of a call, given the kinds of its caller (`None` for users) and its callee.
-pub(crate) fn call_keys(caller: Option<&str>, callee: &str) -> Vec<&'static str> {
+pub fn call_keys(caller: Option<&str>, callee: &str) -> Vec<&'static str> {
     let mut keys = vec![
         "timeout",
         "attempts",
@@ -192,7 +192,7 @@ impl Scope {
     }
 
     /// The current and old name of each key that was renamed in this scope.
-    pub(crate) fn renamed(self) -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub fn renamed(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let here = RENAMED_KEYS.iter().filter(move |(scopes, ..)| scopes.contains(&self));
         here.map(|(_, current, old)| (*current, *old))
     }

@@ -112,7 +112,7 @@ pub(super) fn chart(chart: &Chart, columns: &Columns) -> String {
 
 /// Escapes a quoted label. Mermaid gives meaning to most punctuation (HTML, Markdown, maths, icons, comments and
 /// directives), so everything that is not known to be safe becomes a numeric entity.
-fn escape(text: &str) -> String {
+pub fn escape(text: &str) -> String {
     let mut out = String::new();
     let mut previous = ' ';
     for c in text.chars() {
@@ -133,16 +133,4 @@ fn escape(text: &str) -> String {
         }
     }
     out
-}
-
-#[cfg(test)]
-mod tests {
-    use super::escape;
-
-    #[test]
-    fn ordinary_labels_stay_readable_and_syntax_is_broken_up() {
-        assert_eq!(escape("cart-db, 8% of reads"), "cart-db, 8% of reads");
-        assert_eq!(escape("- a%%"), "#45; a%#37;");
-        assert_eq!(escape("$$ fa:fa-x"), "#36;#8288;#36;#8288; fa#58;#8288;fa-x");
-    }
 }

@@ -7,9 +7,9 @@ use sim::{Quantiles, Time};
 use std::rc::Rc;
 
 pub(super) struct Handler<'a> {
-    pub(super) takes: Rc<Quantiles>,
-    pub(super) errors: f64,
-    pub(super) steps: &'a [Step],
+    pub takes: Rc<Quantiles>,
+    pub errors: f64,
+    pub steps: &'a [Step],
     /// The mean time for which a worker waits for downstream calls, which filler jobs do not make.
     pub(super) downstream: Time,
 }

@@ -12,12 +12,12 @@ const MAX_MACHINES: f64 = 5_000.0;
 const UNLIMITED: f64 = 1e9;
 
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Scale {
+pub struct Scale {
     /// Real load divided by simulated load: at least 1.
-    pub(crate) by: f64,
+    pub by: f64,
     pub(crate) sizes: Vec<Size>,
     /// Total calls per simulated second in steady state.
-    pub(crate) calls_per_s: f64,
+    pub calls_per_s: f64,
 }
 
 /// A component's simulated size.
@@ -44,7 +44,7 @@ pub(super) fn workers(due: f64) -> (usize, f64) {
 
 impl Scale {
     /// The largest scale at which a run of `seconds` stays within a budget of `calls`.
-    pub(crate) fn of(system: &System, calls: f64, seconds: f64) -> Scale {
+    pub fn of(system: &System, calls: f64, seconds: f64) -> Scale {
         let per_s = system.load.per_s * flow::visits(system).iter().sum::<f64>();
         let machines: f64 = system.parts.iter().map(Part::machines).sum();
         let by = (per_s * seconds / calls).max(machines / MAX_MACHINES).ceil().max(1.0);

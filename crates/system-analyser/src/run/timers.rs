@@ -7,7 +7,7 @@ use sim::Time;
 use sim::parts::Key;
 
 #[derive(Clone, Copy)]
-pub(super) enum Timer {
+pub enum Timer {
     Arrival,
     /// An arrival that a spike or ramp adds to the peak load.
     ExtraArrival,
@@ -40,7 +40,7 @@ pub(super) enum Timer {
 
 impl Timer {
     /// In the order of declaration.
-    const ALL: [Timer; 21] = [
+    pub const ALL: [Timer; 21] = [
         Timer::Arrival,
         Timer::ExtraArrival,
         Timer::SliceEnds,
@@ -65,7 +65,7 @@ impl Timer {
     ];
 
     /// A tag's kind, and its payload as a key and as an index.
-    pub(super) fn decode(tag: u64) -> (Timer, Key, usize) {
+    pub fn decode(tag: u64) -> (Timer, Key, usize) {
         let (kind, key) = Key::of(tag);
         (Timer::ALL[usize::from(kind)], key, key.tag(0) as usize)
     }
@@ -83,14 +83,6 @@ impl Timer {
 }
 
 /// The payload of a timer that concerns a component, call or pool.
-pub(super) fn index(index: usize) -> Key {
+pub fn index(index: usize) -> Key {
     Key::of(index as u64).1
-}
-
-#[test]
-fn tags_round_trip() {
-    for (n, timer) in Timer::ALL.into_iter().enumerate() {
-        let (decoded, _, payload) = Timer::decode(index(1 << 30).tag(timer as u16));
-        assert_eq!((timer as usize, decoded as usize, payload), (n, n, 1 << 30));
-    }
 }

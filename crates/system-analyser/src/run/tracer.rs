@@ -1,13 +1,13 @@
 //! Records a span for each job, so that tests can import the simulator's own traces. Other builds record nothing.
 
-#[cfg(not(test))]
+#[cfg(not(feature = "spans"))]
 pub(super) use disabled::{SpanId, Tracer};
-#[cfg(test)]
-pub(crate) use enabled::{Span, spans};
-#[cfg(test)]
+#[cfg(feature = "spans")]
+pub use enabled::{Span, spans};
+#[cfg(feature = "spans")]
 pub(super) use enabled::{SpanId, Tracer};
 
-#[cfg(not(test))]
+#[cfg(not(feature = "spans"))]
 mod disabled {
     use sim::Time;
 
@@ -26,7 +26,7 @@ mod disabled {
     }
 }
 
-#[cfg(test)]
+#[cfg(feature = "spans")]
 mod enabled {
     use crate::description::{Call, System, time};
     use crate::run::world::World;
@@ -35,17 +35,17 @@ mod enabled {
 
     /// One request to one component. Times are in nanoseconds, and `end` is zero if it never responded.
     #[derive(Clone, Copy, Debug)]
-    pub(crate) struct Span {
+    pub struct Span {
         /// The id of the trace's root span.
-        pub(crate) trace: usize,
-        pub(crate) id: usize,
-        pub(crate) parent: Option<usize>,
-        pub(crate) route: usize,
-        pub(crate) component: usize,
-        pub(crate) start: u64,
-        pub(crate) end: u64,
-        pub(crate) is_error: bool,
-        pub(crate) is_async: bool,
+        pub trace: usize,
+        pub id: usize,
+        pub parent: Option<usize>,
+        pub route: usize,
+        pub component: usize,
+        pub start: u64,
+        pub end: u64,
+        pub is_error: bool,
+        pub is_async: bool,
     }
 
     #[derive(Clone, Copy, Default)]
@@ -80,7 +80,7 @@ mod enabled {
     }
 
     /// The complete traces of about this many user requests, at the system's peak load and full size.
-    pub(crate) fn spans(system: &System, seed: u64, requests: usize) -> Vec<Span> {
+    pub fn spans(system: &System, seed: u64, requests: usize) -> Vec<Span> {
         let seconds = requests as f64 / system.load.per_s;
         let scale = Scale::of(system, f64::INFINITY, seconds);
         let plan = Plan { system, scale: &scale, slice: seconds, measured: 0..1, fault: None, seed };

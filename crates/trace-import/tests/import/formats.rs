@@ -1,6 +1,6 @@
 //! Each format's traps.
 
-use super::{import, import_trace, root, span, with};
+use super::{DraftExt, import, import_trace, root, span, with};
 
 /// `web` takes 30 ms, of which it waits 10 ms for `cart`, which fails.
 const OTLP: &str = r#"{"resourceSpans": [

@@ -1,7 +1,7 @@
 //! Tests how routes, overload controls and load faults are read, validated and varied.
 
-use crate::description::{CircuitBreaker, FaultKind, FaultTarget, ServiceTime, Step};
-use crate::{DescriptionError, System, read};
+use system_analyser::description::{CircuitBreaker, FaultKind, FaultTarget, ServiceTime, Step};
+use system_analyser::{DescriptionError, System, read};
 
 /// A description in which `web` calls `db`, with more keys for `web` and more tables at the end.
 fn with(web: &str, tables: &str) -> Result<System, DescriptionError> {

@@ -4,7 +4,7 @@ mod files;
 mod formats;
 mod inference;
 
-use crate::{Draft, Error, Importer};
+use trace_import::{Draft, Error, Importer};
 
 fn try_import(files: &[&[u8]], chunk_bytes: usize) -> Result<Draft, Error> {
     let mut importer = Importer::default();
@@ -61,8 +61,13 @@ fn import_trace(spans: &[String]) -> Draft {
     import(&traces(&[spans.to_vec()]))
 }
 
-impl Draft {
+trait DraftExt {
     /// The value of a key in a table, without its comment.
+    fn value(&self, table: &str, key: &str) -> Option<&str>;
+    fn mean(&self, component: &str) -> &str;
+}
+
+impl DraftExt for Draft {
     #[track_caller]
     fn value(&self, table: &str, key: &str) -> Option<&str> {
         let Some((_, rest)) = self.text.split_once(&format!("\n[{table}]")) else {

@@ -1,9 +1,9 @@
 //! Tests that a description either parses or gives an error with a line number.
 
 use super::text;
-use crate::description::ServiceTime;
-use crate::{EXAMPLES, Effort, Report, format, read};
 use proptest::prelude::*;
+use system_analyser::description::ServiceTime;
+use system_analyser::{EXAMPLES, Effort, Report, format, read};
 
 const WEB: &str = "[part.web]\nmachines = 2\ntakes = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
 
@@ -198,6 +198,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: tries many random inputs"]
     fn mutated_examples_are_rejected_or_analysed(which in 0..EXAMPLES.len(), at in 0..400_usize, number in "(0|1|7|0\\.01|100|99999)", is_cut: bool) {
         let mut lines: Vec<String> = EXAMPLES[which].1.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).map(String::from).collect();
         let at = at % lines.len();

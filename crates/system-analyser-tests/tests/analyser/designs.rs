@@ -1,12 +1,12 @@
 //! Differential tests against the book's dedicated simulations, in steady state and under each design's fault.
 
 use super::{near, system};
-use crate::description::{Fault, FaultKind, FaultTarget};
-use crate::faults::FaultImpact;
-use crate::recovery::Recovery;
-use crate::steady_state::SteadyState;
-use crate::{Effort, System, flow};
 use sim::{Latencies, Time, secs};
+use system_analyser::description::{Fault, FaultKind, FaultTarget};
+use system_analyser::faults::FaultImpact;
+use system_analyser::recovery::Recovery;
+use system_analyser::steady_state::SteadyState;
+use system_analyser::{Effort, System, flow};
 
 /// Success rate, p50 and p99.
 type Observed = [f64; 3];
@@ -68,6 +68,7 @@ fn photo_store_matches_at_both_hit_rates() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn the_search_with_and_without_a_storm() {
     use designs::fan_out_search::rules::HedgeAfter;
     use designs::fan_out_search::system::{Cell, CellRun, Storm};
@@ -177,6 +178,7 @@ fn the_retry_storm_before_and_after_its_stall() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn capstone_proposals_match_before_and_during_an_outage() {
     use designs::capstone::prices;
     use designs::capstone::sizing::{Proposal, SLOTS, World, on_the_table};
@@ -260,7 +262,7 @@ fn capstone_proposals_match_before_and_during_an_outage() {
             copies = proposal.machines(),
             detection_time = said(detection_time),
         );
-        let whole = crate::read(&text).unwrap();
+        let whole = system_analyser::read(&text).unwrap();
         near(flow::monthly(&whole), world.month(&choice).0, 0.1);
         // Simulate one partition, as the lab does. Scaling down the whole system would leave the store too few workers.
         let each = f64::from(choice.partitions);

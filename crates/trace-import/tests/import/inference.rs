@@ -1,6 +1,6 @@
 //! What is inferred from the shape of a trace.
 
-use super::{call, failed, import, import_trace, root, span, traces, with};
+use super::{DraftExt, call, failed, import, import_trace, root, span, traces, with};
 
 #[test]
 fn own_time_excludes_the_union_of_the_calls() {

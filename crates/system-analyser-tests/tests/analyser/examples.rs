@@ -1,17 +1,17 @@
 //! Checks the example descriptions against closed forms, and tests comparisons between systems.
 
 use super::{effort, near, steady};
-use crate::description::{Fault, FaultKind, FaultTarget};
-use crate::faults::FaultImpact;
-use crate::recovery::Recovery;
-use crate::{EXAMPLES, Effort, Report, System, against, availability, flow};
+use system_analyser::description::{Fault, FaultKind, FaultTarget};
+use system_analyser::faults::FaultImpact;
+use system_analyser::recovery::Recovery;
+use system_analyser::{EXAMPLES, Effort, Report, System, against, availability, flow};
 
 fn text(name: &str) -> &'static str {
     EXAMPLES.iter().find(|(known, _)| *known == name).unwrap().1
 }
 
 fn ready(name: &str) -> System {
-    crate::read(text(name)).unwrap()
+    system_analyser::read(text(name)).unwrap()
 }
 
 fn outcome(system: &System, part: &str, kind: FaultKind, lasts: f64) -> FaultImpact {
@@ -151,7 +151,7 @@ fn a_price_that_differs_is_varied_in_one_system() {
 fn losing_a_whole_shard_survives_scaling_down() {
     let parts = "[part.db]\nkind = \"store\"\nshards = 600\ntakes = { mean = \"5 ms\" }\n[fault.f]\npart = \"db\"\nmachines = 3\nis = \"silent\"\nlasts = \"5 s\"\n[call.users.db]\ncopies = \"most\"";
     let system = super::system("99 % within 200 ms", 100_000.0, parts);
-    let outcome = crate::faults::FaultImpact::of(&system, &system.faults[0], effort(&system).times(16.0));
+    let outcome = system_analyser::faults::FaultImpact::of(&system, &system.faults[0], effort(&system).times(16.0));
     near(1.0 - outcome.during.share(), 1.0 / 600.0, 0.4);
 }
 
@@ -159,7 +159,7 @@ fn losing_a_whole_shard_survives_scaling_down() {
 fn the_picture_counts_the_wait_for_a_quorum() {
     let parts = "[part.api]\nmachines = 1\nslots = 10\ntakes = { mean = \"10 ms\" }\nasks = \"db\"\n[part.db]\nkind = \"store\"\ntakes = { mean = \"40 ms\" }\n[call.api.db]\ncopies = \"most\"";
     near(
-        crate::timeline::State::baseline(&super::system("99 % within 1 s", 100.0, parts))[0]
+        system_analyser::timeline::State::baseline(&super::system("99 % within 1 s", 100.0, parts))[0]
             .busy
             .into(),
         0.5,

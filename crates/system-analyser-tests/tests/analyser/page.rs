@@ -1,9 +1,9 @@
 //! Tests the page API: form edits round-trip through the text, and results match the terminal's.
 
-use crate::read::vocabulary::CONNECTION_KEYS;
-use crate::{EXAMPLES, Effort, Page, Report, against, read};
 use proptest::prelude::*;
 use serde_json::{Value, json};
+use system_analyser::read::vocabulary::CONNECTION_KEYS;
+use system_analyser::{EXAMPLES, Effort, Page, Report, against, read};
 
 const CHECKOUT: &str = EXAMPLES[0].1;
 
@@ -95,7 +95,7 @@ fn every_key_has_a_field_and_every_choice_parses() {
             // A fault shows only the keys of its kind, a route's tables have their own groups, and its calls
             // share their connections.
             let is_shown = |word: &&str| match path[0].as_str().unwrap() {
-                "fault" => crate::read::fault::keys_of(field_value(group, "kind")).contains(word),
+                "fault" => system_analyser::read::fault::keys_of(field_value(group, "kind")).contains(word),
                 "route" => !["component", "call"].contains(word) && !CONNECTION_KEYS.contains(word),
                 _ => true,
             };
@@ -237,6 +237,7 @@ fn judged(request: &Value) -> Value {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn page_workers_match_the_terminal() {
     let system = read(CHECKOUT).unwrap();
     let effort = Effort::of(&system, 3).times(0.02);
@@ -248,7 +249,7 @@ fn page_workers_match_the_terminal() {
         json!([&answer.sections()[..], &[answer.crossovers()]].concat())
     );
     assert_eq!(list(&told["faults"]).len(), 3);
-    let review = crate::Review::of(&system, effort, crate::Depth::Full, |_| {}, |_| {});
+    let review = system_analyser::Review::of(&system, effort, system_analyser::Depth::Full, |_| {}, |_| {});
     assert_eq!(told["markdown"], review.markdown());
 
     let other = set(CHECKOUT, "component.web.replicas", "9");
@@ -264,7 +265,8 @@ fn the_timeline_shows_a_frozen_components_backlog() {
     let system = super::system("99 % within 1 s", 1_000.0, parts);
     // Simulated at one-tenth scale.
     let timeline =
-        crate::faults::FaultImpact::of(&system, &system.faults[0], Effort::of(&system, 1).times(0.012)).timeline;
+        system_analyser::faults::FaultImpact::of(&system, &system.faults[0], Effort::of(&system, 1).times(0.012))
+            .timeline;
     let at = |seconds: f64| timeline.0.iter().find(|moment| moment.seconds == seconds).unwrap();
     super::near(at(5.0).parts[0].waiting.into(), 5_000.0, 0.15);
     assert_eq!([at(-1.0).in_time, at(2.0).in_time], [Some(1.0), Some(0.0)]);

@@ -1,20 +1,20 @@
 //! Checks that descriptions written in the vocabulary of release 0.3.0 keep their meaning.
 
 use super::page::{fields, look, set};
-use crate::description::{Balance, Copies, FaultKind, FaultTarget, Kind};
-use crate::{EXAMPLES, System, read};
 use serde_json::Value;
+use system_analyser::description::{Balance, Copies, FaultKind, FaultTarget, Kind};
+use system_analyser::{EXAMPLES, System, read};
 
 /// The examples as they were released.
 const RELEASED: [&str; 5] = [
-    include_str!("../../tests/released/checkout.toml"),
-    include_str!("../../tests/released/feed.toml"),
-    include_str!("../../tests/released/upload.toml"),
-    include_str!("../../tests/released/login.toml"),
-    include_str!("../../tests/released/telemetry.toml"),
+    include_str!("../../../system-analyser/tests/released/checkout.toml"),
+    include_str!("../../../system-analyser/tests/released/feed.toml"),
+    include_str!("../../../system-analyser/tests/released/upload.toml"),
+    include_str!("../../../system-analyser/tests/released/login.toml"),
+    include_str!("../../../system-analyser/tests/released/telemetry.toml"),
 ];
-const EVERY_KEY: &str = include_str!("../../tests/released/every-key.toml");
-const TWENTY: &str = include_str!("../../tests/twenty.toml");
+const EVERY_KEY: &str = include_str!("../../../system-analyser/tests/released/every-key.toml");
+const TWENTY: &str = include_str!("../../../system-analyser/tests/twenty.toml");
 
 /// The system that a text describes, without its line numbers.
 fn meaning(text: &str) -> System {

@@ -4,9 +4,9 @@ mod round_trip;
 mod samples;
 
 use super::{near, steady};
-use crate::System;
 use proptest::prelude::*;
 use serde_json::{Value, json};
+use system_analyser::System;
 use trace_import::{Draft, Error, Importer};
 
 fn draft(file: &[u8]) -> Result<Draft, Error> {
@@ -18,7 +18,7 @@ fn draft(file: &[u8]) -> Result<Draft, Error> {
 
 #[track_caller]
 fn system(text: &str) -> System {
-    crate::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    system_analyser::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 /// A Zipkin span, with times in microseconds.

@@ -1,5 +1,8 @@
-//! Shared helpers for the crate's tests.
+//! Tests of `system-analyser`'s library, and their shared helpers.
+//!
+//! They are in their own package because unit tests would compile the optimised analyser a second time.
 
+mod call_list;
 mod controls;
 mod designs;
 mod examples;
@@ -10,16 +13,20 @@ mod incidents;
 mod load_faults;
 mod manual;
 mod mechanisms;
+mod mermaid;
+mod numbers;
 mod output;
 mod page;
 mod reading;
 mod reading_mechanisms;
 mod released;
 mod routes;
+mod screening;
+mod timers;
 mod verdicts;
 
-use crate::steady_state::SteadyState;
-use crate::{Effort, System};
+use system_analyser::steady_state::SteadyState;
+use system_analyser::{Effort, System};
 
 /// Builds a description in which `parts` starts on line 4.
 fn text(promise: &str, per_s: f64, parts: &str) -> String {
@@ -27,7 +34,7 @@ fn text(promise: &str, per_s: f64, parts: &str) -> String {
 }
 
 fn system(promise: &str, per_s: f64, parts: &str) -> System {
-    crate::read(&text(promise, per_s, parts)).unwrap()
+    system_analyser::read(&text(promise, per_s, parts)).unwrap()
 }
 
 fn effort(system: &System) -> Effort {

@@ -1,11 +1,11 @@
 //! Tests the table of components, the charts, the diagrams, and the Markdown and JSON documents.
 
 use super::{effort, near, system};
-use crate::{Depth, Page, Review, System};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
+use system_analyser::{Depth, Page, Review, System};
 
-const ROUTES: &str = include_str!("../../tests/systems/routes-diagram.toml");
+const ROUTES: &str = include_str!("../../../system-analyser/tests/systems/routes-diagram.toml");
 
 fn review(system: &System) -> Review {
     Review::of(system, effort(system), Depth::Quick, |_| {}, |_| {})
@@ -140,7 +140,7 @@ fn names_stay_text_in_markdown() {
         let parts = format!("[component.web]\nreplicas = 1\nlatency = \"5 ms\"\n[component.{key}]\nkind = \"queue\"\nreplicas = 1\nlatency = \"1 ms\"\nslo = \"99% within 9 s\"\nconsumer = \"sink\"\n[component.sink]\nreplicas = 1\nlatency = \"1 ms\"")
             .replacen("latency", &format!("calls = [{key}]\nlatency"), 1);
         let text = format!("name = {key}\n{}", super::text("99% within 1 s", 20.0, &parts));
-        let system = crate::read(&text).unwrap();
+        let system = system_analyser::read(&text).unwrap();
         let markdown = Review::of(&system, effort(&system).times(0.05), Depth::Quick, |_| {}, |_| {}).markdown();
         let options = Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH | Options::ENABLE_MATH;
         let mut shown = String::new();
@@ -168,7 +168,7 @@ fn names_stay_text_in_markdown() {
 
 #[test]
 fn diagrams_show_routes_async_calls_and_standbys() {
-    let markdown = review(&crate::read(ROUTES).unwrap()).markdown();
+    let markdown = review(&system_analyser::read(ROUTES).unwrap()).markdown();
     for line in [
         "users -.->|\"for browse and buy\"| c0",
         "users -.->|\"for manage\"| c1",

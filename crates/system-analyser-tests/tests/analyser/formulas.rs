@@ -1,15 +1,15 @@
 //! Checks the simulation and the availability model against exact formulas.
 
 use super::{effort, near, steady, system};
-use crate::availability;
-use crate::executor::Executor;
-use crate::faults::FaultImpact;
-use crate::parameters::Affects;
-use crate::recovery::Recovery;
-use crate::sensitivity::nearest;
-use crate::steady_state::SteadyState;
-use crate::{Effort, System, flow};
 use models::{queueing, quorum, tails};
+use system_analyser::availability;
+use system_analyser::executor::Executor;
+use system_analyser::faults::FaultImpact;
+use system_analyser::parameters::Affects;
+use system_analyser::recovery::Recovery;
+use system_analyser::sensitivity::nearest;
+use system_analyser::steady_state::SteadyState;
+use system_analyser::{Effort, System, flow};
 
 /// A frontend with negligible service time.
 fn front(asks: &str) -> String {

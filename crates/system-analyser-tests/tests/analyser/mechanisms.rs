@@ -1,16 +1,16 @@
 //! Checks each simulated mechanism against a closed form or an independent calculation.
 
 use super::near;
-use crate::System;
-use crate::run::{Count, Plan, Run, Scale, spans};
 use models::queueing::{erlang_b, erlang_c};
 use std::ops::Range;
+use system_analyser::System;
+use system_analyser::run::{Count, Plan, Run, Scale, spans};
 
 /// Every fault begins after this many one-second slices.
 const START: usize = 10;
 
 fn system(per_s: f64, tables: &str) -> System {
-    crate::read(&format!(
+    system_analyser::read(&format!(
         "slo = \"99% within 1 s\"\n[load]\nrate = \"{per_s}/s\"\n{tables}"
     ))
     .unwrap()

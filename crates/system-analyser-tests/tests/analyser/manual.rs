@@ -1,6 +1,6 @@
 //! Checks the manual against the reader: its samples are valid, and it documents every key.
 
-use crate::read::vocabulary::{
+use system_analyser::read::vocabulary::{
     AUTOSCALE_KEYS, BREAKER_KEYS, FAULT_KEYS, KINDS, LOAD_KEYS, ROUTE_KEYS, SHARED_KEYS, Scope, TOP_KEYS, call_keys,
     component_keys,
 };
@@ -32,7 +32,7 @@ fn each_sample_is_complete_or_extends_the_first() {
         let base = if sample.contains("[load]") { sample } else { samples[0] };
         let mut whole: DocumentMut = base.parse().unwrap();
         merge(&mut whole, &sample.parse::<DocumentMut>().unwrap());
-        assert_eq!(crate::read(&whole.to_string()).err(), None, "{sample}");
+        assert_eq!(system_analyser::read(&whole.to_string()).err(), None, "{sample}");
     }
 }
 

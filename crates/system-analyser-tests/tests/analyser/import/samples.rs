@@ -8,9 +8,9 @@
 //! | `otlp-otel-demo-collector.jsonl` | ymtdzzz/otel-tui | `test_data.json` |
 
 use super::{draft, system};
-use crate::tests::{near, steady};
-use crate::{Effort, Report};
+use crate::{near, steady};
 use std::path::Path;
+use system_analyser::{Effort, Report};
 
 /// The samples that are a single request-response tree, and the duration of their root span in seconds.
 const SINGLE_REQUESTS: [(&str, f64); 6] = [

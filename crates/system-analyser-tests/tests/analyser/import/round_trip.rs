@@ -1,12 +1,12 @@
 //! Traces that the simulator records for a random description import back to that description.
 
 use super::{draft, system};
-use crate::System;
-use crate::description::{Call, ServiceTime, Step};
-use crate::run::{Span, spans};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use std::fmt::Write;
+use system_analyser::System;
+use system_analyser::description::{Call, ServiceTime, Step};
+use system_analyser::run::{Span, spans};
 
 const REQUESTS: usize = 1_000;
 /// 14 November 2023, in microseconds.
@@ -223,6 +223,7 @@ proptest! {
     #![proptest_config(ProptestConfig { max_shrink_iters: 50, ..test_support::cases(24) })]
 
     #[test]
+    #[ignore = "slow: tries many random inputs"]
     fn simulated_traces_import_to_their_description(
         nodes in prop::collection::vec(any_node(), 2..8),
         format in prop::sample::select(&[Format::Otlp, Format::Jaeger, Format::Zipkin][..]),

@@ -1,8 +1,8 @@
 //! Tests editing routes and overload controls in the form.
 
 use super::page::{changed, look, set};
-use crate::read;
 use serde_json::{Value, json};
+use system_analyser::read;
 
 const SHOP: &str = r#"slo = "99% within 1 s"
 [load]

@@ -2,12 +2,12 @@
 
 use super::verdicts::{assert_says, inject, report};
 use super::{effort, near};
-use crate::faults::{Backlog, Drain, FaultImpact};
-use crate::{Effort, Outcome, Report, Scope, System, Verdict};
+use system_analyser::faults::{Backlog, Drain, FaultImpact};
+use system_analyser::{Effort, Outcome, Report, Scope, System, Verdict};
 
 /// A service that can handle 200 requests/s and receives 100.
 fn half_busy(web: &str, fault: &str) -> System {
-    crate::read(&format!(
+    system_analyser::read(&format!(
         r#"
         slo = "99% within 1 s"
         load.rate = "100/s"
@@ -103,7 +103,7 @@ fn a_fault_slo_is_missed_if_the_system_is_overloaded_without_the_fault() {
 #[test]
 fn the_longest_wait_in_a_queue_is_extrapolated_if_the_run_ends_first() {
     // The last of 90 × 1,800 waiting items is processed after 4.5 h, at 10 items/s.
-    let system = crate::read(
+    let system = system_analyser::read(
         r#"
         slo = "99% within 1 s"
         load.rate = "5/s"

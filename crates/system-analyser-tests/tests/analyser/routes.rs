@@ -2,7 +2,7 @@
 
 use super::verdicts::{assert_says, report};
 use super::{effort, near, steady};
-use crate::{Mark, Outcome, Report, Scope, System, Verdict, availability, flow};
+use system_analyser::{Mark, Outcome, Report, Scope, System, Verdict, availability, flow};
 
 /// 80 requests/s read the catalogue six times, and 20 requests/s call the payment provider.
 fn shop(extra: &str) -> System {
@@ -18,13 +18,13 @@ fn shop(extra: &str) -> System {
         route.buy.share = "20%"
         route.buy.component.web = { calls = "payment", latency.mean = "50 ms" }
     "#;
-    crate::read(&format!("{text}{extra}")).unwrap()
+    system_analyser::read(&format!("{text}{extra}")).unwrap()
 }
 
 /// Two routes that share nothing. Each component's latency is exponential with a mean of 10 ms.
 fn separate(shares: [&str; 2], second_concurrency: u32) -> System {
     let [first, second] = shares;
-    crate::read(&format!(
+    system_analyser::read(&format!(
         r#"
         load.rate = "400/s"
         component.a = {{ replicas = 1, concurrency = 1000, latency.mean = "10 ms" }}

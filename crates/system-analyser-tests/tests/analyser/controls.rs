@@ -3,16 +3,16 @@
 
 use super::verdicts::{MET, MISSED, assert_says, downtime, report};
 use super::{effort, near, steady};
-use crate::availability::{self, OUTAGE};
-use crate::faults::FaultImpact;
-use crate::flow::{self, Flow};
-use crate::overload::{Limit, Overload};
-use crate::propagation::breaker_opens_after;
-use crate::{Report, Section, System};
+use system_analyser::availability::{self, OUTAGE};
+use system_analyser::faults::FaultImpact;
+use system_analyser::flow::{self, Flow};
+use system_analyser::overload::{Limit, Overload};
+use system_analyser::propagation::breaker_opens_after;
+use system_analyser::{Report, Section, System};
 
 /// Two replicas with 20 workers each, which never fail and call `dep` 100 times a second.
 fn web_calling(web: &str, rest: &str) -> System {
-    crate::read(&format!(
+    system_analyser::read(&format!(
         r#"
         slo = "99% within 500 ms"
         availability = "99.9%"
@@ -52,7 +52,7 @@ fn a_rate_limit_rejects_the_excess_and_protects_what_is_behind_it() {
 
 #[test]
 fn a_rejected_request_makes_none_of_its_later_calls() {
-    let system = crate::read(
+    let system = system_analyser::read(
         r#"
         slo = "99% within 1 s"
         load.rate = "100/s"

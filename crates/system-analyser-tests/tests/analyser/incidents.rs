@@ -2,9 +2,9 @@
 //! the ranges of guessed inputs that the manual states.
 
 use super::near;
-use crate::faults::FaultImpact;
-use crate::recovery::Recovery;
-use crate::{EXAMPLES, Effort, System};
+use system_analyser::faults::FaultImpact;
+use system_analyser::recovery::Recovery;
+use system_analyser::{EXAMPLES, Effort, System};
 
 /// An example as shipped, and with the lines of its fix uncommented.
 fn with_and_without_fix(name: &str) -> [System; 2] {
@@ -13,7 +13,7 @@ fn with_and_without_fix(name: &str) -> [System; 2] {
         Some(setting) if setting.contains("# fix") => setting,
         _ => line,
     });
-    let systems = [*text, &lines.collect::<Vec<_>>().join("\n")].map(|text| crate::read(text).unwrap());
+    let systems = [*text, &lines.collect::<Vec<_>>().join("\n")].map(|text| system_analyser::read(text).unwrap());
     assert_ne!(systems[0], systems[1]);
     systems
 }
@@ -95,7 +95,7 @@ fn a_half_hour_spike_takes_hours_to_drain_unless_it_is_throttled() {
     for rate in [1.0, 7.0] {
         let at_rate = |system: &System| {
             let mut system = system.with("load.rate", rate);
-            system.faults[0].kind = crate::description::FaultKind::Spike(100.0 / rate);
+            system.faults[0].kind = system_analyser::description::FaultKind::Spike(100.0 / rate);
             impact(&system)
         };
         // The backlog grows at 90 messages/s for 30 minutes, then drains at the consumers' spare capacity.
@@ -108,7 +108,7 @@ fn a_half_hour_spike_takes_hours_to_drain_unless_it_is_throttled() {
 fn requests_fail_for_as_long_as_the_failover_takes() {
     let (_, text) = EXAMPLES.iter().find(|(name, _)| *name == "failover").unwrap();
     near(
-        1.0 - impact(&crate::read(text).unwrap()).during.share(),
+        1.0 - impact(&system_analyser::read(text).unwrap()).during.share(),
         83.0 / 300.0,
         0.1,
     );

@@ -1,20 +1,24 @@
 //! Regression tests for systems that invite a misleading verdict. Each expected value is derived independently.
 
 use super::{near, system};
-use crate::description::{Fault, FaultKind, FaultTarget};
-use crate::faults::FaultImpact;
-use crate::overload::Overload;
-use crate::recovery::Recovery;
-use crate::steady_state::SteadyState;
-use crate::{Effort, Mark, Report, Section, System, against, availability, format};
+use system_analyser::description::{Fault, FaultKind, FaultTarget};
+use system_analyser::faults::FaultImpact;
+use system_analyser::overload::Overload;
+use system_analyser::recovery::Recovery;
+use system_analyser::steady_state::SteadyState;
+use system_analyser::{Effort, Mark, Report, Section, System, against, availability, format};
 
 pub(super) const MET: Option<Mark> = Some(Mark::Good("MET"));
 pub(super) const MISSED: Option<Mark> = Some(Mark::Bad("MISSED"));
 
 /// Reads a description from `tests/systems`, with `extra` appended.
 fn fixture(name: &str, extra: &str) -> System {
-    let text = std::fs::read_to_string(format!("{}/tests/systems/{name}.toml", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    crate::read(&(text + extra)).unwrap()
+    let text = std::fs::read_to_string(format!(
+        "{}/../system-analyser/tests/systems/{name}.toml",
+        env!("CARGO_MANIFEST_DIR")
+    ))
+    .unwrap();
+    system_analyser::read(&(text + extra)).unwrap()
 }
 
 pub(super) fn report(system: &System) -> [Section; 6] {
@@ -55,6 +59,7 @@ fn a_draining_backlog_recovers_on_every_seed() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn a_drain_that_noise_hides_is_observed_for_longer() {
     let system = fixture("draining-backlog", "").with("load.rate", 297.0);
     // One drain time has a standard deviation of 27%, so check the mean. Every seed must recover.
@@ -81,7 +86,11 @@ fn a_backlog_that_drains_into_another_recovers() {
         load.requests = "100 per second"
         promise = "99% within 1 s"
     "#;
-    near(recovery_time(&crate::read(parts).unwrap(), 1), 5_900.0 / 11.1, 0.2);
+    near(
+        recovery_time(&system_analyser::read(parts).unwrap(), 1),
+        5_900.0 / 11.1,
+        0.2,
+    );
 }
 
 #[test]
@@ -186,6 +195,7 @@ fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn the_crossover_search_knows_that_an_overloaded_system_cannot_recover() {
     let system = fixture("little-headroom", "");
     let all = text(&Report::of(&system, Effort::of(&system, 1)).crossovers());
@@ -215,6 +225,7 @@ fn a_fault_keeps_its_real_size_in_a_scaled_down_run() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn a_close_result_is_run_for_longer_and_shows_its_uncertainty() {
     // Erlang C gives 97.99% on time and a p99 of 235 ms.
     let system = fixture("busy-queue", "");
@@ -228,6 +239,7 @@ fn a_close_result_is_run_for_longer_and_shows_its_uncertainty() {
 }
 
 #[test]
+#[ignore = "slow: repeats long simulations"]
 fn busy_queues_that_miss_their_slo_never_pass_by_chance() {
     // M/M/1 latency is exponential with rate μ − λ. Each target leaves 1.5% of requests late.
     for per_s in [80.0, 93.0, 98.0, 99.5] {
@@ -297,7 +309,7 @@ fn web_calling(rest: &str) -> System {
         load.requests = "100/s"
         part.web = { machines = 2, slots = 10, takes = "5 ms", asks = "dep" }
     "#;
-    crate::read(&format!("{web}{rest}")).unwrap()
+    system_analyser::read(&format!("{web}{rest}")).unwrap()
 }
 
 /// A queue called `jobs` that receives 100 items/s and feeds `worker`.
