@@ -15,12 +15,14 @@ pub(crate) struct Release {
 
 pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.1.0", commit: "c93d2c1", has_archive: false },
+    Release { version: "0.2.0", commit: "b8053b3a", has_archive: true },
     Release { version: "0.3.0", commit: "95450f32", has_archive: true },
     Release { version: "0.4.0", commit: "7d80b5c5", has_archive: true },
     Release { version: "0.5.0", commit: "5c14ecda", has_archive: true },
     Release { version: "0.6.0", commit: "05ab4b16", has_archive: true },
     Release { version: "0.7.0", commit: "83b77ad1", has_archive: true },
     Release { version: "0.8.0", commit: "e5aba9b2", has_archive: true },
+    Release { version: "0.9.0", commit: "f06530b8", has_archive: true },
 ];
 
 impl Release {

@@ -3,6 +3,7 @@
 //! It packs tracked files as they are in the working tree. See `docs/releasing.md`.
 
 mod archive;
+pub(crate) mod lab_scripts;
 mod manifests;
 
 use crate::repo;
@@ -39,6 +40,9 @@ pub(crate) struct Args {
     /// Write nothing, and fail unless dsr embeds exactly these files
     #[arg(long, conflicts_with = "file")]
     check: bool,
+    /// Make FILE as small as the embedded archive; its labs then need a dsr newer than 0.9.0
+    #[arg(long, requires = "file")]
+    compact: bool,
     /// Include the handouts as PDF, which needs Chromium and takes minutes (also enabled by PDF=1)
     #[arg(long)]
     pdf: bool,
@@ -63,6 +67,9 @@ pub(crate) fn run(sh: &Shell, args: &Args) -> Result<()> {
         sh,
         args.pdf || sh.var("PDF").is_ok_and(|value| !value.is_empty()),
     )?);
+    if args.compact || args.file.is_none() {
+        lab_scripts::extract_modules(&mut files)?;
+    }
     reject_local_paths(sh, &files)?;
 
     let embedded = archive::read(&sh.read_binary_file(EMBEDDED_ARCHIVE)?)?;

@@ -8,6 +8,7 @@ mod change;
 mod cli;
 mod folder;
 mod import;
+mod lab_scripts;
 mod release;
 mod summary;
 
