@@ -12,7 +12,7 @@ let executablePath;
 try {
   executablePath = execFileSync('sh', ['-c', `command -v ${name}`], { encoding: 'utf8' }).trim();
 } catch {
-  console.log(`firefox: skipped, there is no ${name} here`);
+  console.log(`SKIPPED Firefox: ${name} was not found`);
   process.exit(0);
 }
 const { check, eventually, done } = verdict('firefox');

@@ -1,5 +1,5 @@
 // node labs.mjs BASE: labs in a real browser. BASE is the folder of a built book (then it is also opened from disk and below a sub-path)
-// or the address of a served one. SLOW=1 does not hold the first picture to its 50 ms; PART="first picture" does only what has that name.
+// or the address of a served one. PART="stop" does only what has that name.
 // Bad addresses, which only the page's own scripts can get wrong, are tried on the first lab.
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -74,34 +74,6 @@ await withBook(given, base => withBrowser(async browser => {
     const here = await lines(request => page.evaluate(r => window.askModule(r), request), seeds);
     const node = await lines(moduleOf(script), seeds);
     check(here.length > 10 && here.join() === node.join(), `${module}: Chromium and Node differ: ${here.find((line, i) => line !== node[i])}`);
-  });
-
-  if (!process.env.SLOW) for (const lab of found.lab) await profile(check, browser, base, `${name(lab)}, first picture`, async visit => {
-    const page = await visit(lab);
-    await anyway(page);
-    const measure = () => page.evaluate(async () => {
-      const lab = document.querySelector('design-lab');
-      // A knob with a value for each of the twenty turns: one that stays where it is draws nothing.
-      const fine = [...lab.querySelectorAll('input[type=range]')].filter(r => (r.max - r.min) / r.step >= 20);
-      const range = fine[1] ?? fine[0];
-      const out = [];
-      for (let i = 0; i < 20; i += 1) {
-        const first = new Promise(yes => lab.addEventListener('dsr:picture', e => yes(e.detail.ms), { once: true }));
-        range.value = Number(range.min) + ((i * 7) % 20 + 1) * Number(range.step);
-        range.dispatchEvent(new Event('input', { bubbles: true }));
-        out.push(await first);
-        await new Promise(yes => setTimeout(yes, 120)); // turned again while the run still refines
-      }
-      return out.sort((a, b) => a - b);
-    });
-    // Other work on the machine can spoil one round, not three.
-    let times;
-    for (let round = 0; round < (process.env.SLOW ? 1 : 3) && !(times?.[18] <= 50); round += 1) {
-      times = await measure();
-      console.log(`${name(lab)}: first picture after a knob: median ${times[10].toFixed(0)} ms, p95 ${times[18].toFixed(0)} ms, slowest ${times[19].toFixed(0)} ms`);
-    }
-    check(process.env.SLOW || times[18] <= 50, `${name(lab)}: first picture: p95 ${times[18].toFixed(0)} ms, at most 50 ms`);
-    await state(page, 'complete');
   });
 
   for (const lab of found.lab) await profile(check, browser, base, `${name(lab)}, stop`, async visit => {

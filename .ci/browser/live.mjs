@@ -84,7 +84,7 @@ let firefox;
 try {
   const executablePath = execFileSync('sh', ['-c', `command -v ${process.env.FIREFOX || 'firefox-esr'} || true`], { encoding: 'utf8' }).trim();
   firefox = executablePath ? await puppeteer.launch({ browser: 'firefox', executablePath, headless: true, ...PATIENCE }) : undefined;
-  console.log(await firefox?.version() ?? 'there is no Firefox here, so all phones are Chromium');
+  console.log(await firefox?.version() ?? 'SKIPPED Firefox: it was not found, so all phones use Chromium');
   const other = firefox;
   await withBrowser(async (/** @type {import('puppeteer-core').Browser} */ browser) => {
     /** A browser with a storage of its own. @param {string} address @param {number} width @param {number} height */

@@ -1,6 +1,6 @@
 // @ts-check
 // node play.mjs BASE [PAGE…]: every lab can be watched: by keyboard, by a screen reader, in both themes, on a phone and on the wall; with
-// reduced motion it steps; what is seen and what is plotted is one moment. SLOW=1 does not hold motion to its 50 pictures a second.
+// reduced motion it steps; what is seen and what is plotted is one moment.
 import { violations } from './axe.mjs';
 import { comes, open, pagesOf, verdict, withBook, withBrowser } from './browser.mjs';
 import { anyway, state } from './widgets.mjs';
@@ -35,20 +35,9 @@ async function look(context, base, path) {
     };
   }, number);
   await press('Play');
-  const pictures = await page.evaluate(() => new Promise(yes => {
-    /** @type {number[]} */
-    const all = [];
-    let last = performance.now();
-    const next = (/** @type {number} */ at) => {
-      all.push(at - last);
-      last = at;
-      if (all.length < 90) requestAnimationFrame(next); else yes(all.slice(5).sort((a, b) => a - b));
-    };
-    requestAnimationFrame(next);
-  }));
-  const median = /** @type {number[]} */ (pictures)[42];
-  console.log(`${path}: a picture every ${median.toFixed(1)} ms at the median`);
-  check(process.env.SLOW || median <= 20, `${path}: a picture every ${median.toFixed(1)} ms, at most 20 ms`);
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 90; frame += 1) await new Promise(requestAnimationFrame);
+  });
   check((await now()) > begun, `${path}: it does not play`);
   for (let step = 0; step < 12; step += 1) {
     await press('Step');

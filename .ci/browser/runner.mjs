@@ -130,5 +130,7 @@ if (process.env.FIREFOX) {
   } finally {
     await browser.close();
   }
+} else {
+  console.log('SKIPPED Firefox: install it, or set FIREFOX to its location');
 }
 done();

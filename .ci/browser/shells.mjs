@@ -53,7 +53,7 @@ try {
   writeFileSync(pasted, called.map(([line]) => `${line}\n`).join(''));
   for (const [shell, options] of Object.entries(SHELLS)) {
     try { execFileSync('sh', ['-c', `command -v ${shell}`]); } catch {
-      console.log(`shells: there is no ${shell} here`);
+      console.log(`SKIPPED ${shell}: it was not found`);
       continue;
     }
     const { stdout } = spawnSync(shell, options, { cwd: folder, stdio: [openSync(pasted, 'r'), 'pipe', 'ignore'], encoding: 'utf8', env: { PATH: `${join(folder, 'bin')}:${process.env.PATH}`, HOME: folder, TERM: 'dumb' } });

@@ -21,15 +21,19 @@ concurrency:
 env:
   CARGO_TERM_COLOR: never
   # Pinned, so that a new Rust release cannot fail the build with new lints, larger lab modules or different
-  # instruction counts. The `learner` job tests the latest stable release.
+  # instruction counts. The `test` and `learner` jobs cover the latest stable release.
   PINNED_RUST: "1.95.0"
 
 jobs:
-  all:
-    name: Checks
+  checks:
+    name: Checks (${{ matrix.part }})
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [lint, test, exercises, labs, book, browser, folder, reality]
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:
@@ -40,12 +44,18 @@ jobs:
           rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
           rustup default "$PINNED_RUST"
       - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.part }}
+          cache-on-failure: true
       # Installs missing packages with sudo.
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
+        env:
+          # Checks build whole workspaces in the temporary folder, and /tmp may be a small RAM disk.
+          TMPDIR: ${{ runner.temp }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: ci-logs
+          name: ci-logs-${{ matrix.part }}
           path: target/ci/logs
 
   learner:
@@ -56,7 +66,7 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 40
+    timeout-minutes: 60
     defaults:
       run:
         # The same shell everywhere; on Windows it is the one that comes with git.
@@ -68,9 +78,14 @@ jobs:
           rustup toolchain install stable --profile minimal
           rustup default stable
       - uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
+      - name: Build and check the book
+        run: cargo book check
       - name: cargo learn
         run: |
           cargo test --locked -p learn
+          cargo test --locked -p workbook --test builds
           cargo learn list
       - name: Install dsr and check a step in a new folder
         run: |
@@ -98,17 +113,29 @@ jobs:
             cargo test --locked --manifest-path "$solution"
           done
 
-  oldest:
-    name: Minimum supported Rust version
+  test:
+    name: cargo test on ${{ matrix.rust }} Rust
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
+    strategy:
+      fail-fast: false
+      matrix:
+        rust: [minimum, stable]
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - run: |
-          msrv=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
-          rustup toolchain install "$msrv" --profile minimal
-          cargo "+$msrv" check --locked --all-targets
+      - name: Rust
+        env:
+          RUST: ${{ matrix.rust }}
+        run: |
+          if [ "$RUST" = minimum ]; then RUST=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml); fi
+          rustup toolchain install "$RUST" --profile minimal --component rustfmt
+          rustup default "$RUST"
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-on-failure: true
+      - run: cargo test --locked --no-fail-fast
+      - run: cargo check --locked --all-targets
 
   designs:
     name: List the designs
@@ -153,6 +180,8 @@ jobs:
           rustup default "$PINNED_RUST"
       # Testing all of the engine's mutants takes too long for one night, so each run takes one shard.
       - run: DSR_SHARD=$((GITHUB_RUN_NUMBER % 20))/20 .ci/nightly
+        env:
+          TMPDIR: ${{ runner.temp }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -33,7 +33,7 @@ jobs:
       - uses: actions/configure-pages@v6
         id: pages
       # The committed labs may lag behind the sources between releases.
-      - run: cargo xtask labs --out target/labs
+      - run: cargo xtask labs --out target/labs --reuse
       - run: cargo book build --dest site
         env:
           DSR_LABS_DIR: ${{ github.workspace }}/target/labs

@@ -153,7 +153,7 @@ async fn open(options: ServeOptions) -> Result<()> {
         println!("Listening on {external}{interface}. Anyone on that network can reach the room.");
     }
     if std::env::var_os("WSL_DISTRO_NAME").is_some() {
-        println!("By default, phones cannot reach WSL. Run `cargo room` in Windows itself, in a `dsr new` folder.");
+        println!("By default, phones cannot reach WSL. Run `cargo room` in Windows itself.");
     }
     println!("Ctrl-C stops the server. Run the same command again to resume where you left off.");
 

@@ -35,11 +35,13 @@ pub(crate) enum Task {
   cargo xtask verify 02 --accept-starters")]
     Verify(VerifyArgs),
     /// Compile the labs to WebAssembly
-    #[command(after_help = "Example:\n  cargo xtask labs --out target/labs\n  DSR_LABS_DIR=target/labs cargo book")]
+    #[command(
+        after_help = "Example:\n  cargo xtask labs --out target/labs --reuse\n  DSR_LABS_DIR=target/labs cargo book"
+    )]
     Labs(crate::labs::Args),
     /// Refresh the committed labs and cached results that are stale (needed for a release, never for a pull request)
     Regenerate {
-        /// Also refresh the rest, to pick up a new compiler or dependency versions
+        /// Also refresh the rest, to pick up a new compiler or release number
         #[arg(long)]
         all: bool,
     },

@@ -337,7 +337,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
     }
     match counts.each_ref().map(|count| count.load(Relaxed)) {
         _ if from == LOCALHOST => {
-            println!("  request flood              skipped: this system has only one loopback address")
+            println!("SKIPPED request flood: this system has only one loopback address")
         }
         [total, rejected] => println!(
             "  request flood              {total} requests in {:.0} s, {rejected} rejected; no phone was rejected",

@@ -1,7 +1,6 @@
 //! Builds the labs and the book from source, and tests them under Node and in browsers.
 
-use super::sandbox::Sandbox;
-use super::{expect, output_dir};
+use super::{Suite, expect, output_dir};
 use crate::repo;
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
@@ -13,6 +12,7 @@ const NOT_CHECKS: &[&str] = &[
     "browser",
     "colour-fallback",
     "figures",
+    "lab-times",
     "profile",
     "room-server",
     "serve",
@@ -28,11 +28,12 @@ const SLOWEST_CHECKS: &[&str] = &[
 /// These cover every design on every commit.
 const UNSAMPLED_CHECKS: &[&str] = &["designs", "pages", "rooms"];
 
-pub(super) fn build_labs(sh: &Shell) -> Result<()> {
+/// Collects modules that match the sources. CI compiles only the stale ones, and the nightly suite all of them.
+pub(super) fn build_labs(sh: &Shell, suite: Suite) -> Result<()> {
     let (xtask, labs) = (std::env::current_exe()?, output_dir(sh).join("labs"));
     sh.remove_path(&labs)?;
-    // The exercise runner takes minutes to compile, and `labs/verdicts` compares it with the current sources.
-    Ok(cmd!(sh, "{xtask} labs --out {labs} --reuse steps").run()?)
+    let reuse = (suite == Suite::Ci).then_some("--reuse");
+    Ok(cmd!(sh, "{xtask} labs --out {labs} {reuse...}").run()?)
 }
 
 /// Makes later commands use the modules from [`build_labs`] instead of the committed ones.
@@ -52,18 +53,14 @@ pub(super) fn check(sh: &Shell) -> Result<()> {
     Ok(cmd!(sh, "cargo book check").run()?)
 }
 
-pub(super) fn lab_parity(sh: &Shell) -> Result<()> {
-    use_built_labs(sh);
-    compare_native_and_wasm(sh)
-}
-
 pub(super) fn lab_parity_on_many_seeds(sh: &Shell) -> Result<()> {
     sh.set_var("DSR_SEEDS", sh.var("DSR_SEEDS").unwrap_or_else(|_| "1000".into()));
     lab_parity(sh)
 }
 
-fn compare_native_and_wasm(sh: &Shell) -> Result<()> {
-    let native = cmd!(sh, "cargo run --quiet --locked --package labs --example results").read()?;
+pub(super) fn lab_parity(sh: &Shell) -> Result<()> {
+    use_built_labs(sh);
+    let native = cmd!(sh, "cargo run --quiet --locked --example results").read()?;
     let wasm = cmd!(sh, "node .ci/labs-node.mjs").read()?;
     ensure!(!native.is_empty(), "the native run produced no results");
     for (native, wasm) in native
@@ -82,30 +79,6 @@ fn compare_native_and_wasm(sh: &Shell) -> Result<()> {
     ensure!(
         native == wasm,
         "the results differ; look for platform maths, hash order or a clock in simulated code"
-    );
-    Ok(())
-}
-
-/// If the committed labs and cached results claim to be current, checks that they match what the sources produce.
-pub(super) fn generated_files(sh: &Shell) -> Result<()> {
-    cmd!(sh, "cargo build --locked --package book").run()?;
-    let (current, report) = expect::capture(cmd!(sh, "cargo book check-generated"))?;
-    if !current {
-        println!("{report}\nSkipped: generated files may be out of date between releases.");
-        return Ok(());
-    }
-    compare_native_and_wasm(sh)?;
-    let sandbox = Sandbox::with_working_tree(sh)?;
-    sandbox.reuse_dependencies(sh)?;
-    cmd!(sandbox.sh, "cargo book compute").run()?;
-    let diff = cmd!(sandbox.sh, "git diff --text --unified=0").read()?;
-    // A removed line is only a result that no page uses any more.
-    let changed = diff
-        .lines()
-        .any(|line| line.starts_with('+') && !line.starts_with("+++"));
-    ensure!(
-        !changed,
-        "{diff}\nthe cached results differ from the models'; run `cargo xtask regenerate`"
     );
     Ok(())
 }
@@ -168,8 +141,6 @@ pub(super) fn browser_check(sh: &Shell, name: &str, designs: &[&str]) -> Result<
     if let (None, Some(firefox)) = (sh.var_os("FIREFOX"), repo::find_program(&["firefox-esr", "firefox"])) {
         sh.set_var("FIREFOX", firefox);
     }
-    // Report timings without enforcing them, so that a busy machine cannot fail the build.
-    sh.set_var("SLOW", "1");
     if designs.is_empty() {
         sh.set_var("EACH", "all");
     } else if !UNSAMPLED_CHECKS.contains(&name) {

@@ -3,9 +3,9 @@
 use super::sandbox::{Sandbox, commit_all};
 use super::server::Server;
 use super::{book, expect, output_dir};
-use crate::pack::EMBEDDED_ARCHIVE;
+use crate::pack::{EMBEDDED_ARCHIVE, lab_scripts};
 use crate::repo::RELEASES;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
 use xshell::{Shell, cmd};
 
@@ -32,7 +32,7 @@ pub(super) fn install_dsr(sh: &Shell) -> Result<()> {
 pub(super) fn pack(sh: &Shell) -> Result<()> {
     book::use_built_labs(sh);
     let (xtask, (_, archive)) = (std::env::current_exe()?, artifacts(sh));
-    Ok(cmd!(sh, "{xtask} pack {archive}").run()?)
+    Ok(cmd!(sh, "{xtask} pack --compact {archive}").run()?)
 }
 
 /// After an update, a folder from any release must equal a new folder, and still contain the learner's answer.
@@ -66,7 +66,6 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
     sh.change_dir(FOLDER_NAME);
     cmd!(sh, "{dsr} update --from {archive}").run()?;
     commit_all(sh)?;
-    sandbox.reuse_dependencies(repo)?;
     sandbox.set_designs_opt_level(0)?;
 
     for (command, prefix) in [
@@ -80,6 +79,11 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
             &server.get(sh, &format!("{prefix}designs/01-photo-store/"))?,
             "Photo store",
         )?;
+        let (_, lab) = lab_scripts::split(&server.get(sh, &format!("{prefix}assets/labs/01.js"))?)?;
+        ensure!(
+            lab == repo.read_binary_file(output_dir(repo).join("labs/01.wasm"))?,
+            "the folder's lab differs from the one that was packed"
+        );
     }
     expect::failure(cmd!(sh, "cargo test --locked --package photo-store"), "not committed")?;
     expect::failure(cmd!(sh, "cargo learn check 01/predict"), "not committed")?;

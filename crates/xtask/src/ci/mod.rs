@@ -1,12 +1,14 @@
 //! `cargo xtask ci` and `cargo xtask nightly`: run the steps listed in [`plan`] and summarise the results.
 //!
 //! Each step runs in a child process with its own log, so steps can overlap and a failure doesn't stop the others.
+//! A check that cannot run prints a line that starts with `SKIPPED`, and its step is then not reported as passed.
 
 mod book;
 mod exercises;
 mod expect;
 mod export;
 mod folder;
+mod generated;
 mod install;
 mod lint;
 mod plan;
@@ -111,7 +113,10 @@ impl Runner {
         println!("[{}] {} started", self.elapsed(), step.name);
         let started = Instant::now();
         let (status, details) = match self.spawn(step) {
-            Ok(()) => (Status::Passed(started.elapsed()), excerpt(&self.log_path(step), 2)),
+            Ok(()) => match skips(&self.log_path(step)) {
+                reasons if reasons.is_empty() => (Status::Passed(started.elapsed()), excerpt(&self.log_path(step), 2)),
+                reasons => (Status::Skipped(started.elapsed()), reasons),
+            },
             Err(error) => (
                 Status::Failed(started.elapsed()),
                 format!("{}    {error:#}\n", excerpt(&self.log_path(step), 200)),
@@ -123,10 +128,8 @@ impl Runner {
 
     /// The test harness's own results, if this step ran tests.
     fn test_report(&self, step: &Step) -> Option<String> {
-        let log = fs::read(self.log_path(step))
-            .ok()
-            .filter(|_| step.name.starts_with("test/"))?;
-        Some(testing::report(&String::from_utf8_lossy(&log))).filter(|report| !report.is_empty())
+        let log = step.name.starts_with("test/").then(|| read_log(&self.log_path(step)))?;
+        Some(testing::report(&log)).filter(|report| !report.is_empty())
     }
 
     fn spawn(&self, step: &Step) -> Result<()> {
@@ -154,6 +157,9 @@ impl Runner {
         println!("\nSummary after {}", self.elapsed());
         for (step, status) in steps.iter().zip(statuses) {
             println!("  {:<28}{status}", step.name);
+            if let Status::Skipped(_) = status {
+                print!("{}", skips(&self.log_path(step)));
+            }
         }
         let mut rerun = Vec::new();
         for (step, status) in steps.iter().zip(statuses) {
@@ -166,7 +172,7 @@ impl Runner {
                     excerpt(&log, 20)
                 );
             }
-            if !status.passed() {
+            if !status.is_ok() {
                 rerun.push(step.name.as_str());
             }
         }
@@ -182,10 +188,20 @@ impl Runner {
     }
 }
 
+fn read_log(log: &Path) -> String {
+    String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into()
+}
+
+/// The lines of a log that report a skipped check.
+fn skips(log: &Path) -> String {
+    let text = read_log(log);
+    let reasons = text.lines().filter(|line| line.starts_with("SKIPPED"));
+    reasons.map(|line| format!("    {line}\n")).collect()
+}
+
 /// The last `count` lines of a log, preceded by up to `count` earlier lines that report an error.
 fn excerpt(log: &Path, count: usize) -> String {
-    let bytes = fs::read(log).unwrap_or_default();
-    let text = String::from_utf8_lossy(&bytes);
+    let text = read_log(log);
     let lines: Vec<_> = text.trim_end().lines().collect();
     let (earlier, tail) = lines.split_at(lines.len().saturating_sub(count));
     let markers = ["✗", "error:", "error[", "panicked at", "FAILED"];
@@ -197,4 +213,28 @@ fn excerpt(log: &Path, count: usize) -> String {
         .chain(tail)
         .map(|line| format!("    {line:.400}\n"))
         .collect()
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_skip_is_neither_a_pass_nor_a_way_to_hide_a_failure() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = folder.path().to_owned();
+        // The runner starts `sh ci …`, which reads the script from the file `ci`.
+        let runner =
+            Runner { program: "sh".into(), suite: Suite::Ci, logs: root.clone(), root, started: Instant::now() };
+        let status_of = |script| {
+            fs::write(runner.root.join("ci"), script).unwrap();
+            runner.run(&Step::new("step", |_| Ok(())))
+        };
+        assert!(matches!(status_of("echo nothing was SKIPPED"), Status::Passed(_)));
+        assert!(matches!(
+            status_of("echo SKIPPED R1; echo R2 passed"),
+            Status::Skipped(_)
+        ));
+        assert!(matches!(status_of("echo SKIPPED R1; false"), Status::Failed(_)));
+    }
 }

@@ -1,13 +1,17 @@
 //! The steps of the CI and nightly suites, in the order they are started. `docs/testing.md` describes them.
 
 use super::scheduler::Step;
-use super::{book, exercises, export, folder, install, lint, platforms, step_runner, template, testing, traces};
+use super::{
+    book, exercises, export, folder, generated, install, lint, platforms, step_runner, template, testing, traces,
+};
 use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
 /// The designs that get the slow per-design checks on every commit: one about load and one about replication.
 const SAMPLE_DESIGNS: [&str; 2] = ["04", "08"];
+
+const BUILD_EXAMPLES: &str = "build --locked --example respond";
 
 /// The steps of `cargo xtask ci --quick`, which need only Rust and git.
 pub(super) const QUICK: &[&str] = &[
@@ -58,7 +62,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("lint/licences", lint::licences),
         Step::new("lint/clippy", lint::clippy),
         cargo("setup/book", "build --locked --package book"),
-        Step::new("labs/build", book::build_labs).after(&["setup/book"]),
+        Step::new("labs/build", |sh| book::build_labs(sh, Suite::Ci)).after(&["setup/book"]),
         cargo("test/build", "test --locked --no-run"),
         cargo("test/default", "test --locked --no-fail-fast").after(&["test/build"]),
         Step::new("book/build", book::build).after(&["labs/build"]),
@@ -68,15 +72,17 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("folder/pack", folder::pack).after(&["book/build"]),
         Step::new("folder/update", folder::update).after(&["setup/dsr", "folder/pack"]),
         Step::new("folder/use", folder::first_session).after(&["setup/dsr", "folder/pack"]),
-        Step::new("exercises/starters", exercises::starters_fail).after(&["test/build"]),
-        Step::new("exercises/released", |sh| released_answers::check(sh, &[])).after(&["test/build"]),
+        Step::new("exercises/starters", exercises::starters_fail),
+        Step::new("exercises/released", |sh| released_answers::check(sh, &[])),
         cargo(
             "test/slow",
             "test --locked --no-fail-fast --tests -- --ignored --skip nightly_",
         )
         .after(&["test/build"]),
         Step::new("lint/docs", lint::rustdoc),
-        Step::new("labs/verdicts", step_runner::parity).after(&["labs/build", "test/build"]),
+        Step::new("test/new-layout", testing::new_build_layout).after(&["test/build"]),
+        cargo("setup/examples", BUILD_EXAMPLES),
+        Step::new("labs/verdicts", step_runner::parity).after(&["labs/build", "setup/examples"]),
     ];
     steps.extend(SAMPLE_DESIGNS.map(verify_design));
     steps.extend(browser_steps(sh, &SAMPLE_DESIGNS)?);
@@ -88,7 +94,7 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
     let mutants_shard = sh.var("DSR_SHARD").unwrap_or_else(|_| "0/20".into());
     let mut steps = vec![
         Step::new("setup/npm", book::install_npm_packages),
-        Step::new("labs/build", book::build_labs),
+        Step::new("labs/build", |sh| book::build_labs(sh, Suite::Nightly)),
         Step::new("book/build", book::build).after(&["labs/build"]),
         Step::new("setup/dsr", folder::install_dsr),
         Step::new("folder/pack", folder::pack).after(&["book/build"]),
@@ -96,7 +102,9 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
         xtask("mutants", &format!("mutants --engine {mutants_shard}")),
         Step::new("shuffled", testing::shuffled),
         Step::new("seeds", book::lab_parity_on_many_seeds).after(&["labs/build"]),
-        Step::new("generated", book::generated_files),
+        cargo("setup/examples", BUILD_EXAMPLES),
+        Step::new("generated/labs", generated::modules).after(&["labs/build", "setup/examples"]),
+        Step::new("generated/results", generated::results),
         Step::new("template", template::check),
         Step::new("platforms", platforms::cross_check),
         Step::new("install/clone", install::fresh_clone),
@@ -195,6 +203,21 @@ mod tests {
                 assert!(earlier.insert(step.name));
             }
         }
+    }
+
+    #[test]
+    fn the_github_workflow_has_a_job_for_every_part() {
+        let workflow = shell().read_file(".github/workflows/ci.yml").unwrap();
+        let matrix = workflow
+            .lines()
+            .find_map(|line| line.trim().strip_prefix("part: "))
+            .unwrap();
+        let parts: Vec<String> = matrix.trim_matches(['[', ']']).split(", ").map(String::from).collect();
+        let steps = ci_steps(&shell()).unwrap();
+        assert_eq!(
+            crate::ci::scheduler::select(&steps, &parts, true).unwrap().len(),
+            steps.len()
+        );
     }
 
     #[test]

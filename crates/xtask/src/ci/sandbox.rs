@@ -2,10 +2,8 @@
 
 use crate::{members, repo};
 use anyhow::{Context, Result, ensure};
-use std::fs::File;
 use std::path::Path;
 use tempfile::TempDir;
-use walkdir::WalkDir;
 use xshell::{Shell, cmd};
 
 pub(super) struct Sandbox {
@@ -50,42 +48,6 @@ impl Sandbox {
 
     pub(super) fn path(&self) -> &Path {
         self.directory.path()
-    }
-
-    /// Copies compiled third-party crates from `source` into `./target`, to avoid a second cold build.
-    ///
-    /// Sharing the target directory would be unsound: cargo tells two copies of a workspace apart only by mtime.
-    pub(super) fn reuse_dependencies(&self, source: &Shell) -> Result<()> {
-        let members = members::list(&source.read_file("Cargo.toml")?.parse()?, "members")?;
-        let ours = members
-            .iter()
-            .map(|member| repo::package_name(source, member))
-            .collect::<Result<Vec<_>>>()?;
-        let from = repo::target_dir(source).join("debug");
-        let to = self.sh.create_dir("target/debug")?;
-        let build_lock = File::create(from.join(".cargo-lock"))?;
-        build_lock.lock()?;
-        for folder in [".fingerprint", "build", "deps"] {
-            let entries = WalkDir::new(from.join(folder)).into_iter().filter_entry(|entry| {
-                let name = entry.file_name().to_string_lossy();
-                let is_ours = name
-                    .rsplit_once('-')
-                    .is_some_and(|(package, _hash)| ours.iter().any(|own| own == package));
-                let is_executable = entry.file_type().is_file() && entry.path().extension().is_none();
-                entry.depth() != 1 || !(is_ours || is_executable)
-            });
-            for entry in entries {
-                let entry = entry?;
-                let copy = to.join(entry.path().strip_prefix(&from)?);
-                if entry.file_type().is_dir() {
-                    self.sh.create_dir(copy)?;
-                } else {
-                    self.sh.copy_file(entry.path(), &copy)?;
-                    File::open(copy)?.set_modified(entry.metadata()?.modified()?)?;
-                }
-            }
-        }
-        Ok(())
     }
 
     /// Trades simulation speed for compile time, for checks that simulate little.

@@ -61,12 +61,14 @@ impl Step {
 pub(super) enum Status {
     NotRun,
     Passed(Duration),
+    /// Nothing failed, but some or all of the step's checks could not run.
+    Skipped(Duration),
     Failed(Duration),
 }
 
 impl Status {
-    pub(super) fn passed(self) -> bool {
-        matches!(self, Self::Passed(_))
+    pub(super) fn is_ok(self) -> bool {
+        matches!(self, Self::Passed(_) | Self::Skipped(_))
     }
 }
 
@@ -75,6 +77,7 @@ impl fmt::Display for Status {
         match self {
             Self::NotRun => write!(f, "not run, because a prerequisite failed"),
             Self::Passed(time) => write!(f, "passed in {} s", time.as_secs()),
+            Self::Skipped(time) => write!(f, "SKIPPED some or all checks ({} s)", time.as_secs()),
             Self::Failed(time) => write!(f, "FAILED in {} s", time.as_secs()),
         }
     }
@@ -112,7 +115,7 @@ pub(super) fn run(steps: &[&Step], jobs: usize, execute: impl Fn(&Step) -> Statu
                 let ready = steps
                     .iter()
                     .zip(&statuses)
-                    .all(|(other, status)| !step.requires(other) || status.passed());
+                    .all(|(other, status)| !step.requires(other) || status.is_ok());
                 let conflicts = running
                     .iter()
                     .any(|&other| step.excludes(steps[other]) || steps[other].excludes(step));

@@ -5,10 +5,15 @@ use crate::repo;
 use anyhow::Result;
 use design_schema::scorecard::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
+use std::path::Path;
 use xshell::{Shell, cmd};
 
-/// Needs the module from `labs/build` and the `respond` example from `test/build`.
 pub(super) fn parity(sh: &Shell) -> Result<()> {
+    check_module(sh, &output_dir(sh).join("labs/steps.wasm"))
+}
+
+/// Needs the `respond` example from `setup/examples`.
+pub(super) fn check_module(sh: &Shell, module: &Path) -> Result<()> {
     // These already hold the native results of the slowest steps, and `verify` keeps them current.
     let mut recorded: BTreeMap<String, Comparisons> = BTreeMap::new();
     for design in repo::design_folders(sh, &[])? {
@@ -18,7 +23,6 @@ pub(super) fn parity(sh: &Shell) -> Result<()> {
     let comparisons = output_dir(sh).join("comparisons.json");
     sh.write_file(&comparisons, serde_json::to_string(&recorded)?)?;
 
-    let module = output_dir(sh).join("labs/steps.wasm");
     let native = repo::target_dir(sh).join("debug/examples/respond");
     Ok(cmd!(
         sh,

@@ -28,7 +28,6 @@ const REMAINING_WORK: [&str; 5] = [
 
 pub(super) fn check(source: &Shell) -> Result<()> {
     let sandbox = Sandbox::with_working_tree(source)?;
-    sandbox.reuse_dependencies(source)?;
     sandbox.set_designs_opt_level(1)?;
     let sh = &sandbox.sh;
 

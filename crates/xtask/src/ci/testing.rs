@@ -40,14 +40,30 @@ pub(super) fn shuffled(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
+/// Repeats the tests that build a workspace of their own, with the build directory layout of Cargo 1.100.
+pub(super) fn new_build_layout(sh: &Shell) -> Result<()> {
+    // Only the test binaries get the variables, or this workspace would be rebuilt too.
+    let runner =
+        "target.'cfg(all())'.runner = ['env', 'RUSTC_BOOTSTRAP=1', 'CARGO_UNSTABLE_BUILD_DIR_NEW_LAYOUT=true']";
+    cmd!(sh, "cargo test --locked --config {runner} --test builds").run()?;
+    Ok(cmd!(
+        sh,
+        "cargo test --locked --config {runner} --package book --lib simulator::"
+    )
+    .run()?)
+}
+
 /// Compares the models with etcd, HAProxy and Redis. `cargo reality` skips a server that isn't installed.
 pub(super) fn real_servers(sh: &Shell) -> Result<()> {
     for check in ["R1 --trials 12", "R2", "R3", "R4"] {
         for attempt in 1..=REALITY_ATTEMPTS {
             let status = Command::from(cmd!(sh, "cargo reality run").args(check.split(' '))).status()?;
             match status.code() {
-                // Exit code 3 means that the machine was too busy to measure anything.
-                Some(0 | 3) => break,
+                Some(0) => break,
+                Some(3) => {
+                    println!("SKIPPED {check}: the machine was too busy, or a server hung");
+                    break;
+                }
                 Some(1) => ensure!(
                     attempt < REALITY_ATTEMPTS,
                     "{check} disagreed with the model {attempt} times in a row"

@@ -1,0 +1,55 @@
+// @ts-check
+// node lab-times.mjs BOOK: benchmarks each lab's redraw and playback in Chromium, relative to an idle frame.
+// DESIGNS="01 08" selects designs.
+import assert from 'node:assert/strict';
+import { open, withBook, withBrowser } from './browser.mjs';
+import { anyway, name, state, widgetsOf } from './widgets.mjs';
+
+/** Runs in the page. The median time between animation frames, in ms. */
+async function frameTime() {
+  const times = [];
+  let last = await new Promise(requestAnimationFrame);
+  while (times.length < 90) {
+    const now = await new Promise(requestAnimationFrame);
+    times.push(now - last);
+    last = now;
+  }
+  return times.sort((a, b) => a - b)[times.length / 2];
+}
+
+/** Runs in the page. The p95 time from moving a slider to the first redraw, in ms. @param {Element} lab */
+async function redrawTime(lab) {
+  const CHANGES = 20;
+  // Every change needs a new value, or nothing is redrawn.
+  const sliders = [...lab.querySelectorAll('input')]
+    .filter(({ type, min, max, step }) => type === 'range' && (Number(max) - Number(min)) / Number(step) >= CHANGES);
+  const slider = sliders[1] ?? sliders[0];
+  const times = [];
+  for (let change = 0; change < CHANGES; change += 1) {
+    const redrawn = new Promise(resolve => lab.addEventListener('dsr:picture', resolve, { once: true }));
+    slider.valueAsNumber = Number(slider.min) + ((change * 7) % CHANGES + 1) * Number(slider.step);
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    times.push((await redrawn).detail.ms);
+    // The next change interrupts the run, as dragging a slider does.
+    await new Promise(resolve => setTimeout(resolve, 120));
+  }
+  return times.sort((a, b) => a - b)[CHANGES * 0.95 - 1];
+}
+
+await withBook(process.argv[2], (/** @type {string} */ base) => withBrowser(async (/** @type {unknown} */ browser) => {
+  for (const path of (await widgetsOf(assert, browser, base)).lab) {
+    /** @type {import('puppeteer-core').Page} */
+    const page = await open(browser, base);
+    await page.goto(base + path);
+    await anyway(page);
+    const idle = await page.evaluate(frameTime);
+    const redraw = await page.$eval('design-lab', redrawTime);
+    await state(page, 'complete');
+    await page.locator('.lab-watch > summary').click();
+    await page.locator('.player button::-p-text(Play)').click();
+    const playback = await page.evaluate(frameTime);
+    const format = (/** @type {number} */ ms) => `${ms.toFixed(0)} ms (${(ms / idle).toFixed(1)}× an idle frame)`;
+    console.log(`${name(path)}: p95 redraw ${format(redraw)}, playback frame ${format(playback)}`);
+    await page.close();
+  }
+}));

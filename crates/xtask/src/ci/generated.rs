@@ -1,0 +1,59 @@
+//! Checks that each generated file with a current fingerprint really matches the sources. CI takes that on trust.
+
+use super::output_dir;
+use super::sandbox::Sandbox;
+use crate::{labs, repo};
+use anyhow::{Result, ensure};
+use xshell::{Shell, cmd};
+
+const ADVICE: &str = "run `cargo xtask regenerate --all`";
+
+/// Compares the committed modules with those that `labs/build` has just compiled.
+///
+/// A module's bytes depend on the toolchain, so this compares results.
+pub(super) fn modules(sh: &Shell) -> Result<()> {
+    let (rebuilt, scratch) = (output_dir(sh).join("labs"), tempfile::tempdir()?);
+    let (committed, current) = (scratch.path(), labs::recorded_fingerprints(&rebuilt));
+    // The rebuilt modules stand in for stale ones.
+    labs::copy_fresh(&rebuilt, committed, &current)?;
+    let fresh = labs::copy_fresh(&sh.current_dir().join(labs::PREBUILT), committed, &current)?;
+    for name in current.keys().filter(|name| !fresh.contains(name)) {
+        println!("SKIPPED {name}.wasm: the committed module is stale");
+    }
+    let results = |folder: &std::path::Path| cmd!(sh, "node .ci/labs-node.mjs {folder}").read();
+    let (old, new) = (results(committed)?, results(&rebuilt)?);
+    ensure!(
+        old == new,
+        "{}\nthe committed labs give other results; {ADVICE}",
+        added_lines(&old, &new)
+    );
+    // The script leaves out the exercise runner, so both builds of it are compared with native verdicts.
+    super::step_runner::check_module(sh, &committed.join("steps.wasm"))?;
+    super::step_runner::check_module(sh, &rebuilt.join("steps.wasm"))
+}
+
+/// Compares the committed cache files with newly computed ones.
+pub(super) fn results(sh: &Shell) -> Result<()> {
+    let sandbox = Sandbox::with_working_tree(sh)?;
+    cmd!(sandbox.sh, "cargo book compute").run()?;
+    for file in repo::tracked_files(sh, &["crates/book/cache/*.tsv"])? {
+        let (old, new) = (sh.read_file(&file)?, sandbox.sh.read_file(&file)?);
+        // The first line is the fingerprint.
+        if old.lines().next() != new.lines().next() {
+            println!("SKIPPED {file}: it is stale");
+            continue;
+        }
+        // A removed line is only a result that no page uses any more.
+        let added = added_lines(&old, &new);
+        ensure!(
+            added.is_empty(),
+            "{added}\n{file} does not contain these results; {ADVICE}"
+        );
+    }
+    Ok(())
+}
+
+fn added_lines(old: &str, new: &str) -> String {
+    let added = new.lines().filter(|line| !old.lines().any(|other| other == *line));
+    Vec::from_iter(added).join("\n")
+}
