@@ -9,6 +9,7 @@ use crate::markdown::{self, anchor};
 use pulldown_cmark::{Event, HeadingLevel, Parser, Tag, TagEnd};
 use std::collections::{BTreeMap, HashSet};
 use std::ops::Range;
+use std::path::Path;
 
 /// The glossary's path within the source folder.
 pub(super) const SOURCE: &str = "glossary.md";
@@ -141,7 +142,7 @@ pub(super) fn marks(cx: &Cx<'_>, page: &Page, text: &str, taken: &[Range<usize>]
         return Vec::new();
     };
     let href = page.href(glossary);
-    let explains = |to: &String| to.split('#').next().is_some_and(|file| here.to_str() == Some(file));
+    let explains = |to: &String| to.split('#').next().is_some_and(|file| here == Path::new(file));
     let mut done: HashSet<usize> = (0..cx.glossary.entries.len())
         .filter(|i| cx.glossary.entries[*i].explained.iter().any(explains))
         .collect();
