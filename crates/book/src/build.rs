@@ -214,8 +214,7 @@ fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Result<usize> {
     }
     let exercises = exercises::Scripts::load(root, cache)?;
     exercises.write(folder)?;
-    // `cargo xtask regenerate` rebuilds the labs while it computes the results.
-    if let Some(notice) = notice.filter(|_| !matches!(cache, CacheMode::Update | CacheMode::Refresh)) {
+    if let Some(notice) = notice {
         eprintln!("{notice}");
     }
     let mut all = Findings::default();

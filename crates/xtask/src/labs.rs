@@ -90,17 +90,14 @@ pub(crate) fn regenerate(root: &Path, all: bool) -> Result<()> {
         let fresh = fresh_modules(&folder, &current_fingerprints(root)?);
         modules.retain(|name, _| !fresh.contains(name));
     }
-    thread::scope(|scope| {
-        let labs = scope.spawn(|| build(root, &modules, &folder));
-        let results = output(
-            cargo(root)
-                .args(["book", "compute"])
-                .args((!all).then_some("--stale-only"))
-                .env_remove("DSR_LABS_DIR")
-                .stdout(Stdio::inherit()),
-        );
-        join(labs).and(results)
-    })?;
+    build(root, &modules, &folder)?;
+    output(
+        cargo(root)
+            .args(["book", "compute"])
+            .args((!all).then_some("--stale-only"))
+            .env_remove("DSR_LABS_DIR")
+            .stdout(Stdio::inherit()),
+    )?;
     println!("{PREBUILT} and crates/book/cache are up to date.");
     Ok(())
 }
