@@ -1,15 +1,37 @@
-// A lab's first screen: situations by name, the two rules side by side with the result that decides, how it went in a sentence, one
-// picture, and the few knobs that matter. It belongs to an opened lab (widgets.js), which folds all else below it.
+// A lab's front panel: scenario buttons, each policy's headline result, a one-sentence outcome, the main figure and
+// the main parameters. widgets.js creates it when the lab unlocks, and puts everything else below it.
 (() => {
   const { dsr } = window;
-  const { make, print } = dsr;
+  const { make, print: formatNumber } = dsr;
 
-  /** @typedef {{key: string, label: string, value: number, unit: string, digits: number, place?: {what: string, side: number, note: string}}} Fact */
+  /**
+   * One measured result of a run.
+   * @typedef {object} Fact
+   * @property {string} key
+   * @property {string} label
+   * @property {number} value
+   * @property {string} unit
+   * @property {number} digits decimal places
+   * @property {{what: string, side: number, note: string}} [place] its row and column in the results table
+   */
+
   /** @typedef {{facts: Fact[], figures: {key: string}[]}} Picture */
-  /** @typedef {{sides: string[], says: string, how: string, idle: string[], answers: Fact[]}} Glance */
 
-  /** @param {number} value @param {number} digits */
-  const fixed = (value, digits) =>
+  /**
+   * The worker's summary of a run, for this panel.
+   * @typedef {object} Glance
+   * @property {string[]} sides each side's name
+   * @property {string} says the caption for the headline results
+   * @property {string} how the outcome in one sentence
+   * @property {string[]} idle the parameters that have no effect on this run
+   * @property {Fact[]} answers the results that the worksheet asks the reader to predict
+   */
+
+  /**
+   * @param {number} value
+   * @param {number} digits
+   */
+  const formatFixed = (value, digits) =>
     value === 0
       ? '0'
       : value.toLocaleString('en-GB', {
@@ -19,55 +41,63 @@
         });
 
   /**
-   * Two results in large print: as few digits as tell them apart, and never "100 %" for nearly all.
-   * @param {(Fact | undefined)[]} facts @returns {string[]}
+   * Formats both headline results. Rounds them unless that hides their difference, and avoids rounding up to 100%.
+   * @param {(Fact | undefined)[]} facts
+   * @returns {string[]}
    */
-  function large(facts) {
-    const few = (/** @type {Fact} */ f) => {
-      let digits = Math.min(f.digits, f.value >= 10 ? 0 : 1);
+  function formatHeadlines(facts) {
+    const rounded = (/** @type {Fact} */ fact) => {
+      let digits = Math.min(fact.digits, fact.value >= 10 ? 0 : 1);
       while (
-        f.unit === '%' &&
-        f.value < 100 &&
-        digits < f.digits &&
-        Number(f.value.toFixed(digits)) >= (digits ? 100 : 99.5)
+        fact.unit === '%' &&
+        fact.value < 100 &&
+        digits < fact.digits &&
+        Number(fact.value.toFixed(digits)) >= (digits ? 100 : 99.5)
       )
         digits += 1;
-      return fixed(f.value, digits);
+      return formatFixed(fact.value, digits);
     };
-    const exact = (/** @type {Fact} */ f) => fixed(f.value, f.digits);
+    const exact = (/** @type {Fact} */ fact) => formatFixed(fact.value, fact.digits);
     const [a, b] = facts;
-    const alike = a && b && few(a) === few(b) && exact(a) !== exact(b);
-    return facts.map(f => (f ? dsr.typed.quantity(alike ? exact(f) : few(f), f.unit) : '–'));
+    const needsPrecision = a && b && rounded(a) === rounded(b) && exact(a) !== exact(b);
+    return facts.map(fact =>
+      fact ? dsr.typed.quantity(needsPrecision ? exact(fact) : rounded(fact), fact.unit) : '–',
+    );
   }
 
-  class Front {
+  class FrontPanel {
     /** @param {any} lab */
     constructor(lab) {
       this.lab = lab;
       const { result, figure } = /** @type {Record<string, string>} */ (lab.box.dataset);
-      this.result = result;
-      this.figure = figure;
+      this.resultKey = result;
+      this.figureKey = figure;
       const knobs = /** @type {any[]} */ (lab.knobs);
-      const on = (/** @type {string} */ shelf) => knobs.filter(k => k.el.dataset.shelf === shelf);
-      const rules = on('rule');
+      const knobsIn = (/** @type {string} */ shelf) => knobs.filter(knob => knob.el.dataset.shelf === shelf);
+      const policyKnobs = knobsIn('rule');
       this.sides = [0, 1].map(i => {
-        const name = rules[i] ? null : make('span', { className: 'rule-name' });
+        const name = policyKnobs[i] ? null : make('span', { className: 'rule-name' });
         const value = make('b', { className: 'side-value' });
-        const says = make('span', { className: 'side-says' });
-        return { name, value, says, el: make('div', { className: 'side' }, name ?? rules[i].el, value, says) };
+        const caption = make('span', { className: 'side-says' });
+        return {
+          name,
+          value,
+          caption,
+          el: make('div', { className: 'side' }, name ?? policyKnobs[i].el, value, caption),
+        };
       });
-      this.how = make('p', { className: 'lab-how' });
-      this.own = make('dl', { className: 'lab-own', hidden: true });
+      this.outcome = make('p', { className: 'lab-how' });
+      this.predictions = make('dl', { className: 'lab-own', hidden: true });
       this.view = make('div', { className: 'lab-view' });
-      this.changed = make('p', { className: 'lab-changed', role: 'status' });
-      this.scenes = /** @type {HTMLButtonElement[]} */ ([...lab.box.querySelectorAll('[data-scene]')]);
-      for (const button of this.scenes) {
+      this.changeStatus = make('p', { className: 'lab-changed', role: 'status' });
+      this.scenarioButtons = /** @type {HTMLButtonElement[]} */ ([...lab.box.querySelectorAll('[data-scene]')]);
+      for (const button of this.scenarioButtons) {
         button.disabled = false;
-        button.onclick = () => this.choose(button);
+        button.onclick = () => this.applyScenario(button);
       }
-      lab.box.querySelector('.lab-scenes')?.after(this.changed);
-      const group = lab.box.querySelector('.lab-form');
-      group.replaceChildren(make('div', { className: 'knobs' }, ...on('front').map(k => k.el)));
+      lab.box.querySelector('.lab-scenes')?.after(this.changeStatus);
+      const form = lab.box.querySelector('.lab-form');
+      form.replaceChildren(make('div', { className: 'knobs' }, ...knobsIn('front').map(knob => knob.el)));
       this.el = make(
         'div',
         {},
@@ -77,105 +107,120 @@
           make(
             'div',
             { className: 'lab-result' },
-            make('div', { className: 'lab-sides' }, ...this.sides.map(s => s.el)),
-            this.how,
+            make('div', { className: 'lab-sides' }, ...this.sides.map(side => side.el)),
+            this.outcome,
             this.view,
           ),
-          group,
+          form,
         ),
-        this.own,
+        this.predictions,
       );
     }
 
-    /** Where a scene puts each knob that any scene speaks of; all others stay as the reader has them. @param {HTMLButtonElement} button */
-    places(button) {
-      const all = this.scenes.flatMap(b => [...new URLSearchParams(b.dataset.knobs).keys()]);
-      const own = new URLSearchParams(button.dataset.knobs);
-      const knobs = /** @type {any[]} */ (this.lab.knobs).filter(k => all.includes(k.name));
+    /**
+     * A scenario's value for each parameter that any scenario sets. The others keep the reader's values.
+     * @param {HTMLButtonElement} button
+     */
+    scenarioSettings(button) {
+      const controlledNames = this.scenarioButtons.flatMap(other => [
+        ...new URLSearchParams(other.dataset.knobs).keys(),
+      ]);
+      const overrides = new URLSearchParams(button.dataset.knobs);
+      const knobs = /** @type {any[]} */ (this.lab.knobs).filter(knob => controlledNames.includes(knob.name));
       return knobs.map(knob => ({
         knob,
-        value: knob.snap(own.has(knob.name) ? knob.of(own.get(knob.name)) : knob.default),
+        value: knob.snap(overrides.has(knob.name) ? knob.of(overrides.get(knob.name)) : knob.default),
       }));
     }
 
     /** @param {HTMLButtonElement} button */
-    choose(button) {
-      const moved = [];
-      for (const { knob, value } of this.places(button)) {
+    applyScenario(button) {
+      const changes = [];
+      for (const { knob, value } of this.scenarioSettings(button)) {
         if (knob.value === value) continue;
         const before = knob.text();
         knob.set(value);
-        moved.push(`${knob.label}: ${before} → ${knob.text()}`);
+        changes.push(`${knob.label}: ${before} → ${knob.text()}`);
       }
-      this.changed.textContent = moved.length ? moved.join('; ') : 'The parameters already match this scenario.';
-      if (moved.length) this.lab.changed();
+      this.changeStatus.textContent = changes.length
+        ? changes.join('; ')
+        : 'The parameters already match this scenario.';
+      if (changes.length) this.lab.changed();
     }
 
-    /** The knobs were turned, by a scene or by hand. */
+    /** Highlights the scenario that matches the parameters. The lab calls this before each run. */
     turned() {
-      for (const button of this.scenes) {
-        const here = this.places(button).every(({ knob, value }) => knob.value === value);
-        button.setAttribute('aria-pressed', String(here));
-        // On a phone the row goes on beyond the screen: the chosen one stands in it.
+      for (const button of this.scenarioButtons) {
+        const active = this.scenarioSettings(button).every(({ knob, value }) => knob.value === value);
+        button.setAttribute('aria-pressed', String(active));
+        // The row overflows on a phone, so scroll the active scenario into view.
         const row = button.parentElement;
-        if (here && row) row.scrollLeft = button.offsetLeft - row.offsetLeft - 14;
+        if (active && row) row.scrollLeft = button.offsetLeft - row.offsetLeft - 14;
       }
     }
 
-    /** @param {Picture} picture @param {Glance} glance @param {HTMLElement[]} figures @returns {HTMLElement[]} those that are left */
+    /**
+     * @param {Picture} picture
+     * @param {Glance} glance
+     * @param {HTMLElement[]} figures
+     * @returns {HTMLElement[]} the figures that this panel doesn't show
+     */
     draw(picture, glance, figures) {
-      const first = picture.facts.find(f => f.key === this.result) ?? picture.facts[0];
+      const headline = picture.facts.find(fact => fact.key === this.resultKey) ?? picture.facts[0];
       const row = [0, 1].map(side =>
-        picture.facts.find(f => f.place && f.place.what === first?.place?.what && f.place.side === side),
+        picture.facts.find(fact => fact.place && fact.place.what === headline?.place?.what && fact.place.side === side),
       );
-      large(row).forEach((text, i) => {
+      formatHeadlines(row).forEach((text, i) => {
         this.sides[i].value.textContent = text;
       });
-      this.sides.forEach(({ name, says }, i) => {
+      this.sides.forEach(({ name, caption }, i) => {
         if (name) name.textContent = glance.sides[i] ?? '';
-        says.textContent = glance.says;
+        caption.textContent = glance.says;
       });
-      this.how.textContent = glance.how;
-      const at = Math.max(
+      this.outcome.textContent = glance.how;
+      const mainIndex = Math.max(
         0,
-        picture.figures.findIndex(f => f.key === this.figure),
+        picture.figures.findIndex(figure => figure.key === this.figureKey),
       );
-      this.view.replaceChildren(...figures.slice(at, at + 1));
+      this.view.replaceChildren(...figures.slice(mainIndex, mainIndex + 1));
       for (const knob of this.lab.knobs) knob.el.hidden = glance.idle.includes(knob.name);
-      this.answer(glance.answers);
-      return figures.filter((_, i) => i !== at);
+      this.showPredictions(glance.answers);
+      return figures.filter((_, i) => i !== mainIndex);
     }
 
-    /** What the reader had committed to, beside what this run gives. @param {Fact[]} answers */
-    answer(answers) {
-      const sheet = dsr.frozen?.(this.lab.number);
-      const asked = (/** @type {Fact} */ f) =>
-        /** @type {HTMLElement | null} */ (document.querySelector(`[data-fact="${this.lab.number}.${f.key}"]`))
+    /**
+     * Shows the reader's committed predictions beside this run's results.
+     * @param {Fact[]} answers
+     */
+    showPredictions(answers) {
+      const worksheet = dsr.frozen?.(this.lab.number);
+      const questionFor = (/** @type {Fact} */ fact) =>
+        /** @type {HTMLElement | null} */ (document.querySelector(`[data-fact="${this.lab.number}.${fact.key}"]`))
           ?.dataset;
-      const rows = answers.flatMap(f => {
-        const question = asked(f);
-        const own = question && sheet?.answers[question.question ?? ''];
-        if (!own) return [];
-        const inside = f.value >= own[0] && f.value <= own[1];
+      const rows = answers.flatMap(fact => {
+        const question = questionFor(fact);
+        const prediction = question && worksheet?.answers[question.question ?? ''];
+        if (!prediction) return [];
+        const inRange = fact.value >= prediction[0] && fact.value <= prediction[1];
         return [
           make(
             'div',
             {},
-            make('dt', {}, f.label),
+            make('dt', {}, fact.label),
             make(
               'dd',
               {},
-              `you predicted ${dsr.typed.interval(own, question.unit)}; this run gives `,
-              make('b', {}, print(Number(f.value.toFixed(f.digits)))),
-              inside ? ' ✓' : '',
+              `you predicted ${dsr.typed.interval(prediction, question.unit)}; this run gives `,
+              make('b', {}, formatNumber(Number(fact.value.toFixed(fact.digits)))),
+              inRange ? ' ✓' : '',
             ),
           ),
         ];
       });
-      this.own.replaceChildren(...rows);
-      this.own.hidden = rows.length === 0;
+      this.predictions.replaceChildren(...rows);
+      this.predictions.hidden = rows.length === 0;
     }
   }
 
-  Object.assign(dsr, { front: (/** @type {any} */ lab) => new Front(lab) });
+  Object.assign(dsr, { front: (/** @type {any} */ lab) => new FrontPanel(lab) });
 })();

@@ -1,237 +1,275 @@
-// The knobs of a lab, upgraded in place from the plain form that docs/page-markup.md describes: a range beside a typed number, a check
-// box, buttons that show every choice, or, in the head of a rule, a list of the rules.
+// A lab's parameter controls. Each upgrades a plain form field (see docs/page-markup.md) to a slider with a text
+// input, a checkbox, a radio group or a policy drop-down.
 (() => {
   const { dsr } = window;
   const { make } = dsr;
-  const { read, bare, said, quantity } = dsr.typed;
+  const { read: parseNumber, bare: formatForInput, said: formatForProse, quantity } = dsr.typed;
 
-  const print = (/** @type {number} */ n) => n.toLocaleString('en-GB', { maximumFractionDigits: 6 });
-  const withUnit = (/** @type {number} */ n, /** @type {string} */ unit) => quantity(print(n), unit);
-  /** "from 0.5 to 1200 ms", where a number is asked for. @param {number} min @param {number} max @param {string} unit */
-  const range = (min, max, unit) => `from ${said(min)} to ${quantity(said(max), unit)}`;
+  const formatNumber = (/** @type {number} */ n) => n.toLocaleString('en-GB', { maximumFractionDigits: 6 });
+  const formatWithUnit = (/** @type {number} */ n, /** @type {string} */ unit) => quantity(formatNumber(n), unit);
+  /**
+   * Describes a range for validation messages: "from 0.5 to 1200 ms".
+   * @param {number} min
+   * @param {number} max
+   * @param {string} unit
+   */
+  const describeRange = (min, max, unit) => `from ${formatForProse(min)} to ${quantity(formatForProse(max), unit)}`;
 
   class Knob {
-    /** @param {HTMLElement} el @param {(knob: Knob) => void} turned hears every new value */
-    constructor(el, turned) {
-      const d = /** @type {Record<string, string>} */ (el.dataset);
+    /**
+     * @param {HTMLElement} el
+     * @param {(knob: Knob) => void} onChange
+     */
+    constructor(el, onChange) {
+      const data = /** @type {Record<string, string>} */ (el.dataset);
       this.el = el;
-      this.turned = turned;
-      this.name = d.knob;
-      this.unit = d.unit;
-      this.min = Number(d.min);
-      this.max = Number(d.max);
-      this.step = Number(d.step);
-      this.default = Number(d.default);
+      this.onChange = onChange;
+      this.name = data.knob;
+      this.unit = data.unit;
+      this.min = Number(data.min);
+      this.max = Number(data.max);
+      this.step = Number(data.step);
+      this.default = Number(data.default);
       this.value = this.default;
-      this.words = d.words
+      this.keywords = data.words
         .split('|')
         .filter(Boolean)
-        .map(w => /** @type {[number, string]} */ ([Number(w.slice(0, w.indexOf('='))), w.slice(w.indexOf('=') + 1)]));
-      this.digits = (d.step.split('.')[1] ?? '').length;
-      /** Follows the value; each kind of knob sets its own. */
-      this.show = () => {};
-      this.typed = /** @type {HTMLInputElement} */ (el.querySelector('input'));
+        .map(
+          entry =>
+            /** @type {[number, string]} */ ([
+              Number(entry.slice(0, entry.indexOf('='))),
+              entry.slice(entry.indexOf('=') + 1),
+            ]),
+        );
+      this.decimals = (data.step.split('.')[1] ?? '').length;
+      /** Updates the control to match the value. Each kind of control supplies its own. */
+      this.render = () => {};
+      this.input = /** @type {HTMLInputElement} */ (el.querySelector('input'));
       const [label, help] = [el.querySelector('label'), el.querySelector('.knob-help')].map(
         part => /** @type {HTMLElement} */ (part),
       );
       this.label = (label.textContent ?? '').trim();
-      // The range that the plain form spells out is drawn from here on.
+      // The control shows its own range, so the help text needn't repeat it.
       help.textContent = (help.textContent ?? '').replace(/\s*(Range|Options): [^;]*; default: [^;]*\.$/, '');
       this.help = help;
-      const every = Math.round((this.max - this.min) / this.step) + 1;
-      /** What a reader chooses from, where every value has a word. */
-      this.names =
-        d.names?.split('|') ??
-        (this.words.length === every ? this.words.map(([, word]) => word.replaceAll('-', ' ')) : null);
-      const { names } = this;
-      if (this.min === 0 && this.max === 1 && this.step === 1) this.#box(label);
-      else if (d.shelf === 'rule' && names) this.#list(label, names);
-      else if (names) this.#choices(label, names);
-      else this.#range();
+      const valueCount = Math.round((this.max - this.min) / this.step) + 1;
+      /** The option labels, or null unless every value has a name. */
+      this.optionNames =
+        data.names?.split('|') ??
+        (this.keywords.length === valueCount ? this.keywords.map(([, keyword]) => keyword.replaceAll('-', ' ')) : null);
+      const { optionNames } = this;
+      if (this.min === 0 && this.max === 1 && this.step === 1) this.#buildCheckbox(label);
+      else if (data.shelf === 'rule' && optionNames) this.#buildSelect(label, optionNames);
+      else if (optionNames) this.#buildRadioGroup(label, optionNames);
+      else this.#buildSlider();
       this.set(this.default);
     }
 
     /** @param {HTMLElement} label */
-    #box(label) {
-      const box = make('input', {
+    #buildCheckbox(label) {
+      const checkbox = make('input', {
         type: 'checkbox',
-        id: this.typed.id,
-        onchange: () => this.turn(box.checked ? 1 : 0),
+        id: this.input.id,
+        onchange: () => this.turn(checkbox.checked ? 1 : 0),
       });
-      box.setAttribute('aria-describedby', this.help.id);
-      this.typed.closest('.field')?.remove();
-      label.prepend(box);
+      checkbox.setAttribute('aria-describedby', this.help.id);
+      this.input.closest('.field')?.remove();
+      label.prepend(checkbox);
       this.el.classList.add('switch');
-      this.show = () => {
-        box.checked = this.value === 1;
+      this.render = () => {
+        checkbox.checked = this.value === 1;
       };
     }
 
-    // The name of the rule stands there in full, over as many lines as it takes; the list lies upon it.
-    /** @param {HTMLElement} label @param {string[]} names */
-    #list(label, names) {
-      const list = make(
+    /**
+     * A select can't wrap a long policy name, so a span shows the name and an invisible select covers it.
+     * @param {HTMLElement} label
+     * @param {string[]} optionNames
+     */
+    #buildSelect(label, optionNames) {
+      const select = make(
         'select',
-        { id: this.typed.id, onchange: () => this.turn(Number(list.value)) },
-        ...names.map((name, i) => make('option', { value: this.min + i * this.step }, name)),
+        { id: this.input.id, onchange: () => this.turn(Number(select.value)) },
+        ...optionNames.map((name, i) => make('option', { value: this.min + i * this.step }, name)),
       );
       const name = make('span', { className: 'rule-name', ariaHidden: 'true' });
       label.className = 'sr';
-      this.typed.closest('.field')?.replaceWith(name, list);
+      this.input.closest('.field')?.replaceWith(name, select);
       this.help.hidden = true;
-      this.show = () => {
-        list.value = String(this.value);
-        name.textContent = names[Math.round((this.value - this.min) / this.step)];
+      this.render = () => {
+        select.value = String(this.value);
+        name.textContent = optionNames[Math.round((this.value - this.min) / this.step)];
       };
     }
 
-    /** @param {HTMLElement} label @param {string[]} names */
-    #choices(label, names) {
-      const buttons = names.map((name, i) => {
+    /**
+     * @param {HTMLElement} label
+     * @param {string[]} optionNames
+     */
+    #buildRadioGroup(label, optionNames) {
+      const radios = optionNames.map((name, i) => {
         const value = this.min + i * this.step;
-        const button = make('input', { type: 'radio', name: this.typed.id, value, onchange: () => this.turn(value) });
-        return [button, make('label', { className: 'choice' }, button, make('span', {}, name))];
+        const radio = make('input', { type: 'radio', name: this.input.id, value, onchange: () => this.turn(value) });
+        return [radio, make('label', { className: 'choice' }, radio, make('span', {}, name))];
       });
-      const group = make('div', { className: 'choices', role: 'radiogroup' }, ...buttons.map(([, el]) => el));
+      const group = make('div', { className: 'choices', role: 'radiogroup' }, ...radios.map(([, el]) => el));
       group.setAttribute('aria-label', this.label);
       group.setAttribute('aria-describedby', this.help.id);
       label.replaceWith(make('span', { className: 'knob-name' }, this.label));
-      this.typed.closest('.field')?.replaceWith(group);
+      this.input.closest('.field')?.replaceWith(group);
       this.el.classList.add('named');
-      this.show = () =>
-        buttons.forEach(([button], i) => {
-          button.checked = i === Math.round((this.value - this.min) / this.step);
+      this.render = () =>
+        radios.forEach(([radio], i) => {
+          radio.checked = i === Math.round((this.value - this.min) / this.step);
         });
     }
 
-    #range() {
-      const { typed, help } = this;
+    #buildSlider() {
+      const { input, help } = this;
       const unit = this.el.querySelector('.unit');
       const longest = Math.max(
-        ...this.words.map(([, w]) => w.length),
-        bare(this.max).length,
-        bare(this.min + this.step).length,
+        ...this.keywords.map(([, keyword]) => keyword.length),
+        formatForInput(this.max).length,
+        formatForInput(this.min + this.step).length,
       );
-      typed.style.width = `calc(${Math.max(longest, 4)}ch + 1.6rem)`;
-      Object.assign(typed, {
+      input.style.width = `calc(${Math.max(longest, 4)}ch + 1.6rem)`;
+      Object.assign(input, {
         disabled: false,
         autocomplete: 'off',
-        onchange: () => this.#read(),
-        onkeydown: (/** @type {KeyboardEvent} */ e) => this.#key(e),
+        onchange: () => this.#commitInput(),
+        onkeydown: (/** @type {KeyboardEvent} */ event) => this.#onKeyDown(event),
       });
-      const slide = make('input', {
+      const slider = make('input', {
         type: 'range',
         min: this.min,
         max: this.max,
         step: this.step,
-        oninput: () => this.turn(Number(slide.value)),
+        oninput: () => this.turn(Number(slider.value)),
       });
-      slide.setAttribute('aria-label', this.label);
-      slide.setAttribute('aria-describedby', help.id);
-      this.wrong = make('p', { className: 'knob-wrong', id: typed.id + '-wrong', hidden: true });
-      typed.setAttribute('aria-describedby', `${this.wrong.id} ${help.id}`);
-      typed.closest('.field')?.after(slide, this.#ticks(), this.wrong);
-      this.show = () => {
-        slide.value = String(this.value);
-        slide.setAttribute('aria-valuetext', this.text());
-        typed.value = this.word() ?? bare(this.value);
-        typed.removeAttribute('aria-invalid');
-        this.wrong.hidden = true;
+      slider.setAttribute('aria-label', this.label);
+      slider.setAttribute('aria-describedby', help.id);
+      this.error = make('p', { className: 'knob-wrong', id: input.id + '-wrong', hidden: true });
+      input.setAttribute('aria-describedby', `${this.error.id} ${help.id}`);
+      input.closest('.field')?.after(slider, this.#buildTicks(), this.error);
+      this.render = () => {
+        slider.value = String(this.value);
+        slider.setAttribute('aria-valuetext', this.text());
+        input.value = this.keyword() ?? formatForInput(this.value);
+        input.removeAttribute('aria-invalid');
+        this.error.hidden = true;
         // Words such as "off" carry no unit.
-        unit?.toggleAttribute('hidden', this.word() !== undefined);
+        unit?.toggleAttribute('hidden', this.keyword() !== undefined);
       };
     }
 
-    word() {
-      return this.words.find(([v]) => v === this.value)?.[1];
+    keyword() {
+      return this.keywords.find(([value]) => value === this.value)?.[1];
     }
 
     text() {
       return (
-        this.names?.[Math.round((this.value - this.min) / this.step)] ?? this.word() ?? withUnit(this.value, this.unit)
+        this.optionNames?.[Math.round((this.value - this.min) / this.step)] ??
+        this.keyword() ??
+        formatWithUnit(this.value, this.unit)
       );
     }
 
-    /** Reads a value as an address has it: a word, or a plain number as this page writes it (1.125 is no 1125 there). @param {string} text */
+    /**
+     * Parses a URL parameter. URLs always use a decimal point, so 1.125 isn't ambiguous here.
+     * @param {string} text
+     */
     of(text) {
       return (
-        this.words.find(([, w]) => w === text)?.[0] ??
-        (/^-?\d+(\.\d+)?$/.test(text) ? Number(text) : read(text, this.unit).value)
+        this.keywords.find(([, keyword]) => keyword === text)?.[0] ??
+        (/^-?\d+(\.\d+)?$/.test(text) ? Number(text) : parseNumber(text, this.unit).value)
       );
     }
 
-    /** @param {number} value */
+    /**
+     * Clamps a value to the range and rounds it to the nearest step.
+     * @param {number} value
+     */
     snap(value) {
       const steps = Math.round((Math.min(this.max, Math.max(this.min, value)) - this.min) / this.step);
-      return Math.min(this.max, Number((this.min + steps * this.step).toFixed(this.digits)));
+      return Math.min(this.max, Number((this.min + steps * this.step).toFixed(this.decimals)));
     }
 
-    /** @param {number} value */
+    /**
+     * Sets the value without calling `onChange`.
+     * @param {number} value
+     */
     set(value) {
       this.value = this.snap(value);
       this.el.dataset.value = String(this.value);
-      this.show();
+      this.render();
     }
 
-    /** @param {number} value */
+    /**
+     * Sets the value as user input does, calling `onChange` if it changed.
+     * @param {number} value
+     */
     turn(value) {
       const before = this.value;
       this.set(value);
-      if (this.value !== before) this.turned(this);
+      if (this.value !== before) this.onChange(this);
     }
 
-    #read() {
-      const text = this.typed.value.trim();
-      const word = this.words.find(([, w]) => w.toLowerCase() === text.toLowerCase());
-      const { value, why } = word ? { value: word[0], why: undefined } : read(text, this.unit, this.max);
+    #commitInput() {
+      const text = this.input.value.trim();
+      const match = this.keywords.find(([, keyword]) => keyword.toLowerCase() === text.toLowerCase());
+      const { value, why: parseError } = match
+        ? { value: match[0], why: undefined }
+        : parseNumber(text, this.unit, this.max);
       const nearest = this.snap(value);
       if (value >= this.min && value <= this.max && Math.abs(nearest - value) <= this.step * 1e-6) {
         this.turn(value);
         return;
       }
-      this.typed.setAttribute('aria-invalid', 'true');
-      this.wrong.hidden = false;
+      this.input.setAttribute('aria-invalid', 'true');
+      this.error.hidden = false;
       if (value >= this.min && value <= this.max) {
-        this.wrong.textContent = `This parameter changes in steps of ${withUnit(this.step, this.unit)}. The nearest valid value is ${withUnit(nearest, this.unit)}.`;
+        this.error.textContent = `This parameter changes in steps of ${formatWithUnit(this.step, this.unit)}. The nearest valid value is ${formatWithUnit(nearest, this.unit)}.`;
         return;
       }
-      const words = this.words.map(([, w]) => `“${w}”`).join(' or ');
-      this.wrong.textContent = `${why ? why + ' ' : ''}The value must be ${words ? words + ' or ' : ''}a number ${range(this.min, this.max, this.unit)}.`;
+      const keywords = this.keywords.map(([, keyword]) => `“${keyword}”`).join(' or ');
+      this.error.textContent = `${parseError ? parseError + ' ' : ''}The value must be ${keywords ? keywords + ' or ' : ''}a number ${describeRange(this.min, this.max, this.unit)}.`;
     }
 
-    // Up and down step as in a spin box; Enter is "change".
-    /** @param {KeyboardEvent} e */
-    #key(e) {
-      const by = /** @type {Record<string, number>} */ ({ ArrowUp: 1, ArrowDown: -1, PageUp: 10, PageDown: -10 })[
-        e.key
+    /**
+     * Gives the text input the keys of a spin button.
+     * @param {KeyboardEvent} event
+     */
+    #onKeyDown(event) {
+      const steps = /** @type {Record<string, number>} */ ({ ArrowUp: 1, ArrowDown: -1, PageUp: 10, PageDown: -10 })[
+        event.key
       ];
-      if (!by) return;
-      e.preventDefault();
-      this.turn(this.value + by * this.step);
+      if (!steps) return;
+      event.preventDefault();
+      this.turn(this.value + steps * this.step);
     }
 
-    // End points, the default, and a round number half way, where they do not crowd.
-    #ticks() {
-      const at = (/** @type {number} */ v) => (v - this.min) / (this.max - this.min);
+    /** Labels the minimum, maximum, default and a round midpoint, skipping any that would overlap. */
+    #buildTicks() {
+      const position = (/** @type {number} */ value) => (value - this.min) / (this.max - this.min);
       /** @type {number[]} */
-      const chosen = [];
-      const half = Number(((this.min + this.max) / 2).toPrecision(1));
-      for (const v of [this.min, this.max, this.default, this.snap(half)]) {
-        if (chosen.every(c => Math.abs(at(c) - at(v)) > 0.24)) chosen.push(v);
+      const values = [];
+      const midpoint = Number(((this.min + this.max) / 2).toPrecision(1));
+      for (const value of [this.min, this.max, this.default, this.snap(midpoint)]) {
+        if (values.every(other => Math.abs(position(other) - position(value)) > 0.24)) values.push(value);
       }
-      const words = new Map(this.words);
-      const ticks = chosen.map(v => {
+      const keywords = new Map(this.keywords);
+      const ticks = values.map(value => {
         const tick = make(
           'span',
-          { className: at(v) === 0 ? 'first' : at(v) === 1 ? 'last' : '' },
-          words.get(v) ?? print(v),
+          { className: position(value) === 0 ? 'first' : position(value) === 1 ? 'last' : '' },
+          keywords.get(value) ?? formatNumber(value),
         );
-        tick.style.setProperty('--at', at(v));
+        tick.style.setProperty('--at', position(value));
         return tick;
       });
       return make('div', { className: 'ticks', ariaHidden: 'true' }, ...ticks);
     }
   }
 
-  Object.assign(dsr, { print, range, Knob });
+  Object.assign(dsr, { print: formatNumber, range: describeRange, Knob });
 })();

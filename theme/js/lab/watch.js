@@ -1,12 +1,12 @@
-// A lab's run as one can watch it, in the page and on the wall, and the moment at hand in the lab's figures over time: pointing at either marks
-// the other.
+// A lab's "Watch it happen" panel and its projector view. The playback time appears as a cursor on the lab's time
+// series, and clicking one of them seeks to that time.
 (() => {
   const { dsr } = window;
   const { make, button } = dsr;
-  /** Milliseconds for which a hand must rest before a run is played anew. */
-  const REST = 500;
+  /** Debounces parameter changes, so that dragging a slider doesn't start a run for every value. */
+  const RELOAD_DELAY_MS = 500;
 
-  const KEYS = [
+  const KEY_HELP = [
     ['→ or Page Down', 'reveal the outcome, then next scenario'],
     ['← or Page Up', 'previous scenario'],
     ['S or .', 'play or pause'],
@@ -15,206 +15,218 @@
     ['Esc', 'close'],
   ];
 
-  /** @typedef {{g: SVGGElement, seconds: number[], pixels: number[], shade: number[]}} Axis */
+  /**
+   * @typedef {object} TimeAxis
+   * @property {SVGGElement} group holds the cursor
+   * @property {number[]} seconds the start and end of the axis
+   * @property {number[]} pixels the plot's left, right, top and bottom
+   * @property {number[]} faultWindow the start and end of the shaded fault, or empty
+   */
 
-  class Watch {
+  class WatchPanel {
     /** @param {any} lab */
     constructor(lab) {
       this.lab = lab;
-      this.inner = make('div');
-      this.large = make(
+      this.content = make('div');
+      this.presentButton = make(
         'button',
-        { type: 'button', className: 'btn quiet player-large', onclick: () => this.#wall() },
+        { type: 'button', className: 'btn quiet player-large', onclick: () => this.#openProjector() },
         'Present',
       );
       this.el = make(
         'details',
-        { className: 'lab-watch', ontoggle: () => this.#opened() },
+        { className: 'lab-watch', ontoggle: () => this.#onToggle() },
         make('summary', {}, 'Watch it happen'),
-        this.inner,
+        this.content,
       );
       this.el.dataset.play = lab.number;
-      lab.addEventListener('click', (/** @type {MouseEvent} */ e) => this.#pointed(e));
-      lab.addEventListener('dsr:picture', () => this.#drawn());
+      lab.addEventListener('click', (/** @type {MouseEvent} */ event) => this.#seekToClick(event));
+      lab.addEventListener('dsr:picture', () => this.#onResults());
     }
 
-    // The plotted run has gone on: more of it can be watched.
-    async #drawn() {
-      this.#mark();
-      if (this.el.open && this.player) this.player.grow((await this.#length()).end);
+    /** New results replace the figures, cursors included, and may extend the playable range. */
+    async #onResults() {
+      this.#showCurrentTime();
+      if (this.el.open && this.player) this.player.extendTo((await this.#fetchLength()).end);
     }
 
-    // How far the run has come that the lab plots.
-    #length() {
-      return ask(this.lab.engine, { op: 'length', run: this.lab.shown });
+    /** How far the lab's plotted run has progressed. */
+    #fetchLength() {
+      return query(this.lab.engine, { op: 'length', run: this.lab.shown });
     }
 
-    #opened() {
+    #onToggle() {
       if (!this.el.open) return this.player?.pause();
-      if (!this.player) void this.#begin();
+      if (!this.player) void this.#loadPlayer();
     }
 
-    /** The knobs were turned: the same moment of another run. */
+    /** Reloads the player after a parameter change. Keeps the playback time, except in the projector view. */
     turned() {
-      clearTimeout(this.resting);
+      clearTimeout(this.reloadTimer);
       if (!this.player) return;
       this.player.pause();
-      const at = this.player.now;
-      this.resting = setTimeout(() => this.#begin(this.stage ? undefined : at), REST);
+      const time = this.player.now;
+      this.reloadTimer = setTimeout(() => this.#loadPlayer(this.updateProjector ? undefined : time), RELOAD_DELAY_MS);
     }
 
-    // The situations on the wall, one after the other; each plays by itself.
-    #wall() {
+    /** Presents the scenarios in order, playing each automatically. */
+    #openProjector() {
       const { lab } = this;
       /** @type {HTMLButtonElement[]} */
-      const scenes = lab.front.scenes;
+      const scenarios = lab.front.scenarioButtons;
       const title = make('p', { className: 'wall-number' });
-      const how = make('p', { className: 'wall-how' });
-      const place = make('div', { className: 'wall-run' });
-      const here = () => scenes.findIndex(b => b.getAttribute('aria-pressed') === 'true');
-      // The room says first what it expects: the outcome stands there when it is asked for.
-      let outcome = false;
-      const go = (/** @type {number} */ by) => {
-        const to = here() + by;
-        const reveals = by > 0 && !outcome;
-        if (!reveals && (to < 0 || to >= scenes.length)) return;
-        outcome = reveals;
-        if (!reveals) scenes[to].click();
-        this.stage?.();
+      const outcome = make('p', { className: 'wall-how' });
+      const playerSlot = make('div', { className: 'wall-run' });
+      const activeIndex = () => scenarios.findIndex(scenario => scenario.getAttribute('aria-pressed') === 'true');
+      // The outcome starts hidden so that the audience can predict it.
+      let revealed = false;
+      const navigate = (/** @type {number} */ step) => {
+        const target = activeIndex() + step;
+        const reveals = step > 0 && !revealed;
+        if (!reveals && (target < 0 || target >= scenarios.length)) return;
+        revealed = reveals;
+        if (!reveals) scenarios[target].click();
+        this.updateProjector?.();
       };
-      const next = button('Next', () => go(1));
-      const stage = make(
+      const next = button('Next', () => navigate(1));
+      const view = make(
         'div',
         { className: 'wall-stage' },
         make('div', { className: 'wall-head' }, title),
-        place,
-        how,
+        playerSlot,
+        outcome,
         make(
           'p',
           { className: 'wall-tools' },
-          button('Previous', () => go(-1)),
+          button('Previous', () => navigate(-1)),
           next,
           button('Close', () => dialog.close()),
         ),
-        dsr.keyLine(KEYS),
+        dsr.keyLine(KEY_HELP),
       );
       const toggle = () => this.player?.toggle();
-      const turn = (/** @type {number} */ by) => () => this.player?.turn(by);
+      const changeSpeed = (/** @type {number} */ step) => () => this.player?.changeSpeed(step);
       const keys = {
-        ArrowRight: () => go(1),
-        PageDown: () => go(1),
-        ArrowLeft: () => go(-1),
-        PageUp: () => go(-1),
+        ArrowRight: () => navigate(1),
+        PageDown: () => navigate(1),
+        ArrowLeft: () => navigate(-1),
+        PageUp: () => navigate(-1),
         s: toggle,
         '.': toggle,
-        '+': turn(1),
-        '=': turn(1),
-        '-': turn(-1),
+        '+': changeSpeed(1),
+        '=': changeSpeed(1),
+        '-': changeSpeed(-1),
       };
-      const dialog = dsr.wall(stage, { 'aria-label': 'Projector view of the simulation' }, keys, () => {
-        this.stage = undefined;
+      const dialog = dsr.wall(view, { 'aria-label': 'Projector view of the simulation' }, keys, () => {
+        this.updateProjector = undefined;
         this.player?.pause();
-        this.el.append(this.inner);
+        this.el.append(this.content);
         dialog.remove();
       });
-      this.stage = () => {
-        title.textContent = scenes[here()]?.textContent ?? 'Custom settings';
-        how.textContent = outcome ? lab.front.how.textContent : 'What do you think will happen?';
-        this.player?.stages.forEach((/** @type {any} */ s, /** @type {number} */ i) => {
-          const { value, says } = lab.front.sides[i];
-          s.result.textContent = outcome ? `: ${value.textContent} ${says.textContent}` : '';
+      /** Defined only while the projector view is open. */
+      this.updateProjector = () => {
+        title.textContent = scenarios[activeIndex()]?.textContent ?? 'Custom settings';
+        outcome.textContent = revealed ? lab.front.outcome.textContent : 'What do you think will happen?';
+        this.player?.stages.forEach((/** @type {any} */ stage, /** @type {number} */ i) => {
+          const { value, caption } = lab.front.sides[i];
+          stage.result.textContent = revealed ? `: ${value.textContent} ${caption.textContent}` : '';
         });
       };
       dialog.show(next);
-      place.append(this.inner);
-      this.stage();
+      playerSlot.append(this.content);
+      this.updateProjector();
       this.player?.draw();
       this.player?.toggle();
     }
 
-    /** Figures of this lab over time. @returns {Axis[]} */
-    #axes() {
+    /** @returns {TimeAxis[]} */
+    #timeAxes() {
       const numbers = (/** @type {string | undefined} */ text) => (text ?? '').split(' ').filter(Boolean).map(Number);
-      return [...this.lab.querySelectorAll('.f-moments')].map(g => ({
-        g,
-        seconds: numbers(g.dataset.seconds),
-        pixels: numbers(g.dataset.pixels),
-        shade: numbers(g.dataset.shade),
+      return [...this.lab.querySelectorAll('.f-moments')].map(group => ({
+        group,
+        seconds: numbers(group.dataset.seconds),
+        pixels: numbers(group.dataset.pixels),
+        faultWindow: numbers(group.dataset.shade),
       }));
     }
 
-    /** @param {number} [at] */
-    async #begin(at) {
+    /** @param {number} [startTime] */
+    async #loadPlayer(startTime) {
       const { lab } = this;
-      const turn = (this.turn = (this.turn ?? 0) + 1);
-      const shade = this.#axes().find(axis => axis.shade.length)?.shade;
+      const loadId = (this.loadId = (this.loadId ?? 0) + 1);
+      const faultWindow = this.#timeAxes().find(axis => axis.faultWindow.length)?.faultWindow;
       const { diagram, policies = {} } = JSON.parse(lab.box.dataset.animation ?? '{}');
       const sides = sidesOf(lab, policies);
       const player = dsr.player(
-        source(lab, () => this.#length()),
+        liveSource(lab, () => this.#fetchLength()),
         sides.map(side => side.name),
-        () => this.#mark(),
+        () => this.#showCurrentTime(),
         diagram,
       );
       sides.forEach(({ explanation }, i) => explanation && player.stages[i].explain(explanation));
       try {
-        await player.begin(shade, at);
+        await player.begin(faultWindow, startTime);
       } catch (error) {
-        this.inner.replaceChildren(make('p', {}, `Could not play this run: ${/** @type {Error} */ (error).message}.`));
+        this.content.replaceChildren(
+          make('p', {}, `Could not play this run: ${/** @type {Error} */ (error).message}.`),
+        );
         return;
       }
-      if (turn !== this.turn) return void player.source.close();
+      if (loadId !== this.loadId) return void player.source.close();
       this.player?.source.close();
       this.player = player;
-      // A button that is moved loses the focus, which has just come back to it if the wall was closed meanwhile.
-      const focused = document.activeElement === this.large;
-      player.bar.append(this.large);
-      this.inner.replaceChildren(player.el);
-      if (focused) this.large.focus({ preventScroll: true });
-      // Only now it has a size.
+      // Moving the button drops its focus, which it has if the projector view closed during loading.
+      const focused = document.activeElement === this.presentButton;
+      player.speedBar.append(this.presentButton);
+      this.content.replaceChildren(player.el);
+      if (focused) this.presentButton.focus({ preventScroll: true });
+      // The canvas has no size until it is in the document.
       player.draw();
-      if (this.stage) player.toggle();
+      if (this.updateProjector) player.toggle();
     }
 
-    // The moment as a line in each figure over time.
-    #mark() {
-      this.stage?.();
+    /** Refreshes the projector view's text and moves the cursor on each time series. */
+    #showCurrentTime() {
+      this.updateProjector?.();
       const now = this.player?.now;
       for (const {
-        g,
+        group,
         seconds: [from, to],
         pixels: [left, right, top, bottom],
-      } of this.#axes()) {
-        const line = g.firstChild ?? g.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'line'));
+      } of this.#timeAxes()) {
+        const line =
+          group.firstChild ?? group.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'line'));
         if (now === undefined || now < from || now > to) {
           line.remove();
           continue;
         }
         const x = left + ((right - left) * (now - from)) / (to - from);
-        const ends = /** @type {Record<string, number>} */ ({ x1: x, x2: x, y1: top, y2: bottom });
-        for (const [name, value] of Object.entries(ends))
+        const coordinates = /** @type {Record<string, number>} */ ({ x1: x, x2: x, y1: top, y2: bottom });
+        for (const [name, value] of Object.entries(coordinates))
           /** @type {Element} */ (line).setAttribute(name, String(value));
       }
     }
 
-    /** @param {MouseEvent} e */
-    #pointed(e) {
-      const svg = /** @type {Element} */ (e.target).closest?.('svg');
-      const axis = svg && this.player && this.#axes().find(a => svg.contains(a.g));
+    /** @param {MouseEvent} event */
+    #seekToClick(event) {
+      const svg = /** @type {Element} */ (event.target).closest?.('svg');
+      const axis = svg && this.player && this.#timeAxes().find(candidate => svg.contains(candidate.group));
       if (!axis) return;
       const {
         seconds: [from, to],
         pixels: [left, right],
       } = axis;
-      const box = svg.getBoundingClientRect();
-      const x = ((e.clientX - box.left) * /** @type {any} */ (svg).viewBox.baseVal.width) / box.width;
-      this.player.jump(from + (to - from) * Math.min(1, Math.max(0, (x - left) / (right - left))));
+      const bounds = svg.getBoundingClientRect();
+      const x = ((event.clientX - bounds.left) * /** @type {any} */ (svg).viewBox.baseVal.width) / bounds.width;
+      this.player.seek(from + (to - from) * Math.min(1, Math.max(0, (x - left) / (right - left))));
     }
   }
 
   /**
    * Each side's name, and its policy's explanation if there is one.
-   * @param {any} lab @param {Record<string, string>} policies @returns {{name: string, explanation?: string}[]}
+   * @param {any} lab
+   * @param {Record<string, string>} policies
+   * @returns {{name: string, explanation?: string}[]}
    */
   function sidesOf(lab, policies) {
     const selectors = lab.knobs.filter((/** @type {any} */ knob) => knob.el.dataset.shelf === 'rule');
@@ -227,39 +239,44 @@
     });
   }
 
-  /** @param {any} engine @param {object} request */
-  async function ask(engine, request) {
-    const answer = await engine.ask(request);
-    if (answer.error) throw new Error(answer.error);
-    return answer;
+  /**
+   * @param {any} engine
+   * @param {object} request
+   */
+  async function query(engine, request) {
+    const response = await engine.ask(request);
+    if (response.error) throw new Error(response.error);
+    return response;
   }
 
   /**
-   * The run that the lab's knobs stand for, once more: it goes on as one watches, beside whatever the lab computes.
-   * @param {any} lab @param {() => Promise<any>} length
+   * Reruns the lab's simulation on demand, in a second worker so that playback and plotting don't block each other.
+   * @param {any} lab
+   * @param {() => Promise<any>} fetchLength
    */
-  function source({ number, knobs: all, seed: { value: seed } }, length) {
+  function liveSource({ number, knobs: controls, seed: { value: seed } }, fetchLength) {
     const engine = dsr.engine(number, ' watched');
-    const knobs = Object.fromEntries(all.map((/** @type {any} */ k) => [k.name, k.value]));
-    let run = 0;
-    let at = Infinity;
+    const knobs = Object.fromEntries(controls.map((/** @type {any} */ knob) => [knob.name, knob.value]));
+    let runId = 0;
+    let simulatedUntil = Infinity;
     return {
-      length,
-      async stretch(/** @type {number} */ from, /** @type {number} */ until) {
+      fetchLength,
+      async fetchSegments(/** @type {number} */ from, /** @type {number} */ until) {
         await engine.load();
-        if (from < at) {
-          // A run never goes back.
-          if (run) await ask(engine, { op: 'drop', run });
-          ({ run } = await ask(engine, { op: 'start', lab: number, knobs, seed: Number(seed) }));
+        if (from < simulatedUntil) {
+          // A simulation can't rewind, so seeking backwards restarts it.
+          if (runId) await query(engine, { op: 'drop', run: runId });
+          ({ run: runId } = await query(engine, { op: 'start', lab: number, knobs, seed: Number(seed) }));
         }
-        const { sides } = await ask(engine, { op: 'stretch', run, from, until });
-        // The run counts in whole nanoseconds, so it may end a trifle before what was asked for. The next stretch begins there, and is none before it.
-        at = sides[0].until;
+        const { sides } = await query(engine, { op: 'stretch', run: runId, from, until });
+        // Simulated time is in whole nanoseconds, so a segment may end just before `until`. Record the actual end,
+        // or the next request would look like a backward seek.
+        simulatedUntil = sides[0].until;
         return sides;
       },
-      close: () => run && engine.ask({ op: 'drop', run }),
+      close: () => runId && engine.ask({ op: 'drop', run: runId }),
     };
   }
 
-  Object.assign(dsr, { watch: (/** @type {any} */ lab) => new Watch(lab) });
+  Object.assign(dsr, { watch: (/** @type {any} */ lab) => new WatchPanel(lab) });
 })();

@@ -1,21 +1,38 @@
-// Plays a run: both sides at one moment, slower or faster, step by step, from any moment on. stage.js draws a side.
+// Plays both sides of a run in sync, with controls to pause, step, seek and change speed. stage.js draws each side.
 (() => {
   const { dsr } = window;
   const { make, button } = dsr;
 
-  /** @typedef {{from: number, until: number, over: boolean, places: any[], full: any[], changes: [number, number, any][], ways: any[], each: number}} Stretch */
-  /** @typedef {{length(): Promise<{end: number, trouble?: number | null}>, stretch(from: number, until: number): Promise<Stretch[]>}} Source */
+  /**
+   * An interval of one side's run, serialised from the Rust `Segment`. Times are simulated seconds.
+   * @typedef {object} Segment
+   * @property {number} from
+   * @property {number} until
+   * @property {boolean} over whether the run ends here
+   * @property {any[]} places the components
+   * @property {any[]} full each component's initial occupancy
+   * @property {[time: number, component: number, occupancy: any][]} changes
+   * @property {any[]} ways the messages that ended in this interval
+   * @property {number} each how many messages each entry of `ways` represents
+   */
 
-  const calm = matchMedia('(prefers-reduced-motion: reduce)');
-  /** Seconds of watching that a message is seen at least, and that are fetched ahead. */
-  const FLIGHT = 0.35;
-  const AHEAD = 1.2;
-  /** Changes and messages that one can follow in a second. */
-  const FOLLOWED = 4000;
-  /** Messages of a side that are fetched at once and all drawn; of more, each dot stands for several. */
-  const DRAWN = 700;
+  /**
+   * @typedef {object} Source
+   * @property {() => Promise<{end: number, trouble?: number | null}>} fetchLength `trouble` is the first fault's start
+   * @property {(from: number, until: number) => Promise<Segment[]>} fetchSegments returns one segment per side
+   */
 
-  /** What a second may show, in seconds: 1, 2 and 5 µs, and so on, then whole minutes and hours. */
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  /** The shortest time that a message stays on screen, in real seconds. */
+  const MIN_FLIGHT_SECONDS = 0.35;
+  /** How much to fetch at a time, in real seconds of playback. */
+  const BUFFER_SECONDS = 1.2;
+  /** Limits the initial speed to what a viewer can follow. */
+  const MAX_EVENTS_PER_SECOND = 4000;
+  /** Above this, messages are sampled and each dot represents several. */
+  const MAX_DOTS_PER_SEGMENT = 700;
+
+  /** Playback rates in simulated seconds per real second: a 1-2-5 series from 1 µs, then whole minutes and hours. */
   const RATES = [
     ...[-6, -5, -4, -3, -2, -1, 0].flatMap(power => [1, 2, 5].map(n => Number(`${n}e${power}`))),
     10,
@@ -29,9 +46,13 @@
     7200,
     18_000,
   ];
-  /** So many steps from the last of them that is not above a rate. @param {number} rate @param {number} by */
-  const next = (rate, by) =>
-    RATES[Math.max(0, Math.min(RATES.length - 1, RATES.findLastIndex(r => r <= rate * 1.001) + by))];
+  /**
+   * Rounds a rate down to an entry of `RATES`, then moves by `steps` entries.
+   * @param {number} rate
+   * @param {number} steps
+   */
+  const stepRate = (rate, steps) =>
+    RATES[Math.max(0, Math.min(RATES.length - 1, RATES.findLastIndex(candidate => candidate <= rate * 1.001) + steps))];
   const UNITS = /** @type {[number, string][]} */ ([
     [3600, 'h'],
     [60, 'min'],
@@ -39,282 +60,328 @@
     [1e-3, 'ms'],
     [1e-6, 'µs'],
   ]);
-  const long = (/** @type {number} */ seconds) => {
+  const formatDuration = (/** @type {number} */ seconds) => {
     const [size, unit] = UNITS.find(([size]) => seconds >= size) ?? UNITS[UNITS.length - 1];
     return `${Number((seconds / size).toPrecision(3))}\u202f${unit}`;
   };
 
-  /** A moment of a run, with as many digits as one can follow. @param {number} at @param {number} rate */
-  const moment = (at, rate) =>
+  /**
+   * Formats a simulated time, omitting digits that would change too fast to read at this rate.
+   * @param {number} time
+   * @param {number} rate
+   */
+  const formatTime = (time, rate) =>
     rate >= 60
-      ? `${Math.floor(at / 3600)}\u202fh ${Math.floor(at / 60) % 60}\u202fmin`
-      : `${at.toFixed(Math.max(0, Math.min(6, Math.ceil(-Math.log10(rate)) + 1)))}\u202fs`;
+      ? `${Math.floor(time / 3600)}\u202fh ${Math.floor(time / 60) % 60}\u202fmin`
+      : `${time.toFixed(Math.max(0, Math.min(6, Math.ceil(-Math.log10(rate)) + 1)))}\u202fs`;
 
-  /** Where no messages travel, a request is seen as it comes to a machine. @param {Stretch} side @param {any[]} known */
-  const arrivals = (side, known) => {
-    const jobs = side.full.map((f, i) => (known[i] ?? f).busy + (known[i] ?? f).waiting);
-    return side.changes.flatMap(([at, place, { busy, waiting }]) => {
-      const more = busy + waiting > jobs[place];
-      jobs[place] = busy + waiting;
-      return more ? [[at, at, place, place, 'arrived']] : [];
+  /**
+   * For a segment with no messages, shows each rise in a component's job count as an arriving request.
+   * @param {Segment} side
+   * @param {any[]} known each component's occupancy, as currently drawn
+   */
+  const inferArrivals = (side, known) => {
+    const jobs = side.full.map((occupancy, i) => (known[i] ?? occupancy).busy + (known[i] ?? occupancy).waiting);
+    return side.changes.flatMap(([time, index, { busy, waiting }]) => {
+      const increased = busy + waiting > jobs[index];
+      jobs[index] = busy + waiting;
+      return increased ? [[time, time, index, index, 'arrived']] : [];
     });
   };
 
   class Player {
-    /** @param {Source} source @param {string[]} names @param {() => void} moved hears of each moment that is shown @param {object} [diagram] the diagram to draw the sides on */
-    constructor(source, names, moved, diagram) {
+    /**
+     * @param {Source} source
+     * @param {string[]} names
+     * @param {() => void} onUpdate called after each frame or speed change
+     * @param {object} [diagram] the diagram to draw the sides on
+     */
+    constructor(source, names, onUpdate, diagram) {
       this.source = source;
-      this.moved = moved;
-      const most = new Map();
+      this.onUpdate = onUpdate;
+      const peakBusy = new Map();
       const Stage = diagram ? dsr.DiagramStage : dsr.Stage;
-      this.stages = names.map((name, i) => new Stage(name, i ? 'b' : 'a', most, diagram));
-      this.play = button('Play', () => this.toggle());
-      this.at = make('input', {
+      this.stages = names.map((name, i) => new Stage(name, i ? 'b' : 'a', peakBusy, diagram));
+      this.playButton = button('Play', () => this.toggle());
+      this.seekBar = make('input', {
         type: 'range',
         min: 0,
         max: 1,
         step: 'any',
         value: 0,
-        oninput: () => this.jump(Number(this.at.value)),
+        oninput: () => this.seek(Number(this.seekBar.value)),
       });
-      this.at.setAttribute('aria-label', 'Simulation time');
-      /** Where in it something is wrong. */
-      this.ill = make('span', { className: 'player-ill' });
-      this.time = make('output', { className: 'player-time' });
-      this.pace = make('span', { className: 'player-pace' });
-      this.fault = button('Jump to fault', () => this.jump(Math.max(0, this.trouble - this.rate)));
-      this.said = make('p', { className: 'sr', role: 'status' });
-      this.colour = make('span');
-      /** So many messages are one dot. */
-      this.each = 1;
+      this.seekBar.setAttribute('aria-label', 'Simulation time');
+      this.faultMarker = make('span', { className: 'player-ill' });
+      this.timeLabel = make('output', { className: 'player-time' });
+      this.speedLabel = make('span', { className: 'player-pace' });
+      this.faultButton = button('Jump to fault', () => this.seek(Math.max(0, this.faultStart - this.rate)));
+      this.status = make('p', { className: 'sr', role: 'status' });
+      this.fillLegend = make('span');
+      this.messagesPerDot = 1;
       this.el = make(
         'div',
         { className: 'player' },
-        make('div', { className: 'stages' }, ...this.stages.map(s => s.el)),
+        make('div', { className: 'stages' }, ...this.stages.map(stage => stage.el)),
         make(
           'div',
           { className: 'player-bar' },
-          this.play,
+          this.playButton,
           button('Step', () => this.step()),
-          this.fault,
-          make('span', { className: 'player-track' }, this.ill, this.at),
-          this.time,
+          this.faultButton,
+          make('span', { className: 'player-track' }, this.faultMarker, this.seekBar),
+          this.timeLabel,
         ),
-        (this.bar = make(
+        (this.speedBar = make(
           'div',
           { className: 'player-bar' },
-          button('Slower', () => this.turn(-1)),
-          this.pace,
-          button('Faster', () => this.turn(1)),
+          button('Slower', () => this.changeSpeed(-1)),
+          this.speedLabel,
+          button('Faster', () => this.changeSpeed(1)),
         )),
         make(
           'p',
           { className: 'player-key' },
           'Each dot is a request or a response: queued if it is inside a machine, in flight if it is between machines. Red dots failed or were lost, and pale dots are too late because the caller has stopped waiting. Coloured fill: ',
-          this.colour,
+          this.fillLegend,
           '.',
         ),
-        this.said,
+        this.status,
       );
       this.now = 0;
       this.rate = 1;
       this.end = 0;
-      this.before = 0;
-      this.told = 0;
-      /** What is being fetched. @type {Promise<boolean> | undefined} */ this.fetching = undefined;
-      this.trouble = 0;
-      /** @type {number[]} */ this.shade = [];
-      this.clear();
+      this.lastFrameAt = 0;
+      this.lastSummaryTick = 0;
+      /** @type {Promise<boolean> | undefined} */
+      this.pendingFetch = undefined;
+      this.faultStart = 0;
+      /** @type {number[]} */
+      this.faultWindow = [];
+      this.clearBuffer();
     }
 
-    clear() {
-      /** Known up to this moment. */
-      this.until = this.now;
-      /** @type {[number, number, any][][]} */ this.changes = this.stages.map(() => []);
-      /** @type {any[][]} */ this.ways = this.stages.map(() => []);
-      this.turns = (this.turns ?? 0) + 1;
-    }
-
-    /** The run has come this far. @param {number} end */
-    grow(end) {
-      this.end = Math.max(this.end, end);
-      this.at.max = this.end;
-      const [from, to] = this.shade;
-      this.ill.hidden = from === undefined;
-      this.ill.style.left = `${(100 * from) / this.end}%`;
-      this.ill.style.right = `${100 - 100 * Math.min(1, (to ?? from) / this.end)}%`;
+    clearBuffer() {
+      this.bufferedUntil = this.now;
+      /** @type {[number, number, any][][]} */
+      this.changes = this.stages.map(() => []);
+      /** @type {any[][]} */
+      this.messages = this.stages.map(() => []);
+      this.generation = (this.generation ?? 0) + 1;
     }
 
     /**
-     * Learns how long the run is and how much happens in it, and shows its first moment.
-     * @param {number[]} [shade] from when to when something is wrong, if that is known @param {number} [at]
+     * Extends the seek bar as more of the run becomes available.
+     * @param {number} end
      */
-    async begin(shade = [], at = undefined) {
-      const length = await this.source.length();
-      const trouble = shade[0] ?? length.trouble ?? undefined;
-      this.fault.hidden = trouble === undefined;
-      this.shade = shade;
-      this.trouble = trouble ?? 0;
-      this.now = at ?? this.trouble;
-      this.grow(Math.max(length.end, this.now));
+    extendTo(end) {
+      this.end = Math.max(this.end, end);
+      this.seekBar.max = this.end;
+      const [from, to] = this.faultWindow;
+      this.faultMarker.hidden = from === undefined;
+      this.faultMarker.style.left = `${(100 * from) / this.end}%`;
+      this.faultMarker.style.right = `${100 - 100 * Math.min(1, (to ?? from) / this.end)}%`;
+    }
+
+    /**
+     * Chooses a speed that suits the run's length and event rate, and draws the first frame.
+     * @param {number[]} [faultWindow] the fault's start and end, if known
+     * @param {number} [startTime] defaults to just before the fault
+     */
+    async begin(faultWindow = [], startTime = undefined) {
+      const length = await this.source.fetchLength();
+      const faultStart = faultWindow[0] ?? length.trouble ?? undefined;
+      this.faultButton.hidden = faultStart === undefined;
+      this.faultWindow = faultWindow;
+      this.faultStart = faultStart ?? 0;
+      this.now = startTime ?? this.faultStart;
+      this.extendTo(Math.max(length.end, this.now));
       const { end } = this;
-      const probe = end / 2000;
-      const sides = await this.source.stretch(this.now, this.now + probe);
-      const most = Math.max(1, ...sides.map(s => s.changes.length + s.ways.length));
-      this.rate = next(
-        Math.min((end - this.now) / 20, (shade[1] - shade[0]) / 5 || Infinity, (FOLLOWED * probe) / most),
+      const sampleDuration = end / 2000;
+      const sides = await this.source.fetchSegments(this.now, this.now + sampleDuration);
+      const eventCount = Math.max(1, ...sides.map(side => side.changes.length + side.ways.length));
+      this.rate = stepRate(
+        Math.min(
+          (end - this.now) / 20,
+          (faultWindow[1] - faultWindow[0]) / 5 || Infinity,
+          (MAX_EVENTS_PER_SECOND * sampleDuration) / eventCount,
+        ),
         0,
       );
-      await this.jump(at ?? Math.max(0, this.now - this.rate));
+      await this.seek(startTime ?? Math.max(0, this.now - this.rate));
     }
 
-    /** @param {number} by */
-    turn(by) {
-      this.rate = next(this.rate, by);
-      this.each = 1;
-      this.#show();
+    /** @param {number} steps */
+    changeSpeed(steps) {
+      this.rate = stepRate(this.rate, steps);
+      this.messagesPerDot = 1;
+      this.#updateControls();
     }
 
-    /** The moment at hand, in pictures and in words. */
+    /** Draws the current frame and announces it to screen readers. */
     draw() {
-      this.#frame();
-      this.#tell();
+      this.#drawFrame();
+      this.#announce();
     }
 
-    /** @param {number} to */
-    async jump(to) {
-      this.now = Math.min(to, this.end);
-      this.clear();
-      await this.#fetch();
+    /** @param {number} time */
+    async seek(time) {
+      this.now = Math.min(time, this.end);
+      this.clearBuffer();
+      await this.#bufferNext();
       this.draw();
     }
 
     async step() {
       this.pause();
-      const to = Math.min(this.end, this.now + this.rate / 2);
-      while (this.until < to && (await this.#fetch()));
-      this.now = to;
+      const target = Math.min(this.end, this.now + this.rate / 2);
+      while (this.bufferedUntil < target && (await this.#bufferNext()));
+      this.now = target;
       this.draw();
     }
 
     toggle() {
       if (this.playing) return this.pause();
-      if (calm.matches) return void this.step();
-      if (this.now >= this.end && this.end > 0) return void this.jump(0).then(() => this.toggle());
+      if (reducedMotion.matches) return void this.step();
+      if (this.now >= this.end && this.end > 0) return void this.seek(0).then(() => this.toggle());
       this.playing = true;
-      this.play.textContent = 'Pause';
-      this.before = performance.now();
-      requestAnimationFrame(t => this.#tick(t));
+      this.playButton.textContent = 'Pause';
+      this.lastFrameAt = performance.now();
+      requestAnimationFrame(timestamp => this.#tick(timestamp));
     }
 
     pause() {
       if (!this.playing) return;
       this.playing = false;
-      this.play.textContent = 'Play';
-      this.#tell();
+      this.playButton.textContent = 'Play';
+      this.#announce();
     }
 
-    /** @param {number} t */
-    #tick(t) {
+    /** @param {number} timestamp */
+    #tick(timestamp) {
       if (!this.playing || !this.el.isConnected) return;
-      const passed = Math.min(0.1, Math.max(0, (t - this.before) / 1000));
-      this.before = t;
-      // Nobody sees what is not known yet: the picture waits for it.
-      this.now = Math.min(this.now + passed * this.rate, this.until, this.end);
-      if (this.until - this.now < (AHEAD * this.rate) / 2) void this.#fetch();
-      this.#frame();
+      const elapsed = Math.min(0.1, Math.max(0, (timestamp - this.lastFrameAt) / 1000));
+      this.lastFrameAt = timestamp;
+      // Playback stalls at the end of the buffer.
+      this.now = Math.min(this.now + elapsed * this.rate, this.bufferedUntil, this.end);
+      if (this.bufferedUntil - this.now < (BUFFER_SECONDS * this.rate) / 2) void this.#bufferNext();
+      this.#drawFrame();
       if (this.now >= this.end) return this.pause();
-      requestAnimationFrame(next => this.#tick(next));
+      requestAnimationFrame(nextTimestamp => this.#tick(nextTimestamp));
     }
 
-    /** Fetches the next stretch; false where there is none. @returns {Promise<boolean>} */
-    async #fetch() {
-      if (this.fetching) return this.fetching;
-      if (this.until >= this.end) return false;
-      const { until, turns } = this;
-      this.fetching = this.source.stretch(until, Math.min(this.end, until + AHEAD * this.rate)).then(sides => {
-        this.fetching = undefined;
-        if (turns !== this.turns) return this.#fetch();
-        this.each = Math.max(this.each, ...sides.map(side => side.each * Math.ceil(side.ways.length / DRAWN)));
-        sides.forEach((side, i) => {
-          if (until === this.now || this.stages[i].places.length !== side.places.length)
-            this.stages[i].meet(side.places, side.full);
-          this.changes[i].push(...side.changes);
-          const ways = side.ways.length ? side.ways : arrivals(side, this.stages[i].full);
-          this.ways[i].push(...ways.filter((_, nth) => nth % Math.ceil(this.each / side.each) === 0));
+    /**
+     * Buffers each side's next segment.
+     * @returns {Promise<boolean>} false at the end of the run
+     */
+    async #bufferNext() {
+      if (this.pendingFetch) return this.pendingFetch;
+      if (this.bufferedUntil >= this.end) return false;
+      const { bufferedUntil, generation } = this;
+      this.pendingFetch = this.source
+        .fetchSegments(bufferedUntil, Math.min(this.end, bufferedUntil + BUFFER_SECONDS * this.rate))
+        .then(sides => {
+          this.pendingFetch = undefined;
+          // A seek during the fetch makes its result stale.
+          if (generation !== this.generation) return this.#bufferNext();
+          this.messagesPerDot = Math.max(
+            this.messagesPerDot,
+            ...sides.map(side => side.each * Math.ceil(side.ways.length / MAX_DOTS_PER_SEGMENT)),
+          );
+          sides.forEach((side, i) => {
+            if (bufferedUntil === this.now || this.stages[i].components.length !== side.places.length)
+              this.stages[i].setComponents(side.places, side.full);
+            this.changes[i].push(...side.changes);
+            const messages = side.ways.length ? side.ways : inferArrivals(side, this.stages[i].occupancy);
+            this.messages[i].push(
+              ...messages.filter((_, nth) => nth % Math.ceil(this.messagesPerDot / side.each) === 0),
+            );
+          });
+          this.bufferedUntil = sides[0]?.until ?? this.end;
+          this.fillLegend.textContent =
+            [
+              ...new Set(
+                sides.flatMap(side =>
+                  side.places.filter((_, index) => side.full[index].busy).map(component => component.doing),
+                ),
+              ),
+            ].join(', ') ||
+            this.fillLegend.textContent ||
+            'in progress';
+          return true;
         });
-        this.until = sides[0]?.until ?? this.end;
-        this.colour.textContent =
-          [
-            ...new Set(
-              sides.flatMap(side => side.places.filter((_, place) => side.full[place].busy).map(p => p.doing)),
-            ),
-          ].join(', ') ||
-          this.colour.textContent ||
-          'in progress';
-        return true;
-      });
-      return this.fetching;
+      return this.pendingFetch;
     }
 
-    #frame() {
-      const flight = FLIGHT * this.rate;
+    #drawFrame() {
+      const minFlightTime = MIN_FLIGHT_SECONDS * this.rate;
       this.stages.forEach((stage, i) => {
         const changes = this.changes[i];
-        let done = 0;
-        // A machine fills as its request is seen to arrive.
-        while (done < changes.length && changes[done][0] + flight <= this.now)
-          stage.change(changes[done][1], changes[done++][2]);
-        changes.splice(0, done);
-        this.ways[i] = this.ways[i].filter(([sent, ended]) => Math.max(ended, sent + flight) > this.now);
-        stage.draw(this.ways[i], this.now, flight);
+        let applied = 0;
+        // Delay each change, so that a machine fills when the request's dot reaches it.
+        while (applied < changes.length && changes[applied][0] + minFlightTime <= this.now)
+          stage.setOccupancy(changes[applied][1], changes[applied++][2]);
+        changes.splice(0, applied);
+        this.messages[i] = this.messages[i].filter(([sent, ended]) => Math.max(ended, sent + minFlightTime) > this.now);
+        stage.draw(this.messages[i], this.now, minFlightTime);
       });
-      this.#show();
+      this.#updateControls();
     }
 
-    #show() {
-      this.moved();
-      this.at.value = this.now;
-      this.time.textContent = moment(this.now, this.rate);
-      this.at.setAttribute('aria-valuetext', this.time.textContent);
-      this.pace.textContent = `${long(this.rate)} simulated per second${this.each > 1 ? `; ${this.each} messages per moving dot` : ''}`;
-      const second = Math.floor(performance.now() / 400);
-      if (this.playing && second !== this.told) {
-        this.told = second;
-        this.stages.forEach(stage => stage.tell());
+    #updateControls() {
+      this.onUpdate();
+      this.seekBar.value = this.now;
+      this.timeLabel.textContent = formatTime(this.now, this.rate);
+      this.seekBar.setAttribute('aria-valuetext', this.timeLabel.textContent);
+      this.speedLabel.textContent = `${formatDuration(this.rate)} simulated per second${this.messagesPerDot > 1 ? `; ${this.messagesPerDot} messages per moving dot` : ''}`;
+      // Throttle the text so that it stays readable during playback.
+      const summaryTick = Math.floor(performance.now() / 400);
+      if (this.playing && summaryTick !== this.lastSummaryTick) {
+        this.lastSummaryTick = summaryTick;
+        this.stages.forEach(stage => stage.updateSummary());
       }
     }
 
-    #tell() {
-      this.said.textContent = `At ${this.time.textContent}. ${this.stages.map(stage => stage.tell()).join('. ')}.`;
+    #announce() {
+      this.status.textContent = `At ${this.timeLabel.textContent}. ${this.stages.map(stage => stage.updateSummary()).join('. ')}.`;
     }
   }
 
-  /** A run that stands in the page already. @param {Stretch[]} sides @returns {Source} */
+  /**
+   * A source for a run that has already been recorded.
+   * @param {Segment[]} sides
+   * @returns {Source}
+   */
   const recorded = sides => ({
-    length: async () => ({ end: sides[0].until }),
-    async stretch(from, until) {
+    fetchLength: async () => ({ end: sides[0].until }),
+    async fetchSegments(from, until) {
       return sides.map(side => {
-        const full = side.full.map(f => ({ ...f }));
+        const initial = side.full.map(occupancy => ({ ...occupancy }));
         side.changes
-          .filter(([at]) => at < from)
-          .forEach(([, place, now]) => {
-            full[place] = now;
+          .filter(([time]) => time < from)
+          .forEach(([, index, occupancy]) => {
+            initial[index] = occupancy;
           });
-        const within = (/** @type {number} */ at) => at >= from && at < until;
+        const within = (/** @type {number} */ time) => time >= from && time < until;
         return {
           ...side,
           from,
           until,
-          full,
-          changes: side.changes.filter(([at]) => within(at)),
+          full: initial,
+          changes: side.changes.filter(([time]) => within(time)),
           ways: side.ways.filter(([, ended]) => within(ended)),
         };
       });
     },
   });
 
-  /** @param {Source} source @param {string[]} names @param {() => void} [moved] @param {object} [diagram] */
-  const player = (source, names, moved = () => {}, diagram = undefined) => new Player(source, names, moved, diagram);
+  /**
+   * @param {Source} source
+   * @param {string[]} names
+   * @param {() => void} [onUpdate]
+   * @param {object} [diagram]
+   */
+  const player = (source, names, onUpdate = () => {}, diagram = undefined) =>
+    new Player(source, names, onUpdate, diagram);
   Object.assign(dsr, { player, recorded });
 })();

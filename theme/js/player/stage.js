@@ -1,13 +1,14 @@
-// One side of a run as one can watch it: machines by kind, how full each of them is, and what travels between them. player.js says when.
+// Draws one side of a run on a canvas: its machines, their load and the messages between them. player.js drives it.
 (() => {
   const { dsr } = window;
   const { make } = dsr;
 
-  /** @typedef {{busy: number, waiting: number, health: 'well' | 'slow' | 'failing' | 'silent'}} Full */
-  /** @typedef {{kind: string, name: string, doing: string, machine: number, station: number}} Place */
-  /** @typedef {[sent: number, ended: number, from: number, to: number, fate: 'arrived' | 'error' | 'late' | 'lost']} Way */
+  /** @typedef {{busy: number, waiting: number, health: 'well' | 'slow' | 'failing' | 'silent'}} Occupancy */
+  /** @typedef {{kind: string, name: string, doing: string, machine: number, station: number}} Component */
+  /** @typedef {'arrived' | 'error' | 'late' | 'lost'} Delivery */
+  /** @typedef {[sent: number, ended: number, from: number, to: number, delivery: Delivery]} Message */
   /** @typedef {{x: number, y: number, size: number, width?: number}} Cell */
-  /** @typedef {{kind: string, places: number[], x: number, width: number}} Group */
+  /** @typedef {{kind: string, indices: number[], x: number, width: number}} Group */
 
   const COLOURS = /** @type {const} */ ([
     'ink',
@@ -21,84 +22,123 @@
     'perf-fill',
     'cost-fill',
   ]);
-  /** Below so many pixels a machine has no edge. */
-  const TINY = 9;
-  /** Sizes in parts of the type's: from which on a machine has room for its queue, the line above the machines, and the distance from the way there to the middle of both. */
-  const [LARGE, HEAD, LANE] = [2.6, 1.6, 0.3];
-  const plural = (/** @type {number} */ n, /** @type {string} */ word) => {
-    const many = word.endsWith('s') ? word : `${word}s`.replace(/fs$/, 'ves');
-    return dsr.count(n, word, many);
+  /** A healthy machine smaller than this has no border. */
+  const MIN_BORDERED_PX = 9;
+  /**
+   * In multiples of the font size: the smallest machine that shows its name and queue, the height of the column
+   * headings, and a message's offset from the line between two machines.
+   */
+  const [MIN_DETAILED_EM, HEADER_EM, LANE_OFFSET_EM] = [2.6, 1.6, 0.3];
+  const countOf = (/** @type {number} */ n, /** @type {string} */ noun) => {
+    const plural = noun.endsWith('s') ? noun : `${noun}s`.replace(/fs$/, 'ves');
+    return dsr.count(n, noun, plural);
   };
 
   class Stage {
-    /** @param {string} name @param {'a' | 'b'} series @param {Map<string, number>} most that any place of a kind has worked on at once, on both sides */
-    constructor(name, series, most) {
+    /**
+     * @param {string} name
+     * @param {'a' | 'b'} series
+     * @param {Map<string, number>} peakBusy peak concurrency by kind, shared so that both sides use the same scale
+     */
+    constructor(name, series, peakBusy) {
       this.name = name;
       this.series = series;
       this.canvas = make('canvas', { role: 'img' });
-      this.words = make('p', { className: 'stage-words' });
+      this.summary = make('p', { className: 'stage-words' });
       this.result = make('b', { className: 'stage-result' });
       this.caption = make('figcaption', {}, make('span', { className: 'stage-name' }, name, this.result));
-      this.el = make('figure', { className: `stage stage-${series}` }, this.caption, this.canvas, this.words);
-      /** @type {Place[]} */ this.places = [];
-      /** @type {Full[]} */ this.full = [];
-      /** @type {Cell[]} */ this.cells = [];
-      /** @type {Group[]} */ this.groups = [];
-      /** How many waited when that was last said. @type {number[]} */ this.told = [];
-      this.most = most;
+      this.el = make('figure', { className: `stage stage-${series}` }, this.caption, this.canvas, this.summary);
+      /** @type {Component[]} */
+      this.components = [];
+      /** @type {Occupancy[]} */
+      this.occupancy = [];
+      /** @type {Cell[]} */
+      this.cells = [];
+      /** @type {Group[]} */
+      this.groups = [];
+      /**
+       * Queue lengths in the latest summary.
+       * @type {number[]}
+       */
+      this.reportedWaiting = [];
+      this.peakBusy = peakBusy;
       this.width = 0;
       this.height = 0;
-      this.type = 13;
-      this.probe = this.el.appendChild(make('span', { hidden: true }));
-      this.theme = '';
-      /** @type {Record<string, string>} */ this.palette = {};
+      this.fontSize = 13;
+      this.colourProbe = this.el.appendChild(make('span', { hidden: true }));
+      this.themeKey = '';
+      /** @type {Record<string, string>} */
+      this.palette = {};
     }
 
-    /** Shows what this side's policy does, below its name. @param {string} text */
+    /**
+     * Shows what this side's policy does, below its name.
+     * @param {string} text
+     */
     explain(text) {
       this.caption.append(make('span', { className: 'stage-policy' }, text));
     }
 
-    /** @param {Place[]} places @param {Full[]} full */
-    meet(places, full) {
-      const more = places.length !== this.places.length;
-      this.places = places;
-      this.full = full.map(f => ({ ...f }));
-      full.forEach((f, i) => this.#fills(i, f));
-      if (more) this.width = 0;
+    /**
+     * @param {Component[]} components
+     * @param {Occupancy[]} occupancy
+     */
+    setComponents(components, occupancy) {
+      const countChanged = components.length !== this.components.length;
+      this.components = components;
+      this.occupancy = occupancy.map(state => ({ ...state }));
+      occupancy.forEach((state, i) => this.#trackPeak(i, state));
+      // Forces a new layout on the next draw.
+      if (countChanged) this.width = 0;
     }
 
-    /** @param {number} place @param {Full} full */
-    change(place, full) {
-      this.full[place] = full;
-      this.#fills(place, full);
+    /**
+     * @param {number} index
+     * @param {Occupancy} occupancy
+     */
+    setOccupancy(index, occupancy) {
+      this.occupancy[index] = occupancy;
+      this.#trackPeak(index, occupancy);
     }
 
-    /** @param {number} place @param {Full} full */
-    #fills(place, full) {
-      const { kind } = this.places[place];
-      this.most.set(kind, Math.max(1, this.most.get(kind) ?? 0, full.busy));
+    /**
+     * @param {number} index
+     * @param {Occupancy} occupancy
+     */
+    #trackPeak(index, occupancy) {
+      const { kind } = this.components[index];
+      this.peakBusy.set(kind, Math.max(1, this.peakBusy.get(kind) ?? 0, occupancy.busy));
     }
 
-    /** The places of each kind, in the order of their machines and stations. */
-    kinds() {
+    /** Groups the components' indices by kind, ordered by machine and then station. */
+    indicesByKind() {
       /** @type {Map<string, number[]>} */
       const kinds = new Map();
-      this.places.forEach(({ kind }, i) => kinds.set(kind, [...(kinds.get(kind) ?? []), i]));
-      kinds.forEach(places =>
-        places.sort(
-          (a, b) => this.places[a].machine - this.places[b].machine || this.places[a].station - this.places[b].station,
+      this.components.forEach(({ kind }, i) => kinds.set(kind, [...(kinds.get(kind) ?? []), i]));
+      kinds.forEach(indices =>
+        indices.sort(
+          (a, b) =>
+            this.components[a].machine - this.components[b].machine ||
+            this.components[a].station - this.components[b].station,
         ),
       );
       return kinds;
     }
 
-    /** The largest squares, up to `largest`, that fit in a centred grid. @param {number} count @param {number[]} area left, top, width and height @param {number} largest @returns {Cell[]} */
-    grid(count, [left, top, width, height], largest) {
-      const size = (/** @type {number} */ c) => Math.min(width / c, height / Math.ceil(count / c));
+    /**
+     * The largest squares, up to `maxSize`, that fit in a centred grid.
+     * @param {number} count
+     * @param {number[]} area left, top, width and height
+     * @param {number} maxSize
+     * @returns {Cell[]}
+     */
+    gridCells(count, [left, top, width, height], maxSize) {
+      const sizeFor = (/** @type {number} */ candidate) =>
+        Math.min(width / candidate, height / Math.ceil(count / candidate));
       let columns = 1;
-      for (let c = 2; c <= count; c += 1) if (size(c) > size(columns)) columns = c;
-      const side = Math.min(size(columns), largest);
+      for (let candidate = 2; candidate <= count; candidate += 1)
+        if (sizeFor(candidate) > sizeFor(columns)) columns = candidate;
+      const side = Math.min(sizeFor(columns), maxSize);
       const rows = Math.ceil(count / columns);
       return Array.from({ length: count }, (_, i) => ({
         x: left + (width - side * columns) / 2 + side * (i % columns),
@@ -107,200 +147,237 @@
       }));
     }
 
-    // A column for each kind, as wide as it has machines, and in it a grid of them.
-    #arrange() {
+    /** Gives each kind a column that holds a grid of its machines. */
+    #layOut() {
       const { canvas } = this;
-      const ratio = devicePixelRatio || 1;
+      const pixelRatio = devicePixelRatio || 1;
       this.width = canvas.clientWidth;
       this.height = canvas.clientHeight;
-      this.type = parseFloat(getComputedStyle(canvas).fontSize);
-      const head = HEAD * this.type;
-      Object.assign(canvas, { width: Math.round(this.width * ratio), height: Math.round(this.height * ratio) });
-      canvas.getContext('2d').setTransform(ratio, 0, 0, ratio, 0, 0);
-      const kinds = this.kinds();
-      const share = (/** @type {number[]} */ of) => Math.sqrt(of.length) + 0.6;
+      this.fontSize = parseFloat(getComputedStyle(canvas).fontSize);
+      const headerHeight = HEADER_EM * this.fontSize;
+      Object.assign(canvas, {
+        width: Math.round(this.width * pixelRatio),
+        height: Math.round(this.height * pixelRatio),
+      });
+      canvas.getContext('2d').setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
+      const kinds = this.indicesByKind();
+      const weight = (/** @type {number[]} */ indices) => Math.sqrt(indices.length) + 0.6;
       const gap = kinds.size > 1 ? Math.min(48, this.width / 12) : 0;
-      // Room for the name of each, and the rest by how many there are.
-      const least = Math.min(5 * this.type, (this.width - gap * (kinds.size - 1)) / kinds.size);
-      const rest = this.width - gap * (kinds.size - 1) - least * kinds.size;
-      const all = [...kinds.values()].reduce((sum, of) => sum + share(of), 0);
+      // Reserve space for each heading, and give more of the remainder to kinds with more machines.
+      const minWidth = Math.min(5 * this.fontSize, (this.width - gap * (kinds.size - 1)) / kinds.size);
+      const spareWidth = this.width - gap * (kinds.size - 1) - minWidth * kinds.size;
+      const totalWeight = [...kinds.values()].reduce((sum, indices) => sum + weight(indices), 0);
       let x = 0;
-      this.groups = [...kinds].map(([kind, places]) => {
-        const width = least + (rest * share(places)) / all;
-        const group = { kind, places, x, width };
+      this.groups = [...kinds].map(([kind, indices]) => {
+        const width = minWidth + (spareWidth * weight(indices)) / totalWeight;
+        const group = { kind, indices, x, width };
         x += width + gap;
         return group;
       });
       this.cells = [];
-      for (const { places, x: left, width } of this.groups) {
-        this.grid(places.length, [left, head, width, this.height - head], 10 * this.type).forEach((cell, i) => {
-          this.cells[places[i]] = cell;
+      for (const { indices, x: left, width } of this.groups) {
+        this.gridCells(
+          indices.length,
+          [left, headerHeight, width, this.height - headerHeight],
+          10 * this.fontSize,
+        ).forEach((cell, i) => {
+          this.cells[indices[i]] = cell;
         });
       }
     }
 
-    /** @param {Way[]} ways those that are under way @param {number} now @param {number} flight the shortest time in which a way is seen */
-    draw(ways, now, flight) {
+    /**
+     * @param {Message[]} messages the messages in flight
+     * @param {number} now
+     * @param {number} minFlightTime the shortest time that a message is shown, in simulated seconds
+     */
+    draw(messages, now, minFlightTime) {
       if (!this.canvas.clientWidth) return;
-      if (this.width !== this.canvas.clientWidth || this.height !== this.canvas.clientHeight) this.#arrange();
-      const cx = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext('2d'));
-      const colours = this.colours();
-      const { type } = this;
-      cx.clearRect(0, 0, this.width, this.height);
-      cx.font = `${type}px ${getComputedStyle(this.canvas).fontFamily}`;
-      cx.textAlign = 'center';
-      cx.textBaseline = 'middle';
-      for (const { kind, places, x, width } of this.groups) {
-        cx.fillStyle = colours['ink-2'];
-        cx.fillText(
-          places.length > 1 ? plural(places.length, kind) : kind,
+      if (this.width !== this.canvas.clientWidth || this.height !== this.canvas.clientHeight) this.#layOut();
+      const ctx = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext('2d'));
+      const colours = this.resolvePalette();
+      const { fontSize } = this;
+      ctx.clearRect(0, 0, this.width, this.height);
+      ctx.font = `${fontSize}px ${getComputedStyle(this.canvas).fontFamily}`;
+      ctx.textAlign = 'center';
+      ctx.textBaseline = 'middle';
+      for (const { kind, indices, x, width } of this.groups) {
+        ctx.fillStyle = colours['ink-2'];
+        ctx.fillText(
+          indices.length > 1 ? countOf(indices.length, kind) : kind,
           x + width / 2,
-          (HEAD * type) / 2,
-          width + 3 * type,
+          (HEADER_EM * fontSize) / 2,
+          width + 3 * fontSize,
         );
       }
-      this.cells.forEach((cell, i) => this.machine(cx, cell, i, this.full[i], this.places[i].name));
-      for (const [sent, ended, from, to, fate] of ways) {
-        const b = this.cells[to];
-        // Where all is one machine, requests come from above.
-        const a = from === to && b ? { ...b, y: b.y - b.size } : this.cells[from];
-        const share = Math.min(1, (now - sent) / Math.max(ended - sent, flight));
-        if (!a || !b || share < 0) continue;
-        const middle = (/** @type {Cell} */ c, /** @type {'x' | 'y'} */ along) => c[along] + c.size / 2;
-        const [dx, dy] = [middle(b, 'x') - middle(a, 'x'), middle(b, 'y') - middle(a, 'y')];
-        this.message(cx, [middle(a, 'x') + share * dx, middle(a, 'y') + share * dy], [dx, dy], fate, share);
+      this.cells.forEach((cell, i) => this.drawMachine(ctx, cell, i, this.occupancy[i], this.components[i].name));
+      for (const [sent, ended, from, to, delivery] of messages) {
+        const receiver = this.cells[to];
+        // A request with no separate sender enters from above.
+        const sender = from === to && receiver ? { ...receiver, y: receiver.y - receiver.size } : this.cells[from];
+        const progress = Math.min(1, (now - sent) / Math.max(ended - sent, minFlightTime));
+        if (!sender || !receiver || progress < 0) continue;
+        const centre = (/** @type {Cell} */ cell, /** @type {'x' | 'y'} */ axis) => cell[axis] + cell.size / 2;
+        const [dx, dy] = [centre(receiver, 'x') - centre(sender, 'x'), centre(receiver, 'y') - centre(sender, 'y')];
+        this.drawMessage(
+          ctx,
+          [centre(sender, 'x') + progress * dx, centre(sender, 'y') + progress * dy],
+          [dx, dy],
+          delivery,
+          progress,
+        );
       }
     }
 
-    /** Draws a message that has come `share` of its way. @param {CanvasRenderingContext2D} cx @param {number[]} at @param {number[]} direction @param {Way[4]} fate @param {number} share */
-    message(cx, [x, y], [dx, dy], fate, share) {
+    /**
+     * @param {CanvasRenderingContext2D} ctx
+     * @param {number[]} position
+     * @param {number[]} direction
+     * @param {Delivery} delivery
+     * @param {number} progress from 0 at the sender to 1 at the receiver
+     */
+    drawMessage(ctx, [x, y], [dx, dy], delivery, progress) {
       // Requests and responses travel on opposite sides of the line.
-      const aside = (LANE * this.type) / Math.max(1, Math.hypot(dx, dy));
-      cx.fillStyle = fate === 'error' || fate === 'lost' ? this.palette.fail : this.palette.ink;
-      cx.globalAlpha = { arrived: 0.8, error: 0.9, late: 0.25, lost: 1 - share }[fate];
-      cx.beginPath();
-      cx.arc(x + aside * dy, y - aside * dx, this.type * (fate === 'lost' ? 0.25 : 0.17), 0, 2 * Math.PI);
-      cx.fill();
-      cx.globalAlpha = 1;
+      const offset = (LANE_OFFSET_EM * this.fontSize) / Math.max(1, Math.hypot(dx, dy));
+      ctx.fillStyle = delivery === 'error' || delivery === 'lost' ? this.palette.fail : this.palette.ink;
+      ctx.globalAlpha = { arrived: 0.8, error: 0.9, late: 0.25, lost: 1 - progress }[delivery];
+      ctx.beginPath();
+      ctx.arc(x + offset * dy, y - offset * dx, this.fontSize * (delivery === 'lost' ? 0.25 : 0.17), 0, 2 * Math.PI);
+      ctx.fill();
+      ctx.globalAlpha = 1;
     }
 
-    /** Draws a machine, which is square unless its cell has a width. @param {CanvasRenderingContext2D} cx @param {Cell} cell @param {number} place @param {Full} full @param {string} name */
-    machine(cx, { x, y, size, width = size }, place, { busy, waiting, health }, name) {
+    /**
+     * Draws a machine, which is square unless its cell has a width.
+     * @param {CanvasRenderingContext2D} ctx
+     * @param {Cell} cell
+     * @param {number} index
+     * @param {Occupancy} occupancy
+     * @param {string} name
+     */
+    drawMachine(ctx, { x, y, size, width = size }, index, { busy, waiting, health }, name) {
       const colours = this.palette;
-      const large = size >= LARGE * this.type;
-      const edge = Math.min(3, size / 8);
-      const [left, top, side, across] = [x + edge, y + edge, size - 2 * edge, width - 2 * edge];
-      const most = this.most.get(this.places[place].kind) ?? 1;
-      cx.fillStyle = health === 'silent' || size < TINY ? colours.rule : colours.paper;
-      cx.fillRect(left, top, across, side);
-      // What is worked on fills it from below; what waits stands above that, up to the brim.
-      const share = Math.min(1, busy / most);
-      if (share > 0) {
-        cx.fillStyle = colours[this.series];
-        cx.globalAlpha = 0.45;
-        cx.fillRect(left, top + side * (1 - share), across, side * share);
-        cx.globalAlpha = 1;
+      const detailed = size >= MIN_DETAILED_EM * this.fontSize;
+      const margin = Math.min(3, size / 8);
+      const [left, top, boxHeight, boxWidth] = [x + margin, y + margin, size - 2 * margin, width - 2 * margin];
+      const peakBusy = this.peakBusy.get(this.components[index].kind) ?? 1;
+      ctx.fillStyle = health === 'silent' || size < MIN_BORDERED_PX ? colours.rule : colours.paper;
+      ctx.fillRect(left, top, boxWidth, boxHeight);
+      // Jobs in service fill the box from the bottom, and the queue is drawn over them.
+      const busyFraction = Math.min(1, busy / peakBusy);
+      if (busyFraction > 0) {
+        ctx.fillStyle = colours[this.series];
+        ctx.globalAlpha = 0.45;
+        ctx.fillRect(left, top + boxHeight * (1 - busyFraction), boxWidth, boxHeight * busyFraction);
+        ctx.globalAlpha = 1;
       }
-      if (large) {
-        cx.fillStyle = colours.ink;
-        cx.fillText(name, left + across / 2, top + side - 0.8 * this.type, across - 4);
-        this.#queue(cx, [left, top, across, side], waiting, this.told[place] ?? waiting);
+      if (detailed) {
+        ctx.fillStyle = colours.ink;
+        ctx.fillText(name, left + boxWidth / 2, top + boxHeight - 0.8 * this.fontSize, boxWidth - 4);
+        this.#drawQueue(ctx, [left, top, boxWidth, boxHeight], waiting, this.reportedWaiting[index] ?? waiting);
       } else if (waiting > 0) {
-        const brim = Math.min(1, 0.25 + Math.log2(1 + waiting) / 8);
-        cx.fillStyle = colours.ink;
-        cx.fillRect(left, top + side * (1 - brim), across, side * brim);
+        const queueFraction = Math.min(1, 0.25 + Math.log2(1 + waiting) / 8);
+        ctx.fillStyle = colours.ink;
+        ctx.fillRect(left, top + boxHeight * (1 - queueFraction), boxWidth, boxHeight * queueFraction);
       }
-      if (health === 'well' && size < TINY) return;
-      cx.strokeStyle = health === 'well' ? colours['ink-2'] : colours.fail;
-      // Where many are small, a dashed edge would be all that one sees.
-      cx.lineWidth = health === 'well' || size < TINY ? 1 : this.type / 6;
-      cx.setLineDash(health === 'slow' && large ? [4, 3] : []);
-      cx.strokeRect(left, top, across, side);
-      cx.setLineDash([]);
+      if (health === 'well' && size < MIN_BORDERED_PX) return;
+      ctx.strokeStyle = health === 'well' ? colours['ink-2'] : colours.fail;
+      // A thick or dashed border would swamp a small machine.
+      ctx.lineWidth = health === 'well' || size < MIN_BORDERED_PX ? 1 : this.fontSize / 6;
+      ctx.setLineDash(health === 'slow' && detailed ? [4, 3] : []);
+      ctx.strokeRect(left, top, boxWidth, boxHeight);
+      ctx.setLineDash([]);
       if (health === 'silent' || health === 'failing') {
-        cx.beginPath();
-        cx.moveTo(left, top);
-        cx.lineTo(left + across, top + side);
+        ctx.beginPath();
+        ctx.moveTo(left, top);
+        ctx.lineTo(left + boxWidth, top + boxHeight);
         if (health === 'silent') {
-          cx.moveTo(left + across, top);
-          cx.lineTo(left, top + side);
+          ctx.moveTo(left + boxWidth, top);
+          ctx.lineTo(left, top + boxHeight);
         }
-        cx.stroke();
+        ctx.stroke();
       }
     }
 
-    // A queue that one can count: a dot for each that waits, as far as there is room, and their number.
-    /** @param {CanvasRenderingContext2D} cx @param {number[]} area @param {number} waiting @param {number} told */
-    #queue(cx, [left, top, outerWidth, outerHeight], waiting, told) {
+    /**
+     * Draws the queue's length, and a dot for each waiting request that fits.
+     * @param {CanvasRenderingContext2D} ctx
+     * @param {number[]} area
+     * @param {number} waiting
+     * @param {number} reportedWaiting
+     */
+    #drawQueue(ctx, [left, top, outerWidth, outerHeight], waiting, reportedWaiting) {
       const colours = this.palette;
       if (waiting === 0) return;
-      const [x, y] = [left + 2, top + 1.3 * this.type];
+      const [x, y] = [left + 2, top + 1.3 * this.fontSize];
       const [width, height] = [outerWidth - 4, top + outerHeight - y - 2];
-      // As large as they all fit; a queue of thousands is a dark block.
-      const dot = Math.min(this.type * 0.46, Math.sqrt((width * height) / waiting));
-      const across = Math.max(1, Math.floor(width / dot));
-      cx.fillStyle = colours.ink;
-      cx.beginPath();
-      if (dot < 2.5) cx.rect(x, y, width, height);
+      // Shrink the dots to fit. A queue of thousands becomes a solid block.
+      const dotSize = Math.min(this.fontSize * 0.46, Math.sqrt((width * height) / waiting));
+      const columns = Math.max(1, Math.floor(width / dotSize));
+      ctx.fillStyle = colours.ink;
+      ctx.beginPath();
+      if (dotSize < 2.5) ctx.rect(x, y, width, height);
       else
-        for (let i = 0; i < waiting && dot * Math.ceil((i + 1) / across) <= height; i += 1) {
-          const [along, down] = [x + dot * (i % across), y + dot * Math.floor(i / across)];
-          // Where they are small nobody tells a square from a circle, and a square is drawn sooner.
-          if (dot < 6) cx.rect(along + dot / 6, down + dot / 6, (dot * 2) / 3, (dot * 2) / 3);
+        for (let i = 0; i < waiting && dotSize * Math.ceil((i + 1) / columns) <= height; i += 1) {
+          const [dotX, dotY] = [x + dotSize * (i % columns), y + dotSize * Math.floor(i / columns)];
+          // At this size squares look like circles, and are faster to draw.
+          if (dotSize < 6) ctx.rect(dotX + dotSize / 6, dotY + dotSize / 6, (dotSize * 2) / 3, (dotSize * 2) / 3);
           else {
-            cx.moveTo(along + (dot * 5) / 6, down + dot / 2);
-            cx.arc(along + dot / 2, down + dot / 2, dot / 3, 0, 2 * Math.PI);
+            ctx.moveTo(dotX + (dotSize * 5) / 6, dotY + dotSize / 2);
+            ctx.arc(dotX + dotSize / 2, dotY + dotSize / 2, dotSize / 3, 0, 2 * Math.PI);
           }
         }
-      cx.fill();
-      cx.fillStyle = colours.ink;
-      // The same number as in the sentence below, which changes more slowly than the dots.
-      cx.fillText(
-        told.toLocaleString('en-GB') + (width > 6 * this.type ? ' waiting' : ''),
+      ctx.fill();
+      ctx.fillStyle = colours.ink;
+      // Match the summary below the canvas, which updates less often than the dots.
+      ctx.fillText(
+        reportedWaiting.toLocaleString('en-GB') + (width > 6 * this.fontSize ? ' waiting' : ''),
         left + outerWidth / 2,
-        top + 0.7 * this.type,
+        top + 0.7 * this.fontSize,
         width,
       );
     }
 
-    // A colour of the theme is known only on an element.
-    colours() {
-      const said = getComputedStyle(this.canvas).colorScheme + document.documentElement.className;
-      if (said !== this.theme) {
-        this.theme = said;
+    /** A canvas can't use CSS variables, so resolve them on a hidden element whenever the theme changes. */
+    resolvePalette() {
+      const themeKey = getComputedStyle(this.canvas).colorScheme + document.documentElement.className;
+      if (themeKey !== this.themeKey) {
+        this.themeKey = themeKey;
         this.palette = Object.fromEntries(
           COLOURS.map(name => {
-            this.probe.style.color = `var(--${name})`;
-            return [name, getComputedStyle(this.probe).color];
+            this.colourProbe.style.color = `var(--${name})`;
+            return [name, getComputedStyle(this.colourProbe).color];
           }),
         );
       }
       return this.palette;
     }
 
-    /** The moment in a sentence. */
-    tell() {
-      this.told = this.full.map(f => f.waiting);
-      const told = this.groups
-        .map(({ kind, places }) => {
-          const all = places.map(i => this.full[i]);
-          const sum = (/** @type {'busy' | 'waiting'} */ what) => all.reduce((n, f) => n + f[what], 0);
-          const many = (/** @type {number} */ n, /** @type {string} */ what) =>
-            n > 0 ? [`${n.toLocaleString('en-GB')} ${what}`] : [];
+    /** Describes the current state below the canvas and in its accessible name, and returns that name. */
+    updateSummary() {
+      this.reportedWaiting = this.occupancy.map(state => state.waiting);
+      const summaries = this.groups
+        .map(({ kind, indices }) => {
+          const states = indices.map(i => this.occupancy[i]);
+          const sum = (/** @type {'busy' | 'waiting'} */ field) => states.reduce((n, state) => n + state[field], 0);
+          const phrase = (/** @type {number} */ n, /** @type {string} */ label) =>
+            n > 0 ? [`${n.toLocaleString('en-GB')} ${label}`] : [];
           const parts = [
-            ...many(sum('busy'), this.places[places[0]].doing),
-            ...many(sum('waiting'), 'waiting'),
-            ...['slow', 'failing', 'silent'].flatMap(how => {
-              const ill = all.filter(f => f.health === how).length;
-              const word = how === 'silent' ? 'unresponsive' : how;
-              return all.length > 1 ? many(ill, word) : ill ? [word] : [];
+            ...phrase(sum('busy'), this.components[indices[0]].doing),
+            ...phrase(sum('waiting'), 'waiting'),
+            ...['slow', 'failing', 'silent'].flatMap(health => {
+              const affected = states.filter(state => state.health === health).length;
+              const label = health === 'silent' ? 'unresponsive' : health;
+              return states.length > 1 ? phrase(affected, label) : affected ? [label] : [];
             }),
           ];
-          return parts.length ? `${places.length > 1 ? plural(places.length, kind) : kind}: ${parts.join(', ')}` : '';
+          return parts.length
+            ? `${indices.length > 1 ? countOf(indices.length, kind) : kind}: ${parts.join(', ')}`
+            : '';
         })
         .filter(Boolean);
-      const text = told.join('; ') || 'idle';
-      this.words.textContent = text;
+      const text = summaries.join('; ') || 'idle';
+      this.summary.textContent = text;
       this.canvas.setAttribute('aria-label', `${this.name}: ${text}`);
       return `${this.name}: ${text}`;
     }
