@@ -9,7 +9,12 @@ const Runner = (() => {
   const wellFormed = text => text.replace(/\p{Surrogate}/gu, '\ufffd');
 
   /** @param {ExerciseStep} step @param {string} source @returns {Submission} */
-  const submission = (step, source) => ({ design: step.design.folder, step: step.name, source: wellFormed(source) });
+  const submission = (step, source) => ({
+    design: step.design.folder,
+    step: step.name,
+    source: wellFormed(source),
+    isStarter: Designs.hasStarterCode(step, source),
+  });
 
   /** Runs tests in parallel, without diagnosis. @param {Submission} answer @param {string[]} tests @param {RunOptions} options */
   async function runTests(answer, tests, { signal, onProgress }) {

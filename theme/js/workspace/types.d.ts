@@ -11,6 +11,7 @@ interface Submission {
   design: string;
   step: string;
   source: string;
+  isStarter?: boolean;
 }
 
 /** A `judge::Report`. */

@@ -88,23 +88,11 @@ const Verdict = (() => {
     );
 
   /** What one test found. @param {TestOutcome} outcome @param {StepRun} run @param {ResultActions} actions */
-  function findings(outcome, { isStarter, card }, actions) {
+  function findings(outcome, { card }, actions) {
     const { verdict, lines, objectives, fault } = outcome;
     if (verdict.passed)
       return [verdict.observed && make('p', {}, ...withCode(verdict.observed)), ...warnings([outcome])];
-    let shown = verdict.diagnosis_pending ? lines.slice(0, 1) : [...lines];
-    // The learner didn't write the starter, so it shows nothing about what they assume.
-    if (isStarter) {
-      const label = `this ${verdict.step.endsWith('choose') ? 'design' : 'policy'} ${verdict.belief ? 'assumes' : 'trades'}`;
-      shown = shown.map(line =>
-        line.text === verdict.assumes
-          ? { ...line, label }
-          : {
-              ...line,
-              text: line.text.replaceAll('your policy', 'this policy').replaceAll('Your policy', 'This policy'),
-            },
-      );
-    }
+    const shown = verdict.diagnosis_pending ? lines.slice(0, 1) : [...lines];
     if (objectives && !card?.rows.length) shown.push({ label: 'objectives', text: objectives });
     const entries = shown.flatMap(({ label, text }) => [
       make('dt', {}, capitalise(label)),

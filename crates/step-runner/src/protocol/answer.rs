@@ -20,6 +20,7 @@ pub(super) struct Submission {
 #[serde(default, rename_all = "camelCase")]
 pub(super) struct TestRequest {
     test: String,
+    is_starter: bool,
     skip_diagnosis: bool,
     replay: bool,
     seed: Option<u64>,
@@ -70,14 +71,14 @@ pub(super) fn judge(submission: &Submission, request: TestRequest) -> Response {
     let outcome = answer
         .run_with(&test, options, &traps)
         .ok_or_else(|| format!("{design}/{step} has no test {test} that gives a verdict"))?;
-    to_json(&Presented::new(outcome)?.with_warnings(answer.warnings()))
+    to_json(&Presented::new(outcome, request.is_starter)?.with_warnings(answer.warnings()))
 }
 
 pub(super) fn recover() -> Response {
     match interpreted::recover().ok_or("no request has trapped")? {
         Recovery::Rejected(error) => rejected(error),
         Recovery::Retry(trap) => to_json(&json!({ "trap": SavedTrap::from(trap) })),
-        Recovery::Failed(outcome) => to_json(&Presented::new(outcome)?),
+        Recovery::Failed(outcome) => to_json(&Presented::new(outcome, false)?),
     }
 }
 
