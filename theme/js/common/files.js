@@ -1,31 +1,38 @@
-// Files that readers bring and take along: how their text is read whoever saved it, and the part of TOML that worksheet.toml needs.
+// Reads and downloads files, and parses the subset of TOML that worksheet.toml needs.
 (() => {
   const { BLANK } = window.dsr.typed;
 
-  const size = (/** @type {number} */ bytes) =>
+  const formatSize = (/** @type {number} */ bytes) =>
     bytes < 1e6 ? `${Math.ceil(bytes / 1024)} KB` : `${Math.ceil(bytes / 1024 ** 2)} MB`;
 
   /**
-   * The text of a file in UTF-8, or in UTF-16 with its mark as Windows' programs write it; lines end with \n. Any other encoding
-   * would have to be guessed, and a wrong guess loses letters.
-   * @param {File} file @param {number} most in bytes @param {string} what it should be
+   * Decodes UTF-8, or UTF-16 with a BOM, and normalises line endings. Guessing other encodings could corrupt text.
+   * @param {File} file
+   * @param {number} maxBytes
+   * @param {string} kind Such as "a worksheet".
    */
-  async function textOf(file, most, what) {
-    if (file.size > most) throw new Error(`it is ${size(file.size)}, and the limit for ${what} is ${size(most)}`);
+  async function textOf(file, maxBytes, kind) {
+    if (file.size > maxBytes)
+      throw new Error(`it is ${formatSize(file.size)}, and the limit for ${kind} is ${formatSize(maxBytes)}`);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const mark = bytes[0] * 256 + bytes[1];
-    const code = mark === 0xfffe ? 'utf-16le' : mark === 0xfeff ? 'utf-16be' : 'utf-8';
+    const bom = bytes[0] * 256 + bytes[1];
+    const encoding = bom === 0xfffe ? 'utf-16le' : bom === 0xfeff ? 'utf-16be' : 'utf-8';
     let text = '\0';
     try {
-      text = new TextDecoder(code, { fatal: true }).decode(bytes);
+      text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
     } catch {
-      /* said below */
+      /* reported below */
     }
     if (text.includes('\0')) throw new Error('its text encoding is not supported. Save it as UTF-8 and try again');
     return text.replace(/\r\n?/g, '\n');
   }
 
-  /** Downloads a file and returns the name it was given. @param {string} name @param {BlobPart} text @param {string} type */
+  /**
+   * Downloads a file and returns the name it was given.
+   * @param {string} name
+   * @param {BlobPart} text
+   * @param {string} type
+   */
   function save(name, text, type) {
     // Over plain HTTP, as in a classroom, Chrome blocks downloads unless their extension is on a short list.
     if (!isSecureContext) [name, type] = [`${name}.txt`, 'text/plain'];
@@ -40,7 +47,7 @@
     return name;
   }
 
-  /** A text as TOML writes it. @param {string} text */
+  /** Quotes a TOML string. @param {string} text */
   const quoted = text =>
     '"' +
     text.replace(
@@ -64,63 +71,63 @@
   });
 
   /**
-   * Tables of texts, numbers and lists, as a Map of "table.key" → value. What stands in a list stays the text that was typed, so that
-   * the form can show how it is understood. Throws a sentence with the line, and with what stands there.
-   * @param {string} text @returns {Map<string, string | number | string[]>}
+   * Parses strings, numbers and arrays, by "table.key". Array items stay as typed, for the form to interpret.
+   * @param {string} text
+   * @returns {Map<string, string | number | string[]>}
    */
   function fromToml(text) {
-    const found = new Map();
-    let at = 0;
+    const entries = new Map();
+    let pos = 0;
     let table = '';
     const line = (/** @type {number} */ end) => text.slice(0, end).split('\n').length;
     /** @returns {never} */
-    const fail = (/** @type {string} */ what) => {
-      throw new Error(`line ${line(at)}: ${what}`);
+    const fail = (/** @type {string} */ message) => {
+      throw new Error(`line ${line(pos)}: ${message}`);
     };
     const take = (/** @type {RegExp} */ pattern) => {
-      pattern.lastIndex = at;
-      const m = pattern.exec(text);
-      if (m) at = pattern.lastIndex;
-      return m && m[0];
+      pattern.lastIndex = pos;
+      const match = pattern.exec(text);
+      if (match) pos = pattern.lastIndex;
+      return match && match[0];
     };
-    // Whoever sees the line sees a space, whatever kind it is.
+    // Accept anything that looks like a space.
     const space = new RegExp(`(?:(?!\n)${BLANK})*`, 'y');
-    const spaces = () => take(space);
-    const blank = () => {
-      do spaces();
+    const skipSpaces = () => take(space);
+    const skipTrivia = () => {
+      do skipSpaces();
       while (take(/\n|#[^\n]*/y));
     };
-    const next = () => {
-      spaces();
-      return /[^\n]{0,30}/y.exec(text.slice(at))?.[0].trim();
+    const peek = () => {
+      skipSpaces();
+      return /[^\n]{0,30}/y.exec(text.slice(pos))?.[0].trim();
     };
-    const here = () => {
-      const word = next();
-      if (!word) return 'reached the end of the line';
-      return `found “${word}”${/^[“”„‟«»‘’]/.test(word) ? '. Use straight quotation marks (") instead of curly ones' : ''}`;
+    const found = () => {
+      const rest = peek();
+      if (!rest) return 'reached the end of the line';
+      return `found “${rest}”${/^[“”„‟«»‘’]/.test(rest) ? '. Use straight quotation marks (") instead of curly ones' : ''}`;
     };
     const expect = (/** @type {RegExp} */ pattern, /** @type {string} */ what) =>
-      take(pattern) ?? fail(`expected ${what}, but ${here()}`);
+      take(pattern) ?? fail(`expected ${what}, but ${found()}`);
     const name = () => {
       const parts = [];
       do {
-        spaces();
+        skipSpaces();
         parts.push(expect(/[A-Za-z0-9_-]+|"[^"\\\n]*"|'[^'\n]*'/y, 'a name').replace(/^["']|["']$/g, ''));
-        spaces();
+        skipSpaces();
       } while (take(/\./y));
       return parts.join('.');
     };
     const unescape = (/** @type {string} */ body) =>
-      body.replace(/\\(u[0-9A-Fa-f]{4}|U[0-9A-Fa-f]{8}|[ \t]*\n\s*|[^])/g, (whole, code) => {
+      body.replace(/\\(u[0-9A-Fa-f]{4}|U[0-9A-Fa-f]{8}|[ \t]*\n\s*|[^])/g, (escape, code) => {
         if (/^[uU]./.test(code)) {
           const point = parseInt(code.slice(1), 16);
           return point <= 0x10ffff && !(point >= 0xd800 && point <= 0xdfff)
             ? String.fromCodePoint(point)
-            : fail(`${whole} is not a valid Unicode character`);
+            : fail(`${escape} is not a valid Unicode character`);
         }
         return /\n/.test(code)
           ? ''
-          : (ESCAPES[code] ?? fail(`${whole} is not a valid escape sequence (write \\\\ for a backslash)`));
+          : (ESCAPES[code] ?? fail(`${escape} is not a valid escape sequence (write \\\\ for a backslash)`));
       });
     const string = () => {
       let body;
@@ -129,11 +136,11 @@
       if ((body = take(/'''(?:[^']|'(?!''))*'{3,5}/y)) !== null) return body.slice(3, -3).replace(/^\n/, '');
       if ((body = take(/"(?:[^"\\\n]|\\[^\n])*"/y)) !== null) return unescape(body.slice(1, -1));
       if ((body = take(/'[^'\n]*'/y)) !== null) return body.slice(1, -1);
-      return /["']/.test(text[at] ?? '') ? fail('the string has no closing quotation mark') : null;
+      return /["']/.test(text[pos] ?? '') ? fail('the string has no closing quotation mark') : null;
     };
     const value = () => {
-      const words = string();
-      if (words !== null) return words;
+      const literal = string();
+      if (literal !== null) return literal;
       if (!take(/\[/y))
         return Number(
           expect(
@@ -143,32 +150,32 @@
         );
       const items = [];
       for (;;) {
-        blank();
+        skipTrivia();
         if (take(/\]/y)) return items;
         items.push(string() ?? expect(/[^,[\]#"\n]+/y, 'a number').trim());
-        blank();
-        if (!take(/,/y) && text[at] !== ']') fail(`expected “,” or “]”, but ${here()}`);
+        skipTrivia();
+        if (!take(/,/y) && text[pos] !== ']') fail(`expected “,” or “]”, but ${found()}`);
       }
     };
     for (;;) {
-      blank();
-      if (at >= text.length) return found;
+      skipTrivia();
+      if (pos >= text.length) return entries;
       if (take(/\[/y)) {
         table = name() + '.';
         expect(/\]/y, '“]”');
       } else {
         const key = table + name();
         expect(/=/y, '“=”');
-        spaces();
-        if (found.has(key)) fail(`${key} is defined twice`);
-        const begun = at;
-        found.set(key, value());
-        if (text.slice(begun, at).includes('\ufffd'))
+        skipSpaces();
+        if (entries.has(key)) fail(`${key} is defined twice`);
+        const start = pos;
+        entries.set(key, value());
+        if (text.slice(start, pos).includes('\ufffd'))
           fail('“\ufffd” marks a corrupted character; retype that character');
       }
-      spaces();
+      skipSpaces();
       take(/#[^\n]*/y);
-      if (at < text.length && !take(/\n/y)) fail(`unexpected “${next()}” after the value; remove it`);
+      if (pos < text.length && !take(/\n/y)) fail(`unexpected “${peek()}” after the value; remove it`);
     }
   }
 

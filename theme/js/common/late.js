@@ -1,29 +1,28 @@
-// What a page fetches only when it is needed: the search's index, the colours of code, the labs' engines. What did not come is asked
-// for again, by the next need and when the network is back.
+// Loads scripts and style sheets on demand, such as the search index, the highlighter and the labs' engines.
 (() => {
   /** @type {Map<string, Promise<void>>} */
-  const asked = new Map();
+  const loads = new Map();
 
   /** Loads a script once. After a failure the next call tries again. @param {string} src */
   function script(src) {
     const loading =
-      asked.get(src) ??
-      new Promise((yes, no) => {
+      loads.get(src) ??
+      new Promise((resolve, reject) => {
         const el = document.createElement('script');
         el.src = src;
-        el.onload = () => yes(undefined);
+        el.onload = () => resolve(undefined);
         el.onerror = () => {
           el.remove();
-          asked.delete(src);
-          no(new Error(`${src} could not be loaded`));
+          loads.delete(src);
+          reject(new Error(`${src} could not be loaded`));
         };
         document.head.append(el);
       });
-    asked.set(src, loading);
+    loads.set(src, loading);
     return loading;
   }
 
-  /** Loads, in order, the files that the build has set aside under this name. @param {string} name */
+  /** Loads, in order, a group of files that the build deferred. @param {string} name */
   async function group(name) {
     for (const template of document.head.querySelectorAll('template')) {
       const tag = template.dataset.group === name && template.content.firstElementChild;
@@ -32,8 +31,8 @@
     }
   }
 
-  /** Does the work again once the browser is online again. @param {() => void} work */
-  const online = work => addEventListener('online', work, { once: true });
+  /** Calls back once, when the browser is next online. @param {() => void} retry */
+  const online = retry => addEventListener('online', retry, { once: true });
 
   window.dsr = Object.assign(window.dsr ?? {}, { late: { script, group, online } });
 })();

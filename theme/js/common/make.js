@@ -1,8 +1,10 @@
-// Makes elements and their labels.
+// DOM and label helpers.
 (() => {
   /**
-   * An element with its properties and children.
-   * @param {string} tag @param {Record<string, any>} [props] @param {...(Node | string)} children @returns {any}
+   * @param {string} tag
+   * @param {Record<string, any>} [props]
+   * @param {...(Node | string)} children
+   * @returns {any}
    */
   const make = (tag, props = {}, ...children) => {
     const el = /** @type {any} */ (document.createElement(tag));
@@ -14,11 +16,18 @@
     return el;
   };
 
-  /** @param {string} words @param {(event: MouseEvent) => unknown} onclick */
-  const button = (words, onclick, className = 'btn quiet') =>
-    make('button', { type: 'button', className, onclick }, words);
+  /**
+   * @param {string} label
+   * @param {(event: MouseEvent) => unknown} onclick
+   */
+  const button = (label, onclick, className = 'btn quiet') =>
+    make('button', { type: 'button', className, onclick }, label);
 
-  /** A number with its noun, as in "1,200 requests". @param {number} n @param {string} one */
+  /**
+   * A number with its noun, as in "1,200 requests".
+   * @param {number} n
+   * @param {string} one
+   */
   const count = (n, one, many = `${one}s`) => `${n.toLocaleString('en-GB')} ${n === 1 ? one : many}`;
 
   window.dsr = Object.assign(window.dsr ?? {}, { make, button, count });

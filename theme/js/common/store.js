@@ -1,14 +1,13 @@
-// What this book keeps in the browser: one place for all pages, on a server, on another port, and from disk. docs/page-markup.md
-// lists the keys. What the browser does not keep lasts until the page is left.
+// Wraps localStorage, and falls back to memory if a write fails. docs/page-markup.md lists the keys.
 (() => {
   /** @typedef {{updated?: string, committed?: string | null, answers?: Record<string, any>, verdict?: Record<string, string>}} Sheet */
   const SHEET = /^dsr\.worksheet\.\d\d$/;
   const WORK = /^dsr\.(worksheet\.\d\d$|draft\.|debate\.)/;
-  const FORGOTTEN = 'dsr.forgotten'; // when everything was, for the pages of a book on disk that were closed then
+  const CLEARED_AT = 'dsr.forgotten'; // Tells other file:// pages when all data was deleted.
 
   /** @type {Map<string, string>} */
   const memory = new Map();
-  let trouble = '';
+  let writeError = '';
   // Keys that this page wrote since it was opened.
   const written = new Set();
 
@@ -48,7 +47,7 @@
     }
   }
 
-  // Other scripts hear only of this book's keys, without the prefix.
+  // Other scripts get events only for this book's keys, without the prefix.
   addEventListener(
     'storage',
     event => {
@@ -80,11 +79,14 @@
   const store = {
     otherBooks,
     expires: navigator.vendor.startsWith('Apple'),
-    /** Why the browser does not keep what is new, in words; null when it does. */
-    trouble: () => (memory.size ? trouble : null),
+    /** Why some data is unsaved, or null. */
+    trouble: () => (memory.size ? writeError : null),
     /** Whether the browser refused the last write to this key. @param {string} key */
     isUnsaved: key => memory.has(key),
-    /** @param {string} key @returns {string | null} */
+    /**
+     * @param {string} key
+     * @returns {string | null}
+     */
     get(key) {
       try {
         return memory.get(key) ?? localStorage.getItem(storedAs(key));
@@ -92,11 +94,15 @@
         return null;
       }
     },
-    /** Gives the reason in words when the browser did not keep it. @param {string} key @param {string} text */
+    /**
+     * Returns the reason if the write fails.
+     * @param {string} key
+     * @param {string} text
+     */
     set(key, text) {
       if (isWork(key) && !written.has(key)) lasting();
       written.add(key);
-      share(key, text);
+      publish(key, text);
       if (WORK.test(key)) rememberPort();
       try {
         localStorage.setItem(storedAs(key), text);
@@ -104,48 +110,48 @@
         return null;
       } catch (error) {
         memory.set(key, text);
-        trouble =
+        writeError =
           /** @type {Error} */ (error).name === 'QuotaExceededError'
             ? 'This browser’s storage is full'
             : 'This browser’s storage is blocked for this page';
-        return trouble;
+        return writeError;
       }
     },
     /** @param {string} key */
     remove(key) {
-      share(key, null);
+      publish(key, null);
       memory.delete(key);
       try {
         localStorage.removeItem(storedAs(key));
       } catch {
-        /* blocked: nothing of it is there */
+        /* blocked */
       }
     },
-    /** The names of all that this book keeps. */
     keys() {
       /** @type {string[]} */
-      let kept = [];
+      let stored = [];
       try {
-        kept = Object.keys(localStorage).map(ownKey);
+        stored = Object.keys(localStorage).map(ownKey);
       } catch {
         /* blocked */
       }
-      return [...new Set([...kept, ...memory.keys()])]
-        .filter(key => key.startsWith('dsr.') && key !== FORGOTTEN)
+      return [...new Set([...stored, ...memory.keys()])]
+        .filter(key => key.startsWith('dsr.') && key !== CLEARED_AT)
         .sort();
     },
+    /** Deletes all of this book's data. */
     forget() {
       store.keys().forEach(store.remove);
-      if (frame) store.set(FORGOTTEN, new Date().toISOString());
-      if (own) document.cookie = 'dsr.port=; path=/; max-age=0';
+      if (frame) store.set(CLEARED_AT, new Date().toISOString());
+      if (localPort) document.cookie = 'dsr.port=; path=/; max-age=0';
     },
-    /** What cannot be read (damaged, or from a newer edition) is kept beside its place, since its place will be written to. @param {string} key */
+    /** Backs up an unreadable value (corrupt or too new) before it is overwritten. @param {string} key */
     setAside(key) {
       const text = store.get(key);
-      const aside = key + '.unread';
-      if (text === null || store.get(aside) === text || store.set(aside, text) === null) return;
-      store.remove(key); // there is no room for both
-      if (store.set(aside, text) !== null) store.set(key, text);
+      const backup = key + '.unread';
+      if (text === null || store.get(backup) === text || store.set(backup, text) === null) return;
+      store.remove(key); // No space for both.
+      if (store.set(backup, text) !== null) store.set(key, text);
     },
     joined,
     elsewhere,
@@ -153,43 +159,44 @@
   };
 
   /**
-   * Two records of one worksheet. The first one stands; of the second it gets a first commit if it has none, and with `blanks` also
-   * what it leaves empty.
-   * @param {Sheet} a @param {Sheet} b @param {boolean} blanks @returns {Sheet}
+   * Merges two versions of a worksheet. `a` wins; `b` supplies missing first commits, and optionally other fields.
+   * @param {Sheet} a
+   * @param {Sheet} b
+   * @param {boolean} fillBlanks
+   * @returns {Sheet}
    */
-  function joined(a, b, blanks) {
-    const filled = (/** @type {Record<string, any>} */ x = {}, /** @type {Record<string, any>} */ y = {}) => {
-      const both = { ...x };
-      for (const [field, value] of Object.entries(y))
-        if ((blanks || field === 'first') && !both[field]?.length) both[field] = value;
-      return both;
+  function joined(a, b, fillBlanks) {
+    const fill = (/** @type {Record<string, any>} */ base = {}, /** @type {Record<string, any>} */ other = {}) => {
+      const merged = { ...base };
+      for (const [field, value] of Object.entries(other))
+        if ((fillBlanks || field === 'first') && !merged[field]?.length) merged[field] = value;
+      return merged;
     };
     const answers = { ...a.answers };
-    for (const [id, answer] of Object.entries(b.answers ?? {})) answers[id] = filled(answers[id], answer);
-    return { ...a, committed: a.committed ?? b.committed, answers, verdict: filled(a.verdict, b.verdict) };
+    for (const [id, answer] of Object.entries(b.answers ?? {})) answers[id] = fill(answers[id], answer);
+    return { ...a, committed: a.committed ?? b.committed, answers, verdict: fill(a.verdict, b.verdict) };
   }
 
-  // Storage belongs to an address with its port, a cookie to all ports of a machine. So a book that `cargo book` serves on another
-  // port today knows where the worksheets are. On the reader's own machine only; it holds the port and nothing else.
-  const own = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname) && location.port;
+  // Storage is per port but cookies aren't, so on localhost a cookie records which port has the reader's work.
+  const localPort = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname) && location.port;
   function rememberPort() {
-    if (own) document.cookie = `dsr.port=${own}; path=/; max-age=31536000; samesite=strict`;
+    if (localPort) document.cookie = `dsr.port=${localPort}; path=/; max-age=31536000; samesite=strict`;
   }
-  const anyWork = () => store.keys().some(key => WORK.test(key));
-  /** Where the worksheets are, in words, when they are kept at another port than this page's. */
+  const hasWork = () => store.keys().some(key => WORK.test(key));
+  /** Returns a notice if the worksheets are stored under another port. */
   function elsewhere() {
-    const port = own && /(?:^|; )dsr\.port=(\d+)/.exec(document.cookie)?.[1];
-    if (!port || port === own || anyWork()) return null;
+    const port = localPort && /(?:^|; )dsr\.port=(\d+)/.exec(document.cookie)?.[1];
+    if (!port || port === localPort || hasWork()) return null;
     return (
       `Your worksheets are saved under ${location.hostname}:${port}, but this page is served from ${location.host}, and browsers store data separately for each port. ` +
       `To get them back, start the book with “cargo book serve --port ${port}”. You can then also export all your data there and import it here.`
     );
   }
-  if (anyWork()) rememberPort();
+  if (hasWork()) rememberPort();
 
-  /** Asks the browser to keep all this for good, and gives a sentence for the reader where it may not. */
+  /** Requests persistent storage, and returns a warning if the data may expire. */
   function lasting() {
-    // Safari and Chromium decide by themselves. Firefox, whose vendor is empty, would interrupt the reader with a question.
+    // Firefox, whose vendor is empty, would show a permission prompt.
     if (navigator.vendor) navigator.storage?.persist?.().catch(() => {});
     return store.expires
       ? ' Safari deletes a site’s data if you use the browser for seven days without visiting the site. Save your answers as worksheet.toml now, and open that file here if you ever find the form empty.'
@@ -212,8 +219,8 @@
     );
   });
 
-  // A book opened from disk: in Firefox each page has a storage of its own, and assets/kept.html has the one that all share. What
-  // differs is settled when a page opens; from then on each tells the other what is new, as two tabs do.
+  // Firefox gives each file:// page separate storage, so pages sync through assets/kept.html. They merge with it on
+  // load, then exchange updates.
   const root = document.documentElement.dataset.root;
   const frame =
     location.protocol === 'file:' && !navigator.vendor && root !== undefined
@@ -223,12 +230,19 @@
           title: 'Workbook storage',
         })
       : null;
-  /** @param {string} key @param {string | null} text */
-  function share(key, text) {
+  /**
+   * @param {string} key
+   * @param {string | null} text
+   */
+  function publish(key, text) {
     frame?.contentWindow?.postMessage({ dsr: 'keep', key, text }, '*');
   }
-  /** Takes what another page kept, and tells this one as the browser would. @param {string} key @param {string | null} text */
-  function arrive(key, text) {
+  /**
+   * Applies another page's write, and fires a storage event.
+   * @param {string} key
+   * @param {string | null} text
+   */
+  function receive(key, text) {
     const oldValue = store.get(key);
     try {
       if (text === null) localStorage.removeItem(key);
@@ -238,9 +252,14 @@
     }
     dispatchEvent(new StorageEvent('storage', { key, newValue: text, oldValue }));
   }
-  /** Of two records the newer one, with what only the other has. @param {string} key @param {string} mine @param {string} theirs */
-  function settled(key, mine, theirs) {
-    const [first, second] = written.has(key) ? [mine, theirs] : [theirs, mine];
+  /**
+   * Prefers the newer value, and adds what only the other has.
+   * @param {string} key
+   * @param {string} local
+   * @param {string} remote
+   */
+  function reconcile(key, local, remote) {
+    const [first, second] = written.has(key) ? [local, remote] : [remote, local];
     try {
       const [a, b] = [JSON.parse(first), JSON.parse(second)];
       if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));
@@ -248,32 +267,32 @@
         if (Array.isArray(list) && Array.isArray(a[name])) a[name] = [...new Set([...a[name], ...list])];
       return JSON.stringify(a);
     } catch {
-      return first; // no records, but words
+      return first; // Not JSON.
     }
   }
   if (frame) {
-    let settling = true;
+    let isFirstSync = true;
     addEventListener('message', ({ source, data }) => {
       if (source !== frame.contentWindow || data?.dsr !== 'kept') return;
       /** @type {Record<string, string | null>} */
-      const kept = data.kept;
-      if ((kept[FORGOTTEN] ?? '') > (store.get(FORGOTTEN) ?? '')) {
-        for (const key of [...store.keys(), FORGOTTEN]) arrive(key, kept[key] ?? null);
-        location.reload(); // what stands in its fields was to be forgotten too
+      const shared = data.kept;
+      if ((shared[CLEARED_AT] ?? '') > (store.get(CLEARED_AT) ?? '')) {
+        for (const key of [...store.keys(), CLEARED_AT]) receive(key, shared[key] ?? null);
+        location.reload(); // Clears the form fields too.
         return;
       }
-      for (const key of new Set([...Object.keys(kept), ...(settling ? store.keys() : [])])) {
-        const [mine, theirs] = [store.get(key), kept[key] ?? null];
+      for (const key of new Set([...Object.keys(shared), ...(isFirstSync ? store.keys() : [])])) {
+        const [local, remote] = [store.get(key), shared[key] ?? null];
         const text =
-          settling && mine !== null && theirs !== null && mine !== theirs
-            ? settled(key, mine, theirs)
-            : settling
-              ? (theirs ?? mine)
-              : theirs;
-        if (text !== theirs) share(key, text);
-        if (text !== mine) arrive(key, text);
+          isFirstSync && local !== null && remote !== null && local !== remote
+            ? reconcile(key, local, remote)
+            : isFirstSync
+              ? (remote ?? local)
+              : remote;
+        if (text !== remote) publish(key, text);
+        if (text !== local) receive(key, text);
       }
-      settling = false;
+      isFirstSync = false;
     });
     document.body.append(frame);
   }

@@ -1,53 +1,68 @@
-// Numbers as people of many countries type them, for worksheets, labs and calculators; and numbers in words that leave no doubt.
-// What can mean two things is refused with both readings: a first commit is never made of a guess.
+// Parses numbers in international formats, and formats them unambiguously. Ambiguous input is rejected.
 (() => {
-  // What the eye takes for a space, or does not see at all.
+  // Whitespace and invisible characters.
   const BLANK = '[\\s\\u00ad\\u180e\\u200b-\\u200f\\u202a-\\u202e\\u2060-\\u2069]';
 
-  /** A number as a field or a file holds it: 1200, 0.5, and 1.1250, because 1.125 could be read as 1125. @param {number} n */
+  /** For a field or file: 1200, but 1.1250, because 1.125 could mean 1125. @param {number} n */
   const bare = n => {
     const text = String(Number(n.toPrecision(12)));
     return /^-?[1-9]\d{0,2}\.\d{3}$/.test(text) ? text + '0' : text;
   };
-  /** The same for reading: long ones in groups, 1 200 000. @param {number} n */
+  /** For display: 1 200 000. @param {number} n */
   const said = n =>
     bare(n).replace(/^(-?)(\d{5,})/, (_, sign, digits) => sign + digits.replace(/\B(?=(\d{3})+$)/g, '\u202f'));
 
   /** A unit as it follows a number: "18 ms", but "99%" and "3×". @param {string} unit */
   const suffix = (unit, space = '\u202f') => (!unit || /^[%×]/.test(unit) ? unit : space + unit);
-  /** A formatted number with its unit: "18 ms", but "$8,710". @param {string} number @param {string} unit */
+  /**
+   * A formatted number with its unit: "18 ms", but "$8,710".
+   * @param {string} number
+   * @param {string} unit
+   */
   const quantity = (number, unit) => (unit.startsWith('$') ? `$${number}${unit.slice(1)}` : number + suffix(unit));
 
   // "18 ms", "3 slots", but "1 in 40".
-  const isLead = (/** @type {string} */ unit) => /\bin$/.test(unit);
-  /** @param {string} words @param {string} of */
-  const withUnit = (words, of) => {
-    const unit = of.replaceAll(' ', '\u00a0');
-    return isLead(unit) ? `${unit}\u00a0${words}` : words + suffix(unit, unit.length > 2 ? '\u00a0' : '\u202f');
+  const isPrefix = (/** @type {string} */ unit) => /\bin$/.test(unit);
+  /**
+   * @param {string} text
+   * @param {string} name
+   */
+  const withUnit = (text, name) => {
+    const unit = name.replaceAll(' ', '\u00a0');
+    return isPrefix(unit) ? `${unit}\u00a0${text}` : text + suffix(unit, unit.length > 2 ? '\u00a0' : '\u202f');
   };
-  /** "40 to 120 ms". @param {number[]} ends @param {string} unit */
-  const interval = (ends, unit) => withUnit(ends.map(said).join(' to '), unit);
+  /**
+   * "40 to 120 ms".
+   * @param {number[]} bounds
+   * @param {string} unit
+   */
+  const interval = (bounds, unit) => withUnit(bounds.map(said).join(' to '), unit);
 
   // Validates digit groups: 1 200 300, 1'200, or the Indian 12,00,000.
-  const inGroups = (/** @type {string} */ text, /** @type {string} */ sign) => {
-    const [first, ...rest] = text.split(sign);
-    const group = sign === ',' ? /^\d{2,3}$/ : /^\d{3}$/;
+  const isGrouped = (/** @type {string} */ text, /** @type {string} */ separator) => {
+    const [first, ...rest] = text.split(separator);
+    const group = separator === ',' ? /^\d{2,3}$/ : /^\d{3}$/;
     return (
       /^[1-9]\d{0,2}$/.test(first) && rest.every(digits => group.test(digits)) && rest[rest.length - 1].length === 3
     );
   };
 
-  /** Returns the zero, one or two values that the digits can mean. @param {string} text @param {string} [power] of ten */
-  function readings(text, power) {
+  /**
+   * Returns the zero, one or two values that the digits can mean.
+   * @param {string} text
+   * @param {string} [exponent]
+   */
+  function readings(text, exponent) {
     const marks = [...text].filter(c => /[.,]/.test(c));
     const last = marks[marks.length - 1];
     // The last comma or point is the decimal separator, unless it is repeated.
-    const at = last && marks.indexOf(last) === marks.length - 1 ? text.lastIndexOf(last) : text.length;
-    const [whole, decimals] = [text.slice(0, at), text.slice(at + 1)];
-    const sign = /\D/.exec(whole)?.[0];
-    if (!/^(\d*|\d{3}(\D\d{3})+)$/.test(decimals) || !/\d/.test(text) || (sign && !inGroups(whole, sign))) return [];
-    const value = Number(`${whole.replace(/\D/g, '') || 0}.${decimals.replace(/\D/g, '') || 0}e${power ?? 0}`);
-    return !power && /^[1-9]\d{0,2}$/.test(whole) && decimals.length === 3
+    const point = last && marks.indexOf(last) === marks.length - 1 ? text.lastIndexOf(last) : text.length;
+    const [whole, decimals] = [text.slice(0, point), text.slice(point + 1)];
+    const separator = /\D/.exec(whole)?.[0];
+    if (!/^(\d*|\d{3}(\D\d{3})+)$/.test(decimals) || !/\d/.test(text) || (separator && !isGrouped(whole, separator)))
+      return [];
+    const value = Number(`${whole.replace(/\D/g, '') || 0}.${decimals.replace(/\D/g, '') || 0}e${exponent ?? 0}`);
+    return !exponent && /^[1-9]\d{0,2}$/.test(whole) && decimals.length === 3
       ? [Number(whole + decimals), value]
       : [value];
   }
@@ -61,35 +76,37 @@
 
   /**
    * Parses a field's text, which may repeat the field's unit. Returns the value, or the reason why there is none.
-   * `most` rules out one reading of an ambiguous number. This mirrors `quantity::number::parse_field`, and both must
+   * `max` rules out one reading of an ambiguous number. This mirrors `quantity::number::parse_field`, and both must
    * pass crates/quantity/tests/cases.json.
-   * @param {string} text @param {string} [unit] @param {number} [most]
+   * @param {string} text
+   * @param {string} [unit]
+   * @param {number} [max]
    * @returns {{value: number, why?: undefined} | {value?: undefined, why: string, readings?: number[]}}
    */
-  function read(text, unit = '', most = Infinity) {
+  function read(text, unit = '', max = Infinity) {
     const shown = text.replace(new RegExp(BLANK + '+', 'g'), ' ').trim();
-    // Keyboards of East Asia type wide digits; a minus has a sign of its own.
+    // Normalise full-width characters and the Unicode minus.
     let plain = shown
       .replace(/[\uff01-\uff5e]/g, c => String.fromCharCode(c.charCodeAt(0) - 0xfee0))
       .replaceAll('\u2212', '-');
-    if (isLead(unit) && plain.startsWith(unit + ' ')) plain = plain.slice(unit.length + 1);
+    if (isPrefix(unit) && plain.startsWith(unit + ' ')) plain = plain.slice(unit.length + 1);
     const parts = /^([+-]?) ?((?:\d|[.,](?=\d))(?:[\d.,_'’]| (?=\d))*)(?:e([+-]?\d+))? ?(.*)$/i.exec(
       withExponent(plain),
     );
     if (!parts) return { why: `“${shown}” is not a number. Use a format like 1200 or 0.5.` };
-    const [, sign, digits, power, rest] = parts;
-    const own = unit.replace(/(\w{3})s$/, '$1'); // "1 slot"
-    if (rest && ![unit, own].some(known => known.toLowerCase() === rest.toLowerCase()))
+    const [, sign, digits, exponent, rest] = parts;
+    const singular = unit.replace(/(\w{3})s$/, '$1'); // "1 slot"
+    if (rest && ![unit, singular].some(known => known.toLowerCase() === rest.toLowerCase()))
       return {
-        why: `Remove “${rest}” and enter only the number${unit && !isLead(unit) && !/^(for|per) /.test(unit) ? `, in ${unit}` : ''}.`,
+        why: `Remove “${rest}” and enter only the number${unit && !isPrefix(unit) && !/^(for|per) /.test(unit) ? `, in ${unit}` : ''}.`,
       };
-    const all = readings(digits, power)
+    const all = readings(digits, exponent)
       .map(value => (sign === '-' ? -value : value))
       .filter(Number.isFinite);
-    const within = all.filter(value => value <= most);
+    const inRange = all.filter(value => value <= max);
     // A round number such as 1.000 probably means an out-of-range 1000, so ask, unless it is a percentage.
-    const settled = within.length && all[0] > most && (unit.includes('%') || !digits.endsWith('0'));
-    const values = settled ? within : all;
+    const resolved = inRange.length && all[0] > max && (unit.includes('%') || !digits.endsWith('0'));
+    const values = resolved ? inRange : all;
     if (values.length === 1) return { value: values[0] };
     if (values.length === 2)
       return {
@@ -100,6 +117,6 @@
   }
 
   window.dsr = Object.assign(window.dsr ?? {}, {
-    typed: { read, bare, said, suffix, quantity, withUnit, interval, BLANK },
+    typed: { read, bare, said, quantity, withUnit, interval, BLANK },
   });
 })();

@@ -1,75 +1,77 @@
-// The wall: one thing in large, over the whole screen, with the keys of a keyboard and of a clicker. room.js shows prompts on it, watch.js a lab's run.
+// The projector view: a full-screen dialog for a keyboard or clicker. It shows discussion prompts and lab runs.
 (() => {
   const { dsr } = window;
   const { make } = dsr;
 
   /**
-   * A wall for what stands on `stage`. `show(focus)` opens it; Escape, or leaving the full screen, closes it.
-   * @param {HTMLElement} stage @param {Record<string, string>} name how it is called: an aria-label, or whose text does that
-   * @param {Record<string, () => void>} keys what each key does, letters small
-   * @param {() => void} closed @param {() => boolean} [stays] does leaving the full screen not close it now?
+   * Creates the dialog. `show()` opens it; Escape or leaving full screen closes it.
+   * @param {HTMLElement} stage
+   * @param {Record<string, string>} label An `aria-label` or `aria-labelledby` attribute.
+   * @param {Record<string, () => void>} keys Handlers by key, with letters in lower case.
+   * @param {() => void} onClose
+   * @param {() => boolean} [staysOpen] Whether to stay open on leaving full screen.
    */
-  function wall(stage, name, keys, closed, stays = () => false) {
+  function wall(stage, label, keys, onClose, staysOpen = () => false) {
     /** @type {HTMLElement | null} */
-    let from = null;
-    const back = () => from?.focus();
-    const dialog = make('dialog', { className: 'wall', ...name }, stage);
+    let opener = null;
+    const restoreFocus = () => opener?.focus();
+    const dialog = make('dialog', { className: 'wall', ...label }, stage);
     document.body.append(dialog);
     dialog.addEventListener('fullscreenchange', () => {
-      if (!document.fullscreenElement && dialog.open && !stays()) dialog.close();
+      if (!document.fullscreenElement && dialog.open && !staysOpen()) dialog.close();
     });
     dialog.addEventListener('close', () => {
-      closed();
-      // While the screen is full nothing outside of it can have the focus.
-      if (document.fullscreenElement) document.exitFullscreen().then(back, back);
-      else back();
+      onClose();
+      // Nothing outside a full-screen element can take the focus.
+      if (document.fullscreenElement) document.exitFullscreen().then(restoreFocus, restoreFocus);
+      else restoreFocus();
     });
     dialog.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => {
       if (e.ctrlKey || e.metaKey || e.altKey) return;
       const key = e.key.length === 1 ? e.key.toLowerCase() : e.key;
-      const act = key === 'Escape' ? () => dialog.close() : keys[key];
-      if (act && !(e.repeat && key.length === 1)) {
+      const handler = key === 'Escape' ? () => dialog.close() : keys[key];
+      if (handler && !(e.repeat && key.length === 1)) {
         e.preventDefault();
-        act();
+        handler();
       } else if (key === 'Tab') {
-        // Round and round: nothing else is on the wall.
-        const stops = [...dialog.querySelectorAll('button, input, a[href], [tabindex="0"]')].filter(
+        // Trap the focus.
+        const tabStops = [...dialog.querySelectorAll('button, input, a[href], [tabindex="0"]')].filter(
           el => el.getClientRects().length,
         );
-        const edge = e.shiftKey ? stops[0] : stops.at(-1);
+        const edge = e.shiftKey ? tabStops[0] : tabStops.at(-1);
         if (document.activeElement === edge || !dialog.contains(document.activeElement)) {
           e.preventDefault();
-          (e.shiftKey ? stops.at(-1) : stops[0]).focus();
+          (e.shiftKey ? tabStops.at(-1) : tabStops[0]).focus();
         }
       }
     });
     return Object.assign(dialog, {
-      /** @param {HTMLElement} focus */
-      show(focus) {
+      /** @param {HTMLElement} target */
+      show(target) {
         if (dialog.open) return;
-        from = /** @type {HTMLElement | null} */ (document.activeElement);
+        opener = /** @type {HTMLElement | null} */ (document.activeElement);
         dialog.showModal();
-        // Not everybody may have the whole screen, and a second window cannot ask for it; this one is filled in any case.
+        // Full screen needs a user gesture and may be denied. The dialog still fills the window.
         if (navigator.userActivation?.isActive !== false)
           stage
             .requestFullscreen?.()
-            .then(() => (dialog.open ? undefined : document.exitFullscreen().then(back)))
+            .then(() => (dialog.open ? undefined : document.exitFullscreen().then(restoreFocus)))
             .catch(() => {});
-        focus.focus();
+        target.focus();
       },
     });
   }
 
-  /** The keys in a line: `→ or Page Down next · …`. @param {string[][]} keys */
+  /** Lists the shortcuts: `→ or Page Down next · …`. @param {string[][]} keys */
   const keyLine = keys =>
     make(
       'p',
       { className: 'wall-keys' },
       'Keys: ',
-      ...keys.flatMap(([key, what], i) => [
+      ...keys.flatMap(([key, action], i) => [
         i ? ' · ' : '',
         ...key.split(' or ').flatMap((k, j) => [j ? ' or ' : '', make('kbd', {}, k)]),
-        ` ${what}`,
+        ` ${action}`,
       ]),
     );
 
