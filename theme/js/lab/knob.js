@@ -18,7 +18,7 @@
   class Knob {
     /**
      * @param {HTMLElement} el
-     * @param {(knob: Knob) => void} onChange
+     * @param {() => void} onChange
      */
     constructor(el, onChange) {
       const data = /** @type {Record<string, string>} */ (el.dataset);
@@ -211,7 +211,7 @@
     turn(value) {
       const before = this.value;
       this.set(value);
-      if (this.value !== before) this.onChange(this);
+      if (this.value !== before) this.onChange();
     }
 
     #commitInput() {

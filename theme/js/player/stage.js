@@ -10,18 +10,7 @@
   /** @typedef {{x: number, y: number, size: number, width?: number}} Cell */
   /** @typedef {{kind: string, indices: number[], x: number, width: number}} Group */
 
-  const COLOURS = /** @type {const} */ ([
-    'ink',
-    'ink-2',
-    'rule',
-    'panel',
-    'paper',
-    'fail',
-    'a',
-    'b',
-    'perf-fill',
-    'cost-fill',
-  ]);
+  const COLOURS = /** @type {const} */ (['ink', 'ink-2', 'rule', 'paper', 'fail', 'a', 'b']);
   /** A healthy machine smaller than this has no border. */
   const MIN_BORDERED_PX = 9;
   /**
@@ -328,7 +317,6 @@
           }
         }
       ctx.fill();
-      ctx.fillStyle = colours.ink;
       // Match the summary below the canvas, which updates less often than the dots.
       ctx.fillText(
         reportedWaiting.toLocaleString('en-GB') + (width > 6 * this.fontSize ? ' waiting' : ''),
