@@ -281,12 +281,14 @@ pub(crate) fn after_pass(session: &Session, at: StepId) -> Result<String> {
 /// The message for a completed design.
 pub(crate) fn design_solved(session: &Session, design: usize) -> String {
     let entry = &session.catalogue.entries[design];
-    let text = format!(
-        "Design {} is solved. Now read the debrief: designs/{}/debrief.html (`cargo book`).",
-        entry.number(),
-        entry.folder
-    );
-    session.term.hang("", 0, &text)
+    let (number, folder) = (entry.number(), &entry.folder);
+    let lines = [
+        format!(
+            "Design {number} is solved. Now take a side in the debate: designs/{folder}/discuss.html (`cargo book`)."
+        ),
+        format!("Then read the debrief: designs/{folder}/debrief.html."),
+    ];
+    lines.map(|line| session.term.hang("", 0, &line)).concat()
 }
 
 /// The message for a completed workbook.
