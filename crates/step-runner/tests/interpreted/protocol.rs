@@ -52,6 +52,25 @@ fn judge_returns_the_verdict_and_the_output() {
 }
 
 #[test]
+fn a_starters_failure_does_not_blame_the_learner() {
+    let [own, starter] = [false, true].map(|is_starter| {
+        let request = json!({
+            "op": "judge",
+            "design": "15-data-rollout",
+            "step": "step3_operate",
+            "test": "contains_a_slow_leak",
+            "source": include_str!("../../../../exercises/15-data-rollout/.starter/src/step3_operate.rs"),
+            "isStarter": is_starter,
+        });
+        response(&request)["lines"].to_string()
+    });
+    for blame in ["you seem to assume", "your policy"] {
+        assert!(own.contains(blame) && !starter.contains(blame), "{own}\n{starter}");
+    }
+    assert!(starter.contains("this policy assumes"), "{starter}");
+}
+
+#[test]
 fn a_fault_has_a_position() {
     let response = response(&request("judge", r#"panic!("no")"#));
     assert_eq!(response["verdict"]["kind"], "crash");
