@@ -79,8 +79,7 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
     await visit('own-system.html');
     await page.waitForSelector('.own-picture svg');
     check(
-      (await page.$eval('own-system', system => /** @type {any} */ (system).area.value)) ===
-        stored[stored['dsr.last-system']],
+      (await page.$eval('own-system textarea', textarea => textarea.value)) === stored[stored['dsr.last-system']],
       '0.3.0: the system description changed',
     );
     await visit('designs/10-replicated-log/evaluate.html?class');

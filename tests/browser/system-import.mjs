@@ -41,7 +41,7 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
     /** Does something, and returns the message that ends the import. @param {() => Promise<unknown>} action @returns {Promise<string>} */
     const messageAfter = async action => {
       await page.evaluate(
-        'document.querySelector("own-system").queue.then(() => document.querySelector("own-system").say(""))',
+        'document.querySelector("own-system").queue.then(() => document.querySelector(".own-said").replaceChildren())',
       );
       await action();
       await page.waitForFunction(

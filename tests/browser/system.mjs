@@ -45,12 +45,15 @@ async function visit(browser, base, options) {
     },
     async bring(name, bytes) {
       writeFileSync(join(folder, name), bytes);
-      const before = await page.$eval('own-system', el => el.key + el.said.textContent);
+      const [key, status] = [await page.text('.own-top select'), await page.text('.own-said')];
       await (await page.$('own-system input[type=file]')).uploadFile(join(folder, name));
       await page.waitForFunction(
-        before => (el => el.key + el.said.textContent !== before)(document.querySelector('own-system')),
+        (key, status) =>
+          document.querySelector('.own-top select').value !== key ||
+          document.querySelector('.own-said').textContent !== status,
         {},
-        before,
+        key,
+        status,
       );
       await settled();
     },

@@ -1,12 +1,13 @@
-// Imports traces into <own-system>. The files go to a worker as raw bytes: JavaScript numbers would round their nanosecond times.
-(() => {
-  const { dsr } = window;
-  const { make, button, system } = dsr;
+// Imports traces into <own-system>. The files go to a worker as raw bytes: JavaScript numbers would round their
+// nanosecond times.
+const SystemTraceImport = (() => {
+  const { make, button } = dsr;
   const CHUNK_BYTES = 1024 * 1024;
 
-  /** @typedef {HTMLElement & {said: HTMLElement, say(text: string): void, openText(text: string, notice: string): Promise<void>}} Editor */
-
-  /** @param {Blob} blob @returns {Promise<string>} */
+  /**
+   * @param {Blob} blob
+   * @returns {Promise<string>}
+   */
   const base64Of = blob =>
     new Promise((resolve, reject) => {
       const reader = new FileReader();
@@ -18,22 +19,23 @@
 
   /**
    * Streams the files to the worker and returns the draft. An error names the file that caused it.
-   * @param {File[]} files @param {HTMLProgressElement} progress @param {AbortSignal} signal
-   * @returns {Promise<{text: string, summary: string, notes: string[], check: string, warnings: string[]}>}
+   * @param {File[]} files
+   * @param {HTMLProgressElement} progress
+   * @param {AbortSignal} signal
    */
   async function draftFrom(files, progress, signal) {
     const step = async (/** @type {object} */ fields) => {
-      const answer = await system.ask(dsr.engine('system', 'import'), { op: 'import', ...fields });
+      const response = await SystemAnalyser.call('import', fields, dsr.engine('system', 'import'));
       signal.throwIfAborted();
-      return answer;
+      return response;
     };
     const bytes = files.reduce((sum, file) => sum + file.size, 0);
     Object.assign(progress, { max: bytes || 1, value: 0 });
     await step({ start: { bytes } });
     for (const file of files) {
       try {
-        for (let at = 0; at < file.size; at += CHUNK_BYTES) {
-          const chunk = file.slice(at, at + CHUNK_BYTES);
+        for (let offset = 0; offset < file.size; offset += CHUNK_BYTES) {
+          const chunk = file.slice(offset, offset + CHUNK_BYTES);
           await step({ chunk: { base64: await base64Of(chunk) } });
           progress.value += chunk.size;
         }
@@ -45,8 +47,13 @@
     return step({ finish: {} });
   }
 
-  /** Adds the import controls to the editor's toolbar, and accepts dropped files. @param {Editor} editor */
-  function attach(editor) {
+  /**
+   * Adds the import controls to the editor's toolbar, and accepts dropped files.
+   * @param {SystemEditor} editor
+   * @param {Element} toolbar
+   * @param {SystemStatusLine} status
+   */
+  function attach(editor, toolbar, status) {
     /** @type {AbortController | null} */
     let running = null;
     const input = make('input', {
@@ -54,7 +61,7 @@
       className: 'own-traces',
       multiple: true,
       hidden: true,
-      onchange: () => run([...input.files]),
+      onchange: () => run([...(input.files ?? [])]),
     });
     const progress = make('progress', { ariaLabel: 'Import progress', hidden: true });
     const control = button('Import traces', () => (running ? running.abort() : input.click()), 'link');
@@ -63,11 +70,11 @@
     async function run(files) {
       input.value = '';
       if (!files.length) return;
-      if (running) return editor.say('An import is already running. Wait for it to finish, or stop it.');
+      if (running) return status.show('An import is already running. Wait for it to finish, or stop it.');
       const { signal } = (running = new AbortController());
       control.textContent = 'Stop importing';
       progress.hidden = false;
-      editor.say('Importing traces…');
+      status.show('Importing traces…');
       try {
         const { text, summary, notes, check, warnings } = await draftFrom(files, progress, signal);
         await editor.openText(
@@ -79,13 +86,12 @@
             check,
           ].join(' '),
         );
-        editor.said.append(
+        status.element.append(
           ...warnings.map(warning => make('strong', { className: 'own-mismatch' }, `Warning: ${warning} `)),
         );
       } catch (error) {
-        editor.say(
-          signal.aborted ? 'Import stopped.' : `Could not import the traces: ${/** @type {Error} */ (error).message}.`,
-        );
+        if (signal.aborted) status.show('Import stopped.');
+        else status.showError('Could not import the traces', error);
       } finally {
         running = null;
         control.textContent = 'Import traces';
@@ -93,7 +99,7 @@
       }
     }
 
-    editor.querySelector('.own-top')?.append(control, progress, input);
+    toolbar.append(control, progress, input);
     // Anywhere on the page, because a file dropped beside the editor would otherwise replace the page.
     const hasFiles = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes('Files');
     addEventListener('dragover', event => {
@@ -107,7 +113,5 @@
     });
   }
 
-  const editor = /** @type {Editor | null} */ (document.querySelector('own-system'));
-  if (editor?.classList.contains('is-open')) attach(editor);
-  else editor?.addEventListener('dsr:system-ready', () => attach(editor), { once: true });
+  return { attach };
 })();

@@ -1,7 +1,6 @@
-// Links that carry a system description in their fragment: "#system=1." and the text, compressed with zlib and encoded as base64url.
-// crates/system-analyser/src/cli/link.rs writes the same format.
-(() => {
-  const { dsr } = window;
+// Links that carry a system description in their fragment: "#system=1." and the text, compressed with zlib and
+// encoded as base64url. crates/system-analyser/src/cli/link.rs writes the same format.
+const SystemLink = (() => {
   const PREFIX = '#system=';
   const VERSION = '1';
   /** The longest encoded description, in characters. */
@@ -10,7 +9,7 @@
     'it is incomplete or damaged. Chat and email programs often cut long links, so ask for the file instead';
 
   /** A link to this page with a description. @param {string} text */
-  async function linkTo(text) {
+  async function encode(text) {
     const compressed = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate'));
     const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
     const data = btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))
@@ -24,7 +23,11 @@
     return `${location.href.split(/[?#]/)[0]}${PREFIX}${VERSION}.${data}`;
   }
 
-  /** Decompresses a link's data, and gives up with `null` as soon as it exceeds the limit. @param {string} data @param {number} maxBytes */
+  /**
+   * Decompresses a link's data, and gives up with `null` as soon as it exceeds the limit.
+   * @param {string} data
+   * @param {number} maxBytes
+   */
   async function inflate(data, maxBytes) {
     const bytes = Uint8Array.from(atob(data.replaceAll('-', '+').replaceAll('_', '/')), c => c.charCodeAt(0));
     const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
@@ -38,8 +41,12 @@
     return text + decoder.decode();
   }
 
-  /** The description in a fragment, or `null` if it has none. Throws the reason if it is unreadable. @param {string} fragment @param {number} maxBytes */
-  async function linkedText(fragment, maxBytes) {
+  /**
+   * The description in a fragment, or `null` if it has none. Throws the reason if it is unreadable.
+   * @param {string} fragment
+   * @param {number} maxBytes
+   */
+  async function decode(fragment, maxBytes) {
     if (!fragment.startsWith(PREFIX)) return null;
     const [, version, data] = /^(\d+)\.([\w-]+)$/.exec(fragment.slice(PREFIX.length)) ?? [];
     if (!data) throw new Error(DAMAGED);
@@ -53,5 +60,5 @@
     return text.replace(/\r\n?/g, '\n');
   }
 
-  dsr.system = Object.assign(dsr.system ?? {}, { linkTo, linkedText });
+  return { encode, decode };
 })();

@@ -1,0 +1,185 @@
+// The Evaluate button and the Results tab. After the first evaluation, each edit starts another.
+class SystemEvaluation {
+  static #DEBOUNCE_MS = 700;
+  static #MAX_CHART_WIDTH = 520;
+
+  verdicts = dsr.make('ul', { className: 'own-verdicts' });
+  printout = new SystemPrintout();
+  isRunning = false;
+
+  #context;
+  #rerunsOnEdit = false;
+  #hasResults = false;
+  /** The number of batches started in the current stage. */
+  #round = 0;
+  /** Empty until the faults have been simulated. */
+  #markdown = '';
+  #controller = new AbortController();
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #debounceTimer;
+
+  #button = dsr.button('Evaluate', () => this.#context.onButtonClick(), 'btn');
+  #message = dsr.make('span', { role: 'status' });
+  #progress = dsr.make('progress', { ariaLabel: 'Simulation runs in this round', hidden: true });
+  #runCount = dsr.make('span', { className: 'unit' });
+  #seed = dsr.make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9 });
+  #printButton = dsr.button('Print for review', () => this.#print());
+  #exportButtons = dsr.make(
+    'div',
+    { className: 'own-buttons', hidden: true },
+    dsr.button('Save as Markdown', () => this.#saveMarkdown(), 'link'),
+    dsr.button('Copy as Markdown', event => this.#copyMarkdown(/** @type {Element} */ (event.target)), 'link'),
+  );
+  #report = dsr.make('div', { className: 'own-answer' });
+
+  /** @param {SystemEvaluationContext} context */
+  constructor(context) {
+    const { make } = dsr;
+    this.#context = context;
+    this.controls = make(
+      'div',
+      { className: 'own-buttons' },
+      this.#button,
+      this.#message,
+      this.#progress,
+      this.#runCount,
+    );
+    const options = make(
+      'div',
+      { className: 'own-buttons own-how' },
+      make('label', {}, 'Compare with ', context.baselineSelect),
+      make('label', {}, 'Seed ', this.#seed),
+      this.#printButton,
+    );
+    this.panel = make('div', {}, options, this.#exportButtons, this.#report);
+    for (const control of [context.baselineSelect, this.#seed]) control.addEventListener('change', () => this.run());
+  }
+
+  async run() {
+    const context = this.#context;
+    this.#endRun('');
+    context.player.close();
+    this.#isStale = true;
+    if (context.hasError()) return;
+    if (!/^\d+$/.test(this.#seed.value.trim())) return this.#endRun('The seed must be a whole number.');
+    // The baseline comes first, because its load and SLOs apply to both systems.
+    const [text, against] = context.texts();
+    const width = Math.min(context.panelWidth(), SystemEvaluation.#MAX_CHART_WIDTH);
+    const request = { text, against, seed: Number(this.#seed.value), width };
+    this.#controller = new AbortController();
+    const { signal } = this.#controller;
+    this.isRunning = this.#rerunsOnEdit = true;
+    this.#round = 0;
+    this.#button.textContent = 'Stop';
+    this.#message.textContent = against ? 'Simulating both systems…' : 'Simulating steady state…';
+    try {
+      await SystemAnalyser.evaluate(request, {
+        signal,
+        onResults: results => this.#showResults(results, text),
+        onProgress: (done, total) => this.#showProgress(done, total),
+      });
+      this.#endRun('Done. Results update as you edit.');
+    } catch (error) {
+      if (signal.aborted) return;
+      this.#clearResults();
+      this.#endRun(`Could not evaluate the system: ${/** @type {Error} */ (error).message}.`);
+    }
+  }
+
+  stop() {
+    this.#rerunsOnEdit = false;
+    this.#endRun('Stopped.');
+  }
+
+  reset() {
+    this.#rerunsOnEdit = false;
+    this.#endRun('');
+    this.#clearResults();
+  }
+
+  /** Marks the results as stale after an edit, and schedules the next evaluation. */
+  invalidate() {
+    if (!this.#rerunsOnEdit && !this.#hasResults) return;
+    this.#isStale = true;
+    this.#endRun(this.#hasResults ? 'These results are out of date.' : '');
+    if (this.#rerunsOnEdit && !this.#context.hasError())
+      this.#debounceTimer = setTimeout(() => this.run(), SystemEvaluation.#DEBOUNCE_MS);
+  }
+
+  get #isStale() {
+    return this.#context.root.classList.contains('is-stale');
+  }
+
+  set #isStale(stale) {
+    this.#context.root.classList.toggle('is-stale', stale);
+  }
+
+  /** @param {string} message */
+  #endRun(message) {
+    clearTimeout(this.#debounceTimer);
+    this.#controller.abort();
+    this.isRunning = false;
+    this.#button.textContent = 'Evaluate';
+    this.#message.textContent = message;
+    this.#runCount.textContent = '';
+    this.#progress.hidden = true;
+  }
+
+  /**
+   * @param {number} done
+   * @param {number} total
+   */
+  #showProgress(done, total) {
+    if (done === 0) this.#round += 1;
+    Object.assign(this.#progress, { max: total, value: done, hidden: false });
+    this.#runCount.textContent = `Round ${this.#round}: run ${done} of ${total}`;
+  }
+
+  /**
+   * @param {SystemResults} results
+   * @param {string} description
+   */
+  #showResults(results, description) {
+    SystemReport.render(this.#report, results, description, (fault, charts) => {
+      if (this.#checkUpToDate()) this.#context.player.open(fault, charts);
+    });
+    this.verdicts.replaceChildren(...SystemReport.verdicts(results));
+    this.#hasResults = true;
+    this.#isStale = false;
+    this.#round = 0;
+    this.#markdown = results.markdown ?? '';
+    this.#printButton.hidden = false;
+    this.#exportButtons.hidden = !this.#markdown;
+    this.#message.textContent = results.faults ? 'Looking for crossover points…' : 'Injecting faults…';
+  }
+
+  #clearResults() {
+    const prompt =
+      'Will this system meet its service-level objective (SLO), and will it recover after a fault? ' +
+      'Make your prediction, then press “Evaluate”.';
+    this.#report.replaceChildren(dsr.make('p', {}, prompt));
+    this.verdicts.replaceChildren();
+    this.#hasResults = this.#isStale = false;
+    this.#printButton.hidden = this.#exportButtons.hidden = true;
+  }
+
+  /** Returns whether the results are up to date, and tells the reader if they aren't. */
+  #checkUpToDate() {
+    if (!this.#isStale) return true;
+    this.#message.textContent = 'These results are out of date. Wait for the new results, or press “Evaluate”.';
+    return false;
+  }
+
+  #saveMarkdown() {
+    if (this.#checkUpToDate()) dsr.files.save('review.md', this.#markdown, 'text/markdown');
+  }
+
+  /** @param {Element} button */
+  async #copyMarkdown(button) {
+    if (this.#checkUpToDate()) await this.#context.status.copyToClipboard(this.#markdown, 'The Markdown', button);
+  }
+
+  async #print() {
+    if (this.#checkUpToDate()) await this.printout.print(this.#context.texts(), this.#report, this.#seed.value);
+  }
+}

@@ -1,0 +1,62 @@
+// Opens and exports descriptions as files and links.
+class SystemSharing {
+  fileInput = dsr.make('input', {
+    type: 'file',
+    accept: '.toml,.txt,text/plain',
+    hidden: true,
+    onchange: () => this.#openFile(),
+  });
+  buttons = [
+    dsr.button('Open a file', () => this.fileInput.click(), 'link'),
+    dsr.button('Save as a file', () => this.#saveFile(), 'link'),
+    dsr.button('Copy a link', event => this.#copyLink(/** @type {Element} */ (event.target)), 'link'),
+  ];
+  #editor;
+  #status;
+
+  /**
+   * @param {SystemEditor} editor
+   * @param {SystemStatusLine} status
+   */
+  constructor(editor, status) {
+    this.#editor = editor;
+    this.#status = status;
+  }
+
+  /** Opens the description in the page's URL, if there is one. */
+  async openLink() {
+    try {
+      const text = await SystemLink.decode(location.hash, SystemDescription.MAX_BYTES);
+      if (text === null) return;
+      await this.#editor.openText(text, 'Opened the description in the link. Your other descriptions are unchanged.');
+      // Otherwise a reload would return to the link's version after the reader has edited it.
+      if (!dsr.store.trouble()) history.replaceState(null, '', location.href.split('#')[0]);
+    } catch (error) {
+      this.#status.showError('Could not open the link', error);
+    }
+    this.#editor.scrollIntoView();
+  }
+
+  /** @param {Element} button */
+  #copyLink(button) {
+    void this.#editor.enqueue(async () => {
+      const link = await SystemLink.encode(this.#editor.text);
+      await this.#status.copyToClipboard(link, 'The link', button);
+    });
+  }
+
+  async #openFile() {
+    const file = this.fileInput.files?.[0];
+    this.fileInput.value = '';
+    if (!file) return;
+    try {
+      await this.#editor.create(await dsr.files.textOf(file, SystemDescription.MAX_BYTES, 'a description'));
+    } catch (error) {
+      this.#status.showError(`Could not open ${file.name}`, error);
+    }
+  }
+
+  #saveFile() {
+    void this.#editor.enqueue(() => dsr.files.save('my-system.toml', this.#editor.text, 'application/toml'));
+  }
+}

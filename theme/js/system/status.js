@@ -1,0 +1,41 @@
+// The status line below the editor's toolbar.
+class SystemStatusLine {
+  element = dsr.make('p', { className: 'own-said', role: 'status' });
+
+  /** @param {...(Node | string)} content */
+  show(...content) {
+    this.element.replaceChildren(...content);
+  }
+
+  clear() {
+    this.element.replaceChildren();
+  }
+
+  /**
+   * @param {string} summary
+   * @param {unknown} error
+   */
+  showError(summary, error) {
+    this.show(`${summary}: ${/** @type {Error} */ (error).message}.`);
+  }
+
+  /**
+   * Copies text and confirms it, or offers the text in a field if the browser blocks the clipboard.
+   * @param {string} text
+   * @param {string} label
+   * @param {Element} button
+   */
+  async copyToClipboard(text, label, button) {
+    try {
+      await navigator.clipboard.writeText(text);
+      this.show(`${label} is on the clipboard.`);
+      button.classList.add('is-copied');
+      setTimeout(() => button.classList.remove('is-copied'), 2000);
+    } catch {
+      const field = dsr.make('textarea', { readOnly: true, rows: 3, value: text, ariaLabel: label });
+      this.show('The browser blocked access to the clipboard. Copy the text from here:', field);
+      field.focus();
+      field.select();
+    }
+  }
+}

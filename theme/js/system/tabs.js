@@ -1,0 +1,32 @@
+// A row of buttons that shows one panel at a time.
+class SystemTabs {
+  selected = '';
+  bar = dsr.make('div', { className: 'lab-scenes' });
+  #tabs;
+  #onSelect;
+
+  /**
+   * @param {Record<string, HTMLElement>} panels By label.
+   * @param {() => void} onSelect
+   */
+  constructor(panels, onSelect) {
+    this.#onSelect = onSelect;
+    this.#tabs = Object.entries(panels).map(([label, panel]) => ({
+      label,
+      panel,
+      button: dsr.button(label, () => this.select(label), 'scene'),
+    }));
+    this.bar.append(...this.#tabs.map(tab => tab.button));
+    this.element = dsr.make('div', { className: 'own-main' }, this.bar, ...Object.values(panels));
+  }
+
+  /** @param {string} label */
+  select(label) {
+    this.selected = label;
+    for (const tab of this.#tabs) {
+      tab.panel.hidden = tab.label !== label;
+      tab.button.ariaPressed = String(tab.label === label);
+    }
+    this.#onSelect();
+  }
+}
