@@ -6,9 +6,9 @@ use crate::grade::{State, StepResult};
 use anyhow::{Context, Result, ensure};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::{env, fs};
-use workbook::build::Message;
+use workbook::build::link_flags;
 use workbook::runner;
 use workbook::steps::Entry;
 use workbook::verdict::{self, Finding};
@@ -22,32 +22,7 @@ pub(crate) struct Compiler {
 impl Compiler {
     /// Asks cargo for the libraries that the grader itself was built from.
     pub(crate) fn prepare(root: &Path) -> Result<Compiler> {
-        let output = Command::new(runner::cargo())
-            .args([
-                "build",
-                "--quiet",
-                "--package=step-runner",
-                "--message-format=json-render-diagnostics",
-            ])
-            .current_dir(root)
-            .stderr(Stdio::inherit())
-            .output()
-            .context("cannot start cargo")?;
-        ensure!(
-            output.status.success(),
-            "cargo could not build the designs; see its output above"
-        );
-        let mut libraries = BTreeSet::new();
-        for message in serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Message>() {
-            let Message { target, filenames, .. } = message?;
-            for file in filenames.iter().filter(|_| !target.is("custom-build")) {
-                libraries.extend(file.parent().map(|folder| format!("-Ldependency={}", folder.display())));
-                if ["designs", "judge"].contains(&target.name.as_str()) {
-                    libraries.insert(format!("--extern={}={}", target.name, file.display()));
-                }
-            }
-        }
-        Ok(Compiler { root: root.into(), libraries })
+        Ok(Compiler { root: root.into(), libraries: link_flags(root, "step-runner")? })
     }
 
     pub(crate) fn judge(&self, entry: &Entry, step: usize, exercise: &Path) -> Result<StepResult> {

@@ -6,9 +6,11 @@
 //! Source files are only ever read.
 
 mod cache;
+mod link;
 mod message;
 pub mod sources;
 
+pub use link::link_flags;
 pub use message::{Diagnostic, Message, Span, Target};
 
 use crate::runner::{cargo, kill};

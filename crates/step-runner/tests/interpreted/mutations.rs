@@ -10,9 +10,9 @@ mod random;
 use crate::stored::{self, Role, Stored};
 use interpreter::ErrorKind;
 use random::Random;
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
-use std::process::Command;
+use std::collections::BTreeMap;
+use workbook::build::link_flags;
+use workbook::workspace::source_root;
 
 const MAIN: &str = "fn main() {}\n";
 
@@ -51,7 +51,7 @@ fn compare_with_rustc(seed: u64, count: usize) {
     }
     let mutants = mutants(&files, &mut Random::new(seed), count);
     let sources: Vec<_> = mutants.keys().map(String::as_str).collect();
-    let flags = link_flags();
+    let flags = link_flags(&source_root(), "designs").unwrap();
     let errors = batch::errors(&sources, MAIN, &flags.iter().map(String::as_str).collect::<Vec<_>>());
 
     let (mut problems, mut certain) = (Vec::new(), 0);
@@ -170,27 +170,4 @@ fn change_while_borrowed(line: &str) -> Option<String> {
         .iter()
         .any(|operator| rest.starts_with(operator));
     assigns.then(|| format!("let before = &{place}; {line} let kept = *before;"))
-}
-
-/// The flags that link to `designs` and its dependencies, wherever cargo says that it has put them.
-fn link_flags() -> BTreeSet<String> {
-    let arguments = ["build", "--locked", "--message-format=json", "--package", "designs"];
-    let built = Command::new(env!("CARGO")).args(arguments).output().unwrap();
-    assert!(built.status.success(), "{}", String::from_utf8_lossy(&built.stderr));
-    let mut flags = BTreeSet::new();
-    for line in String::from_utf8_lossy(&built.stdout).lines() {
-        let message: serde_json::Value = serde_json::from_str(line).unwrap();
-        for file in message["filenames"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .filter_map(|file| file.as_str())
-        {
-            flags.insert(format!("-Ldependency={}", Path::new(file).parent().unwrap().display()));
-            if message["target"]["name"] == "designs" && file.ends_with(".rmeta") {
-                flags.insert(format!("--extern=designs={file}"));
-            }
-        }
-    }
-    flags
 }
