@@ -21,12 +21,15 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
             "lab/diagram-stage",
             "player",
             "lab/watch",
+            "common/wall",
             "lab/knob",
             "widgets",
         ],
     ),
     ("class=\"debate\"", &["discuss", "answers/votes"]),
     ("class=\"reveals\"", &["discuss", "answers/votes"]),
+    ("<section class=\"prompt", &["room", "common/wall"]),
+    ("/facilitate.md\"", &["room"]),
     ("<block-calculator", &["lab/knob", "widgets"]),
     ("class=\"own-verdict\"", &["worksheets/own-verdict"]),
     ("data-page=\"own-system.md\"", &["system", "dashboard"]),
@@ -71,9 +74,7 @@ const NOT_ON_FRONT_PAGE: &[&str] = &[
     "theme/js/code-",
     "theme/js/debrief-",
     "theme/js/common/files-",
-    "theme/js/room-",
     "theme/js/common/typed-",
-    "theme/js/common/wall-",
 ];
 
 /// Files that load only when a script calls `dsr.late.group`: a marker of the pages that offer the group, its name, and
