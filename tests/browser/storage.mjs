@@ -99,15 +99,15 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     check(ids.every(id => Number.isFinite(truths[id])), `debrief ${design.number} does not answer ${ids.filter(id => !Number.isFinite(truths[id]))}`);
     // One interval holds, one lies below, one above; 90 is the later answer, which does not count.
     const around = [v => [v / 2 || 0.1, v * 2 || 1], v => [v / 4 || 0.1, v / 2 || 0.2], v => [v * 2 + 1, v * 4 + 2]];
-    const expected = ids.map((id, i) => (around[i % 3](truths[id])[0] > truths[id] ? 'less' : around[i % 3](truths[id])[1] < truths[id] ? 'more' : 'inside'));
+    const expected = ids.map((id, i) => (around[i % 3](truths[id])[0] > truths[id] ? 'below' : around[i % 3](truths[id])[1] < truths[id] ? 'above' : 'inside'));
     const answers = Object.fromEntries(ids.map((id, i) => [id, { low: '90', high: '91', reason: '', mechanism: '', first: around[i % 3](truths[id]) }]));
-    await form.evaluate((key, text) => localStorage.setItem(key, text), `dsr.worksheet.${design.number}`, sheet(design, { committed: '2026-11-01T00:00:00Z', answers, verdict: { weakest: '<b>p99</b> & cost' } }));
+    await form.evaluate((key, text) => localStorage.setItem(key, text), `dsr.worksheet.${design.number}`, sheet(design, { committed: '2026-11-01T00:00:00Z', answers, verdict: { weakest: '<b>p99</b> & cost', decision: 'A', reverses_when: 'It grows' } }));
     check(await comes(at, () => document.querySelector('.answers-sum')), `debrief ${design.number}: a commit in another tab does not show`);
     check((await verdicts())[1] === '<b>p99</b> & cost', `debrief ${design.number}: the reader's verdict is not shown as typed`);
     await at.reload();
     check(await at.$eval('.answers', el => el.checkVisibility()), `debrief ${design.number}: the reader's intervals are folded away`);
     const got = await at.$$eval('.answers tbody tr:not([hidden])', all => all.map(tr => [tr.querySelector('data[data-question]')?.dataset.question, tr.querySelector('.side')?.dataset.side, tr.querySelector('.side')?.textContent.trim(), tr.querySelector('td.own')?.textContent]));
-    check(got.length === ids.length && ids.every((id, i) => got.some(([of, side, words]) => of === id && side === expected[i] && words.includes(side === 'inside' ? 'inside' : `outside: the result was ${side === 'more' ? 'higher' : 'lower'}`))), `debrief ${design.number}: ${JSON.stringify(got)}, not ${expected}`);
+    check(got.length === ids.length && ids.every((id, i) => got.some(([of, side, words]) => of === id && side === expected[i] && words.includes(side === 'inside' ? 'inside' : `outside: the result was ${side === 'above' ? 'higher' : 'lower'}`))), `debrief ${design.number}: ${JSON.stringify(got)}, not ${expected}`);
     check(!got.some(([, , , own]) => own.includes('90 to 91')), `debrief ${design.number}: it shows a later answer for the frozen one`);
     check((await text(at, '.answers-sum')).includes(`${expected.filter(side => side === 'inside').length} of ${ids.length} contained`), `debrief ${design.number}: ${await text(at, '.answers-sum')}`);
     await form.evaluate(key => localStorage.removeItem(key), `dsr.worksheet.${design.number}`);

@@ -6,14 +6,14 @@
   /** @param {string} innerHTML */
   const decode = innerHTML => make('textarea', { innerHTML }).value;
 
-  /** @param {[string, Section[]]} debrief */
-  function placesOf([page, sections]) {
+  /** @param {[string, Section[], boolean]} debrief */
+  function placesOf([page, sections, assessed]) {
     const [number = ''] = /\d\d/.exec(page) ?? [];
     const isDrill = page.startsWith('drills/');
     const isUnlocked = () =>
       isDrill
         ? dsr.progress.listed('dsr.solved').has(`drills/${number}`)
-        : dsr.isCommitted(number) || store.get(`dsr.show.debrief.${number}`) === '1';
+        : dsr.spoilers.areUnlocked(number, assessed) || store.get(`dsr.show.debrief.${number}`) === '1';
     return sections.map(section => {
       const [title, body] = [section.title || 'Debrief', section.body].map(decode);
       const anchor = section.anchor || (isDrill ? 'debrief' : 'content');

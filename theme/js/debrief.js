@@ -3,7 +3,7 @@
 (() => {
   const number = /(?:^|\/)designs\/(\d\d)-[^/]+\/debrief\.md$/.exec(document.documentElement.dataset.page)?.[1];
   if (!number) return;
-  const { store, frozen, day, typed: { interval } } = window.dsr;
+  const { store, frozen, sideOf, day, typed: { interval } } = window.dsr;
 
   const make = (tag, props = {}, ...children) => {
     const el = Object.assign(document.createElement(tag), props);
@@ -23,8 +23,7 @@
   const answers = first.closest('td').cellIndex;
 
   // A word and a shape; colour comes last.
-  const SIDES = { inside: ['✓', 'inside'], more: ['▲', 'outside: the result was higher'], less: ['▼', 'outside: the result was lower'] };
-  const sideOf = (value, [low, high]) => (value > high ? 'more' : value < low ? 'less' : 'inside');
+  const SIDES = { inside: ['✓', 'inside'], above: ['▲', 'outside: the result was higher'], below: ['▼', 'outside: the result was lower'] };
 
   function clear() {
     document.querySelectorAll('.own').forEach(el => el.remove());

@@ -27,7 +27,10 @@ declare const dsr: {
     /** Whether the browser deletes a site's data after a week without a visit. */
     expires: boolean;
   };
-  late: { script(src: string): Promise<void>; group(name: string): Promise<void> };
+  late: { script(src: string): Promise<void>; group(name: string): Promise<void>; online(retry: () => void): void };
+  /** Each `workerId` has its own worker. */
+  engine(module: string, workerId?: string): WasmEngine;
+  releaseEngine(module: string, workerId?: string): Promise<void>;
   files: {
     textOf(file: Blob, maxBytes: number, what: string): Promise<string>;
     save(name: string, contents: BlobPart, type: string): string;
@@ -51,7 +54,22 @@ declare const dsr: {
   };
   date(value: unknown): string | null;
   pair(value: unknown): value is [number, number];
+  storedSheet(design: string): Partial<StoredSheet>;
   isCommitted(design: string): boolean;
+  /** Where a value lies in relation to an interval, which includes its ends. */
+  sideOf(value: number, interval: number[]): 'below' | 'inside' | 'above';
+  /** The rules for holding back a worksheet's results. */
+  spoilers: {
+    /** Of the questions that a result would give away, those that the reader has yet to commit. */
+    blockers(sheet: Partial<StoredSheet>, waitsFor?: string[]): string[];
+    /** Whether an assessed worksheet still lacks its verdict. */
+    awaitsVerdict(sheet: Partial<StoredSheet>, assessed: boolean): boolean;
+    /** Whether the stored worksheet unlocks the pages that give its results away. */
+    areUnlocked(design: string, assessed: boolean): boolean;
+    /** The class view shows results only on request. */
+    isClassView(): boolean;
+    setView(view: 'class' | 'guided'): void;
+  };
   announce(design: string): void;
   recorded(sides: object[]): object;
   player(source: object, names: string[]): ReplayPlayer;
@@ -62,3 +80,9 @@ declare const dsr: {
   archive: typeof import('../../scripts/vendor/entries/archive.js');
   xz: typeof import('../../scripts/vendor/entries/xz.js');
 };
+
+/** A WebAssembly module in a web worker. */
+interface WasmEngine {
+  load(): Promise<void>;
+  ask(request: object): Promise<any>;
+}

@@ -23,7 +23,10 @@
     const read = [end(answer.low, q), end(answer.high, q)];
     const doubt = read.find(({ why }) => why);
     if (doubt) return doubt.why;
-    const [low, high] = read.map(({ value }) => value);
+    return brokenLimit(read.map(({ value }) => value), q);
+  };
+
+  const brokenLimit = ([low, high], q) => {
     const share = q.scale === 'share';
     if (share && Math.min(low, high) < 0) return 'a percentage cannot be negative.';
     if (!share && Math.min(low, high) <= 0) return 'both values must be greater than zero.';
@@ -271,9 +274,12 @@
       if (this.sheet.committed) announce(this.number);
     }
 
+    isWithinLimits(id) {
+      return brokenLimit(this.sheet.answers[id].first, this.questions.get(id)) === null;
+    }
+
     awaitsVerdict() {
-      const { committed, verdict } = this.sheet;
-      return this.data.assessed && !(committed && verdict.decision.trim() && verdict.reverses_when.trim());
+      return dsr.spoilers.awaitsVerdict(this.sheet, this.data.assessed);
     }
 
     opened() {

@@ -1,6 +1,7 @@
 //! Writes the debriefs' text for search. It is separate from mdBook's index, because a reader has to unlock each one.
 
 use crate::html::{self, Tag, Token};
+use crate::predictions::ASSESSED;
 use crate::preprocess::site::Site;
 use anyhow::Result;
 use cli_support::hash::fnv64;
@@ -31,7 +32,8 @@ impl DebriefIndex {
             .iter()
             .filter(|page| page.is_debrief() || page.drill.is_some())
         {
-            pages.push((&page.html, sections(&fs::read_to_string(book.join(&page.html))?)));
+            let html = fs::read_to_string(book.join(&page.html))?;
+            pages.push((&page.html, sections(&html), html.contains(ASSESSED)));
         }
         let script = format!("window.dsr.debriefs = {};\n", serde_json::to_string(&pages)?);
         let name = format!("debriefs-{}.js", fnv64(script.as_bytes()));

@@ -7,6 +7,9 @@ use std::collections::BTreeMap;
 /// The file beside `design.toml`.
 pub(crate) const FILE: &str = "predictions.toml";
 
+/// The HTML attribute that makes a gate wait for the reader's verdict as well as the commit.
+pub(crate) const ASSESSED: &str = " data-assessed";
+
 /// The contents of the file.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -1,7 +1,8 @@
 // @ts-check
 // The Evaluate page: one prediction at a time, the class view and the assessed capstone.
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { BOOK, expect, stepOf, test } from './fixtures.mjs';
+import { BOOK, dataOf, expect, stepOf, test } from './fixtures.mjs';
 import { explainMisses } from '../widgets.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
@@ -22,6 +23,13 @@ const frozen = ({ page }) =>
     const { answers } = JSON.parse(dsr.store.get('dsr.worksheet.04') ?? '{"answers":{}}');
     return Object.values(answers).flatMap(answer => answer.first);
   });
+
+/** @param {Learner} learner @param {string} toml */
+async function openFile({ page }, toml) {
+  const file = { name: 'worksheet.toml', mimeType: 'text/plain', buffer: Buffer.from(toml) };
+  await page.locator('design-worksheet [type=file]').setInputFiles(file);
+  await expect(page.locator('.sheet-message')).toContainText('Opened');
+}
 
 test('a reader goes from the brief to the score, which solves step 1', async ({ learner, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -134,6 +142,79 @@ test('the capstone holds its results and its lab until the verdict', async ({ le
   await learner.press('Show the results');
   await expect(page.locator('.guide-outcome')).toBeVisible();
   await expect(page.locator('.lab-board')).toBeVisible();
+});
+
+test('the capstone’s other pages wait for a verdict, which the class view can give', async ({
+  learner,
+  page,
+  context,
+}) => {
+  await page.goto(evaluate('17-capstone'));
+  for (let question = 1; question <= 6; question++) await predict(learner, '10', '20');
+  const [debrief, discuss] = [await context.newPage(), await context.newPage()];
+  await debrief.goto('designs/17-capstone/debrief.html');
+  await discuss.goto('designs/17-capstone/discuss.html');
+  const [answers, notice] = [debrief.locator('.answers'), discuss.locator('[data-reveals="17/predict"]')];
+  await expect(answers).toBeHidden();
+  await expect(notice).toBeVisible();
+  await discuss.getByRole('button', { name: 'Search' }).click();
+  await discuss.locator('#search-words').fill('scans');
+  await expect(discuss.locator('#search-count')).toContainText('found');
+  const found = discuss.locator('#search-results a[href*="17-capstone/debrief"]');
+  await expect(found).toHaveCount(0);
+
+  await learner.press('Show all the questions');
+  for (const field of ['decision', 'reverses_when']) await page.locator(`[name="verdict.${field}"]`).fill('A');
+  await learner.press('Show my results');
+  await expect(page.locator('.lab-locked')).toHaveCount(0);
+  await expect(answers).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await discuss.locator('#search-words').fill('scan');
+  await expect(found.first()).toBeVisible();
+});
+
+test('the Enter that confirms an input method’s digits commits nothing', async ({ learner, page }) => {
+  await page.goto(evaluate());
+  const ends = page.locator('.question.current input');
+  for (const end of await ends.all()) await end.fill('１２');
+  await ends.last().dispatchEvent('keydown', { key: 'Enter', isComposing: true });
+  expect(await frozen(learner)).toEqual([]);
+  await ends.last().press('Enter');
+  expect(await frozen(learner)).toEqual([12, 12]);
+});
+
+test('opening a file can be undone after looking through its questions', async ({ learner, page }) => {
+  await page.goto(evaluate());
+  const reason = page.locator('.question textarea').first();
+  await reason.fill('Every user retries');
+  await openFile(learner, dataOf(RETRIES).worksheet);
+  await learner.press('Question 2, open');
+  await learner.press('Restore previous answers');
+  await expect(reason).toHaveValue('Every user retries');
+});
+
+test('imported intervals that are too wide do not solve step 1', async ({ learner, page }) => {
+  await page.goto(evaluate());
+  await openFile(learner, dataOf(RETRIES).worksheet.replaceAll('= []', '= [1, 5000]'));
+  await learner.press('Score');
+  await expect(page.locator('.guide-body')).toContainText('question 1 exceeds the worksheet’s limits');
+  expect(await page.evaluate(() => Records.wasSolved('04/predict'))).toBe(false);
+});
+
+test('the page passes the judge’s table of cases', async ({ page }) => {
+  const table = new URL('../../../crates/judge/tests/worksheet-cases.json', import.meta.url);
+  await page.goto(evaluate());
+  for (const { name, side, passes, ...given } of JSON.parse(readFileSync(table, 'utf8'))) {
+    const judged = await page.evaluate(({ scale, first, later = first, mechanism, value }) => {
+      const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
+      const [[id]] = [...worksheet.questions].filter(([, question]) => question.scale === scale);
+      const [low, high] = later.map(String);
+      worksheet.sheet.answers[id] = { low, high, first, mechanism, reason: '' };
+      const prediction = new Prediction(worksheet, id, /** @type {QuestionResult} */ ({ value, right: 'b' }));
+      return [prediction.side, prediction.passes];
+    }, given);
+    expect(judged, name).toEqual([side, passes]);
+  }
 });
 
 test('paper has all the questions and no result', async ({ learner, page }) => {

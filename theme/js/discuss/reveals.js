@@ -6,13 +6,14 @@
   if (!design || !notice) return;
   const key = `dsr.show.discuss.${design}`;
 
-  const solved = dsr.progress.listed('dsr.solved');
-  if (dsr.isCommitted(design)) solved.add(`${design}/predict`);
-  for (const item of notice.querySelectorAll('li')) if (solved.has(item.dataset.reveals ?? '')) item.remove();
-  if (store.get(key) || !notice.querySelector('li')) {
-    notice.remove();
-    return;
-  }
+  const update = () => {
+    const solved = dsr.progress.listed('dsr.solved');
+    if (dsr.spoilers.areUnlocked(design, notice.hasAttribute('data-assessed'))) solved.add(`${design}/predict`);
+    for (const item of notice.querySelectorAll('li')) if (solved.has(item.dataset.reveals ?? '')) item.remove();
+    if (store.get(key) || !notice.querySelector('li')) notice.remove();
+  };
+  update();
+  addEventListener('storage', update);
 
   const linkTarget = () => document.querySelector('.reveals ~ :target, .reveals ~ * :target');
   const proceed = () => {

@@ -22,6 +22,8 @@ class WorksheetGuide {
     worksheet.form.addEventListener('keydown', event => {
       const current = this.#find(this.#screen);
       if (!this.isOpen || !current || event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
+      // With an input method, this Enter only confirms the digits.
+      if (event.isComposing) return;
       event.preventDefault();
       if (event.target === current.fields.inputs.low) current.fields.inputs.high.focus();
       else this.#commit(current.id);
@@ -53,6 +55,8 @@ class WorksheetGuide {
     worksheet.form.before(this.#steps);
     worksheet.form.after(this.#picture, this.#body);
     this.#isHeld = worksheet.awaitsVerdict();
+    // The verdict may have been written in the class view, after the commit, so the lab is still locked.
+    if (worksheet.data.assessed && !this.#isHeld) dsr.announce(worksheet.number);
     this.#unseen = new Set(this.#predictions.filter(each => review || !this.#isRevealed(each)).map(({ id }) => id));
     this.#screen = this.#nextScreen();
     this.#render();
@@ -67,7 +71,8 @@ class WorksheetGuide {
   go(screen = this.#screen) {
     const { worksheet } = this;
     this.#screen = screen;
-    worksheet.message.hidden = true;
+    // The reader has to look through an opened file before deciding whether to undo it.
+    if (!worksheet.message.querySelector('button')) worksheet.message.hidden = true;
     this.#render();
     worksheet.scrollIntoView({ behavior: 'instant' });
     const outcome = this.#picture.querySelector('.guide-outcome');
@@ -90,6 +95,7 @@ class WorksheetGuide {
   #commit(id) {
     const waiting = this.#predictions.filter(each => !this.#isRevealed(each));
     if (!this.worksheet.commitAnswer(id)) return;
+    this.worksheet.message.hidden = true;
     // The question's own result comes first, then any that were waiting for it.
     const revealed = waiting.filter(each => this.#isRevealed(each)).map(each => each.id);
     this.go(revealed.includes(id) ? id : (revealed[0] ?? this.#nextScreen()));
@@ -107,7 +113,7 @@ class WorksheetGuide {
   /** Records the verdict on the exercise's predict step. */
   #record() {
     const { number, design, sheet } = this.worksheet;
-    const passed = this.#predictions.every(({ isSettled }) => isSettled);
+    const passed = this.#predictions.every(({ passes }) => passes);
     const source = dsr.sheetToml.toToml(
       Designs.formOf(
         design,
@@ -212,18 +218,25 @@ class WorksheetGuide {
     document.dispatchEvent(new Event('dsr:table'));
   }
 
-  #renderScore() {
+  #stepStatus() {
     const { make } = dsr;
+    const failing = this.#predictions.find(({ passes }) => !passes);
+    if (!failing) return make('p', { className: 'answer-pass' }, '✓ You have solved step 1 of the exercise.');
+    if (!failing.isSettled) return make('p', {}, 'To solve step 1 of the exercise, explain your remaining misses.');
+    return make(
+      'p',
+      { className: 'answer-error' },
+      `Step 1 is not solved: the imported interval for question ${failing.number} exceeds the worksheet’s limits. ` +
+        'Correct “first” in your worksheet.toml, and check it in a terminal.',
+    );
+  }
+
+  #renderScore() {
     const { summary, table } = PredictionResults.score(this.#predictions, id => this.go(id));
     const open = this.#predictions.find(({ isSettled }) => !isSettled);
     this.#unseen.clear();
     this.#picture.replaceChildren(table);
-    this.#body.replaceChildren(
-      ...summary,
-      open
-        ? make('p', {}, 'To solve step 1 of the exercise, explain your remaining misses.')
-        : make('p', { className: 'answer-pass' }, '✓ You have solved step 1 of the exercise.'),
-    );
+    this.#body.replaceChildren(...summary, this.#stepStatus());
     if (open) this.#body.append(this.#actions('Explain the next miss', () => this.go(open.id)));
     else if (this.worksheet.data.assessed) this.#body.append(this.#labLink());
     else this.#body.append(this.#actions('Give your verdict', () => this.go(WorksheetGuide.VERDICT)));

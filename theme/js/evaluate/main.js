@@ -1,7 +1,6 @@
 // Switches the Evaluate page between one question at a time and the class view, which shows results only on request.
 (() => {
-  const { store, button } = dsr;
-  const VIEW_KEY = 'dsr.worksheet-view';
+  const { button } = dsr;
   const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
   const results = document.querySelector('.worksheet-results');
   // The printed book has worksheets, but no results.
@@ -28,7 +27,7 @@
 
   function switchView() {
     // Looking over a finished worksheet says nothing about how the reader wants to do the next one.
-    if (!worksheet.sheet.committed) store.set(VIEW_KEY, guide.isOpen ? 'class' : 'guided');
+    if (!worksheet.sheet.committed) dsr.spoilers.setView(guide.isOpen ? 'class' : 'guided');
     setView(!guide.isOpen);
     if (guide.isOpen) return guide.go();
     worksheet.scrollIntoView();
@@ -54,6 +53,6 @@
   worksheet.querySelector('.sheet-actions')?.append(toggle);
   worksheet.addEventListener('dsr:sheet', update);
   addEventListener('hashchange', followLink);
-  setView(store.get(VIEW_KEY) !== 'class');
+  setView(!dsr.spoilers.isClassView());
   followLink();
 })();

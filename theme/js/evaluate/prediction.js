@@ -1,4 +1,5 @@
-// One worksheet question, with the reader's answer and the simulator's result. The rules are `judge::worksheet`'s.
+// One worksheet question, with the reader's answer and the simulator's result. The rules are `judge::worksheet`'s,
+// and both must pass crates/judge/tests/worksheet-cases.json.
 class Prediction {
   /** @param {WorksheetElement} worksheet @param {string} id @param {QuestionResult} result */
   constructor(worksheet, id, result) {
@@ -20,18 +21,15 @@ class Prediction {
 
   /** The uncommitted questions that this result would give away. */
   get blockers() {
-    return this.result.waitsFor.filter(id => this.worksheet.sheet.answers[id]?.first.length === 0);
+    return dsr.spoilers.blockers(this.worksheet.sheet, this.result.waitsFor);
   }
 
-  /** Where a value lies in relation to the committed interval. */
-  side(value = this.result.value) {
-    const [low, high] = this.answer.first;
-    if (value < low) return 'below';
-    return value > high ? 'above' : 'inside';
+  get side() {
+    return dsr.sideOf(this.result.value, this.answer.first);
   }
 
   get isHit() {
-    return this.isCommitted && this.side() === 'inside';
+    return this.isCommitted && this.side === 'inside';
   }
 
   /** Whether it is a hit or an explained miss. */
@@ -39,12 +37,16 @@ class Prediction {
     return this.isHit || (this.isCommitted && this.answer.mechanism === this.result.right);
   }
 
+  get passes() {
+    return this.isSettled && this.worksheet.isWithinLimits(this.id);
+  }
+
   /** The result, with extra digits if rounding would move it across an end of the interval. */
   get resultText() {
     const { value } = this.result;
     let { digits } = this.result;
     if (value >= 100) digits = 0;
-    while (digits < 20 && this.side(Number(value.toFixed(digits))) !== this.side()) digits += 1;
+    while (digits < 20 && dsr.sideOf(Number(value.toFixed(digits)), this.answer.first) !== this.side) digits += 1;
     return this.#format([Number(value.toFixed(digits))]);
   }
 

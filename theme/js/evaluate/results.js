@@ -33,7 +33,7 @@ const PredictionResults = (() => {
         'p',
         {},
         make('b', {}, prediction.isHit ? '✓ Hit.' : '✗ Miss.'),
-        ` ${prediction.question.unit === '1 in' ? 'N' : 'That'} is ${prediction.side()} your interval of ${prediction.intervalText}.`,
+        ` ${prediction.question.unit === '1 in' ? 'N' : 'That'} is ${prediction.side} your interval of ${prediction.intervalText}.`,
       ),
       numberLine(prediction),
     );

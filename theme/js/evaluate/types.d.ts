@@ -5,7 +5,7 @@ interface GuideData {
   /** SVG, by name. */
   diagrams: Record<string, string>;
   /** `notes` is HTML. */
-  questions: (AnswerQuestion & { notes: string[]; diagram: string })[];
+  questions: (AnswerQuestion & { mechanisms: { key: string; text: string }[]; notes: string[]; diagram: string })[];
 }
 
 /** `explanation`, `chart` and `link` are HTML. */
@@ -35,6 +35,8 @@ interface WorksheetElement extends HTMLElement, SheetForm {
   questions: Map<string, QuestionFields>;
   /** Returns whether the interval was valid. */
   commitAnswer(id: string): boolean;
+  /** Whether the committed interval is valid. One from an edited file may not be. */
+  isWithinLimits(id: string): boolean;
   /** Whether an assessed worksheet still lacks its verdict. */
   awaitsVerdict(): boolean;
   save(): void;

@@ -1,37 +1,24 @@
 // Collects the reader's committed intervals, and has the Rust code behind `cargo learn calibration` score and draw them.
 const CalibrationReport = (() => {
-  const { store, make, count } = dsr;
+  const { spoilers, make, count } = dsr;
   const MAX_UNFOLDED_ROWS = 8;
 
-  /** @param {string} number @returns {Partial<StoredSheet>} */
-  function storedSheet(number) {
-    try {
-      const sheet = JSON.parse(store.get(`dsr.worksheet.${number}`) ?? '');
-      return sheet.schema === 1 ? sheet : {};
-    } catch {
-      return {};
-    }
-  }
-
   /** Whether the Evaluate page is still holding back every result. @param {Design} design @param {Partial<StoredSheet>} sheet */
-  function isWithheld({ number, assessed }, { committed, verdict }) {
+  function isWithheld({ number, assessed }, sheet) {
     const id = `${number}/predict`;
     if (Records.record(id).tries || Records.wasSolved(id)) return false;
-    const hasVerdict =
-      committed && [verdict?.decision, verdict?.reverses_when].every(text => String(text ?? '').trim());
-    return store.get('dsr.worksheet-view') === 'class' || (assessed && !hasVerdict);
+    return spoilers.isClassView() || spoilers.awaitsVerdict(sheet, assessed);
   }
 
   /** A design's committed intervals, with null for each whose result is withheld. @param {Design} design */
   function intervalsOf(design) {
     const { number, questions, truths, waitsFor, steps } = design;
-    const sheet = storedSheet(number);
+    const sheet = dsr.storedSheet(number);
     const isCommitted = (/** @type {string} */ id) => dsr.pair(sheet.answers?.[id]?.first);
     const predictions = questions
       .flatMap(current => [current, ...(current.former ?? [])].find(({ id }) => isCommitted(id)) ?? [])
       .map(({ id, scale, fact }) => {
-        const isWaiting = !sheet.committed && waitsFor[id]?.some(other => !isCommitted(other));
-        if (isWaiting || isWithheld(design, sheet)) return null;
+        if (spoilers.blockers(sheet, waitsFor[id]).length || isWithheld(design, sheet)) return null;
         return { name: `${number} ${id}`, interval: sheet.answers?.[id].first, scale, value: truths[fact] };
       });
     const claims = steps.flatMap(({ id, claim }) => {

@@ -5,6 +5,7 @@ use super::{Cx, Page, drills};
 use crate::finding::Finding;
 use crate::html::escape;
 use crate::markdown;
+use crate::predictions::ASSESSED;
 
 /// Wraps an expanded page in its header and footer.
 ///
@@ -32,7 +33,7 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
             1,
             format!(
                 "no design uses the folder {folder}; {}",
-                crate::finding::suggest(folder, known.iter().map(String::as_str))
+                cli_support::suggest::available(folder, known.iter().map(String::as_str))
             ),
         )
     })?;
@@ -75,9 +76,14 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
         ));
     }
     if here.is_debrief() {
+        let (verdict, assessed) = if design.predictions.assessed {
+            (" and written your verdict", ASSESSED)
+        } else {
+            ("", "")
+        };
         out.push_str(&format!(
-            "<p class=\"gate-note\" data-design=\"{number}\">This page unlocks once you have committed your {sheet}.</p>\n\n\
-             <details class=\"gate\" data-design=\"{number}\">\n<summary>Show anyway</summary>\n\n"
+            "<p class=\"gate-note\" data-design=\"{number}\">This page unlocks once you have committed your {sheet}{verdict}.</p>\n\n\
+             <details class=\"gate\" data-design=\"{number}\"{assessed}>\n<summary>Show anyway</summary>\n\n"
         ));
     }
     out.push_str(&markdown::line_mark(body_line));

@@ -3,7 +3,7 @@
 use judge::claim::{Judged, Miss, Preference, Width, binding, expectation, reversal, two_objectives};
 use judge::formula::Formula;
 use judge::verdict::{Kind, TestId, Verdict};
-use judge::worksheet::{Axis, Interval, Mechanism, Question, Scale, Sheet, Side};
+use judge::worksheet::{Axis, Interval, Mechanism, Outcome, Question, Scale, Sheet, Side};
 use judge::{calibration, guard, predict};
 use std::hint::black_box;
 use std::time::Duration;
@@ -176,6 +176,25 @@ const HEAD: &str = "design = \"99-x\"\nschema = 1\n";
 
 fn read(body: &str) -> Result<Sheet, String> {
     Sheet::parse(&format!("{HEAD}{body}"), "99-x", &["p", "q", "r"].map(question))
+}
+
+/// `tests/browser/workspace/evaluate.spec.mjs` runs the same table against the Evaluate page.
+#[test]
+fn worksheet_cases_shared_with_the_browser() {
+    let cases: Vec<serde_json::Value> = serde_json::from_str(include_str!("../worksheet-cases.json")).unwrap();
+    for case in cases {
+        let scale = serde_json::from_value(case["scale"].clone()).unwrap();
+        let questions = [Question { scale, ..question("q") }];
+        let (first, mechanism) = (&case["first"], &case["mechanism"]);
+        let answer = case.get("later").unwrap_or(first);
+        let text = format!("{HEAD}[answers.q]\nanswer = {answer}\nfirst = {first}\nmechanism = {mechanism}\n");
+        let sheet = Sheet::parse(&text, "99-x", &questions).unwrap();
+        let outcome = Outcome::of(&sheet, &questions, &[case["value"].as_f64().unwrap()]);
+        let side = format!("{:?}", outcome.sides[0].1).to_lowercase();
+        let passes = sheet.refusals(&questions).is_empty() && outcome.passes();
+        assert_eq!(case["side"], side, "{case}");
+        assert_eq!(case["passes"], passes, "{case}");
+    }
 }
 
 #[test]

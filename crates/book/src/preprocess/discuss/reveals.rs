@@ -1,7 +1,8 @@
 //! `{{reveals operate drill-05}}`: names the steps and drills that a Discuss page gives away.
 
 use super::{Cx, Page, Tab};
-use crate::finding::suggest;
+use crate::predictions::ASSESSED;
+use cli_support::suggest;
 
 pub(in crate::preprocess) fn notice(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
     let design = match &cx.site.pages[page.index()].design {
@@ -24,7 +25,12 @@ pub(in crate::preprocess) fn notice(cx: &Cx<'_>, page: &Page, args: &str) -> Res
             (step, "evaluate.html".into(), "The worksheet".into())
         } else {
             let index = steps().position(|word| word == name);
-            let n = 1 + index.ok_or_else(|| format!("this design has no step “{name}”; {}", suggest(name, steps())))?;
+            let n = 1 + index.ok_or_else(|| {
+                format!(
+                    "this design has no step “{name}”; {}",
+                    suggest::available(name, steps())
+                )
+            })?;
             (
                 step,
                 format!("exercise.html#step-{n}-{name}"),
@@ -35,7 +41,8 @@ pub(in crate::preprocess) fn notice(cx: &Cx<'_>, page: &Page, args: &str) -> Res
             "<li data-reveals=\"{id}\"><a href=\"{href}\">{label}</a></li>"
         ));
     }
+    let assessed = if design.predictions.assessed { ASSESSED } else { "" };
     Ok(format!(
-        "<div class=\"reveals\"><p>This page gives away answers to:</p><ul>{items}</ul></div>"
+        "<div class=\"reveals\"{assessed}><p>This page gives away answers to:</p><ul>{items}</ul></div>"
     ))
 }
