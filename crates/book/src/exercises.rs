@@ -53,7 +53,7 @@ impl Scripts {
         for entry in &catalogue.designs {
             let manifest = &entry.manifest;
             if root.join("exercises").join(manifest.folder()).is_dir() {
-                let (number, mut data) = (manifest.number, design(root, manifest, &mut api)?);
+                let (number, mut data) = (manifest.number, design(root, entry, &mut api)?);
                 for Question { fact: key, .. } in ever(&manifest.questions) {
                     data["truths"][key] = fact(entry, key).map_err(|error| anyhow!(error))?.into();
                 }
@@ -102,10 +102,10 @@ impl Scripts {
     }
 }
 
-fn design(root: &Path, manifest: &Manifest, api: &mut Api) -> Result<Value> {
+fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
+    let manifest = &entry.manifest;
     let folder = manifest.folder();
     let [model, exercise, solutions] = [MANIFESTS, "exercises", SOLUTIONS].map(|top| root.join(top).join(&folder));
-    let mut rivals = checks::comparisons(root, manifest)?;
     let sources = read_all(&model.join("src"), "rs")?;
     let mut steps = Vec::new();
     for step in &manifest.steps {
@@ -117,7 +117,7 @@ fn design(root: &Path, manifest: &Manifest, api: &mut Api) -> Result<Value> {
             "worksheet.toml".into()
         };
         let starter = read(&exercise.join(".starter").join(&file))?;
-        let compared = rivals.remove(step.kind.word()).unwrap_or_default();
+        let compared = entry.compared(root, step.kind)?;
         let mut data = json!({
             "kind": step.kind,
             "name": name,
@@ -134,7 +134,7 @@ fn design(root: &Path, manifest: &Manifest, api: &mut Api) -> Result<Value> {
                 .with_context(|| format!("cannot list the imports of {folder}/{file}"))?
                 .into();
             let tests = read(&exercise.join(format!("tests/{name}.rs")))?;
-            data["checks"] = json!(checks::of_tests(&tests, &compared));
+            data["checks"] = json!(checks::of_tests(&tests, compared));
             data["tests"] = tests.into();
             data["formerStarters"] = json!(workbook::compat::released_starters(&folder, &name));
             data["solution"] = read(&solutions.join(&file))?.into();
@@ -150,10 +150,21 @@ fn design(root: &Path, manifest: &Manifest, api: &mut Api) -> Result<Value> {
         "title": manifest.title,
         "release": env!("CARGO_PKG_VERSION"),
         "worksheet": read(&exercise.join(".starter/worksheet.toml"))?,
-        "questions": manifest.questions,
+        "questions": questions(manifest),
         "renamedTests": workbook::compat::renamed_tests(&folder),
         "steps": steps,
     }))
+}
+
+/// The questions without their mechanisms, which only the Evaluate page needs.
+fn questions(manifest: &Manifest) -> Value {
+    let fields = |q: &Question| json!({ "id": q.id, "text": q.text, "unit": q.unit, "scale": q.scale, "fact": q.fact });
+    let all = manifest.questions.iter().map(|item| {
+        let mut question = fields(item);
+        question["former"] = item.former.iter().map(fields).collect();
+        question
+    });
+    all.collect()
 }
 
 /// The page stores the drills as the steps of one exercise. The judge's files are large, so each drill has its own script.

@@ -115,7 +115,6 @@ interface AnswerQuestion extends SheetQuestion {
   id: string;
   fact: string;
   text: string;
-  mechanisms: { key: string; text: string }[];
   former?: AnswerQuestion[];
 }
 
