@@ -2,17 +2,21 @@
 
 use crate::cards::{self, Cards};
 use crate::days::Days;
-use crate::finding::{Finding, Findings, suggest};
+use crate::finding::{Finding, Findings};
 use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::predictions::{self, Predictions};
 use crate::reality::{self, Report};
 use crate::sources::Sources;
+use anyhow::Context;
+use cli_support::suggest;
 use design_schema::manifest::{Manifest, StepKind};
 use design_schema::misconception::{self, Header};
+use design_schema::scorecard::{COMPARISONS_FILE, Compared, Comparisons};
 use drill_kit::Drill;
 use models::Model;
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 /// One design.
 pub struct Entry {
@@ -26,12 +30,23 @@ pub struct Entry {
     pub pictures: Pictures,
     /// The contents of its `predictions.toml`.
     pub predictions: Predictions,
+    /// Its `comparisons.toml`, which is large, and so is read on first use.
+    comparisons: OnceLock<Result<Comparisons, toml::de::Error>>,
 }
 
 impl Entry {
     /// The two-digit design number.
     pub fn number(&self) -> String {
         format!("{:02}", self.manifest.number)
+    }
+
+    /// The answers that a step is compared with. A new design has none until its first verification.
+    pub(crate) fn compared(&self, root: &Path, kind: StepKind) -> anyhow::Result<&[Compared]> {
+        let file = root.join(MANIFESTS).join(self.manifest.folder()).join(COMPARISONS_FILE);
+        let read = || toml::from_str(&std::fs::read_to_string(&file).unwrap_or_default());
+        let parsed = self.comparisons.get_or_init(read).as_ref().map_err(Clone::clone);
+        let by_step = parsed.with_context(|| format!("{} is invalid", file.display()))?;
+        Ok(by_step.get(kind.word()).map(Vec::as_slice).unwrap_or_default())
     }
 
     /// Its architecture diagram in miniature, as SVG. It is empty if the design has no such diagram.
@@ -102,6 +117,7 @@ impl Catalogue {
                 let predictions: Predictions = toml::from_str(text).map_err(|e| e.to_string())?;
                 predictions.check(&manifest).map(|()| predictions)
             }),
+            comparisons: OnceLock::new(),
             manifest,
             file,
         };
@@ -139,7 +155,7 @@ impl Catalogue {
             let known: Vec<String> = self.designs.iter().map(Entry::number).collect();
             format!(
                 "unknown design “{number}”; {}",
-                suggest(number, known.iter().map(String::as_str))
+                suggest::available(number, known.iter().map(String::as_str))
             )
         })
     }
@@ -151,7 +167,7 @@ impl Catalogue {
     pub fn drill(&self, number: &str) -> Result<&Drill, String> {
         self.drills.iter().find(|drill| drill.number == number).ok_or_else(|| {
             let known = self.drills.iter().map(|drill| drill.number.as_str());
-            format!("unknown drill “{number}”; {}", suggest(number, known))
+            format!("unknown drill “{number}”; {}", suggest::available(number, known))
         })
     }
 
@@ -174,7 +190,7 @@ impl Catalogue {
         self.models.iter().copied().find(|m| m.id == id).ok_or_else(|| {
             format!(
                 "unknown calculator “{id}”; {}",
-                suggest(id, self.models.iter().map(|m| m.id))
+                suggest::available(id, self.models.iter().map(|m| m.id))
             )
         })
     }

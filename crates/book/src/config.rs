@@ -1,8 +1,9 @@
 //! Validates `book.toml` and `SUMMARY.md`, reporting errors with line numbers.
 
-use crate::finding::{Finding, Findings, suggest};
+use crate::finding::{Finding, Findings};
 use crate::{markdown, repository_url};
 use anyhow::{Context, Result, bail};
+use cli_support::suggest;
 use mdbook::config::Config;
 use std::fs;
 use std::path::Path;
@@ -42,7 +43,7 @@ fn known_keys(text: &str, config: &Config) -> Result<()> {
                 .lines()
                 .position(|l| l.trim_start().starts_with(key.as_str()))
                 .map_or(1, |i| i + 1);
-            let what = suggest(key, known.keys().map(String::as_str));
+            let what = suggest::available(key, known.keys().map(String::as_str));
             errors.push(Finding::at(
                 "book.toml",
                 line,

@@ -256,7 +256,10 @@ impl Days {
     pub fn day(&self, name: &str) -> Result<&Day, String> {
         self.0.iter().find(|d| d.name == name).ok_or_else(|| {
             let known = self.0.iter().map(|d| d.name.as_str());
-            format!("{FILE} has no day “{name}”; {}", crate::finding::suggest(name, known))
+            format!(
+                "{FILE} has no day “{name}”; {}",
+                cli_support::suggest::available(name, known)
+            )
         })
     }
 }

@@ -1,8 +1,8 @@
 //! Looks up computed facts, checks them against the range that the prose assumes, and rounds them for display.
 
 use crate::catalogue::Entry;
-use crate::finding::suggest;
 use crate::simulator::Simulator;
+use cli_support::suggest;
 use design_schema::page::Fact;
 
 /// Looks up one of a design's facts.
@@ -45,7 +45,7 @@ pub fn get(simulator: &Simulator, design: &Entry, run: Option<&str>, key: &str, 
 /// Finds a fact by key. `whose` names its owner in the error.
 fn pick(all: &[Fact], key: &str, whose: &str) -> Result<Fact, String> {
     all.iter().find(|f| f.key == key).cloned().ok_or_else(|| {
-        let there = suggest(key, all.iter().map(|f| f.key.as_str()));
+        let there = suggest::available(key, all.iter().map(|f| f.key.as_str()));
         format!("{whose} has no fact “{key}”; {there}")
     })
 }

@@ -125,22 +125,6 @@ impl fmt::Display for Findings {
 
 impl std::error::Error for Findings {}
 
-/// Lists the closest names by Levenshtein distance, truncated to keep the message readable.
-pub fn suggest<'a>(typed: &str, names: impl IntoIterator<Item = &'a str>) -> String {
-    let mut names: Vec<&str> = names.into_iter().collect();
-    if names.is_empty() {
-        return "none are defined yet".into();
-    }
-    names.sort_by_key(|n| (strsim::levenshtein(typed, n), *n));
-    let shown = names.len().min(12);
-    let more = if names.len() > shown {
-        format!(" and {} more", names.len() - shown)
-    } else {
-        String::new()
-    };
-    format!("available: {}{more}", names[..shown].join(", "))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -177,16 +161,5 @@ mod tests {
                 "book.toml: no".into()
             )
         );
-    }
-
-    #[test]
-    fn the_nearest_name_is_suggested_first() {
-        assert_eq!(
-            suggest("dean2031", ["barroso2003", "dean2013"]),
-            "available: dean2013, barroso2003"
-        );
-        assert_eq!(suggest("x", []), "none are defined yet");
-        let many: Vec<String> = (0..20).map(|i| format!("k{i:02}")).collect();
-        assert!(suggest("k00", many.iter().map(String::as_str)).ends_with("and 8 more"));
     }
 }

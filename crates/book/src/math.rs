@@ -1,9 +1,10 @@
 //! Renders formulas at build time with `mdbook-katex`. The Markdown parser locates them, an invalid formula or option
 //! fails the build, and the output is escaped so that it is not parsed as Markdown again.
 
-use crate::finding::{Finding, Findings, suggest};
+use crate::finding::{Finding, Findings};
 use crate::{html, log, markdown};
 use anyhow::Result;
+use cli_support::suggest;
 use mdbook_katex::cfg::KatexConfig;
 use mdbook_preprocessor::book::Book;
 use mdbook_preprocessor::config::Config;
@@ -70,7 +71,10 @@ impl Math {
         if let Some(key) = table.keys().find(|k| !known(k)) {
             return Err(errors(
                 key,
-                format!("has no option “{key}”; {}", suggest(key, OPTIONS.iter().copied())),
+                format!(
+                    "has no option “{key}”; {}",
+                    suggest::available(key, OPTIONS.iter().copied())
+                ),
             ));
         }
         let options = table.to_string();

@@ -1,8 +1,9 @@
 //! Parses the bibliography in `sources.toml` and formats citations.
 
 use crate::data;
-use crate::finding::{Finding, Findings, suggest};
+use crate::finding::{Finding, Findings};
 use crate::html::escape;
+use cli_support::suggest;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -172,7 +173,7 @@ impl Sources {
             format!(
                 "{} has no source “{key}”; {}",
                 Self::FILE,
-                suggest(key, self.0.keys().map(String::as_str))
+                suggest::available(key, self.0.keys().map(String::as_str))
             )
         })
     }

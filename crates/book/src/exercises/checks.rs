@@ -1,13 +1,12 @@
 //! The scenarios and limits of a step, as a learner sees them before the first run.
 
 use super::read;
-use crate::catalogue::MANIFESTS;
-use anyhow::{Context, Result};
-use design_schema::manifest::{Manifest, StepKind};
+use crate::catalogue::Entry;
+use anyhow::Result;
+use design_schema::manifest::StepKind;
 use design_schema::replay::sentence;
-use design_schema::scorecard::{COMPARISONS_FILE, Compared, Comparisons};
+use design_schema::scorecard::Compared;
 use serde::Serialize;
-use std::fs;
 use std::path::Path;
 
 /// One test.
@@ -20,11 +19,11 @@ pub(crate) struct Check {
 }
 
 /// Reads the checks of a single step.
-pub(crate) fn of_step(root: &Path, manifest: &Manifest, kind: StepKind) -> Result<Vec<Check>> {
+pub(crate) fn of_step(root: &Path, design: &Entry, kind: StepKind) -> Result<Vec<Check>> {
+    let manifest = &design.manifest;
     let name = manifest.step_name(kind).unwrap_or_default();
     let tests = read(&root.join(format!("exercises/{}/tests/{name}.rs", manifest.folder())))?;
-    let compared = comparisons(root, manifest)?.remove(kind.word()).unwrap_or_default();
-    Ok(of_tests(&tests, &compared))
+    Ok(of_tests(&tests, design.compared(root, kind)?))
 }
 
 /// Combines the tests' doc comments with the limits that were recorded when they last ran.
@@ -57,11 +56,4 @@ pub(crate) fn table(checks: &[Check]) -> String {
         table += &format!("| {} | {} |\n", about.replace('|', "\\|"), sentence(&limits));
     }
     table
-}
-
-/// A new design has no comparisons until its first verification.
-pub(super) fn comparisons(root: &Path, manifest: &Manifest) -> Result<Comparisons> {
-    let file = root.join(MANIFESTS).join(manifest.folder()).join(COMPARISONS_FILE);
-    toml::from_str(&fs::read_to_string(&file).unwrap_or_default())
-        .with_context(|| format!("{} is invalid", file.display()))
 }

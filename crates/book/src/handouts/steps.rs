@@ -22,7 +22,8 @@ pub(super) fn write(root: &Path, book: &Path, catalogue: &Catalogue) -> Result<(
         .filter(|line| line.starts_with("<link rel=\"stylesheet\""))
         .map(|line| line.replace("href=\"", "href=\"../"))
         .collect();
-    for m in catalogue.designs.iter().map(|d| &d.manifest) {
+    for design in &catalogue.designs {
+        let m = &design.manifest;
         let Some(step) = m.step_name(m.day_step) else { continue };
         let file = root
             .join("exercises")
@@ -31,7 +32,7 @@ pub(super) fn write(root: &Path, book: &Path, catalogue: &Catalogue) -> Result<(
             .join(format!("{step}.rs"));
         let Ok(source) = fs::read_to_string(file) else { continue };
         let limits = match m.day_step.has_scorecard() {
-            true => checks::table(&checks::of_step(root, m, m.day_step)?),
+            true => checks::table(&checks::of_step(root, design, m.day_step)?),
             false => String::new(),
         };
         let sheet = step_sheet(&format!("{:02} {}", m.number, m.title), &source, &limits, &styles);

@@ -8,9 +8,10 @@ mod tests;
 mod timeline;
 
 use crate::data;
-use crate::finding::{Finding, Findings, suggest};
+use crate::finding::{Finding, Findings};
 pub(crate) use charts::named;
 use charts::{LabFigure, Sweep};
+use cli_support::suggest;
 use design_schema::page::Figure;
 use diagrams::{Diagram, RequestPath, Screen};
 use figures::About;
@@ -140,7 +141,7 @@ impl Pictures {
             format!(
                 "{}/{FILE} has no figure “{name}”; {}",
                 data::FOLDER,
-                suggest(name, known)
+                suggest::available(name, known)
             )
         })?;
         let about = picture.about(&format!("block-{}", name.replace('_', "-")));

@@ -3,8 +3,8 @@
 use super::scan::{Found, Kind};
 use super::{Cx, Page};
 use crate::facts::{self, Range};
-use crate::finding::suggest;
 use crate::html::escape;
+use cli_support::suggest;
 use design_schema::manifest::{Given, ever};
 
 /// The arguments of a `fact` directive.
@@ -138,7 +138,10 @@ pub(super) fn given(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     let number = design.number();
     let given = design.manifest.given.iter().find(|g| g.key == key).ok_or_else(|| {
         let keys = design.manifest.given.iter().map(|g| g.key.as_str());
-        format!("design {number} has no assumption “{key}”; {}", suggest(key, keys))
+        format!(
+            "design {number} has no assumption “{key}”; {}",
+            suggest::available(key, keys)
+        )
     })?;
     let list = cx.site.givens(&number).ok_or_else(|| {
         format!("no page lists the assumptions of design {number}; add {{{{givens {number}}}}} to a page")

@@ -1,8 +1,8 @@
 //! Renders `{{ledger}}`, which compares published numbers with our models' results for the same inputs.
 
 use super::{Cx, Page, inline, site};
-use crate::finding::suggest;
 use crate::html::escape;
+use cli_support::suggest;
 use cli_support::text::plural_with;
 use design_schema::published::{Compared, Outcome, Provenance, Recomputed, Report, State, Verdict};
 
@@ -293,7 +293,7 @@ fn list(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
         names.dedup();
         return Err(format!(
             "{name} uses no ledger entry that can be shown on this page; {}",
-            suggest(&name, names)
+            suggest::available(&name, names)
         ));
     }
     Ok(format!("<ul class=\"ledger-list\">{items}</ul>"))

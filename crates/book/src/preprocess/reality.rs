@@ -3,9 +3,9 @@
 
 use super::blocks::{NARROW, WIDE, as_table, drawing};
 use super::{Cx, Page, frame};
-use crate::finding::suggest;
 use crate::html::escape;
 use crate::reality::{Answer, Expected, FOLDER, Report};
+use cli_support::suggest;
 use cli_support::text::plural;
 use design_schema::page::Figure;
 use figures::{About, Intervals};
@@ -15,7 +15,10 @@ fn report<'a>(cx: &Cx<'a>, check: &str) -> Result<&'a Report, String> {
     let all = &cx.catalogue.reality;
     all.iter().find(|r| r.check == check).ok_or_else(|| {
         let known = all.iter().map(|r| r.check.as_str());
-        format!("{FOLDER} has no report for “{check}”; {}", suggest(check, known))
+        format!(
+            "{FOLDER} has no report for “{check}”; {}",
+            suggest::available(check, known)
+        )
     })
 }
 
@@ -236,7 +239,7 @@ fn figure(cx: &Cx<'_>, page: &mut Page, report: &Report, question: &str, caption
         format!(
             "{} has no question “{question}”; {}",
             report.check,
-            suggest(question, known)
+            suggest::available(question, known)
         )
     })?;
     let name = format!("{}-{question}", report.check).to_lowercase().replace('_', "-");

@@ -1,7 +1,7 @@
 //! Finds directives `{{name …}}` and citations `[@key …]` in a text, except in code, formulas and comments.
 
-use crate::finding::suggest;
 use crate::markdown;
+use cli_support::suggest;
 use std::ops::Range;
 
 /// Directives used within a sentence.
@@ -118,7 +118,7 @@ fn directive(text: &str, start: usize) -> Result<Found, String> {
     let name = known
         .clone()
         .find(|k| *k == name)
-        .ok_or_else(|| format!("unknown directive “{name}”; {}", suggest(name, known)))?;
+        .ok_or_else(|| format!("unknown directive “{name}”; {}", suggest::available(name, known)))?;
     let found = Found { range, kind: Kind::Directive { name, args: args.trim().to_string() } };
     if found.is_block() {
         let before = text[..start].rsplit('\n').next().unwrap_or("");

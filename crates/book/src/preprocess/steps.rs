@@ -53,7 +53,7 @@ pub(super) fn task(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, S
         render(&workbook::task::text(&starter), true)?
     );
     if kind.has_scorecard() {
-        let checks = checks::of_step(cx.root, manifest, kind).map_err(|error| format!("{error:#}"))?;
+        let checks = checks::of_step(cx.root, design, kind).map_err(|error| format!("{error:#}"))?;
         let table = render(&checks::table(&checks), true)?;
         html += &format!("<details class=\"step-limits\"><summary>Scenarios and limits</summary>{table}</details>");
     }
