@@ -1,8 +1,9 @@
 //! Implements `ledger eval`, which runs one model on inputs from the command line.
 
 use crate::display;
-use crate::finding::{short, suggest};
+use crate::finding::short;
 use crate::{input, models};
+use cli_support::suggest;
 use quantity::{Notation, Quantity};
 use serde::Serialize;
 
@@ -52,7 +53,11 @@ pub fn eval(id: &str, inputs: &[impl AsRef<str>]) -> Result<Evaluated, String> {
     let all = models();
     let model = all.iter().copied().find(|m| m.id == id).ok_or_else(|| {
         let names = all.iter().map(|m| m.id);
-        format!("unknown model or experiment “{}”; {}", short(id), suggest(id, names))
+        format!(
+            "unknown model or experiment “{}”; {}",
+            short(id),
+            suggest::available(id, names)
+        )
     })?;
     let mut values: Vec<Option<f64>> = vec![None; model.inputs.len()];
     for given in inputs.iter().map(AsRef::as_ref) {

@@ -1,4 +1,4 @@
-//! Diagnostics for ledger entries, with suggestions ranked by edit distance.
+//! Diagnostics for ledger entries.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -31,21 +31,6 @@ impl fmt::Display for Finding {
     }
 }
 
-/// Lists the valid names, closest match first.
-pub(crate) fn suggest<'a>(wrong: &str, names: impl IntoIterator<Item = &'a str>) -> String {
-    let (wrong, mut names) = (&short(wrong), names.into_iter().collect::<Vec<&str>>());
-    if names.is_empty() {
-        return "none are available".into();
-    }
-    names.sort_by_cached_key(|n| (strsim::levenshtein(wrong, n), *n));
-    let more = match names.len() {
-        n if n > 12 => format!(" and {} more", n - 12),
-        _ => String::new(),
-    };
-    names.truncate(12);
-    format!("available: {}{more}", names.join(", "))
-}
-
 /// Truncates user input for use in a message.
 pub(crate) fn short(text: &str) -> String {
     const LETTERS: usize = 60;
@@ -65,13 +50,5 @@ mod tests {
         assert_eq!(finding.to_string(), "ledger/a.toml: no");
         finding.line = Some(3);
         assert_eq!(finding.to_string(), "ledger/a.toml:3: no");
-    }
-
-    #[test]
-    fn the_nearest_name_comes_first_and_the_list_is_short() {
-        assert_eq!(suggest("slwo", ["parts", "slow"]), "available: slow, parts");
-        assert_eq!(suggest("x", []), "none are available");
-        let many: Vec<String> = (0..15).map(|i| format!("k{i:02}")).collect();
-        assert!(suggest("k00", many.iter().map(String::as_str)).ends_with("and 3 more"));
     }
 }

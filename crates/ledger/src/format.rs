@@ -3,10 +3,11 @@
 
 use crate::entry::{Check, Entry, Given, Run, Tolerance};
 use crate::file;
-use crate::finding::{Finding, short, suggest};
+use crate::finding::{Finding, short};
 use crate::input;
 use crate::reference;
 use crate::tolerance;
+use cli_support::suggest;
 use design_schema::published::Provenance;
 use models::Model;
 use quantity::{Notation, Quantity};
@@ -220,7 +221,11 @@ impl Reader<'_> {
             let names = self.models.iter().map(|m| m.id);
             self.report(
                 &raw.model.span(),
-                format!("unknown model or experiment “{}”; {}", short(id), suggest(id, names)),
+                format!(
+                    "unknown model or experiment “{}”; {}",
+                    short(id),
+                    suggest::available(id, names)
+                ),
             );
             return None;
         };
@@ -318,7 +323,12 @@ impl Reader<'_> {
             let names = model.outputs.iter().map(|o| o.name);
             self.report(
                 &raw.output.span(),
-                format!("{} has no output “{}”; {}", model.id, short(name), suggest(name, names)),
+                format!(
+                    "{} has no output “{}”; {}",
+                    model.id,
+                    short(name),
+                    suggest::available(name, names)
+                ),
             );
             return None;
         };

@@ -1,7 +1,8 @@
 //! Converts a quantity to a model's input, checking its unit, its range and whether it must be an integer.
 
 use crate::display;
-use crate::finding::{short, suggest};
+use crate::finding::short;
+use cli_support::suggest;
 use models::{Input, Model};
 use quantity::{Quantity, Unit};
 
@@ -9,7 +10,12 @@ use quantity::{Quantity, Unit};
 pub(crate) fn find(model: &Model, name: &str) -> Result<&'static Input, String> {
     model.inputs.iter().find(|i| i.name == name).ok_or_else(|| {
         let names = model.inputs.iter().map(|i| i.name);
-        format!("{} has no input “{}”; {}", model.id, short(name), suggest(name, names))
+        format!(
+            "{} has no input “{}”; {}",
+            model.id,
+            short(name),
+            suggest::available(name, names)
+        )
     })
 }
 

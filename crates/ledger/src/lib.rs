@@ -44,7 +44,7 @@ pub use finding::Finding;
 pub use quantity::{Notation, Quantity, Unit};
 pub use table::table;
 
-use finding::suggest;
+use cli_support::suggest;
 use models::Model;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -148,7 +148,10 @@ impl Ledger {
         };
         if !self.entries.iter().any(has) {
             let ids = self.entries.iter().map(|e| e.id.as_str());
-            return Err(format!("no ledger entry matches “{text}”; {}", suggest(text, ids)));
+            return Err(format!(
+                "no ledger entry matches “{text}”; {}",
+                suggest::available(text, ids)
+            ));
         }
         self.entries.retain(has);
         Ok(())
@@ -185,7 +188,7 @@ fn missing_metadata(entries: &[Entry], sources: &[String]) -> Vec<Finding> {
     let mut out = Vec::new();
     for e in entries {
         if !sources.contains(&e.source) {
-            let known = suggest(&e.source, sources.iter().map(String::as_str));
+            let known = suggest::available(&e.source, sources.iter().map(String::as_str));
             out.push(at(e, format!("sources.toml has no source “{}”; {known}", e.source)));
         }
         for (field, empty) in [

@@ -4,7 +4,7 @@
 
 use crate::display;
 use crate::entry::Run;
-use crate::finding::suggest;
+use cli_support::suggest;
 use models::{Input, Model};
 use quantity::{Quantity, Unit};
 
@@ -24,7 +24,7 @@ fn output_of(model: &Model, name: &str, earlier: &[Run], input: &Input) -> Resul
     let id = model.id;
     let index = model.outputs.iter().position(|o| o.name == name).ok_or_else(|| {
         let names = model.outputs.iter().map(|o| o.name);
-        format!("{id} has no output “{name}”; {}", suggest(name, names))
+        format!("{id} has no output “{name}”; {}", suggest::available(name, names))
     })?;
     let output = &model.outputs[index];
     if Unit::parse(output.unit)

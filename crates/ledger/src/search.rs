@@ -1,6 +1,6 @@
 //! Searches models by substring, with a table of synonyms.
 
-use crate::finding::suggest;
+use cli_support::suggest;
 use models::Model;
 
 /// Common search terms, and the terms that the models use for them.
@@ -70,7 +70,7 @@ pub(crate) fn find(all: Vec<&'static Model>, text: &str) -> Result<Vec<&'static 
         let names = all.iter().map(|m| m.id);
         return Err(format!(
             "no model or experiment matches “{text}”; {}",
-            suggest(text, names)
+            suggest::available(text, names)
         ));
     }
     Ok(first)
