@@ -1,6 +1,6 @@
 //! Builds the labs and the book from source, and tests them under Node and in browsers.
 
-use super::{Suite, expect, output_dir};
+use super::{RETRIED, Suite, expect, output_dir};
 use crate::repo;
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
@@ -162,7 +162,12 @@ pub(super) fn browser_check(sh: &Shell, name: &str, designs: &[&str]) -> Result<
             !output.lines().any(|line| line.starts_with('✗')),
             "see the lines marked ✗"
         );
-        println!("The check stopped without a failed assertion. Retrying once, in case the browser crashed.");
+        // No assertion failed, so the browser may have crashed.
+        let error = output.lines().find(|line| line.contains("Error:"));
+        println!(
+            "\n{RETRIED} after: {:.200}",
+            error.unwrap_or("an exit with no error message")
+        );
         check().run()?;
     }
     Ok(())

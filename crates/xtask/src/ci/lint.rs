@@ -1,10 +1,8 @@
-//! Static checks: formatters, linters, licences and links.
+//! Static checks: formatters, linters and licences.
 
 use crate::repo;
 use anyhow::{Context, Result, ensure};
-use pulldown_cmark::{Event, Parser, Tag};
 use regex::Regex;
-use std::path::Path;
 use xshell::{Shell, cmd};
 
 /// `.ci/prerequisites` reads this, so choose a version that conda-forge has.
@@ -81,48 +79,4 @@ pub(super) fn workflows(sh: &Shell) -> Result<()> {
         cmd!(sh, "{validator} {workflow}").run()?;
     }
     Ok(())
-}
-
-/// Checks relative links in the Markdown outside the book. `cargo book check` covers the book.
-pub(super) fn links(sh: &Shell) -> Result<()> {
-    let mut broken = Vec::new();
-    for file in repo::tracked_files(sh, &[":(glob)*.md", "docs/*.md"])? {
-        for target in relative_links(&sh.read_file(&file)?)? {
-            if !sh.path_exists(Path::new(&file).with_file_name(&target)) {
-                broken.push(format!("{file}: {target} does not exist"));
-            }
-        }
-    }
-    ensure!(broken.is_empty(), "broken links:\n{}", broken.join("\n"));
-    Ok(())
-}
-
-fn relative_links(markdown: &str) -> Result<Vec<String>> {
-    let attribute = Regex::new(r#"(?:src|srcset|href)="([^" ]+)"#)?;
-    let mut urls = Vec::new();
-    for event in Parser::new(markdown) {
-        match event {
-            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => urls.push(dest_url.to_string()),
-            Event::Html(html) | Event::InlineHtml(html) => {
-                urls.extend(attribute.captures_iter(&html).map(|found| found[1].to_owned()));
-            }
-            _ => {}
-        }
-    }
-    let paths = urls.iter().filter_map(|url| url.split('#').next());
-    Ok(paths
-        .filter(|path| !path.is_empty() && !path.contains([':', '@']))
-        .map(String::from)
-        .collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_relative_links_outside_code_are_checked() {
-        let markdown = "[a](a.md#top) ![b](b.png) <img src=\"c.png\"> [d](#d) [e](https://example.org) `[f](f.md)`";
-        assert_eq!(relative_links(markdown).unwrap(), ["a.md", "b.png", "c.png"]);
-    }
 }

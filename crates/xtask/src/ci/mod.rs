@@ -1,7 +1,8 @@
 //! `cargo xtask ci` and `cargo xtask nightly`: run the steps listed in [`plan`] and summarise the results.
 //!
 //! Each step runs in a child process with its own log, so steps can overlap and a failure doesn't stop the others.
-//! A check that cannot run prints a line that starts with `SKIPPED`, and its step is then not reported as passed.
+//! A check that cannot run prints a line that starts with `SKIPPED`, and one that needs a second attempt prints
+//! `RETRIED`. The summary repeats both, instead of reporting a plain pass.
 
 mod book;
 mod exercises;
@@ -10,6 +11,7 @@ mod export;
 mod folder;
 mod generated;
 mod install;
+mod links;
 mod lint;
 mod newer_rust;
 mod plan;
@@ -36,6 +38,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
 use xshell::Shell;
+
+const RETRIED: &str = "RETRIED";
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
@@ -115,8 +119,9 @@ impl Runner {
         println!("[{}] {} started", self.elapsed(), step.name);
         let started = Instant::now();
         let (status, details) = match self.spawn(step) {
-            Ok(()) => match skips(&self.log_path(step)) {
+            Ok(()) => match caveats(&self.log_path(step)) {
                 reasons if reasons.is_empty() => (Status::Passed(started.elapsed()), excerpt(&self.log_path(step), 2)),
+                reasons if reasons.contains(RETRIED) => (Status::Flaky(started.elapsed()), reasons),
                 reasons => (Status::Skipped(started.elapsed()), reasons),
             },
             Err(error) => (
@@ -159,8 +164,8 @@ impl Runner {
         println!("\nSummary after {}", self.elapsed());
         for (step, status) in steps.iter().zip(statuses) {
             println!("  {:<28}{status}", step.name);
-            if let Status::Skipped(_) = status {
-                print!("{}", skips(&self.log_path(step)));
+            if let Status::Skipped(_) | Status::Flaky(_) = status {
+                print!("{}", caveats(&self.log_path(step)));
             }
         }
         let mut rerun = Vec::new();
@@ -194,10 +199,12 @@ fn read_log(log: &Path) -> String {
     String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into()
 }
 
-/// The lines of a log that report a skipped check.
-fn skips(log: &Path) -> String {
+/// The lines of a log that report a skipped or retried check.
+fn caveats(log: &Path) -> String {
     let text = read_log(log);
-    let reasons = text.lines().filter(|line| line.starts_with("SKIPPED"));
+    let reasons = text
+        .lines()
+        .filter(|line| line.starts_with("SKIPPED") || line.starts_with(RETRIED));
     reasons.map(|line| format!("    {line}\n")).collect()
 }
 
@@ -222,7 +229,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_skip_is_neither_a_pass_nor_a_way_to_hide_a_failure() {
+    fn a_skip_or_retry_is_neither_a_pass_nor_a_way_to_hide_a_failure() {
         let folder = tempfile::tempdir().unwrap();
         let root = folder.path().to_owned();
         // The runner starts `sh ci …`, which reads the script from the file `ci`.
@@ -238,5 +245,10 @@ mod tests {
             Status::Skipped(_)
         ));
         assert!(matches!(status_of("echo SKIPPED R1; false"), Status::Failed(_)));
+        assert!(matches!(
+            status_of("echo SKIPPED R1; echo RETRIED R2"),
+            Status::Flaky(_)
+        ));
+        assert!(matches!(status_of("echo RETRIED R1; false"), Status::Failed(_)));
     }
 }

@@ -2,8 +2,8 @@
 
 use super::scheduler::Step;
 use super::{
-    book, exercises, export, folder, generated, install, lint, newer_rust, platforms, step_runner, template, testing,
-    traces, upgrade,
+    book, exercises, export, folder, generated, install, links, lint, newer_rust, platforms, step_runner, template,
+    testing, traces, upgrade,
 };
 use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
@@ -56,7 +56,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("lint/format", lint::format),
         Step::new("lint/features", features::check),
         Step::new("lint/unsafe", lint::unsafe_code),
-        Step::new("lint/links", lint::links),
+        Step::new("lint/links", links::check),
         Step::new("lint/shell", lint::shell_scripts),
         xtask("exercises/static", "verify --texts"),
         Step::new("setup/npm", book::install_npm_packages),
