@@ -61,6 +61,27 @@ fn a_conflict_waits_for_a_choice() {
 }
 
 #[test]
+fn a_preference_decides_only_the_claims_that_conflict() {
+    const CLAIMS: &str = "exercises/01-a/claims.toml";
+    let claims = |own: &str, high: i64| {
+        format!("schema = 1\n[claims.{own}]\ninterval = [1, 2]\n[claims.shared]\ninterval = [1, {high}]\n")
+    };
+    for (side, winner, loser) in [("local", 5, claims("office", 7)), ("imported", 7, claims("home", 5))] {
+        let (home, office) = (fresh(), fresh());
+        home.write(CLAIMS, &claims("home", 5));
+        office.write(CLAIMS, &claims("office", 7));
+        let mut command = home.command(&["import", "--prefer", side]);
+        run(command.arg(office.learner_path("")).current_dir(home.learner_path("")));
+
+        let files = home.files();
+        let merged: toml::Table = files[CLAIMS].parse().unwrap();
+        let high = |step: &str| merged["claims"][step]["interval"][1].as_integer().unwrap();
+        assert_eq!(["home", "office", "shared"].map(high), [2, 2, winner]);
+        assert!(files.values().any(|text| *text == loser), "{files:#?}");
+    }
+}
+
+#[test]
 fn answers_are_imported_but_old_starters_are_not() {
     let ((old, mut own), new) = (Fixture::with_edits(), fresh());
     let before = old.files();

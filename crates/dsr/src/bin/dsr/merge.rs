@@ -6,6 +6,7 @@ use crate::folder::{self, Folder};
 use crate::history::{self, Histories};
 use crate::{records, release};
 use anyhow::Result;
+use std::cell::OnceCell;
 use std::io::{self, IsTerminal};
 
 /// What happened to a file. A path says where the version that lost was saved.
@@ -45,10 +46,15 @@ pub(crate) fn merge(folder: &Folder, files: &Files, home: &str, name: &str, pref
     let local = histories.of(file, ours.as_deref());
     let remote = Histories::parse(files.get(&history_file).map(Vec::as_slice)).of(file, Some(theirs));
     let has_diverged = !is_same && !remote.is_newer_than(&local) && !local.is_newer_than(&remote);
-    if let Some(ours) = ours.as_deref().filter(|_| has_diverged && prefer.is_none())
-        && let Some(combined) = records::combine(file, ours, theirs)
+    let choice = OnceCell::new();
+    let ask_once = || *choice.get_or_init(|| prefer.or_else(|| ask(name)));
+    if let Some(ours) = ours.as_deref().filter(|_| has_diverged)
+        && let Some(combined) = records::combine(file, ours, theirs, ask_once)
     {
         let backup = back_up(ours)?;
+        if let Some(Some(Side::Local)) = choice.get() {
+            back_up(theirs)?;
+        }
         write(name, &combined)?;
         histories.set(file, &local.merge(&remote));
         write(&history_file, histories.to_text().as_bytes())?;
@@ -57,7 +63,7 @@ pub(crate) fn merge(folder: &Folder, files: &Files, home: &str, name: &str, pref
     let choose = || match (remote.is_newer_than(&local), local.is_newer_than(&remote)) {
         (true, _) => Some(Side::Imported),
         (_, true) => Some(Side::Local),
-        _ => prefer.or_else(|| ask(name)),
+        _ => ask_once(),
     };
     let merged = match ours {
         _ if is_same => Merged::Same,

@@ -1,17 +1,25 @@
 //! Combines two versions of `progress.toml` or `claims.toml`, as the page's import does. Both pass the cases in
 //! `tests/merge-cases.json`.
 
+use crate::cli::Side;
 use toml::{Table, Value};
 
-/// `None` if the file is of another kind or format, or the versions have different commits for the same question.
-pub(crate) fn combine(file: &str, ours: &[u8], theirs: &[u8]) -> Option<Vec<u8>> {
+/// `choose` decides between different commits for the same question. Returns `None` if it doesn't, or if the file is
+/// of another kind or format.
+pub(crate) fn combine(file: &str, ours: &[u8], theirs: &[u8], choose: impl Fn() -> Option<Side>) -> Option<Vec<u8>> {
     if !["progress.toml", "claims.toml"].contains(&file) {
         return None;
     }
+    let commit_or_choice = |ours: Table, theirs: Table| {
+        commit(ours.clone(), theirs.clone()).or_else(|| match choose()? {
+            Side::Local => Some(ours),
+            Side::Imported => Some(theirs),
+        })
+    };
     let combined = union(parse(ours)?, parse(theirs)?, |section, ours, theirs| {
         match (section, ours, theirs) {
             ("steps", Value::Table(ours), Value::Table(theirs)) => records(ours, theirs, step),
-            ("designs" | "claims", Value::Table(ours), Value::Table(theirs)) => records(ours, theirs, commit),
+            ("designs" | "claims", Value::Table(ours), Value::Table(theirs)) => records(ours, theirs, commit_or_choice),
             (_, ours, _) => Some(ours),
         }
     })?;
@@ -35,7 +43,7 @@ fn union(mut ours: Table, theirs: Table, resolve: impl Fn(&str, Value, Value) ->
     Some(ours)
 }
 
-fn records(ours: Table, theirs: Table, combine: fn(Table, Table) -> Option<Table>) -> Option<Value> {
+fn records(ours: Table, theirs: Table, combine: impl Fn(Table, Table) -> Option<Table>) -> Option<Value> {
     let both =
         |_: &str, ours: Value, theirs: Value| combine(ours.try_into().ok()?, theirs.try_into().ok()?).map(Value::Table);
     union(ours, theirs, both).map(Value::Table)
