@@ -41,7 +41,7 @@
       localStorage.setItem(claimed, '1');
       return claimed;
     } catch {
-      // Storage is full or blocked, so use the work where it is.
+      // Storage is full or blocked, so keep using the old keys.
       copied.forEach(name => localStorage.removeItem(name));
       return 'dsr.';
     }

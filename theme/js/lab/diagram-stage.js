@@ -27,7 +27,7 @@
   const centre = (/** @type {Cell} */ { x, y, size, width = size }) => [x + width / 2, y + size / 2];
 
   /**
-   * The part for a kind's nth machine: the nth listed, and after those, each listed grid in turn.
+   * The diagram part that shows a kind's nth machine. Machines beyond the listed parts share the grids, round robin.
    * @param {string[]} parts
    * @param {string[]} grids
    * @param {number} nth

@@ -99,7 +99,7 @@
       this.peakBusy.set(kind, Math.max(1, this.peakBusy.get(kind) ?? 0, occupancy.busy));
     }
 
-    /** Groups the components' indices by kind, ordered by machine and then station. */
+    /** Groups the components' indices by kind, ordered by machine and then by station (a queue and its workers). */
     indicesByKind() {
       /** @type {Map<string, number[]>} */
       const kinds = new Map();

@@ -68,7 +68,7 @@ class SystemEditor extends HTMLElement {
     this.#buildLayout();
     await this.#open(this.#library.lastOpenedKey() ?? this.#library.defaultKey());
     SystemTraceImport.attach(this, this.#toolbar, this.#status);
-    // Naming the textarea as the source leaves any typing in it untouched.
+    // Treat this as an edit from the textarea, so that any typing in it isn't overwritten.
     this.#diagram.onWidthChange(() => this.enqueue(() => this.#setText(this.text, this.#textPanel.textarea)));
     addEventListener('storage', event => this.enqueue(() => this.#syncFromOtherTab(event)));
     addEventListener('hashchange', () => this.#sharing.openLink());
