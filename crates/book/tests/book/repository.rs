@@ -60,6 +60,18 @@ fn declared(root: &Path) -> Dependencies {
     dependencies
 }
 
+/// A Discuss page gives away the exercise's answers.
+#[test]
+fn every_exercise_comes_before_its_discussion() {
+    let summary = include_str!("../../../../src/SUMMARY.md");
+    let lines = summary.lines().filter(|line| line.contains("/discuss.md"));
+    assert_ne!(lines.clone().count(), 0);
+    for line in lines {
+        let exercise = line[line.find("designs/").unwrap()..].replace("discuss.md", "exercise.md");
+        assert!(summary.find(&exercise).unwrap() < summary.find(line).unwrap(), "{line}");
+    }
+}
+
 #[test]
 fn crate_dependencies_match_the_architecture_doc() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
