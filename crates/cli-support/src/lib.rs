@@ -10,7 +10,7 @@ pub mod term;
 pub mod text;
 mod wrap;
 
-pub use dsr::{browse, root, unzip, zip};
+pub use dsr::{browse, form, root, unzip, zip};
 
 use std::process::ExitCode;
 

@@ -3,6 +3,7 @@
 use crate::entry::Entry;
 use crate::files;
 use anyhow::{Result, anyhow, ensure};
+use cli_support::form;
 use cli_support::unzip::is_safe_path;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -79,13 +80,18 @@ impl Export {
         self.answers == other.answers
     }
 
-    /// An assigned exercise that is in this export, but not in `other`.
-    pub(crate) fn exercise_missing_from(&self, other: &Export) -> Option<&str> {
-        let theirs: BTreeSet<&str> = other.folders().collect();
+    /// An answer in this export that `other` has nothing to replace with.
+    pub(crate) fn work_missing_from(&self, other: &Export) -> Option<&str> {
+        let theirs: BTreeSet<&str> = other.started().map(part_of).collect();
+        self.started().find(|path| !theirs.contains(part_of(path)))
+    }
+
+    /// The paths of the answers, except for the blank forms that an export may include.
+    fn started(&self) -> impl Iterator<Item = &str> {
         self.answers
-            .keys()
-            .map(|path| folder_of(path))
-            .find(|folder| !theirs.contains(folder))
+            .iter()
+            .filter(|(_, contents)| !contents.as_deref().is_ok_and(form::is_blank))
+            .map(|(path, _)| path.as_str())
     }
 
     /// Writes the answers below `exercises`.
@@ -110,10 +116,14 @@ impl Export {
         }
         let slug = folder.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-');
         let stem = Path::new(file).file_stem()?.to_str()?;
-        let renamed = self.paths.iter().filter(|path| **path != wanted).find(|path| {
-            let path = path.to_lowercase();
-            folder_of(&path).contains(slug) && files::name(Path::new(&path)).starts_with(stem)
-        })?;
+        let renamed = self
+            .paths
+            .iter()
+            .filter(|path| **path != wanted && !files::is_document(path))
+            .find(|path| {
+                let path = path.to_lowercase();
+                folder_of(&path).contains(slug) && files::name(Path::new(&path)).starts_with(stem)
+            })?;
         Some(format!(
             "{renamed} was not read. Rename it to {wanted}, or remove it, and grade again."
         ))
@@ -122,6 +132,14 @@ impl Export {
 
 fn folder_of(path: &str) -> &str {
     path.split_once('/').map_or(path, |(folder, _)| folder)
+}
+
+/// What a resubmission replaces as a whole: a worksheet, a drill, or a design's code and claims.
+fn part_of(path: &str) -> &str {
+    match path.split_once('/') {
+        Some((folder, file)) if folder != drills::FOLDER && file != "worksheet.toml" => folder,
+        _ => path,
+    }
 }
 
 fn is_answer(path: &str) -> bool {

@@ -47,8 +47,13 @@ impl Roster {
                 .as_path()
                 .to_string_lossy()
                 .replace(std::path::MAIN_SEPARATOR, "/");
-            let is_class_folder = path.is_dir() && layout.lms.parse(&root.name).is_none() && root.exports() > 0;
-            if is_class_folder || layout::encloses_names(layout.lms, &root) {
+            let zips = root
+                .children()
+                .iter()
+                .filter(|child| without_extension(&child.name) != child.name);
+            let may_be_class = path.is_dir() || (paths.len() == 1 && zips.count() > 1);
+            let is_class = may_be_class && layout.lms.parse(&root.name).is_none() && root.exports() > 0;
+            if is_class || layout::encloses_names(layout.lms, &root) {
                 sorted.split(shown, root, layout.lms);
             } else {
                 sorted.add(shown, root, layout.lms);

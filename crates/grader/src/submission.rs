@@ -157,10 +157,10 @@ impl File {
             self.name
         );
         if let Ok(earlier) = other.export()
-            && let Some(exercise) = earlier.exercise_missing_from(self.export()?)
+            && let Some(answer) = earlier.work_missing_from(self.export()?)
         {
             bail!(
-                "{exercise} is in {}, but not in the later {}. {KEEP_ONE}",
+                "{answer} is answered in {}, but not in the later {}. {KEEP_ONE}",
                 other.name,
                 self.name
             );

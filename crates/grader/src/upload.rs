@@ -2,6 +2,7 @@
 
 use crate::entry::{Budget, Entry};
 use crate::export::Export;
+use crate::files;
 use crate::lms::Lms;
 use anyhow::{Result, ensure};
 use std::collections::BTreeSet;
@@ -10,8 +11,6 @@ use std::path::Path;
 /// How many folders and zips may enclose an export.
 const MAX_DEPTH: usize = 10;
 const OTHER_ARCHIVES: [&str; 8] = ["7z", "rar", "tar", "gz", "tgz", "xz", "bz2", "zst"];
-/// Damage to one of these cannot hide an export.
-const DOCUMENTS: [&str; 10] = ["pdf", "md", "html", "docx", "xlsx", "pptx", "odt", "png", "jpg", "jpeg"];
 
 pub(crate) struct Upload {
     pub(crate) name: String,
@@ -74,7 +73,7 @@ impl Scan<'_> {
     fn upload(self, entry: Entry, budget: Option<&mut Budget>) -> Upload {
         let (name, is_document) = (
             entry.name.clone(),
-            !entry.is_folder() && has_extension(&entry.name, &DOCUMENTS),
+            !entry.is_folder() && files::is_document(&entry.name),
         );
         let contents = self
             .open(entry, budget)
@@ -99,7 +98,7 @@ impl Scan<'_> {
             return self.folder(entry.unzip(budget)?, (self.depth > 0).then_some(budget));
         }
         ensure!(
-            !has_extension(&entry.name, &OTHER_ARCHIVES),
+            !files::has_extension(&entry.name, &OTHER_ARCHIVES),
             "it is an archive, but not a zip"
         );
         let name = &entry.name;
@@ -147,11 +146,6 @@ impl Scan<'_> {
         others.push(Upload { name: "exercises".into(), contents });
         Ok(Contents::Folder(others))
     }
-}
-
-fn has_extension(name: &str, extensions: &[&str]) -> bool {
-    name.rsplit_once('.')
-        .is_some_and(|(_, extension)| extensions.contains(&extension.to_lowercase().as_str()))
 }
 
 fn is_metadata(name: &str) -> bool {

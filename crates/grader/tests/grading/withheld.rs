@@ -51,6 +51,24 @@ fn another_kind_of_archive_gets_a_row() {
 }
 
 #[test]
+fn a_class_with_one_export_has_a_row_for_everyone() {
+    let uploads = [
+        file("ann.zip", zip(&[claim()])),
+        file("bo.zip", zip(&[file("notes.pdf", "")])),
+    ];
+    let class = Class::new(&[file("all.zip", zip(&uploads))]);
+    class.grade(&["all.zip"], 1);
+    assert_eq!(class.totals(), ["ann,,3", "bo,,not graded"]);
+}
+
+#[test]
+fn a_printed_worksheet_is_not_a_misnamed_answer() {
+    let class = Class::new(&inside("ann", &[claim(), answer("worksheet.pdf", "%PDF")]));
+    class.grade(&["ann"], 0);
+    assert_eq!(class.totals(), ["ann,,3"]);
+}
+
+#[test]
 fn a_corrupted_entry_affects_only_its_student() {
     let mut all = zip(&["ann.zip", "bo.zip"].map(|name| file(name, zip(&[claim()]))));
     all[60] ^= 0xff;
@@ -62,12 +80,17 @@ fn a_corrupted_entry_affects_only_its_student() {
 #[test]
 fn an_export_is_superseded_only_if_that_is_clear() {
     let other_design = zip_on_day(&[file("exercises/02-fan-out-search/worksheet.toml", "")], 1);
+    let blank = include_str!("../../../../exercises/01-photo-store/.starter/worksheet.toml");
+    let blank_export = zip_on_day(&[claim(), answer("worksheet.toml", blank)], 1);
+    let without_code = zip_on_day(&[solved("worksheet.toml")], 1);
     for (second, reason) in [
+        (file("b.zip", blank_export), "worksheet.toml is answered in"),
+        (file("b.zip", without_code), "claims.toml is answered in"),
         (file("b.zip", zip(&[solved(CALCULATE)])), "have the same date"),
         (file("b.zip", other_design), "but not in the later"),
         (file("step2_calculate.rs", solution(CALCULATE)), "not part of an export"),
     ] {
-        let files = [file("a.zip", zip(&[claim()])), second];
+        let files = [file("a.zip", zip(&[claim(), solved("worksheet.toml")])), second];
         let class = Class::new(&inside("in/Ann_1_assignsubmission_file", &files));
         assert_has(&class.grade(&["in"], 2), &["Ann: not graded", reason]);
     }

@@ -136,15 +136,8 @@ fn from_folder(from: &Path) -> Result<Files> {
 /// Detects an untouched worksheet or drill in an export, which has no starters to compare with. Importing one could
 /// bring back outdated questions.
 fn is_blank_form(name: &str, contents: &[u8]) -> bool {
-    let unwritten = |line: &str| {
-        ["#", "[", "design = ", "schema = "].iter().any(|s| line.starts_with(s))
-            || line.is_empty()
-            || line
-                .split_once(" = ")
-                .is_some_and(|(_, value)| ["[]", "\"\""].contains(&value))
-    };
     let is_form = release::as_answer(name).is_some_and(|(_, file)| !file.starts_with("src/"));
-    is_form && std::str::from_utf8(contents).is_ok_and(|text| text.lines().all(unwritten))
+    is_form && dsr::form::is_blank(contents)
 }
 
 /// The release that the answers were written for.
