@@ -30,6 +30,7 @@ test('anchors, Back and search select a step', async ({ learner, page }) => {
   const url = `designs/${TENANTS}/exercise.html`;
   await page.goto(url);
   await learner.press(/^Calculate/, 'link');
+  await expect(page.locator('#workspace-calculate')).toBeFocused();
   await learner.press(/^Attack/, 'link');
   await expect(learner.step).toHaveId('workspace-attack');
   await page.goBack();
