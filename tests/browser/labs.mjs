@@ -175,7 +175,7 @@ await withBook(given, base => withBrowser(async browser => {
     await wait(500);
     check(page.url().split('#')[0] === where, 'keyboard: an arrow key left the chapter');
     check(Object.fromEntries(await knobs(page))[turned] === String(Math.min(most, Math.max(least, start + 2 * way * step))), 'keyboard: the range did not follow the arrow keys');
-    const field = `.knob:not([data-knob="${turned}"]) .field input`;
+    const field = `.knob:not([hidden], [data-knob="${turned}"]) .field input`;
     await unfold(field);
     await tabTo(field);
     await page.keyboard.down('Control');

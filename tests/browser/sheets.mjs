@@ -229,10 +229,12 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
       const notes = await formerNotes(debrief);
       check(notes.every(([id]) => id === before) && notes.some(([, own]) => /Your interval.*side/.test(own)), `${path}: the debrief says of the former question ${JSON.stringify(notes)}`);
       check((await text(debrief, '.answers-sum')).includes(`of ${(await ids(page)).length} contained`), `${path}: the summary leaves out the former question`);
+      // Other tables may quote the same result for their own purposes.
+      check(await debrief.$eval('.answers', table => !table.querySelector('td data[data-former]:not(.former-question *)')), `${path}: the table of answers includes a former question`);
       await page.goto(base + path);
       await page.evaluate(() => localStorage.clear());
       const fresh = await visit(path.replace('evaluate', 'debrief'));
-      check(!(await formerNotes(fresh)).length && !(await fresh.$('td data[data-former]:not(.former-question *)')), `${path}: the debrief answers a question that nobody was asked`);
+      check(!(await formerNotes(fresh)).length, `${path}: the debrief answers a question that nobody was asked`);
     });
   }
 
