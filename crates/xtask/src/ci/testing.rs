@@ -62,6 +62,9 @@ pub(super) fn real_servers(sh: &Shell) -> Result<()> {
 
 pub(super) fn reality_check(sh: &Shell, check: &str) -> Result<()> {
     for attempt in 1..=REALITY_ATTEMPTS {
+        if attempt > 1 {
+            println!("{} {check}: the previous attempt failed", super::RETRIED);
+        }
         let status = Command::from(cmd!(sh, "cargo reality run").args(check.split(' '))).status()?;
         match status.code() {
             Some(0) => break,
