@@ -63,7 +63,7 @@ pub(super) enum Status {
     Passed(Duration),
     /// Nothing failed, but some or all of the step's checks could not run.
     Skipped(Duration),
-    /// The step passed, but only on a second attempt.
+    /// A check failed, and then passed or was skipped on a retry.
     Flaky(Duration),
     Failed(Duration),
 }
@@ -80,7 +80,7 @@ impl fmt::Display for Status {
             Self::NotRun => write!(f, "not run, because a prerequisite failed"),
             Self::Passed(time) => write!(f, "passed in {} s", time.as_secs()),
             Self::Skipped(time) => write!(f, "SKIPPED some or all checks ({} s)", time.as_secs()),
-            Self::Flaky(time) => write!(f, "FLAKY: passed only on a retry ({} s)", time.as_secs()),
+            Self::Flaky(time) => write!(f, "FLAKY: needed a retry ({} s)", time.as_secs()),
             Self::Failed(time) => write!(f, "FAILED in {} s", time.as_secs()),
         }
     }
