@@ -6,7 +6,7 @@
 import { gzipSync } from 'node:zlib';
 import { violations } from './axe.mjs';
 import { figures } from './figures.mjs';
-import { kind, open, pagesOf, verdict, withBook, withBrowser } from './browser.mjs';
+import { comes, kind, open, pagesOf, verdict, withBook, withBrowser } from './browser.mjs';
 
 const LIMIT = 250 * 1024;
 // An exercise page also loads the scripts for its workspaces, saved answers and replays, and the data for each step's status.
@@ -47,6 +47,7 @@ async function look(browser, base, name, looks) {
   // The 404 page names the site's root as its base, which is not where a test or a sub-path serves it.
   const astray = name === '404.html' && new URL(base).pathname !== '/';
   await page.goto(base + name, { waitUntil: 'load' });
+  if (name === 'own-system.html') await page.waitForSelector('.own-picture svg');
   await page.evaluate(() => document.querySelector('.reveals button')?.click());
   await page.evaluate(() => document.querySelectorAll('details').forEach(details => { details.open = true; }));
   for (const [theme, width] of looks) {
@@ -63,6 +64,8 @@ async function look(browser, base, name, looks) {
   if (name !== 'print.html') {
     await page.setViewport({ width: 360, height: 900 });
     await settle(page);
+    // A worker redraws some figures after a resize.
+    await comes(page, `(${figures})().said === ''`);
     const { said } = await page.evaluate(figures);
     check(said === '', `${name}: ${said}`);
     const headings = await page.$$eval('h1', all => all.length);

@@ -285,6 +285,42 @@ async function judging(browser, base) {
   await page.browserContext().close();
 }
 
+async function resizing(browser, base) {
+  const context = await browser.createBrowserContext();
+  const page = await open(context, base, { script: holdAnalyser });
+  const diagramFits = () => {
+    const svg = document.querySelector('.own-picture svg');
+    return svg?.viewBox.baseVal.width === document.querySelector('.own-picture').clientWidth;
+  };
+  await page.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+  await page.goto(`${base}own-system.html`);
+  await page.waitForFunction(() => window.releaseAnalyser);
+  await page.setViewport({ width: 360, height: 900 });
+  await page.evaluate(() => window.releaseAnalyser());
+  await page.waitForSelector('.own-picture svg');
+  await eventually(page, diagramFits, 'the diagram ignores a resize while the page loads');
+
+  // With reduced motion, a replay opens paused.
+  await page.locator('.own-side button::-p-text(Evaluate)').click();
+  await page.waitForSelector('.own-reverses .own-finding');
+  await page.$eval('.own-course + button', el => el.click());
+  await page.setViewport({ width: 1400, height: 900 });
+  await eventually(page, diagramFits, 'the diagram ignores a resize during a paused replay');
+  check(await page.$eval('.own-player', el => !el.hidden), 'a resize closes the replay');
+  await context.close();
+}
+
+/** Runs in the page. Delays the first request for a diagram until `releaseAnalyser()` is called. */
+function holdAnalyser() {
+  window.Worker = class extends Worker {
+    postMessage(message, transfer) {
+      const send = () => super.postMessage(message, transfer);
+      if (message.request?.look && !window.releaseAnalyser) window.releaseAnalyser = send;
+      else send();
+    }
+  };
+}
+
 async function warnings(browser, base) {
   const page = await visit(browser, base);
   for (const [name, verdicts, section, sentence] of [
@@ -430,6 +466,7 @@ try {
         writing,
         routes,
         judging,
+        resizing,
         warnings,
         customFaults,
         links,

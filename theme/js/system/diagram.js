@@ -18,12 +18,14 @@ class SystemDiagram {
     this.element.classList.toggle('is-old', !picture);
   }
 
-  /** @param {() => unknown} redraw Not called during a replay, which a redraw would close. */
+  /** @param {() => unknown} redraw Not called during a replay, which it would close. The frame is redrawn instead. */
   onWidthChange(redraw) {
     let previousWidth = this.width;
     new ResizeObserver(() => {
-      if (this.width !== previousWidth && !this.player.isOpen) redraw();
+      if (this.width === previousWidth) return;
       previousWidth = this.width;
+      if (this.player.isOpen) this.player.render();
+      else redraw();
     }).observe(this.element);
   }
 

@@ -66,10 +66,11 @@ class SystemEditor extends HTMLElement {
       return;
     }
     this.#buildLayout();
+    // The window can change size during the first drawing, so observe it from the start. Treat a redraw as an edit
+    // from the textarea, so that any typing in it isn't overwritten.
+    this.#diagram.onWidthChange(() => this.enqueue(() => this.#setText(this.text, this.#textPanel.textarea)));
     await this.#open(this.#library.lastOpenedKey() ?? this.#library.defaultKey());
     SystemTraceImport.attach(this, this.#toolbar, this.#status);
-    // Treat this as an edit from the textarea, so that any typing in it isn't overwritten.
-    this.#diagram.onWidthChange(() => this.enqueue(() => this.#setText(this.text, this.#textPanel.textarea)));
     addEventListener('storage', event => this.enqueue(() => this.#syncFromOtherTab(event)));
     addEventListener('hashchange', () => this.#sharing.openLink());
     await this.#sharing.openLink();

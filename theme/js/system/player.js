@@ -79,16 +79,16 @@ class SystemPlayer {
     clearInterval(this.#timer);
     this.#timer = playing ? setInterval(() => this.#advance(), SystemPlayer.#FRAME_MS) : undefined;
     this.#playButton.textContent = playing ? 'Pause' : 'Play';
-    this.#render();
+    this.render();
   }
 
   #advance() {
     this.#slider.stepUp();
     if (this.#isAtEnd) this.#setPlaying(false);
-    else this.#render();
+    else this.render();
   }
 
-  #render() {
+  render() {
     const moment = this.#replay?.fault.moments[this.#slider.valueAsNumber];
     if (!this.#replay || !moment) return;
     const { fault, charts } = this.#replay;
