@@ -15,6 +15,9 @@ async function visit(browser, base, place, chosen = () => true) {
     const page = await open(browser, base);
     await page.goto(base + name, { waitUntil: 'load' });
     const state = await page.evaluate(async () => {
+      // A font loads only once its text is laid out, and a page's formulas may all be in a closed fold.
+      document.querySelector('.katex')?.closest('details')?.setAttribute('open', '');
+      document.body.getBoundingClientRect();
       await document.fonts.ready;
       const loaded = family => [...document.fonts].some(face => face.family.includes(family) && face.status === 'loaded');
       return {
