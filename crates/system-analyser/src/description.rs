@@ -56,6 +56,11 @@ impl System {
         self.components[p].detection_time.is_finite() && !self.is_default(p, "detection_time")
     }
 
+    /// The components that are queues.
+    pub(crate) fn queues(&self) -> impl Iterator<Item = usize> {
+        (0..self.components.len()).filter(|p| matches!(self.components[*p].kind, Kind::Queue(_)))
+    }
+
     /// Whether component `p` pulls its work from a queue.
     pub(crate) fn is_consumer(&self, p: usize) -> bool {
         let is_queue = |from: usize| matches!(self.components[from].kind, Kind::Queue(_));

@@ -4,7 +4,9 @@ mod confirmation;
 mod effects;
 mod replication;
 
+use crate::cause::Cause;
 use crate::description::{Component, Fault, FaultKind, FaultTarget, Kind, System};
+use crate::quotas::Quota;
 use crate::recovery::{Aftermath, Recovery, Subject};
 use crate::retries::Retries;
 use crate::routes::RouteView;
@@ -198,8 +200,8 @@ pub struct FaultImpact {
     /// The system has recovered once all of its `subjects` have.
     pub recovery: Recovery,
     pub subjects: Vec<(Subject, Recovery)>,
-    /// The retries that keep the system down, once a run without them has confirmed it, and those to try first.
-    pub(crate) cause: Option<Retries>,
+    /// What keeps the system down, once a run without it has confirmed that, and the retries to try first.
+    pub(crate) cause: Option<Cause>,
     suspect: Option<Retries>,
     /// User requests before and during the fault. For an instantaneous fault, `during` covers the time just after it.
     pub baseline: Count,
@@ -239,6 +241,7 @@ pub struct FaultImpact {
 impl FaultImpact {
     pub fn of(system: &System, fault: &Fault, effort: Effort) -> FaultImpact {
         let Layout { slice, ends, after: normal, scale, runs, .. } = Layout::of(system, fault, effort);
+        let quotas = Quota::all(system, effort);
         let observe = |after: usize| {
             let one = |n: u64| {
                 let (measured, seed) = (
@@ -246,7 +249,7 @@ impl FaultImpact {
                     effort.seed.wrapping_mul(1_000).wrapping_add(n),
                 );
                 Plan { system, scale: &scale, slice, measured, fault: Some((fault, FAULT_START)), seed }
-                    .run(2.0 * slice)
+                    .run_settled(&quotas, 2.0 * slice)
             };
             let mut endings = Vec::new();
             let each = (0..runs).map(one).inspect(|run| {
@@ -257,7 +260,7 @@ impl FaultImpact {
             });
             let run = each.reduce(Run::merged).expect("there is at least one run");
             let aftermath = Aftermath { system, run: &run, slices: ends..ends + after, slice };
-            let times = aftermath.recovery_times();
+            let times = aftermath.recovery_times(&quotas);
             match aftermath.recovery(&times, after == normal) {
                 Recovery::Never => (confirmation::of_merged_runs(&endings), times, run),
                 recovery => (recovery, times, run),
@@ -349,6 +352,13 @@ impl FaultImpact {
         outcome.record(outcome.replicate(system, effort));
         outcome.record_confirmation(outcome.confirm(system, effort));
         outcome
+    }
+
+    /// The queue in which an item waited longer than its latency target, if the fault's SLO covers queues.
+    pub(crate) fn late_queue(&self, system: &System) -> Option<usize> {
+        let (queue, age) = self.oldest;
+        self.fault.slo.filter(|slo| slo.within.is_infinite())?;
+        matches!(system.components[queue].kind, Kind::Queue(slo) if age > slo.within).then_some(queue)
     }
 
     /// The component that this fault freezes, unless it is the entry point.

@@ -169,6 +169,11 @@ impl<'a> Flow<'a> {
         (0..self.admitted.len()).map(|p| self.weights(p).sum()).collect()
     }
 
+    /// Requests per second to component `p`.
+    pub(crate) fn arrivals(&self, p: usize) -> f64 {
+        self.per_s * self.weights(p).sum::<f64>()
+    }
+
     /// Averages values by route, then component, over the requests that each component receives.
     pub(crate) fn mean(&self, values: &[Vec<f64>]) -> Vec<f64> {
         let of = |p: usize| match self.weights(p).sum::<f64>() {

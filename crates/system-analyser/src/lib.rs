@@ -18,8 +18,10 @@
 //! ```
 
 mod call_graph;
+mod cause;
 mod check;
 mod estimate;
+mod quotas;
 mod report;
 mod retries;
 mod routes;

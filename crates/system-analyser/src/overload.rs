@@ -106,7 +106,29 @@ impl Overload {
 
 /// Whether some backlog grows without limit, even without a fault.
 pub(crate) fn is_unstable(system: &System) -> bool {
-    Overload::all(system).iter().any(|overload| !overload.is_shed)
+    let overloads = Overload::all(system);
+    let mut unlimited = system.queues().filter(|q| system.components[*q].waiting.is_infinite());
+    overloads.iter().any(|overload| !overload.is_shed) || unlimited.any(|q| is_overwhelmed(system, &overloads, q))
+}
+
+/// Whether all of queue `q`'s items end up late, because they alone exceed a limit. Shedding doesn't help, since
+/// rejected items are redelivered.
+pub(crate) fn is_overwhelmed(system: &System, overloads: &[Overload], q: usize) -> bool {
+    let queue = &system.components[q];
+    let Kind::Queue(slo) = queue.kind else { return false };
+    let exceeds = |overload: &Overload| {
+        let mut paused = system.clone();
+        paused
+            .calls
+            .iter_mut()
+            .filter(|call| call.from == Some(q))
+            .for_each(|call| call.share = 0.0);
+        let [all, others] = [system, &paused].map(|system| flow::visits(system)[overload.component]);
+        overload.ratio * (1.0 - others / all) >= 1.0 && overload.impact(system).downstream[q] > 0.0
+    };
+    queue.queue_order == QueueOrder::Fifo
+        && overloads.iter().any(exceeds)
+        && queue.waiting > 2.0 * slo.within * Flow::of(system).arrivals(q)
 }
 
 /// Whether component `p`, or a component upstream of it, rejects or drops the requests that `p` cannot keep up with.

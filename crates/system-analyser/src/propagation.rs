@@ -15,6 +15,13 @@ pub(crate) struct Failures {
     pub(crate) downstream: Vec<f64>,
 }
 
+impl Failures {
+    /// The probability for one route's requests, or for all.
+    pub(crate) fn of_requests(&self, route: Option<usize>) -> f64 {
+        route.map_or(self.users, |r| self.routes[r])
+    }
+}
+
 /// `fails(c, downstream)` is the probability that call `c` fails its caller, given the probability that the callee's
 /// own calls fail. A queue acknowledges immediately, so its consumer's failures do not reach its callers.
 pub(crate) fn propagate(view: &RouteView<'_>, fails: &dyn Fn(usize, f64) -> f64) -> Failures {

@@ -4,6 +4,7 @@ mod health;
 
 use crate::description::{Kind, System};
 use crate::faults::BASELINE;
+use crate::quotas::Quota;
 use crate::routes::RouteView;
 use crate::run::{Metrics, Run};
 use health::Health;
@@ -92,7 +93,7 @@ pub(crate) struct Aftermath<'a> {
 
 impl Aftermath<'_> {
     /// The seconds until each subject is healthy, or `None` if it is not by the end of the run.
-    pub(crate) fn recovery_times(&self) -> Vec<(Subject, Option<f64>)> {
+    pub(crate) fn recovery_times(&self, quotas: &[Quota]) -> Vec<(Subject, Option<f64>)> {
         let is_amplified = self.is_amplified();
         let time = |health: Health| {
             let from = health
@@ -103,7 +104,10 @@ impl Aftermath<'_> {
                 from.map(|from| self.slice * (from - self.slices.start) as f64),
             )
         };
-        Health::all(self.system, self.run).into_iter().map(time).collect()
+        Health::all(self.system, self.run, quotas)
+            .into_iter()
+            .map(time)
+            .collect()
     }
 
     /// Classifies the outcome. The first, shortest run needs stronger evidence, because a longer one can follow.

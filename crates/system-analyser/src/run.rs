@@ -18,6 +18,7 @@ mod world;
 
 use crate::description::{Fault, System, time};
 use crate::estimate;
+use crate::quotas::Quota;
 pub(crate) use autoscaler::SCALING_INTERVAL;
 pub use scale::Scale;
 use serde::{Deserialize, Serialize};
@@ -99,8 +100,8 @@ impl Count {
 /// A running mean.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Mean {
-    sum: f64,
-    count: f64,
+    pub(crate) sum: f64,
+    pub(crate) count: f64,
 }
 
 impl Mean {
@@ -129,6 +130,8 @@ pub struct Metrics {
     pub waiting: f64,
     pub(crate) missing_entries: f64,
     pub(crate) oldest: f64,
+    /// A queue's failed items that are due to be redelivered, at the end of the slice.
+    pub(crate) redelivering: f64,
     /// Real replicas in service at the end of the slice. Merged runs keep the larger number.
     pub replicas: f64,
     /// A queue's completed items.
@@ -150,6 +153,7 @@ impl Metrics {
             worker_seconds: self.worker_seconds + other.worker_seconds,
             waiting: self.waiting + other.waiting,
             missing_entries: self.missing_entries + other.missing_entries,
+            redelivering: self.redelivering + other.redelivering,
             oldest: self.oldest.max(other.oldest),
             items: Count::sum([&self.items, &other.items]),
             errors: self.errors.plus(other.errors),
@@ -183,8 +187,17 @@ pub struct Run {
 impl Plan<'_> {
     /// Runs the simulation. Load continues for up to `wait` more seconds, until all measured requests have completed.
     pub fn run(&self, wait: f64) -> Run {
+        self.run_settled(&[], wait)
+    }
+
+    /// Like [`Plan::run`], but the quotas that are exceeded have already used up their burst.
+    pub(crate) fn run_settled(&self, quotas: &[Quota], wait: f64) -> Run {
+        let mut world = world::World::new(self, wait);
+        for quota in quotas.iter().filter(|quota| quota.is_exceeded()) {
+            world.states[quota.component].empty_bucket();
+        }
         let mut sim = Sim::new(self.seed, Dist::Constant(Time::ZERO));
-        sim.add(world::World::new(self, wait));
+        sim.add(world);
         sim.run_until(time(self.slice * self.measured.end as f64 + wait));
         sim.node_mut(0).finish()
     }

@@ -2,26 +2,33 @@
 
 mod collapse;
 mod sample;
+mod settling;
 
+use crate::cause::Cause;
 use crate::description::{Balance, Component, Kind, Slo, System};
 use crate::estimate::{BATCHES, CRITICAL_FOR_FEW, Estimate, all_reached, percentile};
-use crate::overload::{Overload, Utilisation, sheds_load};
+use crate::overload::{Limit, Overload, Utilisation, is_overwhelmed, sheds_load};
 use crate::propagation::{Failures, impact};
+use crate::quotas::Quota;
 use crate::retries::Retries;
 use crate::run::{Count, Delay, HORIZON, Scale, Served};
 use crate::{Effort, flow};
 pub use collapse::Collapse;
-use sample::Sample;
+pub(crate) use sample::size as sample_size;
+use sample::{Runs, Sample};
+use settling::Unsettled;
 
 /// The usual number of independent runs.
 const RUNS: usize = 8;
 /// Multiples of the normal sample size, each with its number of runs, tried in turn while the result is in doubt.
 const EXTENSIONS: [(f64, usize); 2] = [(4.0, RUNS), (16.0, BATCHES)];
+/// An on-time rate this low can hardly get worse, so it is not worth waiting for a backlog to settle.
+const HOPELESS: f64 = 0.01;
 
 pub struct SteadyState {
     sample: Sample,
-    /// The retries that keep the system from ever being healthy, if a run without them is.
-    pub(crate) storm: Option<Retries>,
+    /// What keeps the system from ever being healthy, if a run without it is.
+    pub(crate) storm: Option<Cause>,
     pub scale: Scale,
     /// The sample's size as a multiple of the normal size.
     pub(crate) extension: f64,
@@ -36,42 +43,91 @@ pub struct SteadyState {
     pub(crate) overloads: Vec<Overload>,
     /// The long-run effect of each overload.
     overload_impacts: Vec<Failures>,
+    pub(crate) quotas: Vec<Quota>,
+    unsettled: Vec<Unsettled>,
+    /// The backlogs that had not settled in a run of normal length, if a longer one followed.
+    slow_to_settle: Vec<Unsettled>,
 }
 
 impl SteadyState {
     /// Measures the steady state in independent runs, which are made longer while the result is in doubt.
     pub fn of(system: &System, effort: Effort) -> SteadyState {
-        let measure = |extension: f64, runs: usize| {
-            let (scale, seconds) = sample::size(system, effort);
-            let sample = Sample::of_independent_runs(system, &scale, extension * seconds, runs, effort.seed);
-            SteadyState::from_sample(system, sample, scale, extension)
-        };
-        let mut steady = measure(1.0, RUNS);
+        let mut steady = SteadyState::measure(system, effort, 1.0, Runs::Independent(RUNS));
         let (_, seconds) = sample::size(system, effort);
-        for (extension, runs) in EXTENSIONS {
-            if !steady.is_in_doubt(system) || steady.is_aborted() || seconds * extension > HORIZON {
+        for (extension, count) in EXTENSIONS {
+            let needs_time = steady.needs_time_to_settle(system);
+            let was_stopped = steady.is_aborted() || !steady.sample.flooded.is_empty();
+            if !(needs_time || steady.is_in_doubt(system)) || was_stopped || seconds * extension > HORIZON {
                 break;
             }
-            drop(steady);
-            steady = measure(extension, runs);
+            if !needs_time && steady.slow_to_settle.is_empty() {
+                drop(steady);
+                steady = SteadyState::measure(system, effort, extension, Runs::Independent(count));
+                continue;
+            }
+            let longer = SteadyState::measure(system, effort, extension, Runs::Long);
+            // Running out of memory says nothing about the requests that don't wait for the backlog.
+            if longer.is_aborted() {
+                break;
+            }
+            steady.slow_to_settle.append(&mut steady.unsettled);
+            steady = SteadyState { slow_to_settle: steady.slow_to_settle, ..longer };
         }
         if steady.on_time.share < 0.5 && steady.overloads.is_empty() {
             let is_healthy = |changed: &System| SteadyState::quick(changed, effort).on_time.low > 0.75;
             let suspect = Retries::suspect(system, &steady.sample.batches, 0..steady.sample.lengths.len());
-            steady.storm = suspect.and_then(|suspect| suspect.confirm(system, is_healthy));
+            // Not waiting for a call also helps a system that is merely slow.
+            let is_saturated = steady.utilisation.iter().any(|utilisation| *utilisation > 0.9);
+            steady.storm = Cause::confirm(system, suspect, is_healthy)
+                .filter(|cause| is_saturated || matches!(cause, Cause::Retries(_)));
         }
         steady
     }
 
     /// Measures one run of normal length, for searches that need hundreds of them.
     pub fn quick(system: &System, effort: Effort) -> SteadyState {
-        let (scale, seconds) = sample::size(system, effort);
-        SteadyState::from_sample(
-            system,
-            Sample::of_one_run(system, &scale, seconds, effort.seed),
-            scale,
-            1.0,
-        )
+        SteadyState::measure(system, effort, 1.0, Runs::Single)
+    }
+
+    fn needs_time_to_settle(&self, system: &System) -> bool {
+        let users = self
+            .user_slos(system)
+            .into_iter()
+            .map(|(route, _, result)| (self.unsettled_for(route), Some(result)));
+        let queues = system
+            .queues()
+            .map(|q| (self.unsettled_for_queue(q), self.of_queue(system, q)));
+        users
+            .chain(queues)
+            .any(|(backlog, result)| backlog.is_some() && result.is_none_or(|result| result.share > HOPELESS))
+    }
+
+    /// The component, if any, whose backlog had not settled and could delay this route, or any request.
+    pub(crate) fn unsettled_for(&self, route: Option<usize>) -> Option<usize> {
+        let found = self.unsettled.iter().find(|one| one.at_risk.of_requests(route) > 0.0);
+        found.map(|one| one.component)
+    }
+
+    /// The same for the items of queue `q`.
+    pub(crate) fn unsettled_for_queue(&self, q: usize) -> Option<usize> {
+        let found = self.unsettled.iter().find(|one| one.at_risk.downstream[q] > 0.0);
+        found.map(|one| one.component)
+    }
+
+    /// Whether the selected requests or items wait for a backlog that takes longer to build up than a fault's run.
+    pub(crate) fn settles_slowly(&self, affected: impl Fn(&Failures) -> f64) -> bool {
+        self.unsettled
+            .iter()
+            .chain(&self.slow_to_settle)
+            .any(|one| affected(&one.at_risk) > 0.0)
+    }
+
+    /// The most that a fault's run can show to be on time, if it starts before the backlogs have settled.
+    pub(crate) fn provable_in_fault(&self, route: Option<usize>) -> f64 {
+        match self.settles_slowly(|failures| failures.of_requests(route)) {
+            true => route.map_or(self.on_time, |r| self.routes[r]).low,
+            false => 1.0,
+        }
     }
 
     fn is_in_doubt(&self, system: &System) -> bool {
@@ -94,7 +150,9 @@ impl SteadyState {
             .is_some_and(|collapse| route.is_none_or(|r| collapse.routes.contains(&r)))
     }
 
-    fn from_sample(system: &System, sample: Sample, scale: Scale, extension: f64) -> SteadyState {
+    fn measure(system: &System, effort: Effort, extension: f64, runs: Runs) -> SteadyState {
+        let ((scale, seconds), quotas) = (sample::size(system, effort), Quota::all(system, effort));
+        let sample = Sample::of(system, &scale, &quotas, extension * seconds, runs, effort.seed);
         let run = &sample.batches;
         let measured = |(p, component): (usize, &Component)| {
             sample.total(p, |batch| batch.worker_seconds) * scale.by
@@ -108,7 +166,7 @@ impl SteadyState {
             .enumerate()
             .map(measured)
             .zip(flow::utilisation(system, false));
-        let utilisation = utilisation
+        let utilisation: Vec<f64> = utilisation
             .map(|(measured, at_least)| measured.max(at_least).min(1.0))
             .collect();
         let sampled = |counts: &[Count]| on_time(counts).at_most(f64::from(!run.is_aborted));
@@ -117,8 +175,19 @@ impl SteadyState {
             run.routes.iter().map(|route| sampled(route)).collect(),
         );
         let (overloads, hold_time) = (Overload::all(system), flow::hold_time(system, true));
-        let overload_impacts = overloads.iter().map(|overload| overload.impact(system)).collect();
+        let lasting_impact = |overload: &Overload| {
+            let mut lost = overload.impact(system);
+            // A full queue rejects the excess, so the items that it accepts can all be on time.
+            for q in system.queues().filter(|q| system.components[*q].waiting.is_finite()) {
+                lost.downstream[q] = 0.0;
+            }
+            lost
+        };
+        let overload_impacts = overloads.iter().map(lasting_impact).collect();
         let mut steady = SteadyState {
+            unsettled: Unsettled::all(system, &sample, &scale, &utilisation, &quotas),
+            slow_to_settle: Vec::new(),
+            quotas,
             sample,
             storm: None,
             scale,
@@ -150,6 +219,9 @@ impl SteadyState {
         for lost in &self.overload_impacts {
             estimate = estimate.at_most(1.0 - affected(lost));
         }
+        for backlog in &self.unsettled {
+            estimate.low *= 1.0 - affected(&backlog.at_risk);
+        }
         // Batches are only independent if every queue has much longer than its relaxation time to settle. Otherwise,
         // widen the interval to cover the heavy-traffic (exponential) tail, with a safety factor of 2 on the wait.
         for (p, (component, hold_time)) in system.components.iter().zip(&self.hold_time).enumerate() {
@@ -158,7 +230,8 @@ impl SteadyState {
                 component.concurrency * if is_pooled { component.replicas_per_shard } else { 1.0 } / hold_time;
             let gap = 1.0 - self.utilisation[p].sqrt();
             let relaxation = (capacity * gap * gap).recip();
-            if 5.0 * relaxation > self.sample.settling_time && !sheds_load(system, p) {
+            let is_capped = || self.sample.backlogs[p].has_ceiling() && sheds_load(system, p);
+            if 5.0 * relaxation > self.sample.settling_time && !is_capped() {
                 let late = self.utilisation[p] * libm::exp(-capacity * (1.0 - self.utilisation[p]) * slo.within / 2.0);
                 estimate.low = estimate.low.min(1.0 - affected(&impact(system, p, late, true)));
             }
@@ -169,23 +242,27 @@ impl SteadyState {
     /// The overloaded component, if any, whose backlog makes the latency of a route, or of users, grow without limit.
     pub(crate) fn unbounded_latency(&self, route: Option<usize>) -> Option<usize> {
         let mut overloads = self.overloads.iter().zip(&self.overload_impacts);
-        let unbounded = overloads.find(|(overload, lost)| {
-            overload.delays_everything() && route.map_or(lost.users, |r| lost.routes[r]) > 0.01
-        });
+        let unbounded =
+            overloads.find(|(overload, lost)| overload.delays_everything() && lost.of_requests(route) > 0.01);
         unbounded.map(|(overload, _)| overload.component)
     }
 
     /// The most that can be served on time once the backlogs of overloaded components have built up.
     pub(crate) fn long_run_limit(&self, route: Option<usize>) -> f64 {
         let lost = self.overload_impacts.iter();
-        1.0 - lost
-            .map(|lost| route.map_or(lost.users, |r| lost.routes[r]))
-            .fold(0.0, f64::max)
+        1.0 - lost.map(|lost| lost.of_requests(route)).fold(0.0, f64::max)
     }
 
     /// The workers, rate limits and connection pools, starting with the most heavily used.
     pub(crate) fn limits(&self, system: &System) -> Vec<Utilisation> {
         let mut all = Utilisation::all(system, &self.utilisation, true);
+        for limit in all.iter_mut().filter(|one| matches!(one.limit, Limit::Rate(_))) {
+            let quota = self.quotas.iter().find(|quota| quota.component == limit.component);
+            // The calculated load has no sampling noise, so keep it unless repeated calls clearly add to it.
+            if let Some(quota) = quota.filter(|quota| quota.ratio - quota.margin > limit.ratio) {
+                limit.ratio = quota.ratio;
+            }
+        }
         all.sort_by(|a, b| b.ratio.total_cmp(&a.ratio));
         all
     }
@@ -245,7 +322,16 @@ impl SteadyState {
             return None;
         };
         let items: Vec<Count> = self.sample.batches.metrics.iter().map(|slice| slice[p].items).collect();
-        let (came, done) = (self.sample.total(p, |sample| sample.requests), self.items(p));
+        if is_overwhelmed(system, &self.overloads, p) {
+            return Some(on_time(&items).at_most(0.0));
+        }
+        if self.sample.flooded.contains(&p) {
+            return None;
+        }
+        let (came, done) = (
+            self.sample.total(p, |sample| sample.requests - sample.rejected),
+            self.items(p),
+        );
         let on_time = self.in_the_long_run(system, on_time(&items), slo, &|failures| failures.downstream[p]);
         (on_time.share < slo.share || done > 0.98 * came).then_some(on_time)
     }

@@ -1,6 +1,7 @@
 //! Checks a recovery verdict against independent runs, and against a run without retries.
 
 use super::FaultImpact;
+use crate::cause::Cause;
 use crate::description::{Fault, FaultTarget, Kind, System};
 use crate::recovery::Recovery;
 use crate::retries::Retries;
@@ -16,7 +17,7 @@ const MIN_EXPECTED_MISSES: f64 = 10.0;
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Confirmation {
     recovery: Recovery,
-    cause: Option<Retries>,
+    cause: Option<Cause>,
 }
 
 /// The verdict on runs that together do not recover, given their last requests by run and then by route.
@@ -65,11 +66,11 @@ impl FaultImpact {
             return Confirmation { recovery, cause: None };
         }
         let recovers = |changed: &System| self.recovers_in(system, changed, effort) == Some(true);
-        let retries = self.suspect.and_then(|suspect| suspect.confirm(system, recovers));
+        let cause = Cause::confirm(system, self.suspect, recovers);
         let (queue, _) = self.oldest;
         Confirmation {
             recovery,
-            cause: retries.or_else(|| Retries::confirm_redeliveries(system, queue, recovers)),
+            cause: cause.or_else(|| Retries::confirm_redeliveries(system, queue, recovers).map(Cause::Retries)),
         }
     }
 

@@ -6,6 +6,7 @@ use super::{BASELINE, FAULT_START, FaultImpact, Layout, during};
 use crate::Effort;
 use crate::description::{Fault, Slo, System};
 use crate::estimate::{Estimate, percentile};
+use crate::quotas::Quota;
 use crate::run::{Count, Plan, Scale};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -79,6 +80,7 @@ struct Experiment<'a> {
     /// The slices of the fault, at whose end a run can stop.
     measured: Range<usize>,
     targets: Vec<(Option<usize>, Slo)>,
+    quotas: Vec<Quota>,
     seed: u64,
 }
 
@@ -92,7 +94,7 @@ impl<'a> Experiment<'a> {
         };
         let measured = start..start + during(fault, ends).len();
         let (targets, seed) = (FaultSlo::targets(system, fault), effort.seed.wrapping_mul(1_000));
-        Experiment { system, fault, scale, slice, measured, targets, seed }
+        Experiment { system, fault, scale, slice, measured, targets, quotas: Quota::all(system, effort), seed }
     }
 
     fn sample(&self, n: u64) -> Sample {
@@ -103,7 +105,8 @@ impl<'a> Experiment<'a> {
             .iter()
             .map(|(_, slo)| slo.within)
             .fold(2.0 * slice, f64::max);
-        let run = Plan { system, scale, slice, measured: measured.clone(), fault, seed }.run(wait);
+        let run =
+            Plan { system, scale, slice, measured: measured.clone(), fault, seed }.run_settled(&self.quotas, wait);
         let requests = Count::sum(&run.users);
         let count = |(route, slo): &(Option<usize>, Slo)| match route {
             Some(r) => {

@@ -2,6 +2,9 @@
 
 use crate::description::{Kind, System};
 use crate::faults::{BASELINE, WINDOW};
+use crate::overload::Overload;
+use crate::propagation::impact_of;
+use crate::quotas::Quota;
 use crate::run::{Count, Run};
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
@@ -38,15 +41,26 @@ pub(super) struct Health {
     counts: Vec<Count>,
     /// The fraction that its SLO requires to be on time.
     target: f64,
+    /// The fraction that needs a component which is saturated even without the fault.
+    saturated: f64,
     /// By slice: whether a queue's oldest item is overdue. Empty for requests.
     is_overdue: Vec<bool>,
 }
 
 impl Health {
     /// All requests together, then each route and each queue.
-    pub(super) fn all(system: &System, run: &Run) -> Vec<Health> {
-        let of =
-            |subject: Subject, target| Health { subject, counts: subject.counts(run), target, is_overdue: Vec::new() };
+    pub(super) fn all(system: &System, run: &Run, quotas: &[Quota]) -> Vec<Health> {
+        let mut full: Vec<usize> = Overload::all(system).iter().map(|one| one.component).collect();
+        full.extend(quotas.iter().filter(|one| one.is_exceeded()).map(|one| one.component));
+        let exposed = impact_of(system, 1.0, false, &|call| full.contains(&call.to));
+        let of = |subject: Subject, target| {
+            let saturated = match subject {
+                Subject::AllRequests => exposed.users,
+                Subject::Route(r) => exposed.routes[r],
+                Subject::Queue(_) => 0.0,
+            };
+            Health { subject, counts: subject.counts(run), target, saturated, is_overdue: Vec::new() }
+        };
         let mut all = vec![of(Subject::AllRequests, system.slo.share)];
         all.extend(
             system
@@ -71,7 +85,9 @@ impl Health {
     fn is_unhealthy(&self, slices: Range<usize>, tolerance: f64) -> bool {
         let [baseline, these] = [BASELINE, slices.clone()].map(|slices| Count::sum(&self.counts[slices]));
         let share = Count::sum([&baseline, &these]).share();
-        let noise = 3.0 * (share * (1.0 - share) * (1.0 / baseline.total.max(1.0) + 1.0 / these.total.max(1.0))).sqrt();
+        // A saturated component serves a fixed number of requests, so all the noise in the arrivals shows as failures.
+        let variance = share * (1.0 - share).max(self.saturated);
+        let noise = 3.0 * (variance * (1.0 / baseline.total.max(1.0) + 1.0 / these.total.max(1.0))).sqrt();
         these.share() < baseline.share() - tolerance.max(noise) || self.is_overdue.get(slices.end - 1) == Some(&true)
     }
 

@@ -1,10 +1,12 @@
 //! Looks for one standard change that removes the system's worst risk, and confirms it by rerunning the analysis.
 
 mod changes;
+mod recheck;
 
 use super::Report;
 use super::risk::Risk;
 use crate::availability;
+use crate::cause::Cause;
 use crate::description::{MONTH, System};
 use crate::executor::Executor;
 use crate::faults::{FaultImpact, FaultSlo, is_affected};
@@ -41,15 +43,26 @@ impl Report<'_> {
             Risk::Unknown => return "None found.".into(),
         };
         let effect = self.effect(goal);
-        // One case, because the search stops at the first change that works.
+        // One case, because the search stops at the first change that works and breaks nothing.
         let search = |goal: &Goal<'_>| {
-            let mut changes = self.changes(*goal).into_iter();
-            let (advice, changed) =
-                changes.find(|(_, changed)| changed != self.system && self.achieves(*goal, changed))?;
+            let mut working = Vec::new();
+            for (advice, changed) in self.changes(*goal) {
+                if changed == *self.system || !self.achieves(*goal, &changed) {
+                    continue;
+                }
+                let harm = self.harm_of(&changed);
+                let is_harmless = harm.size() == (0, 0);
+                working.push((advice, changed, harm));
+                if is_harmless {
+                    break;
+                }
+            }
+            let (advice, changed, harm) = working.into_iter().min_by_key(|(.., harm)| harm.size())?;
             Some(format!(
-                "{advice}{}. That {effect}{}.",
+                "{advice}{}. That {effect}{}.{}",
                 self.price(&changed),
-                self.downtime_saved(*goal, &changed)
+                self.downtime_saved(*goal, &changed),
+                harm.warning()
             ))
         };
         let found = executor.sweep(&[goal], search).await.remove(0);
@@ -96,14 +109,16 @@ impl Report<'_> {
 
     fn achieves(&self, goal: Goal<'_>, changed: &System) -> bool {
         let (system, effort) = (self.system, self.effort.for_search());
-        let meets_slos = || SteadyState::quick(changed, effort).meets_slos(changed);
-        let helps = match goal {
-            Goal::MeetSlos => return meets_slos() == Some(true),
+        match goal {
+            Goal::MeetSlos => SteadyState::quick(changed, effort).meets_slos(changed) == Some(true),
             Goal::Recover(worst) => worst.recovers_in(system, changed, effort) == Some(true),
             Goal::MeetFaultSlo(worst) => {
-                FaultSlo::are_met(changed, &worst.fault.adapted(system, changed), effort) == Some(true)
+                let fault = worst.fault.adapted(system, changed);
+                FaultSlo::are_met(changed, &fault, effort) == Some(true)
+                    && (changed.queues().next().is_none()
+                        || FaultImpact::of(changed, &fault, effort).late_queue(changed).is_none())
             }
-            Goal::Isolate(p) => return self.isolates(p, changed),
+            Goal::Isolate(p) => self.isolates(p, changed),
             // Behind a queue, it changes availability only by a rounding error.
             Goal::Replicate(_) => self.availability_of(changed) > self.availability.up - 1e-12,
             Goal::MeetAvailability => system.up.is_some_and(|target| self.availability_of(changed) >= target),
@@ -112,11 +127,10 @@ impl Report<'_> {
                 let rerun = FaultImpact::of(changed, &worst.fault.adapted(system, changed), effort);
                 outage(&rerun).is_some_and(|now| now < outage(worst).unwrap_or(worst.watched) / 2.0)
             }
-        };
-        helps && meets_slos() != Some(false)
+        }
     }
 
-    /// Whether the changed system keeps its SLOs, recovers from a hang in `p`, and has no hidden dependency on it.
+    /// Whether the changed system recovers from a hang in `p`, and has no hidden dependency on it.
     fn isolates(&self, p: usize, changed: &System) -> bool {
         let Some(freeze) = self.freezes.iter().find(|freeze| freeze.component == p) else {
             return false;
@@ -124,9 +138,7 @@ impl Report<'_> {
         let effort = self.effort.for_search();
         let report = Report::from_steady_state(changed, effort, SteadyState::quick(changed, effort));
         let rerun = FaultImpact::of(changed, &freeze.fault, effort);
-        report.steady.meets_slos(changed) != Some(false)
-            && rerun.recovery.recovers()
-            && report.hang(&rerun).is_some_and(|hang| !hang.is_hidden())
+        rerun.recovery.recovers() && report.hang(&rerun).is_some_and(|hang| !hang.is_hidden())
     }
 
     /// The changes to try, with those that cost nothing first.
@@ -141,6 +153,10 @@ impl Report<'_> {
             }
             Goal::Recover(worst) | Goal::MeetFaultSlo(worst) | Goal::HalveImpact(worst) => {
                 let is_faulty = |p| is_affected(self.system, &worst.fault, p);
+                // Other changes only make a deadlock rarer, which one rerun would mistake for a cure.
+                if matches!(worst.cause, Some(Cause::Deadlock { .. })) {
+                    return Vec::from_iter(self.without(worst.cause));
+                }
                 all.extend(self.isolate_optional(is_faulty));
                 all.extend(worst.effects.failed_over.first().and_then(|p| self.faster_failover(*p)));
                 all.extend(self.faster_detection(worst));
@@ -149,6 +165,7 @@ impl Report<'_> {
                 let single = self.unreplicated().into_iter().find(|p| is_faulty(*p));
                 all.extend(single.and_then(|p| self.redundancy(p)));
                 all.extend(self.more_capacity());
+                all.extend(self.capacity_for(&worst.fault));
             }
             Goal::Isolate(p) => {
                 all.extend(self.isolate_optional(|faulty| faulty == p));

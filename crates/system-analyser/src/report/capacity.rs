@@ -39,11 +39,10 @@ impl Report<'_> {
                 "At peak load, {} {} {}.",
                 list(&full, "and"),
                 if full.len() == 1 { "is" } else { "are" },
-                if self.steady.storm.is_some() {
-                    "saturated by a retry storm"
-                } else {
-                    "already saturated"
-                }
+                self.steady.storm.map_or("already saturated".into(), |cause| format!(
+                    "saturated by a {}",
+                    cause.failure()
+                ))
             ),
             utilisation => format!(
                 "The bottleneck is {}, at {} peak utilisation, so the system can handle at most about {}× this load{}.",
@@ -55,14 +54,19 @@ impl Report<'_> {
         }
     }
 
-    /// Compares a load fault's highest load with the capacity of the bottleneck.
-    pub(super) fn load_against_capacity(&self, fault: &Fault) -> Option<String> {
+    /// The load on every limit at the height of a load fault. `None` for any other fault.
+    pub(super) fn limits_during(&self, fault: &Fault) -> Option<Vec<Utilisation>> {
         let route = match fault.target {
             FaultTarget::Load { route } => route,
             FaultTarget::Replicas { .. } | FaultTarget::Shared(_) => return None,
         };
         let loaded = self.system.with_load(route, fault.kind.load_factor());
-        let limits = Utilisation::all(&loaded, &flow::utilisation(&loaded, true), true).into_iter();
+        Some(Utilisation::all(&loaded, &flow::utilisation(&loaded, true), true))
+    }
+
+    /// Compares a load fault's highest load with the capacity of the bottleneck.
+    pub(super) fn load_against_capacity(&self, fault: &Fault) -> Option<String> {
+        let limits = self.limits_during(fault)?.into_iter();
         let worst = limits
             .filter(|one| one.ratio > 0.0)
             .max_by(|a, b| a.ratio.total_cmp(&b.ratio))?;
@@ -164,6 +168,24 @@ impl Report<'_> {
                 "Add `replicas`, or raise `concurrency` if they have CPU to spare",
             ),
         }
+    }
+
+    /// Reports a rate limit that only retries, hedged requests or redeliveries exceed.
+    pub(super) fn exceeded_quota(&self) -> Option<Finding> {
+        let quota = self
+            .steady
+            .quotas
+            .iter()
+            .find(|quota| quota.ratio - quota.margin >= 1.0)?;
+        let limit = self.system.components[quota.component].rate_limit?.per_s;
+        let text = format!(
+            "Capacity: counting repeated calls, {} receives about {}, and its `rate_limit` is {}. It rejects the \
+             excess once its `burst` is used up. Raise the limit or send it fewer requests.",
+            self.name(quota.component),
+            request_rate(rounded(quota.ratio * limit, 3)),
+            rate(limit)
+        );
+        Some(Finding { text, mark: Some(Mark::Bad("OVERLOADED")) })
     }
 
     pub(super) fn overload(&self, overload: &Overload) -> Finding {

@@ -75,7 +75,7 @@ impl Report<'_> {
                 .into_iter()
                 .map(|text| Finding { text, mark: Some(Mark::Open("WARNING")) });
             let all = verdicts
-                .map(|verdict| fault_slo(outcome, &verdict))
+                .map(|verdict| fault_slo(outcome, &verdict, self.steady.settles_slowly(|failures| failures.users)))
                 .chain(queue)
                 .chain(warnings);
             all.map(move |finding| (Some(i), finding))
@@ -342,7 +342,7 @@ fn queue_slo(verdict: &Verdict) -> Finding {
     Finding { text, mark: Some(verdict.outcome.mark()) }
 }
 
-fn fault_slo(outcome: &FaultImpact, verdict: &Verdict) -> Finding {
+fn fault_slo(outcome: &FaultImpact, verdict: &Verdict, settles_slowly: bool) -> Finding {
     let route = verdict.route.as_ref().map(|route| format!(" for {route}"));
     let head = format!(
         "Target{} during “{}”: {}.",
@@ -357,10 +357,11 @@ fn fault_slo(outcome: &FaultImpact, verdict: &Verdict) -> Finding {
             when(outcome),
             beside(measured),
             likely(&beside(low), &beside(high)),
-            if verdict.outcome == Outcome::Inconclusive {
-                " The runs sampled too few requests for a verdict."
-            } else {
-                ""
+            match verdict.outcome {
+                Outcome::Inconclusive if settles_slowly =>
+                    " These runs start before the backlog of a sustained peak has built up.",
+                Outcome::Inconclusive => " The runs sampled too few requests for a verdict.",
+                Outcome::Met | Outcome::Missed | Outcome::TooClose => "",
             }
         ),
         None => "The runs gave no usable measurement.".into(),

@@ -1,6 +1,7 @@
 //! Says whether the system recovers, which routes and queues don't, and what keeps them down.
 
 use super::{Finding, Mark, Report};
+use crate::cause::Cause;
 use crate::faults::{Drain, FaultImpact};
 use crate::format::{about, capitalised, list, rounded, share, span};
 use crate::recovery::{Recovery, Subject};
@@ -15,6 +16,16 @@ impl Recovery {
             Recovery::Sometimes { .. } => Mark::Open("MAY NOT RECOVER"),
             Recovery::Never => Mark::Bad("DOES NOT RECOVER"),
             Recovery::Aborted => Mark::Bad("RETRY STORM"),
+        }
+    }
+}
+
+impl Cause {
+    /// The verdict on a failure that needs no fault. `for_retries` depends on how soon it starts.
+    pub(super) fn label(self, for_retries: &'static str) -> &'static str {
+        match self {
+            Cause::Retries(_) => for_retries,
+            Cause::Deadlock { .. } => "DEADLOCK",
         }
     }
 }
@@ -107,24 +118,26 @@ impl Report<'_> {
             .find(|unit| collapse.mean_time >= 2.0 * unit)
             .unwrap_or(1.0);
         format!(
-            "Even without a fault, a random burst starts a retry storm after roughly {} at peak load",
+            "Even without a fault, a random burst starts a {} after roughly {} at peak load",
+            collapse.cause.failure(),
             span(unit * rounded(collapse.mean_time / unit, 1))
         )
     }
 
-    /// Reports a retry storm that needs no fault to start.
+    /// Reports a retry storm or a deadlock that needs no fault to start.
     pub(super) fn stability(&self) -> Option<Finding> {
         let Some(collapse) = self.steady.collapse() else {
-            let cause = self.steady.storm?.describe(self.system);
+            let storm = self.steady.storm?;
+            let cause = storm.describe(self.system);
             let text = format!(
                 "Stability: {cause} overload the system from the start. Without them, most requests are on time."
             );
-            return Some(Finding { text, mark: Some(Mark::Bad("RETRY STORM")) });
+            return Some(Finding { text, mark: Some(Mark::Bad(storm.label("RETRY STORM"))) });
         };
         let routes: Vec<String> = collapse.routes.iter().map(|r| self.route_name(*r).into()).collect();
         let text = format!(
             "Stability: {} of {} independent runs collapsed. {}. From then on, {} of requests{} are served on time. \
-             The storm is sustained by {}: without them, the same run stays healthy. The other results describe the \
+             The failure is sustained by {}: without them, the same run stays healthy. The other results describe the \
              system before it collapses.",
             collapse.runs,
             collapse.out_of,
@@ -137,6 +150,6 @@ impl Report<'_> {
             },
             collapse.cause.describe(self.system)
         );
-        Some(Finding { text, mark: Some(Mark::Bad("METASTABLE")) })
+        Some(Finding { text, mark: Some(Mark::Bad(collapse.cause.label("METASTABLE"))) })
     }
 }

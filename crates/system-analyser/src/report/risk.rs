@@ -2,19 +2,19 @@
 
 use super::fault_effects::when;
 use super::{Finding, Mark, Outcome, Report};
+use crate::cause::Cause;
 use crate::description::{Kind, MONTH};
 use crate::faults::FaultImpact;
 use crate::format::{counted, list, share, span};
 use crate::propagation::impact;
 use crate::recovery::Recovery;
-use crate::retries::Retries;
 use crate::steady_state::Collapse;
 
 /// The kinds of risk, most serious first.
 #[derive(Clone, Copy)]
 pub(super) enum Risk<'a> {
     Collapse(&'a Collapse),
-    Storm(Retries),
+    Storm(Cause),
     MissesSlo,
     StaysDown(&'a FaultImpact),
     MissesFaultSlo(&'a FaultImpact),
@@ -51,13 +51,16 @@ impl Report<'_> {
         match risk {
             Risk::Collapse(collapse) => {
                 let (trigger, cause) = (self.collapse_trigger(collapse), collapse.cause.describe(self.system));
-                bad(format!("{trigger}, and {cause} keep it going."), "METASTABLE")
+                bad(
+                    format!("{trigger}, and {cause} keep it going."),
+                    collapse.cause.label("METASTABLE"),
+                )
             }
-            Risk::Storm(cause) => {
-                let cause = cause.describe(self.system);
+            Risk::Storm(storm) => {
+                let cause = storm.describe(self.system);
                 bad(
                     format!("Even without a fault, {cause} overload the system."),
-                    "RETRY STORM",
+                    storm.label("RETRY STORM"),
                 )
             }
             Risk::MissesSlo if !self.is_healthy() => {
@@ -122,6 +125,12 @@ impl Report<'_> {
                 .cause
                 .map(|cause| format!(", because of {}", cause.describe(self.system)));
             format!("If {fault}, {recovery}{}.", cause.unwrap_or_default())
+        } else if let Some(queue) = worst.late_queue(self.system).filter(|_| !self.misses_for_users(worst)) {
+            format!(
+                "If {fault}, items in {} wait for {} or more, and {recovery}.",
+                self.name(queue),
+                span(worst.oldest.1)
+            )
         } else {
             let (on_time, when) = (share(worst.during.share()), when(worst).to_lowercase());
             format!("If {fault}, {on_time} of requests are on time {when}, and {recovery}.")
@@ -189,6 +198,10 @@ impl Report<'_> {
     }
 
     fn misses_fault_slo(&self, outcome: &FaultImpact) -> bool {
+        self.misses_for_users(outcome) || outcome.late_queue(self.system).is_some()
+    }
+
+    fn misses_for_users(&self, outcome: &FaultImpact) -> bool {
         let mut verdicts = self.fault_verdicts(&outcome.fault).into_iter();
         verdicts.any(|one| one.outcome == Outcome::Missed)
     }

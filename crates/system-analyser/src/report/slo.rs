@@ -14,7 +14,11 @@ impl Report<'_> {
         let users = users.map(|(route, slo, result)| self.user_slo(route, slo, result));
         let queues = (0..self.system.components.len()).filter_map(|p| self.queue_slo(p));
         let overload = self.steady.overloads.first().map(|worst| self.overload(worst));
-        users.chain(queues).chain(overload).chain(self.stability()).collect()
+        users
+            .chain(queues)
+            .chain(overload.or_else(|| self.exceeded_quota()))
+            .chain(self.stability())
+            .collect()
     }
 
     fn user_slo(&self, route: Option<usize>, slo: Slo, on_time: Estimate) -> Finding {
@@ -34,6 +38,7 @@ impl Report<'_> {
         };
         let uncertainty = match verdict.outcome {
             _ if steady.collapses(route) => String::new(),
+            Outcome::Inconclusive if let Some(p) = steady.unsettled_for(route) => format!(" {}", self.not_settled(p)),
             Outcome::Inconclusive => format!(
                 " The run sampled {}, too few to judge this target.{}",
                 counted(&integer(requests.total), "request"),
@@ -56,6 +61,11 @@ impl Report<'_> {
     fn queue_slo(&self, p: usize) -> Option<Finding> {
         let verdict = self.queue_verdict(p)?;
         let result = match self.steady.of_queue(self.system, p) {
+            Some(_)
+                if let (Outcome::Inconclusive, Some(at)) = (verdict.outcome, self.steady.unsettled_for_queue(p)) =>
+            {
+                self.not_settled(at)
+            }
             Some(_) if verdict.outcome == Outcome::Inconclusive => format!(
                 "The run sampled {}, too few to judge this target.",
                 counted(&integer(self.steady.items(p)), "item")
@@ -73,6 +83,13 @@ impl Report<'_> {
             verdict.objective()
         );
         Some(Finding { text, mark: Some(verdict.outcome.mark()) })
+    }
+
+    fn not_settled(&self, p: usize) -> String {
+        format!(
+            "The backlog at {} had not settled when the run ended, so a longer peak may miss this target.",
+            self.name(p)
+        )
     }
 
     fn uncertainty(&self, estimate: Estimate, target: f64) -> String {

@@ -5,6 +5,7 @@ use crate::description::{Fault, Kind, Slo};
 use crate::estimate::Estimate;
 use crate::faults::{FaultImpact, FaultSlo};
 use crate::format::{exact_share, given};
+use crate::overload::is_overwhelmed;
 use serde::Serialize;
 
 /// What an SLO applies to.
@@ -33,7 +34,8 @@ pub enum Outcome {
     Missed,
     /// The interval contains the target.
     TooClose,
-    /// There were too few samples or no representative run, or the target holds only until the system collapses.
+    /// There were too few samples or no representative run, a backlog had not settled, or the target holds only until
+    /// the system collapses.
     Inconclusive,
 }
 
@@ -101,6 +103,14 @@ impl Verdict {
         exact_share(self.target) + &within.unwrap_or_default()
     }
 
+    /// A result that may still get worse is not merely close, and must not pass a check.
+    fn unless_unsettled(mut self, is_unsettled: bool) -> Verdict {
+        if is_unsettled && self.outcome == Outcome::TooClose {
+            self.outcome = Outcome::Inconclusive;
+        }
+        self
+    }
+
     /// Judges a latency SLO on an estimate and the number of requests or items behind it.
     fn sampled(scope: Scope, name: &str, slo: Slo, result: Option<(Estimate, f64)>) -> Verdict {
         let outcome = result.map_or(Outcome::Inconclusive, |(result, samples)| {
@@ -132,17 +142,23 @@ impl Report<'_> {
         let users = self.steady.user_slos(self.system).into_iter();
         let users = users.map(|(route, slo, result)| self.user_verdict(route, slo, result));
         let queues = (0..self.system.components.len()).filter_map(|p| self.queue_verdict(p));
-        let of_fault = |fault| {
-            self.fault_verdicts(fault)
-                .into_iter()
-                .chain(self.fault_queue_verdict(fault))
-        };
-        let faults = self.system.faults.iter().flat_map(of_fault);
+        let faults = self
+            .system
+            .faults
+            .iter()
+            .flat_map(|fault| self.all_fault_verdicts(fault));
         users
             .chain(queues)
             .chain(self.availability_verdict())
             .chain(faults)
             .collect()
+    }
+
+    /// The verdicts on a custom fault's SLO, for user requests and for queues.
+    pub(super) fn all_fault_verdicts(&self, fault: &Fault) -> impl Iterator<Item = Verdict> {
+        self.fault_verdicts(fault)
+            .into_iter()
+            .chain(self.fault_queue_verdict(fault))
     }
 
     pub(super) fn user_verdict(&self, route: Option<usize>, slo: Slo, result: Estimate) -> Verdict {
@@ -154,7 +170,7 @@ impl Report<'_> {
         if self.steady.collapses(route) && verdict.outcome != Outcome::Missed {
             verdict.outcome = Outcome::Inconclusive;
         }
-        verdict
+        verdict.unless_unsettled(self.steady.unsettled_for(route).is_some())
     }
 
     pub(super) fn mark(&self, verdict: &Verdict) -> Mark {
@@ -176,7 +192,10 @@ impl Report<'_> {
             .steady
             .of_queue(self.system, p)
             .map(|result| (result, self.steady.items(p)));
-        Some(Verdict::sampled(Scope::Queue, self.name(p), slo, result))
+        Some(
+            Verdict::sampled(Scope::Queue, self.name(p), slo, result)
+                .unless_unsettled(self.steady.unsettled_for_queue(p).is_some()),
+        )
     }
 
     pub(super) fn availability_verdict(&self) -> Option<Verdict> {
@@ -211,10 +230,26 @@ impl Report<'_> {
     /// test is that the oldest stays within the queue's latency target.
     pub(super) fn fault_queue_verdict(&self, fault: &Fault) -> Option<Verdict> {
         fault.slo.filter(|slo| slo.within.is_infinite())?;
-        let (queue, age) = self.usable_outcome(fault)?.oldest;
+        let (system, impact) = (self.system, self.usable_outcome(fault)?);
+        // The run is too short to build up the backlog of a queue that falls behind even without the fault.
+        let overwhelmed = system
+            .queues()
+            .find(|q| is_overwhelmed(system, &self.steady.overloads, *q));
+        let in_doubt = system.queues().find(|&q| {
+            self.steady.settles_slowly(|failures| failures.downstream[q])
+                && self
+                    .queue_verdict(q)
+                    .is_some_and(|verdict| verdict.outcome != Outcome::Met)
+        });
+        let (queue, outcome) = match (impact.late_queue(system).or(overwhelmed), in_doubt) {
+            (Some(queue), _) => (queue, Outcome::Missed),
+            (None, Some(queue)) => (queue, Outcome::Inconclusive),
+            (None, None) => (impact.oldest.0, Outcome::Met),
+        };
         // If no item waited, `oldest` names an arbitrary component.
-        let mut candidates = std::iter::once(queue).chain(0..self.system.components.len());
-        let steady = candidates.find_map(|p| self.queue_verdict(p))?;
+        let steady = std::iter::once(queue)
+            .chain(system.queues())
+            .find_map(|p| self.queue_verdict(p))?;
         Some(Verdict {
             scope: Scope::Fault,
             name: fault.name.clone(),
@@ -222,11 +257,7 @@ impl Report<'_> {
             target: 1.0,
             measured: None,
             interval: None,
-            outcome: if Some(age) > steady.within {
-                Outcome::Missed
-            } else {
-                Outcome::Met
-            },
+            outcome,
             ..steady
         })
     }
@@ -242,14 +273,16 @@ impl Report<'_> {
             .usable_outcome(fault)
             .and_then(|outcome| outcome.replicated.as_ref());
         let verdict = |(i, (route, slo)): (usize, (Option<usize>, Slo))| {
+            let provable = self.steady.provable_in_fault(route);
             // A run is too short to build up the backlog of a system that is overloaded even without the fault.
             let result = results.map(|results| {
                 let FaultSlo { result, requests, .. } = results.slos[i];
+                let result = Estimate { low: result.low.min(provable), ..result };
                 (result.at_most(self.steady.long_run_limit(route)), requests)
             });
             Verdict {
                 route: route.map(|r| self.route_name(r).into()),
-                ..Verdict::sampled(Scope::Fault, &fault.name, slo, result)
+                ..Verdict::sampled(Scope::Fault, &fault.name, slo, result).unless_unsettled(provable < slo.share)
             }
         };
         FaultSlo::targets(self.system, fault)

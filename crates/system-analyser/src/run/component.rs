@@ -81,6 +81,8 @@ pub(super) struct ComponentState {
     pub(super) backlog: VecDeque<Item>,
     /// A cache's in-flight fetches, or a queue's in-flight items.
     pub(super) in_flight: usize,
+    /// A queue's failed items that have not returned to it yet.
+    pub(super) redelivering: usize,
     /// The requests admitted so far.
     pub(super) admitted: f64,
     /// Busy workers, their integral over this slice and over the earlier ones, and when that was last updated.
@@ -118,6 +120,7 @@ impl ComponentState {
             filled: HashSet::new(),
             backlog: VecDeque::new(),
             in_flight: 0,
+            redelivering: 0,
             admitted: 0.0,
             in_use: 0.0,
             slice_worker_seconds: 0.0,
@@ -135,6 +138,12 @@ impl ComponentState {
     pub(super) fn fill(&mut self, rng: Rng) {
         if self.filled.insert(rng.request_id()) && rng.per_request().of(0).of(2).unit() < self.cache.fills() {
             self.cache.fill();
+        }
+    }
+
+    pub(super) fn empty_bucket(&mut self) {
+        if let Some(bucket) = &mut self.bucket {
+            bucket.tokens = 0.0;
         }
     }
 
@@ -240,6 +249,7 @@ impl ComponentState {
         sample.worker_seconds = std::mem::take(&mut self.slice_worker_seconds);
         self.earlier_worker_seconds += sample.worker_seconds;
         sample.waiting = self.waiting();
+        sample.redelivering = self.redelivering as f64;
         sample.missing_entries = self.cache.lacks;
         sample.oldest = self.backlog.front().map_or(0.0, |item| (now - item.came).as_secs());
     }

@@ -269,6 +269,7 @@ impl World<'_> {
             let queue = usize::from(job.component);
             Timer::Redelivery.after(REDELIVERY, key, cx);
             self.states[queue].in_flight -= 1;
+            self.states[queue].redelivering += 1;
             self.deliver(queue, cx);
         }
     }
@@ -277,7 +278,9 @@ impl World<'_> {
     pub(super) fn redeliver(&mut self, key: Key, cx: &mut Cx<'_>) {
         let Job { component, since, rng, route, span, .. } = self.jobs.close(key).expect("an item returns once");
         let item = Item { came: since, rng: rng.with_attempt(rng.of(0).of(3)), route, span };
-        self.states[usize::from(component)].backlog.push_front(item);
+        let state = &mut self.states[usize::from(component)];
+        state.redelivering -= 1;
+        state.backlog.push_front(item);
         self.deliver(component.into(), cx);
     }
 

@@ -1,8 +1,8 @@
-//! Finds the point at which a run without any fault fell into a retry storm that never ended.
+//! Finds the point at which a run without any fault fell into a retry storm or a deadlock that never ended.
 
+use crate::cause::Cause;
 use crate::description::System;
 use crate::flow;
-use crate::retries::Retries;
 use crate::run::{Count, Run};
 
 /// A collapse multiplies the rate of late or failed requests by at least this factor, and affects this many.
@@ -21,7 +21,7 @@ pub struct Collapse {
     pub(crate) routes: Vec<usize>,
     /// The on-time rate of those routes, or of all requests, afterwards.
     pub(crate) on_time: f64,
-    pub(crate) cause: Retries,
+    pub(crate) cause: Cause,
 }
 
 /// Where one run collapsed.

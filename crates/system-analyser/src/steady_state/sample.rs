@@ -1,8 +1,11 @@
 //! Runs a system at peak load, and reduces the runs to batches that can be treated as independent.
 
 use super::collapse::{Collapse, Onset};
+use super::settling::History;
+use crate::cause::Cause;
 use crate::description::System;
 use crate::estimate::BATCHES;
+use crate::quotas::Quota;
 use crate::retries::Retries;
 use crate::run::{Count, Metrics, Plan, Run, Scale, Served};
 use crate::{Effort, flow};
@@ -14,11 +17,23 @@ const WARM_UP_SHARE: f64 = 0.4;
 const NORMAL_REQUESTS: f64 = 200_000.0;
 /// The most slices in an independent run. They must be short enough to locate a collapse.
 const MAX_SLICES: f64 = 1_000.0;
+/// The slices in each batch of a single run.
+const BATCH_SLICES: usize = 5;
 /// In units of [`time_scale`]: the shortest warm-up, the shortest time that counts as having been healthy, and the
 /// length of a storm that counts as permanent.
 const WARM_UP: f64 = 10.0;
 const HEALTHY: f64 = 40.0;
 const PERMANENT: f64 = 600.0;
+
+/// How the simulated time is divided.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Runs {
+    Independent(usize),
+    /// One run cut into batches, which saves warming up repeatedly.
+    Single,
+    /// One run whose first half is warm-up, which gives a backlog the most time to settle.
+    Long,
+}
 
 pub(super) struct Sample {
     /// Each of its slices is one batch, whose metrics are sums over the slices that it covers.
@@ -30,6 +45,11 @@ pub(super) struct Sample {
     pub(super) settling_time: f64,
     /// If there is one, the batches cover only the time before it.
     pub(super) collapse: Option<Collapse>,
+    /// By component.
+    pub(super) backlogs: Vec<History>,
+    pub(super) busy_workers: Vec<History>,
+    /// The queues whose redeliveries stopped the runs. The batches then come from runs without redeliveries.
+    pub(super) flooded: Vec<usize>,
 }
 
 /// The seconds that a slow request takes, roughly.
@@ -38,7 +58,7 @@ fn time_scale(system: &System) -> f64 {
 }
 
 /// The scale that the budget allows, and the seconds to measure at that scale.
-pub(super) fn size(system: &System, effort: Effort) -> (Scale, f64) {
+pub(crate) fn size(system: &System, effort: Effort) -> (Scale, f64) {
     // A fifth of the budget goes on warming up.
     let shortest = 5.0 * WARM_UP * time_scale(system);
     let scale = Scale::of(system, effort.steady, shortest);
@@ -49,22 +69,71 @@ pub(super) fn size(system: &System, effort: Effort) -> (Scale, f64) {
 impl Sample {
     fn new(system: &System, slice: f64, settling_time: f64) -> Sample {
         let batches = Run { routes: vec![Vec::new(); system.routes.len()], ..Run::default() };
-        Sample { batches, lengths: Vec::new(), slice, settling_time, collapse: None }
+        let levels = vec![History::default(); system.components.len()];
+        Sample {
+            batches,
+            lengths: Vec::new(),
+            slice,
+            settling_time,
+            collapse: None,
+            backlogs: levels.clone(),
+            busy_workers: levels,
+            flooded: Vec::new(),
+        }
     }
 
-    /// One run cut into batches, which saves warming up repeatedly.
-    pub(super) fn of_one_run(system: &System, scale: &Scale, seconds: f64, seed: u64) -> Sample {
-        let (slice, measured) = (seconds / BATCHES as f64, BATCHES / 4..BATCHES / 4 + BATCHES);
+    /// Simulates for about `seconds`, plus the warm-up.
+    pub(super) fn of(system: &System, scale: &Scale, quotas: &[Quota], seconds: f64, runs: Runs, seed: u64) -> Sample {
+        let measure = |system: &System| match runs {
+            Runs::Independent(count) => Sample::of_independent_runs(system, scale, quotas, seconds, count, seed),
+            Runs::Single => Sample::of_one_run(system, scale, quotas, seconds, BATCHES / 4, seed),
+            Runs::Long => Sample::of_one_run(
+                system,
+                scale,
+                quotas,
+                seconds * (1.0 + WARM_UP_SHARE) / 2.0,
+                BATCHES,
+                seed,
+            ),
+        };
+        let mut sample = measure(system);
+        let flooded = std::mem::take(&mut sample.flooded);
+        if flooded.is_empty() || sample.collapse.is_some() {
+            return sample;
+        }
+        let without =
+            |system: System, &queue: &usize| Retries::Redeliveries { queue, with_retries: false }.removed_from(&system);
+        let calm = measure(&flooded.iter().fold(system.clone(), without));
+        if calm.batches.is_aborted || calm.collapse.is_some() {
+            return sample;
+        }
+        Sample { flooded, ..calm }
+    }
+
+    /// `warm_up` is a number of batches.
+    fn of_one_run(system: &System, scale: &Scale, quotas: &[Quota], seconds: f64, warm_up: usize, seed: u64) -> Sample {
+        let batch = seconds / BATCHES as f64;
+        let (slice, measured) = (
+            batch / BATCH_SLICES as f64,
+            warm_up * BATCH_SLICES..(warm_up + BATCHES) * BATCH_SLICES,
+        );
         let plan = Plan { system, scale, slice, measured: measured.clone(), fault: None, seed };
-        let run = plan.run(2.0 * WARM_UP * time_scale(system));
-        let mut sample = Sample::new(system, slice, slice);
+        let run = plan.run_settled(quotas, 2.0 * WARM_UP * time_scale(system));
+        let mut sample = Sample::new(system, slice, batch);
         sample.batches.is_aborted = run.is_aborted;
-        sample.add(&run, measured, 1);
+        sample.add(&run, measured, BATCH_SLICES);
         sample
     }
 
     /// One batch from each of `count` runs, which together measure at least `seconds`.
-    pub(super) fn of_independent_runs(system: &System, scale: &Scale, seconds: f64, count: usize, seed: u64) -> Sample {
+    fn of_independent_runs(
+        system: &System,
+        scale: &Scale,
+        quotas: &[Quota],
+        seconds: f64,
+        count: usize,
+        seed: u64,
+    ) -> Sample {
         let unit = time_scale(system);
         let [warm_up, measured] =
             [WARM_UP_SHARE, 1.0].map(|share| (share * seconds / count as f64).max(WARM_UP * unit));
@@ -72,7 +141,8 @@ impl Sample {
         let [start, end] = [warm_up, warm_up + measured].map(|seconds| (seconds / slice).round() as usize);
         let simulate = |system: &System, n: usize| {
             let seed = seed.wrapping_mul(1_000).wrapping_add(n as u64);
-            let mut run = Plan { system, scale, slice, measured: 0..end, fault: None, seed }.run(2.0 * WARM_UP * unit);
+            let mut run = Plan { system, scale, slice, measured: 0..end, fault: None, seed }
+                .run_settled(quotas, 2.0 * WARM_UP * unit);
             run.served.shrink_to_fit();
             run
         };
@@ -103,6 +173,15 @@ impl Sample {
 
     /// Adds these slices of a run, in batches of `length`.
     fn add(&mut self, run: &Run, slices: Range<usize>, length: usize) {
+        for p in 0..self.backlogs.len() {
+            self.backlogs[p].add(run, p, &slices, |level| level.waiting + level.redelivering);
+            self.busy_workers[p].add(run, p, &slices, |level| level.worker_seconds / self.slice);
+            // Each failed item is redelivered once a second, so this compares redeliveries with new items.
+            let is_flooded = |slice: &Vec<Metrics>| slice[p].redelivering * self.slice > slice[p].requests;
+            if run.is_aborted && !self.flooded.contains(&p) && run.metrics.iter().any(is_flooded) {
+                self.flooded.push(p);
+            }
+        }
         let (all, first) = (&mut self.batches, self.lengths.len());
         let served = run.served.iter().filter(|one| slices.contains(&one.slice.into()));
         all.served.extend(served.map(|one| {
@@ -132,7 +211,7 @@ impl Sample {
     }
 }
 
-/// A long queue can look like a collapse, so the earliest one must last, and vanish when its run has no retries.
+/// A long queue can look like a collapse, so the earliest one must last, and vanish when its cause is removed.
 fn confirmed_collapse(
     system: &System,
     runs: &[Run],
@@ -160,7 +239,7 @@ fn confirmed_collapse(
     }
     let on_time = first.requests(&runs[n]).share();
     let is_healthy = |changed: &System| 1.0 - first.requests(&simulate(changed, n)).share() < (1.0 - on_time) / 4.0;
-    let cause = Retries::suspect(system, &runs[n], first.slice..end)?.confirm(system, is_healthy)?;
+    let cause = Cause::confirm(system, Retries::suspect(system, &runs[n], first.slice..end), is_healthy)?;
     let is_affected = |r: &usize| collapsed().any(|(_, onset)| onset.routes.contains(r));
     Some(Collapse {
         runs: collapsed().count(),

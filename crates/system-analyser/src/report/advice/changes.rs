@@ -1,10 +1,11 @@
 //! The standard changes. Each instruction, followed literally, must give the system that is tested.
 
-use crate::description::{Call, CircuitBreaker, ConnectionPool, Kind, Standby, System};
+use crate::cause::Cause;
+use crate::description::{Call, CircuitBreaker, ConnectionPool, Fault, Kind, Standby, System};
 use crate::faults::{FaultImpact, MITIGATIONS, is_affected};
 use crate::flow;
 use crate::format::{given, list, money, rounded};
-use crate::overload::Limit;
+use crate::overload::{Limit, Utilisation};
 use crate::parameters::Parameter;
 use crate::report::Report;
 use crate::retries::Retries;
@@ -49,13 +50,18 @@ impl Report<'_> {
         })
     }
 
-    pub(super) fn without(&self, retries: Option<Retries>) -> Option<Change> {
-        // Turning off redelivery would lose work, and no key does it.
-        let retries = retries.filter(|retries| !matches!(retries, Retries::Redeliveries { .. }))?;
-        Some((
-            format!("Turn off {}", retries.describe(self.system)),
-            retries.removed_from(self.system),
-        ))
+    pub(super) fn without(&self, cause: Option<Cause>) -> Option<Change> {
+        let advice = match cause? {
+            // Turning off redelivery would lose work, and no key does it.
+            Cause::Retries(Retries::Redeliveries { .. }) => return None,
+            Cause::Retries(retries) => format!("Turn off {}", retries.describe(self.system)),
+            Cause::Deadlock { from, to } => format!(
+                "Set `async = true` on call.{}.{} to break the cycle, if the caller can do without the response",
+                self.name(from),
+                self.name(to)
+            ),
+        };
+        Some((advice, cause?.removed_from(self.system)))
     }
 
     /// Ways to stop callers from waiting for a faulty component that they can do without.
@@ -150,9 +156,11 @@ impl Report<'_> {
     pub(super) fn redundancy(&self, p: usize) -> Option<Change> {
         let component = &self.system.components[p];
         if component.kind != Kind::Store || component.replicas_per_shard > 1.0 {
-            return self.raise(&format!("component.{}.replicas", component.name), |replicas| {
-                replicas.value + 1.0
-            });
+            return raise(
+                self.system,
+                &format!("component.{}.replicas", component.name),
+                |replicas| replicas.value + 1.0,
+            );
         }
         let mut changed = self.system.clone();
         changed.components[p]
@@ -196,26 +204,38 @@ impl Report<'_> {
     }
 
     pub(super) fn more_capacity(&self) -> Option<Change> {
-        let (system, limit) = (self.system, self.tightest_limit());
+        self.enlarged(self.system, self.tightest_limit())
+    }
+
+    /// Raises every limit that a load fault comes close to.
+    pub(super) fn capacity_for(&self, fault: &Fault) -> Option<Change> {
+        let (mut steps, mut changed) = (Vec::new(), self.system.clone());
+        for limit in self
+            .limits_during(fault)?
+            .into_iter()
+            .filter(|limit| limit.ratio > TARGET_UTILISATION)
+        {
+            let (step, larger) = self.enlarged(&changed, limit)?;
+            steps.push(if steps.is_empty() {
+                step
+            } else {
+                step.replacen("Raise ", "", 1)
+            });
+            changed = larger;
+        }
+        (!steps.is_empty()).then(|| (list(&steps, "and"), changed))
+    }
+
+    fn enlarged(&self, system: &System, limit: Utilisation) -> Option<Change> {
         let name = self.name(limit.component);
         let key = match limit.limit {
             Limit::Pool(pool) => format!("{}.pool", system.key_of(&system.calls[pool.call])),
             Limit::Rate(_) => format!("component.{name}.rate_limit"),
             Limit::Workers => format!("component.{name}.{}", self.scaling(limit.component).0),
         };
-        self.raise(&key, |parameter| {
+        raise(system, &key, |parameter| {
             parameter.times((limit.ratio / TARGET_UTILISATION).max(2.0))
         })
-    }
-
-    fn raise(&self, key: &str, to: impl Fn(&Parameter) -> f64) -> Option<Change> {
-        let parameter = self.system.parameters().into_iter().find(|one| one.key == key)?;
-        let value = parameter.clamped(to(&parameter));
-        let [from, to] = [parameter.value, value].map(|value| parameter.print(value, self.system));
-        Some((
-            format!("Raise {key} from {from} to {to}"),
-            self.system.varied(key, value)?,
-        ))
     }
 
     /// Halves the service time of the component that delays the slowest requests most.
@@ -239,6 +259,13 @@ impl Report<'_> {
             self.system.varied(&parameter.key, parameter.value / 2.0)?,
         ))
     }
+}
+
+fn raise(system: &System, key: &str, to: impl Fn(&Parameter) -> f64) -> Option<Change> {
+    let parameter = system.parameters().into_iter().find(|one| one.key == key)?;
+    let value = parameter.clamped(to(&parameter));
+    let [from, to] = [parameter.value, value].map(|value| parameter.print(value, system));
+    Some((format!("Raise {key} from {from} to {to}"), system.varied(key, value)?))
 }
 
 /// A copy in which `edit` has been applied to every route's version of these calls.
