@@ -4,12 +4,12 @@ use super::verdicts::{assert_says, fixture, fixture_text};
 use system_analyser::{Depth, Outcome, Review, System};
 
 /// These systems are small, so a small budget simulates them at full size.
-fn review(system: &System) -> Review {
+pub(super) fn review(system: &System) -> Review {
     Review::of(system, super::effort(system).times(0.25), Depth::Quick, |_| {}, |_| {})
 }
 
 /// Evaluates a fixture after replacing some of its text.
-fn edited(name: &str, edits: &[(&str, &str)]) -> Review {
+pub(super) fn edited(name: &str, edits: &[(&str, &str)]) -> Review {
     let text = edits.iter().fold(fixture_text(name), |text, (old, new)| {
         assert!(text.contains(old), "{name} has no {old}");
         text.replace(old, new)
@@ -17,13 +17,13 @@ fn edited(name: &str, edits: &[(&str, &str)]) -> Review {
     review(&system_analyser::read(&text).unwrap())
 }
 
-fn headline(review: &Review, label: &str) -> String {
+pub(super) fn headline(review: &Review, label: &str) -> String {
     let line = review.summary.iter().find(|line| line.label == label).unwrap();
     line.finding.text.replace('\u{202f}', " ")
 }
 
 #[track_caller]
-fn assert_advises(review: &Review, risk: &str, change: &str) {
+pub(super) fn assert_advises(review: &Review, risk: &str, change: &str) {
     let said = ["Worst risk", "Best change"].map(|label| headline(review, label));
     assert!(said[0].contains(risk) && said[1].starts_with(change), "{said:?}");
 }
@@ -111,4 +111,53 @@ fn a_redelivery_storm_is_named_and_its_fix_leaves_the_queue_alone() {
     assert!(after.verdicts.iter().all(|one| one.outcome == Outcome::Met));
     // Any failure to recover and any hidden dependency would outrank this.
     assert_advises(&after, "db has only one replica", "Give db a standby");
+}
+
+#[test]
+fn a_change_that_keeps_every_slo_is_preferred() {
+    // A third of the calls need a retry during the custom fault, so a 10% retry budget would break its SLO.
+    let before = review(&fixture("advice-breaks-another-slo", ""));
+    assert_advises(&before, "does not recover", "Set the `queue_limit`");
+    assert!(!headline(&before, "Best change").contains("break"));
+    let limits = [
+        ("= 1000", "= 1000\nqueue_limit = 1000"),
+        ("concurrency = 3", "concurrency = 3\nqueue_limit = 3"),
+    ];
+    let after = edited("advice-breaks-another-slo", &limits);
+    assert!(after.verdicts.iter().all(|one| one.outcome == Outcome::Met));
+}
+
+#[test]
+fn a_change_says_what_it_breaks_if_no_other_works() {
+    // A third party can't be made to shed load, and five attempts overload it at twice its size too.
+    let components = "[component.api]\nkind = 'third party'\nconcurrency = 8\nlatency = '50 ms'\nerror_rate = '15%'\n\
+        [call.users.api]\ntimeout = '1 s'\nattempts = 5";
+    let change = headline(
+        &review(&super::system("99% within 1 s", 80.0, components)),
+        "Best change",
+    );
+    assert!(
+        change.ends_with("However, it breaks the SLO for all requests (99% within 1 s)."),
+        "{change}"
+    );
+}
+
+#[test]
+fn a_queue_that_misses_a_faults_slo_outranks_an_unreplicated_component() {
+    assert_advises(
+        &review(&fixture("missed-queue-slo-is-not-the-risk", "")),
+        "items in jobs wait for",
+        "Raise component.worker.replicas from 2 to 4",
+    );
+}
+
+#[test]
+fn capacity_is_sized_for_the_load_of_the_fault() {
+    let before = review(&fixture("spike-gets-no-capacity-advice", ""));
+    assert_advises(&before, "8× its peak", "Raise component.db.shards from 1 to 3");
+    let after = edited(
+        "spike-gets-no-capacity-advice",
+        &[("replicas = 2", "replicas = 2\nshards = 3")],
+    );
+    assert!(after.verdicts.iter().all(|one| one.outcome == Outcome::Met));
 }

@@ -3,6 +3,7 @@
 //! They are in their own package because unit tests would compile the optimised analyser a second time.
 
 mod advice;
+mod brute_force;
 mod call_list;
 mod comparison;
 mod controls;
@@ -13,6 +14,7 @@ mod formulas;
 mod import;
 mod incidents;
 mod load_faults;
+mod long_run;
 mod manual;
 mod mechanisms;
 mod mermaid;

@@ -1,0 +1,160 @@
+//! Compares the verdicts on generated systems near saturation with a plain run that is long enough to settle.
+
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::strategy::ValueTree;
+use proptest::test_runner::TestRunner;
+use std::collections::BTreeMap;
+use system_analyser::replay::{Replay, Schedule};
+use system_analyser::run::Count;
+use system_analyser::{Effort, Outcome, Report, System};
+
+const RATE: f64 = 50.0;
+/// The plain run's length. At 2% overload, the deepest queues and buckets take 100,000 requests to fill or drain.
+const REQUESTS: f64 = 300_000.0;
+const SLICES: usize = 100;
+/// The plain run is a sample too, so it must contradict a verdict by this fraction of the error budget.
+const TOLERANCE: f64 = 0.25;
+/// A small budget is quicker, and leaves the analyser's own runs further from settled.
+const EFFORT: f64 = 0.04;
+
+#[derive(Clone, Copy, Debug)]
+enum Bottleneck {
+    Workers(&'static str),
+    Quota { burst: u32 },
+    Pool { timeout: &'static str },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Caller {
+    Users,
+    Service { workers: u32 },
+    Queue(&'static str),
+}
+
+fn descriptions() -> impl Strategy<Value = String> {
+    let shedding = vec![
+        "",
+        "queue_limit = 10",
+        "queue_limit = 1000",
+        "queue_timeout = '500 ms'",
+        "queue_timeout = '30 s'",
+        "drop_expired = true",
+        "queue_limit = 1000\nqueue_order = 'lifo'",
+    ];
+    let bottleneck = prop_oneof![
+        3 => select(shedding).prop_map(Bottleneck::Workers),
+        2 => select(vec![20, 2_000]).prop_map(|burst| Bottleneck::Quota { burst }),
+        1 => select(vec!["500 ms", "30 s"]).prop_map(|timeout| Bottleneck::Pool { timeout }),
+    ];
+    let caller = prop_oneof![
+        Just(Caller::Users),
+        select(vec![20, 2_000]).prop_map(|workers| Caller::Service { workers }),
+        select(vec!["", "queue_limit = 200", "queue_limit = 2000"]).prop_map(Caller::Queue),
+    ];
+    let retries = select(vec![
+        (0.0, ""),
+        (0.1, "attempts = 3"),
+        (0.1, "attempts = 3\nbackoff = '100 ms'\nretry_budget = '20%'"),
+        (0.0, "attempts = 2\ntimeout = '4 s'"),
+    ]);
+    let load = select(vec![0.85, 0.93, 0.97, 1.02, 1.04, 1.08]);
+    let slo = select(vec!["90% within 10 s", "95% within 2 s", "99% within 5 s"]);
+    (bottleneck, caller, retries, load, slo)
+        .prop_map(|(bottleneck, caller, retries, load, slo)| describe(bottleneck, caller, retries, load, slo))
+}
+
+/// A system whose bottleneck, `api`, is offered `load` times its capacity once errors have been retried.
+fn describe(bottleneck: Bottleneck, caller: Caller, (errors, retries): (f64, &str), load: f64, slo: &str) -> String {
+    let capacity = RATE / (1.0 - errors) / load;
+    let latency = format!("latency = '{:.2} ms'", 4_000.0 / capacity);
+    let (api, pool) = match bottleneck {
+        Bottleneck::Workers(shedding) => (format!("concurrency = 2\n{latency}\n{shedding}"), String::new()),
+        Bottleneck::Quota { burst } => (
+            format!("latency = '5 ms'\nrate_limit = '{capacity:.2}/s'\nburst = {burst}"),
+            String::new(),
+        ),
+        Bottleneck::Pool { timeout } => (latency, format!("pool = 4\npool_timeout = '{timeout}'")),
+    };
+    let app =
+        |workers| format!("[component.app]\nreplicas = 1\nconcurrency = {workers}\nlatency = '100 ms'\ncalls = 'api'");
+    let (callers, from) = match caller {
+        Caller::Users if pool.is_empty() => (String::new(), "users"),
+        Caller::Users => (app(200), "app"),
+        Caller::Service { workers } => (app(workers), "app"),
+        Caller::Queue(limit) => {
+            let queue = "[component.jobs]\nkind = 'queue'\nconsumer = 'app'\nslo = '95% within 20 s'";
+            (format!("{queue}\n{limit}\n{}", app(20)), "app")
+        }
+    };
+    format!(
+        "slo = '{slo}'\nload.rate = '{RATE}/s'\n{callers}\n\
+         [component.api]\nreplicas = 2\nerror_rate = '{}%'\n{api}\n[call.{from}.api]\n{retries}\n{pool}\n",
+        100.0 * errors
+    )
+}
+
+/// The on-time rates of users and of any queue in the second half of one long run at full scale.
+fn settled_shares(system: &System) -> Vec<f64> {
+    let slice = REQUESTS / RATE / SLICES as f64;
+    let replay = Replay::of(
+        system,
+        None,
+        Schedule { slice, slices: SLICES, fault_start: 0, calls: f64::INFINITY },
+        7,
+    );
+    let users = &replay.routes[0].slices;
+    // A run that was stopped ends early.
+    let end = users.iter().rposition(|slice| slice.count.total > 0.0).unwrap();
+    let users = Count::sum(users[end / 2..end].iter().map(|slice| &slice.count));
+    let queues = replay
+        .queues
+        .iter()
+        .map(|queue| Count::sum(&queue.slices[end / 2..end]));
+    let share = |count: Count| if count.total > 0.0 { count.share() } else { 0.0 };
+    std::iter::once(users).chain(queues).map(share).collect()
+}
+
+fn compare(systems: usize) {
+    let mut runner = TestRunner::deterministic();
+    let (mut counts, mut wrong, mut undecided) = (BTreeMap::new(), 0, 0);
+    for n in 0..systems {
+        let text = descriptions().new_tree(&mut runner).unwrap().current();
+        let system = system_analyser::read(&text).expect(&text);
+        let verdicts = Report::without_faults(&system, Effort::of(&system, 1).times(EFFORT)).verdicts();
+        for (verdict, settled) in verdicts.iter().zip(settled_shares(&system)) {
+            let margin = (settled - verdict.target) / (1.0 - verdict.target);
+            let is_wrong = match verdict.outcome {
+                Outcome::Met => margin < -TOLERANCE,
+                Outcome::Missed => margin > TOLERANCE,
+                // This passes `--check`, so it must not hide an outage.
+                Outcome::TooClose => settled < 0.5,
+                Outcome::Inconclusive => false,
+            };
+            if is_wrong {
+                println!("System {n} settles at {settled}, but got {verdict:?}\n{text}");
+            }
+            wrong += usize::from(is_wrong);
+            undecided += usize::from(matches!(verdict.outcome, Outcome::TooClose | Outcome::Inconclusive));
+            *counts.entry(format!("{:?}", verdict.outcome)).or_insert(0) += 1;
+        }
+    }
+    println!("{systems} systems: {counts:?}; {wrong} wrong");
+    assert_eq!(wrong, 0);
+    assert!(
+        4 * undecided <= counts.values().sum(),
+        "too many verdicts are undecided"
+    );
+}
+
+#[test]
+#[ignore = "slow: simulates each system until it settles"]
+fn a_few_generated_systems_get_the_verdict_that_they_settle_at() {
+    compare(12);
+}
+
+#[test]
+#[ignore = "nightly: simulates 200 systems until they settle"]
+fn nightly_verdicts_agree_with_long_runs() {
+    compare(200);
+}
