@@ -1,8 +1,10 @@
 //! Grades one submission, a step at a time, with the points of `cargo learn report`.
 
+use crate::candidate::{self, Candidate};
 use crate::compiled::Compiler;
 use crate::grade::{Grade, Item, Row, SelfReported, State, StepResult, Task};
 use crate::roster::Student;
+use crate::submission::Submission;
 use crate::{drill, files, interpreted};
 use anyhow::{Context, Result, ensure};
 use design_schema::manifest::StepKind;
@@ -10,11 +12,12 @@ use design_schema::scorecard::Claim;
 use drills::Drill;
 use judge::verdict::TestId;
 use judge::worksheet::{Question, ever};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::OnceLock;
+use tempfile::TempDir;
 use workbook::claims::{self, Claims};
-use workbook::progress::StepRecord;
+use workbook::progress::{Progress, StepRecord};
 use workbook::steps::{Catalogue, Entry, StepId};
 use workbook::workspace::Workspace;
 
@@ -91,14 +94,14 @@ impl Assignment {
         self.items.iter().map(|item| item.points).sum()
     }
 
-    /// The folders in `exercises/` that earn points.
-    pub(crate) fn folders(&self) -> BTreeSet<&str> {
-        self.items.iter().map(|item| item.folder.as_str()).collect()
+    /// Whether this is the name of a folder in `exercises/`, assigned or not.
+    pub(crate) fn is_exercise(&self, name: &str) -> bool {
+        cli_support::unzip::is_safe_path(name) && self.workspace.exercise(name).is_dir()
     }
 
     pub(crate) fn grade<'a>(&'a self, student: &'a Student) -> Grade<'a> {
-        let mut notes = student.submission.notes();
-        let rows = self.rows(student, &mut notes).unwrap_or_else(|error| {
+        let mut notes = Vec::new();
+        let rows = self.rows(&student.submission, &mut notes).unwrap_or_else(|error| {
             notes.push(format!("{error:#}"));
             Vec::new()
         });
@@ -106,90 +109,172 @@ impl Assignment {
             let note = format!("{}: {}", item.name, result.state.text());
             let reason = result.feedback.lines().next().unwrap_or_default().trim_end_matches('.');
             match result.state {
-                State::NotGraded => notes.push(format!("{note}. {reason:.400}")),
+                State::NotGraded => notes.push(format!("{note}. {reason:.1000}")),
                 State::DoesNotCompile | State::Unreadable => notes.push(note),
                 _ => {}
             }
         }
         let mut grade = Grade { student, rows, notes };
+        let about_uploads = student.submission.notes(|file| !grade.supersedes(file));
+        grade.notes.splice(..0, about_uploads);
         grade.notes.extend(grade.subtotal());
         grade
     }
 
-    fn rows(&self, student: &Student, notes: &mut Vec<String>) -> Result<Vec<Row<'_>>> {
-        let export = student.submission.chosen()?.export()?;
-        let scratch = files::scratch()?;
-        for entry in &self.catalogue.entries {
-            let (starter, exercise) = (
-                self.workspace.pristine(&entry.folder),
-                scratch.path().join(&entry.folder),
-            );
-            files::copy(&starter, &exercise)?;
-            files::copy(&starter, &exercise.join(".starter"))?;
+    fn rows<'a>(&'a self, submission: &'a Submission, notes: &mut Vec<String>) -> Result<Vec<Row<'a>>> {
+        submission.check()?;
+        let exports = submission.exports();
+        let records = || exports.iter().filter_map(|(_, export)| export.progress.as_ref());
+        let (mut rows, mut has_answers, mut step_source) = (Vec::<Row>::new(), false, String::new());
+        for item in &self.items {
+            let answers = self.answers(item, submission)?;
+            has_answers |= !answers.is_empty();
+            let is_final = self.is_worksheet(item) || matches!(item.task, Task::Claim(_));
+            let (mut result, answer) = candidate::decide(item, &answers, is_final, |one| self.judge(item, one))?;
+            if let Some(answer) = answer
+                && let Some(other) = answers.iter().find(|other| other.contents != answer.contents)
+            {
+                notes.push(format!("{}: graded {}, not {}", item.name, answer.name, other.name));
+            }
+            // A claim follows its step.
+            if let Task::Claim(at) = item.task
+                && result.state == State::NotStarted
+            {
+                let passes = rows.last().is_some_and(|step| step.result.state == State::Solved);
+                let mut steps = records()
+                    .map(|all| all.step(&self.catalogue.key(at)))
+                    .chain([StepRecord::default()]);
+                if steps.any(|step| claims::came_with_pass(&step, passes, &step_source)) {
+                    result.state = State::Committed;
+                }
+            }
+            step_source = answer.and_then(Candidate::text).unwrap_or_default();
+            let progress = answer
+                .and_then(|answer| answer.export?.progress.as_ref())
+                .or(records().next());
+            rows.push(self.row(item, result, answer, progress));
         }
-        export.copy_answers(scratch.path())?;
-        if !export.has_answers() {
+        if !has_answers {
+            let mut folders = exports.iter().flat_map(|(_, export)| &export.folders);
             ensure!(
-                export.folders().any(|folder| self.workspace.exercise(folder).is_dir()),
+                folders.any(|folder| self.is_exercise(folder)),
                 "the export contains none of this clone's exercises. Ask for a new export"
             );
             notes.push("the export has no answers for this assignment".into());
         }
-        let progress = &export.progress;
-        let mut rows: Vec<Row> = Vec::with_capacity(self.items.len());
-        for item in &self.items {
-            let exercise = scratch.path().join(&item.folder);
-            let record = progress.as_ref().map(|all| match item.task {
-                Task::Step(at) => all.step(&self.catalogue.key(at)),
-                Task::Claim(_) => StepRecord::default(),
-                Task::Drill(_) => all.step(&item.name),
-            });
-            let solved = record.as_ref().and_then(|record| record.solved.clone());
-            let (mut result, when) = match item.task {
-                Task::Step(at) if self.catalogue.kind(at) == StepKind::Predict => (
-                    self.worksheet(at, &exercise)?,
-                    progress.as_ref().and_then(|all| all.design(&item.folder).committed),
-                ),
-                Task::Step(at) => (self.code(at, &exercise)?, solved),
-                Task::Claim(at) => self.claim(
-                    at,
-                    &exercise,
-                    &progress
-                        .as_ref()
-                        .map(|all| all.step(&self.catalogue.key(at)))
-                        .unwrap_or_default(),
-                    rows.last().is_some_and(|step| step.result.state == State::Solved),
-                ),
-                Task::Drill(index) => (drill::grade(&self.drills[index], &exercise.join(&item.file)), solved),
-            };
-            if !matches!(result.state, State::Solved | State::Committed)
-                && let Some(reason) = export.unread(&item.folder, &item.file)
-            {
-                result = StepResult::new(State::NotGraded, reason);
-            }
-            let reported = record.map(|record| SelfReported {
+        Ok(rows)
+    }
+
+    /// Adds what the student's own records say to a result.
+    fn row<'a>(
+        &self,
+        item: &'a Item,
+        result: StepResult,
+        answer: Option<&Candidate<'a>>,
+        progress: Option<&Progress>,
+    ) -> Row<'a> {
+        let record = progress.map(|all| match item.task {
+            Task::Step(at) => all.step(&self.catalogue.key(at)),
+            Task::Claim(_) => StepRecord::default(),
+            Task::Drill(_) => all.step(&item.name),
+        });
+        let when = match item.task {
+            _ if !result.state.earns_points() => None,
+            _ if self.is_worksheet(item) => progress.and_then(|all| all.design(&item.folder).committed),
+            Task::Claim(at) => answer.and_then(|answer| {
+                let claims: Claims = toml::from_str(&answer.text()?).ok()?;
+                Some(claims.get(self.catalogue.kind(at))?.when.clone())
+            }),
+            Task::Step(_) | Task::Drill(_) => record.as_ref().and_then(|record| record.solved.clone()),
+        };
+        Row {
+            item,
+            result,
+            source: answer.map(|answer| (answer.upload, answer.name.clone())),
+            when: when.map(|when| cli_support::text::visible(&when, 40)),
+            reported: record.map(|record| SelfReported {
                 attempts: record.tries,
                 hints: record.hints,
                 solution_first: record.solution_shown,
-            });
-            let when = when.filter(|_| matches!(result.state, State::Solved | State::Committed));
-            rows.push(Row { item, result, when: when.map(|when| cli_support::text::visible(&when, 40)), reported });
+            }),
         }
-        Ok(rows)
+    }
+
+    fn is_worksheet(&self, item: &Item) -> bool {
+        matches!(item.task, Task::Step(at) if self.catalogue.kind(at) == StepKind::Predict)
+    }
+
+    /// The candidates for an item, without starters and blank forms.
+    fn answers<'a>(&self, item: &Item, submission: &'a Submission) -> Result<Vec<Candidate<'a>>> {
+        let mut answers = Vec::new();
+        for candidate in submission.candidates(item) {
+            if !self.is_untouched(item, &candidate)? {
+                answers.push(candidate);
+            }
+        }
+        Ok(answers)
+    }
+
+    fn is_untouched(&self, item: &Item, candidate: &Candidate) -> Result<bool> {
+        let Some(text) = candidate.text() else { return Ok(false) };
+        Ok(match item.task {
+            Task::Claim(_) => self.judge(item, candidate)?.state == State::NotStarted,
+            Task::Step(at) if !self.is_worksheet(item) => {
+                let step = self.catalogue.entry(at).test(at.step);
+                let hash = cli_support::hash::fnv64(text.replace("\r\n", "\n").as_bytes());
+                text.trim().is_empty()
+                    || workbook::compat::released_starters(&item.folder, &step).contains(&hash)
+                    || judge::starter::is_untouched(&self.stage(item, candidate)?.path().join(&item.folder), &step)
+            }
+            Task::Step(_) | Task::Drill(_) => {
+                cli_support::form::is_blank(text.as_bytes()) && text.parse::<toml::Table>().is_ok()
+            }
+        })
+    }
+
+    /// A temporary `exercises/` folder with the starters, an answer and its helper modules.
+    fn stage(&self, item: &Item, answer: &Candidate) -> Result<TempDir> {
+        let scratch = files::scratch()?;
+        let (starter, exercise) = (self.workspace.pristine(&item.folder), scratch.path().join(&item.folder));
+        files::copy(&starter, &exercise)?;
+        files::copy(&starter, &exercise.join(".starter"))?;
+        if let Some(export) = answer.export {
+            export.copy_sources(&item.folder, scratch.path())?;
+        }
+        if let Ok(contents) = &answer.contents {
+            files::write(&exercise.join(&item.file), contents)?;
+        }
+        Ok(scratch)
+    }
+
+    fn judge(&self, item: &Item, answer: &Candidate) -> Result<StepResult> {
+        let scratch = self.stage(item, answer)?;
+        let exercise = scratch.path().join(&item.folder);
+        match item.task {
+            Task::Step(at) if self.is_worksheet(item) => self.worksheet(at, &exercise),
+            Task::Step(at) => {
+                let result = self.code(at, &exercise)?;
+                let has_modules = answer.export.is_some_and(|export| export.has_whole_crate(&item.folder));
+                if matches!(result.state, State::Fails | State::DoesNotCompile) && !has_modules && answer.uses_modules()
+                {
+                    let why = format!(
+                        "{} uses modules that may be missing. Ask for the whole src/ folder in one export.",
+                        answer.name
+                    );
+                    return Ok(StepResult::new(State::NotGraded, why));
+                }
+                Ok(result)
+            }
+            Task::Claim(at) => Ok(self.claim(at, &exercise)),
+            Task::Drill(index) => Ok(drill::grade(&self.drills[index], &exercise.join(&item.file))),
+        }
     }
 
     fn code(&self, at: StepId, exercise: &Path) -> Result<StepResult> {
         let entry = self.catalogue.entry(at);
         let step = entry.test(at.step);
-        let source = match judge::text::read(&exercise.join(entry.file(at.step))) {
-            Ok(source) => source,
-            Err(error) => return Ok(StepResult::new(State::Unreadable, error.to_string())),
-        };
-        let hash = cli_support::hash::fnv64(source.replace("\r\n", "\n").as_bytes());
-        if judge::starter::is_untouched(exercise, &step)
-            || workbook::compat::released_starters(&entry.folder, &step).contains(&hash)
-        {
-            return Ok(StepResult::new(State::NotStarted, ""));
+        if let Err(error) = judge::text::read(&exercise.join(entry.file(at.step))) {
+            return Ok(StepResult::new(State::Unreadable, error.to_string()));
         }
         let result = interpreted::judge(&entry.folder, &step, exercise)?;
         match (&self.compiler, result.state) {
@@ -249,23 +334,14 @@ impl Assignment {
         ))
     }
 
-    /// A claim's result, and when it was committed.
-    fn claim(&self, at: StepId, exercise: &Path, record: &StepRecord, passes: bool) -> (StepResult, Option<String>) {
-        let Ok(claims) = Claims::read(exercise) else {
-            return (
-                StepResult::new(
-                    State::Unreadable,
-                    "claims.toml is damaged, or comes from a newer release.",
-                ),
-                None,
-            );
-        };
-        let when = claims.get(self.catalogue.kind(at)).map(|claim| claim.when.clone());
-        let source = judge::text::read(&exercise.join(self.catalogue.entry(at).file(at.step)));
-        let committed = when.is_some() || claims::came_with_pass(record, passes, &source.unwrap_or_default());
-        (
-            StepResult::new(if committed { State::Committed } else { State::NotStarted }, ""),
-            when,
-        )
+    fn claim(&self, at: StepId, exercise: &Path) -> StepResult {
+        match Claims::read(exercise) {
+            Ok(claims) if claims.get(self.catalogue.kind(at)).is_some() => StepResult::new(State::Committed, ""),
+            Ok(_) => StepResult::new(State::NotStarted, ""),
+            Err(_) => StepResult::new(
+                State::Unreadable,
+                "claims.toml is damaged, or comes from a newer release.",
+            ),
+        }
     }
 }

@@ -25,14 +25,11 @@ pub(crate) fn items(drills: &[Drill]) -> impl Iterator<Item = Item> {
 }
 
 pub(crate) fn grade(drill: &Drill, answer: &Path) -> StepResult {
-    let verdict = answer.is_file().then(|| verdict(drill, answer));
-    match verdict {
-        None | Some(Ok(Verdict { stage: Stage::Cause, attempted: false, .. })) => {
-            StepResult::new(State::NotStarted, "")
-        }
-        Some(Ok(verdict)) if verdict.passed() => StepResult::new(State::Solved, verdict.headline),
-        Some(Ok(verdict)) => StepResult::new(State::Fails, Verdict { menu: None, ..verdict }.text()),
-        Some(Err(error)) => StepResult::new(State::Unreadable, error.to_string()),
+    match verdict(drill, answer) {
+        Ok(Verdict { stage: Stage::Cause, attempted: false, .. }) => StepResult::new(State::NotStarted, ""),
+        Ok(verdict) if verdict.passed() => StepResult::new(State::Solved, verdict.headline),
+        Ok(verdict) => StepResult::new(State::Fails, Verdict { menu: None, ..verdict }.text()),
+        Err(error) => StepResult::new(State::Unreadable, error.to_string()),
     }
 }
 

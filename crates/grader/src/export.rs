@@ -2,27 +2,32 @@
 
 use crate::entry::Entry;
 use crate::files;
-use anyhow::{Result, anyhow, ensure};
-use cli_support::form;
+use crate::grade::Item;
+use crate::upload::Upload;
+use anyhow::{Result, ensure};
 use cli_support::unzip::is_safe_path;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::SystemTime;
 use workbook::progress::Progress;
-use workbook::{claims, drills};
 
 const MAX_FILE_BYTES: usize = 1_000_000;
-const MAX_TOTAL_BYTES: usize = 20_000_000;
+pub(crate) const MAX_TOTAL_BYTES: usize = 20_000_000;
 /// Leaves room for the temporary folder within every platform's limit on a path.
 const MAX_PATH_BYTES: usize = 150;
 
+/// A file's contents, or why they could not be read.
+pub(crate) type Bytes = Result<Vec<u8>, String>;
+
 #[derive(Default)]
 pub(crate) struct Export {
-    /// The assignment's answers by their paths in `exercises/`, or why they could not be read.
-    answers: BTreeMap<String, Result<Vec<u8>, String>>,
+    /// The assignment's answers and their helper modules, by their paths in `exercises/`.
+    answers: BTreeMap<String, Bytes>,
     bytes: usize,
-    /// The paths of all the files that the student could have written, for any design.
-    paths: BTreeSet<String>,
+    /// The folders in `exercises/`, assigned or not.
+    pub(crate) folders: BTreeSet<String>,
+    /// Whatever else in it may hold answers.
+    pub(crate) strays: Vec<Upload>,
     pub(crate) modified: Option<SystemTime>,
     pub(crate) release: Option<String>,
     /// The student's own record. A clone usually has none.
@@ -33,130 +38,109 @@ impl Export {
     /// The entries at the top of an export.
     pub(crate) const PARTS: [&str; 3] = ["exercises", ".learn", "README.txt"];
 
-    /// Reads the answers in the `assigned` folders of `exercises/`.
-    pub(crate) fn read(parts: Vec<Entry>, assigned: &BTreeSet<&str>) -> Result<Export> {
-        let mut export = Export::default();
+    /// Reads the answers to `items`. Also returns the other files in `exercises/`, with their paths there.
+    pub(crate) fn read(parts: Vec<Entry>, items: &[Item]) -> Result<(Export, Vec<(String, Entry)>)> {
+        let (mut export, mut others) = (Export::default(), Vec::new());
         for part in parts.into_iter().filter(|part| !part.is_link()) {
             match part.name.as_str() {
-                "exercises" => export.add_folder(part, "", assigned)?,
+                "exercises" => export.add_folder(part, "", items, &mut others)?,
                 ".learn" => export.progress = progress(part),
                 _ => export.release = release(&part),
             }
         }
-        Ok(export)
+        others.retain(|(path, _)| !export.is_module(path));
+        Ok((export, others))
     }
 
-    fn add_folder(&mut self, folder: Entry, prefix: &str, assigned: &BTreeSet<&str>) -> Result<()> {
+    fn add_folder(
+        &mut self,
+        folder: Entry,
+        prefix: &str,
+        items: &[Item],
+        others: &mut Vec<(String, Entry)>,
+    ) -> Result<()> {
         for entry in folder.list()? {
             if entry.name.starts_with('.') || ["kept", "tests", "target"].contains(&entry.name.as_str()) {
                 continue;
             }
             let path = format!("{prefix}{}", entry.name);
             if entry.is_folder() && !entry.is_link() {
-                self.add_folder(entry, &format!("{path}/"), assigned)?;
+                self.add_folder(entry, &format!("{path}/"), items, others)?;
                 continue;
             }
-            if assigned.contains(folder_of(&path)) && (is_answer(&path) || entry.is_link()) {
-                let contents = contents(&entry).map_err(|error| format!("{error:#}"));
+            let is_answer = items.iter().any(|item| item.path() == path);
+            if is_answer || items.iter().any(|item| is_source(&path, &item.folder)) {
+                let contents = contents(&entry);
                 self.bytes += contents.as_ref().map_or(0, Vec::len);
                 ensure!(self.bytes <= MAX_TOTAL_BYTES, "its answers exceed the 20 MB limit");
                 self.answers.insert(path.clone(), contents);
             }
             self.modified = self.modified.max(entry.modified());
-            self.paths.insert(path);
+            self.folders.insert(folder_of(&path).into());
+            if !is_answer {
+                others.push((path, entry));
+            }
         }
         Ok(())
     }
 
-    pub(crate) fn folders(&self) -> impl Iterator<Item = &str> {
-        self.paths.iter().map(|path| folder_of(path))
+    /// Whether a file is part of its exercise's crate, and so is not a misnamed answer.
+    fn is_module(&self, path: &str) -> bool {
+        let module = path.strip_suffix(".rs").filter(|_| self.answers.contains_key(path));
+        let Some(name) = module.and_then(|module| module.trim_end_matches("/mod").rsplit('/').next()) else {
+            return false;
+        };
+        let mut sources = self.sources(folder_of(path)).filter_map(|(_, contents)| text(contents));
+        name == "lib" || (!name.starts_with("step") && sources.any(|source| source.contains(&format!("mod {name};"))))
     }
 
-    pub(crate) fn has_answers(&self) -> bool {
-        !self.answers.is_empty()
+    fn sources(&self, folder: &str) -> impl Iterator<Item = (&String, &Bytes)> {
+        self.answers.iter().filter(move |(path, _)| is_source(path, folder))
+    }
+
+    pub(crate) fn answer(&self, path: &str) -> Option<Bytes> {
+        self.answers.get(path).cloned()
+    }
+
+    /// Whether it has the root of an exercise's crate, and all of its source files could be read.
+    pub(crate) fn has_whole_crate(&self, folder: &str) -> bool {
+        self.answers.contains_key(&format!("{folder}/src/lib.rs"))
+            && self.sources(folder).all(|(_, contents)| contents.is_ok())
     }
 
     pub(crate) fn has_same_answers(&self, other: &Export) -> bool {
         self.answers == other.answers
     }
 
-    /// An answer in this export that `other` has nothing to replace with.
-    pub(crate) fn work_missing_from(&self, other: &Export) -> Option<&str> {
-        let theirs: BTreeSet<&str> = other.started().map(part_of).collect();
-        self.started().find(|path| !theirs.contains(part_of(path)))
-    }
-
-    /// The paths of the answers, except for the blank forms that an export may include.
-    fn started(&self) -> impl Iterator<Item = &str> {
-        self.answers
-            .iter()
-            .filter(|(_, contents)| !contents.as_deref().is_ok_and(form::is_blank))
-            .map(|(path, _)| path.as_str())
-    }
-
-    /// Writes the answers below `exercises`.
-    pub(crate) fn copy_answers(&self, exercises: &Path) -> Result<()> {
-        for (path, contents) in &self.answers {
+    /// Writes one exercise's source files below `exercises`.
+    pub(crate) fn copy_sources(&self, folder: &str, exercises: &Path) -> Result<()> {
+        for (path, contents) in self.sources(folder) {
             if let Ok(contents) = contents {
                 files::write(&exercises.join(path), contents)?;
             }
         }
         Ok(())
     }
-
-    /// Says why an answer was not read, if it is damaged or seems to have been saved under another name.
-    pub(crate) fn unread(&self, folder: &str, file: &str) -> Option<String> {
-        let wanted = format!("{folder}/{file}");
-        // Any step may use the student's own modules.
-        let is_module = |path: &str| folder_of(path) == folder && path.ends_with(".rs") && !path.contains("/step");
-        let is_needed = |path: &str| Path::new(&wanted).starts_with(path) || (file.ends_with(".rs") && is_module(path));
-        let mut failures = self.answers.iter().filter(|(_, contents)| contents.is_err());
-        if let Some((path, Err(reason))) = failures.find(|(path, _)| is_needed(path)) {
-            return Some(format!("{path} was not read, because {reason}. Ask for a new export."));
-        }
-        let slug = folder.trim_start_matches(|c: char| c.is_ascii_digit() || c == '-');
-        let stem = Path::new(file).file_stem()?.to_str()?;
-        let renamed = self
-            .paths
-            .iter()
-            .filter(|path| **path != wanted && !files::is_document(path))
-            .find(|path| {
-                let path = path.to_lowercase();
-                folder_of(&path).contains(slug) && files::name(Path::new(&path)).starts_with(stem)
-            })?;
-        Some(format!(
-            "{renamed} was not read. Rename it to {wanted}, or remove it, and grade again."
-        ))
-    }
 }
 
-fn folder_of(path: &str) -> &str {
+pub(crate) fn folder_of(path: &str) -> &str {
     path.split_once('/').map_or(path, |(folder, _)| folder)
 }
 
-/// What a resubmission replaces as a whole: a worksheet, a drill, or a design's code and claims.
-fn part_of(path: &str) -> &str {
-    match path.split_once('/') {
-        Some((folder, file)) if folder != drills::FOLDER && file != "worksheet.toml" => folder,
-        _ => path,
-    }
-}
-
-fn is_answer(path: &str) -> bool {
+fn is_source(path: &str, folder: &str) -> bool {
     let is_portable = is_safe_path(path) && path.len() <= MAX_PATH_BYTES;
-    is_portable
-        && path.split_once('/').is_some_and(|(folder, file)| {
-            folder == drills::FOLDER || file.starts_with("src/") || ["worksheet.toml", claims::FILE].contains(&file)
-        })
+    is_portable && path.strip_prefix(folder).is_some_and(|file| file.starts_with("/src/"))
 }
 
-fn contents(file: &Entry) -> Result<Vec<u8>> {
-    ensure!(!file.is_link(), "it is a link");
-    file.read(MAX_FILE_BYTES)
+pub(crate) fn contents(file: &Entry) -> Bytes {
+    if file.is_link() {
+        return Err("it is a link".into());
+    }
+    file.read(MAX_FILE_BYTES).map_err(|error| format!("{error:#}"))
 }
 
-fn text(file: &Entry) -> Result<String> {
-    judge::text::decode(contents(file)?).map_err(|why| anyhow!(why))
+pub(crate) fn text(contents: &Bytes) -> Option<String> {
+    judge::text::decode(contents.clone().ok()?).ok()
 }
 
 fn progress(records: Entry) -> Option<Progress> {
@@ -165,12 +149,11 @@ fn progress(records: Entry) -> Option<Progress> {
         .ok()?
         .into_iter()
         .find(|file| file.name == "progress.toml")?;
-    toml::from_str(&text(&file).ok()?).ok()
+    toml::from_str(&text(&contents(&file))?).ok()
 }
 
 fn release(readme: &Entry) -> Option<String> {
-    text(readme)
-        .ok()?
+    text(&contents(readme))?
         .lines()
         .find_map(|line| line.strip_prefix("Release: "))
         .map(String::from)

@@ -1,6 +1,7 @@
 //! A student's results.
 
 use crate::roster::Student;
+use crate::submission::File;
 use judge::{Kind, Report};
 use serde::{Deserialize, Serialize};
 use workbook::steps::StepId;
@@ -17,6 +18,10 @@ pub(crate) enum State {
 }
 
 impl State {
+    pub(crate) fn earns_points(self) -> bool {
+        matches!(self, State::Solved | State::Committed)
+    }
+
     /// The value in the `state` column of `steps.csv`.
     pub(crate) fn key(self) -> &'static str {
         match self {
@@ -105,6 +110,13 @@ pub(crate) struct Item {
     pub(crate) points: u32,
 }
 
+impl Item {
+    /// Its answer's path in `exercises/`.
+    pub(crate) fn path(&self) -> String {
+        format!("{}/{}", self.folder, self.file)
+    }
+}
+
 /// What the student's own progress file says about a step.
 pub(crate) struct SelfReported {
     pub(crate) attempts: u32,
@@ -115,6 +127,8 @@ pub(crate) struct SelfReported {
 pub(crate) struct Row<'a> {
     pub(crate) item: &'a Item,
     pub(crate) result: StepResult,
+    /// The upload that the graded answer came from, and the answer's path.
+    pub(crate) source: Option<(&'a File, String)>,
     /// When the student says that it was solved or committed.
     pub(crate) when: Option<String>,
     pub(crate) reported: Option<SelfReported>,
@@ -147,6 +161,12 @@ pub(crate) fn total(rows: &[Row]) -> Option<u32> {
 }
 
 impl Grade<'_> {
+    /// Whether answers were graded, but none from this file.
+    pub(crate) fn supersedes(&self, file: &File) -> bool {
+        let mut sources = self.rows.iter().filter_map(|row| row.source.as_ref()).peekable();
+        sources.peek().is_some() && !sources.any(|(source, _)| std::ptr::eq(*source, file))
+    }
+
     pub(crate) fn total(&self) -> Option<u32> {
         total(&self.rows)
     }

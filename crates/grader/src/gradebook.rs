@@ -3,7 +3,6 @@
 use crate::assignment::Assignment;
 use crate::grade::{self, Grade, Row, SelfReported, Task};
 use crate::sheet::Participant;
-use crate::submission::Fate;
 use cli_support::csv::{cell, line};
 use cli_support::text::visible;
 
@@ -62,12 +61,12 @@ pub(crate) fn by_upload(grades: &[Grade], ignored: &[String]) -> String {
     const ATTACHMENT: &str = "ignored as an attachment";
     let mut csv = BOM.to_owned() + &line(&["File", "Student", "ID", "Result", "Reason"]);
     for grade @ Grade { student, notes, .. } in grades {
-        for (file, fate) in student.submission.fates() {
-            let (result, reason) = match fate {
-                Fate::Chosen if grade.total().is_some() => ("graded", String::new()),
-                Fate::Chosen | Fate::Undecided => ("not graded", visible(&notes.join("; "), 2_000)),
-                Fate::Superseded => ("superseded", String::new()),
-                Fate::Attachment => (ATTACHMENT, String::new()),
+        for file in &student.submission.files {
+            let (result, reason) = match grade.total() {
+                _ if file.is_attachment() => (ATTACHMENT, String::new()),
+                None => ("not graded", visible(&notes.join("; "), 2_000)),
+                Some(_) if grade.supersedes(file) => ("superseded", String::new()),
+                Some(_) => ("graded", String::new()),
             };
             csv += &line(&[
                 &file.path,

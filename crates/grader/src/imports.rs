@@ -10,6 +10,10 @@ use cli_support::csv::line;
 use cli_support::text::plural;
 use cli_support::zip::{self, Compression};
 
+/// Uploading feedback dates each grade, and Moodle skips the rows of a worksheet that is older.
+pub(crate) const MOODLE_ORDER: &str = "Upload moodle.csv first and feedback.zip second, or Moodle will skip the grades. \
+    Before you regrade, download a fresh grading worksheet.";
+
 /// The grades to import, if any can be, and what the instructor must check.
 pub(crate) fn grades(lms: Lms, assignment: &Assignment, grades: &[Grade]) -> (Option<String>, Vec<String>) {
     let (title, maximum) = (assignment.title(), assignment.points().to_string());
@@ -91,7 +95,11 @@ fn is_moodle_group(owner: &Owner) -> bool {
 pub(crate) fn feedback(lms: Lms, student: &Student, page: Vec<u8>) -> Result<Option<(String, Vec<u8>)>> {
     let name: String = student.name.chars().filter(|c| c.is_alphabetic()).take(40).collect();
     let submission = &student.submission;
-    let upload = submission.chosen().ok().or(submission.files.last());
+    let upload = submission
+        .exports()
+        .first()
+        .map(|(file, _)| *file)
+        .or(submission.files.last());
     Ok(match (lms, student.id(), upload.and_then(|file| file.sequence)) {
         (Lms::Moodle, Some(id), _) => Some((format!("{name}_{id}_assignsubmission_file_feedback.html"), page)),
         // Canvas shows the file under the name of the student's own upload, which is a zip.

@@ -1,6 +1,7 @@
 //! `cargo learn grade`: grades a class's submissions. It is separate from `learn` because it links every design.
 
 mod assignment;
+mod candidate;
 mod compiled;
 mod drill;
 mod entry;
@@ -15,6 +16,7 @@ mod layout;
 mod lms;
 mod output;
 mod pages;
+mod placement;
 mod roster;
 mod sheet;
 mod submission;
@@ -65,7 +67,7 @@ struct Args {
     /// A drill in the assignment, such as 01; repeat the flag for each one. Without --designs, no design is graded
     #[arg(long, value_delimiter = ',')]
     drills: Vec<String>,
-    /// Moodle's grading worksheet or Canvas's exported gradebook. The results include a copy with the grades entered
+    /// Moodle's grading worksheet or Canvas's exported gradebook. The results include the file to upload
     #[arg(long, value_name = "CSV")]
     sheet: Option<PathBuf>,
     /// The assignment's title or number in Canvas's gradebook, if that has several
@@ -140,10 +142,10 @@ fn read_sheet(path: &Path, args: &Args) -> Result<Sheet> {
 }
 
 fn read_class<'a>(args: &Args, assignment: &Assignment, sheet: Option<&'a Sheet>) -> Result<(Layout<'a>, Roster)> {
-    let (mut paths, folders) = (args.submissions.clone(), assignment.folders());
+    let mut paths = args.submissions.clone();
     paths.sort();
     paths.dedup();
-    let roots: Vec<Upload> = paths.iter().map(|path| Upload::scan(path, &folders)).collect();
+    let roots: Vec<Upload> = paths.iter().map(|path| Upload::scan(path, assignment)).collect();
     // One of several paths is probably one student's, who gets a row with the reason.
     if let [only] = &roots[..] {
         let path = paths[0].display();
@@ -180,6 +182,7 @@ fn write_class(
     };
     if let Some(csv) = import {
         output.write(&format!("{}.csv", layout.lms).to_lowercase(), csv)?;
+        remarks.extend((layout.lms == Lms::Moodle).then(|| imports::MOODLE_ORDER.into()));
     }
     remarks.extend(
         roster

@@ -57,6 +57,9 @@ pub(crate) fn feedback(assignment: &Assignment, grade: &Grade) -> String {
             .points()
             .map_or(String::new(), |points| format!(", {points} of {} points", item.points));
         body += &format!("<h2>{}: {}{points}</h2>\n", item.name, result.state.text());
+        if let Some((_, name)) = &row.source {
+            body += &format!("<p>File: {}</p>\n", escape(name));
+        }
         for line in result.feedback.lines().take(MAX_FEEDBACK_LINES) {
             body += &format!("<p>{}</p>\n", escape(line));
         }

@@ -2,7 +2,7 @@
 
 use crate::layout::{self, Layout};
 use crate::lms::{Lms, Owner};
-use crate::submission::Submission;
+use crate::submission::{Ownership, Submission};
 use crate::upload::{Contents, Upload};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -101,7 +101,12 @@ fn named_by_lms(owned: BTreeMap<Owner, Vec<(String, Upload)>>, layout: &Layout) 
     let student = |(owner, uploads): (Owner, _)| {
         let name = owner.name[assignment..].to_owned();
         let label = owner.id.as_ref().map_or(name.clone(), |id| format!("{name} {id}"));
-        let submission = Submission::choose(uploads, layout.lms, layout.is_guess(&owner));
+        let ownership = if layout.is_guess(&owner) {
+            Ownership::Guessed
+        } else {
+            Ownership::Certain
+        };
+        let submission = Submission::new(uploads, layout.lms, ownership);
         Student { name, owner: Some(owner), file_stem: label.clone(), label, submission }
     };
     owned.into_iter().map(student).collect()
@@ -118,7 +123,7 @@ fn named_by_path(uploads: Vec<(String, Upload)>) -> Vec<Student> {
             .filter(|short| uses[short] == 1)
             .unwrap_or(path.clone());
         let name = label[folder..].to_owned();
-        let submission = Submission::choose(vec![(path, upload)], Lms::None, false);
+        let submission = Submission::new(vec![(path, upload)], Lms::None, Ownership::Unknown);
         Student { file_stem: name.clone(), name, owner: None, label, submission }
     };
     uploads.into_iter().map(student).collect()

@@ -1,18 +1,30 @@
-//! Chooses the export to grade among one student's uploads, or says why none can be.
+//! Collects the candidate answers from all of one student's uploads.
 
-use crate::export::Export;
+use crate::candidate::Candidate;
+use crate::export::{Export, MAX_TOTAL_BYTES};
+use crate::grade::Item;
 use crate::lms::Lms;
 use crate::upload::{Contents, Upload};
-use anyhow::{Context, Result, anyhow, bail, ensure};
+use anyhow::{Result, bail, ensure};
+use std::collections::BTreeSet;
 
-const KEEP_ONE: &str = "Remove the one that should not count, and grade again";
+/// How sure it is that the uploads are all one student's.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Ownership {
+    /// An LMS named them.
+    Certain,
+    /// Their names look like Canvas's, but could have been typed.
+    Guessed,
+    /// They only share a folder.
+    Unknown,
+}
 
 pub(crate) struct Submission {
     pub(crate) files: Vec<File>,
-    /// The index of the file to grade.
-    chosen: Result<usize>,
+    ownership: Ownership,
 }
 
+/// An export, a loose answer or an attachment.
 pub(crate) struct File {
     pub(crate) path: String,
     /// The path within the student's own uploads.
@@ -22,17 +34,8 @@ pub(crate) struct File {
     upload: Upload,
 }
 
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum Fate {
-    Chosen,
-    Superseded,
-    Attachment,
-    Undecided,
-}
-
 impl Submission {
-    /// `is_guess` says that the uploads might belong to several students after all.
-    pub(crate) fn choose(uploads: Vec<(String, Upload)>, lms: Lms, is_guess: bool) -> Submission {
+    pub(crate) fn new(uploads: Vec<(String, Upload)>, lms: Lms, ownership: Ownership) -> Submission {
         let mut files = Vec::new();
         for (path, upload) in uploads {
             let (sequence, late) = lms
@@ -40,83 +43,103 @@ impl Submission {
                 .map_or((None, false), |name| (name.sequence, name.late));
             File { path, name: upload.name.clone(), sequence, late, upload }.flatten(&mut files);
         }
-        let chosen = latest(&files).and_then(|index| {
-            files
-                .iter()
-                .try_for_each(|other| files[index].check_supersedes(other, is_guess))?;
-            Ok(index)
-        });
-        Submission { files, chosen }
+        Submission { files, ownership }
     }
 
-    pub(crate) fn chosen(&self) -> Result<&File> {
-        self.chosen
-            .as_ref()
-            .map(|&index| &self.files[index])
-            .map_err(|error| anyhow!("{error:#}"))
+    /// The files that may hold answers.
+    pub(crate) fn work(&self) -> impl Iterator<Item = &File> {
+        self.files.iter().filter(|file| !file.is_attachment())
     }
 
-    pub(crate) fn fates(&self) -> impl Iterator<Item = (&File, Fate)> {
-        self.files.iter().enumerate().map(|(index, file)| match self.chosen {
-            _ if !file.upload.may_hold_answers() => (file, Fate::Attachment),
-            Ok(chosen) if chosen == index => (file, Fate::Chosen),
-            Ok(_) => (file, Fate::Superseded),
-            Err(_) => (file, Fate::Undecided),
-        })
+    /// The exports, latest first.
+    pub(crate) fn exports(&self) -> Vec<(&File, &Export)> {
+        let mut all: Vec<_> = self
+            .files
+            .iter()
+            .filter_map(|file| Some((file, file.export()?)))
+            .collect();
+        all.sort_by_key(|(file, export)| std::cmp::Reverse((file.sequence, export.modified)));
+        all
     }
 
-    pub(crate) fn notes(&self) -> Vec<String> {
-        let chosen = self.chosen().ok();
-        let describe = |(file, fate): (&File, Fate)| match fate {
-            Fate::Attachment => Some(format!("ignored {}: it is not an export", file.name)),
-            Fate::Superseded => Some(format!(
-                "graded {}, not {}, which {}",
-                chosen?.name,
-                file.name,
-                file.compared_with(chosen?)
-            )),
-            Fate::Chosen | Fate::Undecided => None,
+    /// Fails if no step can be graded.
+    pub(crate) fn check(&self) -> Result<()> {
+        let Some(last) = self.work().max_by_key(|file| file.sequence) else {
+            bail!("no upload has an exercises/ folder. Ask for an export")
         };
-        let mut notes: Vec<String> = self.fates().filter_map(describe).collect();
-        if chosen.map_or(self.files.iter().any(|file| file.late), |file| file.late) {
+        for file @ File { name, sequence, .. } in self.work() {
+            if let Contents::Unreadable(reason) = &file.upload.contents
+                && (sequence.is_none() || *sequence == last.sequence)
+            {
+                bail!(
+                    "{name} was not read, because {reason}. Replace it with an export, or remove it, and grade again"
+                );
+            }
+            ensure!(
+                self.ownership != Ownership::Guessed || file.title() == last.title(),
+                "{name} and {} may belong to different students. Add --lms none if they do, or --lms canvas if they don't",
+                last.name
+            );
+        }
+        ensure!(
+            self.ownership != Ownership::Unknown || !self.exports().is_empty(),
+            "{} is not part of an export, so its author is unknown. Move it into their export, and grade again",
+            last.name
+        );
+        let loose: usize = self.files.iter().map(|file| file.upload.loose_bytes()).sum();
+        ensure!(
+            loose <= MAX_TOTAL_BYTES,
+            "the loose answer files exceed the 20 MB limit. Ask for an export"
+        );
+        Ok(())
+    }
+
+    /// Every file that may answer `item`, including untouched ones.
+    pub(crate) fn candidates(&self, item: &Item) -> Vec<Candidate<'_>> {
+        let (path, mut all) = (item.path(), Vec::new());
+        for file in &self.files {
+            let mut open = vec![(file.name.clone(), &file.upload, false)];
+            while let Some((name, upload, is_stray)) = open.pop() {
+                open.extend(
+                    upload
+                        .parts()
+                        .iter()
+                        .map(|part| (format!("{name}/{}", part.name), part, true)),
+                );
+                let (name, export, contents, is_placed) = match &upload.contents {
+                    Contents::Export(export) if let Some(contents) = export.answer(&path) => {
+                        (format!("{name}/exercises/{path}"), Some(&**export), contents, true)
+                    }
+                    Contents::LooseAnswer(answer) if answer.paths.contains(&path) => {
+                        let is_theirs = is_stray || self.ownership != Ownership::Unknown;
+                        (name, None, answer.contents.clone(), answer.is_placed && is_theirs)
+                    }
+                    Contents::Unreadable(reason) => (name, None, Err(reason.clone()), false),
+                    _ => continue,
+                };
+                all.push(Candidate { name, upload: file, export, contents, is_placed, is_stray });
+            }
+        }
+        all
+    }
+
+    /// `is_graded` selects the files whose answers count.
+    pub(crate) fn notes(&self, is_graded: impl Fn(&File) -> bool) -> Vec<String> {
+        let ignored = self.files.iter().filter(|file| file.is_attachment());
+        let mut notes: Vec<_> = ignored
+            .map(|file| format!("ignored {}: it is not an export or an assigned answer", file.name))
+            .collect();
+        let graded = || self.files.iter().filter(|file| is_graded(file));
+        if graded().any(|file| file.late) {
             notes.push("submitted late".into());
         }
         let ours = env!("CARGO_PKG_VERSION");
-        if let Some(release) = chosen.and_then(|file| file.export().ok()?.release.as_ref())
-            && release != ours
-        {
+        let releases: BTreeSet<&str> = graded().filter_map(|file| file.export()?.release.as_deref()).collect();
+        for release in releases.into_iter().filter(|release| *release != ours) {
             notes.push(format!("exported from release {release:.20}, but graded with {ours}"));
         }
         notes
     }
-}
-
-/// The last upload or, where the LMS does not say which that is, the export with the newest files.
-fn latest(files: &[File]) -> Result<usize> {
-    let candidates = || {
-        files
-            .iter()
-            .enumerate()
-            .filter(|(_, file)| file.upload.may_hold_answers())
-    };
-    let last = candidates().filter_map(|(_, file)| file.sequence).max();
-    let may_be_last = candidates().filter(|(_, file)| file.sequence.is_none() || file.sequence == last);
-    let mut exports = may_be_last
-        .map(|(index, file)| Ok((index, file.export()?)))
-        .collect::<Result<Vec<_>>>()?;
-    exports.sort_by_key(|(_, export)| export.modified);
-    let (index, newest) = exports
-        .pop()
-        .context("no upload has an exercises/ folder. Ask for an export")?;
-    for (other, export) in exports {
-        ensure!(
-            export.modified != newest.modified || export.has_same_answers(newest),
-            "{} and {} differ, and have the same date. {KEEP_ONE}",
-            files[other].name,
-            files[index].name
-        );
-    }
-    Ok(index)
 }
 
 impl File {
@@ -136,50 +159,23 @@ impl File {
         }
     }
 
-    pub(crate) fn export(&self) -> Result<&Export> {
-        let reason = match &self.upload.contents {
-            Contents::Export(export) => return Ok(export),
-            Contents::Unreadable(reason) => reason,
-            _ => "it is not part of an export",
-        };
-        bail!(
-            "{} was not read, because {reason}. Replace it with an export, or remove it, and grade again",
-            self.name
-        )
+    pub(crate) fn is_attachment(&self) -> bool {
+        !self.upload.may_hold_answers()
     }
 
-    /// Fails if grading only this file could discard someone's work.
-    fn check_supersedes(&self, other: &File, is_guess: bool) -> Result<()> {
-        ensure!(
-            !is_guess || !other.upload.may_hold_answers() || self.title() == other.title(),
-            "{} and {} may belong to different students. Add --lms none if they do, or --lms canvas if they don't",
-            other.name,
-            self.name
-        );
-        if let Ok(earlier) = other.export()
-            && let Some(answer) = earlier.work_missing_from(self.export()?)
-        {
-            bail!(
-                "{answer} is answered in {}, but not in the later {}. {KEEP_ONE}",
-                other.name,
-                self.name
-            );
+    fn export(&self) -> Option<&Export> {
+        match &self.upload.contents {
+            Contents::Export(export) => Some(export),
+            _ => None,
         }
-        Ok(())
     }
 
-    /// The name without the numbers and marks that a browser or Canvas adds to a resubmission.
+    /// The upload's name without the numbers and marks that a browser or Canvas adds to a resubmission.
     fn title(&self) -> String {
         let name = self.name.to_lowercase().replace("_late_", "_").replace(".txt", "");
-        name.chars().filter(|c| c.is_alphabetic()).collect()
-    }
-
-    fn compared_with(&self, chosen: &File) -> &'static str {
-        match (self.export(), chosen.export()) {
-            (Ok(ours), Ok(theirs)) if ours.has_same_answers(theirs) => "has the same answers",
-            (Ok(ours), Ok(theirs)) if ours.modified < theirs.modified => "is older",
-            (Ok(ours), Ok(theirs)) if ours.modified > theirs.modified => "has newer files but was uploaded earlier",
-            _ => "was uploaded earlier",
-        }
+        name.chars()
+            .take_while(|c| *c != '/')
+            .filter(|c| c.is_alphabetic())
+            .collect()
     }
 }

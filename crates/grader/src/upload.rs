@@ -1,16 +1,19 @@
-//! Finds the exports among the submitted files, by their contents.
+//! Finds the exports and loose answers among the submitted files, by their contents.
 
+use crate::assignment::Assignment;
 use crate::entry::{Budget, Entry};
-use crate::export::Export;
+use crate::export::{self, Export};
 use crate::files;
 use crate::lms::Lms;
+use crate::placement::LooseAnswer;
 use anyhow::{Result, ensure};
-use std::collections::BTreeSet;
 use std::path::Path;
 
 /// How many folders and zips may enclose an export.
 const MAX_DEPTH: usize = 10;
 const OTHER_ARCHIVES: [&str; 8] = ["7z", "rar", "tar", "gz", "tgz", "xz", "bz2", "zst"];
+/// The parts of a clone or workbook whose templates and test data look like answers.
+const OUR_FOLDERS: [&str; 7] = ["book", "crates", "data", "docs", "node_modules", "tests", "theme"];
 
 pub(crate) struct Upload {
     pub(crate) name: String,
@@ -21,23 +24,37 @@ pub(crate) enum Contents {
     Export(Box<Export>),
     /// Something that could be an export, and why it cannot be read.
     Unreadable(String),
-    /// A worksheet or a step's source file that is not part of an export.
-    LooseAnswer,
+    LooseAnswer(LooseAnswer),
     Attachment,
     /// A folder or zip that is not itself an export.
     Folder(Vec<Upload>),
 }
 
 impl Upload {
-    /// Reads a path from the command line, keeping the answers in the `assigned` folders of `exercises/`.
-    pub(crate) fn scan(path: &Path, assigned: &BTreeSet<&str>) -> Upload {
-        Scan { assigned, depth: 0 }.upload(Entry::on_disk(path), None)
+    /// Reads a path from the command line, keeping the answers to the assignment.
+    pub(crate) fn scan(path: &Path, assignment: &Assignment) -> Upload {
+        Scan { assignment, depth: 0, home: None, is_in_export: false }.upload(Entry::on_disk(path), None)
     }
 
     pub(crate) fn children(&self) -> &[Upload] {
         match &self.contents {
             Contents::Folder(children) => children,
             _ => &[],
+        }
+    }
+
+    /// A folder's entries, or an export's stray files.
+    pub(crate) fn parts(&self) -> &[Upload] {
+        match &self.contents {
+            Contents::Export(export) => &export.strays,
+            _ => self.children(),
+        }
+    }
+
+    pub(crate) fn loose_bytes(&self) -> usize {
+        match &self.contents {
+            Contents::LooseAnswer(answer) => answer.contents.as_ref().map_or(0, Vec::len),
+            _ => self.parts().iter().map(Upload::loose_bytes).sum(),
         }
     }
 
@@ -65,8 +82,11 @@ impl Upload {
 
 #[derive(Clone, Copy)]
 struct Scan<'a> {
-    assigned: &'a BTreeSet<&'a str>,
+    assignment: &'a Assignment,
     depth: usize,
+    /// The nearest enclosing folder that is named after an exercise.
+    home: Option<&'a str>,
+    is_in_export: bool,
 }
 
 impl Scan<'_> {
@@ -87,7 +107,10 @@ impl Scan<'_> {
 
     fn open(self, entry: Entry, budget: Option<&mut Budget>) -> Result<Contents> {
         // Only the instructor's own links are followed.
-        ensure!(self.depth <= 1 || !entry.is_link(), "it is a link");
+        ensure!(
+            (self.depth <= 1 && !self.is_in_export) || !entry.is_link(),
+            "it is a link"
+        );
         if entry.is_folder() {
             return self.folder(entry, budget);
         }
@@ -101,46 +124,68 @@ impl Scan<'_> {
             !files::has_extension(&entry.name, &OTHER_ARCHIVES),
             "it is an archive, but not a zip"
         );
-        let name = &entry.name;
-        let is_answer = name.contains("worksheet.toml") || (name.contains("step") && name.contains(".rs"));
-        Ok(if is_answer {
-            Contents::LooseAnswer
-        } else {
-            Contents::Attachment
-        })
+        let answer = LooseAnswer::recognise(&entry, self.home, &self.assignment.items);
+        Ok(answer.map_or(Contents::Attachment, Contents::LooseAnswer))
     }
 
-    fn folder(self, folder: Entry, mut budget: Option<&mut Budget>) -> Result<Contents> {
+    fn folder(self, folder: Entry, budget: Option<&mut Budget>) -> Result<Contents> {
         ensure!(
             self.depth <= MAX_DEPTH,
             "it is inside more than {MAX_DEPTH} folders or zips"
         );
-        let inner = Scan { depth: self.depth + 1, ..self };
-        let mut scan = |entries: Vec<Entry>| -> Vec<Upload> {
-            let visible = entries.into_iter().filter(|entry| !is_metadata(&entry.name));
-            visible
-                .map(|entry| inner.upload(entry, budget.as_deref_mut()))
-                .collect()
+        let name = folder.name.clone();
+        let home = self.assignment.is_exercise(&name).then_some(&*name).or(self.home);
+        let inner = Scan { depth: self.depth + 1, home, ..self };
+        let mut entries = folder.list()?;
+        let has = |name: &str| {
+            entries
+                .iter()
+                .any(|entry| entry.name == name && entry.is_folder() && !entry.is_link())
         };
-        let entries = folder.list()?;
-        if !entries
-            .iter()
-            .any(|entry| entry.name == "exercises" && entry.is_folder() && !entry.is_link())
-        {
-            return Ok(Contents::Folder(scan(entries)));
+        if has("exercises") {
+            return inner.export(entries, budget);
         }
+        // A student may call their own folder "solutions", so only those laid out like ours are skipped.
+        if has("misconceptions") && has("src") {
+            entries.clear();
+        } else if name == "solutions" && self.is_in_export {
+            entries.retain(|entry| !self.assignment.is_exercise(&entry.name));
+        }
+        Ok(Contents::Folder(inner.all(entries, budget)))
+    }
+
+    fn all(self, entries: Vec<Entry>, mut budget: Option<&mut Budget>) -> Vec<Upload> {
+        let visible = entries.into_iter().filter(|entry| !is_metadata(&entry.name));
+        visible.map(|entry| self.upload(entry, budget.as_deref_mut())).collect()
+    }
+
+    /// Reads the entries of a folder that has `exercises/`.
+    fn export(self, entries: Vec<Entry>, mut budget: Option<&mut Budget>) -> Result<Contents> {
+        let inner = Scan { is_in_export: true, ..self };
         let is_workbook = entries.iter().any(|entry| entry.name == "Cargo.toml");
-        let (parts, others) = entries
+        let (parts, mut others): (_, Vec<_>) = entries
             .into_iter()
             .partition(|entry| Export::PARTS.contains(&entry.name.as_str()));
-        let export = Export::read(parts, self.assigned)?;
+        let (mut export, misplaced) = Export::read(parts, &self.assignment.items)?;
+        for (path, entry) in misplaced {
+            let home = Some(export::folder_of(&path)).filter(|folder| self.assignment.is_exercise(folder));
+            let upload = Scan { home, ..inner }.upload(entry, budget.as_deref_mut());
+            export
+                .strays
+                .push(Upload { name: format!("exercises/{path}"), ..upload });
+        }
+        others.retain(|entry| !(is_workbook && OUR_FOLDERS.contains(&entry.name.as_str())));
+        let mut others = inner.all(others, budget);
         // An export that was unpacked among the class's files must not hide them.
-        let mut others = if is_workbook { Vec::new() } else { scan(others) };
         let is_copy =
             |other: &Upload| matches!(&other.contents, Contents::Export(zip) if zip.has_same_answers(&export));
         let is_alone = others.iter().map(Upload::exports).sum::<usize>() == usize::from(others.iter().any(is_copy));
+        if is_workbook || is_alone {
+            export.strays.append(&mut others);
+        }
+        export.strays.retain(Upload::may_hold_answers);
         let contents = Contents::Export(export.into());
-        if is_alone {
+        if others.is_empty() {
             return Ok(contents);
         }
         others.push(Upload { name: "exercises".into(), contents });
@@ -151,5 +196,5 @@ impl Scan<'_> {
 fn is_metadata(name: &str) -> bool {
     // Someone with one name may have a full stop as the other.
     let is_upload = name.contains(".zip") || Lms::Moodle.parse(name).is_some();
-    name == "__MACOSX" || name.starts_with("._") || (name.starts_with('.') && !is_upload)
+    ["__MACOSX", "kept", "target"].contains(&name) || name.starts_with("._") || (name.starts_with('.') && !is_upload)
 }

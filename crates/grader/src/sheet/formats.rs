@@ -5,6 +5,42 @@ use super::{Participant, Sheet};
 use crate::lms::{Lms, is_number};
 use anyhow::{Context, Result, bail, ensure};
 use cli_support::text::visible;
+use std::collections::BTreeMap;
+
+/// The columns by which Canvas finds a student, in the order that it requires.
+const CANVAS_IDENTITY: [&str; 9] = [
+    "Student",
+    "LastName",
+    "FirstName",
+    "ID",
+    "SIS User ID",
+    "SIS Login ID",
+    "Integration ID",
+    "Root Account",
+    "Section",
+];
+
+/// The file to upload, with these grades by row.
+pub(super) fn write(Sheet { lms, table, column, .. }: &Sheet, numbers: &BTreeMap<usize, String>) -> String {
+    if *lms != Lms::Canvas {
+        return table.with(*column, numbers);
+    }
+    // Canvas applies every cell, even a blank one, which would undo any grading since the export.
+    let identity: Vec<usize> = CANVAS_IDENTITY
+        .iter()
+        .filter_map(|heading| table.column(heading))
+        .collect();
+    let headers: Vec<usize> = [0].into_iter().chain(points_row(table)).collect();
+    table.excerpt(&headers, &identity, *column, numbers)
+}
+
+fn points_row(table: &Table) -> Option<usize> {
+    table.records().find(|&row| {
+        ["Student", "LastName"]
+            .iter()
+            .any(|name| table.field(row, name) == "Points Possible")
+    })
+}
 
 pub(super) fn read(table: Table, column: Option<&str>) -> Result<Sheet> {
     let has = |heading| table.column(heading).is_some();
@@ -29,7 +65,8 @@ fn moodle(table: Table) -> Result<Sheet> {
     let participant = |row| {
         let identifier = table.field(row, "Identifier");
         let (anonymous, id) = identifier.rsplit_once(' ')?;
-        let name = Some(table.field(row, "Full name")).filter(|name| !name.is_empty() && *name != identifier);
+        // With blind marking, some staff see "Participant 7 (Ann Lee)", but the uploads stay anonymous.
+        let name = Some(table.field(row, "Full name")).filter(|name| !name.is_empty() && !name.starts_with(identifier));
         Some(Participant {
             row,
             id: id.into(),
@@ -45,8 +82,7 @@ fn moodle(table: Table) -> Result<Sheet> {
 }
 
 fn canvas(table: Table, wanted: Option<&str>) -> Result<Sheet> {
-    let points = table.records().find(|&row| table.cell(row, 0) == "Points Possible");
-    let points = points.context("it has no \"Points Possible\" row; export the gradebook again")?;
+    let points = points_row(&table).context("it has no \"Points Possible\" row; export the gradebook again")?;
     let column = assignment_column(&table, wanted)?;
     let participant = |row| Participant {
         row,

@@ -139,7 +139,7 @@ impl Sheet {
                 plural(absent.len(), "student")
             ));
         }
-        Filled { csv: self.table.with(self.column, &numbers), absent, is_complete, remarks }
+        Filled { csv: formats::write(self, &numbers), absent, is_complete, remarks }
     }
 
     fn scaled(&self, points: u32, out_of: u32) -> String {

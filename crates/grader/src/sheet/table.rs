@@ -1,6 +1,6 @@
 //! A CSV file whose cells can be replaced without changing any other byte.
 
-use anyhow::{Result, anyhow, ensure};
+use anyhow::{Context, Result, anyhow, ensure};
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -24,15 +24,21 @@ impl Table {
         let text = text.map_err(|why| anyhow!(why))?;
         // The first heading is one word.
         let delimiter = text.chars().find(|c| [',', ';', '\t'].contains(c)).unwrap_or(',');
-        let rows = split(&text, delimiter);
-        ensure!(!rows.is_empty(), "it is empty");
+        let mut rows = split(&text, delimiter);
+        // Canvas and spreadsheets add empty cells and rows.
+        let width = |row: &Vec<Cell>| {
+            row.iter()
+                .rposition(|cell| !cell.value.trim().is_empty())
+                .map(|last| last + 1)
+        };
+        let expected = rows.iter().find_map(width).context("it is empty")?;
         for (row, number) in rows.iter().zip(1..) {
-            let (found, expected) = (row.len(), rows[0].len());
             ensure!(
-                found == expected,
-                "row {number} does not have {expected} cells, as the header does; download it again"
+                width(row).is_none_or(|width| (width..=row.len()).contains(&expected)),
+                "row {number} does not have as many cells as the header, which must be the first row; download it again"
             );
         }
+        rows.retain(|row| width(row).is_some());
         Ok(Table { text, delimiter, rows })
     }
 
@@ -61,10 +67,37 @@ impl Table {
     pub(super) fn with(&self, column: usize, numbers: &BTreeMap<usize, String>) -> String {
         let mut text = self.text.clone();
         for (&row, number) in numbers.iter().rev() {
-            let quote = if number.contains(self.delimiter) { "\"" } else { "" };
-            text.replace_range(self.rows[row][column].span.clone(), &format!("{quote}{number}{quote}"));
+            text.replace_range(self.rows[row][column].span.clone(), &self.quoted(number));
         }
         text
+    }
+
+    /// Only the `headers` and the rows that have a number, with only the `kept` columns before the numbers' column.
+    pub(super) fn excerpt(
+        &self,
+        headers: &[usize],
+        kept: &[usize],
+        column: usize,
+        numbers: &BTreeMap<usize, String>,
+    ) -> String {
+        let raw = |row: usize, column: usize| &self.text[self.rows[row][column].span.clone()];
+        let mut text = String::new();
+        for &row in headers.iter().chain(numbers.keys()) {
+            for &column in kept {
+                text += raw(row, column);
+                text.push(self.delimiter);
+            }
+            text += &numbers
+                .get(&row)
+                .map_or(raw(row, column).into(), |number| self.quoted(number));
+            text += if self.text.contains("\r\n") { "\r\n" } else { "\n" };
+        }
+        text
+    }
+
+    fn quoted(&self, number: &str) -> String {
+        let quote = if number.contains(self.delimiter) { "\"" } else { "" };
+        format!("{quote}{number}{quote}")
     }
 }
 

@@ -35,7 +35,7 @@ fn doubtful_names_wait_for_the_lms_flag() {
     class.grade(&["all.zip", "--lms=none"], 0);
     assert_eq!(class.totals(), ["hw_1_77_ann,,15", "hw_1_78_bo,,3", "lab_2_79_cy,,3"]);
     class.grade(&["all.zip", "--lms=Canvas"], 0);
-    assert_eq!(class.totals(), ["hw,1,3", "lab,2,3"]);
+    assert_eq!(class.totals(), ["hw,1,18", "lab,2,3"]);
 }
 
 #[test]
@@ -66,10 +66,20 @@ fn blackboard_and_brightspace_attempts_are_ordered_by_date() {
         "12-500 - Ann Lee - 5 octobre 2026 1305/a.zip",
     ];
     for (lms, names, totals) in [
-        ("Blackboard", blackboard, ["2001,,15", "2002,,3"]),
-        ("Brightspace", brightspace, ["Ann Lee,11-500,15", "Ann Lee,12-500,3"]),
+        ("Blackboard", blackboard, ["2001,,18", "2002,,3"]),
+        ("Brightspace", brightspace, ["Ann Lee,11-500,18", "Ann Lee,12-500,3"]),
     ] {
-        let class = class_of(&names);
+        let exports = [
+            zip(&[solved(CALCULATE)]),
+            zip(&[claim(), wrong("a_reserve_is_added")]),
+            zip(&[claim()]),
+        ];
+        let files: Vec<File> = names
+            .iter()
+            .zip(exports)
+            .map(|(name, export)| file(name, export))
+            .collect();
+        let class = Class::new(&[file("all.zip", zip(&files))]);
         assert_has(&class.grade(&["all.zip"], 0), &[&format!("no import file for {lms}")]);
         assert_eq!(class.totals(), totals);
         assert!(!class.path("grades/canvas.csv").exists() && !class.path("grades/feedback.zip").exists());
@@ -92,7 +102,10 @@ fn feedback_is_named_for_each_bulk_upload() {
     let class = class_of(&["Ann Lee_11_assignsubmission_file/a.zip"]);
     assert_has(
         &class.grade(&["all.zip"], 0),
-        &["only if students submitted individually"],
+        &[
+            "only if students submitted individually",
+            "moodle.csv first and feedback.zip second",
+        ],
     );
     let page = class.read("grades/feedback/Ann-Lee-11.html");
     assert_eq!(

@@ -6,6 +6,7 @@ mod drills;
 mod fixture;
 mod layouts;
 mod random_classes;
+mod scattered;
 #[cfg(unix)]
 mod scripts;
 mod sheets;

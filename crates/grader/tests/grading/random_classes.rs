@@ -98,9 +98,12 @@ impl Student {
     fn expected(&self, layout: Layout, attempt: usize) -> String {
         let points = match layout {
             Layout::Plain => self.attempts[attempt],
-            // Moodle does not say whether the damaged upload came last.
-            Layout::Moodle if self.attempts.contains(&None) => None,
-            _ => *self.attempts.last().unwrap(),
+            // A damaged upload may hold the steps that the others lack.
+            _ if self.attempts.contains(&None) => None,
+            _ => {
+                let is_earned = |step: &u32| self.attempts.contains(&Some(*step)) || self.attempts.contains(&Some(18));
+                Some([3, 15].into_iter().filter(is_earned).sum())
+            }
         };
         points.map_or("not graded".into(), |points| points.to_string())
     }

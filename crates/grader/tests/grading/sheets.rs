@@ -64,7 +64,7 @@ fn groups_with_the_same_name_are_not_entered() {
 }
 
 #[test]
-fn only_the_chosen_column_changes_in_canvass_gradebook() {
+fn canvas_gets_only_the_chosen_assignment_and_the_graded_students() {
     let class = class(
         data("canvas/sheet.csv"),
         &["oneilann_11_901_a.zip", "ngbo_12_902_a.zip"],
@@ -81,6 +81,28 @@ fn only_the_chosen_column_changes_in_canvass_gradebook() {
         &class.grade(&["in", "--sheet=grades/canvas.csv"], 2),
         &["move it elsewhere"],
     );
+}
+
+#[test]
+fn empty_cells_and_rows_are_ignored() {
+    for (old, new) in [
+        ("Posting,,", "Posting,,,,,,"),
+        ("\n", "\n   \n"),
+        ("\n", ",,\n,,\n"),
+        ("Score\n", "Score,\n"),
+    ] {
+        let class = class(data("canvas/sheet.csv").replace(old, new), &["oneilann_11_901_a.zip"]);
+        class.grade(&["in", "--sheet=sheet.csv", "--column=501"], 0);
+        assert_eq!(class.read("grades/canvas.csv"), data("canvas/filled.csv"));
+    }
+}
+
+#[test]
+fn blind_marking_matches_even_if_the_sheet_reveals_the_name() {
+    let sheet = "Identifier,Full name,Maximum grade,Grade\nParticipant 7,Participant 7 (Ann Lee),88,";
+    let class = class(sheet, &["Participant_7_assignsubmission_file/a.zip"]);
+    class.grade(&WITH_SHEET, 0);
+    assert_eq!(class.read("grades/moodle.csv"), format!("{sheet}15.00"));
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn check_class_of_five(complete: &[File], broken: &[File], [full, partial]: [u32
             &class.read("grades/gradebook.csv"),
             &[
                 "\u{feff}Student",
-                "answers (1).zip, not ",
+                "answers (1).zip/exercises/01-photo-store/src/step2_calculate.rs, not ",
                 "DECISIONS.md: it is not an export",
             ],
         );

@@ -4,7 +4,7 @@ use crate::fixture::*;
 
 #[test]
 fn every_upload_is_accounted_for() {
-    let (export, older) = (zip_on_day(&[solved(CALCULATE)], 1), zip(&[claim()]));
+    let (export, older) = (zip_on_day(&[solved(CALCULATE)], 1), zip(&[wrong("a_reserve_is_added")]));
     let with = |name, text: &str| zip(&[claim(), answer(name, text)]);
     let files = [
         file("ann_1_101_my-answers.zip.txt", &*older),
@@ -33,7 +33,7 @@ fn every_upload_is_accounted_for() {
     let class = Class::new(&[file("all.zip", all)]);
     assert_has(
         &class.grade(&["all.zip"], 1),
-        &["Layout: Canvas", "2 graded, 6 not graded"],
+        &["Layout: Canvas", "3 graded, 5 not graded"],
     );
     for name in ["gradebook.csv", "uploads.csv", "canvas.csv"] {
         class.assert_wrote(name, &format!("mixed/{name}"));
@@ -78,22 +78,29 @@ fn a_corrupted_entry_affects_only_its_student() {
 }
 
 #[test]
-fn an_export_is_superseded_only_if_that_is_clear() {
-    let other_design = zip_on_day(&[file("exercises/02-fan-out-search/worksheet.toml", "")], 1);
-    let blank = include_str!("../../../../exercises/01-photo-store/.starter/worksheet.toml");
-    let blank_export = zip_on_day(&[claim(), answer("worksheet.toml", blank)], 1);
-    let without_code = zip_on_day(&[solved("worksheet.toml")], 1);
-    for (second, reason) in [
-        (file("b.zip", blank_export), "worksheet.toml is answered in"),
-        (file("b.zip", without_code), "claims.toml is answered in"),
-        (file("b.zip", zip(&[solved(CALCULATE)])), "have the same date"),
-        (file("b.zip", other_design), "but not in the later"),
-        (file("step2_calculate.rs", solution(CALCULATE)), "not part of an export"),
+fn an_answer_is_superseded_only_if_the_order_is_clear() {
+    for second in [
+        file("b.zip", zip(&[solved(CALCULATE)])),
+        file("step2_calculate.rs", solution(CALCULATE)),
     ] {
-        let files = [file("a.zip", zip(&[claim(), solved("worksheet.toml")])), second];
+        let files = [file("a.zip", zip(&[wrong("a_reserve_is_added")])), second];
         let class = Class::new(&inside("in/Ann_1_assignsubmission_file", &files));
-        assert_has(&class.grade(&["in"], 2), &["Ann: not graded", reason]);
+        assert_has(
+            &class.grade(&["in"], 1),
+            &["Ann: not graded", &files[1].0, "unclear which is later"],
+        );
     }
+}
+
+#[test]
+fn without_an_lms_a_loose_answer_is_credited_to_nobody() {
+    let files = [
+        file("ann.zip", zip(&[claim()])),
+        file("step2_calculate.rs", solution(CALCULATE)),
+    ];
+    let class = Class::new(&[inside("in", &files), vec![file("all.zip", zip(&files))]].concat());
+    assert_has(&class.grade(&["in"], 1), &["its author is unknown"]);
+    assert_has(&class.grade(&["all.zip"], 1), &["step2_calculate.rs may be the answer"]);
 }
 
 #[test]
