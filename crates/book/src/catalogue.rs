@@ -3,6 +3,7 @@
 use crate::cards::{self, Cards};
 use crate::days::Days;
 use crate::finding::{Finding, Findings};
+use crate::interactive::Interactive;
 use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::predictions::{self, Predictions};
@@ -66,6 +67,8 @@ pub struct Catalogue {
     pub cards: Cards,
     /// Figures of the building blocks.
     pub block_pictures: Pictures,
+    /// Their curves, timelines and gallery.
+    pub(crate) interactive: Interactive,
     /// Models of the calculators.
     pub models: &'static [&'static Model],
     /// Cited sources.
@@ -127,6 +130,7 @@ impl Catalogue {
         let numbers = numbers::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let reality = reality::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let cards = cards::load(root).map_err(|e| all.extend(e.iter().cloned()));
+        let interactive = Interactive::load(root, &mut all);
         let block_pictures = Pictures::load_for_blocks(root).map_err(|e| all.extend(e.iter().cloned()));
         let drills = drill_kit::numbers(root)
             .and_then(|numbers| numbers.iter().map(|number| Drill::load(root, number)).collect())
@@ -137,6 +141,7 @@ impl Catalogue {
             designs,
             cards: cards.unwrap_or_default(),
             block_pictures: block_pictures.unwrap_or_default(),
+            interactive,
             models,
             sources: sources.unwrap_or_default(),
             days: days.unwrap_or_default(),

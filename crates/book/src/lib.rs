@@ -23,6 +23,7 @@ pub mod fingerprint;
 mod fixture;
 pub mod handouts;
 pub mod html;
+mod interactive;
 pub mod labs;
 pub mod log;
 pub mod markdown;

@@ -47,6 +47,14 @@ pub enum Screen {
 }
 
 impl Screen {
+    /// The width of a plot or timeline, in CSS pixels.
+    pub(crate) fn panel_width(self) -> f64 {
+        match self {
+            Self::Wide => 620.0,
+            Self::Narrow => 320.0,
+        }
+    }
+
     /// The axis along which the layout reads.
     pub(crate) fn flow(self) -> usize {
         if self == Screen::Wide { X } else { Y }

@@ -1,4 +1,4 @@
-//! Draws the book's architecture diagrams as accessible SVG.
+//! Draws the book's architecture diagrams, [plots](plot) and [timelines](timeline) as accessible SVG.
 //!
 //! A [`Diagram`] lists components, boundaries and arrows, and places the components on a wide and a narrow grid. Sizes,
 //! arrow routes and label positions are computed, and a layout that has no room for something is an error. The same
@@ -21,6 +21,7 @@
 //! assert!(diagram.draw(&about, Screen::Wide).unwrap().0.contains(">query</text>"));
 //! ```
 
+mod annotations;
 mod definition;
 mod draw;
 mod geometry;
@@ -29,11 +30,13 @@ mod labels;
 mod legend;
 mod miniature;
 mod placement;
+pub mod plot;
 mod route;
 mod scene;
 mod shape;
 mod stage;
 mod table;
+pub mod timeline;
 
 pub use definition::{Diagram, RequestPath, Screen};
 pub use stage::Stage;

@@ -11,6 +11,7 @@ mod drills;
 mod frame;
 mod holds;
 mod inline;
+mod interactive;
 mod ledger;
 mod matrix;
 mod numbers;
@@ -296,6 +297,8 @@ impl Page {
             ("cards", _) => Err("{{cards}} takes no arguments; it shows every design".into()),
             ("drills", "") => drills::list(cx, self),
             ("drills", _) => Err("{{drills}} takes no arguments; it lists every drill".into()),
+            ("gallery", "") => interactive::gallery::render(cx, self),
+            ("gallery", _) => Err("{{gallery}} takes no arguments; it shows every primer".into()),
             ("map", "") => Ok(blocks::map(cx, self)),
             ("map", _) => Err("{{map}} takes no arguments; it shows every design".into()),
             ("progress", "") => Ok(blocks::progress(cx)),
@@ -332,6 +335,9 @@ impl Page {
             ("lab", _) => widgets::lab(cx, self, args),
             ("worksheet", _) => worksheet::worksheet(cx, self, args),
             ("definitions", _) => worksheet::definitions(cx, self, args),
+            ("curve", _) => interactive::curve::render(cx, self, args),
+            ("timeline", _) => interactive::timeline::render(cx, args),
+            ("toy", _) => interactive::toy(cx, args),
             ("calculator", _) => widgets::calculator(cx, self, args),
             _ => Err(format!("directive “{name}” is not implemented")),
         }

@@ -3,6 +3,7 @@
 
 use super::{Cx, Page, inline};
 use crate::html::escape;
+use crate::interactive::{Inputs, input_values};
 use design_schema::page::{Form, Knob, KnobPlacement};
 use figures::number;
 use models::{Input, Model};
@@ -122,16 +123,46 @@ pub(super) fn unit(unit: &str) -> String {
 /// The number of inputs that a calculator shows initially. A single extra input is not collapsed.
 const VISIBLE_INPUTS: usize = 3;
 
-/// `{{calculator tails.any_slow}}`.
+/// `{{calculator tails.any_slow}}`, optionally with starting values (`parts=5`) and the word `folded`.
 pub(super) fn calculator(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
-    let model = cx.catalogue.model(args)?;
+    let mut words = args.split_whitespace();
+    let model = cx.catalogue.model(words.next().unwrap_or_default())?;
+    let (mut given, mut is_folded) = (Inputs::new(), false);
+    for word in words {
+        if word == "folded" {
+            is_folded = true;
+            continue;
+        }
+        let setting = word
+            .split_once('=')
+            .and_then(|(name, value)| Some((name, value.parse().ok()?)));
+        let (name, value) = setting.ok_or_else(|| format!("cannot read “{word}”; write INPUT=NUMBER or folded"))?;
+        given.insert(name.into(), value);
+    }
+    let html = calculator_with(cx, page, model, &given)?;
+    if !is_folded {
+        return Ok(html);
+    }
+    let title = escape(model.title);
+    Ok(format!(
+        "<details class=\"calculator-fold\"><summary>Calculator: {title}</summary>{html}</details>"
+    ))
+}
+
+/// Renders a calculator that starts with the given inputs.
+pub(super) fn calculator_with(cx: &Cx<'_>, page: &mut Page, model: &Model, given: &Inputs) -> Result<String, String> {
+    let name = model.id;
+    let fields = model.inputs.iter().zip(input_values(model, given)?);
+    let fields: Vec<Input> = fields
+        .map(|(input, default)| Input { default, ..input.clone() })
+        .collect();
     let id = format!("calc-{}", model.id.replace('.', "-"));
     let formula = cx
         .math
         .tex(model.tex, true)
-        .map_err(|e| format!("calculator {args}: {e}"))?;
+        .map_err(|e| format!("calculator {name}: {e}"))?;
     // The most influential inputs come first, and the rest are collapsed.
-    let (first, more) = model.inputs.split_at(if model.inputs.len() > VISIBLE_INPUTS + 1 {
+    let (first, more) = fields.split_at(if model.inputs.len() > VISIBLE_INPUTS + 1 {
         VISIBLE_INPUTS
     } else {
         model.inputs.len()
@@ -163,7 +194,7 @@ pub(super) fn calculator(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Str
         .collect();
     let source = source(cx, page, model)?;
     Ok(format!(
-        "<div class=\"calculator-frame\"><block-calculator name=\"{args}\"><section class=\"calculator\" aria-labelledby=\"{id}-title\">\
+        "<div class=\"calculator-frame\"><block-calculator name=\"{name}\"><section class=\"calculator\" aria-labelledby=\"{id}-title\">\
          <h3 id=\"{id}-title\">{}</h3><form class=\"calculator-form\"><dl class=\"outputs\">{outputs}</dl>{inputs}</form>\
          <p class=\"formula\">{formula}</p>{source}</section></block-calculator></div>",
         escape(model.title)

@@ -1,0 +1,1 @@
+import '../interactive/main.js';
