@@ -17,6 +17,7 @@ const SUCCESS: &str = "00000";
 pub(super) const SERIALIZATION_FAILURE: &str = "40001";
 pub(super) const DEADLOCK: &str = "40P01";
 const LOCK_TIMEOUT: &str = "55P03";
+pub(super) const UNIQUE_VIOLATION: &str = "23505";
 
 /// Stops the server and deletes its files on drop.
 pub(super) struct Database {
@@ -219,7 +220,7 @@ impl Session {
 
     fn complete(&mut self, status: &str) -> Result<()> {
         self.pending = false;
-        let conflicts = [SERIALIZATION_FAILURE, DEADLOCK, LOCK_TIMEOUT];
+        let conflicts = [SERIALIZATION_FAILURE, DEADLOCK, LOCK_TIMEOUT, UNIQUE_VIOLATION];
         if let Some(code) = conflicts.into_iter().find(|code| status.starts_with(code)) {
             self.error = Some(code);
         } else {

@@ -33,7 +33,7 @@ fn reads_queue_behind_a_migration_until_it_times_out() -> Result<()> {
 }
 
 /// Checks each statement against its comment, lets the sessions finish, and returns their errors.
-fn run_script(database: &Database, script: &str) -> Result<Vec<&'static str>> {
+pub(super) fn run_script(database: &Database, script: &str) -> Result<Vec<&'static str>> {
     let mut observer = database.connect()?;
     let mut sessions = [database.connect()?, database.connect()?, database.connect()?];
     for line in script.lines() {

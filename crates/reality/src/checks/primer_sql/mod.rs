@@ -2,6 +2,7 @@
 //!
 //! In a code block, `/* A */` names a statement's session, and a trailing comment gives its output.
 
+mod constraints;
 mod database;
 mod isolation;
 mod locks;
