@@ -33,7 +33,7 @@ async function look(context, base, path) {
   const begun = await now();
   // From here on a run goes on, and is not begun anew for each stretch.
   await page.evaluate(number => {
-    const engine = /** @type {any} */ (window).dsr.engine(number, ' watched');
+    const engine = /** @type {any} */ (window).dsr.getEngine(number, ' watched');
     const ask = engine.ask.bind(engine);
     engine.begun = 0;
     engine.ask = (/** @type {any} */ request) => {
@@ -50,7 +50,10 @@ async function look(context, base, path) {
     await press('Step');
     await new Promise(later => setTimeout(later, 40));
   }
-  const anew = await page.evaluate(number => /** @type {any} */ (window).dsr.engine(number, ' watched').begun, number);
+  const anew = await page.evaluate(
+    number => /** @type {any} */ (window).dsr.getEngine(number, ' watched').begun,
+    number,
+  );
   check(anew === 0, `${path}: as it goes on the run is begun anew ${anew} times`);
   await press('Pause');
   const said = await page.$eval('.player [role=status]', el => el.textContent ?? '');

@@ -41,7 +41,7 @@ async function largest(browser, base, name) {
     const page = await start(browser, base, name, { width, height, store: { 'dsr.theme': theme } });
     const all = await titles(page);
     check(await page.showLarge(0), `${name}: “Present” does not open the wall`);
-    const slides = await page.evaluate(() => DebateSlides.of(document.querySelector('.debate')).slides.map(({ title }) => title));
+    const slides = ['Vote', 'Argue from opposite sides', 'Hear the minority', 'The case for each side', 'The evidence', 'Vote again', 'How the class moved', 'The outcome'];
     for (const [i, title] of [...all, ...slides].entries()) {
       if (i === all.length) await page.$eval('.debate .prompt-tools button', button => button.click());
       else if (i) await page.press(i % 2 ? 'ArrowRight' : 'PageDown');

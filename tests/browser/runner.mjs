@@ -2,6 +2,7 @@
 // node runner.mjs BOOK: tests the simulator's workers in Chromium and, if FIREFOX is set, in Firefox. BOOK is a folder.
 import puppeteer from 'puppeteer-core';
 import { INSECURE_HOST, PATIENCE, onDisk, open, verdict, withBrowser } from './browser.mjs';
+import { withModules } from './modules/index.mjs';
 import { serve } from './serve.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
@@ -13,7 +14,9 @@ const { check, done } = verdict('runner');
 
 /** Firefox's protocol would drop an object that appears twice in the result. @param {Page} page @param {Submission} answer */
 const firstFailure = async (page, answer) =>
-  JSON.parse(await page.evaluate(async each => JSON.stringify((await Runner.judge(each)).failure), answer));
+  JSON.parse(
+    await withModules(page, async ({ Runner }, each) => JSON.stringify((await Runner.judge(each)).failure), answer),
+  );
 
 /** An answer whose first formula has this body, on line 3. @param {string} body */
 const formula = body => ({
@@ -51,8 +54,9 @@ async function checkLimits(page, place) {
       ['- ', ''],
       ['used + ', ''],
     ]) {
-      const { rejected } = await page.evaluate(
-        answer => Simulator.send('compile', answer),
+      const { rejected } = await withModules(
+        page,
+        ({ Simulator }, answer) => Simulator.send('compile', answer),
         formula(`${before.repeat(depth)}used${after.repeat(depth)}`),
       );
       check(!rejected || /nested/.test(rejected.message), `${place}: ${depth} × ${before} (${rejected?.message})`);
@@ -62,17 +66,21 @@ async function checkLimits(page, place) {
 
 /** @param {Page} page */
 async function checkCancel(page) {
-  const ending = await page.evaluate(submission => {
-    const controller = new AbortController();
-    const options = { signal: controller.signal, onProgress: () => setTimeout(() => controller.abort()) };
-    return Runner.judge(submission, options).catch((/** @type {Error} */ error) => error.name);
-  }, formula('loop {}'));
+  const ending = await withModules(
+    page,
+    ({ Runner }, submission) => {
+      const controller = new AbortController();
+      const options = { signal: controller.signal, onProgress: () => setTimeout(() => controller.abort()) };
+      return Runner.judge(submission, options).catch((/** @type {Error} */ error) => error.name);
+    },
+    formula('loop {}'),
+  );
   check(ending === 'AbortError', 'a run can be cancelled');
 }
 
 /** @param {Page} page */
 async function checkFeedback(page) {
-  const found = await page.evaluate(async () => {
+  const found = await withModules(page, async ({ Designs, Runner, Simulator }) => {
     const design = await Designs.load('11');
     const [step] = design.steps.filter(({ kind }) => kind === 'choose');
     const solution = Runner.submission(step, step.solution);

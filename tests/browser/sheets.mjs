@@ -152,8 +152,6 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     check((await text(page, '.sheet-message')).includes('Nothing was committed. 1 of') && firsts(await sheetOf(page)).trim() === '', 'numbers: 1.000 was frozen');
     await fill(page, { [one]: ['1,5', '2,25'], [two]: ['20 %', '7 slots'] });
     check(/^Read as .*1.5 to 2.25/.test(await read(one)), `numbers: 1,5 is read as “${await read(one)}”`);
-    const readings = await page.evaluate(() => [['0,0000001'], ['99.999', '%', 100], ['1.000', '%', 100], ['2.5e3'], ['3 MS', 'ms'], ['-1,5']].map(of => window.dsr.typed.read(...of).value));
-    check(readings.join() === '1e-7,99.999,1,2500,3,-1.5', `numbers: read as ${readings}`);
 
     // The last look: every interval in words. Going back and Escape freeze nothing.
     await fill(page);

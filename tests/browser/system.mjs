@@ -14,6 +14,22 @@ const source = path => readFileSync(new URL(`../../crates/system-analyser/${path
 const CHECKOUT = source('src/examples/checkout.toml');
 const ODD = '<img src=x onerror=alert(1)> "倉庫" & \'x\'';
 
+/** Runs in the page, and puts the text of each download in `window.saved` instead of a file. */
+function captureDownloads() {
+  const { createObjectURL } = URL;
+  const blobs = new Map();
+  URL.createObjectURL = blob => {
+    const url = createObjectURL(blob);
+    blobs.set(url, blob);
+    return url;
+  };
+  addEventListener('click', event => {
+    if (!event.target.download) return;
+    event.preventDefault();
+    window.saved = blobs.get(event.target.href).text();
+  });
+}
+
 async function visit(browser, base, options) {
   const context = await browser.createBrowserContext();
   const page = await open({ newPage: () => context.newPage() }, base, options);
@@ -172,11 +188,7 @@ async function writing(browser, base) {
   await page.waitForSelector('.own-said button');
   check((await kept()).length === 1, 'a double click on Delete does not delete just one');
   await page.press('Restore');
-  await page.evaluate(() => {
-    window.dsr.files.save = (name, text) => {
-      window.saved = text;
-    };
-  });
+  await page.evaluate(captureDownloads);
   await page.press('Save as a file');
   check(
     (await page.evaluate(() => window.saved)) === source('src/examples/login.toml'),
@@ -251,11 +263,7 @@ async function judging(browser, base) {
     cells[0] === ODD && cells[1] === '20/s' && cells[3] === '$18' && cells[6] === 'all requests fail',
     `the table of components has ${cells.join(' | ')}`,
   );
-  await page.evaluate(() => {
-    window.dsr.files.save = (name, text) => {
-      window.saved = text;
-    };
-  });
+  await page.evaluate(captureDownloads);
   await page.press('Save as Markdown');
   check(
     /^# Small\n\n- \*\*SLO:[^]*## 7\. Crossover[^]*```mermaid\n/.test(await page.evaluate(() => window.saved)),

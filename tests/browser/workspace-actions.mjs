@@ -75,7 +75,7 @@ export async function workspaceOf(page, kind) {
  */
 export async function solveDesign(page, base, folder) {
   await page.goto(`${base}designs/${folder}/evaluate.html`);
-  if (!(await page.evaluate(number => window.dsr.isCommitted(number), folder.slice(0, 2)))) {
+  if (!(await page.evaluate(number => dsr.isCommitted(number), folder.slice(0, 2)))) {
     await fill(page);
     await commit(page);
   }

@@ -1,11 +1,14 @@
+// @ts-nocheck
 // Code blocks: colours, hidden lines, a copy button.
+import { late } from './common/late.js';
+
 (() => {
   const blocks = [...document.querySelectorAll('main pre > code')];
   if (!blocks.length) return;
 
   const known = blocks.filter(code => /\blanguage-(?!text\b|console\b)\w/.test(code.className));
   if (known.length) {
-    const { script, online } = window.dsr.late;
+    const { script, online } = late;
     const language = code => code.className.match(/\blanguage-([\w+-]+)/)[1];
     const colour = () => script(document.documentElement.dataset.highlight)
       .then(() => known.filter(code => hljs.getLanguage(language(code))).forEach(code => hljs.highlightBlock(code)), () => online(colour));

@@ -1,9 +1,14 @@
+// @ts-nocheck
 // The debrief's answers beside the reader's own: once the sheet is committed, the table that has them gets two columns, the frozen
 // interval and whether it held. Without a commit it is as the page was written. docs/page-markup.md describes what is found here.
+import { store } from './common/store.js';
+import { interval } from './common/typed.js';
+import { day, sideOf } from './common/values.js';
+import { frozen } from './worksheets/gates.js';
+
 (() => {
   const number = /(?:^|\/)designs\/(\d\d)-[^/]+\/debrief\.md$/.exec(document.documentElement.dataset.page)?.[1];
   if (!number) return;
-  const { store, frozen, sideOf, day, typed: { interval } } = window.dsr;
 
   const make = (tag, props = {}, ...children) => {
     const el = Object.assign(document.createElement(tag), props);

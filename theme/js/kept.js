@@ -1,17 +1,26 @@
+// @ts-nocheck
 // Everything that this book keeps in the browser, in the reader's hands: solved steps imported from `cargo learn`, a copy to take
 // along and open elsewhere, and an end to all of it. What a file says is checked, and shown as text. An import never
 // loses what is here. docs/page-markup.md describes the keys and the copy.
+import * as AnswerBackup from './answers/backup.js';
+import * as Records from './answers/records.js';
+import * as Transfer from './answers/transfer.js';
+import * as Votes from './answers/votes.js';
+import * as files from './common/files.js';
+import { count } from './common/make.js';
+import { store } from './common/store.js';
+import { progress } from './progress.js';
+import { isCommitted } from './worksheets/gates.js';
+
 (() => {
   const place = document.querySelector('.kept');
   if (!place) return;
   const BOOK = 'distributed-systems-reasoning';
   const SCHEMA = 1;
   const LARGEST_FILE = 32 * 1024 * 1024; // browsers keep 5 MB, which can grow threefold as UTF-8 in JSON
-  const { store, files, isCommitted, progress } = window.dsr;
   const { make } = progress;
   const steps = new Set(place.dataset.steps.split(' '));
 
-  const { count } = window.dsr;
   // Some names out of a file, short enough to read.
   const some = names => {
     const shown = names.slice(0, 8).map(name => (name.length > 40 ? name.slice(0, 40) + '…' : name));

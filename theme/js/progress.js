@@ -1,163 +1,165 @@
+// @ts-nocheck
 // Where the reader stands: pages read, worksheets committed, steps solved. It shows in the contents, on the design
 // cards and in the map of designs. docs/page-markup.md describes what is stored; nothing leaves this browser.
-(() => {
-  const SCHEMA = 1;
-  const { store, isCommitted } = window.dsr;
-  const { page, root, first } = document.documentElement.dataset;
-  const main = document.getElementById('content');
-  const contents = document.getElementById('contents');
-  const home = first !== undefined;
+import { late } from './common/late.js';
+import { store } from './common/store.js';
+import { isCommitted } from './worksheets/gates.js';
 
-  const make = (tag, className, ...children) => {
-    const el = document.createElement(tag);
-    if (className) el.className = className;
-    el.append(...children);
-    return el;
+const SCHEMA = 1;
+const { page, root, first } = document.documentElement.dataset;
+const main = document.getElementById('content');
+const contents = document.getElementById('contents');
+const home = first !== undefined;
+
+const make = (tag, className, ...children) => {
+  const el = document.createElement(tag);
+  if (className) el.className = className;
+  el.append(...children);
+  return el;
+};
+
+// The pages, by address, with their names as the contents have them; and the designs with theirs.
+const pages = new Map([...contents.querySelectorAll('a[data-page]')].map(a => [a.dataset.page, { a, name: a.textContent.trim() }]));
+const designs = new Map();
+for (const [address, { a }] of pages) {
+  const number = /^designs\/(\d\d)-[^/]+\/index\.html$/.exec(address)?.[1];
+  if (number) designs.set(number, { pages: [...a.closest('li').querySelectorAll('a[data-page]')].map(link => link.dataset.page) });
+}
+
+// Two records of one form, {schema, LIST: [name, …]}: the pages read and the steps solved. One that cannot be read is set aside.
+const LISTS = { 'dsr.read': 'pages', 'dsr.solved': 'steps' };
+const parse = (key, text) => {
+  let saved;
+  try { saved = JSON.parse(text); } catch { return null; }
+  const list = saved?.schema === SCHEMA && saved[LISTS[key]];
+  return Array.isArray(list) ? { ...saved, [LISTS[key]]: list.filter(name => typeof name === 'string') } : null;
+};
+const load = key => {
+  const text = store.get(key);
+  const record = text === null ? null : parse(key, text);
+  if (text !== null && !record) store.setAside(key);
+  return record ?? { schema: SCHEMA, [LISTS[key]]: [] };
+};
+// Read again before each change: another tab may have written since.
+const change = (key, names, more = {}) => {
+  const record = load(key);
+  record[LISTS[key]] = [...new Set([...record[LISTS[key]], ...names])];
+  return store.set(key, JSON.stringify({ ...record, ...more }));
+};
+const listed = key => new Set(load(key)[LISTS[key]]);
+
+// What is done of a design.
+function standing(number) {
+  const [read, solved] = [listed('dsr.read'), listed('dsr.solved')];
+  const own = designs.get(number)?.pages ?? [];
+  return {
+    read: own.filter(address => read.has(address)).length,
+    pages: own.length,
+    committed: isCommitted(number),
+    solved: [...solved].filter(step => step.startsWith(number + '/')).length,
   };
+}
 
-  // The pages, by address, with their names as the contents have them; and the designs with theirs.
-  const pages = new Map([...contents.querySelectorAll('a[data-page]')].map(a => [a.dataset.page, { a, name: a.textContent.trim() }]));
-  const designs = new Map();
-  for (const [address, { a }] of pages) {
-    const number = /^designs\/(\d\d)-[^/]+\/index\.html$/.exec(address)?.[1];
-    if (number) designs.set(number, { pages: [...a.closest('li').querySelectorAll('a[data-page]')].map(link => link.dataset.page) });
-  }
-
-  // Two records of one form, {schema, LIST: [name, …]}: the pages read and the steps solved. One that cannot be read is set aside.
-  const LISTS = { 'dsr.read': 'pages', 'dsr.solved': 'steps' };
-  const parse = (key, text) => {
-    let saved;
-    try { saved = JSON.parse(text); } catch { return null; }
-    const list = saved?.schema === SCHEMA && saved[LISTS[key]];
-    return Array.isArray(list) ? { ...saved, [LISTS[key]]: list.filter(name => typeof name === 'string') } : null;
-  };
-  const load = key => {
-    const text = store.get(key);
-    const record = text === null ? null : parse(key, text);
-    if (text !== null && !record) store.setAside(key);
-    return record ?? { schema: SCHEMA, [LISTS[key]]: [] };
-  };
-  // Read again before each change: another tab may have written since.
-  const change = (key, names, more = {}) => {
-    const record = load(key);
-    record[LISTS[key]] = [...new Set([...record[LISTS[key]], ...names])];
-    return store.set(key, JSON.stringify({ ...record, ...more }));
-  };
-  const listed = key => new Set(load(key)[LISTS[key]]);
-
-  // What is done of a design.
-  function standing(number) {
-    const [read, solved] = [listed('dsr.read'), listed('dsr.solved')];
-    const own = designs.get(number)?.pages ?? [];
-    return {
-      read: own.filter(address => read.has(address)).length,
-      pages: own.length,
-      committed: isCommitted(number),
-      solved: [...solved].filter(step => step.startsWith(number + '/')).length,
-    };
-  }
-
-  // In the contents: a shape and a word for each page; a design's first page speaks for the whole design.
-  function mark(address, kind, words, share = 1) {
-    const { a } = pages.get(address);
-    a.querySelector('.mark')?.remove();
-    if (!words) return;
-    const el = make('span', 'mark', make('span', 'sr', ', '), words);
-    el.dataset.kind = kind;
-    el.style.setProperty('--share', share);
-    a.append(el);
-  }
-  function showContents() {
-    const read = listed('dsr.read');
-    for (const address of pages.keys()) mark(address, 'read', read.has(address) && 'read');
-    for (const step of listed('dsr.solved')) if (pages.has(`${step}.html`)) mark(`${step}.html`, 'solved', 'solved');
-    for (const [number, { pages: own }] of designs) {
-      const at = standing(number);
-      const solved = at.solved && `${at.solved} solved`;
-      const [index] = own;
-      for (const address of own) {
-        if (at.committed && address.endsWith('/evaluate.html')) mark(address, 'committed', 'committed');
-        if (solved && address.endsWith('/exercise.html')) mark(address, 'solved', solved);
-      }
-      if (solved) mark(index, 'solved', solved);
-      else if (at.committed) mark(index, 'committed', 'committed');
-      else if (at.read) mark(index, 'part', `${at.read} of ${at.pages} pages`, at.read / at.pages);
+// In the contents: a shape and a word for each page; a design's first page speaks for the whole design.
+function mark(address, kind, words, share = 1) {
+  const { a } = pages.get(address);
+  a.querySelector('.mark')?.remove();
+  if (!words) return;
+  const el = make('span', 'mark', make('span', 'sr', ', '), words);
+  el.dataset.kind = kind;
+  el.style.setProperty('--share', share);
+  a.append(el);
+}
+function showContents() {
+  const read = listed('dsr.read');
+  for (const address of pages.keys()) mark(address, 'read', read.has(address) && 'read');
+  for (const step of listed('dsr.solved')) if (pages.has(`${step}.html`)) mark(`${step}.html`, 'solved', 'solved');
+  for (const [number, { pages: own }] of designs) {
+    const at = standing(number);
+    const solved = at.solved && `${at.solved} solved`;
+    const [index] = own;
+    for (const address of own) {
+      if (at.committed && address.endsWith('/evaluate.html')) mark(address, 'committed', 'committed');
+      if (solved && address.endsWith('/exercise.html')) mark(address, 'solved', solved);
     }
+    if (solved) mark(index, 'solved', solved);
+    else if (at.committed) mark(index, 'committed', 'committed');
+    else if (at.read) mark(index, 'part', `${at.read} of ${at.pages} pages`, at.read / at.pages);
   }
+}
 
-  // On the cards and in the map, which name each design's steps: the state in words. A first visit sees none of this.
-  function showMap() {
-    document.querySelectorAll('.so-far').forEach(el => el.remove());
-    const rows = [...main.querySelectorAll('[data-design][data-steps]')].map(row => {
-      const at = standing(row.dataset.design);
-      const steps = row.dataset.steps.split(' ').length;
-      const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', at.solved && `${at.solved} of ${steps} steps solved`];
-      return { row, words: words.filter(Boolean).map(part => part.replaceAll(' ', '\u00a0')).join(' · ') };
-    });
-    if (!rows.some(({ words }) => words)) return;
-    const head = main.querySelector('.map thead tr');
-    if (head) {
-      const th = make('th', 'so-far', 'Progress');
-      th.scope = 'col';
-      head.append(th);
-    }
-    for (const { row, words } of rows) {
-      if (row.localName === 'tr') row.append(make('td', 'so-far', words));
-      else if (words) row.append(make('span', 'so-far', words));
-    }
-    const tools = make('a', '', 'import, export or delete it');
-    tools.href = root + 'how-to-use.html#what-is-recorded';
-    (main.querySelector('.map-note') ?? main.querySelector('.map-list'))?.after(make('p', 'so-far', 'Your progress is saved in this browser only. You can ', tools, '.'));
+// On the cards and in the map, which name each design's steps: the state in words. A first visit sees none of this.
+function showMap() {
+  document.querySelectorAll('.so-far').forEach(el => el.remove());
+  const rows = [...main.querySelectorAll('[data-design][data-steps]')].map(row => {
+    const at = standing(row.dataset.design);
+    const steps = row.dataset.steps.split(' ').length;
+    const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', at.solved && `${at.solved} of ${steps} steps solved`];
+    return { row, words: words.filter(Boolean).map(part => part.replaceAll(' ', '\u00a0')).join(' · ') };
+  });
+  if (!rows.some(({ words }) => words)) return;
+  const head = main.querySelector('.map thead tr');
+  if (head) {
+    const th = make('th', 'so-far', 'Progress');
+    th.scope = 'col';
+    head.append(th);
   }
-
-  const lastPage = () => {
-    const { last } = load('dsr.read');
-    return pages.has(last?.page) ? last.page : '';
-  };
-
-  // A first visit downloads none of home/.
-  function showResume() {
-    document.querySelector('.elsewhere')?.remove();
-    const apart = !lastPage() && store.elsewhere();
-    if (apart) main.querySelector('h1 + p')?.after(make('p', 'resume elsewhere', apart));
-    if (lastPage() || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
+  for (const { row, words } of rows) {
+    if (row.localName === 'tr') row.append(make('td', 'so-far', words));
+    else if (words) row.append(make('span', 'so-far', words));
   }
+  const tools = make('a', '', 'import, export or delete it');
+  tools.href = root + 'how-to-use.html#what-is-recorded';
+  (main.querySelector('.map-note') ?? main.querySelector('.map-list'))?.after(make('p', 'so-far', 'Your progress is saved in this browser only. You can ', tools, '.'));
+}
 
-  const startPath = ({ target }) => {
-    const path = target.closest('a:not(.header, .term)')?.closest('[data-path]');
-    if (path) store.set('dsr.path', path.dataset.path);
-  };
-  for (const type of ['click', 'auxclick']) main.addEventListener(type, startPath);
+const lastPage = () => {
+  const { last } = load('dsr.read');
+  return pages.has(last?.page) ? last.page : '';
+};
 
-  // On-demand scripts need the deferred ones that follow this.
-  const parsed = new Promise(yes => document.addEventListener('DOMContentLoaded', yes));
-  const need = group => parsed.then(() => window.dsr.late.group(group));
-  const retry = () => window.dsr.late.online(show);
+// A first visit downloads none of home/.
+function showResume() {
+  document.querySelector('.elsewhere')?.remove();
+  const apart = !lastPage() && store.elsewhere();
+  if (apart) main.querySelector('h1 + p')?.after(make('p', 'resume elsewhere', apart));
+  if (lastPage() || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
+}
 
-  function show() {
+const startPath = ({ target }) => {
+  const path = target.closest('a:not(.header, .term)')?.closest('[data-path]');
+  if (path) store.set('dsr.path', path.dataset.path);
+};
+for (const type of ['click', 'auxclick']) main.addEventListener(type, startPath);
+
+// On-demand scripts need the deferred ones that follow this.
+const parsed = new Promise(yes => document.addEventListener('DOMContentLoaded', yes));
+const need = group => parsed.then(() => late.group(group));
+const retry = () => late.online(show);
+
+function show() {
+  showContents();
+  if (store.get('dsr.path')) need('paths').catch(retry);
+  if (home) showResume();
+  if (main.querySelector('.design-cards, .map-list')) showMap();
+}
+show();
+document.addEventListener('dsr:commit', show);
+addEventListener('pageshow', e => e.persisted && show());
+addEventListener('storage', e => (e.key === null || e.key.startsWith('dsr.')) && show());
+
+// A page counts as read once its end was on the screen, with its gate open.
+const here = (page || 'index.md').replace(/\.md$/, '.html');
+const end = main.querySelector('.reading-path');
+const entry = contents.querySelector('a[aria-current]')?.dataset.page;
+if (entry && end) {
+  if (!home) change('dsr.read', [], { last: { page: here, title: pages.get(entry).name } });
+  new IntersectionObserver((seen, watch) => {
+    if (!seen.some(at => at.isIntersecting) || main.querySelector('.gate:not([open])')) return;
+    watch.disconnect();
+    change('dsr.read', [entry]);
     showContents();
-    if (store.get('dsr.path')) need('paths').catch(retry);
-    if (home) showResume();
-    if (main.querySelector('.design-cards, .map-list')) showMap();
-  }
-  show();
-  document.addEventListener('dsr:commit', show);
-  addEventListener('pageshow', e => e.persisted && show());
-  addEventListener('storage', e => (e.key === null || e.key.startsWith('dsr.')) && show());
+  }).observe(end);
+}
 
-  // A page counts as read once its end was on the screen, with its gate open.
-  const here = (page || 'index.md').replace(/\.md$/, '.html');
-  const end = main.querySelector('.reading-path');
-  const entry = contents.querySelector('a[aria-current]')?.dataset.page;
-  if (entry && end) {
-    if (!home) change('dsr.read', [], { last: { page: here, title: pages.get(entry).name } });
-    new IntersectionObserver((seen, watch) => {
-      if (!seen.some(at => at.isIntersecting) || main.querySelector('.gate:not([open])')) return;
-      watch.disconnect();
-      change('dsr.read', [entry]);
-      showContents();
-    }).observe(end);
-  }
-
-  window.dsr.progress = { LISTS, parse, change, listed, lastPage, show, make };
-})();
+export const progress = { LISTS, parse, change, listed, lastPage, show, make };

@@ -1,12 +1,16 @@
+// @ts-nocheck
 // A room: one prompt at a time on the wall, with a clock, and the facilitator's notes in a second window that keeps step.
 // docs/page-markup.md describes the prompts that this script finds in the page, and what the two windows say to each other.
+import { make } from './common/make.js';
+import { keyLine, wall } from './common/wall.js';
+import * as DebateSlides from './discuss/slides.js';
+
 (() => {
   const html = document.documentElement;
   if (html.classList.contains('print-page')) return;
   const SCHEMA = 1;
   const MINUTE = 60;
 
-  const { make } = window.dsr;
   const button = (word, onclick, props = {}) => make('button', { type: 'button', className: 'btn quiet', onclick, ...props }, word);
 
   // The windows speak to their own origin only. From disk a page's origin is opaque, "null", and cannot be addressed.
@@ -138,7 +142,7 @@
     const tools = make('p', { className: 'wall-tools' }, previous, next, start,
       button('Reset', () => clock.reset()), button('+1 min', () => clock.more()), ...(lengths.length > 1 ? [choice] : []),
       ...(link ? [button('Open notes in a second window', () => openNotes())] : []), button('Close', () => dialog.close()));
-    const keys = window.dsr.keyLine(KEYS.filter(([key]) => link || key !== 'N'));
+    const keys = keyLine(KEYS.filter(([key]) => link || key !== 'N'));
     const stage = make('div', { className: 'wall-stage' }, make('div', { className: 'wall-head' }, number, face), area, message, tools, keys, said);
 
     const clock = new Clock(length?.seconds ?? 5 * MINUTE, tell);
@@ -212,7 +216,7 @@
     // Leaving the full screen closes the wall, unless the browser left it for the second window.
     let opening = false;
     const pressed = { ArrowRight: () => go(1), PageDown: () => go(1), ArrowLeft: () => go(-1), PageUp: () => go(-1), s: actions.toggle, r: actions.reset, '+': actions.more, '=': actions.more, n: openNotes };
-    const dialog = window.dsr.wall(stage, { 'aria-labelledby': 'wall-number wall-title' }, pressed, () => {
+    const dialog = wall(stage, { 'aria-labelledby': 'wall-number wall-title' }, pressed, () => {
       message.hidden = true;
       tell();
     }, () => opening);

@@ -1,4 +1,9 @@
+// @ts-nocheck
 // Search: the index and the engine are mdBook's (elasticlunr); they load when search is first opened.
+import { late } from './common/late.js';
+import { count as counted } from './common/make.js';
+import { loadDebriefs } from './debrief-search.js';
+
 (() => {
   const panel = document.getElementById('search');
   if (!panel) return;
@@ -10,12 +15,12 @@
   let found = null;
   const escaped = text => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'); // as part of a regular expression
 
-  const { script, group, online } = window.dsr.late;
+  const { script, online } = late;
   let ready = null;
   const load = () => ready ??= (async () => {
     window.search ??= {}; // the index file adds itself to this
     const src = panel.dataset.debriefs;
-    const [debriefs] = await Promise.all([src ? group('search').then(() => window.dsr.loadDebriefs(root + src)) : [], script(panel.dataset.engine), script(panel.dataset.index)]);
+    const [debriefs] = await Promise.all([src ? loadDebriefs(root + src) : [], script(panel.dataset.engine), script(panel.dataset.index)]);
     const { index, doc_urls: urls, results_options, search_options } = window.search;
     const engine = elasticlunr.Index.load(index);
     const page = url => url.split('#')[0];
@@ -200,7 +205,7 @@
     results.replaceChildren(...places.map(place => shown(place, wordsOf(query))));
     if (places.length === 0 && !locked) nothing(book, query);
     else count.textContent = `${places.length}${places.length === book.limit ? ' or more' : ''} ${places.length === 1 ? 'result' : 'results'} found.`;
-    if (locked) count.append(` There are matches in ${window.dsr.count(locked, 'locked debrief')}. Commit a worksheet or solve a drill to unlock its debrief.`);
+    if (locked) count.append(` There are matches in ${counted(locked, 'locked debrief')}. Commit a worksheet or solve a drill to unlock its debrief.`);
   };
 
   const show = yes => {

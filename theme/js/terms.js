@@ -1,6 +1,8 @@
+// @ts-nocheck
 // Terms of the glossary in the text. Each is a link that carries its definition, which shows while the link has the
 // focus or the pointer, or after a tap. As WCAG 1.4.13 has it: Escape takes it away, the pointer may move onto it, and it
 // stays until pointer and focus have both left. Without this script the word is a quiet link to the glossary.
+
 (() => {
   const REST = 150; // ms that a pointer rests on a word before it is taken for a question
   const GRACE = 250; // ms for the way from the word to its definition

@@ -48,6 +48,7 @@ const site = mkdtempSync(join(tmpdir(), 'book-export-'));
 process.on('exit', () => rmSync(site, { recursive: true, force: true }));
 symlinkSync(resolve(options.book), join(site, 'book'));
 symlinkSync(dirname(fileURLToPath(import.meta.url)), join(site, 'export'));
+symlinkSync(fileURLToPath(new URL('../../../theme', import.meta.url)), join(site, 'theme'));
 try {
   await withSite(site, (browser, base) => exportBook(options, browser, base));
 } catch (error) {

@@ -89,11 +89,8 @@ impl Scripts {
         Ok(())
     }
 
-    /// Adds the version to a page that has `answers/downloads.js`, which appends it to the scripts' URLs.
+    /// Adds the version to a page, for `answers/downloads.js` to append to the scripts' URLs.
     pub fn stamp(&self, page: String) -> String {
-        if !page.contains("theme/js/answers/downloads-") {
-            return page;
-        }
         page.replacen(
             " data-page=",
             &format!(" data-exercises=\"{}\" data-page=", self.version),

@@ -1,6 +1,6 @@
 // What the room's three pages share: asking the room, following it, the clock, and the book's prompts.
-// The phone and instructor pages also load the book's typed.js and files.js, which define `window.dsr`.
-// All three load its slides.js, which defines `DebateSlides`.
+import * as files from '../../../theme/js/common/files.js';
+import * as DebateSlides from '../../../theme/js/discuss/slides.js';
 
 /**
  * @typedef {{ step: string, question?: string, number?: number, phase?: string }} Step
@@ -223,4 +223,4 @@ export const present = ({ joined, seats }) =>
       : `${joined} phones have joined`;
 
 /** Downloads a text file and returns the name it was given. @type {(name: string, text: string) => string} */
-export const save = (name, text) => window.dsr.files.save(name, text, 'application/octet-stream');
+export const save = (name, text) => files.save(name, text, 'application/octet-stream');

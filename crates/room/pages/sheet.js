@@ -1,4 +1,5 @@
 // A phone's worksheet: a form that keeps what is typed, and after the commit what is frozen.
+import { bare, read as readNumber } from '../../../theme/js/common/typed.js';
 import { Refusal, ask, complain, fill, kept, make, one, say } from './common.js';
 
 /** @typedef {import('./common.js').View} View @typedef {import('./common.js').Question} Question */
@@ -36,18 +37,14 @@ function sure(questions, intervals) {
 /** Parses both bounds as the book does. An empty bound has neither a value nor an error.
  * @param {Question} q @param {Record<string, string>} [typed] @returns {{ value?: number, why?: string }[]} */
 const bounds = (q, typed = {}) =>
-  [typed.low, typed.high].map(text =>
-    text?.trim() ? window.dsr.typed.read(text, q.unit, q.percentage ? 100 : Infinity) : {},
-  );
+  [typed.low, typed.high].map(text => (text?.trim() ? readNumber(text, q.unit, q.percentage ? 100 : Infinity) : {}));
 
 /** A draft with its numbers in canonical form. The server rejects the empty string left by an unreadable number.
  * @param {Question[]} questions @param {Sheet['answers']} draft */
 const normalised = (questions, draft) =>
   Object.fromEntries(
     questions.map(q => {
-      const [low, high] = bounds(q, draft[q.id]).map(({ value }) =>
-        value === undefined ? '' : window.dsr.typed.bare(value),
-      );
+      const [low, high] = bounds(q, draft[q.id]).map(({ value }) => (value === undefined ? '' : bare(value)));
       return [q.id, { low, high, reason: draft[q.id]?.reason ?? '' }];
     }),
   );

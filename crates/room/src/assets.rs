@@ -29,9 +29,18 @@ pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path) -
         ("/book-page.js", include_str!("../pages/book-page.js")),
         ("/book-page.css", include_str!("../pages/book-page.css")),
         ("/lead.js", include_str!("../pages/lead.js")),
-        ("/typed.js", include_str!("../../../theme/js/common/typed.js")),
-        ("/files.js", include_str!("../../../theme/js/common/files.js")),
-        ("/slides.js", include_str!("../../../theme/js/discuss/slides.js")),
+        (
+            "/theme/js/common/typed.js",
+            include_str!("../../../theme/js/common/typed.js"),
+        ),
+        (
+            "/theme/js/common/files.js",
+            include_str!("../../../theme/js/common/files.js"),
+        ),
+        (
+            "/theme/js/discuss/slides.js",
+            include_str!("../../../theme/js/discuss/slides.js"),
+        ),
         ("/room.css", &style),
     ] {
         let content_type = match path.rsplit('.').next() {

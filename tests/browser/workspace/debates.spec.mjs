@@ -1,5 +1,6 @@
 // @ts-check
 import { pathToFileURL } from 'node:url';
+import { withModules } from '../modules/index.mjs';
 import { BOOK, CHOOSE, expect, test, zipOf } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
@@ -10,7 +11,7 @@ const NOTE = 'Three zones <b>"or"</b>\nan outbox \\ 李雷';
 /** @param {Learner} learner @param {number} round @param {number} side */
 const choice = ({ page }, round, side) => page.locator('.vote').nth(round).locator('button').nth(side);
 /** @param {Learner} learner */
-const stored = ({ page }) => page.evaluate(() => Votes.read('10'));
+const stored = ({ page }) => withModules(page, ({ Votes }) => Votes.read('10'));
 
 /** @param {Learner} learner @param {number} side @param {string} note */
 async function voteOnce(learner, side, note, book = '') {

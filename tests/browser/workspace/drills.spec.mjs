@@ -3,6 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { parse, stringify } from 'smol-toml';
+import { withModules } from '../modules/index.mjs';
 import { BOOK, ROOT, expect, test, zipOf } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
@@ -35,7 +36,7 @@ async function openDrill(learner, number) {
     solution,
     rival,
     debrief: page.locator('.drill-debrief .sources'),
-    record: () => page.evaluate(id => Records.record(id), `drills/${number}`),
+    record: () => withModules(page, ({ Records }, id) => Records.record(id), `drills/${number}`),
     async diagnose(cause = solution.cause) {
       await page.locator(`[name=cause][value="${cause}"]`).check();
       await page.locator(`.drill-observed [data-panel="${solution.evidence}"]`).click();
@@ -187,8 +188,9 @@ for (const number of readdirSync(`${BOOK}/drills`).flatMap(name => /^\d\d/.exec(
       const args = ['run', '--quiet', '--package', 'drills', '--', 'judge', number, file, '--json'];
       const native = spawnSync('cargo', args, { cwd: ROOT, encoding: 'utf8' });
       expect(native.stdout, native.stderr).toContain('"verdict"');
-      const { verdict } = await learner.page.evaluate(
-        async ([kind, text]) => {
+      const { verdict } = await withModules(
+        learner.page,
+        async ({ Designs, DrillFile }, [kind, text]) => {
           const { steps } = await Designs.load(Designs.DRILLS);
           return DrillFile.judge(steps.filter(step => step.kind === kind)[0], text, 640);
         },

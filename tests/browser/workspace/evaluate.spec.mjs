@@ -2,8 +2,9 @@
 // The Evaluate page: one prediction at a time, the class view and the assessed capstone.
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { BOOK, dataOf, expect, stepOf, test } from './fixtures.mjs';
+import { withModules } from '../modules/index.mjs';
 import { explainMisses } from '../widgets.mjs';
+import { BOOK, dataOf, expect, stepOf, test } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
 const RETRIES = '04-retry-storm';
@@ -63,7 +64,7 @@ test('a reader goes from the brief to the score, which solves step 1', async ({ 
   }
   await learner.press('Score');
   await expect(body).toContainText(/4 of 6 intervals.*11% of the time.*explain your remaining misses/);
-  expect(await page.evaluate(async () => Records.wasSolved('04/predict'))).toBe(false);
+  expect(await withModules(page, async ({ Records }) => Records.wasSolved('04/predict'))).toBe(false);
   await explainMisses(page);
   await learner.expectAccessible();
   await learner.press('Give your verdict');
@@ -198,21 +199,25 @@ test('imported intervals that are too wide do not solve step 1', async ({ learne
   await openFile(learner, dataOf(RETRIES).worksheet.replaceAll('= []', '= [1, 5000]'));
   await learner.press('Score');
   await expect(page.locator('.guide-body')).toContainText('question 1 exceeds the worksheet’s limits');
-  expect(await page.evaluate(() => Records.wasSolved('04/predict'))).toBe(false);
+  expect(await withModules(page, ({ Records }) => Records.wasSolved('04/predict'))).toBe(false);
 });
 
 test('the page passes the judge’s table of cases', async ({ page }) => {
   const table = new URL('../../../crates/judge/tests/worksheet-cases.json', import.meta.url);
   await page.goto(evaluate());
   for (const { name, side, passes, ...given } of JSON.parse(readFileSync(table, 'utf8'))) {
-    const judged = await page.evaluate(({ scale, first, later = first, mechanism, value }) => {
-      const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
-      const [[id]] = [...worksheet.questions].filter(([, question]) => question.scale === scale);
-      const [low, high] = later.map(String);
-      worksheet.sheet.answers[id] = { low, high, first, mechanism, reason: '' };
-      const prediction = new Prediction(worksheet, id, /** @type {QuestionResult} */ ({ value, right: 'b' }));
-      return [prediction.side, prediction.passes];
-    }, given);
+    const judged = await withModules(
+      page,
+      ({ Prediction }, { scale, first, later = first, mechanism, value }) => {
+        const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
+        const [[id]] = [...worksheet.questions].filter(([, question]) => question.scale === scale);
+        const [low, high] = later.map(String);
+        worksheet.sheet.answers[id] = { low, high, first, mechanism, reason: '' };
+        const prediction = new Prediction(worksheet, id, /** @type {QuestionResult} */ ({ value, right: 'b' }));
+        return [prediction.side, prediction.passes];
+      },
+      given,
+    );
     expect(judged, name).toEqual([side, passes]);
   }
 });

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { violations } from '../axe.mjs';
+import { withModules } from '../modules/index.mjs';
 import { serve } from '../serve.mjs';
 import { commit, fill } from '../widgets.mjs';
 
@@ -93,13 +94,21 @@ export class Learner {
   }
 
   /** The current step's stored progress. */
-  record() {
-    return this.step.evaluate(step => Records.record(step.dataset.step ?? ''));
+  async record() {
+    return withModules(
+      this.page,
+      ({ Records }, id) => Records.record(id ?? ''),
+      await this.step.getAttribute('data-step'),
+    );
   }
 
   /** The texts under "Other versions". */
-  versions() {
-    return this.step.evaluate(step => Drafts.versions(step.dataset.step ?? '').map(({ text }) => text));
+  async versions() {
+    return withModules(
+      this.page,
+      ({ Drafts }, id) => Drafts.versions(id ?? '').map(({ text }) => text),
+      await this.step.getAttribute('data-step'),
+    );
   }
 
   /** @param {string} design */

@@ -40,11 +40,14 @@ test('the checklist goes from the failing starter to a pass', async ({ learner, 
 test('a pass shows its warnings', { tag: '@nightly' }, async ({ learner, page }) => {
   await learner.open(CALCULATE);
   await page.evaluate(() => {
-    const { judge } = Runner;
-    Runner.judge = async (answer, options) => {
-      const result = await judge(answer, options);
-      result.outcomes[0].verdict.warnings = ['there is no margin'];
-      return result;
+    window.Worker = class extends Worker {
+      /** @param {string | URL} url */
+      constructor(url) {
+        super(url);
+        this.addEventListener('message', ({ data }) => {
+          if (data.verdict) data.verdict.warnings = ['there is no margin'];
+        });
+      }
     };
   });
   expect(await learner.run(CALCULATE.solution)).toBe('passes');

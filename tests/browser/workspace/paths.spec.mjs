@@ -1,8 +1,9 @@
 // @ts-check
 // The short paths, followed with only the buttons that they offer.
 import { pathToFileURL } from 'node:url';
-import { BOOK, expect, test } from './fixtures.mjs';
+import { withModules } from '../modules/index.mjs';
 import { explainMisses } from '../widgets.mjs';
+import { BOOK, expect, test } from './fixtures.mjs';
 
 test('the one-hour path leads through predictions, the lab and a debate to the debrief', async ({ learner, page }) => {
   const bar = page.locator('.path-bar');
@@ -36,8 +37,7 @@ test('the one-hour path leads through predictions, the lab and a debate to the d
 test('a path matches its list, survives a detour and is left with one click, from disk', async ({ learner, page }) => {
   const book = `${pathToFileURL(BOOK)}/`;
   await page.goto(`${book}index.html`);
-  const problems = await page.evaluate(async () => {
-    await dsr.late.group('paths');
+  const problems = await withModules(page, ({ Paths }) => {
     return Paths.ALL.flatMap(({ id, steps }) => {
       const items = [...document.querySelectorAll(`[data-path=${id}] li`)];
       const links = items.map(item => item.querySelector('a')?.getAttribute('href')?.split('#')[0]);

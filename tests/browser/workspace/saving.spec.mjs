@@ -1,5 +1,6 @@
 // @ts-check
 import { readFileSync } from 'node:fs';
+import { withModules } from '../modules/index.mjs';
 import { CALCULATE, CHOOSE, Learner, OPERATE, expect, stepOf, test, zipOf } from './fixtures.mjs';
 
 /** @param {string} name */
@@ -33,7 +34,7 @@ test('tabs follow each other, and keep both of two simultaneous edits', async ({
   await expect(tab.editor).toHaveText('// two');
   expect(await learner.versions()).toEqual([]);
   // This is what the tab would write if it had not yet heard of the second edit.
-  await tab.page.evaluate(() =>
+  await withModules(tab.page, ({ Records }) =>
     Records.write('dsr.draft.01.calculate', { text: '// three', parent: Records.hash('// one') }),
   );
   await expect(learner.editor).toHaveText('// three');
@@ -119,7 +120,10 @@ async function expectReleasedWork(learner, statuses) {
     expect(files[path]).toBe(JSON.parse(RELEASED[`dsr.draft.01.${kind}`]).text);
   }
   const { progress, claim } = JSON.parse(RELEASED['dsr.step.01.choose']);
-  expect(await learner.page.evaluate(() => Records.step('01/choose'))).toMatchObject({ progress, claim });
+  expect(await withModules(learner.page, ({ Records }) => Records.step('01/choose'))).toMatchObject({
+    progress,
+    claim,
+  });
   expect(await learner.page.evaluate(() => dsr.isCommitted('01'))).toBe(true);
   expect(files[OPERATE.path]).toBeUndefined();
   await learner.open(OPERATE);

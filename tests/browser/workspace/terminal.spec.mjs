@@ -3,8 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { CHOOSE, PHOTOS, ROOT, expect, stepOf, test, zipOf } from './fixtures.mjs';
+import { withModules } from '../modules/index.mjs';
 import { explainMisses } from '../widgets.mjs';
+import { CHOOSE, PHOTOS, ROOT, expect, stepOf, test, zipOf } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
 const DRILL = 'exercises/drills/02.toml';
@@ -50,7 +51,7 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
   await learner.commitWorksheet(PHOTOS);
   await learner.open(CHOOSE);
   await learner.enter('// first thoughts');
-  await learner.page.evaluate(() => Votes.update('01', { first: 'a' }));
+  await withModules(learner.page, ({ Votes }) => Votes.update('01', { first: 'a' }));
   const older = await learner.export();
   await learner.open(stepOf(PHOTOS, 'predict'));
   await learner.press('Show my results', 'link');
@@ -62,7 +63,7 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
   await learner.page.goto('drills/02.html');
   await learner.import(zipOf({ [DRILL]: drill }));
   await expect(learner.page.locator('.drill-debrief')).toHaveAttribute('open');
-  await learner.page.evaluate(() => Votes.update('01', { second: 'b' }));
+  await withModules(learner.page, ({ Votes }) => Votes.update('01', { second: 'b' }));
   const newer = await learner.export();
   expect(newer.message).not.toMatch(/01\/choose|Worksheet/);
 
@@ -87,10 +88,10 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
     await expect(each.badge).toHaveText('No verdict yet (passed earlier)');
   }
   expect(await elsewhere.record()).toEqual(await learner.record());
-  expect(await elsewhere.page.evaluate(() => Votes.read('01'))).toMatchObject({ first: 'a', second: 'b' });
+  expect(await withModules(elsewhere.page, ({ Votes }) => Votes.read('01'))).toMatchObject({ first: 'a', second: 'b' });
   const claims = `exercises/${PHOTOS}/claims.toml`;
   expect((await elsewhere.export()).files).toMatchObject({ [claims]: newer.files[claims], [DRILL]: drill });
-  expect(await elsewhere.page.evaluate(() => Records.wasSolved('drills/02'))).toBe(true);
+  expect(await withModules(elsewhere.page, ({ Records }) => Records.wasSolved('drills/02'))).toBe(true);
   await elsewhere.page.goto('index.html');
   const calibration = elsewhere.page.locator('.calibration');
   await expect(calibration).toContainText('of your 7 intervals');

@@ -1,50 +1,54 @@
 // The exercise answers in a backup of all data, which kept.js writes and reads.
-const AnswerBackup = (() => {
-  /** Records each draft's revision, so that a later backup is known to be newer. */
-  function checkpoint() {
-    for (const key of dsr.store.keys().filter(name => name.startsWith('dsr.draft.'))) {
-      const [id, text] = [Records.stepOfKey(key), Records.read(key)?.text];
-      if (id && text !== undefined) Revisions.checkpoint(id, text);
+import { store } from '../common/store.js';
+import { date } from '../common/values.js';
+import * as Designs from './designs.js';
+import { Merge } from './merge.js';
+import * as Records from './records.js';
+import * as Revisions from './revisions.js';
+import * as Votes from './votes.js';
+
+/** Records each draft's revision, so that a later backup is known to be newer. */
+export function checkpoint() {
+  for (const key of store.keys().filter(name => name.startsWith('dsr.draft.'))) {
+    const [id, text] = [Records.stepOfKey(key), Records.read(key)?.text];
+    if (id && text !== undefined) Revisions.checkpoint(id, text);
+  }
+}
+
+/** Imports the answers, and returns the backup's remaining entries. @param {Record<string, string>} backup */
+export async function restore(backup) {
+  const [merge, rest] = [new Merge(), new Map(Object.entries(backup))];
+  /** @param {string} key */
+  function take(key) {
+    const value = Records.parse(rest.get(key) ?? null);
+    if (value) rest.delete(key);
+    return value;
+  }
+  const numbers = new Set([...rest.keys()].map(key => Designs.numberOf(Records.stepOfKey(key) ?? '')));
+  const designs = await Promise.all(
+    Designs.folders()
+      .filter(name => numbers.has(Designs.numberOf(name)))
+      .map(Designs.load),
+  );
+  for (const step of designs.flatMap(design => design.steps)) {
+    const [draft, record, history] = ['draft', 'step', 'history'].map(family => take(Records.keyOf(family, step.id)));
+    if (draft?.text !== undefined && !draft.isStarter)
+      merge.source(step, draft.text, Revisions.valid(history?.revisions));
+    if (record) merge.record(step, Records.validStep(record));
+    for (const key of [...rest.keys()].filter(name => name.startsWith(`${Records.keyOf('version', step.id)}.`))) {
+      const { text, reason, saved } = take(key) ?? {};
+      if (text) merge.version(step, { text, reason: String(reason), saved: date(saved) ?? undefined });
     }
   }
-
-  /** Imports the answers, and returns the backup's remaining entries. @param {Record<string, string>} backup */
-  async function restore(backup) {
-    const [merge, rest] = [new Merge(), new Map(Object.entries(backup))];
-    /** @param {string} key */
-    function take(key) {
-      const value = Records.parse(rest.get(key) ?? null);
-      if (value) rest.delete(key);
-      return value;
-    }
-    const numbers = new Set([...rest.keys()].map(key => Designs.numberOf(Records.stepOfKey(key) ?? '')));
-    const designs = await Promise.all(
-      Designs.folders()
-        .filter(name => numbers.has(Designs.numberOf(name)))
-        .map(Designs.load),
-    );
-    for (const step of designs.flatMap(design => design.steps)) {
-      const [draft, record, history] = ['draft', 'step', 'history'].map(family => take(Records.keyOf(family, step.id)));
-      if (draft?.text !== undefined && !draft.isStarter)
-        merge.source(step, draft.text, Revisions.valid(history?.revisions));
-      if (record) merge.record(step, Records.validStep(record));
-      for (const key of [...rest.keys()].filter(name => name.startsWith(`${Records.keyOf('version', step.id)}.`))) {
-        const { text, reason, saved } = take(key) ?? {};
-        if (text) merge.version(step, { text, reason: String(reason), saved: dsr.date(saved) ?? undefined });
-      }
-    }
-    for (const [key, json] of rest) {
-      const design = Votes.designOfKey(key);
-      const votes = design && Votes.parse(json);
-      if (!votes) continue;
-      Votes.planImport(merge, design, votes);
-      rest.delete(key);
-    }
-    if (!(await merge.finish())) throw new Error('you cancelled the import');
-    // The other histories describe zip files that this browser didn't write.
-    const entries = [...rest].filter(([key]) => !key.startsWith('dsr.history.'));
-    return { imported: [...merge.imported], notes: merge.notes, entries };
+  for (const [key, json] of rest) {
+    const design = Votes.designOfKey(key);
+    const votes = design && Votes.parse(json);
+    if (!votes) continue;
+    Votes.planImport(merge, design, votes);
+    rest.delete(key);
   }
-
-  return { checkpoint, restore };
-})();
+  if (!(await merge.finish())) throw new Error('you cancelled the import');
+  // The other histories describe zip files that this browser didn't write.
+  const entries = [...rest].filter(([key]) => !key.startsWith('dsr.history.'));
+  return { imported: [...merge.imported], notes: merge.notes, entries };
+}

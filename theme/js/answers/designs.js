@@ -1,91 +1,78 @@
 // Loads a design's exercise data, and the worksheet that is stored for it.
-const Designs = (() => {
-  const { store, sheetToml } = dsr;
+import { store } from '../common/store.js';
+import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as Downloads from './downloads.js';
+import * as Records from './records.js';
 
-  /** The drills are stored as one more exercise, with this as its number and folder. Its steps are `01`, `02` and so on. */
-  const DRILLS = 'drills';
+/** The drills are stored as one more exercise, with this as its number and folder. Its steps are `01`, `02` and so on. */
+export const DRILLS = 'drills';
 
-  /** @param {string} name A design's number or folder, or a step's ID. */
-  const numberOf = name => name.split(/[-/]/)[0];
+/** @param {string} name A design's number or folder, or a step's ID. */
+export const numberOf = name => name.split(/[-/]/)[0];
 
-  /** The folder names of this book's exercises, in order. */
-  function folders() {
-    const links = document.querySelectorAll('#contents a[data-page^="designs/"][data-page$="/exercise.html"]');
-    const designs = [...links].map(link => link.getAttribute('data-page')?.split('/')[1] ?? '');
-    return document.querySelector('#contents a[data-page^="drills/"]') ? [...designs, DRILLS] : designs;
-  }
+/** The folder names of this book's exercises, in order. */
+export function folders() {
+  const links = document.querySelectorAll('#contents a[data-page^="designs/"][data-page$="/exercise.html"]');
+  const designs = [...links].map(link => link.getAttribute('data-page')?.split('/')[1] ?? '');
+  return document.querySelector('#contents a[data-page^="drills/"]') ? [...designs, DRILLS] : designs;
+}
 
-  /** @param {string} folder @param {AnswerQuestion[]} questions */
-  function formOf(folder, questions) {
-    const places = questions.map(
-      current =>
-        new Map(
-          [current, ...(current.former ?? [])].map(question => [
-            question.id,
-            { ...question, comment: `${question.text} (${question.unit})` },
-          ]),
-        ),
-    );
-    return { design: folder, places };
-  }
+/** @param {string} folder @param {AnswerQuestion[]} questions */
+export function formOf(folder, questions) {
+  const places = questions.map(
+    current =>
+      new Map(
+        [current, ...(current.former ?? [])].map(question => [
+          question.id,
+          { ...question, comment: `${question.text} (${question.unit})` },
+        ]),
+      ),
+  );
+  return { design: folder, places };
+}
 
-  /** @param {string} name A design's number or folder, or a step's ID. @returns {Promise<Design>} */
-  async function load(name) {
-    const number = numberOf(name);
-    const data = await Downloads.script(`exercises/${number}.js`, `Exercise ${number}`, () => dsr.exercises?.[number]);
-    const form = formOf(data.folder, data.questions);
-    /** @type {Design} */
-    const design = {
-      ...data,
-      number,
-      steps: [],
-      questionsById: new Map(form.places.flatMap(place => [...place])),
-      form,
-    };
-    design.steps = data.steps.map(step => ({ ...step, id: `${number}/${step.kind}`, design }));
-    return design;
-  }
-
-  /** Whether the text is this release's starter or an earlier one. @param {ExerciseStep} step @param {string} text */
-  const isStarter = (step, text) =>
-    text.trim() === step.starter.trim() || Boolean(step.formerStarters?.includes(Records.hash(text)));
-
-  /** Ignores comment lines and white space, as `judge::starter` does. @param {ExerciseStep} step @param {string} text */
-  function hasStarterCode(step, text) {
-    const [ours, theirs] = [step.starter, text].map(source => source.replace(/^[ \t]*\/\/.*/gm, '').replace(/\s/g, ''));
-    return ours === theirs;
-  }
-
-  /** @param {Design} design @param {string} test */
-  const currentTestName = (design, test) => design.renamedTests?.[test] ?? test;
-
-  /** @param {Design} design */
-  const storedSheet = ({ number, form }) => sheetToml.fromJson(form, store.get(`dsr.worksheet.${number}`) ?? '');
-
-  /** The stored worksheet as worksheet.toml. @param {Design} design */
-  function sheetText(design) {
-    const sheet = storedSheet(design);
-    return sheet ? sheetToml.toToml(design.form, sheet) : undefined;
-  }
-
-  /** @param {Design} design @param {StoredSheet} sheet */
-  function saveSheet(design, sheet) {
-    const key = `dsr.worksheet.${design.number}`;
-    if (!storedSheet(design)) store.setAside(key);
-    store.set(key, JSON.stringify({ ...sheet, updated: new Date().toISOString() }));
-  }
-
-  return {
-    DRILLS,
-    numberOf,
-    folders,
-    formOf,
-    load,
-    isStarter,
-    hasStarterCode,
-    currentTestName,
-    storedSheet,
-    sheetText,
-    saveSheet,
+/** @param {string} name A design's number or folder, or a step's ID. @returns {Promise<Design>} */
+export async function load(name) {
+  const number = numberOf(name);
+  const data = await Downloads.exercise(number);
+  const form = formOf(data.folder, data.questions);
+  /** @type {Design} */
+  const design = {
+    ...data,
+    number,
+    steps: [],
+    questionsById: new Map(form.places.flatMap(place => [...place])),
+    form,
   };
-})();
+  design.steps = data.steps.map(step => ({ ...step, id: `${number}/${step.kind}`, design }));
+  return design;
+}
+
+/** Whether the text is this release's starter or an earlier one. @param {ExerciseStep} step @param {string} text */
+export const isStarter = (step, text) =>
+  text.trim() === step.starter.trim() || Boolean(step.formerStarters?.includes(Records.hash(text)));
+
+/** Ignores comment lines and white space, as `judge::starter` does. @param {ExerciseStep} step @param {string} text */
+export function hasStarterCode(step, text) {
+  const [ours, theirs] = [step.starter, text].map(source => source.replace(/^[ \t]*\/\/.*/gm, '').replace(/\s/g, ''));
+  return ours === theirs;
+}
+
+/** @param {Design} design @param {string} test */
+export const currentTestName = (design, test) => design.renamedTests?.[test] ?? test;
+
+/** @param {Design} design */
+export const storedSheet = ({ number, form }) => sheetToml.fromJson(form, store.get(`dsr.worksheet.${number}`) ?? '');
+
+/** The stored worksheet as worksheet.toml. @param {Design} design */
+export function sheetText(design) {
+  const sheet = storedSheet(design);
+  return sheet ? sheetToml.toToml(design.form, sheet) : undefined;
+}
+
+/** @param {Design} design @param {StoredSheet} sheet */
+export function saveSheet(design, sheet) {
+  const key = `dsr.worksheet.${design.number}`;
+  if (!storedSheet(design)) store.setAside(key);
+  store.set(key, JSON.stringify({ ...sheet, updated: new Date().toISOString() }));
+}

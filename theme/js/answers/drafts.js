@@ -1,114 +1,114 @@
 // Stores the text of each step. Text that would be overwritten by anything but typing becomes a saved version.
-const Drafts = (() => {
-  const { store } = dsr;
-  const { keyOf, parse, read, write, hash, notify } = Records;
-  /** The drafts that are in an editor on this page. @type {Map<string, Draft>} */
-  const opened = new Map();
+import { store } from '../common/store.js';
+import { date } from '../common/values.js';
+import * as Designs from './designs.js';
+import * as Records from './records.js';
 
-  /** A stored starter follows the current one. @param {ExerciseStep} step */
-  function storedText(step) {
-    const { text, isStarter } = read(keyOf('draft', step.id)) ?? {};
-    return text !== undefined && (isStarter || Designs.isStarter(step, text)) ? step.starter : text;
+const { keyOf, parse, read, write, hash, notify } = Records;
+/** The drafts that are in an editor on this page. @type {Map<string, Draft>} */
+const opened = new Map();
+
+/** A stored starter follows the current one. @param {ExerciseStep} step */
+export function storedText(step) {
+  const { text, isStarter } = read(keyOf('draft', step.id)) ?? {};
+  return text !== undefined && (isStarter || Designs.isStarter(step, text)) ? step.starter : text;
+}
+
+/** The text in the step's editor, unless it is a starter. @param {ExerciseStep} step */
+export function answer(step) {
+  const text = opened.get(step.id)?.text ?? storedText(step);
+  return text === undefined || Designs.isStarter(step, text) ? undefined : text;
+}
+
+/**
+ * Each version has its own key, so that two tabs never write to one list. Returns whether the version is new.
+ * @param {string} id @param {string} text @param {string} reason @param {string} [saved]
+ */
+export function keepVersion(id, text, reason, saved = new Date().toISOString()) {
+  const key = `${keyOf('version', id)}.${hash(text)}`;
+  if (!text.trim() || read(key)) return false;
+  write(key, { text, saved, reason });
+  return true;
+}
+
+/** A step's saved versions, oldest first. @param {string} id @returns {SavedVersion[]} */
+export function versions(id) {
+  return store
+    .keys()
+    .filter(key => key.startsWith(`${keyOf('version', id)}.`))
+    .flatMap(key => {
+      const { text, saved = '', reason = '' } = read(key) ?? {};
+      return text && date(saved) ? { key, text, saved, reason } : [];
+    })
+    .sort((a, b) => Date.parse(a.saved) - Date.parse(b.saved));
+}
+
+/** Stores other text, and keeps the current text as a version. @param {ExerciseStep} step @param {string} text */
+export function replace(step, text) {
+  const current = answer(step);
+  if (current !== undefined && current !== text) keepVersion(step.id, current, 'replaced');
+  const draft = opened.get(step.id);
+  if (draft) draft.save(text);
+  else write(keyOf('draft', step.id), { text, parent: hash(current ?? step.starter) });
+}
+
+/** @param {ExerciseStep} step @returns {Draft} */
+export function open(step) {
+  const key = keyOf('draft', step.id);
+  let editedHere = false;
+  /** Another tab's text, which the store hides while it holds a refused write. @type {string | undefined} */
+  let hiddenText;
+  const draft = { text: storedText(step) ?? step.starter, conflicted: false, save };
+
+  /** @param {string} text */
+  function keepConflicting(text) {
+    if (!Designs.isStarter(step, text) && keepVersion(step.id, text, 'conflict')) draft.conflicted = true;
   }
 
-  /** The text in the step's editor, unless it is a starter. @param {ExerciseStep} step */
-  function answer(step) {
-    const text = opened.get(step.id)?.text ?? storedText(step);
-    return text === undefined || Designs.isStarter(step, text) ? undefined : text;
-  }
-
-  /**
-   * Each version has its own key, so that two tabs never write to one list. Returns whether the version is new.
-   * @param {string} id @param {string} text @param {string} reason @param {string} [saved]
-   */
-  function keepVersion(id, text, reason, saved = new Date().toISOString()) {
-    const key = `${keyOf('version', id)}.${hash(text)}`;
-    if (!text.trim() || read(key)) return false;
-    write(key, { text, saved, reason });
-    return true;
-  }
-
-  /** A step's saved versions, oldest first. @param {string} id @returns {SavedVersion[]} */
-  function versions(id) {
-    return store
-      .keys()
-      .filter(key => key.startsWith(`${keyOf('version', id)}.`))
-      .flatMap(key => {
-        const { text, saved = '', reason = '' } = read(key) ?? {};
-        return text && dsr.date(saved) ? { key, text, saved, reason } : [];
-      })
-      .sort((a, b) => Date.parse(a.saved) - Date.parse(b.saved));
-  }
-
-  /** Stores other text, and keeps the current text as a version. @param {ExerciseStep} step @param {string} text */
-  function replace(step, text) {
-    const current = answer(step);
-    if (current !== undefined && current !== text) keepVersion(step.id, current, 'replaced');
-    const draft = opened.get(step.id);
-    if (draft) draft.save(text);
-    else write(keyOf('draft', step.id), { text, parent: hash(current ?? step.starter) });
-  }
-
-  /** @param {ExerciseStep} step @returns {Draft} */
-  function open(step) {
-    const key = keyOf('draft', step.id);
-    let editedHere = false;
-    /** Another tab's text, which the store hides while it holds a refused write. @type {string | undefined} */
-    let hiddenText;
-    const draft = { text: storedText(step) ?? step.starter, conflicted: false, save };
-
-    /** @param {string} text */
-    function keepConflicting(text) {
-      if (!Designs.isStarter(step, text) && keepVersion(step.id, text, 'conflict')) draft.conflicted = true;
-    }
-
-    /** @param {string} text */
-    function save(text) {
-      const [stored, isStarter] = [hiddenText ?? storedText(step), Designs.isStarter(step, text)];
-      // Unchanged text needs saving only if the site's data has been cleared.
-      if (text === draft.text && (stored !== undefined || isStarter)) return;
-      if (stored !== undefined && stored !== draft.text && stored !== text) keepConflicting(stored);
-      write(key, { text, parent: hash(draft.text), isStarter });
-      draft.text = text;
-      editedHere = true;
-      hiddenText = undefined;
-      notify();
-    }
-
-    addEventListener('storage', event => {
-      if (event.key !== key) return;
-      const [edit, text] = [parse(event.newValue), storedText(step)];
-      if (store.isUnsaved(key)) hiddenText = edit?.text;
-      if (text === undefined || text === draft.text) return;
-      if (editedHere && edit?.parent !== hash(draft.text)) keepConflicting(draft.text);
-      draft.text = text;
-      editedHere = false;
-      notify();
-    });
-    opened.set(step.id, draft);
-    return draft;
-  }
-
-  /** Makes sure that what the editors show is stored. */
-  const flush = () => opened.forEach(draft => draft.save(draft.text));
-
-  /** @param {string} key */
-  function deleteVersion(key) {
-    store.remove(key);
+  /** @param {string} text */
+  function save(text) {
+    const [stored, isStarter] = [hiddenText ?? storedText(step), Designs.isStarter(step, text)];
+    // Unchanged text needs saving only if the site's data has been cleared.
+    if (text === draft.text && (stored !== undefined || isStarter)) return;
+    if (stored !== undefined && stored !== draft.text && stored !== text) keepConflicting(stored);
+    write(key, { text, parent: hash(draft.text), isStarter });
+    draft.text = text;
+    editedHere = true;
+    hiddenText = undefined;
     notify();
   }
 
-  /** Retries refused writes, and returns a warning if any work would still be lost with this page. */
-  function storageWarning() {
-    const keys = store.keys().filter(key => Records.stepOfKey(key) && store.isUnsaved(key));
-    // A version's key is its own. Retrying any other key could overwrite what another tab has saved since.
-    const unsaved = keys.filter(key => !key.startsWith('dsr.version.') || store.set(key, store.get(key) ?? ''));
-    if (!unsaved.length) return '';
-    return `${store.trouble()}. Your latest work will be lost when you leave this page, so export it first.`;
-  }
-  addEventListener('beforeunload', event => {
-    if (storageWarning()) event.preventDefault();
+  addEventListener('storage', event => {
+    if (event.key !== key) return;
+    const [edit, text] = [parse(event.newValue), storedText(step)];
+    if (store.isUnsaved(key)) hiddenText = edit?.text;
+    if (text === undefined || text === draft.text) return;
+    if (editedHere && edit?.parent !== hash(draft.text)) keepConflicting(draft.text);
+    draft.text = text;
+    editedHere = false;
+    notify();
   });
+  opened.set(step.id, draft);
+  return draft;
+}
 
-  return { open, answer, storedText, replace, flush, versions, keepVersion, deleteVersion, storageWarning };
-})();
+/** Makes sure that what the editors show is stored. */
+export const flush = () => opened.forEach(draft => draft.save(draft.text));
+
+/** @param {string} key */
+export function deleteVersion(key) {
+  store.remove(key);
+  notify();
+}
+
+/** Retries refused writes, and returns a warning if any work would still be lost with this page. */
+export function storageWarning() {
+  const keys = store.keys().filter(key => Records.stepOfKey(key) && store.isUnsaved(key));
+  // A version's key is its own. Retrying any other key could overwrite what another tab has saved since.
+  const unsaved = keys.filter(key => !key.startsWith('dsr.version.') || store.set(key, store.get(key) ?? ''));
+  if (!unsaved.length) return '';
+  return `${store.trouble()}. Your latest work will be lost when you leave this page, so export it first.`;
+}
+addEventListener('beforeunload', event => {
+  if (storageWarning()) event.preventDefault();
+});

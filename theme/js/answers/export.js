@@ -1,9 +1,16 @@
 // Turns the stored answers into the files that `cargo learn export` writes.
-const AnswerExport = (() => {
-  const { store } = dsr;
+import { store } from '../common/store.js';
+import { isCommitted } from '../worksheets/gates.js';
+import * as Designs from './designs.js';
+import * as Downloads from './downloads.js';
+import * as Drafts from './drafts.js';
+import * as Records from './records.js';
+import * as Revisions from './revisions.js';
+import * as Status from './status.js';
+import * as Votes from './votes.js';
 
-  /** `dsr import` reads the last line. @param {string} release */
-  const readme = release => `Your answers to the workbook Distributed Systems Reasoning, exported from a browser.
+/** `dsr import` reads the last line. @param {string} release */
+const readme = release => `Your answers to the workbook Distributed Systems Reasoning, exported from a browser.
 
 exercises/NN-slug/worksheet.toml   your predictions, reasons and verdict; \`first\` is your first commit
 exercises/NN-slug/src/             your answers, one file per step; unchanged starter files are omitted
@@ -19,153 +26,150 @@ To continue in a terminal, run \`dsr import\` on this zip file.
 Release: ${release}
 `;
 
-  /** @param {Design} design */
-  const hasWorksheet = design => design.folder !== Designs.DRILLS;
+/** @param {Design} design */
+const hasWorksheet = design => design.folder !== Designs.DRILLS;
 
-  /** The design's table in progress.toml. @param {Design} design */
-  function designProgress(design) {
-    const sheet = Designs.storedSheet(design);
-    const table = { shown_anyway: ['lab', 'debrief'].some(page => store.get(`dsr.show.${page}.${design.number}`)) };
-    if (!sheet?.committed) return table;
-    const first = Object.fromEntries(Object.entries(sheet.answers).map(([id, answer]) => [id, answer.first]));
-    return { ...table, committed: Records.timestamp(sheet.committed), first };
+/** The design's table in progress.toml. @param {Design} design */
+function designProgress(design) {
+  const sheet = Designs.storedSheet(design);
+  const table = { shown_anyway: ['lab', 'debrief'].some(page => store.get(`dsr.show.${page}.${design.number}`)) };
+  if (!sheet?.committed) return table;
+  const first = Object.fromEntries(Object.entries(sheet.answers).map(([id, answer]) => [id, answer.first]));
+  return { ...table, committed: Records.timestamp(sheet.committed), first };
+}
+
+/** A step's other versions, by their paths in the exercise. @param {ExerciseStep} step */
+function keptFiles(step) {
+  const { passing } = Records.step(step.id);
+  const others = new Set(Drafts.versions(step.id).map(({ text }) => text));
+  if (passing && step.kind !== 'predict') others.add(passing);
+  const [stem, extension] = step.file.replace('src/', '').split('.');
+  return [...others]
+    .filter(text => text !== Status.answerOf(step))
+    .map((text, index) => [`kept/${stem}.${index + 1}.${extension}`, text]);
+}
+
+/** An exercise's files, by their paths within it. @param {Design} design */
+function exerciseFiles(design) {
+  /** @type {Map<string, string>} */
+  const files = new Map();
+  /** @type {Map<string, string[]>} */
+  const histories = new Map();
+  /** @param {string} id @param {string} path @param {string} text */
+  function add(id, path, text) {
+    files.set(path, text);
+    histories.set(path, Revisions.checkpoint(id, text));
   }
-
-  /** A step's other versions, by their paths in the exercise. @param {ExerciseStep} step */
-  function keptFiles(step) {
-    const { passing } = Records.step(step.id);
-    const others = new Set(Drafts.versions(step.id).map(({ text }) => text));
-    if (passing && step.kind !== 'predict') others.add(passing);
-    const [stem, extension] = step.file.replace('src/', '').split('.');
-    return [...others]
-      .filter(text => text !== Status.answerOf(step))
-      .map((text, index) => [`kept/${stem}.${index + 1}.${extension}`, text]);
+  /** @type {Record<string, object>} */
+  const claims = {};
+  for (const step of design.steps) {
+    const [answer, status, { claim }] = [Status.answerOf(step), Status.of(step), Records.step(step.id)];
+    if (answer !== undefined) add(step.id, step.file, answer);
+    if (answer && ['solved', 'failing'].includes(status))
+      histories.set(`${status} ${step.file}`, [Records.hash(answer)]);
+    for (const [path, text] of keptFiles(step)) files.set(path, text);
+    if (claim) claims[step.kind] = { ...claim, value: Number(claim.value) };
   }
-
-  /** An exercise's files, by their paths within it. @param {Design} design */
-  function exerciseFiles(design) {
-    /** @type {Map<string, string>} */
-    const files = new Map();
-    /** @type {Map<string, string[]>} */
-    const histories = new Map();
-    /** @param {string} id @param {string} path @param {string} text */
-    function add(id, path, text) {
-      files.set(path, text);
-      histories.set(path, Revisions.checkpoint(id, text));
-    }
-    /** @type {Record<string, object>} */
-    const claims = {};
-    for (const step of design.steps) {
-      const [answer, status, { claim }] = [Status.answerOf(step), Status.of(step), Records.step(step.id)];
-      if (answer !== undefined) add(step.id, step.file, answer);
-      if (answer && ['solved', 'failing'].includes(status))
-        histories.set(`${status} ${step.file}`, [Records.hash(answer)]);
-      for (const [path, text] of keptFiles(step)) files.set(path, text);
-      if (claim) claims[step.kind] = { ...claim, value: Number(claim.value) };
-    }
-    if (Object.keys(claims).length) {
-      add(`${design.number}/claims`, 'claims.toml', dsr.archive.toml.stringify({ schema: 1, claims }));
-    }
-    const votes = Votes.read(design.number);
-    if (votes) add(`${design.number}/debate`, Votes.FILE, Votes.toToml(votes));
-    if (histories.size) files.set(Revisions.FILE, Revisions.format(histories));
-    return files;
+  if (Object.keys(claims).length) {
+    add(`${design.number}/claims`, 'claims.toml', dsr.archive.toml.stringify({ schema: 1, claims }));
   }
+  const votes = Votes.read(design.number);
+  if (votes) add(`${design.number}/debate`, Votes.FILE, Votes.toToml(votes));
+  if (histories.size) files.set(Revisions.FILE, Revisions.format(histories));
+  return files;
+}
 
-  /** @param {Design[]} designs */
-  function progressFile(designs) {
-    const steps = designs
-      .flatMap(design => design.steps)
-      .flatMap(({ id, kind, design }) => {
-        const progress = Records.record(id);
-        const isStarted = progress.tries || progress.hints || progress.solved || progress.solution_shown;
-        return isStarted ? [[`${design.folder}/${kind}`, progress]] : [];
-      });
-    const tables = designs.filter(hasWorksheet).map(design => [design.folder, designProgress(design)]);
-    return dsr.archive.toml.stringify({
-      schema: 1,
-      steps: Object.fromEntries(steps),
-      designs: Object.fromEntries(tables),
+/** @param {Design[]} designs */
+function progressFile(designs) {
+  const steps = designs
+    .flatMap(design => design.steps)
+    .flatMap(({ id, kind, design }) => {
+      const progress = Records.record(id);
+      const isStarted = progress.tries || progress.hints || progress.solved || progress.solution_shown;
+      return isStarted ? [[`${design.folder}/${kind}`, progress]] : [];
     });
+  const tables = designs.filter(hasWorksheet).map(design => [design.folder, designProgress(design)]);
+  return dsr.archive.toml.stringify({
+    schema: 1,
+    steps: Object.fromEntries(steps),
+    designs: Object.fromEntries(tables),
+  });
+}
+
+/** Lists whatever will, or may, earn no points in the designs that were started. @param {Design[]} designs */
+function gradingWarnings(designs) {
+  const coding = designs.flatMap(design => design.steps).filter(({ kind }) => kind !== 'predict');
+  /** @param {(step: ExerciseStep) => unknown} matches */
+  const ids = matches => coding.filter(matches).map(({ id }) => id);
+  /** @param {string} label @param {string[]} names */
+  const line = (label, names, advice = '') => (names.length ? `${label}: ${names.join(', ')}. ${advice}`.trim() : []);
+  return [
+    line(
+      'Worksheet not committed',
+      designs
+        .filter(hasWorksheet)
+        .map(({ number }) => number)
+        .filter(number => !isCommitted(number)),
+    ),
+    line(
+      'Not started',
+      ids(step => hasWorksheet(step.design) && Status.of(step) === 'untouched'),
+    ),
+    line(
+      'Failing',
+      ids(step => Status.of(step) === 'failing'),
+    ),
+    line(
+      'No verdict on the current code',
+      ids(step => Status.of(step) === 'unjudged'),
+      'Run it before you submit.',
+    ),
+    line(
+      'Changed since it passed',
+      ids(step => Records.step(step.id).passing && Status.of(step) !== 'solved'),
+      'You can restore the passing answer from “Other versions”.',
+    ),
+    line(
+      'Claim not committed',
+      ids(step => step.claim && !Records.step(step.id).claim),
+    ),
+  ].flat();
+}
+
+function startedDesigns() {
+  const started = new Set(
+    store.keys().map(key => /^dsr\.(?:worksheet|draft|step|version|debate|show\.\w+)\.(\d\d|drills)/.exec(key)?.[1]),
+  );
+  return Promise.all(
+    Designs.folders()
+      .filter(name => started.has(Designs.numberOf(name)))
+      .map(Designs.load),
+  );
+}
+
+export async function collect() {
+  Drafts.flush();
+  const designs = await startedDesigns();
+  if (!designs.length) throw new Error('no answers are saved in this browser yet');
+
+  const [first] = designs;
+  const [blankFile, blankText] = hasWorksheet(first)
+    ? ['worksheet.toml', first.worksheet]
+    : [first.steps[0].file, first.steps[0].starter];
+  const progress = progressFile(designs);
+  const history = Revisions.checkpoint('progress', progress);
+  const files = new Map([
+    ['README.txt', readme(first.release)],
+    ['.learn/progress.toml', progress],
+    [`.learn/${Revisions.FILE}`, Revisions.format(new Map([['progress.toml', history]]))],
+    // Grading needs at least one exercise. A stored answer replaces this one.
+    [`exercises/${first.folder}/${blankFile}`, blankText],
+  ]);
+  for (const design of designs) {
+    for (const [path, text] of exerciseFiles(design)) files.set(`exercises/${design.folder}/${path}`, text);
   }
+  return { files, warnings: gradingWarnings(designs) };
+}
 
-  /** Lists whatever will, or may, earn no points in the designs that were started. @param {Design[]} designs */
-  function gradingWarnings(designs) {
-    const coding = designs.flatMap(design => design.steps).filter(({ kind }) => kind !== 'predict');
-    /** @param {(step: ExerciseStep) => unknown} matches */
-    const ids = matches => coding.filter(matches).map(({ id }) => id);
-    /** @param {string} label @param {string[]} names */
-    const line = (label, names, advice = '') => (names.length ? `${label}: ${names.join(', ')}. ${advice}`.trim() : []);
-    return [
-      line(
-        'Worksheet not committed',
-        designs
-          .filter(hasWorksheet)
-          .map(({ number }) => number)
-          .filter(number => !dsr.isCommitted(number)),
-      ),
-      line(
-        'Not started',
-        ids(step => hasWorksheet(step.design) && Status.of(step) === 'untouched'),
-      ),
-      line(
-        'Failing',
-        ids(step => Status.of(step) === 'failing'),
-      ),
-      line(
-        'No verdict on the current code',
-        ids(step => Status.of(step) === 'unjudged'),
-        'Run it before you submit.',
-      ),
-      line(
-        'Changed since it passed',
-        ids(step => Records.step(step.id).passing && Status.of(step) !== 'solved'),
-        'You can restore the passing answer from “Other versions”.',
-      ),
-      line(
-        'Claim not committed',
-        ids(step => step.claim && !Records.step(step.id).claim),
-      ),
-    ].flat();
-  }
-
-  function startedDesigns() {
-    const started = new Set(
-      store.keys().map(key => /^dsr\.(?:worksheet|draft|step|version|debate|show\.\w+)\.(\d\d|drills)/.exec(key)?.[1]),
-    );
-    return Promise.all(
-      Designs.folders()
-        .filter(name => started.has(Designs.numberOf(name)))
-        .map(Designs.load),
-    );
-  }
-
-  async function collect() {
-    Drafts.flush();
-    const designs = await startedDesigns();
-    if (!designs.length) throw new Error('no answers are saved in this browser yet');
-
-    const [first] = designs;
-    const [blankFile, blankText] = hasWorksheet(first)
-      ? ['worksheet.toml', first.worksheet]
-      : [first.steps[0].file, first.steps[0].starter];
-    const progress = progressFile(designs);
-    const history = Revisions.checkpoint('progress', progress);
-    const files = new Map([
-      ['README.txt', readme(first.release)],
-      ['.learn/progress.toml', progress],
-      [`.learn/${Revisions.FILE}`, Revisions.format(new Map([['progress.toml', history]]))],
-      // Grading needs at least one exercise. A stored answer replaces this one.
-      [`exercises/${first.folder}/${blankFile}`, blankText],
-    ]);
-    for (const design of designs) {
-      for (const [path, text] of exerciseFiles(design)) files.set(`exercises/${design.folder}/${path}`, text);
-    }
-    return { files, warnings: gradingWarnings(designs) };
-  }
-
-  /** Downloads what an export needs, so that it still works if the connection is lost. */
-  const prepare = () => Promise.allSettled([Downloads.archive(), startedDesigns()]);
-
-  return { collect, prepare };
-})();
+/** Downloads what an export needs, so that it still works if the connection is lost. */
+export const prepare = () => Promise.allSettled([Downloads.archive(), startedDesigns()]);

@@ -1,138 +1,141 @@
 // Reads the files of an export into a `Merge`.
-const AnswerImport = (() => {
-  const { store, sheetToml, date, pair } = dsr;
-  const MAX_FILE_BYTES = 1024 * 1024;
+import * as files from '../common/files.js';
+import { store } from '../common/store.js';
+import { date, pair } from '../common/values.js';
+import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as Designs from './designs.js';
+import * as Drafts from './drafts.js';
+import { Merge } from './merge.js';
+import * as Records from './records.js';
+import * as Revisions from './revisions.js';
+import * as Votes from './votes.js';
 
-  /** @param {string} text */
-  function parseRecord(text) {
-    const table = dsr.archive.toml.parse(text);
-    if (table.schema === 1) return /** @type {RecordFile} */ (table);
-    throw new Error(`its schema version is ${table.schema ?? 'missing'}, but this page requires version 1`);
+const MAX_FILE_BYTES = 1024 * 1024;
+
+/** @param {string} text */
+function parseRecord(text) {
+  const table = dsr.archive.toml.parse(text);
+  if (table.schema === 1) return /** @type {RecordFile} */ (table);
+  throw new Error(`its schema version is ${table.schema ?? 'missing'}, but this page requires version 1`);
+}
+
+class Reader {
+  merge = new Merge();
+  /** @type {string[]} */ oldClaims = [];
+  /** @type {RecordFile} */ progress = {};
+
+  /** @param {Map<string, Blob>} files */
+  constructor(files) {
+    this.remaining = new Map(files);
   }
 
-  class Reader {
-    merge = new Merge();
-    /** @type {string[]} */ oldClaims = [];
-    /** @type {RecordFile} */ progress = {};
-
-    /** @param {Map<string, Blob>} files */
-    constructor(files) {
-      this.remaining = new Map(files);
-    }
-
-    /** Parses a file, if present. A bad one is reported. @template T @param {string} path @param {(text: string) => T} parse */
-    async take(path, parse) {
-      const file = this.remaining.get(path);
-      this.remaining.delete(path);
-      try {
-        return file && parse(await dsr.files.textOf(file, MAX_FILE_BYTES, 'one file'));
-      } catch (error) {
-        const { message, line } = /** @type {Error & {line?: number}} */ (error);
-        this.merge.notes.push(`Skipped ${path}: ${line ? `line ${line}: ` : ''}${message.split('\n')[0]}.`);
-        return undefined;
-      }
-    }
-
-    /** Lets `dsr import` see that our next export includes this record. @param {string} id @param {string[]} [history] */
-    continueHistory(id, history) {
-      if (history) this.merge.plan(() => Revisions.save(id, Revisions.merge(history, Revisions.stored(id))));
-    }
-
-    /** @param {Design} design @param {string} toml @param {string[]} history */
-    worksheet(design, toml, history) {
-      // As in the terminal, the progress file's first commits override those in the worksheet.
-      const { first, committed } = this.progress.designs?.[design.folder] ?? {};
-      const recorded = sheetToml.blank(design.form, id => ({ first: first?.[id] }));
-      recorded.committed = date(committed);
-      for (const [id, answer] of Object.entries(recorded.answers)) if (pair(first?.[id])) answer.first = first[id];
-      const { sheet, skipped } = sheetToml.fromToml(design.form, toml, recorded);
-      if (skipped.length) {
-        this.merge.notes.push(
-          `Skipped questions that are not on worksheet ${design.number}: ${Merge.listOf(skipped)}.`,
-        );
-      }
-      this.merge.worksheet(design, sheet, Revisions.endingWith(history, toml));
-    }
-
-    /** @param {ExerciseStep} step @param {Map<string, string[]> | undefined} histories @param {unknown} claim */
-    async step(step, histories, claim) {
-      const { id, kind, file, design } = step;
-      const exercise = `exercises/${design.folder}`;
-      const text = await this.take(`${exercise}/${file}`, contents => {
-        const history = histories?.get(file) ?? [];
-        if (kind === 'predict') this.worksheet(design, contents, history);
-        else this.merge.source(step, contents, history);
-        return contents;
-      });
-      // A worksheet that was reset is not exported, but its first commit still counts.
-      if (kind === 'predict' && !text) this.worksheet(design, `design = "${design.folder}"\nschema = 1\n`, []);
-      if (text && step.claim && /^pub fn claim\(/m.test(text) && !Designs.isStarter(step, text))
-        this.oldClaims.push(id);
-
-      const record = Records.validStep({
-        progress: this.progress.steps?.[`${design.folder}/${kind}`],
-        claim,
-        passing: text && histories?.get(`solved ${file}`)?.includes(Records.hash(text)) ? text : undefined,
-        failing: histories?.get(`failing ${file}`)?.[0],
-      });
-      if (claim && !record.claim) {
-        this.merge.notes.push(`Skipped the claim of ${id}: its entry in claims.toml is incomplete or invalid.`);
-      }
-      this.merge.record(step, record);
-      const prefix = `${exercise}/kept/${file.replace(/^src\/|\w+$/g, '')}`;
-      for (const path of [...this.remaining.keys()].filter(name => name.startsWith(prefix))) {
-        await this.take(path, version => this.merge.version(step, { text: version, reason: 'imported' }));
-      }
-    }
-
-    /** @param {Design} design */
-    async design(design) {
-      const histories = await this.take(`exercises/${design.folder}/${Revisions.FILE}`, Revisions.parse);
-      const claims = (await this.take(`exercises/${design.folder}/claims.toml`, parseRecord))?.claims;
-      if (claims) this.continueHistory(`${design.number}/claims`, histories?.get('claims.toml'));
-      for (const step of design.steps) await this.step(step, histories, claims?.[step.kind]);
-      await this.take(`exercises/${design.folder}/${Votes.FILE}`, text => {
-        Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)));
-        this.continueHistory(`${design.number}/debate`, histories?.get(Votes.FILE));
-      });
-      if (this.progress.designs?.[design.folder]?.shown_anyway) {
-        this.merge.plan(() => store.set(`dsr.show.lab.${design.number}`, '1'));
-      }
-    }
-
-    summary() {
-      const { imported, notes } = this.merge;
-      const lines = [imported.size ? `Imported: ${Merge.listOf(imported)}.` : 'Nothing new was imported.', ...notes];
-      if (this.oldClaims.length) {
-        lines.push(
-          `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. These answers still count. To run ` +
-            'one here, delete its “claim” function and the imports that only it uses, then commit the new claim.',
-        );
-      }
-      if (this.remaining.size) {
-        lines.push(
-          `This book has no place for ${Merge.listOf(this.remaining.keys())}. Keep the zip file if you need them.`,
-        );
-      }
-      return lines;
+  /** Parses a file, if present. A bad one is reported. @template T @param {string} path @param {(text: string) => T} parse */
+  async take(path, parse) {
+    const file = this.remaining.get(path);
+    this.remaining.delete(path);
+    try {
+      return file && parse(await files.textOf(file, MAX_FILE_BYTES, 'one file'));
+    } catch (error) {
+      const { message, line } = /** @type {Error & {line?: number}} */ (error);
+      this.merge.notes.push(`Skipped ${path}: ${line ? `line ${line}: ` : ''}${message.split('\n')[0]}.`);
+      return undefined;
     }
   }
 
-  /** Returns a summary for the reader. @param {Map<string, Blob>} files */
-  async function fromFiles(files) {
-    Drafts.flush();
-    const reader = new Reader(files);
-    const progress = await reader.take('.learn/progress.toml', parseRecord);
-    const histories = await reader.take(`.learn/${Revisions.FILE}`, Revisions.parse);
-    if (progress) {
-      reader.progress = progress;
-      reader.continueHistory('progress', histories?.get('progress.toml'));
-    }
-    const names = [...files.keys(), ...Object.keys({ ...progress?.steps, ...progress?.designs })];
-    const folders = Designs.folders().filter(folder => names.some(name => name.split('/').includes(folder)));
-    for (const design of await Promise.all(folders.map(Designs.load))) await reader.design(design);
-    return (await reader.merge.finish()) ? reader.summary() : ['You cancelled the import, so nothing was changed.'];
+  /** Lets `dsr import` see that our next export includes this record. @param {string} id @param {string[]} [history] */
+  continueHistory(id, history) {
+    if (history) this.merge.plan(() => Revisions.save(id, Revisions.merge(history, Revisions.stored(id))));
   }
 
-  return { fromFiles };
-})();
+  /** @param {Design} design @param {string} toml @param {string[]} history */
+  worksheet(design, toml, history) {
+    // As in the terminal, the progress file's first commits override those in the worksheet.
+    const { first, committed } = this.progress.designs?.[design.folder] ?? {};
+    const recorded = sheetToml.blank(design.form, id => ({ first: first?.[id] }));
+    recorded.committed = date(committed);
+    for (const [id, answer] of Object.entries(recorded.answers)) if (pair(first?.[id])) answer.first = first[id];
+    const { sheet, skipped } = sheetToml.fromToml(design.form, toml, recorded);
+    if (skipped.length) {
+      this.merge.notes.push(`Skipped questions that are not on worksheet ${design.number}: ${Merge.listOf(skipped)}.`);
+    }
+    this.merge.worksheet(design, sheet, Revisions.endingWith(history, toml));
+  }
+
+  /** @param {ExerciseStep} step @param {Map<string, string[]> | undefined} histories @param {unknown} claim */
+  async step(step, histories, claim) {
+    const { id, kind, file, design } = step;
+    const exercise = `exercises/${design.folder}`;
+    const text = await this.take(`${exercise}/${file}`, contents => {
+      const history = histories?.get(file) ?? [];
+      if (kind === 'predict') this.worksheet(design, contents, history);
+      else this.merge.source(step, contents, history);
+      return contents;
+    });
+    // A worksheet that was reset is not exported, but its first commit still counts.
+    if (kind === 'predict' && !text) this.worksheet(design, `design = "${design.folder}"\nschema = 1\n`, []);
+    if (text && step.claim && /^pub fn claim\(/m.test(text) && !Designs.isStarter(step, text)) this.oldClaims.push(id);
+
+    const record = Records.validStep({
+      progress: this.progress.steps?.[`${design.folder}/${kind}`],
+      claim,
+      passing: text && histories?.get(`solved ${file}`)?.includes(Records.hash(text)) ? text : undefined,
+      failing: histories?.get(`failing ${file}`)?.[0],
+    });
+    if (claim && !record.claim) {
+      this.merge.notes.push(`Skipped the claim of ${id}: its entry in claims.toml is incomplete or invalid.`);
+    }
+    this.merge.record(step, record);
+    const prefix = `${exercise}/kept/${file.replace(/^src\/|\w+$/g, '')}`;
+    for (const path of [...this.remaining.keys()].filter(name => name.startsWith(prefix))) {
+      await this.take(path, version => this.merge.version(step, { text: version, reason: 'imported' }));
+    }
+  }
+
+  /** @param {Design} design */
+  async design(design) {
+    const histories = await this.take(`exercises/${design.folder}/${Revisions.FILE}`, Revisions.parse);
+    const claims = (await this.take(`exercises/${design.folder}/claims.toml`, parseRecord))?.claims;
+    if (claims) this.continueHistory(`${design.number}/claims`, histories?.get('claims.toml'));
+    for (const step of design.steps) await this.step(step, histories, claims?.[step.kind]);
+    await this.take(`exercises/${design.folder}/${Votes.FILE}`, text => {
+      Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)));
+      this.continueHistory(`${design.number}/debate`, histories?.get(Votes.FILE));
+    });
+    if (this.progress.designs?.[design.folder]?.shown_anyway) {
+      this.merge.plan(() => store.set(`dsr.show.lab.${design.number}`, '1'));
+    }
+  }
+
+  summary() {
+    const { imported, notes } = this.merge;
+    const lines = [imported.size ? `Imported: ${Merge.listOf(imported)}.` : 'Nothing new was imported.', ...notes];
+    if (this.oldClaims.length) {
+      lines.push(
+        `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. These answers still count. To run ` +
+          'one here, delete its “claim” function and the imports that only it uses, then commit the new claim.',
+      );
+    }
+    if (this.remaining.size) {
+      lines.push(
+        `This book has no place for ${Merge.listOf(this.remaining.keys())}. Keep the zip file if you need them.`,
+      );
+    }
+    return lines;
+  }
+}
+
+/** Returns a summary for the reader. @param {Map<string, Blob>} files */
+export async function fromFiles(files) {
+  Drafts.flush();
+  const reader = new Reader(files);
+  const progress = await reader.take('.learn/progress.toml', parseRecord);
+  const histories = await reader.take(`.learn/${Revisions.FILE}`, Revisions.parse);
+  if (progress) {
+    reader.progress = progress;
+    reader.continueHistory('progress', histories?.get('progress.toml'));
+  }
+  const names = [...files.keys(), ...Object.keys({ ...progress?.steps, ...progress?.designs })];
+  const folders = Designs.folders().filter(folder => names.some(name => name.split('/').includes(folder)));
+  for (const design of await Promise.all(folders.map(Designs.load))) await reader.design(design);
+  return (await reader.merge.finish()) ? reader.summary() : ['You cancelled the import, so nothing was changed.'];
+}

@@ -1,5 +1,16 @@
 // Merges imported work into this browser's. Nothing is written until every conflict has been decided.
-class Merge {
+import { store } from '../common/store.js';
+import * as typed from '../common/typed.js';
+import { announce } from '../worksheets/gates.js';
+import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as Conflicts from './conflicts.js';
+import * as Designs from './designs.js';
+import * as Drafts from './drafts.js';
+import * as Records from './records.js';
+import * as Revisions from './revisions.js';
+import * as Status from './status.js';
+
+export class Merge {
   /** What the import changed. @type {Set<string>} */
   imported = new Set();
   /** @type {string[]} */
@@ -55,7 +66,7 @@ class Merge {
     const [all, some] = [whole, part].map(sheet => {
       const fields = Object.entries(sheet.answers).flatMap(([id, answer]) => {
         const [low, high] = [answer.low, answer.high].map(
-          end => dsr.sheetToml.parseEnd(end, design.questionsById.get(id)).value ?? end,
+          end => sheetToml.parseEnd(end, /** @type {SheetQuestion} */ (design.questionsById.get(id))).value ?? end,
         );
         return Object.entries({ ...answer, low, high }).map(([field, value]) => [`${id}.${field}`, String(value)]);
       });
@@ -66,7 +77,6 @@ class Merge {
 
   /** @param {Design} design @param {StoredSheet} theirs @param {string[]} remote Its history, up to this version. */
   worksheet(design, theirs, remote) {
-    const { store, sheetToml } = dsr;
     const { form, number } = design;
     const [id, name] = [`${number}/predict`, `worksheet ${number}`];
     const ours = Designs.storedSheet(design) ?? sheetToml.blank(form);
@@ -85,7 +95,7 @@ class Merge {
       if (!Merge.#contains(design, result, latest)) Drafts.keepVersion(id, sheetToml.toToml(form, latest), 'replaced');
       Designs.saveSheet(design, result);
       this.imported.add(name);
-      if (result.committed) dsr.announce(number);
+      if (result.committed) announce(number);
     };
     const union = sheetToml.fromJson(form, JSON.stringify(store.joined(ours, theirs, true))) ?? ours;
     const keepsCommit = Object.entries(ours.answers).every(
@@ -107,7 +117,7 @@ class Merge {
       this.imported.add(id);
     };
     /** @param {CommittedClaim} claim */
-    const describe = ({ interval, unit, when }) => `${dsr.typed.interval(interval, unit)}\ncommitted ${when}`;
+    const describe = ({ interval, unit, when }) => `${typed.interval(interval, unit)}\ncommitted ${when}`;
     if (!ours) {
       this.plan(take);
     } else if (ours.interval.join() !== theirs.interval.join()) {

@@ -1,33 +1,33 @@
 // The status of a step's current text. A pass by any other text doesn't count.
-const Status = (() => {
-  const LABELS = { untouched: 'Not started', unjudged: 'No verdict yet', failing: 'Failing', solved: 'Solved' };
+import * as Designs from './designs.js';
+import * as Drafts from './drafts.js';
+import * as Records from './records.js';
 
-  /** The lines of a worksheet that decide its verdict. @param {string} [toml] */
-  const judgedLines = toml => toml?.match(/^(first|mechanism) = .*/gm)?.join();
+const LABELS = { untouched: 'Not started', unjudged: 'No verdict yet', failing: 'Failing', solved: 'Solved' };
 
-  /** The step's answer, as it would be exported. @param {ExerciseStep} step */
-  const answerOf = step => (step.kind === 'predict' ? Designs.sheetText(step.design) : Drafts.answer(step));
+/** The lines of a worksheet that decide its verdict. @param {string} [toml] */
+const judgedLines = toml => toml?.match(/^(first|mechanism) = .*/gm)?.join();
 
-  /** @param {ExerciseStep} step @returns {keyof typeof LABELS} */
-  function of(step) {
-    const text = answerOf(step);
-    if (text === undefined || Designs.hasStarterCode(step, text)) return 'untouched';
-    const { passing, failing } = Records.step(step.id);
-    if (Records.hash(text) === failing) return 'failing';
-    const hasPassed = step.kind === 'predict' ? judgedLines(text) === judgedLines(passing) : text === passing;
-    return hasPassed ? 'solved' : 'unjudged';
-  }
+/** The step's answer, as it would be exported. @param {ExerciseStep} step */
+export const answerOf = step => (step.kind === 'predict' ? Designs.sheetText(step.design) : Drafts.answer(step));
 
-  /** @param {ExerciseStep} step */
-  const isClaimDue = step => Boolean(step.claim) && of(step) === 'solved' && !Records.step(step.id).claim;
+/** @param {ExerciseStep} step @returns {keyof typeof LABELS} */
+export function of(step) {
+  const text = answerOf(step);
+  if (text === undefined || Designs.hasStarterCode(step, text)) return 'untouched';
+  const { passing, failing } = Records.step(step.id);
+  if (Records.hash(text) === failing) return 'failing';
+  const hasPassed = step.kind === 'predict' ? judgedLines(text) === judgedLines(passing) : text === passing;
+  return hasPassed ? 'solved' : 'unjudged';
+}
 
-  /** @param {ExerciseStep} step */
-  function label(step) {
-    const status = of(step);
-    if (isClaimDue(step)) return 'Solved, claim due';
-    if (status === 'failing' && step.kind === 'predict') return 'Misses to explain';
-    return LABELS[status] + (status !== 'solved' && Records.wasSolved(step.id) ? ' (passed earlier)' : '');
-  }
+/** @param {ExerciseStep} step */
+export const isClaimDue = step => Boolean(step.claim) && of(step) === 'solved' && !Records.step(step.id).claim;
 
-  return { of, answerOf, label, isClaimDue };
-})();
+/** @param {ExerciseStep} step */
+export function label(step) {
+  const status = of(step);
+  if (isClaimDue(step)) return 'Solved, claim due';
+  if (status === 'failing' && step.kind === 'predict') return 'Misses to explain';
+  return LABELS[status] + (status !== 'solved' && Records.wasSolved(step.id) ? ' (passed earlier)' : '');
+}

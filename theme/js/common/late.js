@@ -1,38 +1,37 @@
 // Loads scripts and style sheets on demand, such as the search index, the highlighter and the labs' engines.
-(() => {
-  /** @type {Map<string, Promise<void>>} */
-  const loads = new Map();
 
-  /** Loads a script once. After a failure the next call tries again. @param {string} src */
-  function script(src) {
-    const loading =
-      loads.get(src) ??
-      new Promise((resolve, reject) => {
-        const el = document.createElement('script');
-        el.src = src;
-        el.onload = () => resolve(undefined);
-        el.onerror = () => {
-          el.remove();
-          loads.delete(src);
-          reject(new Error(`${src} could not be loaded`));
-        };
-        document.head.append(el);
-      });
-    loads.set(src, loading);
-    return loading;
+/** @type {Map<string, Promise<void>>} */
+const loads = new Map();
+
+/** Loads a script once. After a failure the next call tries again. @param {string} src */
+function script(src) {
+  const loading =
+    loads.get(src) ??
+    new Promise((resolve, reject) => {
+      const el = document.createElement('script');
+      el.src = src;
+      el.onload = () => resolve(undefined);
+      el.onerror = () => {
+        el.remove();
+        loads.delete(src);
+        reject(new Error(`${src} could not be loaded`));
+      };
+      document.head.append(el);
+    });
+  loads.set(src, loading);
+  return loading;
+}
+
+/** Loads, in order, a group of files that the build deferred. @param {string} name */
+async function group(name) {
+  for (const template of document.head.querySelectorAll('template')) {
+    const tag = template.dataset.group === name && template.content.firstElementChild;
+    if (tag instanceof HTMLScriptElement) await script(tag.getAttribute('src') ?? '');
+    else if (tag) template.after(tag);
   }
+}
 
-  /** Loads, in order, a group of files that the build deferred. @param {string} name */
-  async function group(name) {
-    for (const template of document.head.querySelectorAll('template')) {
-      const tag = template.dataset.group === name && template.content.firstElementChild;
-      if (tag instanceof HTMLScriptElement) await script(tag.getAttribute('src') ?? '');
-      else if (tag) template.after(tag);
-    }
-  }
+/** Calls back once, when the browser is next online. @param {() => void} retry */
+const online = retry => addEventListener('online', retry, { once: true });
 
-  /** Calls back once, when the browser is next online. @param {() => void} retry */
-  const online = retry => addEventListener('online', retry, { once: true });
-
-  window.dsr = Object.assign(window.dsr ?? {}, { late: { script, group, online } });
-})();
+export const late = { script, group, online };

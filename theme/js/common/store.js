@@ -1,301 +1,299 @@
 // Wraps localStorage, and falls back to memory if a write fails. docs/page-markup.md lists the keys.
-(() => {
-  /** @typedef {{updated?: string, committed?: string | null, answers?: Record<string, any>, verdict?: Record<string, string>}} Sheet */
-  const SHEET = /^dsr\.worksheet\.\d\d$/;
-  const WORK = /^dsr\.(worksheet\.\d\d$|draft\.|debate\.)/;
-  const CLEARED_AT = 'dsr.forgotten'; // Tells other file:// pages when all data was deleted.
 
-  /** @type {Map<string, string>} */
-  const memory = new Map();
-  let writeError = '';
-  // Keys that this page wrote since it was opened.
-  const written = new Set();
+const SHEET = /^dsr\.worksheet\.\d\d$/;
+const WORK = /^dsr\.(worksheet\.\d\d$|draft\.|debate\.)/;
+const CLEARED_AT = 'dsr.forgotten'; // Tells other file:// pages when all data was deleted.
 
-  // Books on one origin share localStorage, so a book below a path stores `dsr.KEY` as `dsr@/PATH/KEY`.
-  const SHARED = /^dsr\.(theme$|contents$|room\.)/;
-  const prefix = claimPrefix();
-  const storedAs = (/** @type {string} */ key) => (SHARED.test(key) ? key : prefix + key.slice(4));
-  /** The key behind a name in localStorage, or '' if it isn't this book's. @param {string} name */
-  const ownKey = name =>
-    SHARED.test(name)
-      ? name
-      : name.startsWith(prefix) && /^[^/]+$/.test(name.slice(prefix.length))
-        ? `dsr.${name.slice(prefix.length)}`
-        : '';
+/** @type {Map<string, string>} */
+const memory = new Map();
+let writeError = '';
+// Keys that this page wrote since it was opened.
+const written = new Set();
 
-  /** On a first visit, copies the unprefixed keys: releases up to 0.9.0 didn't record which book wrote them. */
-  function claimPrefix() {
-    const { pathname, protocol } = new URL('../../../', /** @type {HTMLScriptElement} */ (document.currentScript).src);
-    // A book on disk keeps its work when its folder is moved.
-    if (pathname === '/' || protocol === 'file:') return 'dsr.';
-    const claimed = `dsr@${pathname}`;
-    const copied = [];
-    try {
-      if (localStorage.getItem(claimed)) return claimed;
-      for (const [key, text] of Object.entries(localStorage)) {
-        const name = claimed + key.slice(4);
-        if (!key.startsWith('dsr.') || SHARED.test(key) || name in localStorage) continue;
-        localStorage.setItem(name, text);
-        copied.push(name);
-      }
-      localStorage.setItem(claimed, '1');
-      return claimed;
-    } catch {
-      // Storage is full or blocked, so keep using the old keys.
-      copied.forEach(name => localStorage.removeItem(name));
-      return 'dsr.';
+// Books on one origin share localStorage, so a book below a path stores `dsr.KEY` as `dsr@/PATH/KEY`.
+const SHARED = /^dsr\.(theme$|contents$|room\.)/;
+const prefix = claimPrefix();
+const storedAs = (/** @type {string} */ key) => (SHARED.test(key) ? key : prefix + key.slice(4));
+/** The key behind a name in localStorage, or '' if it isn't this book's. @param {string} name */
+const ownKey = name =>
+  SHARED.test(name)
+    ? name
+    : name.startsWith(prefix) && /^[^/]+$/.test(name.slice(prefix.length))
+      ? `dsr.${name.slice(prefix.length)}`
+      : '';
+
+/** On a first visit, copies the unprefixed keys: releases up to 0.9.0 didn't record which book wrote them. */
+function claimPrefix() {
+  // The script is theme/bundles/core.js. Getting its depth wrong would hide the reader's work.
+  const { pathname, protocol } = new URL('../../', /** @type {HTMLScriptElement} */ (document.currentScript).src);
+  // A book on disk keeps its work when its folder is moved.
+  if (pathname === '/' || protocol === 'file:') return 'dsr.';
+  const claimed = `dsr@${pathname}`;
+  const copied = [];
+  try {
+    if (localStorage.getItem(claimed)) return claimed;
+    for (const [key, text] of Object.entries(localStorage)) {
+      const name = claimed + key.slice(4);
+      if (!key.startsWith('dsr.') || SHARED.test(key) || name in localStorage) continue;
+      localStorage.setItem(name, text);
+      copied.push(name);
     }
+    localStorage.setItem(claimed, '1');
+    return claimed;
+  } catch {
+    // Storage is full or blocked, so keep using the old keys.
+    copied.forEach(name => localStorage.removeItem(name));
+    return 'dsr.';
   }
+}
 
-  // Other scripts get events only for this book's keys, without the prefix.
-  addEventListener(
-    'storage',
-    event => {
-      const { isTrusted, key, oldValue, newValue } = event;
-      if (!isTrusted || key === null || ownKey(key) === key) return;
-      event.stopImmediatePropagation();
-      if (ownKey(key)) dispatchEvent(new StorageEvent('storage', { key: ownKey(key), oldValue, newValue }));
-    },
-    true,
-  );
+// Other scripts get events only for this book's keys, without the prefix.
+addEventListener(
+  'storage',
+  event => {
+    const { isTrusted, key, oldValue, newValue } = event;
+    if (!isTrusted || key === null || ownKey(key) === key) return;
+    event.stopImmediatePropagation();
+    if (ownKey(key)) dispatchEvent(new StorageEvent('storage', { key: ownKey(key), oldValue, newValue }));
+  },
+  true,
+);
 
-  /** The entries of the other books that have work on this origin, by path. */
-  function otherBooks() {
-    /** @type {Record<string, Record<string, string>>} */
-    const books = {};
+/** The entries of the other books that have work on this origin, by path. */
+function otherBooks() {
+  /** @type {Record<string, Record<string, string>>} */
+  const books = {};
+  try {
+    for (const [name, text] of Object.entries(localStorage)) {
+      const [, path = '/', key] = /^dsr(?:\.|@(\/.*\/))([^/]+)$/.exec(name) ?? [];
+      if (key && !ownKey(name)) (books[path] ??= {})[`dsr.${key}`] = text;
+    }
+  } catch {
+    /* blocked */
+  }
+  return new Map(Object.entries(books).filter(([, entries]) => Object.keys(entries).some(isWork)));
+}
+
+const isWork = (/** @type {string} */ key) => WORK.test(key) || key.startsWith('dsr.system.');
+
+export const store = {
+  otherBooks,
+  expires: navigator.vendor.startsWith('Apple'),
+  /** Why some data is unsaved, or null. */
+  trouble: () => (memory.size ? writeError : null),
+  /** Whether the browser refused the last write to this key. @param {string} key */
+  isUnsaved: key => memory.has(key),
+  /**
+   * @param {string} key
+   * @returns {string | null}
+   */
+  get(key) {
     try {
-      for (const [name, text] of Object.entries(localStorage)) {
-        const [, path = '/', key] = /^dsr(?:\.|@(\/.*\/))([^/]+)$/.exec(name) ?? [];
-        if (key && !ownKey(name)) (books[path] ??= {})[`dsr.${key}`] = text;
-      }
+      return memory.get(key) ?? localStorage.getItem(storedAs(key));
+    } catch {
+      return null;
+    }
+  },
+  /**
+   * Returns the reason if the write fails.
+   * @param {string} key
+   * @param {string} text
+   */
+  set(key, text) {
+    if (isWork(key) && !written.has(key)) lasting();
+    written.add(key);
+    publish(key, text);
+    if (WORK.test(key)) rememberPort();
+    try {
+      localStorage.setItem(storedAs(key), text);
+      memory.delete(key);
+      return null;
+    } catch (error) {
+      memory.set(key, text);
+      writeError =
+        /** @type {Error} */ (error).name === 'QuotaExceededError'
+          ? 'This browser’s storage is full'
+          : 'This browser’s storage is blocked for this page';
+      return writeError;
+    }
+  },
+  /** @param {string} key */
+  remove(key) {
+    publish(key, null);
+    memory.delete(key);
+    try {
+      localStorage.removeItem(storedAs(key));
     } catch {
       /* blocked */
     }
-    return new Map(Object.entries(books).filter(([, entries]) => Object.keys(entries).some(isWork)));
-  }
+  },
+  keys() {
+    /** @type {string[]} */
+    let stored = [];
+    try {
+      stored = Object.keys(localStorage).map(ownKey);
+    } catch {
+      /* blocked */
+    }
+    return [...new Set([...stored, ...memory.keys()])]
+      .filter(key => key.startsWith('dsr.') && key !== CLEARED_AT)
+      .sort();
+  },
+  /** Deletes all of this book's data. */
+  forget() {
+    store.keys().forEach(store.remove);
+    if (frame) store.set(CLEARED_AT, new Date().toISOString());
+    if (localPort) document.cookie = 'dsr.port=; path=/; max-age=0';
+  },
+  /** Backs up an unreadable value (corrupt or too new) before it is overwritten. @param {string} key */
+  setAside(key) {
+    const text = store.get(key);
+    const backup = key + '.unread';
+    if (text === null || store.get(backup) === text || store.set(backup, text) === null) return;
+    store.remove(key); // No space for both.
+    if (store.set(backup, text) !== null) store.set(key, text);
+  },
+  joined,
+  elsewhere,
+  lasting,
+};
 
-  const isWork = (/** @type {string} */ key) => WORK.test(key) || key.startsWith('dsr.system.');
-
-  const store = {
-    otherBooks,
-    expires: navigator.vendor.startsWith('Apple'),
-    /** Why some data is unsaved, or null. */
-    trouble: () => (memory.size ? writeError : null),
-    /** Whether the browser refused the last write to this key. @param {string} key */
-    isUnsaved: key => memory.has(key),
-    /**
-     * @param {string} key
-     * @returns {string | null}
-     */
-    get(key) {
-      try {
-        return memory.get(key) ?? localStorage.getItem(storedAs(key));
-      } catch {
-        return null;
-      }
-    },
-    /**
-     * Returns the reason if the write fails.
-     * @param {string} key
-     * @param {string} text
-     */
-    set(key, text) {
-      if (isWork(key) && !written.has(key)) lasting();
-      written.add(key);
-      publish(key, text);
-      if (WORK.test(key)) rememberPort();
-      try {
-        localStorage.setItem(storedAs(key), text);
-        memory.delete(key);
-        return null;
-      } catch (error) {
-        memory.set(key, text);
-        writeError =
-          /** @type {Error} */ (error).name === 'QuotaExceededError'
-            ? 'This browser’s storage is full'
-            : 'This browser’s storage is blocked for this page';
-        return writeError;
-      }
-    },
-    /** @param {string} key */
-    remove(key) {
-      publish(key, null);
-      memory.delete(key);
-      try {
-        localStorage.removeItem(storedAs(key));
-      } catch {
-        /* blocked */
-      }
-    },
-    keys() {
-      /** @type {string[]} */
-      let stored = [];
-      try {
-        stored = Object.keys(localStorage).map(ownKey);
-      } catch {
-        /* blocked */
-      }
-      return [...new Set([...stored, ...memory.keys()])]
-        .filter(key => key.startsWith('dsr.') && key !== CLEARED_AT)
-        .sort();
-    },
-    /** Deletes all of this book's data. */
-    forget() {
-      store.keys().forEach(store.remove);
-      if (frame) store.set(CLEARED_AT, new Date().toISOString());
-      if (localPort) document.cookie = 'dsr.port=; path=/; max-age=0';
-    },
-    /** Backs up an unreadable value (corrupt or too new) before it is overwritten. @param {string} key */
-    setAside(key) {
-      const text = store.get(key);
-      const backup = key + '.unread';
-      if (text === null || store.get(backup) === text || store.set(backup, text) === null) return;
-      store.remove(key); // No space for both.
-      if (store.set(backup, text) !== null) store.set(key, text);
-    },
-    joined,
-    elsewhere,
-    lasting,
+/**
+ * Merges two versions of a worksheet. `a` wins; `b` supplies missing first commits, and optionally other fields.
+ * @param {StoredSheet} a
+ * @param {StoredSheet} b
+ * @param {boolean} fillBlanks
+ * @returns {StoredSheet}
+ */
+function joined(a, b, fillBlanks) {
+  const fill = (/** @type {Record<string, any>} */ base = {}, /** @type {Record<string, any>} */ other = {}) => {
+    const merged = { ...base };
+    for (const [field, value] of Object.entries(other))
+      if ((fillBlanks || field === 'first') && !merged[field]?.length) merged[field] = value;
+    return merged;
   };
+  const answers = { ...a.answers };
+  for (const [id, answer] of Object.entries(b.answers ?? {}))
+    answers[id] = /** @type {SheetAnswer} */ (fill(answers[id], answer));
+  return { ...a, committed: a.committed ?? b.committed, answers, verdict: fill(a.verdict, b.verdict) };
+}
 
-  /**
-   * Merges two versions of a worksheet. `a` wins; `b` supplies missing first commits, and optionally other fields.
-   * @param {Sheet} a
-   * @param {Sheet} b
-   * @param {boolean} fillBlanks
-   * @returns {Sheet}
-   */
-  function joined(a, b, fillBlanks) {
-    const fill = (/** @type {Record<string, any>} */ base = {}, /** @type {Record<string, any>} */ other = {}) => {
-      const merged = { ...base };
-      for (const [field, value] of Object.entries(other))
-        if ((fillBlanks || field === 'first') && !merged[field]?.length) merged[field] = value;
-      return merged;
-    };
-    const answers = { ...a.answers };
-    for (const [id, answer] of Object.entries(b.answers ?? {})) answers[id] = fill(answers[id], answer);
-    return { ...a, committed: a.committed ?? b.committed, answers, verdict: fill(a.verdict, b.verdict) };
-  }
+// Storage is per port but cookies aren't, so on localhost a cookie records which port has the reader's work.
+const localPort = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname) && location.port;
+function rememberPort() {
+  if (localPort) document.cookie = `dsr.port=${localPort}; path=/; max-age=31536000; samesite=strict`;
+}
+const hasWork = () => store.keys().some(key => WORK.test(key));
+/** Returns a notice if the worksheets are stored under another port. */
+function elsewhere() {
+  const port = localPort && /(?:^|; )dsr\.port=(\d+)/.exec(document.cookie)?.[1];
+  if (!port || port === localPort || hasWork()) return null;
+  return (
+    `Your worksheets are saved under ${location.hostname}:${port}, but this page is served from ${location.host}, and browsers store data separately for each port. ` +
+    `To get them back, start the book with “cargo book serve --port ${port}”. You can then also export all your data there and import it here.`
+  );
+}
+if (hasWork()) rememberPort();
 
-  // Storage is per port but cookies aren't, so on localhost a cookie records which port has the reader's work.
-  const localPort = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname) && location.port;
-  function rememberPort() {
-    if (localPort) document.cookie = `dsr.port=${localPort}; path=/; max-age=31536000; samesite=strict`;
-  }
-  const hasWork = () => store.keys().some(key => WORK.test(key));
-  /** Returns a notice if the worksheets are stored under another port. */
-  function elsewhere() {
-    const port = localPort && /(?:^|; )dsr\.port=(\d+)/.exec(document.cookie)?.[1];
-    if (!port || port === localPort || hasWork()) return null;
-    return (
-      `Your worksheets are saved under ${location.hostname}:${port}, but this page is served from ${location.host}, and browsers store data separately for each port. ` +
-      `To get them back, start the book with “cargo book serve --port ${port}”. You can then also export all your data there and import it here.`
-    );
-  }
-  if (hasWork()) rememberPort();
+/** Requests persistent storage, and returns a warning if the data may expire. */
+function lasting() {
+  // Firefox, whose vendor is empty, would show a permission prompt.
+  if (navigator.vendor) navigator.storage?.persist?.().catch(() => {});
+  return store.expires
+    ? ' Safari deletes a site’s data if you use the browser for seven days without visiting the site. Save your answers as worksheet.toml now, and open that file here if you ever find the form empty.'
+    : '';
+}
 
-  /** Requests persistent storage, and returns a warning if the data may expire. */
-  function lasting() {
-    // Firefox, whose vendor is empty, would show a permission prompt.
-    if (navigator.vendor) navigator.storage?.persist?.().catch(() => {});
-    return store.expires
-      ? ' Safari deletes a site’s data if you use the browser for seven days without visiting the site. Save your answers as worksheet.toml now, and open that file here if you ever find the form empty.'
-      : '';
-  }
+// A page in the back/forward cache can miss storage events. Replay them, or its next save would overwrite newer work.
+addEventListener('pagehide', ({ persisted }) => {
+  if (!persisted) return;
+  const before = new Map(store.keys().map(key => [key, store.get(key)]));
+  addEventListener(
+    'pageshow',
+    () => {
+      for (const key of new Set([...before.keys(), ...store.keys()])) {
+        const [oldValue, newValue] = [before.get(key) ?? null, store.get(key)];
+        if (oldValue !== newValue) dispatchEvent(new StorageEvent('storage', { key, oldValue, newValue }));
+      }
+    },
+    { once: true },
+  );
+});
 
-  // A page in the back/forward cache can miss storage events. Replay them, or its next save would overwrite newer work.
-  addEventListener('pagehide', ({ persisted }) => {
-    if (!persisted) return;
-    const before = new Map(store.keys().map(key => [key, store.get(key)]));
-    addEventListener(
-      'pageshow',
-      () => {
-        for (const key of new Set([...before.keys(), ...store.keys()])) {
-          const [oldValue, newValue] = [before.get(key) ?? null, store.get(key)];
-          if (oldValue !== newValue) dispatchEvent(new StorageEvent('storage', { key, oldValue, newValue }));
-        }
-      },
-      { once: true },
-    );
+// Firefox gives each file:// page separate storage, so pages sync through assets/kept.html. They merge with it on
+// load, then exchange updates.
+const root = document.documentElement.dataset.root;
+const frame =
+  location.protocol === 'file:' && !navigator.vendor && root !== undefined
+    ? Object.assign(document.createElement('iframe'), {
+        src: `${root}assets/kept.html`,
+        hidden: true,
+        title: 'Workbook storage',
+      })
+    : null;
+/**
+ * @param {string} key
+ * @param {string | null} text
+ */
+function publish(key, text) {
+  frame?.contentWindow?.postMessage({ dsr: 'keep', key, text }, '*');
+}
+/**
+ * Applies another page's write, and fires a storage event.
+ * @param {string} key
+ * @param {string | null} text
+ */
+function receive(key, text) {
+  const oldValue = store.get(key);
+  try {
+    if (text === null) localStorage.removeItem(key);
+    else localStorage.setItem(key, text);
+  } catch {
+    if (text !== null) memory.set(key, text);
+  }
+  dispatchEvent(new StorageEvent('storage', { key, newValue: text, oldValue }));
+}
+/**
+ * Prefers the newer value, and adds what only the other has.
+ * @param {string} key
+ * @param {string} local
+ * @param {string} remote
+ */
+function reconcile(key, local, remote) {
+  const [first, second] = written.has(key) ? [local, remote] : [remote, local];
+  try {
+    const [a, b] = [JSON.parse(first), JSON.parse(second)];
+    if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));
+    for (const [name, list] of Object.entries(b))
+      if (Array.isArray(list) && Array.isArray(a[name])) a[name] = [...new Set([...a[name], ...list])];
+    return JSON.stringify(a);
+  } catch {
+    return first; // Not JSON.
+  }
+}
+if (frame) {
+  let isFirstSync = true;
+  addEventListener('message', ({ source, data }) => {
+    if (source !== frame.contentWindow || data?.dsr !== 'kept') return;
+    /** @type {Record<string, string | null>} */
+    const shared = data.kept;
+    if ((shared[CLEARED_AT] ?? '') > (store.get(CLEARED_AT) ?? '')) {
+      for (const key of [...store.keys(), CLEARED_AT]) receive(key, shared[key] ?? null);
+      location.reload(); // Clears the form fields too.
+      return;
+    }
+    for (const key of new Set([...Object.keys(shared), ...(isFirstSync ? store.keys() : [])])) {
+      const [local, remote] = [store.get(key), shared[key] ?? null];
+      const text =
+        isFirstSync && local !== null && remote !== null && local !== remote
+          ? reconcile(key, local, remote)
+          : isFirstSync
+            ? (remote ?? local)
+            : remote;
+      if (text !== remote) publish(key, text);
+      if (text !== local) receive(key, text);
+    }
+    isFirstSync = false;
   });
-
-  // Firefox gives each file:// page separate storage, so pages sync through assets/kept.html. They merge with it on
-  // load, then exchange updates.
-  const root = document.documentElement.dataset.root;
-  const frame =
-    location.protocol === 'file:' && !navigator.vendor && root !== undefined
-      ? Object.assign(document.createElement('iframe'), {
-          src: `${root}assets/kept.html`,
-          hidden: true,
-          title: 'Workbook storage',
-        })
-      : null;
-  /**
-   * @param {string} key
-   * @param {string | null} text
-   */
-  function publish(key, text) {
-    frame?.contentWindow?.postMessage({ dsr: 'keep', key, text }, '*');
-  }
-  /**
-   * Applies another page's write, and fires a storage event.
-   * @param {string} key
-   * @param {string | null} text
-   */
-  function receive(key, text) {
-    const oldValue = store.get(key);
-    try {
-      if (text === null) localStorage.removeItem(key);
-      else localStorage.setItem(key, text);
-    } catch {
-      if (text !== null) memory.set(key, text);
-    }
-    dispatchEvent(new StorageEvent('storage', { key, newValue: text, oldValue }));
-  }
-  /**
-   * Prefers the newer value, and adds what only the other has.
-   * @param {string} key
-   * @param {string} local
-   * @param {string} remote
-   */
-  function reconcile(key, local, remote) {
-    const [first, second] = written.has(key) ? [local, remote] : [remote, local];
-    try {
-      const [a, b] = [JSON.parse(first), JSON.parse(second)];
-      if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));
-      for (const [name, list] of Object.entries(b))
-        if (Array.isArray(list) && Array.isArray(a[name])) a[name] = [...new Set([...a[name], ...list])];
-      return JSON.stringify(a);
-    } catch {
-      return first; // Not JSON.
-    }
-  }
-  if (frame) {
-    let isFirstSync = true;
-    addEventListener('message', ({ source, data }) => {
-      if (source !== frame.contentWindow || data?.dsr !== 'kept') return;
-      /** @type {Record<string, string | null>} */
-      const shared = data.kept;
-      if ((shared[CLEARED_AT] ?? '') > (store.get(CLEARED_AT) ?? '')) {
-        for (const key of [...store.keys(), CLEARED_AT]) receive(key, shared[key] ?? null);
-        location.reload(); // Clears the form fields too.
-        return;
-      }
-      for (const key of new Set([...Object.keys(shared), ...(isFirstSync ? store.keys() : [])])) {
-        const [local, remote] = [store.get(key), shared[key] ?? null];
-        const text =
-          isFirstSync && local !== null && remote !== null && local !== remote
-            ? reconcile(key, local, remote)
-            : isFirstSync
-              ? (remote ?? local)
-              : remote;
-        if (text !== remote) publish(key, text);
-        if (text !== local) receive(key, text);
-      }
-      isFirstSync = false;
-    });
-    document.body.append(frame);
-  }
-
-  window.dsr = Object.assign(window.dsr ?? {}, { store });
-})();
+  document.body.append(frame);
+}

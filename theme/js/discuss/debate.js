@@ -1,6 +1,8 @@
 // Adds voting to a debate. Each vote unfolds the next part, and the opposing case comes first.
-(() => {
-  const { make, button } = dsr;
+import * as Votes from '../answers/votes.js';
+import { button, count, make } from '../common/make.js';
+
+function setUp() {
   const design = /^designs\/(\d\d)-/.exec(document.documentElement.dataset.page ?? '')?.[1] ?? '';
   const debate = document.querySelector('.debate');
   if (!design || !debate) return;
@@ -29,7 +31,7 @@
     const trouble = Votes.update(design, change);
     let message = 'Saved in this browser. Votes earn no points.';
     if (note.value.length >= MAX_NOTE_CHARS)
-      message = `Saved. A note is limited to ${dsr.count(MAX_NOTE_CHARS, 'character')}.`;
+      message = `Saved. A note is limited to ${count(MAX_NOTE_CHARS, 'character')}.`;
     if (trouble) message = `${trouble}. Your votes and note will be lost when you leave this page.`;
     if (status.textContent !== message) status.textContent = message;
     show();
@@ -52,4 +54,6 @@
   );
   show();
   addEventListener('storage', show);
-})();
+}
+
+setUp();

@@ -1,14 +1,18 @@
 // Holds a Discuss page back until the reader has solved what it gives away, or chooses to continue.
-(() => {
-  const { store, make, button } = dsr;
+import { button, make } from '../common/make.js';
+import { store } from '../common/store.js';
+import { progress } from '../progress.js';
+import { spoilers } from '../worksheets/gates.js';
+
+function setUp() {
   const design = /^designs\/(\d\d)-/.exec(document.documentElement.dataset.page ?? '')?.[1];
   const notice = document.querySelector('.reveals');
   if (!design || !notice) return;
   const key = `dsr.show.discuss.${design}`;
 
   const update = () => {
-    const solved = dsr.progress.listed('dsr.solved');
-    if (dsr.spoilers.areUnlocked(design, notice.hasAttribute('data-assessed'))) solved.add(`${design}/predict`);
+    const solved = progress.listed('dsr.solved');
+    if (spoilers.areUnlocked(design, notice.hasAttribute('data-assessed'))) solved.add(`${design}/predict`);
     for (const item of notice.querySelectorAll('li')) if (solved.has(item.dataset.reveals ?? '')) item.remove();
     if (store.get(key) || !notice.querySelector('li')) notice.remove();
   };
@@ -27,4 +31,6 @@
   notice.append(make('p', {}, button('Continue anyway', proceed, 'btn')));
   // The sidebar links to the hidden headings.
   addEventListener('hashchange', () => linkTarget() && proceed());
-})();
+}
+
+setUp();

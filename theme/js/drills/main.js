@@ -1,7 +1,18 @@
 // Sets up a drill's page, or the progress in the list of drills.
-(() => {
-  const { make, button } = dsr;
+import * as Designs from '../answers/designs.js';
+import * as Downloads from '../answers/downloads.js';
+import { PageError } from '../answers/downloads.js';
+import * as Drafts from '../answers/drafts.js';
+import * as Records from '../answers/records.js';
+import * as Status from '../answers/status.js';
+import * as Transfer from '../answers/transfer.js';
+import { button, make } from '../common/make.js';
+import * as Dashboard from '../dashboard/cursor.js';
+import * as Dom from '../workspace/dom.js';
+import * as Versions from '../workspace/versions.js';
+import { DrillPage } from './page.js';
 
+function setUp() {
   /** Lets a click on a panel choose it as the evidence, and repeats that panel in the form. @param {HTMLFormElement} form */
   function linkEvidence(form) {
     const panels = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.drill-observed .panel'))];
@@ -118,4 +129,6 @@
   (host instanceof HTMLFormElement ? setUpDrill(host) : showProgress(host)).catch(error => {
     host.after(make('p', { className: 'answer-error', role: 'alert' }, PageError.from(error).message));
   });
-})();
+}
+
+setUp();

@@ -1,8 +1,12 @@
 // The form in which the reader chooses changes and types their numbers.
-class DrillMenuForm {
+import { make } from '../common/make.js';
+import * as Dom from '../workspace/dom.js';
+import * as DrillFile from './answer.js';
+
+export class DrillMenuForm {
   static #MAX_NUMBER_LENGTH = 30;
   /** @type {HTMLFormElement} */
-  element = dsr.make('form', { className: 'drill-form', hidden: true });
+  element = make('form', { className: 'drill-form', hidden: true });
   /** @type {DrillMenuRow[]} */
   #rows = [];
 
@@ -19,7 +23,6 @@ class DrillMenuForm {
 
   /** Lists the changes, or hides the form. @param {DrillMenu | null} menu @param {string[]} changes */
   show(menu, changes) {
-    const { make } = dsr;
     this.element.hidden = !menu;
     this.element.replaceChildren();
     if (!menu) return;
@@ -54,7 +57,6 @@ class DrillMenuForm {
 
   /** @param {DrillOffer} offer @param {string | undefined} typed Undefined unless it is chosen. @returns {DrillMenuRow} */
   static #row(offer, typed) {
-    const { make } = dsr;
     const { id, label, cost, drawback, range } = offer;
     const box = make('input', { type: 'checkbox', name: 'changes', value: id, checked: typed !== undefined });
     const conflict = make('span', { className: 'answer-error', 'aria-live': 'polite' });

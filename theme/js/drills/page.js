@@ -1,5 +1,14 @@
 // Takes the reader through a drill: diagnosis, repair and debrief. The stored answer decides what is unlocked.
-class DrillPage {
+import { PageError } from '../answers/downloads.js';
+import * as Drafts from '../answers/drafts.js';
+import * as Records from '../answers/records.js';
+import * as Status from '../answers/status.js';
+import * as Dom from '../workspace/dom.js';
+import * as DrillFile from './answer.js';
+import { DrillMenuForm } from './menu.js';
+import { DrillResult } from './result.js';
+
+export class DrillPage {
   static #MAX_PLOT_WIDTH = 720;
   #diagnosisResult = new DrillResult();
   #repairResult = new DrillResult();

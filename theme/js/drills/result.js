@@ -1,8 +1,12 @@
 // Shows the verdict on a diagnosis or a repair, with its evidence.
-class DrillResult {
-  #verdict = dsr.make('div', { className: 'drill-verdict', role: 'status' });
-  #details = dsr.make('div');
-  element = dsr.make('div', { className: 'drill-result' }, this.#verdict, this.#details);
+import { make } from '../common/make.js';
+import * as Dashboard from '../dashboard/cursor.js';
+import * as Dom from '../workspace/dom.js';
+
+export class DrillResult {
+  #verdict = make('div', { className: 'drill-verdict', role: 'status' });
+  #details = make('div');
+  element = make('div', { className: 'drill-result' }, this.#verdict, this.#details);
 
   clear() {
     delete this.element.dataset.state;
@@ -12,7 +16,6 @@ class DrillResult {
 
   /** @param {'running' | 'not-judged' | 'outdated' | 'fails' | 'mitigated' | 'passes'} state @param {string} headline @param {string[]} paragraphs */
   say(state, headline, ...paragraphs) {
-    const { make } = dsr;
     this.element.dataset.state = state;
     this.#verdict.replaceChildren(
       make('p', {}, make('b', {}, ...Dom.withCode(headline))),
@@ -33,7 +36,6 @@ class DrillResult {
 
   /** @param {DrillResponse} response @param {boolean} passed */
   show({ verdict, figures }, passed) {
-    const { make } = dsr;
     const unsolved = verdict.stage === 'mitigated' ? 'mitigated' : 'fails';
     this.say(passed ? 'passes' : unsolved, verdict.headline, ...verdict.paragraphs);
     if (verdict.warning)
@@ -74,7 +76,6 @@ class DrillResult {
 
   /** @param {string} svg @param {NonNullable<DrillVerdict['plot']>} plot */
   static #plot(svg, plot) {
-    const { make } = dsr;
     const rows = plot.points.map((point, index) => [
       `${index + 1}${point.yours ? ' (yours)' : ''}. ${point.changes.join('. ') || 'No change'}`,
       `$${Math.round(point.cost).toLocaleString('en-GB')}`,

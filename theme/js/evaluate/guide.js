@@ -1,13 +1,22 @@
 // Leads the reader through a worksheet, one screen at a time. The fields and their storage remain the worksheet's.
-class WorksheetGuide {
+import * as Designs from '../answers/designs.js';
+import * as Records from '../answers/records.js';
+import { button, make } from '../common/make.js';
+import { store } from '../common/store.js';
+import { announce } from '../worksheets/gates.js';
+import * as sheetToml from '../worksheets/sheet-toml.js';
+import { Prediction } from './prediction.js';
+import * as PredictionResults from './results.js';
+
+export class WorksheetGuide {
   /** These two screens follow the questions, whose screens are named by their IDs. */
   static SCORE = ':score';
   static VERDICT = ':verdict';
 
-  #steps = dsr.make('div', { className: 'guide-steps', role: 'group', 'aria-label': 'Worksheet steps' });
-  #notes = dsr.make('ul', { className: 'guide-notes' });
-  #picture = dsr.make('div', { className: 'guide-picture' });
-  #body = dsr.make('div', { className: 'guide-body' });
+  #steps = make('div', { className: 'guide-steps', role: 'group', 'aria-label': 'Worksheet steps' });
+  #notes = make('ul', { className: 'guide-notes' });
+  #picture = make('div', { className: 'guide-picture' });
+  #body = make('div', { className: 'guide-body' });
   #screen = '';
   /** Questions whose results the reader has yet to see. @type {Set<string>} */
   #unseen = new Set();
@@ -56,7 +65,7 @@ class WorksheetGuide {
     worksheet.form.after(this.#picture, this.#body);
     this.#isHeld = worksheet.awaitsVerdict();
     // The verdict may have been written in the class view, after the commit, so the lab is still locked.
-    if (worksheet.data.assessed && !this.#isHeld) dsr.announce(worksheet.number);
+    if (worksheet.data.assessed && !this.#isHeld) announce(worksheet.number);
     this.#unseen = new Set(this.#predictions.filter(each => review || !this.#isRevealed(each)).map(({ id }) => id));
     this.#screen = this.#nextScreen();
     this.#render();
@@ -114,7 +123,7 @@ class WorksheetGuide {
   #record() {
     const { number, design, sheet } = this.worksheet;
     const passed = this.#predictions.every(({ passes }) => passes);
-    const source = dsr.sheetToml.toToml(
+    const source = sheetToml.toToml(
       Designs.formOf(
         design,
         this.#predictions.map(each => each.question),
@@ -142,7 +151,6 @@ class WorksheetGuide {
 
   /** @param {boolean} hasScore */
   #renderSteps(hasScore) {
-    const { make } = dsr;
     /** @param {string} screen @param {string} text @param {object} properties */
     const step = (screen, text, properties) =>
       make(
@@ -172,8 +180,8 @@ class WorksheetGuide {
   /** @param {string} label @param {() => void} action @param {...(Node | string)} beside */
   #actions(label, action = () => this.go(this.#nextScreen()), ...beside) {
     // The next screen's button can appear under the pointer, so ignore the rest of a double click.
-    const button = dsr.button(label, event => event.detail < 2 && action(), 'btn');
-    return dsr.make('p', { className: 'answer-actions' }, button, ...beside);
+    const primary = button(label, event => event.detail < 2 && action(), 'btn');
+    return make('p', { className: 'answer-actions' }, primary, ...beside);
   }
 
   /** Says when the result will appear. @param {Prediction} prediction */
@@ -186,7 +194,6 @@ class WorksheetGuide {
 
   /** @param {Prediction} prediction */
   #renderPrediction(prediction) {
-    const { make } = dsr;
     const { fragment, outcome, explanation, mechanisms } = PredictionResults;
     const { id, question, answer, result, fields } = prediction;
     this.#notes.replaceChildren(...question.notes.map(note => make('li', {}, fragment(note))));
@@ -219,7 +226,6 @@ class WorksheetGuide {
   }
 
   #stepStatus() {
-    const { make } = dsr;
     const failing = this.#predictions.find(({ passes }) => !passes);
     if (!failing) return make('p', { className: 'answer-pass' }, '✓ You have solved step 1 of the exercise.');
     if (!failing.isSettled) return make('p', {}, 'To solve step 1 of the exercise, explain your remaining misses.');
@@ -243,7 +249,6 @@ class WorksheetGuide {
   }
 
   #labLink() {
-    const { make, store } = dsr;
     const note = make(
       'span',
       { className: 'answer-note' },
@@ -258,7 +263,7 @@ class WorksheetGuide {
   }
 
   #renderVerdict() {
-    const problem = dsr.make('span', { className: 'answer-error', role: 'alert' });
+    const problem = make('span', { className: 'answer-error', role: 'alert' });
     const release = () => {
       if (this.worksheet.awaitsVerdict()) {
         problem.textContent = 'First write your decision, and what would change your mind.';
@@ -266,7 +271,7 @@ class WorksheetGuide {
       }
       this.#isHeld = false;
       this.worksheet.save();
-      dsr.announce(this.worksheet.number);
+      announce(this.worksheet.number);
       this.go(this.#nextScreen());
     };
     this.#picture.replaceChildren();

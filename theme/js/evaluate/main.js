@@ -1,6 +1,10 @@
 // Switches the Evaluate page between one question at a time and the class view, which shows results only on request.
-(() => {
-  const { button } = dsr;
+import * as Records from '../answers/records.js';
+import { button } from '../common/make.js';
+import { spoilers } from '../worksheets/gates.js';
+import { WorksheetGuide } from './guide.js';
+
+function setUp() {
   const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
   const results = document.querySelector('.worksheet-results');
   // The printed book has worksheets, but no results.
@@ -27,7 +31,7 @@
 
   function switchView() {
     // Looking over a finished worksheet says nothing about how the reader wants to do the next one.
-    if (!worksheet.sheet.committed) dsr.spoilers.setView(guide.isOpen ? 'class' : 'guided');
+    if (!worksheet.sheet.committed) spoilers.setView(guide.isOpen ? 'class' : 'guided');
     setView(!guide.isOpen);
     if (guide.isOpen) return guide.go();
     worksheet.scrollIntoView();
@@ -53,6 +57,8 @@
   worksheet.querySelector('.sheet-actions')?.append(toggle);
   worksheet.addEventListener('dsr:sheet', update);
   addEventListener('hashchange', followLink);
-  setView(!dsr.spoilers.isClassView());
+  setView(!spoilers.isClassView());
   followLink();
-})();
+}
+
+setUp();

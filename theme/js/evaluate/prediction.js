@@ -1,6 +1,10 @@
 // One worksheet question, with the reader's answer and the simulator's result. The rules are `judge::worksheet`'s,
 // and both must pass crates/judge/tests/worksheet-cases.json.
-class Prediction {
+import * as typed from '../common/typed.js';
+import { sideOf } from '../common/values.js';
+import { spoilers } from '../worksheets/gates.js';
+
+export class Prediction {
   /** @param {WorksheetElement} worksheet @param {string} id @param {QuestionResult} result */
   constructor(worksheet, id, result) {
     this.worksheet = worksheet;
@@ -21,11 +25,11 @@ class Prediction {
 
   /** The uncommitted questions that this result would give away. */
   get blockers() {
-    return dsr.spoilers.blockers(this.worksheet.sheet, this.result.waitsFor);
+    return spoilers.blockers(this.worksheet.sheet, this.result.waitsFor);
   }
 
   get side() {
-    return dsr.sideOf(this.result.value, this.answer.first);
+    return sideOf(this.result.value, this.answer.first);
   }
 
   get isHit() {
@@ -46,7 +50,7 @@ class Prediction {
     const { value } = this.result;
     let { digits } = this.result;
     if (value >= 100) digits = 0;
-    while (digits < 20 && dsr.sideOf(Number(value.toFixed(digits)), this.answer.first) !== this.side) digits += 1;
+    while (digits < 20 && sideOf(Number(value.toFixed(digits)), this.answer.first) !== this.side) digits += 1;
     return this.#format([Number(value.toFixed(digits))]);
   }
 
@@ -57,6 +61,6 @@ class Prediction {
   /** @param {number[]} values */
   #format(values) {
     const text = values.map(value => value.toLocaleString('en-GB', { maximumFractionDigits: 20 })).join(' to ');
-    return dsr.typed.withUnit(text, this.question.unit);
+    return typed.withUnit(text, this.question.unit);
   }
 }

@@ -1,137 +1,134 @@
 // Renders a result against the reader's interval, the choice of mechanism after a miss, and the score.
-const PredictionResults = (() => {
-  const { make, button } = dsr;
-  const CONFIDENCE = 0.9;
+import { button, make } from '../common/make.js';
+/** @import { Prediction } from './prediction.js' */
 
-  /** Only for HTML that the book's build wrote. @param {string | null} innerHTML */
-  const fragment = innerHTML => make('template', { innerHTML }).content;
+const CONFIDENCE = 0.9;
 
-  /** The interval and the result on one axis, which is logarithmic except for percentages. @param {Prediction} prediction */
-  function numberLine({ question, answer, result }) {
-    let positions = [...answer.first, result.value];
-    if (question.scale !== 'share') {
-      const logs = positions.map(value => Math.log10(Math.max(value, Number.EPSILON)));
-      const [from, to] = [Math.min(...logs) - 0.3, Math.max(...logs) + 0.3];
-      positions = logs.map(log => (100 * (log - from)) / (to - from));
-    }
-    const [low, high, value] = positions;
-    return make(
-      'div',
-      { className: 'number-line', 'aria-hidden': 'true' },
-      make('i', { style: `left: ${low}%; width: ${high - low}%` }, make('span', {}, 'you')),
-      make('b', { style: `left: ${value}%` }, make('span', {}, 'result')),
-    );
+/** Only for HTML that the book's build wrote. @param {string | null} innerHTML */
+export const fragment = innerHTML => make('template', { innerHTML }).content;
+
+/** The interval and the result on one axis, which is logarithmic except for percentages. @param {Prediction} prediction */
+function numberLine({ question, answer, result }) {
+  let positions = [...answer.first, result.value];
+  if (question.scale !== 'share') {
+    const logs = positions.map(value => Math.log10(Math.max(value, Number.EPSILON)));
+    const [from, to] = [Math.min(...logs) - 0.3, Math.max(...logs) + 0.3];
+    positions = logs.map(log => (100 * (log - from)) / (to - from));
   }
+  const [low, high, value] = positions;
+  return make(
+    'div',
+    { className: 'number-line', 'aria-hidden': 'true' },
+    make('i', { style: `left: ${low}%; width: ${high - low}%` }, make('span', {}, 'you')),
+    make('b', { style: `left: ${value}%` }, make('span', {}, 'result')),
+  );
+}
 
-  /** @param {Prediction} prediction */
-  const outcome = prediction =>
+/** @param {Prediction} prediction */
+export const outcome = prediction =>
+  make(
+    'div',
+    { className: 'guide-outcome', 'data-state': prediction.isHit ? 'hit' : 'miss', tabIndex: -1 },
+    make('p', { className: 'guide-value' }, make('span', { className: 'sr' }, 'Result: '), prediction.resultText),
     make(
-      'div',
-      { className: 'guide-outcome', 'data-state': prediction.isHit ? 'hit' : 'miss', tabIndex: -1 },
-      make('p', { className: 'guide-value' }, make('span', { className: 'sr' }, 'Result: '), prediction.resultText),
-      make(
-        'p',
-        {},
-        make('b', {}, prediction.isHit ? '✓ Hit.' : '✗ Miss.'),
-        ` ${prediction.question.unit === '1 in' ? 'N' : 'That'} is ${prediction.side} your interval of ${prediction.intervalText}.`,
-      ),
-      numberLine(prediction),
-    );
-
-  /** @param {Prediction} prediction @param {(key: string) => void} onChosen */
-  function mechanisms({ question, answer, result }, onChosen) {
-    const options = question.mechanisms.map(({ key, text }) =>
-      make(
-        'label',
-        { className: 'answer-option' },
-        make('input', {
-          type: 'radio',
-          name: 'mechanism',
-          value: key,
-          required: true,
-          checked: key === answer.mechanism,
-        }),
-        text,
-      ),
-    );
-    const wrong = question.mechanisms.find(({ key }) => key === answer.mechanism);
-    const form = make(
-      'form',
+      'p',
       {},
-      make('fieldset', {}, make('legend', {}, 'What explains the result?'), ...options),
-      wrong
-        ? make(
-            'p',
-            { className: 'guide-feedback', tabIndex: -1 },
-            make('span', { className: 'answer-error' }, '✗ Not that one. '),
-            result.rebuttals?.[wrong.key] ?? '',
-          )
-        : '',
-      make('p', {}, make('button', { className: 'btn' }, 'Check explanation')),
-    );
-    form.addEventListener('change', () => form.querySelector('.guide-feedback')?.remove());
-    form.addEventListener('submit', event => {
-      event.preventDefault();
-      onChosen(String(new FormData(form).get('mechanism')));
-    });
-    return form;
-  }
+      make('b', {}, prediction.isHit ? '✓ Hit.' : '✗ Miss.'),
+      ` ${prediction.question.unit === '1 in' ? 'N' : 'That'} is ${prediction.side} your interval of ${prediction.intervalText}.`,
+    ),
+    numberLine(prediction),
+  );
 
-  /** @param {Prediction} prediction */
-  const explanation = ({ isHit, result }) =>
+/** @param {Prediction} prediction @param {(key: string) => void} onChosen */
+export function mechanisms({ question, answer, result }, onChosen) {
+  const options = question.mechanisms.map(({ key, text }) =>
     make(
-      'div',
-      { className: 'guide-feedback', tabIndex: -1 },
-      make('p', {}, isHit ? make('b', {}, 'Why') : make('b', { className: 'answer-pass' }, '✓ You found the cause.')),
-      fragment(result.explanation),
+      'label',
+      { className: 'answer-option' },
+      make('input', {
+        type: 'radio',
+        name: 'mechanism',
+        value: key,
+        required: true,
+        checked: key === answer.mechanism,
+      }),
+      text,
+    ),
+  );
+  const wrong = question.mechanisms.find(({ key }) => key === answer.mechanism);
+  const form = make(
+    'form',
+    {},
+    make('fieldset', {}, make('legend', {}, 'What explains the result?'), ...options),
+    wrong
+      ? make(
+          'p',
+          { className: 'guide-feedback', tabIndex: -1 },
+          make('span', { className: 'answer-error' }, '✗ Not that one. '),
+          result.rebuttals?.[wrong.key] ?? '',
+        )
+      : '',
+    make('p', {}, make('button', { className: 'btn' }, 'Check explanation')),
+  );
+  form.addEventListener('change', () => form.querySelector('.guide-feedback')?.remove());
+  form.addEventListener('submit', event => {
+    event.preventDefault();
+    onChosen(String(new FormData(form).get('mechanism')));
+  });
+  return form;
+}
+
+/** @param {Prediction} prediction */
+export const explanation = ({ isHit, result }) =>
+  make(
+    'div',
+    { className: 'guide-feedback', tabIndex: -1 },
+    make('p', {}, isHit ? make('b', {}, 'Why') : make('b', { className: 'answer-pass' }, '✓ You found the cause.')),
+    fragment(result.explanation),
+  );
+
+/** The chance that calibrated intervals get at most this many hits. @param {number} hits @param {number} total @returns {number} */
+function chanceOfAtMost(hits, total) {
+  if (hits < 0) return 0;
+  if (hits >= total) return 1;
+  return CONFIDENCE * chanceOfAtMost(hits - 1, total - 1) + (1 - CONFIDENCE) * chanceOfAtMost(hits, total - 1);
+}
+
+/** @param {number} hits @param {number} total */
+function calibration(hits, total) {
+  if (hits === total) return 'That fits 90% confidence. If you never miss over several designs, narrow your intervals.';
+  const percent = 100 * chanceOfAtMost(hits, total);
+  if (percent > 25) return 'That fits 90% confidence, which allows for one miss in ten.';
+  const often = percent < 1 ? 'less than 1' : Math.round(percent);
+  return (
+    `True 90% intervals score this low ${often}% of the time, so you ${percent < 5 ? 'were probably' : 'may have been'} ` +
+    'overconfident. Next time, think of one way that you could be wrong, and widen the interval to cover it.'
+  );
+}
+
+/** @param {Prediction[]} predictions @param {(id: string) => void} open */
+export function score(predictions, open) {
+  const hits = predictions.filter(({ isHit }) => isHit).length;
+  const head = ['Question', 'Your interval', 'Result'].map(text => make('th', { scope: 'col' }, text));
+  const rows = predictions.map(({ id, number, isHit, isSettled, intervalText, resultText }) => {
+    const label = `${number}: ${isHit ? 'hit' : 'miss'}${isSettled ? '' : ', to explain'}`;
+    return make(
+      'tr',
+      {},
+      make(
+        'th',
+        { scope: 'row' },
+        button(label, () => open(id), 'link'),
+      ),
+      make('td', {}, intervalText),
+      make('td', {}, resultText),
     );
-
-  /** The chance that calibrated intervals get at most this many hits. @param {number} hits @param {number} total @returns {number} */
-  function chanceOfAtMost(hits, total) {
-    if (hits < 0) return 0;
-    if (hits >= total) return 1;
-    return CONFIDENCE * chanceOfAtMost(hits - 1, total - 1) + (1 - CONFIDENCE) * chanceOfAtMost(hits, total - 1);
-  }
-
-  /** @param {number} hits @param {number} total */
-  function calibration(hits, total) {
-    if (hits === total)
-      return 'That fits 90% confidence. If you never miss over several designs, narrow your intervals.';
-    const percent = 100 * chanceOfAtMost(hits, total);
-    if (percent > 25) return 'That fits 90% confidence, which allows for one miss in ten.';
-    const often = percent < 1 ? 'less than 1' : Math.round(percent);
-    return (
-      `True 90% intervals score this low ${often}% of the time, so you ${percent < 5 ? 'were probably' : 'may have been'} ` +
-      'overconfident. Next time, think of one way that you could be wrong, and widen the interval to cover it.'
-    );
-  }
-
-  /** @param {Prediction[]} predictions @param {(id: string) => void} open */
-  function score(predictions, open) {
-    const hits = predictions.filter(({ isHit }) => isHit).length;
-    const head = ['Question', 'Your interval', 'Result'].map(text => make('th', { scope: 'col' }, text));
-    const rows = predictions.map(({ id, number, isHit, isSettled, intervalText, resultText }) => {
-      const label = `${number}: ${isHit ? 'hit' : 'miss'}${isSettled ? '' : ', to explain'}`;
-      return make(
-        'tr',
-        {},
-        make(
-          'th',
-          { scope: 'row' },
-          button(label, () => open(id), 'link'),
-        ),
-        make('td', {}, intervalText),
-        make('td', {}, resultText),
-      );
-    });
-    return {
-      summary: [
-        make('p', { className: 'guide-value' }, `${hits} of ${predictions.length} intervals held the result`),
-        make('p', {}, calibration(hits, predictions.length)),
-      ],
-      table: make('table', {}, make('thead', {}, make('tr', {}, ...head)), make('tbody', {}, ...rows)),
-    };
-  }
-
-  return { fragment, outcome, mechanisms, explanation, score };
-})();
+  });
+  return {
+    summary: [
+      make('p', { className: 'guide-value' }, `${hits} of ${predictions.length} intervals held the result`),
+      make('p', {}, calibration(hits, predictions.length)),
+    ],
+    table: make('table', {}, make('thead', {}, make('tr', {}, ...head)), make('tbody', {}, ...rows)),
+  };
+}

@@ -1,6 +1,15 @@
 // A returning reader's front page: one next task, and their progress in place of the warm-up.
-(() => {
-  const { store, make, button, progress } = dsr;
+import * as Designs from '../answers/designs.js';
+import { PageError } from '../answers/downloads.js';
+import * as Records from '../answers/records.js';
+import { button, make } from '../common/make.js';
+import { store } from '../common/store.js';
+import * as Paths from '../paths/paths.js';
+import { progress } from '../progress.js';
+import * as CalibrationReport from './calibration.js';
+import * as NextTask from './next-task.js';
+
+function setUp() {
   const hero = document.querySelector('[data-first] .hero');
   if (!hero) return;
   const start = /** @type {HTMLElement} */ (hero.querySelector('.cta'));
@@ -114,4 +123,6 @@
   void show();
   addEventListener('storage', show);
   addEventListener('pageshow', ({ persisted }) => persisted && show());
-})();
+}
+
+setUp();

@@ -1,72 +1,71 @@
 // Chooses one task for a returning reader: their path, then unfinished work, then something new.
-const NextTask = (() => {
-  /** @typedef {{why: string, label: string, href: string}} Task */
-  const { store, progress } = dsr;
+import * as Records from '../answers/records.js';
+import { store } from '../common/store.js';
+import * as Paths from '../paths/paths.js';
+import { progress } from '../progress.js';
+import { isCommitted } from '../worksheets/gates.js';
 
-  /** @param {string} address */
-  const isRead = address => progress.listed('dsr.read').has(address);
+/** @typedef {{why: string, label: string, href: string}} Task */
 
-  /** @param {string} id */
-  function isAttempted(id) {
-    const draft = Records.read(Records.keyOf('draft', id));
-    return Boolean((draft && !draft.isStarter) || Records.record(id).tries || Records.wasSolved(id));
+/** @param {string} address */
+const isRead = address => progress.listed('dsr.read').has(address);
+
+/** @param {string} id */
+function isAttempted(id) {
+  const draft = Records.read(Records.keyOf('draft', id));
+  return Boolean((draft && !draft.isStarter) || Records.record(id).tries || Records.wasSolved(id));
+}
+
+/** @param {Design} design @returns {Task | undefined} */
+function inDesign({ number, folder, title, steps }) {
+  const base = `designs/${folder}/`;
+  /** @param {string} label @param {string} href */
+  const task = (label, href) => ({ why: `Next in ${number} ${title}:`, label, href: base + href });
+  if (!isCommitted(number) && !Records.wasSolved(`${number}/predict`))
+    return task('Continue your predictions', `evaluate.html#worksheet-${number}`);
+  // Someone who went straight on to the debrief has chosen to skip the code.
+  const hasCode = steps.some(({ id, kind }) => kind !== 'predict' && isAttempted(id));
+  if (!hasCode && isRead(`${base}debrief.html`)) return undefined;
+  for (const [index, { id, kind, claim }] of steps.entries()) {
+    const [name, href] = [`step ${index + 1}, ${kind}`, `exercise.html#workspace-${kind}`];
+    if (!Records.wasSolved(id)) return task(`${isAttempted(id) ? 'Finish' : 'Open'} ${name}`, href);
+    const stored = Records.step(id);
+    if (claim && stored.passing && !stored.claim) return task(`Make your claim for ${name}`, href);
   }
+  if (isRead(`${base}debrief.html`)) return undefined;
+  const hasDiscussed = isRead(`${base}discuss.html`) || store.get(`dsr.debate.${number}`);
+  return hasDiscussed ? task('Read the debrief', 'debrief.html') : task('Discuss the design', 'discuss.html');
+}
 
-  /** @param {Design} design @returns {Task | undefined} */
-  function inDesign({ number, folder, title, steps }) {
-    const base = `designs/${folder}/`;
-    /** @param {string} label @param {string} href */
-    const task = (label, href) => ({ why: `Next in ${number} ${title}:`, label, href: base + href });
-    if (!dsr.isCommitted(number) && !Records.wasSolved(`${number}/predict`))
-      return task('Continue your predictions', `evaluate.html#worksheet-${number}`);
-    // Someone who went straight on to the debrief has chosen to skip the code.
-    const hasCode = steps.some(({ id, kind }) => kind !== 'predict' && isAttempted(id));
-    if (!hasCode && isRead(`${base}debrief.html`)) return undefined;
-    for (const [index, { id, kind, claim }] of steps.entries()) {
-      const [name, href] = [`step ${index + 1}, ${kind}`, `exercise.html#workspace-${kind}`];
-      if (!Records.wasSolved(id)) return task(`${isAttempted(id) ? 'Finish' : 'Open'} ${name}`, href);
-      const stored = Records.step(id);
-      if (claim && stored.passing && !stored.claim) return task(`Make your claim for ${name}`, href);
-    }
-    if (isRead(`${base}debrief.html`)) return undefined;
-    const hasDiscussed = isRead(`${base}discuss.html`) || store.get(`dsr.debate.${number}`);
-    return hasDiscussed ? task('Read the debrief', 'debrief.html') : task('Discuss the design', 'discuss.html');
-  }
+/** @param {string} why @param {string} href @returns {Task} */
+const pageTask = (why, href) => ({ why, label: Paths.nameOf(href), href });
 
-  /** @param {string} why @param {string} href @returns {Task} */
-  const pageTask = (why, href) => ({ why, label: Paths.nameOf(href), href });
+/** The last page opened, unless the reader is done with it. @param {string} last @param {Design[]} started */
+function bookmark(last, started) {
+  const design = started.find(({ folder }) => last.startsWith(`designs/${folder}/`));
+  if (design) return inDesign(design);
+  if (!Paths.nameOf(last)) return undefined;
+  if (last.startsWith('designs/'))
+    return { ...pageTask('You left off at:', last.replace(/[^/]+$/, 'index.html')), href: last };
+  const drill = /^drills\/\d\d/.exec(last)?.[0];
+  // A look at the glossary shouldn't displace a design in progress.
+  const isDone = drill ? Records.wasSolved(drill) : started.length > 0;
+  return isDone ? undefined : pageTask('You left off at:', last);
+}
 
-  /** The last page opened, unless the reader is done with it. @param {string} last @param {Design[]} started */
-  function bookmark(last, started) {
-    const design = started.find(({ folder }) => last.startsWith(`designs/${folder}/`));
-    if (design) return inDesign(design);
-    if (!Paths.nameOf(last)) return undefined;
-    if (last.startsWith('designs/'))
-      return { ...pageTask('You left off at:', last.replace(/[^/]+$/, 'index.html')), href: last };
-    const drill = /^drills\/\d\d/.exec(last)?.[0];
-    // A look at the glossary shouldn't displace a design in progress.
-    const isDone = drill ? Records.wasSolved(drill) : started.length > 0;
-    return isDone ? undefined : pageTask('You left off at:', last);
-  }
-
-  /** @param {Design[]} started @param {string[]} unstarted Folders. @param {string[]} drills IDs. @returns {Task} */
-  function choose(started, unstarted, drills) {
-    const path = Paths.current();
-    if (path) return { why: `${path.name}, ${path.stop.place}:`, label: path.stop.title, href: path.stop.href };
-    const last = progress.lastPage();
-    const unsolved = drills.filter(id => !Records.wasSolved(id));
-    const newDesigns = unstarted.map(folder => pageTask('Start a new design:', `designs/${folder}/index.html`));
-    const newDrills = unsolved.map(id => pageTask('Try a drill:', `${id}.html`));
-    const candidates = [
-      bookmark(last, started),
-      ...started.map(inDesign),
-      ...unsolved.filter(isAttempted).map(id => pageTask('Finish your drill:', `${id}.html`)),
-      ...(last.startsWith('drills/') ? [...newDrills, ...newDesigns] : [...newDesigns, ...newDrills]),
-    ];
-    return (
-      candidates.find(Boolean) ?? pageTask('You have been through every design and drill. Next:', 'own-system.html')
-    );
-  }
-
-  return { choose };
-})();
+/** @param {Design[]} started @param {string[]} unstarted Folders. @param {string[]} drills IDs. @returns {Task} */
+export function choose(started, unstarted, drills) {
+  const path = Paths.current();
+  if (path) return { why: `${path.name}, ${path.stop.place}:`, label: path.stop.title, href: path.stop.href };
+  const last = progress.lastPage();
+  const unsolved = drills.filter(id => !Records.wasSolved(id));
+  const newDesigns = unstarted.map(folder => pageTask('Start a new design:', `designs/${folder}/index.html`));
+  const newDrills = unsolved.map(id => pageTask('Try a drill:', `${id}.html`));
+  const candidates = [
+    bookmark(last, started),
+    ...started.map(inDesign),
+    ...unsolved.filter(isAttempted).map(id => pageTask('Finish your drill:', `${id}.html`)),
+    ...(last.startsWith('drills/') ? [...newDrills, ...newDesigns] : [...newDesigns, ...newDrills]),
+  ];
+  return candidates.find(Boolean) ?? pageTask('You have been through every design and drill. Next:', 'own-system.html');
+}

@@ -1,7 +1,11 @@
 // Shows the reader's place on a path, and its next step, in a bar on every page and again where the step ends.
-(() => {
+import { button, make } from '../common/make.js';
+import { progress } from '../progress.js';
+import { isCommitted } from '../worksheets/gates.js';
+import * as Paths from './paths.js';
+
+function setUp() {
   /** @typedef {NonNullable<ReturnType<typeof Paths.current>>} ActivePath */
-  const { make, button } = dsr;
   const { root = '', page = '', first } = document.documentElement.dataset;
   // The front page offers the next step itself, and a framed page is on a classroom's projector.
   if (first !== undefined || window.top !== window) return;
@@ -15,10 +19,10 @@
   function nextLink({ stop, next }) {
     if (stop.address !== here) return make('a', { className: 'btn', href: root + stop.href }, `Back to: ${stop.title}`);
     const worksheet = /(\d\d)-[^/]+\/evaluate/.exec(here)?.[1];
-    const isEarly = Boolean(worksheet && !dsr.isCommitted(worksheet));
+    const isEarly = Boolean(worksheet && !isCommitted(worksheet));
     const onclick = () => {
       // A step can end above the foot of its page, which is what usually marks a page as read.
-      if (stop.endsBefore && !document.querySelector('.gate:not([open])')) dsr.progress.change('dsr.read', [here]);
+      if (stop.endsBefore && !document.querySelector('.gate:not([open])')) progress.change('dsr.read', [here]);
       if (!next) Paths.leave();
     };
     return make(
@@ -81,4 +85,6 @@
   addEventListener('pageshow', ({ persisted }) => persisted && arrive());
   addEventListener('storage', ({ key }) => (key === null || key === 'dsr.path') && show());
   document.addEventListener('dsr:commit', show);
-})();
+}
+
+setUp();

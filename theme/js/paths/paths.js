@@ -1,90 +1,89 @@
 // The front page's short paths, and the reader's place on one. A step can have several stops, each on its own page.
-const Paths = (() => {
-  /**
-   * @typedef {object} Stop
-   * @property {string} href
-   * @property {string} [title] Defaults to the page's name.
-   * @property {number} [minutes]
-   * @property {string} [endsBefore] Selects the first element that the path skips.
-   */
-  const { store } = dsr;
-  const KEY = 'dsr.path';
-  const RETRIES = 'designs/04-retry-storm';
+import { store } from '../common/store.js';
 
-  /** @param {string} name @returns {Stop[]} */
-  const page = name => [{ href: `${name}.html` }];
-  /** @param {string} folder */
-  const design = folder =>
-    ['index', 'evaluate', 'exercise', 'discuss', 'debrief'].flatMap(name => page(`designs/${folder}/${name}`));
+/**
+ * @typedef {object} Stop
+ * @property {string} href
+ * @property {string} [title] Defaults to the page's name.
+ * @property {number} [minutes]
+ * @property {string} [endsBefore] Selects the first element that the path skips.
+ */
+const KEY = 'dsr.path';
+const RETRIES = 'designs/04-retry-storm';
 
-  /** @type {{id: string, name: string, steps: Stop[][]}[]} */
-  const ALL = [
-    {
-      id: 'hour',
-      name: 'One-hour path',
-      steps: [
-        [{ href: `${RETRIES}/index.html`, title: 'Read the brief', minutes: 5 }],
-        [{ href: `${RETRIES}/evaluate.html#worksheet-04`, title: 'Predict, then try the lab', minutes: 30 }],
-        [
-          {
-            href: `${RETRIES}/discuss.html#the-debate-add-a-circuit-breaker`,
-            title: 'Take a side in the debate',
-            minutes: 10,
-            endsBefore: '.debate + *',
-          },
-        ],
-        [{ href: `${RETRIES}/debrief.html`, title: 'Read the debrief', minutes: 15, endsBefore: '#going-deeper' }],
+/** @param {string} name @returns {Stop[]} */
+const page = name => [{ href: `${name}.html` }];
+/** @param {string} folder */
+const design = folder =>
+  ['index', 'evaluate', 'exercise', 'discuss', 'debrief'].flatMap(name => page(`designs/${folder}/${name}`));
+
+/** @type {{id: string, name: string, steps: Stop[][]}[]} */
+export const ALL = [
+  {
+    id: 'hour',
+    name: 'One-hour path',
+    steps: [
+      [{ href: `${RETRIES}/index.html`, title: 'Read the brief', minutes: 5 }],
+      [{ href: `${RETRIES}/evaluate.html#worksheet-04`, title: 'Predict, then try the lab', minutes: 30 }],
+      [
+        {
+          href: `${RETRIES}/discuss.html#the-debate-add-a-circuit-breaker`,
+          title: 'Take a side in the debate',
+          minutes: 10,
+          endsBefore: '.debate + *',
+        },
       ],
-    },
-    {
-      id: 'on-call',
-      name: 'On-call path',
-      steps: [
-        ...['04-retry-storm', '06-backlogged-pipeline', '08-coast-to-coast-failover', '15-data-rollout'].map(design),
-        page('drills/01'),
-      ],
-    },
-    {
-      id: 'interview',
-      name: 'Interview path',
-      steps: [page('method'), ...['01-photo-store', '07-quorum-store', '17-capstone'].map(design), page('drills/02')],
-    },
-    {
-      id: 'teaching',
-      name: 'Teaching path',
-      steps: ['instructor/day', 'instructor/room', 'instructor/variants'].map(page),
-    },
-  ];
+      [{ href: `${RETRIES}/debrief.html`, title: 'Read the debrief', minutes: 15, endsBefore: '#going-deeper' }],
+    ],
+  },
+  {
+    id: 'on-call',
+    name: 'On-call path',
+    steps: [
+      ...['04-retry-storm', '06-backlogged-pipeline', '08-coast-to-coast-failover', '15-data-rollout'].map(design),
+      page('drills/01'),
+    ],
+  },
+  {
+    id: 'interview',
+    name: 'Interview path',
+    steps: [page('method'), ...['01-photo-store', '07-quorum-store', '17-capstone'].map(design), page('drills/02')],
+  },
+  {
+    id: 'teaching',
+    name: 'Teaching path',
+    steps: ['instructor/day', 'instructor/room', 'instructor/variants'].map(page),
+  },
+];
 
-  /** A page's name in the sidebar, or nothing if the book has no such page. @param {string} address */
-  function nameOf(address) {
-    const link = document.querySelector(`#contents a[data-page="${CSS.escape(address)}"]`);
-    const mark = link?.querySelector('.mark')?.textContent ?? '';
-    const name = link?.textContent.slice(0, -mark.length || undefined).trim() ?? '';
-    return name && /^drills\/\d/.test(address) ? `Drill ${name}` : name;
-  }
+/** A page's name in the sidebar, or nothing if the book has no such page. @param {string} address */
+export function nameOf(address) {
+  const link = document.querySelector(`#contents a[data-page="${CSS.escape(address)}"]`);
+  const mark = link?.querySelector('.mark')?.textContent ?? '';
+  const name = link?.textContent.slice(0, -mark.length || undefined).trim() ?? '';
+  return name && /^drills\/\d/.test(address) ? `Drill ${name}` : name;
+}
 
-  /** The active path, if any. The reader is at the open page, or else at the last one that they visited. @param {string} [opened] */
-  function current(opened) {
-    const [id, saved] = (store.get(KEY) ?? '').split(' ');
-    const path = ALL.find(each => each.id === id);
-    if (!path) return undefined;
-    const stops = path.steps.flatMap((step, index) =>
-      step.map(stop => {
-        const [address] = stop.href.split('#');
-        return { title: nameOf(address), ...stop, address, place: `step ${index + 1} of ${path.steps.length}` };
-      }),
-    );
-    const at = (/** @type {string | undefined} */ address) => stops.find(stop => stop.address === address);
-    const stop = at(opened) ?? at(saved) ?? stops[0];
-    return { id, name: path.name, stop, next: stops.at(stops.indexOf(stop) + 1) };
-  }
+/** The active path, if any. The reader is at the open page, or else at the last one that they visited. @param {string} [opened] */
+export function current(opened) {
+  const [id, saved] = (store.get(KEY) ?? '').split(' ');
+  const path = ALL.find(each => each.id === id);
+  if (!path) return undefined;
+  const stops = path.steps.flatMap((step, index) =>
+    step.map(stop => {
+      const [address] = stop.href.split('#');
+      return { title: nameOf(address), ...stop, address, place: `step ${index + 1} of ${path.steps.length}` };
+    }),
+  );
+  const at = (/** @type {string | undefined} */ address) => stops.find(stop => stop.address === address);
+  const stop = at(opened) ?? at(saved) ?? stops[0];
+  return { id, name: path.name, stop, next: stops.at(stops.indexOf(stop) + 1) };
+}
 
-  /** @param {string} address */
-  function recordVisit(address) {
-    const path = current(address);
-    if (path) store.set(KEY, `${path.id} ${path.stop.address}`);
-  }
+/** @param {string} address */
+export function recordVisit(address) {
+  const path = current(address);
+  if (path) store.set(KEY, `${path.id} ${path.stop.address}`);
+}
 
-  return { ALL, nameOf, current, recordVisit, leave: () => store.remove(KEY) };
-})();
+export const leave = () => store.remove(KEY);

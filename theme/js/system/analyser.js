@@ -1,92 +1,90 @@
 // The client for the analyser's WebAssembly module, which runs in web workers.
-const SystemAnalyser = (() => {
-  const MAX_WORKERS = 4;
-  /** In bytes: the budget for all workers. Each needs a fixed amount, plus some per request in its largest run. */
-  const MEMORY = { budget: 550e6, fixed: 120e6, perRequest: 460 };
-  let evaluationCount = 0;
+import { getEngine, releaseEngine } from '../engine.js';
 
+const MAX_WORKERS = 4;
+/** In bytes: the budget for all workers. Each needs a fixed amount, plus some per request in its largest run. */
+const MEMORY = { budget: 550e6, fixed: 120e6, perRequest: 460 };
+let evaluationCount = 0;
+
+/**
+ * Sends one request, and throws if the analyser rejects it.
+ * @template {keyof SystemResponses} Operation
+ * @param {Operation} operation
+ * @param {object} [fields]
+ * @returns {Promise<SystemResponses[Operation]>}
+ */
+export async function call(operation, fields = {}, engine = getEngine('system')) {
+  await engine.load();
+  const response = await engine.ask({ [operation]: fields });
+  if (response.error) throw new Error(response.error);
+  return response;
+}
+
+/** @param {SystemEvaluationRequest} request */
+async function workerCount(request) {
+  const sizes = await Promise.all([request.text, request.against ?? ''].map(text => call('size', { text })));
+  const bytesPerWorker = MEMORY.fixed + MEMORY.perRequest * Math.max(...sizes.map(size => size.requests));
+  const cores = navigator.hardwareConcurrency || 2;
+  return Math.max(1, Math.min(cores, MAX_WORKERS, Math.floor(MEMORY.budget / bytesPerWorker)));
+}
+
+/**
+ * Evaluates on as many new workers as memory allows, and terminates them on completion or abort.
+ * @param {SystemEvaluationRequest} request
+ * @param {SystemEvaluationOptions} options
+ */
+export async function evaluate(request, options) {
+  const length = await workerCount(request);
+  options.signal.throwIfAborted();
+  evaluationCount += 1;
+  const ids = Array.from({ length }, (_, i) => `evaluation ${evaluationCount}, worker ${i}`);
+  const engines = ids.map(id => getEngine('system', id));
+  const release = () => ids.forEach(id => releaseEngine('system', id));
+  options.signal.addEventListener('abort', release);
+  try {
+    await runBatches(engines, request, options);
+  } finally {
+    release();
+  }
+}
+
+/**
+ * The workers divide each batch, then all receive its results. See crates/system-analyser/src/executor.rs.
+ * @param {WasmEngine[]} engines
+ * @param {SystemEvaluationRequest} request
+ * @param {SystemEvaluationOptions} options
+ */
+async function runBatches(engines, request, { signal, onResults, onProgress }) {
   /**
-   * Sends one request, and throws if the analyser rejects it.
-   * @template {keyof SystemResponses} Operation
-   * @param {Operation} operation
-   * @param {object} [fields]
-   * @returns {Promise<SystemResponses[Operation]>}
+   * @param {'judge' | 'take'} operation
+   * @param {object} fields
    */
-  async function call(operation, fields = {}, engine = dsr.engine('system')) {
-    await engine.load();
-    const response = await engine.ask({ [operation]: fields });
-    if (response.error) throw new Error(response.error);
-    return response;
+  async function broadcast(operation, fields) {
+    await Promise.all(engines.map(engine => engine.load()));
+    signal.throwIfAborted();
+    const [{ answer, due }] = await Promise.all(engines.map(engine => call(operation, fields, engine)));
+    signal.throwIfAborted();
+    if (answer) onResults(answer);
+    return due;
   }
 
-  /** @param {SystemEvaluationRequest} request */
-  async function workerCount(request) {
-    const sizes = await Promise.all([request.text, request.against ?? ''].map(text => call('size', { text })));
-    const bytesPerWorker = MEMORY.fixed + MEMORY.perRequest * Math.max(...sizes.map(size => size.requests));
-    const cores = navigator.hardwareConcurrency || 2;
-    return Math.max(1, Math.min(cores, MAX_WORKERS, Math.floor(MEMORY.budget / bytesPerWorker)));
+  let batchSize = await broadcast('judge', request);
+  while (batchSize) {
+    /** @type {number[][]} */
+    const results = [];
+    let next = 0;
+    let done = 0;
+    onProgress(0, batchSize);
+    await Promise.all(
+      engines.map(async engine => {
+        while (next < batchSize) {
+          const index = next++;
+          results[index] = (await call('run', { case: index }, engine)).result;
+          signal.throwIfAborted();
+          onProgress(++done, batchSize);
+        }
+      }),
+    );
+    batchSize = await broadcast('take', { results });
   }
-
-  /**
-   * Evaluates on as many new workers as memory allows, and terminates them on completion or abort.
-   * @param {SystemEvaluationRequest} request
-   * @param {SystemEvaluationOptions} options
-   */
-  async function evaluate(request, options) {
-    const length = await workerCount(request);
-    options.signal.throwIfAborted();
-    evaluationCount += 1;
-    const ids = Array.from({ length }, (_, i) => `evaluation ${evaluationCount}, worker ${i}`);
-    const engines = ids.map(id => dsr.engine('system', id));
-    const release = () => ids.forEach(id => dsr.releaseEngine('system', id));
-    options.signal.addEventListener('abort', release);
-    try {
-      await runBatches(engines, request, options);
-    } finally {
-      release();
-    }
-  }
-
-  /**
-   * The workers divide each batch, then all receive its results. See crates/system-analyser/src/executor.rs.
-   * @param {WasmEngine[]} engines
-   * @param {SystemEvaluationRequest} request
-   * @param {SystemEvaluationOptions} options
-   */
-  async function runBatches(engines, request, { signal, onResults, onProgress }) {
-    /**
-     * @param {'judge' | 'take'} operation
-     * @param {object} fields
-     */
-    async function broadcast(operation, fields) {
-      await Promise.all(engines.map(engine => engine.load()));
-      signal.throwIfAborted();
-      const [{ answer, due }] = await Promise.all(engines.map(engine => call(operation, fields, engine)));
-      signal.throwIfAborted();
-      if (answer) onResults(answer);
-      return due;
-    }
-
-    let batchSize = await broadcast('judge', request);
-    while (batchSize) {
-      /** @type {number[][]} */
-      const results = [];
-      let next = 0;
-      let done = 0;
-      onProgress(0, batchSize);
-      await Promise.all(
-        engines.map(async engine => {
-          while (next < batchSize) {
-            const index = next++;
-            results[index] = (await call('run', { case: index }, engine)).result;
-            signal.throwIfAborted();
-            onProgress(++done, batchSize);
-          }
-        }),
-      );
-      batchSize = await broadcast('take', { results });
-    }
-  }
-
-  return { call, evaluate };
-})();
+}

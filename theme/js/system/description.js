@@ -1,45 +1,42 @@
 // A system description's limits, and the wording of its name, assumptions and errors.
-const SystemDescription = (() => {
-  /** The same limit as in the terminal. */
-  const MAX_BYTES = 1024 * 1024;
-  const MAX_NAME_LENGTH = 60;
 
-  /** @param {string} text */
-  const nameOf = text =>
-    /^\s*name\s*=\s*(["'])(.+)\1/m
-      .exec(text)?.[2]
-      .replace(/\\(["\\])/g, '$1')
-      .slice(0, MAX_NAME_LENGTH) ?? 'Untitled';
+/** The same limit as in the terminal. */
+export const MAX_BYTES = 1024 * 1024;
+export const MAX_NAME_LENGTH = 60;
 
-  /** Lists each default once, with where it applies: "concurrency 32 (cart, stock)". @param {SystemView} view */
-  function assumptions({ assumed }) {
-    /** @type {Map<string, string[]>} */
-    const owners = new Map();
-    for (const [key, value] of assumed ?? []) {
-      const [table, ...names] = key.split('.');
-      const setting = `${names.pop()} ${value}`;
-      const owner = names.join(table === 'call' ? ' → ' : '.') || table;
-      owners.set(setting, [...(owners.get(setting) ?? []), owner]);
-    }
-    return [...owners].map(([setting, names]) => `${setting} (${names.join(', ')})`);
+/** @param {string} text */
+export const nameOf = text =>
+  /^\s*name\s*=\s*(["'])(.+)\1/m
+    .exec(text)?.[2]
+    .replace(/\\(["\\])/g, '$1')
+    .slice(0, MAX_NAME_LENGTH) ?? 'Untitled';
+
+/** Lists each default once, with where it applies: "concurrency 32 (cart, stock)". @param {SystemView} view */
+export function assumptions({ assumed }) {
+  /** @type {Map<string, string[]>} */
+  const owners = new Map();
+  for (const [key, value] of assumed ?? []) {
+    const [table, ...names] = key.split('.');
+    const setting = `${names.pop()} ${value}`;
+    const owner = names.join(table === 'call' ? ' → ' : '.') || table;
+    owners.set(setting, [...(owners.get(setting) ?? []), owner]);
   }
+  return [...owners].map(([setting, names]) => `${setting} (${names.join(', ')})`);
+}
 
-  /**
-   * The error without its key and TOML example, which the form makes redundant. The key may be spelt with old names.
-   * @param {SystemDescriptionError} error
-   */
-  const shortError = ({ what, key }) =>
-    what
-      .replace(/^.*?: /, start => (key.startsWith(start.slice(0, -2)) || /^\S+: $|^part\./.test(start) ? '' : start))
-      .replace(/ For example: \w+ = .*| Start each with a line .*/, '')
-      .replaceAll(/`(\w+)`/g, '“$1”');
+/**
+ * The error without its key and TOML example, which the form makes redundant. The key may be spelt with old names.
+ * @param {SystemDescriptionError} error
+ */
+export const shortError = ({ what, key }) =>
+  what
+    .replace(/^.*?: /, start => (key.startsWith(start.slice(0, -2)) || /^\S+: $|^part\./.test(start) ? '' : start))
+    .replace(/ For example: \w+ = .*| Start each with a line .*/, '')
+    .replaceAll(/`(\w+)`/g, '“$1”');
 
-  /** @param {SystemDescriptionError} error */
-  const errorWithLine = ({ line, what }) => `Line ${line}: ${what}`;
+/** @param {SystemDescriptionError} error */
+export const errorWithLine = ({ line, what }) => `Line ${line}: ${what}`;
 
-  /** @param {SystemDescriptionError} error */
-  const errorWithField = error =>
-    [error.key.split('.').slice(1).join(', '), shortError(error)].filter(Boolean).join(': ');
-
-  return { MAX_BYTES, MAX_NAME_LENGTH, nameOf, assumptions, shortError, errorWithLine, errorWithField };
-})();
+/** @param {SystemDescriptionError} error */
+export const errorWithField = error =>
+  [error.key.split('.').slice(1).join(', '), shortError(error)].filter(Boolean).join(': ');

@@ -1,6 +1,11 @@
 // The architecture diagram, in steady state or during a fault's replay.
-class SystemDiagram {
-  element = dsr.make('div', { className: 'drawing own-picture' });
+import { make } from '../common/make.js';
+import * as SystemAnalyser from './analyser.js';
+import { SystemPlayer } from './player.js';
+import * as SystemReport from './report.js';
+
+export class SystemDiagram {
+  element = make('div', { className: 'drawing own-picture' });
   /** @type {SystemPlayer} */
   player = new SystemPlayer(frame => this.#drawFrame(frame));
   #text = '';

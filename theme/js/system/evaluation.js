@@ -1,9 +1,15 @@
 // The Evaluate button and the Results tab. After the first evaluation, each edit starts another.
-class SystemEvaluation {
+import * as files from '../common/files.js';
+import { button, make } from '../common/make.js';
+import * as SystemAnalyser from './analyser.js';
+import { SystemPrintout } from './printout.js';
+import * as SystemReport from './report.js';
+
+export class SystemEvaluation {
   static #DEBOUNCE_MS = 700;
   static #MAX_CHART_WIDTH = 520;
 
-  verdicts = dsr.make('ul', { className: 'own-verdicts' });
+  verdicts = make('ul', { className: 'own-verdicts' });
   printout = new SystemPrintout();
   isRunning = false;
 
@@ -18,23 +24,22 @@ class SystemEvaluation {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #debounceTimer;
 
-  #button = dsr.button('Evaluate', () => this.#context.onButtonClick(), 'btn');
-  #message = dsr.make('span', { role: 'status' });
-  #progress = dsr.make('progress', { ariaLabel: 'Simulation runs in this round', hidden: true });
-  #runCount = dsr.make('span', { className: 'unit' });
-  #seed = dsr.make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9 });
-  #printButton = dsr.button('Print for review', () => this.#print());
-  #exportButtons = dsr.make(
+  #button = button('Evaluate', () => this.#context.onButtonClick(), 'btn');
+  #message = make('span', { role: 'status' });
+  #progress = make('progress', { ariaLabel: 'Simulation runs in this round', hidden: true });
+  #runCount = make('span', { className: 'unit' });
+  #seed = make('input', { type: 'text', inputMode: 'numeric', value: '1', maxLength: 9 });
+  #printButton = button('Print for review', () => this.#print());
+  #exportButtons = make(
     'div',
     { className: 'own-buttons', hidden: true },
-    dsr.button('Save as Markdown', () => this.#saveMarkdown(), 'link'),
-    dsr.button('Copy as Markdown', event => this.#copyMarkdown(/** @type {Element} */ (event.target)), 'link'),
+    button('Save as Markdown', () => this.#saveMarkdown(), 'link'),
+    button('Copy as Markdown', event => this.#copyMarkdown(/** @type {Element} */ (event.target)), 'link'),
   );
-  #report = dsr.make('div', { className: 'own-answer' });
+  #report = make('div', { className: 'own-answer' });
 
   /** @param {SystemEvaluationContext} context */
   constructor(context) {
-    const { make } = dsr;
     this.#context = context;
     this.controls = make(
       'div',
@@ -157,7 +162,7 @@ class SystemEvaluation {
     const prompt =
       'Will this system meet its service-level objective (SLO), and will it recover after a fault? ' +
       'Make your prediction, then press “Evaluate”.';
-    this.#report.replaceChildren(dsr.make('p', {}, prompt));
+    this.#report.replaceChildren(make('p', {}, prompt));
     this.verdicts.replaceChildren();
     this.#hasResults = this.#isStale = false;
     this.#printButton.hidden = this.#exportButtons.hidden = true;
@@ -171,7 +176,7 @@ class SystemEvaluation {
   }
 
   #saveMarkdown() {
-    if (this.#checkUpToDate()) dsr.files.save('review.md', this.#markdown, 'text/markdown');
+    if (this.#checkUpToDate()) files.save('review.md', this.#markdown, 'text/markdown');
   }
 
   /** @param {Element} button */

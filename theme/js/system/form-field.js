@@ -1,9 +1,10 @@
 // The form's controls.
+import { button, make } from '../common/make.js';
 
 /** A control with its label, hint and error message. */
-class SystemField {
+export class SystemField {
   static #lastId = 0;
-  #error = dsr.make('p', { className: 'knob-wrong', hidden: true });
+  #error = make('p', { className: 'knob-wrong', hidden: true });
 
   /**
    * @param {string} label
@@ -11,7 +12,6 @@ class SystemField {
    * @param {HTMLInputElement | HTMLSelectElement} control
    */
   constructor(label, hint, control) {
-    const { make } = dsr;
     control.id = `own-${++SystemField.#lastId}`;
     control.setAttribute('aria-describedby', `${control.id}-hint`);
     this.control = control;
@@ -27,7 +27,7 @@ class SystemField {
   /** @param {object} properties */
   static textInput(properties) {
     const defaults = { type: 'text', maxLength: 120, autocomplete: 'off', autocapitalize: 'off', spellcheck: false };
-    return dsr.make('input', { ...defaults, ...properties });
+    return make('input', { ...defaults, ...properties });
   }
 
   /** @param {string} message Empty to clear the error. */
@@ -39,7 +39,7 @@ class SystemField {
 }
 
 /** A field that edits one key of the description. */
-class SystemValueField extends SystemField {
+export class SystemValueField extends SystemField {
   /**
    * @param {string[]} path The key's full path.
    * @param {SystemFieldData} data
@@ -47,7 +47,7 @@ class SystemValueField extends SystemField {
    */
   constructor(path, data, actions) {
     const isList = ['calls', 'components'].includes(data.path[0]);
-    const control = data.choices.length ? dsr.make('select') : SystemField.textInput(isList ? { maxLength: 5000 } : {});
+    const control = data.choices.length ? make('select') : SystemField.textInput(isList ? { maxLength: 5000 } : {});
     super(data.path.join(' '), data.hint, control);
     this.data = data;
     this.element.dataset.key = path.join('.');
@@ -84,17 +84,17 @@ class SystemValueField extends SystemField {
 }
 
 /** The controls that add an override to a route. */
-class SystemOverrideMenu {
-  #select = dsr.make('select');
+export class SystemOverrideMenu {
+  #select = make('select');
 
   /** @param {(path: string[]) => unknown} onAdd */
   constructor(onAdd) {
     const hint = 'give a component or a call different settings on this route';
-    this.element = dsr.make(
+    this.element = make(
       'div',
       { className: 'own-overrides' },
       new SystemField('override', hint, this.#select).element,
-      dsr.button('Add override', () => onAdd(JSON.parse(this.#select.value))),
+      button('Add override', () => onAdd(JSON.parse(this.#select.value))),
     );
   }
 

@@ -1,5 +1,10 @@
 // A collapsible section of the form, for one table of the description.
-class SystemFormGroup {
+import { button, make } from '../common/make.js';
+import * as SystemDescription from './description.js';
+import { SystemField, SystemOverrideMenu, SystemValueField } from './form-field.js';
+/** @import { SystemForm } from './form.js' */
+
+export class SystemFormGroup {
   #form;
   /** By dotted key. @type {Map<string, SystemValueField>} */
   #fields = new Map();
@@ -7,11 +12,11 @@ class SystemFormGroup {
   #nameField;
   /** @type {SystemOverrideMenu | undefined} */
   #overrideMenu;
-  #preview = dsr.make('span', { className: 'own-brief' });
-  #error = dsr.make('p', { className: 'knob-wrong' });
-  #mainFields = dsr.make('div', { className: 'own-fields' });
-  #extraFields = dsr.make('div', { className: 'own-fields' });
-  #more = dsr.make('details', {}, dsr.make('summary', {}, 'More fields'), this.#extraFields);
+  #preview = make('span', { className: 'own-brief' });
+  #error = make('p', { className: 'knob-wrong' });
+  #mainFields = make('div', { className: 'own-fields' });
+  #extraFields = make('div', { className: 'own-fields' });
+  #more = make('details', {}, make('summary', {}, 'More fields'), this.#extraFields);
 
   /**
    * @param {SystemForm} form
@@ -19,7 +24,6 @@ class SystemFormGroup {
    * @param {boolean} open
    */
   constructor(form, data, open) {
-    const { make } = dsr;
     const { path, title } = data;
     this.#form = form;
     this.data = data;
@@ -95,7 +99,7 @@ class SystemFormGroup {
       this.element.append(this.#overrideMenu.element);
     }
     const removeLabel = path[0] === 'call' ? 'Clear all fields for this call' : `Remove “${title}”`;
-    this.element.append(dsr.button(removeLabel, () => this.#remove(), 'link'));
+    this.element.append(button(removeLabel, () => this.#remove(), 'link'));
     if (path.length > 2) return;
     const input = SystemField.textInput({ value: title });
     input.addEventListener('change', () => this.#rename(input.value.trim()));

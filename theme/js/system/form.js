@@ -1,9 +1,12 @@
 // The Form tab. The analyser lists the groups and fields; they are updated in place, so typing never loses the focus.
-class SystemForm {
+import { button, make } from '../common/make.js';
+import { SystemFormGroup } from './form-group.js';
+
+export class SystemForm {
   /** The assumed values, by dotted key. @type {Map<string, string>} */
   defaults = new Map();
   /** One button for each component that is referred to but not yet described. */
-  describeButtons = dsr.make('div', { className: 'own-buttons' });
+  describeButtons = make('div', { className: 'own-buttons' });
   /** By path, as JSON. @type {Map<string, SystemFormGroup>} */
   #groups = new Map();
   /** @type {SystemDescriptionError | null} */
@@ -12,17 +15,17 @@ class SystemForm {
   #invalidGroup;
   /** @type {string[]} */
   #missingNames = [];
-  #list = dsr.make('div');
-  #syntaxNotice = dsr.make('p', { hidden: true }, 'Fix the error in the Text tab to see the form.');
-  #addButtons = dsr.make(
+  #list = make('div');
+  #syntaxNotice = make('p', { hidden: true }, 'Fix the error in the Text tab to see the form.');
+  #addButtons = make(
     'div',
     { className: 'own-buttons' },
-    dsr.button('Add a component', () => this.#addNamed('component')),
-    dsr.button('Add a route', () => this.#addNamed('route')),
-    dsr.button('Add a shared dependency', () => this.#addNamed('shared')),
-    dsr.button('Add a fault', () => this.#addNamed('fault')),
+    button('Add a component', () => this.#addNamed('component')),
+    button('Add a route', () => this.#addNamed('route')),
+    button('Add a shared dependency', () => this.#addNamed('shared')),
+    button('Add a fault', () => this.#addNamed('fault')),
   );
-  element = dsr.make(
+  element = make(
     'div',
     { className: 'own-form' },
     this.#syntaxNotice,
@@ -108,9 +111,7 @@ class SystemForm {
     if (this.describeButtons.dataset.names === names) return;
     this.describeButtons.dataset.names = names;
     this.describeButtons.replaceChildren(
-      ...this.#missingNames.map(name =>
-        dsr.button(`Describe “${name}”`, () => this.#addNamed('component', name), 'btn'),
-      ),
+      ...this.#missingNames.map(name => button(`Describe “${name}”`, () => this.#addNamed('component', name), 'btn')),
     );
   }
 

@@ -1,5 +1,6 @@
 // Undo and redo, as snapshots of the text. Consecutive edits from one control form a group that is undone in one step.
-class SystemHistory {
+
+export class SystemHistory {
   static #TYPING_PAUSE_MS = 700;
 
   /** @type {{undo: string[], redo: string[]}} */

@@ -1,6 +1,11 @@
 // The descriptions that the reader can open. Saved ones go by their storage key (see docs/page-markup.md), and
 // examples by their name.
-class SystemLibrary {
+import { store } from '../common/store.js';
+import * as SystemAnalyser from './analyser.js';
+import * as SystemDescription from './description.js';
+/** @import { SystemStatusLine } from './status.js' */
+
+export class SystemLibrary {
   static #PREFIX = 'dsr.system.';
   static #LAST_OPENED = 'dsr.last-system';
 
@@ -23,7 +28,7 @@ class SystemLibrary {
   static #unusedKey() {
     for (let id = Date.now(); ; id += 1) {
       const key = SystemLibrary.#PREFIX + id.toString(36);
-      if (dsr.store.get(key) === null) return key;
+      if (store.get(key) === null) return key;
     }
   }
 
@@ -33,7 +38,7 @@ class SystemLibrary {
   }
 
   savedKeys() {
-    return dsr.store.keys().filter(SystemLibrary.isStorageKey);
+    return store.keys().filter(SystemLibrary.isStorageKey);
   }
 
   defaultKey() {
@@ -41,18 +46,18 @@ class SystemLibrary {
   }
 
   lastOpenedKey() {
-    const last = dsr.store.get(SystemLibrary.#LAST_OPENED);
+    const last = store.get(SystemLibrary.#LAST_OPENED);
     return this.savedKeys().find(key => key === last);
   }
 
   /** @param {string} text */
   keyOf(text) {
-    return this.savedKeys().find(key => dsr.store.get(key) === text);
+    return this.savedKeys().find(key => store.get(key) === text);
   }
 
   /** @param {string} key */
   textOf(key) {
-    return this.examples.get(key) ?? dsr.store.get(key) ?? this.deleted.get(key) ?? '';
+    return this.examples.get(key) ?? store.get(key) ?? this.deleted.get(key) ?? '';
   }
 
   /** @param {string} key */
@@ -74,18 +79,18 @@ class SystemLibrary {
     const text = this.textOf(key);
     if (!SystemLibrary.isStorageKey(key)) return text;
     // Retrying a failed save also brings back its warning.
-    if (this.deleted.delete(key) || dsr.store.trouble()) this.save(text, key);
-    dsr.store.set(SystemLibrary.#LAST_OPENED, key);
+    if (this.deleted.delete(key) || store.trouble()) this.save(text, key);
+    store.set(SystemLibrary.#LAST_OPENED, key);
     return text;
   }
 
   /** Saves a description, by default as a new one, and returns its key. @param {string} text */
   save(text, key = SystemLibrary.#unusedKey()) {
-    const failure = dsr.store.set(key, text);
-    dsr.store.set(SystemLibrary.#LAST_OPENED, key);
+    const failure = store.set(key, text);
+    store.set(SystemLibrary.#LAST_OPENED, key);
     if (failure) {
       this.#status.show(`${failure}. This description will be lost when you leave the page, so save it as a file.`);
-    } else if (dsr.store.expires) {
+    } else if (store.expires) {
       this.#status.show(
         'Safari deletes a site’s data after seven days without a visit, so also save this description as a file.',
       );
@@ -101,6 +106,6 @@ class SystemLibrary {
    */
   delete(key, text) {
     this.deleted.set(key, text);
-    dsr.store.remove(key);
+    store.remove(key);
   }
 }

@@ -1,6 +1,22 @@
 // <own-system>: the editor for a reader's system descriptions. The TOML text is the source of truth: each edit goes
 // through the analyser, which returns the new text, form and diagram.
-class SystemEditor extends HTMLElement {
+import { late } from '../common/late.js';
+import { button, make } from '../common/make.js';
+import * as SystemAnalyser from './analyser.js';
+import * as SystemDescription from './description.js';
+import { SystemDiagram } from './diagram.js';
+import { SystemEvaluation } from './evaluation.js';
+import { SystemForm } from './form.js';
+import { SystemHistory } from './history.js';
+import * as SystemTraceImport from './import.js';
+import { SystemLibrary } from './library.js';
+import { SystemPicker } from './picker.js';
+import { SystemSharing } from './sharing.js';
+import { SystemStatusLine } from './status.js';
+import { SystemTabs } from './tabs.js';
+import { SystemTextPanel } from './text-panel.js';
+
+export class SystemEditor extends HTMLElement {
   text = '';
   /** Resolves when the tasks enqueued so far have finished. @type {Promise<string | undefined>} */
   queue = Promise.resolve(undefined);
@@ -36,16 +52,16 @@ class SystemEditor extends HTMLElement {
     () => this.#showError(),
   );
 
-  #errorLine = dsr.make('p', { className: 'own-wrong', role: 'status' });
-  #undoButton = dsr.button('Undo', () => this.#stepHistory('undo'), 'link');
-  #redoButton = dsr.button('Redo', () => this.#stepHistory('redo'), 'link');
-  #deleteButton = dsr.button('Delete', event => this.#delete(event), 'link');
-  #toolbar = dsr.make(
+  #errorLine = make('p', { className: 'own-wrong', role: 'status' });
+  #undoButton = button('Undo', () => this.#stepHistory('undo'), 'link');
+  #redoButton = button('Redo', () => this.#stepHistory('redo'), 'link');
+  #deleteButton = button('Delete', event => this.#delete(event), 'link');
+  #toolbar = make(
     'div',
     { className: 'own-buttons own-top' },
-    dsr.make('label', {}, 'Description ', this.#picker.current),
+    make('label', {}, 'Description ', this.#picker.current),
     ...this.#sharing.buttons,
-    dsr.button('Make a copy', () => this.#duplicate(), 'link'),
+    button('Make a copy', () => this.#duplicate(), 'link'),
     this.#deleteButton,
     this.#undoButton,
     this.#redoButton,
@@ -62,7 +78,7 @@ class SystemEditor extends HTMLElement {
           'You can get the same results by running “cargo learn system” in your workbook folder.',
       );
       this.prepend(this.#status.element);
-      dsr.late.online(() => this.connectedCallback());
+      late.online(() => this.connectedCallback());
       return;
     }
     this.#buildLayout();
@@ -111,7 +127,7 @@ class SystemEditor extends HTMLElement {
   }
 
   #buildLayout() {
-    const sidebar = dsr.make(
+    const sidebar = make(
       'div',
       { className: 'own-side', role: 'group', ariaLabel: 'Diagram and verdicts', tabIndex: 0 },
       this.#evaluation.controls,
@@ -123,7 +139,7 @@ class SystemEditor extends HTMLElement {
     this.replaceChildren(
       this.#toolbar,
       this.#status.element,
-      dsr.make('div', { className: 'own-both' }, sidebar, this.#tabs.element),
+      make('div', { className: 'own-both' }, sidebar, this.#tabs.element),
       this.#evaluation.printout.element,
     );
     this.classList.add('is-open');
@@ -171,7 +187,7 @@ class SystemEditor extends HTMLElement {
     const name = SystemDescription.nameOf(this.text);
     this.#library.delete(key, this.text);
     await this.#open(this.#library.defaultKey());
-    const restoreButton = dsr.button('Restore', () => this.#open(key), 'link');
+    const restoreButton = button('Restore', () => this.#open(key), 'link');
     this.#status.show(`Deleted “${name}”. `, restoreButton);
     restoreButton.focus();
   }
@@ -260,7 +276,7 @@ class SystemEditor extends HTMLElement {
     if (!error) return this.#errorLine.replaceChildren();
     const usesForm = this.#view?.form && this.#tabs.selected !== 'Text';
     const message = usesForm ? SystemDescription.errorWithField(error) : SystemDescription.errorWithLine(error);
-    const goToButton = dsr.button('Go to error', () => this.#goToError(error), 'link');
+    const goToButton = button('Go to error', () => this.#goToError(error), 'link');
     this.#errorLine.replaceChildren(`${message} `, goToButton);
   }
 

@@ -1,7 +1,10 @@
 // The drop-down lists that select the open description, and the baseline to compare it with.
-class SystemPicker {
-  current = dsr.make('select');
-  baseline = dsr.make('select');
+import { make } from '../common/make.js';
+/** @import { SystemLibrary } from './library.js' */
+
+export class SystemPicker {
+  current = make('select');
+  baseline = make('select');
   #library;
 
   /**
@@ -35,7 +38,7 @@ class SystemPicker {
   #optionGroups(keysByLabel) {
     return Object.entries(keysByLabel)
       .filter(([, keys]) => keys.length)
-      .map(([label, keys]) => dsr.make('optgroup', { label }, ...keys.map(key => new Option(this.#label(key), key))));
+      .map(([label, keys]) => make('optgroup', { label }, ...keys.map(key => new Option(this.#label(key), key))));
   }
 
   /** @param {string} key */

@@ -1,5 +1,7 @@
 // Replays a fault in the diagram, and moves a cursor across the fault's charts.
-class SystemPlayer {
+import { button, make } from '../common/make.js';
+
+export class SystemPlayer {
   static #FRAME_MS = 200;
 
   #drawFrame;
@@ -7,21 +9,21 @@ class SystemPlayer {
   #replay;
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
-  #title = dsr.make('p', { className: 'own-watched' });
-  #caption = dsr.make('p', { className: 'own-now' });
-  #playButton = dsr.button('', () => this.#toggle());
-  #closeButton = dsr.button('Close', () => this.#dismiss(), 'link');
-  #slider = dsr.make('input', {
+  #title = make('p', { className: 'own-watched' });
+  #caption = make('p', { className: 'own-now' });
+  #playButton = button('', () => this.#toggle());
+  #closeButton = button('Close', () => this.#dismiss(), 'link');
+  #slider = make('input', {
     type: 'range',
     min: 0,
     ariaLabel: 'Simulation time',
     oninput: () => this.#setPlaying(false),
   });
-  element = dsr.make(
+  element = make(
     'div',
     { className: 'own-player', hidden: true },
     this.#title,
-    dsr.make('div', { className: 'own-buttons' }, this.#playButton, this.#slider, this.#closeButton),
+    make('div', { className: 'own-buttons' }, this.#playButton, this.#slider, this.#closeButton),
     this.#caption,
   );
 

@@ -1,7 +1,11 @@
 // Prints a review on two A4 pages: the results beside the diagram, then the description and its assumptions.
-class SystemPrintout {
+import { make } from '../common/make.js';
+import * as SystemAnalyser from './analyser.js';
+import * as SystemDescription from './description.js';
+
+export class SystemPrintout {
   static #DIAGRAM_WIDTH = 270;
-  element = dsr.make('div', { className: 'own-paper' });
+  element = make('div', { className: 'own-paper' });
 
   /**
    * @param {string[]} texts One description, or two for a comparison.
@@ -9,7 +13,6 @@ class SystemPrintout {
    * @param {string} seed
    */
   async print(texts, report, seed) {
-    const { make } = dsr;
     const width = SystemPrintout.#DIAGRAM_WIDTH;
     const views = await Promise.all(texts.map(text => SystemAnalyser.call('look', { text, width })));
     const diagram = views.length === 1 && views[0].picture;
@@ -36,7 +39,6 @@ class SystemPrintout {
 
   /** @param {SystemView} view */
   static #listing(view) {
-    const { make } = dsr;
     const tables = view.text.split(/\n+(?=\s*\[)/).map(table => make('pre', {}, table.trim().replace(/ {2,}#/g, ' #')));
     return [
       make('h2', {}, `System description: ${SystemDescription.nameOf(view.text)}`),

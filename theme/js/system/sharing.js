@@ -1,15 +1,23 @@
 // Opens and exports descriptions as files and links.
-class SystemSharing {
-  fileInput = dsr.make('input', {
+import * as files from '../common/files.js';
+import { button, make } from '../common/make.js';
+import { store } from '../common/store.js';
+import * as SystemDescription from './description.js';
+import * as SystemLink from './link.js';
+/** @import { SystemStatusLine } from './status.js' */
+/** @import { SystemEditor } from './main.js' */
+
+export class SystemSharing {
+  fileInput = make('input', {
     type: 'file',
     accept: '.toml,.txt,text/plain',
     hidden: true,
     onchange: () => this.#openFile(),
   });
   buttons = [
-    dsr.button('Open a file', () => this.fileInput.click(), 'link'),
-    dsr.button('Save as a file', () => this.#saveFile(), 'link'),
-    dsr.button('Copy a link', event => this.#copyLink(/** @type {Element} */ (event.target)), 'link'),
+    button('Open a file', () => this.fileInput.click(), 'link'),
+    button('Save as a file', () => this.#saveFile(), 'link'),
+    button('Copy a link', event => this.#copyLink(/** @type {Element} */ (event.target)), 'link'),
   ];
   #editor;
   #status;
@@ -30,7 +38,7 @@ class SystemSharing {
       if (text === null) return;
       await this.#editor.openText(text, 'Opened the description in the link. Your other descriptions are unchanged.');
       // Otherwise a reload would return to the link's version after the reader has edited it.
-      if (!dsr.store.trouble()) history.replaceState(null, '', location.href.split('#')[0]);
+      if (!store.trouble()) history.replaceState(null, '', location.href.split('#')[0]);
     } catch (error) {
       this.#status.showError('Could not open the link', error);
     }
@@ -50,13 +58,13 @@ class SystemSharing {
     this.fileInput.value = '';
     if (!file) return;
     try {
-      await this.#editor.create(await dsr.files.textOf(file, SystemDescription.MAX_BYTES, 'a description'));
+      await this.#editor.create(await files.textOf(file, SystemDescription.MAX_BYTES, 'a description'));
     } catch (error) {
       this.#status.showError(`Could not open ${file.name}`, error);
     }
   }
 
   #saveFile() {
-    void this.#editor.enqueue(() => dsr.files.save('my-system.toml', this.#editor.text, 'application/toml'));
+    void this.#editor.enqueue(() => files.save('my-system.toml', this.#editor.text, 'application/toml'));
   }
 }

@@ -1,6 +1,8 @@
 // The status line below the editor's toolbar.
-class SystemStatusLine {
-  element = dsr.make('p', { className: 'own-said', role: 'status' });
+import { make } from '../common/make.js';
+
+export class SystemStatusLine {
+  element = make('p', { className: 'own-said', role: 'status' });
 
   /** @param {...(Node | string)} content */
   show(...content) {
@@ -32,7 +34,7 @@ class SystemStatusLine {
       button.classList.add('is-copied');
       setTimeout(() => button.classList.remove('is-copied'), 2000);
     } catch {
-      const field = dsr.make('textarea', { readOnly: true, rows: 3, value: text, ariaLabel: label });
+      const field = make('textarea', { readOnly: true, rows: 3, value: text, ariaLabel: label });
       this.show('The browser blocked access to the clipboard. Copy the text from here:', field);
       field.focus();
       field.select();

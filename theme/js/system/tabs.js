@@ -1,7 +1,9 @@
 // A row of buttons that shows one panel at a time.
-class SystemTabs {
+import { button, make } from '../common/make.js';
+
+export class SystemTabs {
   selected = '';
-  bar = dsr.make('div', { className: 'lab-scenes' });
+  bar = make('div', { className: 'lab-scenes' });
   #tabs;
   #onSelect;
 
@@ -14,10 +16,10 @@ class SystemTabs {
     this.#tabs = Object.entries(panels).map(([label, panel]) => ({
       label,
       panel,
-      button: dsr.button(label, () => this.select(label), 'scene'),
+      button: button(label, () => this.select(label), 'scene'),
     }));
     this.bar.append(...this.#tabs.map(tab => tab.button));
-    this.element = dsr.make('div', { className: 'own-main' }, this.bar, ...Object.values(panels));
+    this.element = make('div', { className: 'own-main' }, this.bar, ...Object.values(panels));
   }
 
   /** @param {string} label */

@@ -1,18 +1,21 @@
 // The Text tab: the description's TOML, with its error and assumptions.
-class SystemTextPanel {
-  textarea = dsr.make('textarea', {
+import { make } from '../common/make.js';
+import * as SystemDescription from './description.js';
+
+export class SystemTextPanel {
+  textarea = make('textarea', {
     ariaLabel: 'System description as text',
     spellcheck: false,
     autocapitalize: 'off',
   });
-  #error = dsr.make('p', { className: 'own-wrong own-below', ariaHidden: 'true' });
-  #assumptions = dsr.make('ul', { className: 'own-assumed' });
-  element = dsr.make(
+  #error = make('p', { className: 'own-wrong own-below', ariaHidden: 'true' });
+  #assumptions = make('ul', { className: 'own-assumed' });
+  element = make(
     'div',
     {},
     this.textarea,
     this.#error,
-    dsr.make('details', {}, dsr.make('summary', {}, 'Assumptions'), this.#assumptions),
+    make('details', {}, make('summary', {}, 'Assumptions'), this.#assumptions),
   );
 
   /** @param {(text: string) => unknown} onInput */
@@ -28,7 +31,7 @@ class SystemTextPanel {
     // The reader may have typed more in the meantime.
     if (source !== this.textarea) this.textarea.value = view.text;
     this.#error.textContent = view.mistake ? SystemDescription.errorWithLine(view.mistake) : '';
-    this.#assumptions.replaceChildren(...SystemDescription.assumptions(view).map(text => dsr.make('li', {}, text)));
+    this.#assumptions.replaceChildren(...SystemDescription.assumptions(view).map(text => make('li', {}, text)));
   }
 
   /** @param {number} number Starts at 1. */

@@ -125,8 +125,8 @@ interface SystemFormActions {
 interface SystemEvaluationContext {
   /** Has the class `is-stale` while the results are out of date. */
   root: HTMLElement;
-  player: SystemPlayer;
-  status: SystemStatusLine;
+  player: import('./player.js').SystemPlayer;
+  status: import('./status.js').SystemStatusLine;
   baselineSelect: HTMLSelectElement;
   /** The open description, preceded by the baseline in a comparison. */
   texts(): string[];

@@ -1,16 +1,19 @@
 // The front page's warm-up: predict, watch, fix. Its markup and system description are in theme/warm-up/.
-(() => {
+import { make } from '../common/make.js';
+import { Replay, isSaturated } from './replay.js';
+import { keepsRecommendations, simulate, valueOf } from './simulation.js';
+
+function setUp() {
   const root = /** @type {HTMLElement | null} */ (document.querySelector('warm-up'));
   if (!root || document.documentElement.classList.contains('print-page')) return;
-  const { make, warmUp } = window.dsr;
   const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (root.querySelector(selector));
   const description = find('.warm-up-description').textContent ?? '';
   const numberOf = (/** @type {string} */ text) => Number(/[\d.]+/.exec(text)?.[0]);
-  const given = (/** @type {string} */ key) => numberOf(warmUp.valueOf(description, key));
+  const given = (/** @type {string} */ key) => numberOf(valueOf(description, key));
   const [form, result, question] = [find('.warm-up-fix'), find('.warm-up-result'), find('.warm-up-question')];
   const choices = [...question.querySelectorAll('button')];
   const inputs = [...form.querySelectorAll('input')];
-  const replay = new warmUp.Replay(root, given('concurrency'), given('duration'));
+  const replay = new Replay(root, given('concurrency'), given('duration'));
   const HINT =
     'A worker can wait for timeout × attempts, plus a pause before each retry, but a page has only 1\u00a0s. The healthy service responds to 99% of calls within 100\u00a0ms.';
   let isRunning = false;
@@ -71,7 +74,8 @@
     result.focus({ preventScroll: true });
     find('.warm-up-chart').scrollIntoView({ block: 'nearest' });
     const succeeded = await attempt(async () => {
-      const run = await warmUp.simulate(description, settings());
+      const run = await simulate(description, settings());
+      if (!run) throw new Error('the system is overloaded before the hang');
       await replay.play(run, servers());
       const distance = (/** @type {HTMLButtonElement} */ { value }) => Math.abs(Number(value) - numberOf(run.onTime));
       const isRight = choices.every(other => distance(choice) <= distance(other));
@@ -91,7 +95,7 @@
     showStep('fix');
     say('neutral', 'Simulating your settings…');
     /** @type {WarmUpRun | null} */
-    const run = await warmUp.simulate(description, chosen);
+    const run = await simulate(description, chosen);
     if (!run) {
       replay.showOverload(serverCount);
       return say(
@@ -102,16 +106,16 @@
     }
     await replay.play(run, serverCount);
     if (numberOf(run.onTime) < given('slo')) {
-      const isSaturated = run.samples.some(warmUp.isSaturated);
+      const wasSaturated = run.samples.some(isSaturated);
       return say(
         'bad',
         `${score(run)}. The target is ${given('slo')}%.`,
-        isSaturated
+        wasSaturated
           ? 'Nearly every worker is still waiting for the hung service. How long can one page keep a worker waiting?'
           : 'There are enough free workers, but pages with recommendations still wait too long for the hung service.',
       );
     }
-    if (!(await warmUp.keepsRecommendations(description, chosen))) {
+    if (!(await keepsRecommendations(description, chosen))) {
       return say(
         'bad',
         `${score(run)}, but there is a new problem.`,
@@ -132,7 +136,7 @@
 
   for (const input of inputs) {
     Object.assign(input, {
-      value: warmUp.valueOf(description, input.name),
+      value: valueOf(description, input.name),
       maxLength: 20,
       spellcheck: false,
       autocomplete: 'off',
@@ -146,4 +150,6 @@
     if (!isRunning) attempt(runFix);
   });
   find('[name=hint]').addEventListener('click', () => isRunning || say('neutral', 'Hint', HINT));
-})();
+}
+
+setUp();

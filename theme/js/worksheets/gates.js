@@ -1,99 +1,82 @@
 // Reads stored worksheets on any page, and decides which results and gates they unlock.
-(() => {
-  const { store } = window.dsr;
-  const SCHEMA = 1;
-  const VIEW_KEY = 'dsr.worksheet-view';
-  /** @param {unknown} x @returns {x is [number, number]} */
-  const pair = x =>
-    Array.isArray(x) &&
-    x.length === 2 &&
-    x.every(n => typeof n === 'number' && Number.isFinite(n) && n >= 0) &&
-    x[0] <= x[1];
-  const date = (/** @type {unknown} */ x) => (typeof x === 'string' && !Number.isNaN(Date.parse(x)) ? x : null);
-  const day = (/** @type {string} */ text) =>
-    new Date(text).toLocaleDateString('en-GB', { day: 'numeric', month: 'long', year: 'numeric' });
+import { store } from '../common/store.js';
+import { date, pair } from '../common/values.js';
 
-  /** Empty if it is missing or damaged. @param {string} number @returns {Partial<StoredSheet>} */
-  function storedSheet(number) {
-    try {
-      const sheet = JSON.parse(store.get('dsr.worksheet.' + number));
-      return sheet.schema === SCHEMA ? sheet : {};
-    } catch {
-      return {};
-    }
+const SCHEMA = 1;
+const VIEW_KEY = 'dsr.worksheet-view';
+
+/** Empty if it is missing or damaged. @param {string} number @returns {Partial<StoredSheet>} */
+export function storedSheet(number) {
+  try {
+    const sheet = JSON.parse(store.get('dsr.worksheet.' + number) ?? '');
+    return sheet.schema === SCHEMA ? sheet : {};
+  } catch {
+    return {};
   }
-  /** @param {string} number */
-  const isCommitted = number => date(storedSheet(number).committed) !== null;
-  /** The first answers of a committed sheet, {committed, answers: {ID: [low, high]}}; null without a commit. @param {string} number */
-  function frozen(number) {
-    if (!isCommitted(number)) return null;
-    const { committed, answers } = storedSheet(number);
-    const firsts = Object.entries(answers !== null && typeof answers === 'object' ? answers : {}).filter(([, answer]) =>
-      pair(answer?.first),
-    );
-    return { committed, answers: Object.fromEntries(firsts.map(([id, { first }]) => [id, first])) };
+}
+/** @param {string} number */
+export const isCommitted = number => date(storedSheet(number).committed) !== null;
+/** The first answers of a committed sheet, {committed, answers: {ID: [low, high]}}; null without a commit. @param {string} number */
+export function frozen(number) {
+  if (!isCommitted(number)) return null;
+  const { committed, answers } = storedSheet(number);
+  const firsts = Object.entries(answers !== null && typeof answers === 'object' ? answers : {}).filter(([, answer]) =>
+    pair(answer?.first),
+  );
+  return { committed, answers: Object.fromEntries(firsts.map(([id, { first }]) => [id, first])) };
+}
+
+/** @type {SpoilerRules} */
+export const spoilers = {
+  blockers: ({ answers }, waitsFor = []) => waitsFor.filter(id => answers?.[id] && !pair(answers[id].first)),
+  awaitsVerdict: ({ committed, verdict }, assessed) =>
+    assessed && !(committed && [verdict?.decision, verdict?.reverses_when].every(text => String(text ?? '').trim())),
+  areUnlocked: (number, assessed) => isCommitted(number) && !spoilers.awaitsVerdict(storedSheet(number), assessed),
+  isClassView: () => store.get(VIEW_KEY) === 'class',
+  setView: view => store.set(VIEW_KEY, view),
+};
+
+const gates = () =>
+  /** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll('details.gate[data-design]'));
+/** @param {HTMLElement} gate */
+const isUnlocked = ({ dataset }) => spoilers.areUnlocked(dataset.design ?? '', 'assessed' in dataset);
+/** @param {string} number */
+function openGates(number) {
+  const own = [...gates()].filter(gate => gate.dataset.design === number);
+  if (!own.every(isUnlocked)) return;
+  for (const gate of own) {
+    gate.open = true;
+    const summary = gate.querySelector('summary');
+    if (summary) summary.textContent = 'Unlocked: you have committed your worksheet';
   }
+  for (const note of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.gate-note[data-design]')))
+    if (note.dataset.design === number) note.hidden = true;
+}
 
-  /** @type {typeof dsr.sideOf} */
-  function sideOf(value, [low, high]) {
-    if (value < low) return 'below';
-    return value > high ? 'above' : 'inside';
-  }
+const announced = new Set();
+/** @param {string} number */
+export function announce(number) {
+  announced.add(number);
+  openGates(number);
+  document.dispatchEvent(new CustomEvent('dsr:commit', { detail: { design: number } }));
+}
 
-  /** @type {typeof dsr.spoilers} */
-  const spoilers = {
-    blockers: ({ answers }, waitsFor = []) => waitsFor.filter(id => answers?.[id] && !pair(answers[id].first)),
-    awaitsVerdict: ({ committed, verdict }, assessed) =>
-      assessed && !(committed && [verdict?.decision, verdict?.reverses_when].every(text => String(text ?? '').trim())),
-    areUnlocked: (number, assessed) => isCommitted(number) && !spoilers.awaitsVerdict(storedSheet(number), assessed),
-    isClassView: () => store.get(VIEW_KEY) === 'class',
-    setView: view => store.set(VIEW_KEY, view),
-  };
+// A class link can lead to any page.
+if (new URLSearchParams(location.search).has('class')) spoilers.setView('class');
 
-  const gates = () =>
-    /** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll('details.gate[data-design]'));
-  /** @param {HTMLElement} gate */
-  const isUnlocked = ({ dataset }) => spoilers.areUnlocked(dataset.design ?? '', 'assessed' in dataset);
-  /** @param {string} number */
-  function openGates(number) {
-    const own = [...gates()].filter(gate => gate.dataset.design === number);
-    if (!own.every(isUnlocked)) return;
-    for (const gate of own) {
-      gate.open = true;
-      const summary = gate.querySelector('summary');
-      if (summary) summary.textContent = 'Unlocked: you have committed your worksheet';
-    }
-    for (const note of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.gate-note[data-design]')))
-      if (note.dataset.design === number) note.hidden = true;
-  }
-
-  const announced = new Set();
-  /** @param {string} number */
-  function announce(number) {
-    announced.add(number);
-    openGates(number);
-    document.dispatchEvent(new CustomEvent('dsr:commit', { detail: { design: number } }));
-  }
-
-  Object.assign(window.dsr, { storedSheet, isCommitted, frozen, sideOf, spoilers, announce, day, date, pair });
-
-  // A class link can lead to any page.
-  if (new URLSearchParams(location.search).has('class')) spoilers.setView('class');
-
-  // They open after the commit, or once the reader chose to look anyway.
-  for (const gate of gates()) {
-    const number = gate.dataset.design ?? '';
-    const key = 'dsr.show.debrief.' + number;
-    if (isCommitted(number)) announce(number);
-    if (store.get(key) === '1') gate.open = true;
-    gate.addEventListener('toggle', () => {
-      if (gate.open && !isUnlocked(gate)) store.set(key, '1');
-    });
-  }
-  addEventListener('storage', e => {
-    const number = /^dsr\.worksheet\.(\w+)$/.exec(e.key ?? '')?.[1];
-    if (!number || !isCommitted(number)) return;
-    if (announced.has(number)) openGates(number);
-    else announce(number);
+// They open after the commit, or once the reader chose to look anyway.
+for (const gate of gates()) {
+  const number = gate.dataset.design ?? '';
+  const key = 'dsr.show.debrief.' + number;
+  if (isCommitted(number)) announce(number);
+  if (store.get(key) === '1') gate.open = true;
+  gate.addEventListener('toggle', () => {
+    if (gate.open && !isUnlocked(gate)) store.set(key, '1');
   });
-})();
+}
+addEventListener('storage', e => {
+  const number = /^dsr\.worksheet\.(\w+)$/.exec(e.key ?? '')?.[1];
+  if (!number || !isCommitted(number)) return;
+  if (announced.has(number)) openGates(number);
+  else announce(number);
+});

@@ -1,5 +1,7 @@
 // Shows the reader's free-text verdict beside the debrief's model answers. See "Debrief" in docs/page-markup.md.
-(() => {
+import { store } from '../common/store.js';
+
+function setUp() {
   const fields = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.own-verdict'));
   if (!fields.length) return;
   const key = `dsr.worksheet.${fields[0].dataset.worksheet}`;
@@ -7,7 +9,7 @@
   /** @returns {Record<string, unknown>} */
   function savedVerdict() {
     try {
-      return JSON.parse(window.dsr.store.get(key)).verdict ?? {};
+      return JSON.parse(store.get(key) ?? '').verdict ?? {};
     } catch {
       return {}; // Nothing is saved, or the Evaluate page will report the damage.
     }
@@ -27,4 +29,6 @@
   addEventListener('storage', event => {
     if (event.key === null || event.key === key) show();
   });
-})();
+}
+
+setUp();

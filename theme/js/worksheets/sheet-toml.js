@@ -1,176 +1,175 @@
 // Converts between a stored worksheet and worksheet.toml, for the Evaluate page and for exports of all answers.
-(() => {
-  const { typed, files, date, pair } = window.dsr;
-  const SCHEMA = 1;
-  const FIELDS = /** @type {const} */ (['low', 'high', 'reason', 'mechanism']);
-  const VERDICT = ['strongest', 'weakest', 'swap', 'decision', 'reverses_when'];
-  // The terminal ignores these comments, and the page reads them back.
-  const AS_TYPED = /^answer = \[\] # as typed: (\[.*\])$/gm;
-  const COMMITTED = /^# Committed (\S+)$/m;
+import * as files from '../common/files.js';
+import * as typed from '../common/typed.js';
+import { date, pair } from '../common/values.js';
 
-  /** A percentage is at most 100, so 99.999 is unambiguous. @param {string} text @param {SheetQuestion} question */
-  const parseEnd = (text, { unit, scale }) => typed.read(text, unit, scale === 'share' ? 100 : Infinity);
+const SCHEMA = 1;
+export const FIELDS = /** @type {const} */ (['low', 'high', 'reason', 'mechanism']);
+export const VERDICT = ['strongest', 'weakest', 'swap', 'decision', 'reverses_when'];
+// The terminal ignores these comments, and the page reads them back.
+const AS_TYPED = /^answer = \[\] # as typed: (\[.*\])$/gm;
+const COMMITTED = /^# Committed (\S+)$/m;
 
-  /** Empty unless both ends are numbers. @param {SheetAnswer} answer @param {SheetQuestion} question */
-  function intervalOf(answer, question) {
-    const ends = [answer.low, answer.high].map(text => parseEnd(text, question).value);
-    return ends.includes(undefined) ? [] : ends;
+/** A percentage is at most 100, so 99.999 is unambiguous. @param {string} text @param {SheetQuestion} question */
+export const parseEnd = (text, { unit, scale }) => typed.read(text, unit, scale === 'share' ? 100 : Infinity);
+
+/** Empty unless both ends are numbers. @param {SheetAnswer} answer @param {SheetQuestion} question */
+export function intervalOf(answer, question) {
+  const ends = [answer.low, answer.high].map(text => parseEnd(text, question).value);
+  return ends.every(end => end !== undefined) ? ends : [];
+}
+
+/** 2 for a committed answer, 1 for a started one and 0 for a blank one. @param {any} answer */
+export function rank(answer) {
+  if (pair(answer?.first)) return 2;
+  return FIELDS.some(field => typeof answer?.[field] === 'string' && answer[field].trim()) ? 1 : 0;
+}
+
+/**
+ * A blank worksheet. It asks a former question only if that has a fuller answer than its replacement.
+ * @param {SheetForm} form @param {(id: string) => unknown} [answerOf] @returns {StoredSheet}
+ */
+export function blank({ design, places }, answerOf = () => null) {
+  const ids = places.map(place =>
+    [...place.keys()].reduce((best, id) => (rank(answerOf(id)) > rank(answerOf(best)) ? id : best)),
+  );
+  return {
+    schema: SCHEMA,
+    design,
+    updated: null,
+    committed: null,
+    answers: Object.fromEntries(ids.map(id => [id, { low: '', high: '', reason: '', mechanism: '', first: [] }])),
+    verdict: Object.fromEntries(VERDICT.map(key => [key, ''])),
+  };
+}
+
+/** @param {StoredSheet} sheet */
+export const isComplete = sheet => Object.values(sheet.answers).every(answer => answer.first.length === 2);
+/** @param {SheetForm} form @param {string} id */
+const questionOf = (form, id) => /** @type {SheetQuestion} */ (form.places.find(place => place.has(id))?.get(id));
+
+/** Validates a stored worksheet. Returns null for anything else. @param {SheetForm} form @param {string} json */
+export function fromJson(form, json) {
+  /** @type {any} */
+  let raw;
+  try {
+    raw = JSON.parse(json);
+  } catch {
+    return null;
   }
-
-  /** 2 for a committed answer, 1 for a started one and 0 for a blank one. @param {any} answer */
-  function rank(answer) {
-    if (pair(answer?.first)) return 2;
-    return FIELDS.some(field => typeof answer?.[field] === 'string' && answer[field].trim()) ? 1 : 0;
+  if (raw?.schema !== SCHEMA || raw.design !== form.design) return null;
+  const answerOf = (/** @type {string} */ id) => (Object.hasOwn(raw.answers ?? {}, id) ? raw.answers[id] : null);
+  const asText = (/** @type {unknown} */ value) => (typeof value === 'string' ? value : '');
+  const sheet = blank(form, answerOf);
+  for (const [id, answer] of Object.entries(sheet.answers)) {
+    const given = answerOf(id);
+    for (const field of FIELDS) answer[field] = asText(given?.[field]);
+    answer.first = pair(given?.first) ? given.first : [];
   }
+  for (const key of VERDICT) sheet.verdict[key] = asText(raw.verdict?.[key]);
+  sheet.updated = date(raw.updated);
+  if (isComplete(sheet)) sheet.committed = date(raw.committed) ?? sheet.updated ?? new Date().toISOString();
+  return sheet;
+}
 
-  /**
-   * A blank worksheet. It asks a former question only if that has a fuller answer than its replacement.
-   * @param {SheetForm} form @param {(id: string) => unknown} [answerOf] @returns {StoredSheet}
-   */
-  function blank({ design, places }, answerOf = () => null) {
-    const ids = places.map(place =>
-      [...place.keys()].reduce((best, id) => (rank(answerOf(id)) > rank(answerOf(best)) ? id : best)),
+/** @param {SheetForm} form @param {StoredSheet} sheet */
+export function toToml(form, sheet) {
+  const { quoted } = files;
+  const list = (/** @type {unknown[]} */ values) => `[${values.join(', ')}]`;
+  const lines = [`design = ${quoted(form.design)}`, `schema = ${SCHEMA}`, ''];
+  for (const [id, question] of form.places.flatMap(place => [...place])) {
+    const answer = sheet.answers[id];
+    if (!answer) continue;
+    const interval = intervalOf(answer, question);
+    const unfinished = !interval.length && (answer.low.trim() || answer.high.trim());
+    const note = unfinished ? ` # as typed: ${list([answer.low, answer.high].map(quoted))}` : '';
+    if (question.comment) lines.push(`# ${question.comment.replace(/\s+/g, ' ')}`);
+    lines.push(
+      `[answers.${id}]`,
+      `answer = ${list(interval.map(typed.bare))}${note}`,
+      `reason = ${quoted(answer.reason)}`,
+      `mechanism = ${quoted(answer.mechanism)}`,
+      `first = ${list(answer.first)}`,
+      '',
     );
-    return {
-      schema: SCHEMA,
-      design,
-      updated: null,
-      committed: null,
-      answers: Object.fromEntries(ids.map(id => [id, { low: '', high: '', reason: '', mechanism: '', first: [] }])),
-      verdict: Object.fromEntries(VERDICT.map(key => [key, ''])),
-    };
   }
+  lines.push('[verdict]', ...VERDICT.map(key => `${key} = ${quoted(sheet.verdict[key])}`), '');
+  if (sheet.committed) lines.push(`# Committed ${sheet.committed}`, '');
+  return lines.join('\n');
+}
 
-  /** @param {StoredSheet} sheet */
-  const isComplete = sheet => Object.values(sheet.answers).every(answer => answer.first.length === 2);
-  /** @param {SheetForm} form @param {string} id */
-  const questionOf = (form, id) => /** @type {SheetQuestion} */ (form.places.find(place => place.has(id))?.get(id));
-
-  /** Validates a stored worksheet. Returns null for anything else. @param {SheetForm} form @param {string} json */
-  function fromJson(form, json) {
-    /** @type {any} */
-    let raw;
-    try {
-      raw = JSON.parse(json);
-    } catch {
-      return null;
-    }
-    if (raw?.schema !== SCHEMA || raw.design !== form.design) return null;
-    const answerOf = (/** @type {string} */ id) => (Object.hasOwn(raw.answers ?? {}, id) ? raw.answers[id] : null);
-    const asText = (/** @type {unknown} */ value) => (typeof value === 'string' ? value : '');
-    const sheet = blank(form, answerOf);
-    for (const [id, answer] of Object.entries(sheet.answers)) {
-      const given = answerOf(id);
-      for (const field of FIELDS) answer[field] = asText(given?.[field]);
-      answer.first = pair(given?.first) ? given.first : [];
-    }
-    for (const key of VERDICT) sheet.verdict[key] = asText(raw.verdict?.[key]);
-    sheet.updated = date(raw.updated);
-    if (isComplete(sheet)) sheet.committed = date(raw.committed) ?? sheet.updated ?? new Date().toISOString();
-    return sheet;
+/** @param {SheetForm} form @param {Map<string, unknown>} values */
+function checkKeys(form, values) {
+  const [design, schema] = [values.get('design'), values.get('schema')];
+  if (design === undefined) throw new Error('it does not specify a design');
+  if (design !== form.design) throw new Error(`it is for ${design}, but this page is for ${form.design}`);
+  if (Number(schema) !== SCHEMA) {
+    throw new Error(`its schema version is ${schema ?? 'missing'}, but this page requires version ${SCHEMA}`);
   }
-
-  /** @param {SheetForm} form @param {StoredSheet} sheet */
-  function toToml(form, sheet) {
-    const { quoted } = files;
-    const list = (/** @type {unknown[]} */ values) => `[${values.join(', ')}]`;
-    const lines = [`design = ${quoted(form.design)}`, `schema = ${SCHEMA}`, ''];
-    for (const [id, question] of form.places.flatMap(place => [...place])) {
-      const answer = sheet.answers[id];
-      if (!answer) continue;
-      const interval = intervalOf(answer, question);
-      const unfinished = !interval.length && (answer.low.trim() || answer.high.trim());
-      const note = unfinished ? ` # as typed: ${list([answer.low, answer.high].map(quoted))}` : '';
-      if (question.comment) lines.push(`# ${question.comment.replace(/\s+/g, ' ')}`);
-      lines.push(
-        `[answers.${id}]`,
-        `answer = ${list(interval.map(typed.bare))}${note}`,
-        `reason = ${quoted(answer.reason)}`,
-        `mechanism = ${quoted(answer.mechanism)}`,
-        `first = ${list(answer.first)}`,
-        '',
-      );
-    }
-    lines.push('[verdict]', ...VERDICT.map(key => `${key} = ${quoted(sheet.verdict[key])}`), '');
-    if (sheet.committed) lines.push(`# Committed ${sheet.committed}`, '');
-    return lines.join('\n');
+  for (const key of values.keys()) {
+    const [table, id, field] = key.split('.');
+    let [name, valid] = [table, ['design', 'schema']];
+    if (table === 'answers') [name, valid] = [field, ['answer', 'reason', 'mechanism', 'first']];
+    if (table === 'verdict') [name, valid] = [id, VERDICT];
+    if (!valid.includes(name)) throw new Error(`unknown key ${key} (valid keys: ${valid.join(', ')})`);
   }
+}
 
-  /** @param {SheetForm} form @param {Map<string, unknown>} values */
-  function checkKeys(form, values) {
-    const [design, schema] = [values.get('design'), values.get('schema')];
-    if (design === undefined) throw new Error('it does not specify a design');
-    if (design !== form.design) throw new Error(`it is for ${design}, but this page is for ${form.design}`);
-    if (Number(schema) !== SCHEMA) {
-      throw new Error(`its schema version is ${schema ?? 'missing'}, but this page requires version ${SCHEMA}`);
-    }
-    for (const key of values.keys()) {
-      const [table, id, field] = key.split('.');
-      let [name, valid] = [table, ['design', 'schema']];
-      if (table === 'answers') [name, valid] = [field, ['answer', 'reason', 'mechanism', 'first']];
-      if (table === 'verdict') [name, valid] = [id, VERDICT];
-      if (!valid.includes(name)) throw new Error(`unknown key ${key} (valid keys: ${valid.join(', ')})`);
-    }
-  }
-
-  /**
-   * Parses worksheet.toml, keeping the first commits of `current`. Throws an error that says what is wrong.
-   * @param {SheetForm} form @param {string} toml @param {StoredSheet} current
-   */
-  function fromToml(form, toml, current) {
-    /** @type {Map<string, string | number | string[]>} */
-    const values = files.fromToml(toml.replace(AS_TYPED, 'answer = $1'));
-    checkKeys(form, values);
-    const text = (/** @type {string} */ key) => {
-      const value = values.get(key) ?? '';
-      if (typeof value !== 'string') throw new Error(`${key} must be a string`);
-      return value;
-    };
-    const interval = (/** @type {string} */ key) => {
-      const value = values.get(key) ?? [];
-      if (!Array.isArray(value) || value.length === 1) throw new Error(`${key} must be [] or [low, high]`);
-      if (value.length <= 2) return value;
-      throw new Error(
-        `${key} has ${value.length} numbers, but an interval needs two. ` +
-          'Inside a list, use a decimal point (0.5) and no thousands separators',
-      );
-    };
-    const committed = (/** @type {string} */ id) => (pair(current.answers[id]?.first) ? current.answers[id] : null);
-    const ids = new Set([...values.keys()].filter(key => key.startsWith('answers.')).map(key => key.split('.')[1]));
-    const sheet = blank(
-      form,
-      id =>
-        committed(id) ?? {
-          low: [...interval(`answers.${id}.answer`), ...interval(`answers.${id}.first`)].join(''),
-          reason: text(`answers.${id}.reason`),
-        },
+/**
+ * Parses worksheet.toml, keeping the first commits of `current`. Throws an error that says what is wrong.
+ * @param {SheetForm} form @param {string} toml @param {StoredSheet} current
+ */
+export function fromToml(form, toml, current) {
+  /** @type {Map<string, string | number | string[]>} */
+  const values = files.fromToml(toml.replace(AS_TYPED, 'answer = $1'));
+  checkKeys(form, values);
+  const text = (/** @type {string} */ key) => {
+    const value = values.get(key) ?? '';
+    if (typeof value !== 'string') throw new Error(`${key} must be a string`);
+    return value;
+  };
+  const interval = (/** @type {string} */ key) => {
+    const value = values.get(key) ?? [];
+    if (!Array.isArray(value) || value.length === 1) throw new Error(`${key} must be [] or [low, high]`);
+    if (value.length <= 2) return value;
+    throw new Error(
+      `${key} has ${value.length} numbers, but an interval needs two. ` +
+        'Inside a list, use a decimal point (0.5) and no thousands separators',
     );
-    const notes = new Set();
-    for (const [id, answer] of Object.entries(sheet.answers)) {
-      if (!ids.has(id)) {
-        Object.assign(answer, committed(id));
-        continue;
-      }
-      [answer.low, answer.high] = [...interval(`answers.${id}.answer`), '', ''];
-      answer.reason = text(`answers.${id}.reason`);
-      answer.mechanism = text(`answers.${id}.mechanism`);
-      const first = interval(`answers.${id}.first`).map(end => Number(end.replaceAll('_', '')));
-      const isShare = questionOf(form, id).scale === 'share';
-      if (first.length && !(pair(first) && (isShare || first[0] > 0))) {
-        const rule = isShare ? 'neither value negative' : 'both values greater than zero';
-        throw new Error(`answers.${id}.first must be [low, high], with ${rule}`);
-      }
-      answer.first = committed(id)?.first ?? first;
-      if (answer.first.join() !== first.join()) notes.add('Your first commit on this page is unchanged.');
+  };
+  const committed = (/** @type {string} */ id) => (pair(current.answers[id]?.first) ? current.answers[id] : null);
+  const ids = new Set([...values.keys()].filter(key => key.startsWith('answers.')).map(key => key.split('.')[1]));
+  const sheet = blank(
+    form,
+    id =>
+      committed(id) ?? {
+        low: [...interval(`answers.${id}.answer`), ...interval(`answers.${id}.first`)].join(''),
+        reason: text(`answers.${id}.reason`),
+      },
+  );
+  const notes = new Set();
+  for (const [id, answer] of Object.entries(sheet.answers)) {
+    if (!ids.has(id)) {
+      Object.assign(answer, committed(id));
+      continue;
     }
-    for (const key of VERDICT) sheet.verdict[key] = text(`verdict.${key}`);
-    if (isComplete(sheet)) {
-      sheet.committed = current.committed ?? date(COMMITTED.exec(toml)?.[1]) ?? new Date().toISOString();
+    [answer.low, answer.high] = [...interval(`answers.${id}.answer`), '', ''];
+    answer.reason = text(`answers.${id}.reason`);
+    answer.mechanism = text(`answers.${id}.mechanism`);
+    const first = interval(`answers.${id}.first`).map(end => Number(end.replaceAll('_', '')));
+    const isShare = questionOf(form, id).scale === 'share';
+    if (first.length && !(pair(first) && (isShare || first[0] > 0))) {
+      const rule = isShare ? 'neither value negative' : 'both values greater than zero';
+      throw new Error(`answers.${id}.first must be [low, high], with ${rule}`);
     }
-    const skipped = [...ids].filter(id => !(id in sheet.answers));
-    if (skipped.length) notes.add(`Skipped questions that are not on this worksheet: ${skipped.join(', ')}.`);
-    return { sheet, notes: [...notes], skipped };
+    answer.first = committed(id)?.first ?? first;
+    if (answer.first.join() !== first.join()) notes.add('Your first commit on this page is unchanged.');
   }
-
-  window.dsr.sheetToml = { FIELDS, VERDICT, parseEnd, intervalOf, rank, blank, isComplete, fromJson, toToml, fromToml };
-})();
+  for (const key of VERDICT) sheet.verdict[key] = text(`verdict.${key}`);
+  if (isComplete(sheet)) {
+    sheet.committed = current.committed ?? date(COMMITTED.exec(toml)?.[1]) ?? new Date().toISOString();
+  }
+  const skipped = [...ids].filter(id => !(id in sheet.answers));
+  if (skipped.length) notes.add(`Skipped questions that are not on this worksheet: ${skipped.join(', ')}.`);
+  return { sheet, notes: [...notes], skipped };
+}

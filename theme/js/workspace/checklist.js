@@ -1,13 +1,16 @@
 // The list of a step's scenarios, which turns red and green as they are judged.
-class Checklist {
-  #tally = dsr.make('span');
-  #list = dsr.make('ul');
+import { button, make } from '../common/make.js';
+import * as Dom from './dom.js';
+import * as Verdict from './verdict.js';
+
+export class Checklist {
+  #tally = make('span');
+  #list = make('ul');
   /** @type {Map<string, HTMLButtonElement>} */
   #rows = new Map();
 
   /** @param {ExerciseStep} step @param {(test: string) => void} onChoose */
   constructor(step, onChoose) {
-    const { make } = dsr;
     this.step = step;
     this.onChoose = onChoose;
     this.element = make(
@@ -24,8 +27,8 @@ class Checklist {
   #setTests(tests) {
     this.element.hidden = !tests.length;
     if (tests.join() === [...this.#rows.keys()].join()) return;
-    this.#rows = new Map(tests.map(test => [test, dsr.button('', () => this.onChoose(test), '')]));
-    this.#list.replaceChildren(...[...this.#rows.values()].map(row => dsr.make('li', {}, row)));
+    this.#rows = new Map(tests.map(test => [test, button('', () => this.onChoose(test), '')]));
+    this.#list.replaceChildren(...[...this.#rows.values()].map(row => make('li', {}, row)));
   }
 
   /**
@@ -33,7 +36,6 @@ class Checklist {
    * @param {{tests?: string[], previous?: StepRun}} options `tests` are the simulator's, which replace the page's.
    */
   show(outcomes, { tests, previous } = {}) {
-    const { make } = dsr;
     if (tests) this.#setTests(tests);
     for (const [test, row] of this.#rows) {
       const [passed, before] = [outcomes, previous?.outcomes].map(list => Verdict.passedIn(list, test));

@@ -1,146 +1,148 @@
 // The claim that follows a pass: asks for an interval, measures the answer and commits both, like `cargo learn claim`.
-const Claim = (() => {
-  /** @typedef {ExerciseStep & {claim: StepClaim, given: ExerciseStep['rivals'][0]}} ClaimStep */
-  const { typed, make, button } = dsr;
+import * as Records from '../answers/records.js';
+import { button, make } from '../common/make.js';
+import * as typed from '../common/typed.js';
+import * as Dom from './dom.js';
+import * as Runner from './runner.js';
+import * as Simulator from './simulator.js';
 
-  /** @param {ClaimStep} step @param {CommittedClaim} committed */
-  function resultOf({ claim, rivals }, { interval, value, text, unit }) {
-    let side = 'inside';
-    if (Number(value) < interval[0]) side = 'below';
-    if (Number(value) > interval[1]) side = 'above';
-    const outcome = `Your answer gets ${text}, which is ${side} your interval of ${typed.interval(interval, unit)}.`;
-    const results = rivals.flatMap(rival => [make('dt', {}, rival.name), make('dd', {}, rival.claim.text)]);
-    return make(
+/** @typedef {ExerciseStep & {claim: StepClaim, given: ExerciseStep['rivals'][0]}} ClaimStep */
+
+/** @param {ClaimStep} step @param {CommittedClaim} committed */
+function resultOf({ claim, rivals }, { interval, value, text, unit }) {
+  let side = 'inside';
+  if (Number(value) < interval[0]) side = 'below';
+  if (Number(value) > interval[1]) side = 'above';
+  const outcome = `Your answer gets ${text}, which is ${side} your interval of ${typed.interval(interval, unit)}.`;
+  const results = rivals.flatMap(rival => [make('dt', {}, rival.name), make('dd', {}, rival.claim.text)]);
+  return make(
+    'div',
+    {},
+    make('p', { className: 'answer-summary', tabIndex: -1 }, make('b', {}, outcome)),
+    make('dl', {}, ...results),
+    make('p', {}, claim.explanation),
+    make(
+      'p',
+      { className: 'answer-note' },
+      'This is the result at the time of your claim. It is included when you export.',
+    ),
+  );
+}
+
+/** @param {ClaimStep} step @param {string} source @param {AbortSignal} signal */
+async function measure(step, source, signal) {
+  const { verdict } = await Runner.measureClaim(Runner.submission(step, source), signal);
+  if (verdict.measurement) return verdict.measurement;
+  throw new Error(`your answer did not run in the claim’s scenario (${verdict.observed})`);
+}
+
+/** @param {ClaimStep} step @param {Draft} draft */
+function claimForm(step, draft) {
+  const [{ unit }, { scale }] = [step.given.claim, step.claim];
+  const status = make('p', { role: 'status' });
+  const [low, high] = ['low', 'high'].map(name =>
+    make('input', {
+      type: 'text',
+      name,
+      inputMode: 'decimal',
+      autocomplete: 'off',
+      maxLength: 40,
+      required: true,
+    }),
+  );
+  const actions = make('span', { className: 'answer-actions' });
+  const review = make('button', { className: 'btn' }, 'Commit claim…');
+  const widest = scale === 'share' ? '40 percentage points' : 'a factor of ten';
+  const form = make(
+    'form',
+    {},
+    make(
       'div',
-      {},
-      make('p', { className: 'answer-summary', tabIndex: -1 }, make('b', {}, outcome)),
-      make('dl', {}, ...results),
-      make('p', {}, claim.explanation),
-      make(
-        'p',
-        { className: 'answer-note' },
-        'This is the result at the time of your claim. It is included when you export.',
-      ),
+      { className: 'answer-actions' },
+      make('label', {}, 'Your 90% interval: from ', low),
+      make('label', {}, 'to ', high, ` ${unit}`),
+      actions,
+    ),
+    status,
+    make(
+      'p',
+      { className: 'answer-note' },
+      `It can span at most ${widest}. A claim earns its points whether it is right or wrong.`,
+    ),
+  );
+
+  /** @param {string} message @param {...HTMLElement} buttons */
+  function show(message, ...buttons) {
+    const hadFocus = actions.contains(document.activeElement);
+    status.className = '';
+    status.textContent = message;
+    actions.replaceChildren(...buttons);
+    low.readOnly = high.readOnly = !buttons.includes(review);
+    // The last button is the safe one, so pressing Enter twice commits nothing.
+    if (hadFocus || low.readOnly) buttons.at(-1)?.focus();
+  }
+
+  /** @param {Error} error */
+  function showError(error) {
+    const cause = error.name === 'AbortError' ? 'you cancelled the measurement' : error.message.replace(/\.$/, '');
+    show(`Nothing was committed: ${cause}.`, review);
+    status.className = 'answer-error';
+  }
+
+  /** @param {number[]} interval */
+  async function commit(interval) {
+    const controller = new AbortController();
+    show(
+      'Measuring your answer…',
+      button('Cancel', () => controller.abort()),
+    );
+    Records.commitClaim(step.id, { ...(await measure(step, draft.text, controller.signal)), interval });
+  }
+
+  async function confirmInterval() {
+    const request = { low: low.value, high: high.value, unit, scale };
+    const progress = Dom.progress('Checking the interval…');
+    status.replaceChildren(progress.element);
+    await Simulator.load({ onProgress: progress.downloading });
+    const { interval, problem } = await Simulator.send('interval', request);
+    if (problem) throw new Error(problem);
+    show(
+      `Commit ${typed.interval(interval, unit)} for the answer in the editor? You can’t change it afterwards.`,
+      button('Commit', () => commit(interval).catch(showError), 'btn'),
+      button('Go back', () => show('', review)),
     );
   }
 
-  /** @param {ClaimStep} step @param {string} source @param {AbortSignal} signal */
-  async function measure(step, source, signal) {
-    const { verdict } = await Runner.measureClaim(Runner.submission(step, source), signal);
-    if (verdict.measurement) return verdict.measurement;
-    throw new Error(`your answer did not run in the claim’s scenario (${verdict.observed})`);
-  }
+  form.addEventListener('submit', (/** @type {Event} */ event) => {
+    event.preventDefault();
+    confirmInterval().catch(showError);
+  });
+  show('', review);
+  return form;
+}
 
-  /** @param {ClaimStep} step @param {Draft} draft */
-  function claimForm(step, draft) {
-    const [{ unit }, { scale }] = [step.given.claim, step.claim];
-    const status = make('p', { role: 'status' });
-    const [low, high] = ['low', 'high'].map(name =>
-      make('input', {
-        type: 'text',
-        name,
-        inputMode: 'decimal',
-        autocomplete: 'off',
-        maxLength: 40,
-        required: true,
-      }),
-    );
-    const actions = make('span', { className: 'answer-actions' });
-    const review = make('button', { className: 'btn' }, 'Commit claim…');
-    const widest = scale === 'share' ? '40 percentage points' : 'a factor of ten';
-    const form = make(
-      'form',
-      {},
-      make(
-        'div',
-        { className: 'answer-actions' },
-        make('label', {}, 'Your 90% interval: from ', low),
-        make('label', {}, 'to ', high, ` ${unit}`),
-        actions,
-      ),
-      status,
-      make(
-        'p',
-        { className: 'answer-note' },
-        `It can span at most ${widest}. A claim earns its points whether it is right or wrong.`,
-      ),
-    );
-
-    /** @param {string} message @param {...HTMLElement} buttons */
-    function show(message, ...buttons) {
-      const hadFocus = actions.contains(document.activeElement);
-      status.className = '';
-      status.textContent = message;
-      actions.replaceChildren(...buttons);
-      low.readOnly = high.readOnly = !buttons.includes(review);
-      // The last button is the safe one, so pressing Enter twice commits nothing.
-      if (hadFocus || low.readOnly) buttons.at(-1)?.focus();
-    }
-
-    /** @param {Error} error */
-    function showError(error) {
-      const cause = error.name === 'AbortError' ? 'you cancelled the measurement' : error.message.replace(/\.$/, '');
-      show(`Nothing was committed: ${cause}.`, review);
-      status.className = 'answer-error';
-    }
-
-    /** @param {number[]} interval */
-    async function commit(interval) {
-      const controller = new AbortController();
-      show(
-        'Measuring your answer…',
-        button('Cancel', () => controller.abort()),
-      );
-      Records.commitClaim(step.id, { ...(await measure(step, draft.text, controller.signal)), interval });
-    }
-
-    async function confirmInterval() {
-      const request = { low: low.value, high: high.value, unit, scale };
-      const progress = Dom.progress('Checking the interval…');
-      status.replaceChildren(progress.element);
-      await Simulator.load({ onProgress: progress.downloading });
-      const { interval, problem } = await Simulator.send('interval', request);
-      if (problem) throw new Error(problem);
-      show(
-        `Commit ${typed.interval(interval, unit)} for the answer in the editor? You can’t change it afterwards.`,
-        button('Commit', () => commit(interval).catch(showError), 'btn'),
-        button('Go back', () => show('', review)),
-      );
-    }
-
-    form.addEventListener('submit', (/** @type {Event} */ event) => {
-      event.preventDefault();
-      confirmInterval().catch(showError);
-    });
-    show('', review);
-    return form;
-  }
-
-  /** Its parent must hide it unless the draft passes. @param {ExerciseStep} step @param {StepClaim} claim @param {Draft} draft */
-  function panel(step, claim, draft) {
-    const given = step.rivals.find(({ name }) => name === claim.against);
-    // A new design has no comparisons until its first verification.
-    if (!given) return '';
-    const body = make('div');
-    /** @type {string | undefined} */
-    let shown = '';
-    Dom.live(() => {
-      const committed = Records.step(step.id).claim;
-      if (JSON.stringify(committed) === shown) return;
-      shown = JSON.stringify(committed);
-      const hadFocus = body.contains(document.activeElement);
-      const claimStep = { ...step, claim, given };
-      body.replaceChildren(committed ? resultOf(claimStep, committed) : claimForm(claimStep, draft));
-      if (hadFocus) body.querySelector('p')?.focus();
-    });
-    return make(
-      'div',
-      { className: 'answer-panel claim-panel', id: `workspace-${step.kind}-claim` },
-      make('h4', {}, 'Claim: predict how your answer does in a new scenario'),
-      make('p', {}, `${claim.question} For comparison, “${given.name}” gets ${given.claim.text}.`),
-      body,
-    );
-  }
-
-  return { panel };
-})();
+/** Its parent must hide it unless the draft passes. @param {ExerciseStep} step @param {StepClaim} claim @param {Draft} draft */
+export function panel(step, claim, draft) {
+  const given = step.rivals.find(({ name }) => name === claim.against);
+  // A new design has no comparisons until its first verification.
+  if (!given) return '';
+  const body = make('div');
+  /** @type {string | undefined} */
+  let shown = '';
+  Dom.live(() => {
+    const committed = Records.step(step.id).claim;
+    if (JSON.stringify(committed) === shown) return;
+    shown = JSON.stringify(committed);
+    const hadFocus = body.contains(document.activeElement);
+    const claimStep = { ...step, claim, given };
+    body.replaceChildren(committed ? resultOf(claimStep, committed) : claimForm(claimStep, draft));
+    if (hadFocus) body.querySelector('p')?.focus();
+  });
+  return make(
+    'div',
+    { className: 'answer-panel claim-panel', id: `workspace-${step.kind}-claim` },
+    make('h4', {}, 'Claim: predict how your answer does in a new scenario'),
+    make('p', {}, `${claim.question} For comparison, “${given.name}” gets ${given.claim.text}.`),
+    body,
+  );
+}

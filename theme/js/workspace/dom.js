@@ -1,224 +1,202 @@
 // Elements that the parts of an exercise workspace share. Everything is inserted as text, except the figures' SVG.
-const Dom = (() => {
-  const { make, button } = dsr;
+import * as Records from '../answers/records.js';
+import { button, make } from '../common/make.js';
 
-  /** @param {string} text */
-  const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
-  /** Turns the parts between backticks into code. @param {string} text */
-  const withCode = text => text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? make('code', {}, part) : part));
-  /** @param {...(Node | string)} children */
-  const note = (...children) => make('p', { className: 'workspace-note' }, ...children);
-  /** @param {string} summary @param {...(Node | string)} children */
-  const disclosure = (summary, ...children) => make('details', {}, make('summary', {}, summary), ...children);
-  /** @param {string[]} items */
-  const list = (items, /** @type {'ul' | 'ol'} */ tag = 'ul') =>
-    make(tag, {}, ...items.map(item => make('li', {}, item)));
+/** @param {string} text */
+export const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
+/** Turns the parts between backticks into code. @param {string} text */
+export const withCode = text =>
+  text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? make('code', {}, part) : part));
+/** @param {...(Node | string)} children */
+export const note = (...children) => make('p', { className: 'workspace-note' }, ...children);
+/** @param {string} summary @param {...(Node | string)} children */
+export const disclosure = (summary, ...children) => make('details', {}, make('summary', {}, summary), ...children);
+/** @param {string[]} items */
+export const list = (items, /** @type {'ul' | 'ol'} */ tag = 'ul') =>
+  make(tag, {}, ...items.map(item => make('li', {}, item)));
 
-  /** A box that can be scrolled by keyboard. @param {string} label @param {Node} content */
-  const scrollable = (label, content) =>
-    make('div', { className: 'scroll', tabIndex: 0, role: 'group', 'aria-label': label }, content);
+/** A box that can be scrolled by keyboard. @param {string} label @param {Node} content */
+export const scrollable = (label, content) =>
+  make('div', { className: 'scroll', tabIndex: 0, role: 'group', 'aria-label': label }, content);
 
-  /** @param {string} label @param {(Node | string)[]} content */
-  const listing = (label, content) =>
+/** @param {string} label @param {(Node | string)[]} content */
+export const listing = (label, content) =>
+  make(
+    'pre',
+    { className: 'workspace-listing', tabIndex: 0, role: 'group', 'aria-label': label, translate: false },
+    ...content,
+  );
+
+/** @param {WorkspaceTable} data */
+export function table({ caption, head, rows }) {
+  if (!rows.length) return '';
+  const headers = head.map(text => (text ? make('th', { scope: 'col' }, text) : make('td')));
+  const body = rows.map(([name, ...cells]) =>
+    make('tr', {}, make('th', { scope: 'row' }, name || '–'), ...cells.map(cell => make('td', {}, cell || '–'))),
+  );
+  return scrollable(
+    caption,
     make(
-      'pre',
-      { className: 'workspace-listing', tabIndex: 0, role: 'group', 'aria-label': label, translate: false },
-      ...content,
-    );
+      'table',
+      {},
+      make('caption', {}, caption),
+      make('thead', {}, make('tr', {}, ...headers)),
+      make('tbody', {}, ...body),
+    ),
+  );
+}
 
-  /** @param {WorkspaceTable} data */
-  function table({ caption, head, rows }) {
-    if (!rows.length) return '';
-    const headers = head.map(text => (text ? make('th', { scope: 'col' }, text) : make('td')));
-    const body = rows.map(([name, ...cells]) =>
-      make('tr', {}, make('th', { scope: 'row' }, name || '–'), ...cells.map(cell => make('td', {}, cell || '–'))),
-    );
-    return scrollable(
-      caption,
-      make(
-        'table',
-        {},
-        make('caption', {}, caption),
-        make('thead', {}, make('tr', {}, ...headers)),
-        make('tbody', {}, ...body),
-      ),
-    );
-  }
+let figuresDrawn = 0;
 
-  let figuresDrawn = 0;
+/** @param {WorkspaceFigure} data */
+export function figure(data) {
+  // Two steps can show the same figure, and a reference to an ID in the hidden one would draw nothing.
+  const prefix = `workspace-figure-${++figuresDrawn}-`;
+  /** @param {string} svg */
+  const withUniqueIds = svg =>
+    svg
+      .replace(/ id="|url\(#|href="#/g, `$&${prefix}`)
+      .replace(/(aria-(?:labelled|described)by=")([^"]*)/g, (_, key, ids) => key + ids.replace(/\S+/g, `${prefix}$&`));
+  return make(
+    'figure',
+    { className: 'drawing' },
+    make('div', { className: 'wide', innerHTML: withUniqueIds(data.wide) }),
+    make('div', { className: 'narrow', tabIndex: 0, innerHTML: withUniqueIds(data.narrow) }),
+    make('figcaption', {}, data.caption),
+    disclosure(data.events ? 'Sequence of events' : 'Data for this figure', table(data.table)),
+  );
+}
 
-  /** @param {WorkspaceFigure} data */
-  function figure(data) {
-    // Two steps can show the same figure, and a reference to an ID in the hidden one would draw nothing.
-    const prefix = `workspace-figure-${++figuresDrawn}-`;
-    /** @param {string} svg */
-    const withUniqueIds = svg =>
-      svg
-        .replace(/ id="|url\(#|href="#/g, `$&${prefix}`)
-        .replace(
-          /(aria-(?:labelled|described)by=")([^"]*)/g,
-          (_, key, ids) => key + ids.replace(/\S+/g, `${prefix}$&`),
-        );
-    return make(
-      'figure',
-      { className: 'drawing' },
-      make('div', { className: 'wide', innerHTML: withUniqueIds(data.wide) }),
-      make('div', { className: 'narrow', tabIndex: 0, innerHTML: withUniqueIds(data.narrow) }),
-      make('figcaption', {}, data.caption),
-      disclosure(data.events ? 'Sequence of events' : 'Data for this figure', table(data.table)),
-    );
-  }
-
-  /** Follows the ARIA tabs pattern. @param {string} id @param {string} label @param {WorkspaceTab[]} items */
-  function tabs(id, label, items) {
-    /** @type {HTMLButtonElement[]} */
-    const buttons = items.map(({ name }, index) =>
-      make(
-        'button',
-        {
-          type: 'button',
-          role: 'tab',
-          id: `${id}-tab-${index}`,
-          'aria-controls': `${id}-panel-${index}`,
-          onclick() {
-            select(name);
-            panels[index].scrollIntoView({ block: 'nearest' });
-          },
+/** Follows the ARIA tabs pattern. @param {string} id @param {string} label @param {WorkspaceTab[]} items */
+export function tabs(id, label, items) {
+  /** @type {HTMLButtonElement[]} */
+  const buttons = items.map(({ name }, index) =>
+    make(
+      'button',
+      {
+        type: 'button',
+        role: 'tab',
+        id: `${id}-tab-${index}`,
+        'aria-controls': `${id}-panel-${index}`,
+        onclick() {
+          select(name);
+          panels[index].scrollIntoView({ block: 'nearest' });
         },
-        name,
-      ),
-    );
-    const panels = items.map(({ element }, index) =>
-      make(
-        'div',
-        {
-          role: 'tabpanel',
-          id: `${id}-panel-${index}`,
-          'aria-labelledby': buttons[index].id,
-          tabIndex: 0,
-        },
-        element,
-      ),
-    );
-    let selected = -1;
+      },
+      name,
+    ),
+  );
+  const panels = items.map(({ element }, index) =>
+    make(
+      'div',
+      {
+        role: 'tabpanel',
+        id: `${id}-panel-${index}`,
+        'aria-labelledby': buttons[index].id,
+        tabIndex: 0,
+      },
+      element,
+    ),
+  );
+  let selected = -1;
 
-    const redraw = () => items[selected].onShow?.();
+  const redraw = () => items[selected].onShow?.();
 
-    /** @param {string} name @param {boolean} reveal Whether to focus the panel and scroll to it. */
-    function select(name, reveal = false) {
-      items[selected]?.onHide?.();
-      selected = items.findIndex(item => item.name === name);
-      buttons.forEach((tab, index) => {
-        tab.setAttribute('aria-selected', String(index === selected));
-        tab.tabIndex = index === selected ? 0 : -1;
-        panels[index].classList.toggle('selected', index === selected);
-      });
-      redraw();
-      if (!reveal) return;
-      panels[selected].focus({ preventScroll: true });
-      panels[selected].scrollTop = 0;
-      panels[selected].scrollIntoView({ block: 'nearest' });
-    }
-
-    /** @param {KeyboardEvent} event */
-    function onkeydown(event) {
-      const target = { ArrowLeft: selected - 1, ArrowRight: selected + 1, Home: 0, End: -1 }[event.key];
-      if (target === undefined || event.altKey || event.metaKey) return;
-      event.preventDefault();
-      select(items[(target + items.length) % items.length].name);
-      buttons[selected].focus();
-    }
-
-    select(items[0].name);
-    const bar = make('div', { role: 'tablist', 'aria-label': label, onkeydown }, ...buttons);
-    return { bar, panels: make('div', { className: 'workspace-panels' }, ...panels), select, redraw };
-  }
-
-  /**
-   * Fills a tab with a warning, and a button that replaces it with the spoiler.
-   * @param {HTMLElement} element @param {(Node | string)[]} warning @param {string} label @param {() => void} reveal
-   */
-  function spoilerGate(element, warning, label, reveal) {
-    element.replaceChildren(
-      make('p', {}, ...warning),
-      make(
-        'p',
-        {},
-        button(label, () => {
-          /** @type {HTMLElement | null} */ (element.closest('[role=tabpanel]'))?.focus({ preventScroll: true });
-          reveal();
-        }),
-      ),
-    );
-  }
-
-  /** @param {boolean | undefined} passed */
-  const toneOf = passed => (passed === undefined ? 'neutral' : passed ? 'good' : 'bad');
-
-  /** A tick, a cross or an empty circle. @param {boolean | undefined} passed */
-  const mark = passed =>
-    make('span', {
-      className: 'workspace-mark',
-      role: 'img',
-      'data-tone': toneOf(passed),
-      'aria-label': { good: 'Passed', bad: 'Failed', neutral: 'No verdict' }[toneOf(passed)],
+  /** @param {string} name @param {boolean} reveal Whether to focus the panel and scroll to it. */
+  function select(name, reveal = false) {
+    items[selected]?.onHide?.();
+    selected = items.findIndex(item => item.name === name);
+    buttons.forEach((tab, index) => {
+      tab.setAttribute('aria-selected', String(index === selected));
+      tab.tabIndex = index === selected ? 0 : -1;
+      panels[index].classList.toggle('selected', index === selected);
     });
-
-  function progress(initial = 'Running…') {
-    const [bar, label] = [make('progress'), make('span', {}, initial)];
-    /** @param {string} text @param {Progress} amount */
-    function set(text, { done, total }) {
-      label.textContent = text;
-      if (done && total) Object.assign(bar, { max: total, value: done });
-      else bar.removeAttribute('value');
-    }
-    /** @param {Progress} bytes */
-    function downloading(bytes) {
-      const megabytes = [bytes.done, bytes.total]
-        .filter(Boolean)
-        .map(n => (n / 1e6).toFixed(1))
-        .join(' of ');
-      set(`Downloading the simulator… ${megabytes && `${megabytes} MB`}`, bytes);
-    }
-    return { element: make('label', { className: 'workspace-progress' }, bar, label), set, downloading };
+    redraw();
+    if (!reveal) return;
+    panels[selected].focus({ preventScroll: true });
+    panels[selected].scrollTop = 0;
+    panels[selected].scrollIntoView({ block: 'nearest' });
   }
 
-  /** Opens a modal dialog. @param {string} title @param {...Node} children @returns {HTMLDialogElement} */
-  function dialog(title, ...children) {
-    const element = make('dialog', { className: 'answer-dialog', 'aria-label': title });
-    element.append(
-      button('Close', () => element.close(), 'link dialog-close'),
-      make('h2', {}, title),
-      ...children,
-    );
-    element.addEventListener('close', () => element.remove());
-    document.body.append(element);
-    element.showModal();
-    return element;
+  /** @param {KeyboardEvent} event */
+  function onkeydown(event) {
+    const target = { ArrowLeft: selected - 1, ArrowRight: selected + 1, Home: 0, End: -1 }[event.key];
+    if (target === undefined || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    select(items[(target + items.length) % items.length].name);
+    buttons[selected].focus();
   }
 
-  /** Renders now, and again whenever an answer or its record changes. @param {() => void} render */
-  function live(render) {
-    Records.onChange(render);
-    render();
-  }
+  select(items[0].name);
+  const bar = make('div', { role: 'tablist', 'aria-label': label, onkeydown }, ...buttons);
+  return { bar, panels: make('div', { className: 'workspace-panels' }, ...panels), select, redraw };
+}
 
-  return {
-    capitalise,
-    withCode,
-    note,
-    disclosure,
-    list,
-    scrollable,
-    listing,
-    table,
-    figure,
-    tabs,
-    spoilerGate,
-    toneOf,
-    mark,
-    progress,
-    dialog,
-    live,
-  };
-})();
+/**
+ * Fills a tab with a warning, and a button that replaces it with the spoiler.
+ * @param {HTMLElement} element @param {(Node | string)[]} warning @param {string} label @param {() => void} reveal
+ */
+export function spoilerGate(element, warning, label, reveal) {
+  element.replaceChildren(
+    make('p', {}, ...warning),
+    make(
+      'p',
+      {},
+      button(label, () => {
+        /** @type {HTMLElement | null} */ (element.closest('[role=tabpanel]'))?.focus({ preventScroll: true });
+        reveal();
+      }),
+    ),
+  );
+}
+
+/** @param {boolean | undefined} passed */
+export const toneOf = passed => (passed === undefined ? 'neutral' : passed ? 'good' : 'bad');
+
+/** A tick, a cross or an empty circle. @param {boolean | undefined} passed */
+export const mark = passed =>
+  make('span', {
+    className: 'workspace-mark',
+    role: 'img',
+    'data-tone': toneOf(passed),
+    'aria-label': { good: 'Passed', bad: 'Failed', neutral: 'No verdict' }[toneOf(passed)],
+  });
+
+export function progress(initial = 'Running…') {
+  const [bar, label] = [make('progress'), make('span', {}, initial)];
+  /** @param {string} text @param {Progress} amount */
+  function set(text, { done, total }) {
+    label.textContent = text;
+    if (done && total) Object.assign(bar, { max: total, value: done });
+    else bar.removeAttribute('value');
+  }
+  /** @param {Progress} bytes */
+  function downloading(bytes) {
+    const megabytes = [bytes.done, bytes.total]
+      .filter(Boolean)
+      .map(n => (n / 1e6).toFixed(1))
+      .join(' of ');
+    set(`Downloading the simulator… ${megabytes && `${megabytes} MB`}`, bytes);
+  }
+  return { element: make('label', { className: 'workspace-progress' }, bar, label), set, downloading };
+}
+
+/** Opens a modal dialog. @param {string} title @param {...Node} children @returns {HTMLDialogElement} */
+export function dialog(title, ...children) {
+  const element = make('dialog', { className: 'answer-dialog', 'aria-label': title });
+  element.append(
+    button('Close', () => element.close(), 'link dialog-close'),
+    make('h2', {}, title),
+    ...children,
+  );
+  element.addEventListener('close', () => element.remove());
+  document.body.append(element);
+  element.showModal();
+  return element;
+}
+
+/** Renders now, and again whenever an answer or its record changes. @param {() => void} render */
+export function live(render) {
+  Records.onChange(render);
+  render();
+}

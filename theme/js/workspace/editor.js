@@ -1,192 +1,187 @@
 // Configures CodeMirror for an exercise file. The bundle, `dsr.codemirror`, must have loaded before any call.
-const Editor = (() => {
-  const { make } = dsr;
-  /** The comment at the top of a file, which the page shows as the task. */
-  const TASK_COMMENT = /^(?:\/\/!.*\n){3,}/;
-  /** Keeps the cursor clear of the sticky header and toolbar, where the page scrolls instead of the editor. */
-  const SCROLL_MARGIN_PX = 60;
+import { make } from '../common/make.js';
+import * as Assist from './assist.js';
+import * as Dom from './dom.js';
+import { TASK_COMMENT } from './task-comment.js';
 
-  /** @type {{language: ReturnType<typeof dsr.codemirror.StreamLanguage.define>, highlighter: ReturnType<typeof dsr.codemirror.tagHighlighter>} | undefined} */
-  let rustSupport;
+/** Keeps the cursor clear of the sticky header and toolbar, where the page scrolls instead of the editor. */
+const SCROLL_MARGIN_PX = 60;
 
-  /** Uses the classes of the book's code blocks, so that both themes apply. */
-  function rust() {
-    const { StreamLanguage, rust: mode, tagHighlighter, tags } = dsr.codemirror;
-    rustSupport ??= {
-      language: StreamLanguage.define(mode),
-      highlighter: tagHighlighter([
-        { tag: tags.comment, class: 'hljs-comment' },
-        { tag: [tags.keyword, tags.meta], class: 'hljs-keyword' },
-        { tag: tags.string, class: 'hljs-string' },
-        { tag: [tags.number, tags.standard(tags.variableName)], class: 'hljs-number' },
-        { tag: [tags.atom, tags.macroName], class: 'hljs-type' },
-        { tag: tags.definition(tags.variableName), class: 'hljs-title' },
+/** @type {{language: ReturnType<typeof dsr.codemirror.StreamLanguage.define>, highlighter: ReturnType<typeof dsr.codemirror.tagHighlighter>} | undefined} */
+let rustSupport;
+
+/** Uses the classes of the book's code blocks, so that both themes apply. */
+function rust() {
+  const { StreamLanguage, rust: mode, tagHighlighter, tags } = dsr.codemirror;
+  rustSupport ??= {
+    language: StreamLanguage.define(mode),
+    highlighter: tagHighlighter([
+      { tag: tags.comment, class: 'hljs-comment' },
+      { tag: [tags.keyword, tags.meta], class: 'hljs-keyword' },
+      { tag: tags.string, class: 'hljs-string' },
+      { tag: [tags.number, tags.standard(tags.variableName)], class: 'hljs-number' },
+      { tag: [tags.atom, tags.macroName], class: 'hljs-type' },
+      { tag: tags.definition(tags.variableName), class: 'hljs-title' },
+    ]),
+  };
+  return rustSupport;
+}
+
+/** Read-only, highlighted code. @param {string} label @param {string} source */
+export function rustListing(label, source) {
+  const { language, highlighter } = rust();
+  const listing = Dom.listing(label, []);
+  /** @param {string} text @param {string} className */
+  const put = (text, className) => listing.append(className ? make('span', { className }, text) : text);
+  dsr.codemirror.highlightCode(source, language.parser.parse(source), highlighter, put, () => listing.append('\n'));
+  return listing;
+}
+
+/** Where editing is likely to start: a `todo!`, the policy's method, or the first public function. @param {string} source */
+function startOfCode(source) {
+  const places = [/^[^/\n]*(?=todo!\()/m, /^impl \w+ for [^]*?^ +fn [^{]*\{\s*/m, /^pub fn [^{]*\{\s*/m];
+  const match = places.map(place => place.exec(source)).find(Boolean);
+  return match ? match.index + match[0].length : source.length;
+}
+
+/**
+ * Columns count code points, and CodeMirror counts UTF-16 units.
+ * @param {CodeMirrorState['doc']} doc @param {CodeProblem} problem
+ */
+function offsetOf(doc, { line, column }) {
+  const { from, text } = doc.line(Math.min(line, doc.lines));
+  return (
+    from +
+    Array.from(text)
+      .slice(0, Math.max(column - 1, 0))
+      .join('').length
+  );
+}
+
+/**
+ * Marks a problem's line and word, and puts its message below.
+ * @param {CodeMirrorState} state @param {CodeProblem} problem
+ */
+function problemDecorations(state, problem) {
+  const { Decoration, WidgetType } = dsr.codemirror;
+  class Message extends WidgetType {
+    toDOM() {
+      const text = Dom.withCode(problem.message);
+      // The Result tab has the same text, and a screen reader would take this copy for code.
+      return make('div', { className: 'cm-problem-message', 'aria-hidden': 'true' }, ...text);
+    }
+  }
+  const from = offsetOf(state.doc, problem);
+  const line = state.doc.lineAt(from);
+  const to = state.wordAt(from)?.to ?? from;
+  return Decoration.set(
+    [
+      Decoration.line({ class: 'cm-problem-line' }).range(line.from),
+      ...(to > from ? [Decoration.mark({ class: 'cm-problem' }).range(from, to)] : []),
+      Decoration.widget({ widget: new Message(), block: true, side: 1 }).range(line.to),
+    ],
+    true,
+  );
+}
+
+/** @param {{text: string, api: string, label: string, onEdit: (text: string) => void, onRun: () => void}} options */
+export function create({ text, api, label, onEdit, onRun }) {
+  const cm = dsr.codemirror;
+  /** @type {ReturnType<typeof cm.StateEffect.define<typeof cm.Decoration.none>>} */
+  const setProblem = cm.StateEffect.define();
+  const problemField = cm.StateField.define({
+    create: () => cm.Decoration.none,
+    update: (decorations, { docChanged, effects }) =>
+      effects.find(effect => effect.is(setProblem))?.value ?? (docChanged ? cm.Decoration.none : decorations),
+    provide: field => cm.EditorView.decorations.from(field),
+  });
+  const run = () => {
+    onRun();
+    return true;
+  };
+  const view = new cm.EditorView({
+    doc: text,
+    extensions: [
+      rust().language,
+      cm.syntaxHighlighting(rust().highlighter),
+      cm.indentUnit.of('    '),
+      cm.indentOnInput(),
+      cm.lineNumbers(),
+      cm.highlightActiveLineGutter(),
+      cm.highlightSpecialChars(),
+      cm.EditorView.lineWrapping,
+      cm.history(),
+      cm.bracketMatching(),
+      cm.closeBrackets(),
+      problemField,
+      Assist.extensions(api),
+      cm.codeFolding({
+        placeholderDOM: (_view, onclick) => make('span', { className: 'cm-header-fold', onclick }, '//! The task …'),
+      }),
+      // Tab moves the focus, unless there is a completion to accept.
+      cm.keymap.of([
+        { key: 'Mod-Enter', run },
+        { key: 'Ctrl-Enter', run },
+        { key: 'Tab', run: cm.acceptCompletion },
+        { key: 'Ctrl-Alt-]', run: cm.unfoldAll },
+        ...cm.closeBracketsKeymap,
+        ...cm.defaultKeymap,
+        ...cm.historyKeymap,
       ]),
-    };
-    return rustSupport;
-  }
+      cm.EditorView.scrollMargins.of(({ scrollDOM }) => {
+        const margin = getComputedStyle(scrollDOM).overflowY === 'hidden' ? SCROLL_MARGIN_PX : 0;
+        return { top: margin, bottom: margin };
+      }),
+      cm.EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      cm.EditorView.updateListener.of(update => {
+        if (update.docChanged) onEdit(update.state.doc.toString());
+      }),
+    ],
+  });
 
-  /** Read-only, highlighted code. @param {string} label @param {string} source */
-  function rustListing(label, source) {
-    const { language, highlighter } = rust();
-    const listing = Dom.listing(label, []);
-    /** @param {string} text @param {string} className */
-    const put = (text, className) => listing.append(className ? make('span', { className }, text) : text);
-    dsr.codemirror.highlightCode(source, language.parser.parse(source), highlighter, put, () => listing.append('\n'));
-    return listing;
-  }
-
-  /** @param {string} source */
-  const withoutTask = source => source.replace(TASK_COMMENT, '').trimStart();
-
-  /** Where editing is likely to start: a `todo!`, the policy's method, or the first public function. @param {string} source */
-  function startOfCode(source) {
-    const places = [/^[^/\n]*(?=todo!\()/m, /^impl \w+ for [^]*?^ +fn [^{]*\{\s*/m, /^pub fn [^{]*\{\s*/m];
-    const match = places.map(place => place.exec(source)).find(Boolean);
-    return match ? match.index + match[0].length : source.length;
-  }
-
-  /**
-   * Columns count code points, and CodeMirror counts UTF-16 units.
-   * @param {CodeMirrorState['doc']} doc @param {CodeProblem} problem
-   */
-  function offsetOf(doc, { line, column }) {
-    const { from, text } = doc.line(Math.min(line, doc.lines));
-    return (
-      from +
-      Array.from(text)
-        .slice(0, Math.max(column - 1, 0))
-        .join('').length
-    );
-  }
-
-  /**
-   * Marks a problem's line and word, and puts its message below.
-   * @param {CodeMirrorState} state @param {CodeProblem} problem
-   */
-  function problemDecorations(state, problem) {
-    const { Decoration, WidgetType } = dsr.codemirror;
-    class Message extends WidgetType {
-      toDOM() {
-        const text = Dom.withCode(problem.message);
-        // The Result tab has the same text, and a screen reader would take this copy for code.
-        return make('div', { className: 'cm-problem-message', 'aria-hidden': 'true' }, ...text);
-      }
-    }
-    const from = offsetOf(state.doc, problem);
-    const line = state.doc.lineAt(from);
-    const to = state.wordAt(from)?.to ?? from;
-    return Decoration.set(
-      [
-        Decoration.line({ class: 'cm-problem-line' }).range(line.from),
-        ...(to > from ? [Decoration.mark({ class: 'cm-problem' }).range(from, to)] : []),
-        Decoration.widget({ widget: new Message(), block: true, side: 1 }).range(line.to),
-      ],
-      true,
-    );
-  }
-
-  /** @param {{text: string, api: string, label: string, onEdit: (text: string) => void, onRun: () => void}} options */
-  function create({ text, api, label, onEdit, onRun }) {
-    const cm = dsr.codemirror;
-    /** @type {ReturnType<typeof cm.StateEffect.define<typeof cm.Decoration.none>>} */
-    const setProblem = cm.StateEffect.define();
-    const problemField = cm.StateField.define({
-      create: () => cm.Decoration.none,
-      update: (decorations, { docChanged, effects }) =>
-        effects.find(effect => effect.is(setProblem))?.value ?? (docChanged ? cm.Decoration.none : decorations),
-      provide: field => cm.EditorView.decorations.from(field),
-    });
-    const run = () => {
-      onRun();
-      return true;
-    };
-    const view = new cm.EditorView({
-      doc: text,
-      extensions: [
-        rust().language,
-        cm.syntaxHighlighting(rust().highlighter),
-        cm.indentUnit.of('    '),
-        cm.indentOnInput(),
-        cm.lineNumbers(),
-        cm.highlightActiveLineGutter(),
-        cm.highlightSpecialChars(),
-        cm.EditorView.lineWrapping,
-        cm.history(),
-        cm.bracketMatching(),
-        cm.closeBrackets(),
-        problemField,
-        Assist.extensions(api),
-        cm.codeFolding({
-          placeholderDOM: (_view, onclick) => make('span', { className: 'cm-header-fold', onclick }, '//! The task …'),
-        }),
-        // Tab moves the focus, unless there is a completion to accept.
-        cm.keymap.of([
-          { key: 'Mod-Enter', run },
-          { key: 'Ctrl-Enter', run },
-          { key: 'Tab', run: cm.acceptCompletion },
-          { key: 'Ctrl-Alt-]', run: cm.unfoldAll },
-          ...cm.closeBracketsKeymap,
-          ...cm.defaultKeymap,
-          ...cm.historyKeymap,
-        ]),
-        cm.EditorView.scrollMargins.of(({ scrollDOM }) => {
-          const margin = getComputedStyle(scrollDOM).overflowY === 'hidden' ? SCROLL_MARGIN_PX : 0;
-          return { top: margin, bottom: margin };
-        }),
-        cm.EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
-        cm.EditorView.updateListener.of(update => {
-          if (update.docChanged) onEdit(update.state.doc.toString());
-        }),
-      ],
+  /** Scrolls the editor, but never the page. @param {number} position @param {number} share How far down it should be. */
+  const scrollTo = (position, share) =>
+    view.requestMeasure({
+      read: () => ({
+        line: view.lineBlockAt(position),
+        top: view.scrollDOM.scrollTop,
+        height: view.scrollDOM.clientHeight,
+      }),
+      write({ line, top, height }) {
+        if (line.top < top || line.bottom > top + height * 0.75) view.scrollDOM.scrollTop = line.top - height * share;
+      },
     });
 
-    /** Scrolls the editor, but never the page. @param {number} position @param {number} share How far down it should be. */
-    const scrollTo = (position, share) =>
-      view.requestMeasure({
-        read: () => ({
-          line: view.lineBlockAt(position),
-          top: view.scrollDOM.scrollTop,
-          height: view.scrollDOM.clientHeight,
-        }),
-        write({ line, top, height }) {
-          if (line.top < top || line.bottom > top + height * 0.75) view.scrollDOM.scrollTop = line.top - height * share;
-        },
-      });
-
-    /** Folds the task, and puts the cursor at the code to edit. */
-    function showCode() {
-      const source = view.state.doc.toString();
-      const [task, anchor] = [TASK_COMMENT.exec(source)?.[0], startOfCode(source)];
-      view.dispatch({ selection: { anchor }, effects: task ? cm.foldEffect.of({ from: 0, to: task.length - 1 }) : [] });
-      scrollTo(anchor, 0.5);
-    }
-
-    return {
-      element: view.dom,
-      showCode,
-      showCursor: () => scrollTo(view.state.selection.main.head, 0.25),
-      /** @param {string} insert */
-      setText(insert) {
-        if (insert === view.state.doc.toString()) return;
-        const changes = { from: 0, to: view.state.doc.length, insert };
-        view.dispatch({ changes, annotations: cm.isolateHistory.of('full') });
-        showCode();
-      },
-      /** @param {CodeProblem | null} problem */
-      markProblem(problem) {
-        const decorations = problem?.line ? problemDecorations(view.state, problem) : cm.Decoration.none;
-        view.dispatch({ effects: setProblem.of(decorations) });
-        if (problem?.line) scrollTo(offsetOf(view.state.doc, problem), 0.25);
-      },
-      /** @param {CodeProblem} problem */
-      goTo(problem) {
-        const anchor = offsetOf(view.state.doc, problem);
-        view.dispatch({ selection: { anchor }, effects: cm.EditorView.scrollIntoView(anchor, { y: 'center' }) });
-        view.focus();
-      },
-    };
+  /** Folds the task, and puts the cursor at the code to edit. */
+  function showCode() {
+    const source = view.state.doc.toString();
+    const [task, anchor] = [TASK_COMMENT.exec(source)?.[0], startOfCode(source)];
+    view.dispatch({ selection: { anchor }, effects: task ? cm.foldEffect.of({ from: 0, to: task.length - 1 }) : [] });
+    scrollTo(anchor, 0.5);
   }
 
-  return { create, rustListing, withoutTask };
-})();
+  return {
+    element: view.dom,
+    showCode,
+    showCursor: () => scrollTo(view.state.selection.main.head, 0.25),
+    /** @param {string} insert */
+    setText(insert) {
+      if (insert === view.state.doc.toString()) return;
+      const changes = { from: 0, to: view.state.doc.length, insert };
+      view.dispatch({ changes, annotations: cm.isolateHistory.of('full') });
+      showCode();
+    },
+    /** @param {CodeProblem | null} problem */
+    markProblem(problem) {
+      const decorations = problem?.line ? problemDecorations(view.state, problem) : cm.Decoration.none;
+      view.dispatch({ effects: setProblem.of(decorations) });
+      if (problem?.line) scrollTo(offsetOf(view.state.doc, problem), 0.25);
+    },
+    /** @param {CodeProblem} problem */
+    goTo(problem) {
+      const anchor = offsetOf(view.state.doc, problem);
+      view.dispatch({ selection: { anchor }, effects: cm.EditorView.scrollIntoView(anchor, { y: 'center' }) });
+      view.focus();
+    },
+  };
+}

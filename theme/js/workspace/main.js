@@ -1,6 +1,18 @@
 // Turns an exercise page into an overview and one workspace per step. The URL's fragment selects what is shown.
-(() => {
-  const { make, button } = dsr;
+import * as Designs from '../answers/designs.js';
+import * as Downloads from '../answers/downloads.js';
+import { PageError } from '../answers/downloads.js';
+import * as AnswerExport from '../answers/export.js';
+import * as Records from '../answers/records.js';
+import * as Transfer from '../answers/transfer.js';
+import { button, make } from '../common/make.js';
+import { store } from '../common/store.js';
+import * as Dom from './dom.js';
+import { StepNavigation } from './navigation.js';
+import * as Predict from './predict.js';
+import { CodingStep } from './step.js';
+
+function setUp() {
   const html = document.documentElement;
   const stepFacts = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('h3 + .step-facts'))];
   const title = document.querySelector('h1');
@@ -70,7 +82,7 @@
     html.classList.toggle('in-step', inStep);
     // The step bar stands in for these headings, which remain for screen readers.
     for (const link of document.querySelectorAll('main a.header')) link.setAttribute('tabindex', inStep ? '-1' : '0');
-    const isOpen = !inStep && matchMedia('(min-width: 68rem)').matches && dsr.store.get('dsr.contents') !== 'closed';
+    const isOpen = !inStep && matchMedia('(min-width: 68rem)').matches && store.get('dsr.contents') !== 'closed';
     html.classList.toggle('contents-open', isOpen);
     document.getElementById('contents-toggle')?.setAttribute('aria-expanded', String(isOpen));
   }
@@ -107,4 +119,6 @@
   route();
   // Opening a step tries again and reports any failure.
   loadSteps().catch(() => {});
-})();
+}
+
+setUp();

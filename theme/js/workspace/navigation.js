@@ -1,5 +1,10 @@
 // The links between steps, each with its status: the step bar, the overview's list and "Next".
-class StepNavigation {
+import * as Status from '../answers/status.js';
+import * as Transfer from '../answers/transfer.js';
+import { button, make } from '../common/make.js';
+import * as Dom from './dom.js';
+
+export class StepNavigation {
   /** Empty until the design's data has loaded. @type {ExerciseStep[]} */
   steps = [];
 
@@ -15,7 +20,6 @@ class StepNavigation {
 
   /** @param {string} className @param {(section: StepSection) => Node | string} detail */
   #list(className, detail) {
-    const { make } = dsr;
     return make(
       'ol',
       { className },
@@ -45,7 +49,7 @@ class StepNavigation {
 
   overview() {
     return this.#list('step-list', ({ task }) =>
-      dsr.make(
+      make(
         'span',
         { className: 'step-time' },
         ...(task.querySelector('.step-facts dd')?.cloneNode(true).childNodes ?? []),
@@ -55,7 +59,6 @@ class StepNavigation {
 
   /** @param {HTMLElement} heading The page's title. */
   bar(heading) {
-    const { make, button } = dsr;
     const title = Dom.capitalise(heading.textContent.replace(/^Exercise: /, ''));
     return make(
       'nav',
@@ -78,7 +81,7 @@ class StepNavigation {
 
   /** Links to the first unfinished step, or to the next one after `current`. @param {StepSection} [current] */
   nextLink(current) {
-    const link = dsr.make('a', { className: 'btn' });
+    const link = make('a', { className: 'btn' });
     const index = current ? this.sections.indexOf(current) : -1;
     const others = [...this.sections.slice(index + 1), ...this.sections.slice(0, Math.max(index, 0))];
     Dom.live(() => {
@@ -93,6 +96,6 @@ class StepNavigation {
       link.textContent = next ? `${current ? 'Next:' : 'Open'} ${target}` : 'All steps solved: discuss the design';
       link.classList.toggle('quiet', Boolean(here && Status.isClaimDue(here)));
     });
-    return dsr.make('p', { className: 'workspace-next' }, link);
+    return make('p', { className: 'workspace-next' }, link);
   }
 }

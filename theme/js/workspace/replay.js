@@ -1,138 +1,142 @@
 // Replays one run of the last judged answer beside a built-in one, like `cargo learn replay`.
-const Replay = (() => {
-  const { make, button, store, count } = dsr;
-  const { capitalise, disclosure, figure, list, note, spoilerGate, table } = Dom;
-  const MAX_SEED = 2 ** 32 - 1;
+import { PageError } from '../answers/downloads.js';
+import { button, count, make } from '../common/make.js';
+import { store } from '../common/store.js';
+import { createPlayer, recorded } from '../player/player.js';
+import { isCommitted } from '../worksheets/gates.js';
+import * as Dom from './dom.js';
+import * as Runner from './runner.js';
+import * as Verdict from './verdict.js';
 
-  /** @param {MinimalSchedule} minimal */
-  const minimalSchedule = minimal => [
-    make('h4', {}, 'Minimal fault schedule'),
-    make(
-      'p',
-      {},
-      `This run had ${count(minimal.before.length, 'fault')}. ` +
-        `The schedule below is enough to reproduce the failure: ${minimal.wrong}.`,
-    ),
-    list(minimal.after, 'ol'),
-    disclosure('The original fault schedule', list(minimal.before, 'ol')),
-    figure(minimal.figure),
-  ];
+const { capitalise, disclosure, figure, list, note, spoilerGate, table } = Dom;
+const MAX_SEED = 2 ** 32 - 1;
 
-  /** @param {RecordedRun} replay */
-  function basis({ seed, pool }) {
-    if (pool.length < 2) return pool.length ? `The verdict is based on the run with seed ${pool[0]}.` : '';
-    return (
-      `The verdict combines ${pool.length} runs, with seeds ${pool[0]} to ${pool.at(-1)}; ` +
-      `this run is ${pool.includes(seed) ? '' : 'not '}one of them.`
+/** @param {MinimalSchedule} minimal */
+const minimalSchedule = minimal => [
+  make('h4', {}, 'Minimal fault schedule'),
+  make(
+    'p',
+    {},
+    `This run had ${count(minimal.before.length, 'fault')}. ` +
+      `The schedule below is enough to reproduce the failure: ${minimal.wrong}.`,
+  ),
+  list(minimal.after, 'ol'),
+  disclosure('The original fault schedule', list(minimal.before, 'ol')),
+  figure(minimal.figure),
+];
+
+/** @param {RecordedRun} replay */
+function basis({ seed, pool }) {
+  if (pool.length < 2) return pool.length ? `The verdict is based on the run with seed ${pool[0]}.` : '';
+  return (
+    `The verdict combines ${pool.length} runs, with seeds ${pool[0]} to ${pool.at(-1)}; ` +
+    `this run is ${pool.includes(seed) ? '' : 'not '}one of them.`
+  );
+}
+
+/** @param {string} number @param {RecordedRun} replay */
+function labLink(number, { seed, lab: { knobs, otherwise } }) {
+  if (knobs === null) return note(`The lab cannot run this scenario. ${otherwise}`);
+  const href = `evaluate.html#${`lab=${number} seed=${seed} ${knobs}`.trim().replace(/\s+/g, '&')}`;
+  return note(
+    make('a', { href }, 'Open this scenario in the lab'),
+    `. ${otherwise || 'The lab uses built-in policies and its own duration.'}`,
+  );
+}
+
+/** @param {ExerciseStep} step */
+export function panel(step) {
+  const { number } = step.design;
+  const gateKey = `dsr.show.lab.${number}`;
+  const element = make('div', { className: 'workspace-replay' });
+  const seed = make('input', { type: 'number', min: 0, max: MAX_SEED, step: 1 });
+  const form = make(
+    'form',
+    {},
+    make('h4', {}, 'Replay'),
+    make('label', {}, 'Seed ', seed),
+    make('button', { className: 'btn quiet' }, 'Replay this seed'),
+  );
+  const status = make('p', { role: 'status' });
+  const body = make('div');
+  /** @type {AbortController | undefined} */
+  let controller;
+  /** @type {ReturnType<typeof createPlayer> | undefined} */
+  let player;
+
+  /** @param {TestOutcome} outcome */
+  async function draw({ replay, output }) {
+    if (!replay?.shown) {
+      status.textContent = replay?.fault
+        ? `This run has no replay: ${replay.fault.observed}`
+        : 'This check has no replay.';
+      return;
+    }
+    const { sides, summary, watched, marked, figures, least, facts, table: results } = replay.shown;
+    form.hidden = false;
+    seed.valueAsNumber = replay.seed;
+    status.textContent = summary;
+    player = watched.length ? createPlayer(recorded(watched), sides) : undefined;
+    body.append(
+      player?.el ?? '',
+      note(`“${capitalise(sides[0])}” and “${sides[1]}” get the same arrivals and random seed. ${basis(replay)}`),
+      ...figures.map(figure),
+      ...(least ? minimalSchedule(least) : []),
+      disclosure('All results of both runs', table(results), table(facts)),
+      ...Verdict.output(output),
+      labLink(number, replay),
     );
+    await player?.begin(marked ?? [], watched[0].from);
   }
 
-  /** @param {string} number @param {RecordedRun} replay */
-  function labLink(number, { seed, lab: { knobs, otherwise } }) {
-    if (knobs === null) return note(`The lab cannot run this scenario. ${otherwise}`);
-    const href = `evaluate.html#${`lab=${number} seed=${seed} ${knobs}`.trim().replace(/\s+/g, '&')}`;
-    return note(
-      make('a', { href }, 'Open this scenario in the lab'),
-      `. ${otherwise || 'The lab uses built-in policies and its own duration.'}`,
-    );
+  function stop() {
+    controller?.abort();
+    player?.pause();
+    body.replaceChildren();
   }
 
-  /** @param {ExerciseStep} step */
-  function panel(step) {
-    const { number } = step.design;
-    const gateKey = `dsr.show.lab.${number}`;
-    const element = make('div', { className: 'workspace-replay' });
-    const seed = make('input', { type: 'number', min: 0, max: MAX_SEED, step: 1 });
-    const form = make(
-      'form',
-      {},
-      make('h4', {}, 'Replay'),
-      make('label', {}, 'Seed ', seed),
-      make('button', { className: 'btn quiet' }, 'Replay this seed'),
-    );
-    const status = make('p', { role: 'status' });
-    const body = make('div');
-    /** @type {AbortController | undefined} */
-    let controller;
-    /** @type {ReplayPlayer | undefined} */
-    let player;
-
-    /** @param {TestOutcome} outcome */
-    async function draw({ replay, output }) {
-      if (!replay?.shown) {
-        status.textContent = replay?.fault
-          ? `This run has no replay: ${replay.fault.observed}`
-          : 'This check has no replay.';
-        return;
-      }
-      const { sides, summary, watched, marked, figures, least, facts, table: results } = replay.shown;
-      form.hidden = false;
-      seed.valueAsNumber = replay.seed;
-      status.textContent = summary;
-      player = watched.length ? dsr.player(dsr.recorded(watched), sides) : undefined;
-      body.append(
-        player?.el ?? '',
-        note(`“${capitalise(sides[0])}” and “${sides[1]}” get the same arrivals and random seed. ${basis(replay)}`),
-        ...figures.map(figure),
-        ...(least ? minimalSchedule(least) : []),
-        disclosure('All results of both runs', table(results), table(facts)),
-        ...Verdict.output(output),
-        labLink(number, replay),
+  /** @param {Parameters<typeof Runner.replay>[0]} request */
+  async function record(request) {
+    stop();
+    const { signal } = (controller = new AbortController());
+    status.replaceChildren(Dom.progress('Recording a replay…').element);
+    try {
+      await draw(await Runner.replay(request, signal));
+    } catch (error) {
+      if (signal.aborted) return;
+      status.replaceChildren(
+        `Could not replay this run. ${PageError.from(error).message} `,
+        button('Try again', () => record(request), 'link'),
       );
-      await player?.begin(marked ?? [], watched[0].from);
     }
-
-    function stop() {
-      controller?.abort();
-      player?.pause();
-      body.replaceChildren();
-    }
-
-    /** @param {Parameters<typeof Runner.replay>[0]} request */
-    async function record(request) {
-      stop();
-      const { signal } = (controller = new AbortController());
-      status.replaceChildren(Dom.progress('Recording a replay…').element);
-      try {
-        await draw(await Runner.replay(request, signal));
-      } catch (error) {
-        if (signal.aborted) return;
-        status.replaceChildren(
-          `Could not replay this run. ${PageError.from(error).message} `,
-          button('Try again', () => record(request), 'link'),
-        );
-      }
-    }
-
-    /** @param {string} source @param {string} test */
-    function show(source, test) {
-      if (!dsr.isCommitted(number) && store.get(gateKey) !== '1') {
-        const worksheet = make('a', { href: 'evaluate.html' }, 'worksheet');
-        const warning = ['A replay can give away answers to the ', worksheet, ', which you haven’t committed yet.'];
-        spoilerGate(element, warning, 'Show the replay anyway', () => {
-          store.set(gateKey, '1');
-          show(source, test);
-        });
-        return;
-      }
-      const request = { ...Runner.submission(step, source), test };
-      form.hidden = true;
-      form.onsubmit = event => {
-        event.preventDefault();
-        void record({ ...request, seed: seed.value ? seed.valueAsNumber : undefined });
-      };
-      element.replaceChildren(form, status, body);
-      void record(request);
-    }
-
-    function clear() {
-      stop();
-      element.replaceChildren();
-    }
-
-    addEventListener('hashchange', () => player?.pause());
-    return { element, show, clear };
   }
 
-  return { panel };
-})();
+  /** @param {string} source @param {string} test */
+  function show(source, test) {
+    if (!isCommitted(number) && store.get(gateKey) !== '1') {
+      const worksheet = make('a', { href: 'evaluate.html' }, 'worksheet');
+      const warning = ['A replay can give away answers to the ', worksheet, ', which you haven’t committed yet.'];
+      spoilerGate(element, warning, 'Show the replay anyway', () => {
+        store.set(gateKey, '1');
+        show(source, test);
+      });
+      return;
+    }
+    const request = { ...Runner.submission(step, source), test };
+    form.hidden = true;
+    form.onsubmit = event => {
+      event.preventDefault();
+      void record({ ...request, seed: seed.value ? seed.valueAsNumber : undefined });
+    };
+    element.replaceChildren(form, status, body);
+    void record(request);
+  }
+
+  function clear() {
+    stop();
+    element.replaceChildren();
+  }
+
+  addEventListener('hashchange', () => player?.pause());
+  return { element, show, clear };
+}

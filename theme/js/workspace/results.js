@@ -1,19 +1,25 @@
 // The tabs below the editor, and the checklist that leads into them.
-class Results {
+import { button, make } from '../common/make.js';
+import { Checklist } from './checklist.js';
+import * as Dom from './dom.js';
+import * as Replay from './replay.js';
+import * as Scorecard from './scorecard.js';
+import * as Verdict from './verdict.js';
+
+export class Results {
   /** @type {StepRun | undefined} */
   run;
   /** The last other code that was tested. @type {StepRun | undefined} */
   #previous;
   /** The test in the Details tab. @type {string | undefined} */
   #chosen;
-  #verdict = dsr.make('div');
-  #extras = dsr.make('div');
-  #details = dsr.make('div');
-  #scorecard = dsr.make('div');
+  #verdict = make('div');
+  #extras = make('div');
+  #details = make('div');
+  #scorecard = make('div');
 
   /** @param {ExerciseStep} step @param {HTMLElement} followUp Goes directly below the verdict. @param {ResultActions} actions */
   constructor(step, followUp, actions) {
-    const { make } = dsr;
     this.step = step;
     this.actions = actions;
     this.replay = Replay.panel(step);
@@ -56,7 +62,7 @@ class Results {
     const lessons = failure ? [] : outcomes.map(({ verdict }) => verdict.observed).filter(Boolean);
     this.#extras.replaceChildren(
       this.#suggestions(run),
-      ...lessons.map(text => dsr.make('p', {}, ...Dom.withCode(Dom.capitalise(text)))),
+      ...lessons.map(text => make('p', {}, ...Dom.withCode(Dom.capitalise(text)))),
       ...Verdict.output(failure?.output || outcomes.map(({ output }) => output).join('')),
       ...Scorecard.changes(run.card, this.#previous?.card),
     );
@@ -83,7 +89,7 @@ class Results {
   #suggestions({ state, failure, outcomes, card }) {
     if (!['passes', 'fails'].includes(state) || failure?.fault) return '';
     /** @param {string} label @param {() => void} action */
-    const link = (label, action) => dsr.button(label, action, 'link');
+    const link = (label, action) => button(label, action, 'link');
     const { showHelp } = this.actions;
     const outcome = failure ?? outcomes[0];
     const showReplay = () => {
@@ -94,7 +100,7 @@ class Results {
       this.actions.expand();
       this.tabs.select('Scorecard', true);
     };
-    return dsr.make(
+    return make(
       'p',
       { className: 'workspace-suggestions' },
       this.#hasReplay(outcome) ? link('Watch the replay', showReplay) : '',
@@ -148,7 +154,7 @@ class Results {
   #allLimits() {
     return (this.step.checks ?? []).flatMap(({ test }) => {
       const { title, about, limits } = Verdict.checkOf(this.step, test);
-      return [dsr.make('h4', {}, title), Dom.note(...Dom.withCode(about)), limits.length ? Dom.list(limits) : ''];
+      return [make('h4', {}, title), Dom.note(...Dom.withCode(about)), limits.length ? Dom.list(limits) : ''];
     });
   }
 }

@@ -1,91 +1,87 @@
 // Judges answers with the simulator, one test per worker.
-const Runner = (() => {
-  const { send } = Simulator;
-  const MAX_WORKERS = Math.min(navigator.hardwareConcurrency || 2, 8);
-  const DIAGNOSIS_TIMEOUT_S = 240;
-  const CLAIM_TEST = 'measures_the_claim';
+import * as Designs from '../answers/designs.js';
+import * as Records from '../answers/records.js';
+import * as Simulator from './simulator.js';
 
-  /** A lone surrogate is not valid in a request. @param {string} text */
-  const wellFormed = text => text.replace(/\p{Surrogate}/gu, '\ufffd');
+const { send } = Simulator;
+const MAX_WORKERS = Math.min(navigator.hardwareConcurrency || 2, 8);
+const DIAGNOSIS_TIMEOUT_S = 240;
+const CLAIM_TEST = 'measures_the_claim';
 
-  /** @param {ExerciseStep} step @param {string} source @returns {Submission} */
-  const submission = (step, source) => ({
-    design: step.design.folder,
-    step: step.name,
-    source: wellFormed(source),
-    isStarter: Designs.hasStarterCode(step, source),
-  });
+/** A lone surrogate is not valid in a request. @param {string} text */
+const wellFormed = text => text.replace(/\p{Surrogate}/gu, '\ufffd');
 
-  /** Runs tests in parallel, without diagnosis. @param {Submission} answer @param {string[]} tests @param {RunOptions} options */
-  async function runTests(answer, tests, { signal, onProgress }) {
-    /** @type {TestOutcome[]} */
-    const outcomes = [];
-    const queue = [...tests.entries()];
-    const workers = new AbortController();
-    signal?.addEventListener('abort', () => workers.abort(signal.reason));
-    const work = async () => {
-      for (let next = queue.shift(); next; next = queue.shift()) {
-        const [index, test] = next;
-        outcomes[index] = await send('judge', { ...answer, test, skipDiagnosis: true }, workers.signal);
-        // The remaining tests would probably take as long to reach the interpreter's limit.
-        if (outcomes[index].verdict.kind === 'timeout') queue.length = 0;
-        onProgress?.(outcomes.filter(Boolean), tests);
-      }
-    };
-    onProgress?.([], tests);
-    await Promise.all(Array.from({ length: MAX_WORKERS }, work)).finally(() => workers.abort());
-    return outcomes;
-  }
+/** @param {ExerciseStep} step @param {string} source @returns {Submission} */
+export const submission = (step, source) => ({
+  design: step.design.folder,
+  step: step.name,
+  source: wellFormed(source),
+  isStarter: Designs.hasStarterCode(step, source),
+});
 
-  /** Reports the first failure in source order, preferring code that is written. @param {TestOutcome[]} outcomes @returns {StepResult} */
-  function summarise(outcomes, tests = outcomes.length) {
-    const failures = outcomes.filter(({ verdict }) => !verdict.passed);
-    const failure = failures.find(({ verdict }) => verdict.kind !== 'todo') ?? failures.at(0);
-    if (!failure) return { state: 'passes', tests, outcomes };
-    return { state: failure.verdict.kind === 'todo' ? 'not-written' : 'fails', tests, outcomes, failure };
-  }
+/** Runs tests in parallel, without diagnosis. @param {Submission} answer @param {string[]} tests @param {RunOptions} options */
+async function runTests(answer, tests, { signal, onProgress }) {
+  /** @type {TestOutcome[]} */
+  const outcomes = [];
+  const queue = [...tests.entries()];
+  const workers = new AbortController();
+  signal?.addEventListener('abort', () => workers.abort(signal.reason));
+  const work = async () => {
+    for (let next = queue.shift(); next; next = queue.shift()) {
+      const [index, test] = next;
+      outcomes[index] = await send('judge', { ...answer, test, skipDiagnosis: true }, workers.signal);
+      // The remaining tests would probably take as long to reach the interpreter's limit.
+      if (outcomes[index].verdict.kind === 'timeout') queue.length = 0;
+      onProgress?.(outcomes.filter(Boolean), tests);
+    }
+  };
+  onProgress?.([], tests);
+  await Promise.all(Array.from({ length: MAX_WORKERS }, work)).finally(() => workers.abort());
+  return outcomes;
+}
 
-  /**
-   * Runs all of a step's tests, and diagnoses the first failure.
-   * @param {Submission} answer @param {RunOptions} options @returns {Promise<StepResult>}
-   */
-  async function judge(answer, options = {}) {
-    const { tests, rejected } = await send('compile', answer, options.signal);
-    if (rejected) return { ...summarise([]), state: 'rejected', rejected };
-    const names = tests.filter(test => !test.ignored).map(test => test.name);
-    const result = summarise(await runTests(answer, names, options), names.length);
-    const { failure } = result;
-    if (!failure?.verdict.diagnosis_pending || !options.onFailure) return result;
-    await options.onFailure(result);
-    const diagnosed = await send(
-      'judge',
-      { ...answer, test: failure.verdict.test },
-      options.signal,
-      DIAGNOSIS_TIMEOUT_S,
-    );
-    // The verdict stands even if the search for its cause does not finish.
-    if (diagnosed.verdict.kind === 'timeout') return result;
-    return summarise(
-      result.outcomes.map(outcome => (outcome === failure ? diagnosed : outcome)),
-      names.length,
-    );
-  }
+/** Reports the first failure in source order, preferring code that is written. @param {TestOutcome[]} outcomes @returns {StepResult} */
+function summarise(outcomes, tests = outcomes.length) {
+  const failures = outcomes.filter(({ verdict }) => !verdict.passed);
+  const failure = failures.find(({ verdict }) => verdict.kind !== 'todo') ?? failures.at(0);
+  if (!failure) return { state: 'passes', tests, outcomes };
+  return { state: failure.verdict.kind === 'todo' ? 'not-written' : 'fails', tests, outcomes, failure };
+}
 
-  /** Runs a passing answer in its claim's scenario. @param {Submission} answer @param {AbortSignal} [signal] */
-  const measureClaim = (answer, signal) => send('judge', { ...answer, test: CLAIM_TEST }, signal, DIAGNOSIS_TIMEOUT_S);
+/**
+ * Runs all of a step's tests, and diagnoses the first failure.
+ * @param {Submission} answer @param {RunOptions} options @returns {Promise<StepResult>}
+ */
+export async function judge(answer, options = {}) {
+  const { tests, rejected } = await send('compile', answer, options.signal);
+  if (rejected) return { ...summarise([]), state: 'rejected', rejected };
+  const names = tests.filter(test => !test.ignored).map(test => test.name);
+  const result = summarise(await runTests(answer, names, options), names.length);
+  const { failure } = result;
+  if (!failure?.verdict.diagnosis_pending || !options.onFailure) return result;
+  await options.onFailure(result);
+  const diagnosed = await send('judge', { ...answer, test: failure.verdict.test }, options.signal, DIAGNOSIS_TIMEOUT_S);
+  // The verdict stands even if the search for its cause does not finish.
+  if (diagnosed.verdict.kind === 'timeout') return result;
+  return summarise(
+    result.outcomes.map(outcome => (outcome === failure ? diagnosed : outcome)),
+    names.length,
+  );
+}
 
-  /** Records one run of a test. @param {Submission & {test: string, seed?: number}} request @param {AbortSignal} [signal] */
-  const replay = (request, signal) => send('judge', { ...request, replay: true, skipDiagnosis: true }, signal);
+/** Runs a passing answer in its claim's scenario. @param {Submission} answer @param {AbortSignal} [signal] */
+export const measureClaim = (answer, signal) =>
+  send('judge', { ...answer, test: CLAIM_TEST }, signal, DIAGNOSIS_TIMEOUT_S);
 
-  /** @param {ExerciseStep} step @param {StepResult} result */
-  function scorecard({ id, design, scorecard: declared, rivals }, { outcomes }) {
-    const best = Object.entries(Records.record(id).best).map(([key, result]) => [
-      key.replace(/^[^/]+/, test => Designs.currentTestName(design, test)),
-      result,
-    ]);
-    const reports = outcomes.map(({ verdict }) => verdict);
-    return send('scorecard', { reports, declared, rivals, best: Object.fromEntries(best) });
-  }
+/** Records one run of a test. @param {Submission & {test: string, seed?: number}} request @param {AbortSignal} [signal] */
+export const replay = (request, signal) => send('judge', { ...request, replay: true, skipDiagnosis: true }, signal);
 
-  return { submission, judge, measureClaim, replay, scorecard };
-})();
+/** @param {ExerciseStep} step @param {StepResult} result */
+export function scorecard({ id, design, scorecard: declared, rivals }, { outcomes }) {
+  const best = Object.entries(Records.record(id).best).map(([key, result]) => [
+    key.replace(/^[^/]+/, test => Designs.currentTestName(design, test)),
+    result,
+  ]);
+  const reports = outcomes.map(({ verdict }) => verdict);
+  return send('scorecard', { reports, declared, rivals, best: Object.fromEntries(best) });
+}

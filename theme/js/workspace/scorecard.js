@@ -1,92 +1,90 @@
 // Renders a step's scorecard. The runner includes other answers only after a pass.
-const Scorecard = (() => {
-  const { make } = dsr;
-  const { figure, list, mark, scrollable } = Dom;
-  const STANDINGS = { better: 'yours is better', worse: 'yours is worse', indistinguishable: '' };
+import { make } from '../common/make.js';
+import * as Dom from './dom.js';
 
-  /** @param {RivalScore} score */
-  const rivalCell = score =>
-    make('td', {}, ...(score ? [score.text, ' ', make('small', {}, STANDINGS[score.standing] ?? '')] : ['–']));
+const { figure, list, mark, scrollable } = Dom;
+const STANDINGS = { better: 'yours is better', worse: 'yours is worse', indistinguishable: '' };
 
-  /** A row's previous value, if it was different. @param {ScoreRow} row @param {ScorecardData | null} [previous] */
-  function formerValue({ test, name, value }, previous) {
-    const before = previous?.rows.find(row => row.test === test && row.name === name)?.value;
-    return before === value ? undefined : before;
-  }
+/** @param {RivalScore} score */
+const rivalCell = score =>
+  make('td', {}, ...(score ? [score.text, ' ', make('small', {}, STANDINGS[score.standing] ?? '')] : ['–']));
 
-  /**
-   * @param {string} label @param {ScoreRow[]} rows
-   * @param {{rivals?: ScorecardData['rivals'], previous?: ScorecardData | null, grouped?: boolean}} options
-   */
-  function table(label, rows, { rivals = [], previous, grouped = true }) {
-    /** @param {ScoreRow} row */
-    function tableRow(row) {
-      const before = formerValue(row, previous);
-      return make(
-        'tr',
-        { className: row.met ? '' : 'unmet' },
-        make('th', { scope: 'row' }, mark(row.met), row.name),
-        make(
-          'td',
-          {},
-          before ? make('span', { className: 'score-before' }, `${before} → `) : '',
-          make('b', {}, row.value),
-        ),
-        make('td', { className: 'score-limit' }, row.limit.replace(' ', '\u00a0')),
-        ...row.rivals.slice(0, rivals.length).map(rivalCell),
-      );
-    }
-    const headers = ['Objective', 'Result', 'Limit'].map(text => make('th', { scope: 'col' }, text));
-    headers.push(...rivals.map(({ letter, name }) => make('th', { scope: 'col' }, letter, make('small', {}, name))));
-    const scenarios = [...new Map(rows.map(row => [row.test, row.scenario]))].map(([test, scenario]) =>
+/** A row's previous value, if it was different. @param {ScoreRow} row @param {ScorecardData | null} [previous] */
+function formerValue({ test, name, value }, previous) {
+  const before = previous?.rows.find(row => row.test === test && row.name === name)?.value;
+  return before === value ? undefined : before;
+}
+
+/**
+ * @param {string} label @param {ScoreRow[]} rows
+ * @param {{rivals?: ScorecardData['rivals'], previous?: ScorecardData | null, grouped?: boolean}} options
+ */
+function table(label, rows, { rivals = [], previous, grouped = true }) {
+  /** @param {ScoreRow} row */
+  function tableRow(row) {
+    const before = formerValue(row, previous);
+    return make(
+      'tr',
+      { className: row.met ? '' : 'unmet' },
+      make('th', { scope: 'row' }, mark(row.met), row.name),
       make(
-        'tbody',
+        'td',
         {},
-        grouped ? make('tr', {}, make('th', { scope: 'rowgroup', colSpan: headers.length }, scenario)) : '',
-        ...rows.filter(row => row.test === test).map(tableRow),
+        before ? make('span', { className: 'score-before' }, `${before} → `) : '',
+        make('b', {}, row.value),
+      ),
+      make('td', { className: 'score-limit' }, row.limit.replace(' ', '\u00a0')),
+      ...row.rivals.slice(0, rivals.length).map(rivalCell),
+    );
+  }
+  const headers = ['Objective', 'Result', 'Limit'].map(text => make('th', { scope: 'col' }, text));
+  headers.push(...rivals.map(({ letter, name }) => make('th', { scope: 'col' }, letter, make('small', {}, name))));
+  const scenarios = [...new Map(rows.map(row => [row.test, row.scenario]))].map(([test, scenario]) =>
+    make(
+      'tbody',
+      {},
+      grouped ? make('tr', {}, make('th', { scope: 'rowgroup', colSpan: headers.length }, scenario)) : '',
+      ...rows.filter(row => row.test === test).map(tableRow),
+    ),
+  );
+  return scrollable(
+    label,
+    make('table', { className: 'scorecard' }, make('thead', {}, make('tr', {}, ...headers)), ...scenarios),
+  );
+}
+
+/** @param {string} test @param {ScorecardData | null} card @param {ScorecardData | null} [previous] */
+export function ofTest(test, card, previous) {
+  const rows = card?.rows.filter(row => row.test === test) ?? [];
+  return rows.length ? table('Results and limits', rows, { previous, grouped: false }) : '';
+}
+
+/** @param {ScorecardData | null} card @param {ScorecardData | null} [previous] */
+export function changes(card, previous) {
+  if (!card?.rows.length || !previous?.rows.length) return [];
+  const rows = card.rows.filter(row => formerValue(row, previous));
+  if (!rows.length) return [Dom.note('No result has changed since the previous run.')];
+  return [make('h4', {}, 'Changed since the previous run'), table('Changed results', rows, { previous })];
+}
+
+/** @param {ScorecardData} card */
+export function render(card) {
+  const parts = [];
+  if (card.rivals.length) {
+    parts.push(
+      make('h4', {}, 'The trade-off'),
+      card.frontier ? figure(card.frontier) : list(card.tradeOff),
+      Object.assign(
+        list(
+          card.rivals.map(rival => rival.description),
+          'ol',
+        ),
+        { type: 'A' },
       ),
     );
-    return scrollable(
-      label,
-      make('table', { className: 'scorecard' }, make('thead', {}, make('tr', {}, ...headers)), ...scenarios),
-    );
   }
-
-  /** @param {string} test @param {ScorecardData | null} card @param {ScorecardData | null} [previous] */
-  function ofTest(test, card, previous) {
-    const rows = card?.rows.filter(row => row.test === test) ?? [];
-    return rows.length ? table('Results and limits', rows, { previous, grouped: false }) : '';
+  if (card.personalBests.length) {
+    parts.push(make('h4', {}, 'Compared with your earlier passes'), list(card.personalBests));
   }
-
-  /** @param {ScorecardData | null} card @param {ScorecardData | null} [previous] */
-  function changes(card, previous) {
-    if (!card?.rows.length || !previous?.rows.length) return [];
-    const rows = card.rows.filter(row => formerValue(row, previous));
-    if (!rows.length) return [Dom.note('No result has changed since the previous run.')];
-    return [make('h4', {}, 'Changed since the previous run'), table('Changed results', rows, { previous })];
-  }
-
-  /** @param {ScorecardData} card */
-  function render(card) {
-    const parts = [];
-    if (card.rivals.length) {
-      parts.push(
-        make('h4', {}, 'The trade-off'),
-        card.frontier ? figure(card.frontier) : list(card.tradeOff),
-        Object.assign(
-          list(
-            card.rivals.map(rival => rival.description),
-            'ol',
-          ),
-          { type: 'A' },
-        ),
-      );
-    }
-    if (card.personalBests.length) {
-      parts.push(make('h4', {}, 'Compared with your earlier passes'), list(card.personalBests));
-    }
-    return [...parts, table('Scorecard', card.rows, { rivals: card.rivals })];
-  }
-
-  return { render, ofTest, changes };
-})();
+  return [...parts, table('Scorecard', card.rows, { rivals: card.rivals })];
+}

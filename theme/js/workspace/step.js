@@ -1,24 +1,42 @@
 // The workspace of one coding step: connects its editor, draft, runner and results.
-class CodingStep {
+import * as Designs from '../answers/designs.js';
+import { PageError } from '../answers/downloads.js';
+import * as Drafts from '../answers/drafts.js';
+import * as Records from '../answers/records.js';
+import * as Status from '../answers/status.js';
+import * as files from '../common/files.js';
+import { button, make } from '../common/make.js';
+import * as Claim from './claim.js';
+import * as Dom from './dom.js';
+import * as Editor from './editor.js';
+import * as Help from './help.js';
+import { Results } from './results.js';
+import * as Runner from './runner.js';
+import * as Simulator from './simulator.js';
+import { withoutTask } from './task-comment.js';
+import * as Verdict from './verdict.js';
+import * as Versions from './versions.js';
+
+export class CodingStep {
   static #MODIFIER = /Mac|iP/.test(navigator.platform) ? 'Cmd' : 'Ctrl';
   /** @type {AbortController | undefined} */
   #controller;
-  #badge = dsr.make('span', { className: 'workspace-badge' });
-  #runButton = dsr.button('Run', () => this.#run(), 'btn');
-  #cancelButton = dsr.button('Cancel', () => this.#controller?.abort());
-  #expandButton = dsr.button(
+  #badge = make('span', { className: 'workspace-badge' });
+  #runButton = button('Run', () => this.#run(), 'btn');
+  #cancelButton = button('Cancel', () => this.#controller?.abort());
+  #expandButton = button(
     'Expand',
     () => this.#expand(!this.host.classList.contains('expanded')),
     'link workspace-expand',
   );
-  #status = dsr.make('p', { className: 'workspace-status', role: 'status' });
-  #outdated = dsr.make(
+  #status = make('p', { className: 'workspace-status', role: 'status' });
+  #outdated = make(
     'p',
     { className: 'workspace-outdated' },
     'These results are for earlier code. Press Run to update them.',
   );
   #welcome = Dom.note();
-  #followUp = dsr.make('div');
+  #followUp = make('div');
 
   /** @param {StepSection} section @param {ExerciseStep} step @param {HTMLElement} nextLink */
   constructor({ element, panes, task }, step, nextLink) {
@@ -52,7 +70,6 @@ class CodingStep {
   }
 
   mount() {
-    const { make, button } = dsr;
     const { panes, step, help, editor, results } = this;
     const header = make(
       'div',
@@ -79,7 +96,7 @@ class CodingStep {
     // CodeMirror draws only the lines that are in view.
     const printed = make('pre', { className: 'workspace-printed' });
     addEventListener('beforeprint', () => {
-      printed.textContent = Editor.withoutTask(this.draft.text);
+      printed.textContent = withoutTask(this.draft.text);
     });
     panes.replaceChildren(
       make('div', { className: 'workspace-brief' }, help.bar, help.panels, results.checklist.element),
@@ -122,9 +139,9 @@ class CodingStep {
       purpose = 'see what goes wrong with the starter';
     this.#welcome.replaceChildren(
       'Press Run or ',
-      dsr.make('kbd', {}, CodingStep.#MODIFIER),
+      make('kbd', {}, CodingStep.#MODIFIER),
       ' + ',
-      dsr.make('kbd', {}, 'Enter'),
+      make('kbd', {}, 'Enter'),
       ...Dom.withCode(` to ${purpose}.`),
     );
   }
@@ -146,7 +163,7 @@ class CodingStep {
 
   /** Shows a message until the next edit. @param {string} message */
   #say(message) {
-    const line = dsr.make('span', {}, message);
+    const line = make('span', {}, message);
     this.#status.replaceChildren(line);
     document.addEventListener('dsr:answers', () => line.remove(), { once: true });
   }
@@ -159,7 +176,7 @@ class CodingStep {
 
   #download() {
     const { name, design, file } = this.step;
-    const saved = dsr.files.save(`${name}.rs`, this.draft.text, 'application/octet-stream');
+    const saved = files.save(`${name}.rs`, this.draft.text, 'application/octet-stream');
     this.#say(`Downloaded ${saved}. In a workbook folder, it replaces exercises/${design.folder}/${file}.`);
   }
 
@@ -177,7 +194,7 @@ class CodingStep {
     results.showMessage(progress.element);
     results.tabs.select('Result');
     this.#expand(false);
-    this.#setState('running', dsr.make('span', { className: 'sr' }, 'Running…'));
+    this.#setState('running', make('span', { className: 'sr' }, 'Running…'));
     this.editor.showCursor();
     this.#revealResult();
     try {
@@ -235,7 +252,7 @@ class CodingStep {
       .slice(0, 2)
       .map(part => part.textContent)
       .join('. ');
-    this.#setState(state, dsr.make('span', { className: 'sr' }, summary));
+    this.#setState(state, make('span', { className: 'sr' }, summary));
   }
 
   /** Matters only when the panes are stacked. */

@@ -117,20 +117,13 @@ interface RecordedRun {
   shown?: {
     sides: string[];
     summary: string;
-    watched: { from: number }[];
+    watched: import('../player/player.js').Segment[];
     marked: number[] | null;
     figures: WorkspaceFigure[];
     least: MinimalSchedule | null;
     facts: WorkspaceTable;
     table: WorkspaceTable;
   };
-}
-
-interface ReplayPlayer {
-  el: HTMLElement;
-  begin(fault: number[], from: number): Promise<void>;
-  pause(): void;
-  draw(): void;
 }
 
 /** A declaration that the editor can complete or explain. */

@@ -1,140 +1,139 @@
 // Renders what came of a run: an error, a failure with its diagnosis, or a pass.
-const Verdict = (() => {
-  const { make, button } = dsr;
-  const { capitalise, withCode, note, listing } = Dom;
-  /** @type {Record<PageErrorKind, string>} */
-  const NOT_JUDGED = {
-    download: 'a download failed',
-    outdated: 'the book has been updated',
-    timeout: 'this device ran out of time',
-    memory: 'the simulator ran out of memory',
-    browser: 'this browser can’t run the simulator',
-    internal: 'the page hit an error',
-  };
+import * as Designs from '../answers/designs.js';
+import { button, make } from '../common/make.js';
+import * as Dom from './dom.js';
+/** @import { PageError } from '../answers/downloads.js' */
 
-  /** Describes a test, even one that the page's data doesn't list. @param {ExerciseStep} step @param {string} test */
-  function checkOf({ checks, design }, test) {
-    const name = Designs.currentTestName(design, test);
-    const check = checks?.find(each => each.test === name);
-    const words = capitalise(name.replaceAll('_', ' '));
-    const title = words.replace(/\b(iops|lifo|slo)(?=s?\b)/gi, acronym => acronym.toUpperCase());
-    return { title, about: check && check.about !== words ? check.about : '', limits: check?.limits ?? [] };
-  }
+const { capitalise, withCode, note, listing } = Dom;
+/** @type {Record<PageErrorKind, string>} */
+const NOT_JUDGED = {
+  download: 'a download failed',
+  outdated: 'the book has been updated',
+  timeout: 'this device ran out of time',
+  memory: 'the simulator ran out of memory',
+  browser: 'this browser can’t run the simulator',
+  internal: 'the page hit an error',
+};
 
-  /** Undefined if the test got no verdict. @param {TestOutcome[] | undefined} outcomes @param {string} test */
-  const passedIn = (outcomes, test) =>
-    outcomes?.find(({ verdict }) => verdict.test === test && verdict.kind !== 'todo')?.verdict.passed;
+/** Describes a test, even one that the page's data doesn't list. @param {ExerciseStep} step @param {string} test */
+export function checkOf({ checks, design }, test) {
+  const name = Designs.currentTestName(design, test);
+  const check = checks?.find(each => each.test === name);
+  const words = capitalise(name.replaceAll('_', ' '));
+  const title = words.replace(/\b(iops|lifo|slo)(?=s?\b)/gi, acronym => acronym.toUpperCase());
+  return { title, about: check && check.about !== words ? check.about : '', limits: check?.limits ?? [] };
+}
 
-  /** @param {boolean | undefined} passed @param {string} title @param {...(Node | string)} children */
-  const box = (passed, title, ...children) =>
+/** Undefined if the test got no verdict. @param {TestOutcome[] | undefined} outcomes @param {string} test */
+export const passedIn = (outcomes, test) =>
+  outcomes?.find(({ verdict }) => verdict.test === test && verdict.kind !== 'todo')?.verdict.passed;
+
+/** @param {boolean | undefined} passed @param {string} title @param {...(Node | string)} children */
+export const box = (passed, title, ...children) =>
+  make(
+    'div',
+    { className: 'workspace-verdict', 'data-tone': Dom.toneOf(passed) },
+    make('h4', {}, Dom.mark(passed), title),
+    ...children,
+  );
+
+/** @param {CodeProblem} problem @param {ResultActions} actions */
+function located(problem, { goTo }) {
+  const place = problem.line ? [button(`Line ${problem.line}`, () => goTo(problem), 'link'), ': '] : [];
+  return make('p', { className: 'workspace-problem' }, ...place, ...withCode(problem.message));
+}
+
+/** @param {CodeProblem} problem @param {ResultActions} actions */
+function rejection(problem, actions) {
+  if (problem.kind === 'invalid') return box(false, 'Does not compile', located(problem, actions));
+  return box(
+    undefined,
+    'Not judged: the page can’t run this code',
+    located(problem, actions),
+    note(
+      'Check the line for a mistake first. The page runs a ',
+      make('a', { href: '../../rust-you-need.html#rust-in-the-browser' }, 'subset of Rust'),
+      ', so if the code is valid, write it another way, or ',
+      button('download the file', actions.download, 'link'),
+      ' and check it with ',
+      make('a', { href: '../../how-to-use.html#on-your-machine' }, 'the toolchain'),
+      '.',
+    ),
+  );
+}
+
+/** @param {PageError} error @param {() => void} retry */
+export const notJudged = ({ kind, message }, retry) =>
+  box(
+    undefined,
+    `Not judged: ${NOT_JUDGED[kind]}`,
+    make('p', {}, message),
+    note('This doesn’t count as an attempt.'),
     make(
-      'div',
-      { className: 'workspace-verdict', 'data-tone': Dom.toneOf(passed) },
-      make('h4', {}, Dom.mark(passed), title),
-      ...children,
-    );
+      'p',
+      { className: 'answer-actions' },
+      kind === 'outdated' ? button('Reload the page', () => location.reload(), 'btn') : '',
+      button('Try again', retry),
+    ),
+  );
 
-  /** @param {CodeProblem} problem @param {ResultActions} actions */
-  function located(problem, { goTo }) {
-    const place = problem.line ? [button(`Line ${problem.line}`, () => goTo(problem), 'link'), ': '] : [];
-    return make('p', { className: 'workspace-problem' }, ...place, ...withCode(problem.message));
-  }
+/** Each `todo!` outside a comment. @param {string} source @returns {CodeProblem[]} */
+const todos = source =>
+  source.split('\n').flatMap((text, index) => {
+    const match = /todo!(?:\("([^"]*))?/.exec(text.split('//')[0]);
+    return match ? { kind: 'todo', line: index + 1, column: match.index + 1, message: match[1] ?? '`todo!`' } : [];
+  });
 
-  /** @param {CodeProblem} problem @param {ResultActions} actions */
-  function rejection(problem, actions) {
-    if (problem.kind === 'invalid') return box(false, 'Does not compile', located(problem, actions));
+/** @param {TestOutcome[]} outcomes */
+const warnings = outcomes =>
+  [...new Set(outcomes.flatMap(({ verdict }) => verdict.warnings ?? []))].map(text =>
+    make('p', { className: 'answer-warnings' }, make('b', {}, 'Warning: '), ...withCode(text)),
+  );
+
+/** What one test found. @param {TestOutcome} outcome @param {StepRun} run @param {ResultActions} actions */
+export function findings(outcome, { card }, actions) {
+  const { verdict, lines, objectives, fault } = outcome;
+  if (verdict.passed) return [verdict.observed && make('p', {}, ...withCode(verdict.observed)), ...warnings([outcome])];
+  const shown = verdict.diagnosis_pending ? lines.slice(0, 1) : [...lines];
+  if (objectives && !card?.rows.length) shown.push({ label: 'objectives', text: objectives });
+  const entries = shown.flatMap(({ label, text }) => [
+    make('dt', {}, capitalise(label)),
+    make('dd', {}, ...withCode(text)),
+  ]);
+  return [make('dl', {}, ...entries), fault?.line ? located(fault, actions) : ''];
+}
+
+/** @param {ExerciseStep} step @param {StepRun} run @param {Node | string} changes @param {ResultActions} actions */
+export function render(step, run, changes, actions) {
+  const { state, tests, outcomes, rejected, failure } = run;
+  if (rejected) return rejection(rejected, actions);
+  if (state === 'not-written') {
     return box(
       undefined,
-      'Not judged: the page can’t run this code',
-      located(problem, actions),
-      note(
-        'Check the line for a mistake first. The page runs a ',
-        make('a', { href: '../../rust-you-need.html#rust-in-the-browser' }, 'subset of Rust'),
-        ', so if the code is valid, write it another way, or ',
-        button('download the file', actions.download, 'link'),
-        ' and check it with ',
-        make('a', { href: '../../how-to-use.html#on-your-machine' }, 'the toolchain'),
-        '.',
-      ),
+      outcomes.some(({ verdict }) => verdict.passed) ? 'Right so far' : 'Not written yet',
+      note(...withCode('Replace each `todo!(…)` with your code.')),
+      ...todos(run.source).map(todo => located(todo, actions)),
     );
   }
-
-  /** @param {PageError} error @param {() => void} retry */
-  const notJudged = ({ kind, message }, retry) =>
-    box(
-      undefined,
-      `Not judged: ${NOT_JUDGED[kind]}`,
-      make('p', {}, message),
-      note('This doesn’t count as an attempt.'),
-      make(
-        'p',
-        { className: 'answer-actions' },
-        kind === 'outdated' ? button('Reload the page', () => location.reload(), 'btn') : '',
-        button('Try again', retry),
-      ),
-    );
-
-  /** Each `todo!` outside a comment. @param {string} source @returns {CodeProblem[]} */
-  const todos = source =>
-    source.split('\n').flatMap((text, index) => {
-      const match = /todo!(?:\("([^"]*))?/.exec(text.split('//')[0]);
-      return match ? { kind: 'todo', line: index + 1, column: match.index + 1, message: match[1] ?? '`todo!`' } : [];
-    });
-
-  /** @param {TestOutcome[]} outcomes */
-  const warnings = outcomes =>
-    [...new Set(outcomes.flatMap(({ verdict }) => verdict.warnings ?? []))].map(text =>
-      make('p', { className: 'answer-warnings' }, make('b', {}, 'Warning: '), ...withCode(text)),
-    );
-
-  /** What one test found. @param {TestOutcome} outcome @param {StepRun} run @param {ResultActions} actions */
-  function findings(outcome, { card }, actions) {
-    const { verdict, lines, objectives, fault } = outcome;
-    if (verdict.passed)
-      return [verdict.observed && make('p', {}, ...withCode(verdict.observed)), ...warnings([outcome])];
-    const shown = verdict.diagnosis_pending ? lines.slice(0, 1) : [...lines];
-    if (objectives && !card?.rows.length) shown.push({ label: 'objectives', text: objectives });
-    const entries = shown.flatMap(({ label, text }) => [
-      make('dt', {}, capitalise(label)),
-      make('dd', {}, ...withCode(text)),
-    ]);
-    return [make('dl', {}, ...entries), fault?.line ? located(fault, actions) : ''];
-  }
-
-  /** @param {ExerciseStep} step @param {StepRun} run @param {Node | string} changes @param {ResultActions} actions */
-  function render(step, run, changes, actions) {
-    const { state, tests, outcomes, rejected, failure } = run;
-    if (rejected) return rejection(rejected, actions);
-    if (state === 'not-written') {
-      return box(
-        undefined,
-        outcomes.some(({ verdict }) => verdict.passed) ? 'Right so far' : 'Not written yet',
-        note(...withCode('Replace each `todo!(…)` with your code.')),
-        ...todos(run.source).map(todo => located(todo, actions)),
-      );
-    }
-    if (failure) {
-      const where = failure.verdict.scenario?.description ?? `“${checkOf(step, failure.verdict.test).title}”`;
-      return box(
-        false,
-        `${run.isStarter ? 'The starter fails' : 'Fails'} ${where}`,
-        changes,
-        ...findings(failure, run, actions),
-      );
-    }
-    if (step.kind === 'attack')
-      return box(true, 'Passes: your attack meets the task’s conditions', ...warnings(outcomes));
-    const noun = step.kind === 'calculate' ? 'checks' : 'scenarios';
+  if (failure) {
+    const where = failure.verdict.scenario?.description ?? `“${checkOf(step, failure.verdict.test).title}”`;
     return box(
-      true,
-      tests === 1 ? 'Passes' : `Passes ${tests === 2 ? 'both' : `all ${tests}`} ${noun}`,
+      false,
+      `${run.isStarter ? 'The starter fails' : 'Fails'} ${where}`,
       changes,
-      ...warnings(outcomes),
+      ...findings(failure, run, actions),
     );
   }
+  if (step.kind === 'attack')
+    return box(true, 'Passes: your attack meets the task’s conditions', ...warnings(outcomes));
+  const noun = step.kind === 'calculate' ? 'checks' : 'scenarios';
+  return box(
+    true,
+    tests === 1 ? 'Passes' : `Passes ${tests === 2 ? 'both' : `all ${tests}`} ${noun}`,
+    changes,
+    ...warnings(outcomes),
+  );
+}
 
-  /** @param {string | undefined} text What the answer printed. */
-  const output = text => (text ? [make('h4', {}, 'Output'), listing('Output', [text])] : []);
-
-  return { render, notJudged, box, findings, output, checkOf, passedIn };
-})();
+/** @param {string | undefined} text What the answer printed. */
+export const output = text => (text ? [make('h4', {}, 'Output'), listing('Output', [text])] : []);

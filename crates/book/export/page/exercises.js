@@ -1,4 +1,6 @@
 // Prints each step's starter code where the website has its editor.
+import * as Downloads from '../../../../theme/js/answers/downloads.js';
+import { withoutTask } from '../../../../theme/js/workspace/task-comment.js';
 import { all, element } from './dom.js';
 
 /** The elements from a step's facts to the next heading. @param {Element} facts */
@@ -25,9 +27,9 @@ export async function addStarters(main) {
     );
   }
   for (const facts of all(main, '.step-facts:not([data-step=predict])')) {
-    const { steps } = await Designs.load(facts.dataset.design ?? '');
+    const { steps } = await Downloads.exercise(facts.dataset.design?.slice(0, 2) ?? '');
     const [{ file, starter }] = steps.filter(step => step.kind === facts.dataset.step);
-    const code = Editor.withoutTask(starter);
+    const code = withoutTask(starter);
     taskOf(facts)
       .at(-1)
       ?.after(

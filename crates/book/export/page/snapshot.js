@@ -1,5 +1,6 @@
 // Makes a static version of the open page, in XHTML. It starts from the markup as served, which is complete without
 // scripts, and takes only computed results from the live page.
+import { late } from '../../../../theme/js/common/late.js';
 import { all, element, one, retag, unwrap } from './dom.js';
 import { adaptDrill } from './drills.js';
 import { addStarters } from './exercises.js';
@@ -44,7 +45,7 @@ const serialise = (/** @type {Node} */ node) => new XMLSerializer().serializeToS
 async function highlightCode(main) {
   const blocks = all(main, 'pre > code[class*=language-]:not(.language-text, .language-console)');
   if (!blocks.length) return;
-  await window.dsr.late.script(document.documentElement.dataset.highlight);
+  await late.script(document.documentElement.dataset.highlight ?? '');
   const { hljs } = /** @type {any} */ (window);
   for (const code of blocks) {
     const language = /language-([\w+-]+)/.exec(code.className)?.[1];

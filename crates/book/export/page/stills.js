@@ -1,4 +1,6 @@
 // Runs the page's labs and calculators, and replaces each with a still of its result.
+import { quantity } from '../../../../theme/js/common/typed.js';
+import { formatNumber } from '../../../../theme/js/lab/knob.js';
 import { all, element, link, one, retag, waitFor } from './dom.js';
 
 /** The widths of a lab's figures in CSS pixels: the PDF's text block, and a small e-reader's. */
@@ -92,11 +94,8 @@ async function calculatorStill(source, calculator, siteUrl) {
   await waitFor(`calculator ${calculator.model}`, () => one(calculator, 'output').textContent);
   if (calculator.wrong.textContent) throw new Error(calculator.wrong.textContent);
   const inputs = all(source, '.input').map(input => {
-    const value = window.dsr.print(Number(one(input, 'input').getAttribute('value')));
-    return [
-      retag(one(input, 'label'), 'span'),
-      window.dsr.typed.quantity(value, input.querySelector('.unit')?.textContent ?? ''),
-    ];
+    const value = formatNumber(Number(one(input, 'input').getAttribute('value')));
+    return [retag(one(input, 'label'), 'span'), quantity(value, input.querySelector('.unit')?.textContent ?? '')];
   });
   const outputs = all(calculator, '[data-output]').map(output =>
     ['dt', 'output'].map(part => element('b', '', one(output, part).textContent)),

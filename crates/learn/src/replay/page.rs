@@ -21,12 +21,8 @@ const STYLE: [&str; 5] = [
     include_str!("page.css"),
 ];
 
-/// The inlined scripts of the animation player.
-const SCRIPT: [&str; 3] = [
-    include_str!("../../../../theme/js/common/make.js"),
-    include_str!("../../../../theme/js/player/stage.js"),
-    include_str!("../../../../theme/js/player/player.js"),
-];
+/// The inlined animation player.
+const SCRIPT: &str = include_str!("../../../../theme/bundles/replay.js");
 
 pub(super) fn page(session: &Session, at: StepId, recording: &Recording, links: Option<&Links>) -> String {
     let short = session.catalogue.short(at);
@@ -127,9 +123,7 @@ fn watch(shown: &RunComparison) -> String {
     let data = serde_json::to_string(&(&shown.watched, &shown.sides, &shown.marked)).expect("a run is plain text");
     let data = data.replace('<', "\\u003c");
     format!(
-        "<div id=\"watch\"></div>\n<script type=\"application/json\" id=\"run\">{data}</script>\n<script nonce=\"player\">{}{}</script>\n",
-        SCRIPT.concat(),
-        include_str!("watch.js")
+        "<div id=\"watch\"></div>\n<script type=\"application/json\" id=\"run\">{data}</script>\n<script nonce=\"player\">{SCRIPT}</script>\n"
     )
 }
 

@@ -25,7 +25,7 @@ fn rejects<T: std::fmt::Debug>(parse: impl Fn(&str) -> Result<T, String>, cases:
     }
 }
 
-/// `tests/browser/numbers.mjs` runs the same table against the page's parser.
+/// `tests/unit/numbers.test.mjs` runs the same table against the page's parser.
 #[test]
 fn cases_shared_with_the_browser() {
     let cases: Vec<serde_json::Value> = serde_json::from_str(include_str!("../cases.json")).unwrap();

@@ -70,6 +70,8 @@ pub(super) fn javascript(sh: &Shell) -> Result<()> {
         .run()
         .context("format the files above with `npm run format`")?;
     cmd!(sh, "npm run --silent lint").run()?;
+    cmd!(sh, "npm run --silent bundle:check").run()?;
+    cmd!(sh, "npm run --silent test:unit").run()?;
     Ok(cmd!(sh, "npm run --silent types").run()?)
 }
 

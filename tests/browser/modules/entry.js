@@ -1,0 +1,10 @@
+// The page modules that browser tests call directly.
+export * as Designs from '../../../theme/js/answers/designs.js';
+export * as Drafts from '../../../theme/js/answers/drafts.js';
+export * as Records from '../../../theme/js/answers/records.js';
+export * as Votes from '../../../theme/js/answers/votes.js';
+export * as DrillFile from '../../../theme/js/drills/answer.js';
+export * as Paths from '../../../theme/js/paths/paths.js';
+export * as Runner from '../../../theme/js/workspace/runner.js';
+export * as Simulator from '../../../theme/js/workspace/simulator.js';
+export { Prediction } from '../../../theme/js/evaluate/prediction.js';

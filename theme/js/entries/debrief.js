@@ -1,0 +1,2 @@
+import '../debrief.js';
+import '../worksheets/own-verdict.js';

@@ -1,0 +1,2 @@
+import '../discuss/reveals.js';
+import '../discuss/debate.js';

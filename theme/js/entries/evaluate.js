@@ -1,0 +1,2 @@
+import '../worksheet.js';
+import '../evaluate/main.js';

@@ -1,0 +1,1 @@
+import '../warm-up/main.js';
