@@ -67,8 +67,8 @@ await withBook(process.argv[2], async base => {
     clean('worksheet and lab');
 
     await go('blocks/queues-and-tails.html');
-    await page.evaluate(() => document.querySelector('block-calculator').scrollIntoView());
-    const counted = await page.waitForFunction(() => document.querySelector('block-calculator output')?.textContent.trim(), { timeout: 60000 }).then(() => true, () => false);
+    await page.evaluate(() => document.querySelector('block-calculator:not(details *)').scrollIntoView());
+    const counted = await page.waitForFunction(() => document.querySelector('block-calculator:not(details *) output')?.textContent.trim(), { timeout: 60000 }).then(() => true, () => false);
     check(counted, 'a calculator gives a result');
     await page.focus('a.term');
     await eventually(page, () => document.querySelector('a.term + .term-note')?.matches(':popover-open') ?? false, 'a focused term shows its definition');

@@ -11,6 +11,8 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"worksheet-results", &["css/evaluate"]),
     ("class=\"step-facts\"", &["bundles/workspace", "css/workspace"]),
     ("class=\"kept", &["bundles/kept"]),
+    ("class=\"interactive ", &["bundles/interactive", "css/interactive"]),
+    ("class=\"primer-gallery", &["css/interactive"]),
     ("<design-lab", &["bundles/lab"]),
     ("<block-calculator", &["bundles/lab"]),
     ("class=\"debate\"", &["bundles/discuss", "css/discuss"]),

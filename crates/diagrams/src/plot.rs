@@ -279,10 +279,14 @@ impl Painter<'_> {
         } else {
             dot.0 + 2.0 * reach > self.area.2
         };
-        (
-            dot,
-            (dot.0 + if on_left { -reach } else { reach }, (dot.1 - 15.0).max(TOP)),
-        )
+        // Where an edge forces the badge to the curve's high side, it goes underneath if there is room.
+        let is_below = on_left != is_rising && dot.1 + 15.0 + BADGE_HEIGHT / 2.0 <= self.area.3;
+        let y = if is_below {
+            dot.1 + 15.0
+        } else {
+            (dot.1 - 15.0).max(TOP)
+        };
+        (dot, (dot.0 + if on_left { -reach } else { reach }, y))
     }
 
     fn marker(&mut self) {

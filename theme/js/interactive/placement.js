@@ -22,14 +22,18 @@ const remaining = removed => [...SERVERS.keys()].filter(server => server !== rem
 export function nodes(scheme, removed) {
   const length = { modulo: 0, ring: 1, virtual: VIRTUAL_NODES }[scheme];
   return remaining(removed)
-    .flatMap(server => Array.from({ length }, (_, index) => ({ server, at: hash(SEED + server * VIRTUAL_NODES + index) })))
+    .flatMap(server =>
+      Array.from({ length }, (_, index) => ({ server, at: hash(SEED + server * VIRTUAL_NODES + index) })),
+    )
     .toSorted((a, b) => a.at - b.at);
 }
 
 /** @param {Scheme} scheme @param {number | null} removed */
 function owners(scheme, removed) {
   const [servers, points] = [remaining(removed), nodes(scheme, removed)];
-  return Array.from({ length: KEYS }, (_, key) => scheme === 'modulo' ? servers[key % servers.length] : (points.find(point => point.at >= key) ?? points[0]).server);
+  return Array.from({ length: KEYS }, (_, key) =>
+    scheme === 'modulo' ? servers[key % servers.length] : (points.find(point => point.at >= key) ?? points[0]).server,
+  );
 }
 
 /** Each key's server, and whether the removal moved it there. @param {Scheme} scheme @param {number | null} removed */

@@ -47,10 +47,13 @@ function drawLoads(keys, removed, isWide) {
   const bars = SERVERS.map((name, server) => {
     const y = CENTRE + (server - 1.5) * pitch;
     const [total, kept] = [keys, keys.filter(key => !key.moved)].map(some => load(some, server) * perKey);
-    return group(TONES[server], text('i-label', [left - 12, y], name),
+    return group(
+      TONES[server],
+      text('i-label', [left - 12, y], name),
       box('i-box', [left + total / 2, y], [total, 14], 0),
       box('i-solid', [left + (kept + total) / 2, y], [total - kept, 14], 0),
-      tag('text', { x: left + total + 6, y: y + 4.2 }, server === removed ? 'removed' : String(load(keys, server))));
+      tag('text', { x: left + total + 6, y: y + 4.2 }, server === removed ? 'removed' : String(load(keys, server))),
+    );
   });
   return [tag('text', { class: 'f-strong', x: left, y: CENTRE - 2.4 * pitch }, 'Keys per server'), ...bars];
 }
@@ -59,10 +62,19 @@ function drawLoads(keys, removed, isWide) {
 function draw(state, keys, width) {
   const letters = keys.map(({ server, moved }, key) => {
     const centre = polar(key, KEY_RADIUS);
-    return group(TONES[server], moved ? circle('i-solid', centre, 7.7) : '', text(moved ? 'i-inverse' : 'i-label', centre, SERVERS[server]));
+    return group(
+      TONES[server],
+      moved ? circle('i-solid', centre, 7.7) : '',
+      text(moved ? 'i-inverse' : 'i-label', centre, SERVERS[server]),
+    );
   });
-  const legend = ['Each outer letter is a key, and names its server.', 'Filled keys have moved.'].map((line, index) => text('i-muted', [CENTRE, 334 + 16 * index], line));
-  return { height: 360, shapes: [...drawRing(state), ...letters, ...drawLoads(keys, state.removed, width > 2 * CENTRE), ...legend] };
+  const legend = ['Each outer letter is a key, and names its server.', 'Filled keys have moved.'].map((line, index) =>
+    text('i-muted', [CENTRE, 334 + 16 * index], line),
+  );
+  return {
+    height: 360,
+    shapes: [...drawRing(state), ...letters, ...drawLoads(keys, state.removed, width > 2 * CENTRE), ...legend],
+  };
 }
 
 /** @param {State} state @param {Keys} moved */
@@ -91,10 +103,16 @@ export const ring = {
   view(state) {
     const keys = place(state.scheme, state.removed);
     const moved = keys.filter(key => key.moved);
-    const schemes = Object.entries(SCHEMES).map(([scheme, label]) => action(label, { scheme }, { 'aria-pressed': scheme === state.scheme }));
-    const removals = [null, ...SERVERS.keys()].map(removed => action(removed === null ? 'None' : SERVERS[removed], { removed }, { 'aria-pressed': removed === state.removed }));
+    const schemes = Object.entries(SCHEMES).map(([scheme, label]) =>
+      action(label, { scheme }, { 'aria-pressed': scheme === state.scheme }),
+    );
+    const removals = [null, ...SERVERS.keys()].map(removed =>
+      action(removed === null ? 'None' : SERVERS[removed], { removed }, { 'aria-pressed': removed === state.removed }),
+    );
     return {
-      controls: segments('Scheme', ...schemes) + tag('div', { class: 'figure-setting' }, '<b>Remove</b>', segments('Remove', ...removals)),
+      controls:
+        segments('Scheme', ...schemes) +
+        tag('div', { class: 'figure-setting' }, '<b>Remove</b>', segments('Remove', ...removals)),
       draw: width => draw(state, keys, width),
       choices: '',
       sentence: explain(state, moved),

@@ -23,10 +23,20 @@ function parts(toy, state) {
   const pictures = Object.entries(WIDTHS).map(([screen, width]) => {
     const { height, shapes } = draw(width);
     const id = `figure-${toy.name}-${screen}`;
-    const svg = tag('svg', { class: 'fig', width, height, viewBox: `0 0 ${width} ${height}`, role: 'img', 'aria-labelledby': `${id}-title ${id}-desc` },
+    const svg = tag(
+      'svg',
+      {
+        class: 'fig',
+        width,
+        height,
+        viewBox: `0 0 ${width} ${height}`,
+        role: 'img',
+        'aria-labelledby': `${id}-title ${id}-desc`,
+      },
       tag('title', { id: `${id}-title` }, toy.title),
       tag('desc', { id: `${id}-desc` }, sentence.replace(/<[^>]+>/g, '')),
-      ...shapes);
+      ...shapes,
+    );
     return tag('div', { class: screen }, svg);
   });
   const results = readouts.map(([label, value]) => `<div><dt>${label}</dt> <dd>${value}</dd></div>`);

@@ -1,6 +1,7 @@
 //! The markup of a figure's sentences: `[words](tone)` takes the colour of what it names, and `{name}` is a value.
 
 use crate::html::escape;
+use crate::markdown;
 use regex::Regex;
 use std::sync::LazyLock;
 
@@ -34,12 +35,21 @@ pub(crate) fn html_with(text: &str, value: &mut impl FnMut(&str) -> Result<Strin
     Ok(out + &fill(&text[at..], value)?)
 }
 
+/// Escapes text, and keeps each number on the same line as its unit.
+fn words(text: &str) -> String {
+    let mut joined = text.to_string();
+    for space in markdown::unit_spaces(text).into_iter().rev() {
+        joined.replace_range(space, "\u{202f}");
+    }
+    escape(&joined)
+}
+
 fn fill(text: &str, value: &mut impl FnMut(&str) -> Result<String, String>) -> Result<String, String> {
     let Some((before, rest)) = text.split_once('{') else {
-        return Ok(escape(text));
+        return Ok(words(text));
     };
     let (name, after) = rest
         .split_once('}')
         .ok_or_else(|| format!("“{text}” has no closing brace"))?;
-    Ok(escape(before) + &value(name)? + &fill(after, value)?)
+    Ok(words(before) + &value(name)? + &fill(after, value)?)
 }
