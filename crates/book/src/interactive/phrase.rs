@@ -39,7 +39,7 @@ pub(crate) fn html_with(text: &str, value: &mut impl FnMut(&str) -> Result<Strin
 fn words(text: &str) -> String {
     let mut joined = text.to_string();
     for space in markdown::unit_spaces(text).into_iter().rev() {
-        joined.replace_range(space, "\u{202f}");
+        joined.replace_range(space, markdown::BEFORE_UNIT);
     }
     escape(&joined)
 }
