@@ -1,6 +1,6 @@
 //! Parses a design's `predictions.toml`: what the Evaluate page shows with each worksheet question and its result.
 
-use design_schema::manifest::Manifest;
+use design_schema::manifest::{Manifest, ever};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ pub struct Predictions {
     pub assessed: bool,
     /// Prompts for the verdict, by field, in place of the general ones.
     pub verdict: BTreeMap<String, String>,
-    /// Terms that the questions use. The paper worksheet lists them too.
+    /// Terms that the questions use. The Evaluate page also lists them together.
     definitions: BTreeMap<String, String>,
     /// Facts repeated from the brief or the dossier.
     reminders: BTreeMap<String, String>,
@@ -78,10 +78,10 @@ impl Predictions {
     /// Names the first one that is unknown or unused.
     pub fn check(&self, manifest: &Manifest) -> Result<(), String> {
         for (id, screen) in &self.questions {
-            let is_unknown = |id: &&String| !manifest.questions.iter().any(|question| question.id == **id);
+            let is_unknown = |id: &&String| !ever(&manifest.questions).any(|question| question.id == **id);
             if let Some(unknown) = screen.waits_for.iter().chain([id]).find(is_unknown) {
                 return Err(format!(
-                    "design.toml has no question “{unknown}”; use the id of a current question"
+                    "design.toml has no question “{unknown}”; use the id of a current or former question"
                 ));
             }
             if let Some(key) = screen.needs.iter().find(|key| self.note(key).is_none()) {
@@ -101,7 +101,7 @@ impl Predictions {
         self.definitions.get(key).or_else(|| self.reminders.get(key))
     }
 
-    /// The notes to show with a question. One without an entry, such as a former question, gets every definition.
+    /// The notes to show with a question. A former question without an entry gets every definition.
     pub fn notes(&self, id: &str) -> Vec<&String> {
         match self.questions.get(id) {
             Some(screen) => screen.needs.iter().filter_map(|key| self.note(key)).collect(),
@@ -143,12 +143,9 @@ mod tests {
     #[test]
     fn every_question_has_a_screen_and_the_same_number_everywhere() {
         for Entry { manifest, predictions, .. } in designs() {
-            assert_eq!(
-                predictions.questions.len(),
-                manifest.questions.len(),
-                "{}",
-                manifest.slug
-            );
+            for question in &manifest.questions {
+                assert!(predictions.questions.contains_key(&question.id), "{}", question.id);
+            }
             // Paper groups the questions by axis, and phones follow the manifest.
             assert!(
                 manifest.questions.is_sorted_by_key(|question| question.axis),
@@ -172,6 +169,21 @@ mod tests {
             longest.max(shortest) * 3 <= all,
             "of {all}: {longest} longest, {shortest} shortest"
         );
+    }
+
+    #[test]
+    fn every_explanation_shows_a_sum_or_defers_to_simulation() {
+        for Entry { manifest, predictions, .. } in designs() {
+            for question in &manifest.questions {
+                let text = &predictions.questions[&question.id].explanation;
+                assert!(
+                    text.contains(['×', '÷', '+', '−']) || text.contains("simulation"),
+                    "{}, {}: {text}",
+                    manifest.slug,
+                    question.id
+                );
+            }
+        }
     }
 
     #[test]

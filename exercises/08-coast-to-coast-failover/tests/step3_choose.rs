@@ -19,7 +19,7 @@ fn the_ledger_rides_out_a_long_partition() {
 /// The East is partitioned for 180 s, and detects it 4 s late. For writes on both coasts, the worst
 /// run counts. Write downtime weights each second by the share of writes that fail.
 #[test]
-fn the_ledger_never_writes_on_two_coasts() {
+fn the_ledger_limits_split_brain_to_one_second() {
     choose::ledger_in_a_very_long_partition()
         .run(answer)
         .both_coasts(at_most(secs(1)))

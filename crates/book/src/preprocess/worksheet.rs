@@ -30,11 +30,15 @@ const VERDICT: [(&str, &str); 5] = [
 /// `{{definitions 02}}`.
 pub(super) fn definitions(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let design = cx.catalogue.design(args)?;
-    let mut items = String::new();
-    for text in design.predictions.definitions(&design.manifest) {
-        items += &format!("<li>{}</li>", page.text(cx, text, false)?);
-    }
+    let items = list_items(cx, page, &design.predictions.definitions(&design.manifest))?;
     Ok(format!("<ul class=\"worksheet-definitions\">{items}</ul>"))
+}
+
+fn list_items(cx: &Cx<'_>, page: &mut Page, texts: &[&String]) -> Result<String, String> {
+    texts
+        .iter()
+        .map(|text| Ok(format!("<li>{}</li>", page.text(cx, text, false)?)))
+        .collect()
 }
 
 /// `{{worksheet 02}}`.
@@ -45,7 +49,7 @@ pub(super) fn worksheet(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Stri
     for axis in [Axis::Cost, Axis::Performance, Axis::Failure] {
         let mut questions = String::new();
         for (q, number) in m.questions.iter().zip(1..).filter(|(q, _)| q.axis == axis) {
-            questions.push_str(&question(cx, page, args, q, number)?);
+            questions.push_str(&question(cx, page, design, q, number)?);
         }
         if !questions.is_empty() {
             let key = serde_json::to_value(axis).map_err(|e| e.to_string())?;
@@ -118,18 +122,14 @@ fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<serde_json::Valu
                 .iter()
                 .map(|x| serde_json::json!({"key": x.key, "text": x.text}))
                 .collect();
-            let notes = predictions
-                .notes(&q.id)
-                .into_iter()
-                .map(|note| page.text(cx, note, false));
             let mut question_data = serde_json::json!({
                 "id": q.id, "axis": q.axis, "text": q.text, "unit": q.unit, "scale": q.scale, "fact": q.fact,
-                "mechanisms": mechanisms, "notes": notes.collect::<Result<Vec<_>, _>>()?, "diagram": diagram,
+                "mechanisms": mechanisms, "diagram": diagram,
             });
             // Older worksheets keep their original questions, embedded as data so that search and print skip them.
             if q.id != now.id {
                 question_data["became"] = now.id.clone().into();
-                question_data["html"] = question(cx, page, &design.number(), q, number)?.into();
+                question_data["html"] = question(cx, page, design, q, number)?.into();
             }
             questions.push(question_data);
         }
@@ -140,12 +140,14 @@ fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<serde_json::Valu
     }))
 }
 
-/// One question of a worksheet, with its empty fields.
-fn question(cx: &Cx<'_>, page: &mut Page, design: &str, q: &Question, number: usize) -> Result<String, String> {
+/// One question of a worksheet, with its notes and empty fields.
+fn question(cx: &Cx<'_>, page: &mut Page, design: &Entry, q: &Question, number: usize) -> Result<String, String> {
+    let notes = list_items(cx, page, &design.predictions.notes(&q.id))?;
+    let design = design.number();
     let scale = serde_json::to_value(q.scale).map_err(|e| e.to_string())?;
     Ok(format!(
         "<fieldset class=\"question\" data-question=\"{id}\" data-unit=\"{}\" data-scale=\"{}\" data-fact=\"{design}.{}\">\
-         <legend>{number}. {}</legend><p class=\"interval\">{}</p>\
+         <legend>{number}. {}</legend><ul class=\"question-notes\">{notes}</ul><p class=\"interval\">{}</p>\
          <label class=\"reason\">Reason (optional) <textarea name=\"answers.{id}.reason\" rows=\"2\"></textarea>{lines}</label></fieldset>",
         escape(&q.unit),
         scale.as_str().unwrap_or("ratio"),

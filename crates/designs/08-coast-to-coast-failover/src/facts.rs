@@ -1,5 +1,6 @@
 //! The numbers that the design's pages quote by key.
 
+use crate::knobs::WRITE_RATE;
 use crate::lab::LAB;
 use crate::parameters::Parameters;
 use crate::repair::{self, Givens};
@@ -13,17 +14,21 @@ const FLAPPING_RUNS: u64 = 60;
 /// Runs with a partition: enough to estimate the p99 to within a few per cent.
 const PARTITION_RUNS: u64 = 600;
 
-/// Write downtime with a flapping link, relative to one partition of the same total length. The West is promoted after
-/// 10 s.
-fn flapping_downtime_ratio(first_seed: u64) -> f64 {
-    let down = |knobs: &str| {
-        // Use a lower write rate than the brief's, which is quicker and gives the same fraction of failures.
-        let parameters = Parameters::parse(&format!("{knobs} writes=50"));
-        let seeds = first_seed..first_seed + FLAPPING_RUNS;
-        let run = |seed| run_once(&parameters.setup(seed), &|| Box::new(parameters.policy()), seed).down();
-        seeds.map(run).sum::<Time>().as_secs()
-    };
-    down("flaps=5") / down("cut=70")
+/// Seconds of write downtime, summed over [`FLAPPING_RUNS`] runs. The West is promoted after 10 s.
+fn total_downtime(knobs: &str, first_seed: u64) -> f64 {
+    // Use a lower write rate than the brief's, which is quicker and gives the same fraction of failures.
+    let parameters = Parameters::parse(&format!("{knobs} writes=50"));
+    let seeds = first_seed..first_seed + FLAPPING_RUNS;
+    let run = |seed| run_once(&parameters.setup(seed), &|| Box::new(parameters.policy()), seed).down();
+    seeds.map(run).sum::<Time>().as_secs()
+}
+
+/// The mean number of writes that fail with a flapping link, and its ratio to that of one partition of the same total
+/// length.
+fn flapping_failures(first_seed: u64) -> (f64, f64) {
+    let downtime = total_downtime("flaps=5", first_seed);
+    let failures = downtime / FLAPPING_RUNS as f64 * WRITE_RATE.default;
+    (failures.round(), downtime / total_downtime("cut=70", first_seed))
 }
 
 /// How many seconds shorter the freeze timeout must be than the promotion timeout to avoid a split brain in 99% of
@@ -52,14 +57,11 @@ pub fn answers() -> Vec<Fact> {
     out.push(Fact::new("stranded_factor", label, stranded, "×", 1));
     let label = "Write downtime, freeze and promote ÷ waiting";
     out.push(Fact::new("down_factor", label, down, "×", 1));
+    let (failures, ratio) = flapping_failures(SEED);
+    let label = "Failed writes, five partitions";
+    out.push(Fact::new("flapping_failures", label, failures, "", 0));
     let label = "Write downtime, five partitions ÷ one of the same total length";
-    out.push(Fact::new(
-        "comes_and_goes",
-        label,
-        flapping_downtime_ratio(SEED),
-        "×",
-        0,
-    ));
+    out.push(Fact::new("comes_and_goes", label, ratio, "×", 0));
     let label = "Margin needed between the freeze and promotion timeouts";
     out.push(Fact::new("freeze_lead", label, freeze_lead(SEED), "s", 2));
     out
@@ -85,8 +87,9 @@ mod tests {
     #[ignore = "slow: repeats long simulations"]
     fn sampled_answers_do_not_depend_on_the_seeds() {
         for (name, answer) in [
-            ("comes_and_goes", flapping_downtime_ratio as fn(u64) -> f64),
-            ("freeze_lead", freeze_lead),
+            ("freeze_lead", freeze_lead as fn(u64) -> f64),
+            ("flapping_failures", |seed| flapping_failures(seed).0),
+            ("comes_and_goes", |seed| flapping_failures(seed).1),
         ] {
             let found: Vec<f64> = (0..10).map(|pool| answer(SEED + 1_000 * pool)).collect();
             let mean = found.iter().sum::<f64>() / found.len() as f64;

@@ -50,7 +50,18 @@ fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
 }
 
 /// The worksheet answers that come from a single run. `facts` computes those that need several.
-pub(crate) static ANSWERS: [WorksheetAnswer; 4] = [
+pub(crate) static ANSWERS: [WorksheetAnswer; 9] = [
+    WorksheetAnswer::fact("stranded_writes", &[], "stranded_chosen"),
+    WorksheetAnswer::fact("repair_hours", &[], "repair_chosen"),
+    WorksheetAnswer::fact("east_page", &[], "page_east_chosen"),
+    WorksheetAnswer::fact("lost_writes", LOSS, "stranded_chosen"),
+    derived(
+        "frozen_failures",
+        &[("freeze_after", "8")],
+        ("Failed writes, freeze and promote", "", 0),
+        |run| (run.value("down_chosen") * run.knobs.get(&knobs::WRITE_RATE)).round(),
+    ),
+    // The rest answer former questions.
     derived(
         "repair_per_second",
         &[],
