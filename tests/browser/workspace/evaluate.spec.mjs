@@ -217,10 +217,12 @@ test('the page passes the judge’s table of cases', async ({ page }) => {
   }
 });
 
-test('paper has all the questions and no result', async ({ learner, page }) => {
+test('paper has all the questions, their numbers and no result', async ({ learner, page }) => {
   await page.goto(evaluate());
   await predict(learner, '1000', '2000');
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.question:visible')).toHaveCount(6);
+  await expect(page.locator('.question-notes:visible')).toHaveCount(6);
+  await expect(page.locator('.question-notes').first()).toContainText(/400\srequests/);
   await expect(page.locator('.guide-outcome')).toBeHidden();
 });

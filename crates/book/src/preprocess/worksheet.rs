@@ -122,9 +122,13 @@ fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<serde_json::Valu
                 .iter()
                 .map(|x| serde_json::json!({"key": x.key, "text": x.text}))
                 .collect();
+            let notes = predictions
+                .notes(&q.id)
+                .into_iter()
+                .map(|note| page.text(cx, note, false));
             let mut question_data = serde_json::json!({
                 "id": q.id, "axis": q.axis, "text": q.text, "unit": q.unit, "scale": q.scale, "fact": q.fact,
-                "mechanisms": mechanisms, "diagram": diagram,
+                "mechanisms": mechanisms, "notes": notes.collect::<Result<Vec<_>, _>>()?, "diagram": diagram,
             });
             // Older worksheets keep their original questions, embedded as data so that search and print skip them.
             if q.id != now.id {

@@ -1,6 +1,8 @@
 //! Which worksheets earn points, and that plain `cargo test` agrees.
 
 use crate::fixture::*;
+use std::process::Command;
+use workbook::workspace::source_root;
 
 #[test]
 fn a_worksheet_earns_its_points_if_it_is_committed_or_passes_its_test() {
@@ -26,5 +28,25 @@ fn a_worksheet_earns_its_points_if_it_is_committed_or_passes_its_test() {
         assert_eq!(class.read(name), sheet);
         class.grade(&["ann"], 0);
         assert_eq!(class.totals(), [format!("ann,,{points}")], "{sheet}");
+    }
+}
+
+#[test]
+fn worksheets_from_0_11_earn_the_same_points() {
+    for folder in ["08-coast-to-coast-failover", "13-llm-serving"] {
+        let path = source_root().join(format!("tests/fixtures/worksheets-0.11.0/{folder}.toml"));
+        let committed = std::fs::read_to_string(path).unwrap();
+        // Without a commit, the points depend on the former questions' results and mechanisms.
+        let uncommitted = committed.replace("\nfirst = ", "\nfirst = [] # ");
+        let unfinished = uncommitted.replacen("\nanswer = ", "\nanswer = [] # ", 3);
+        let sheets = [("ann", committed), ("bob", uncommitted), ("cat", unfinished)];
+        let class =
+            Class::new(&sheets.map(|(name, sheet)| file(&format!("{name}/exercises/{folder}/worksheet.toml"), sheet)));
+        let mut grader = Command::new(env!("CARGO_BIN_EXE_grader"));
+        class.run(
+            grader.args(["grade", "--designs", &folder[..2], "ann", "bob", "cat"]),
+            0,
+        );
+        assert_eq!(class.totals(), ["ann,,20", "bob,,20", "cat,,0"], "{folder}");
     }
 }

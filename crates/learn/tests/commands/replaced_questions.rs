@@ -193,3 +193,37 @@ fn an_answer_to_a_replaced_question_can_be_committed() {
         BEFORE.replace("\"only_what_is_answered\"", "\"\"").trim()
     );
 }
+
+#[test]
+fn worksheets_from_0_11_keep_their_questions_and_results() {
+    for (folder, former, hits) in [
+        ("08-coast-to-coast-failover", "page_all", 4),
+        ("13-llm-serving", "token_time", 5),
+    ] {
+        let (fixture, number) = (Fixture::new(), &folder[..2]);
+        fixture.add_exercise(folder);
+        let path = fixture.path(&format!("exercises/{folder}/worksheet.toml"));
+        let released = workbook::workspace::source_root().join("tests/fixtures/worksheets-0.11.0");
+        let finished = fs::read_to_string(released.join(format!("{folder}.toml"))).unwrap();
+        let unfinished =
+            finished
+                .replacen("\nfirst = ", "\nfirst = [] # ", 3)
+                .replacen("\nanswer = ", "\nanswer = [] # ", 3);
+        for (sheet, state) in [
+            (unfinished, "3 of 6 questions answered"),
+            (finished, "6 of 6 questions answered; committed"),
+        ] {
+            fs::write(&path, &sheet).unwrap();
+            let mut command = fixture.command(fixture.folder.path(), &["worksheet", number]);
+            let CommandOutput { out, err, .. } = execute(command.env("DSR_DESIGNS", number));
+            assert!(out.contains(state) && out.contains(former), "{out}{err}");
+            assert_eq!(fs::read_to_string(&path).unwrap(), sheet);
+        }
+        let judged = designs::find(number).unwrap().0.judge_worksheet(path.to_str().unwrap());
+        assert_eq!(judged.kind, Kind::Pass, "{judged}");
+        assert!(
+            judged.observed.starts_with(&format!("{hits} of 6 intervals")),
+            "{judged}"
+        );
+    }
+}

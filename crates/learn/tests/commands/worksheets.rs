@@ -13,7 +13,7 @@ fn status_reveals_no_results() {
     assert_eq!(result.code, 0, "{}", result.err);
     for says in [
         "worksheet.toml:20",
-        "invalid    [1, 20] slots: wider than a factor of ten",
+        "invalid    [1, 20] workers: wider than a factor of ten",
         "answered   [3, 20]",
         "[3, 20]",
         "no answer",
@@ -42,7 +42,7 @@ fn status_reveals_no_results() {
     fixture.learn(&["reset", "02/predict"]);
     let out = fixture.learn(&["worksheet", "02"]).out;
     assert!(
-        out.contains("committed  [10, 20] slots at first commit; now blank"),
+        out.contains("committed  [10, 20] workers at first commit; now blank"),
         "{out}"
     );
     assert!(out.contains("\n  committed 2"), "{out}");
