@@ -26,12 +26,18 @@ export function rank(answer) {
 }
 
 /**
- * A blank worksheet. It asks a former question only if that has a fuller answer than its replacement.
+ * A blank worksheet. Of a question and those that it replaced, it asks the one with the fullest answer. Once any
+ * answer is started, the former questions that `answerOf` knows stay even if they are blank.
  * @param {SheetForm} form @param {(id: string) => unknown} [answerOf] @returns {StoredSheet}
  */
 export function blank({ design, places }, answerOf = () => null) {
-  const ids = places.map(place =>
-    [...place.keys()].reduce((best, id) => (rank(answerOf(id)) > rank(answerOf(best)) ? id : best)),
+  const versions = places.map(place => [...place.keys()]);
+  const isStarted = versions.flat().some(id => rank(answerOf(id)));
+  const ids = versions.map(([current, ...former]) =>
+    [current, ...former].reduce(
+      (best, id) => (rank(answerOf(id)) > rank(answerOf(best)) ? id : best),
+      (isStarted && !rank(answerOf(current)) && former.find(id => answerOf(id))) || current,
+    ),
   );
   return {
     schema: SCHEMA,
@@ -142,10 +148,11 @@ export function fromToml(form, toml, current) {
   const sheet = blank(
     form,
     id =>
-      committed(id) ?? {
+      committed(id) ??
+      (ids.has(id) && {
         low: [...interval(`answers.${id}.answer`), ...interval(`answers.${id}.first`)].join(''),
         reason: text(`answers.${id}.reason`),
-      },
+      }),
   );
   const notes = new Set();
   for (const [id, answer] of Object.entries(sheet.answers)) {
