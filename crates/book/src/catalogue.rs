@@ -2,6 +2,7 @@
 
 use crate::cards::{self, Cards};
 use crate::days::Days;
+use crate::deck::{self, Deck};
 use crate::finding::{Finding, Findings};
 use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
@@ -15,6 +16,7 @@ use design_schema::misconception::{self, Header};
 use design_schema::scorecard::{COMPARISONS_FILE, Compared, Comparisons};
 use drill_kit::Drill;
 use models::Model;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
@@ -30,6 +32,8 @@ pub struct Entry {
     pub pictures: Pictures,
     /// The contents of its `predictions.toml`.
     pub predictions: Predictions,
+    /// Its `deck.toml`, which has no slides if the file is missing.
+    pub deck: Deck,
     /// Its `comparisons.toml`, which is large, and so is read on first use.
     comparisons: OnceLock<Result<Comparisons, toml::de::Error>>,
 }
@@ -72,6 +76,8 @@ pub struct Catalogue {
     pub sources: Sources,
     /// Course schedules.
     pub days: Days,
+    /// The decks that belong to no design, by name.
+    pub shared_decks: BTreeMap<String, Deck>,
     /// Orders of magnitude.
     pub numbers: Vec<Number>,
     /// Measurements of real servers.
@@ -117,6 +123,7 @@ impl Catalogue {
                 let predictions: Predictions = toml::from_str(text).map_err(|e| e.to_string())?;
                 predictions.check(&manifest).map(|()| predictions)
             }),
+            deck: load_beside(root, file.as_deref(), deck::FILE, &mut all, Deck::parse),
             comparisons: OnceLock::new(),
             manifest,
             file,
@@ -131,6 +138,7 @@ impl Catalogue {
         let drills = drill_kit::numbers(root)
             .and_then(|numbers| numbers.iter().map(|number| Drill::load(root, number)).collect())
             .map_err(|e| all.push(Finding { file: e.file.into(), line: e.line, message: e.message }));
+        let shared_decks = deck::load_shared(root, &mut all);
         let days = Days::load(root).map_err(|e| all.extend(e.iter().cloned()));
         all.into_result()?;
         Ok(Self {
@@ -139,6 +147,7 @@ impl Catalogue {
             block_pictures: block_pictures.unwrap_or_default(),
             models,
             sources: sources.unwrap_or_default(),
+            shared_decks,
             days: days.unwrap_or_default(),
             numbers: numbers.unwrap_or_default(),
             drills: drills.unwrap_or_default(),
@@ -169,6 +178,32 @@ impl Catalogue {
             let known = self.drills.iter().map(|drill| drill.number.as_str());
             format!("unknown drill “{number}”; {}", suggest::available(number, known))
         })
+    }
+
+    /// Every deck that has slides, with its name: a design's number, or a shared deck's file name.
+    pub fn decks(&self) -> impl Iterator<Item = (String, &Deck)> {
+        let designs = self.designs.iter().map(|design| (design.number(), &design.deck));
+        let shared = self.shared_decks.iter().map(|(name, deck)| (name.clone(), deck));
+        designs.chain(shared).filter(|(_, deck)| !deck.slides.is_empty())
+    }
+
+    /// Looks up a deck by name.
+    ///
+    /// # Errors
+    /// Lists the available decks if there is no match.
+    pub fn deck(&self, name: &str) -> Result<&Deck, String> {
+        let decks: BTreeMap<_, _> = self.decks().collect();
+        decks.get(name).copied().ok_or_else(|| {
+            format!("unknown deck “{name}”; {}", suggest::available(name, decks.keys().map(String::as_str)))
+        })
+    }
+
+    /// A deck's title, which for a design starts with its number.
+    pub fn deck_title(&self, name: &str) -> String {
+        match self.design(name) {
+            Ok(design) => format!("{name} {}", design.manifest.title),
+            Err(_) => self.deck(name).map_or(name, |deck| &deck.title).into(),
+        }
     }
 
     /// Looks up a design by chapter folder (`02-fan-out-search`).
@@ -275,7 +310,7 @@ fn load_misconceptions(root: &Path, manifest: &Manifest) -> Vec<(StepKind, Heade
 }
 
 /// Extracts the line number from a TOML error message.
-fn toml_finding(file: &Path, error: &str) -> Finding {
+pub(crate) fn toml_finding(file: &Path, error: &str) -> Finding {
     let line = error
         .split("at line ")
         .nth(1)

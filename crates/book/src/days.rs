@@ -1,8 +1,9 @@
-//! Parses the course schedules in `days.toml` and computes start times from the durations in the design manifests.
+//! Parses the course schedules in `days.toml` and computes start times.
 
+use crate::catalogue::Catalogue;
 use crate::data;
+use crate::deck::Spec;
 use crate::finding::{Finding, Findings};
-use design_schema::manifest::Manifest;
 use serde::Deserialize;
 use std::fmt;
 use std::path::Path;
@@ -39,17 +40,21 @@ fn yes() -> bool {
     true
 }
 
-/// A schedule entry: a design, a break or another activity.
+/// A schedule entry: a deck, a break or another activity.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Block {
-    /// A design number. Its manifest supplies the activities and durations.
-    pub design: Option<String>,
+    /// A design's number, or the name of a deck in `data/decks/`.
+    #[serde(alias = "design")]
+    pub deck: Option<String>,
+    /// The ids of the deck's slides to leave out.
+    #[serde(default)]
+    pub skip: Vec<String>,
     /// The name of a break.
     pub pause: Option<String>,
     /// The name of another activity.
     pub what: Option<String>,
-    /// The duration of a break or other activity.
+    /// The duration. A deck's slot may be longer than its slides, which leaves time for questions.
     pub minutes: Option<u32>,
     /// The materials to prepare, in Markdown.
     #[serde(default)]
@@ -64,6 +69,11 @@ pub struct TimeOfDay {
 }
 
 impl TimeOfDay {
+    /// The time in minutes.
+    pub fn since_midnight(self) -> u32 {
+        self.minutes
+    }
+
     /// Adds minutes.
     #[must_use]
     pub fn plus(self, minutes: u32) -> TimeOfDay {
@@ -101,67 +111,76 @@ pub struct ScheduledBlock {
     pub minutes: u32,
     /// The activity.
     pub what: Activity,
+    /// The minutes that no slide uses.
+    pub spare: u32,
+    /// The materials to prepare, in Markdown.
+    pub needs: String,
 }
 
 /// The kinds of scheduled activity.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Activity {
-    /// The heading above a design's activities, with their total duration.
-    Design {
-        /// Its number, `02`.
-        number: String,
-        /// The materials to prepare.
-        needs: String,
+    /// A session with slides.
+    Deck {
+        /// A design's number, or a shared deck's name.
+        name: String,
+        /// The ids of the slides to leave out.
+        skip: Vec<String>,
     },
-    /// One of a design's blocks.
-    Part(String),
     /// A break.
     Break(String),
-    /// Another activity, and the materials to prepare.
-    Other(String, String),
+    /// Another activity.
+    Other(String),
+}
+
+/// How long a deck takes without the skipped slides. A design that has no deck uses the schedule in its manifest.
+fn deck_minutes(catalogue: &Catalogue, name: &str, skip: &[String]) -> Result<u32, String> {
+    let slides = match (catalogue.deck(name), catalogue.design(name)) {
+        (Err(_), Ok(design)) => return Ok(design.manifest.day_minutes()),
+        (deck, _) => &deck?.slides,
+    };
+    if let Some(id) = skip.iter().find(|id| slides.iter().all(|spec| spec.id() != **id)) {
+        return Err(format!("deck {name} has no slide “{id}”; remove it from “skip”"));
+    }
+    let kept = slides.iter().filter(|spec| !skip.contains(&spec.id()));
+    Ok(kept.map(Spec::planned_minutes).sum())
+}
+
+impl Block {
+    fn schedule(&self, at: Option<TimeOfDay>, catalogue: &Catalogue) -> Result<ScheduledBlock, String> {
+        let Block { deck, skip, pause, what, minutes, needs } = self.clone();
+        let (used, what) = match (deck, pause, what, minutes) {
+            (Some(name), None, None, _) => (deck_minutes(catalogue, &name, &skip)?, Activity::Deck { name, skip }),
+            (None, Some(name), None, Some(minutes)) => (minutes, Activity::Break(name)),
+            (None, None, Some(what), Some(minutes)) => (minutes, Activity::Other(what)),
+            _ => return Err("it must have either “deck”, or one of “pause” and “what” with “minutes”".into()),
+        };
+        let minutes = minutes.unwrap_or(used);
+        let spare = minutes.checked_sub(used);
+        let spare = spare.ok_or_else(|| format!("its slides take {used} minutes; raise “minutes” or skip some"))?;
+        Ok(ScheduledBlock { at, minutes, what, spare, needs })
+    }
 }
 
 impl Day {
     /// Computes the day's timetable.
     ///
     /// # Errors
-    /// Fails if a block is invalid, a design is unknown or the durations do not fit the day.
-    pub fn schedule<'a>(
-        &self,
-        manifest: impl Fn(&str) -> Result<&'a Manifest, String>,
-    ) -> Result<Vec<ScheduledBlock>, String> {
-        let fault = |what: String| format!("day “{}”: {what}", self.name);
+    /// Fails if a block is invalid, a deck is unknown or the durations do not fit the day.
+    pub fn schedule(&self, catalogue: &Catalogue) -> Result<Vec<ScheduledBlock>, String> {
+        let fault = |what: String| format!("{FILE}, day “{}”: {what}", self.name);
         let mut now = self.begins;
         let mut out = Vec::new();
-        let mut push = |what, minutes, takes| {
-            out.push(ScheduledBlock { at: now, minutes, what });
-            now = now.map(|t| t.plus(takes));
-        };
         for (i, block) in self.blocks.iter().enumerate() {
-            match block.clone() {
-                Block { design: Some(number), pause: None, what: None, minutes: None, needs } => {
-                    let manifest = manifest(&number).map_err(&fault)?;
-                    push(Activity::Design { number, needs }, manifest.day_minutes(), 0);
-                    for part in &manifest.day {
-                        push(Activity::Part(self.describe(&part.what)), part.minutes, part.minutes);
-                    }
-                }
-                Block { design: None, pause: Some(name), what: None, minutes: Some(minutes), .. } => {
-                    push(Activity::Break(name), minutes, minutes);
-                }
-                Block { design: None, pause: None, what: Some(what), minutes: Some(minutes), needs } => {
-                    push(Activity::Other(what, needs), minutes, minutes);
-                }
-                _ => {
-                    return Err(fault(format!(
-                        "block {} must have either “design” without “minutes”, or one of “pause” and “what” with “minutes”",
-                        i + 1
-                    )));
-                }
+            let in_block = |what: String| fault(format!("block {}: {what}", i + 1));
+            if block.deck.is_some() && self.blocks[..i].iter().any(|earlier| earlier.deck == block.deck) {
+                return Err(in_block("the day already has this deck; remove one of them".into()));
             }
+            let scheduled = block.schedule(now, catalogue).map_err(in_block)?;
+            now = now.map(|time| time.plus(scheduled.minutes));
+            out.push(scheduled);
         }
-        let over = now;
-        match (over, self.ends) {
+        match (now, self.ends) {
             (None, None) => {}
             (Some(over), Some(ends)) if over > ends => {
                 return Err(fault(format!(
@@ -178,29 +197,6 @@ impl Day {
         }
         Ok(out)
     }
-
-    /// Describes a design's activity, adapted to paper if the day has no laptops.
-    fn describe(&self, what: &str) -> String {
-        if self.laptops {
-            return what.into();
-        }
-        if what.starts_with("Lab") {
-            let task = what.find(':').map_or("", |at| &what[at..]);
-            return format!("Lab on the projector, with the class choosing the parameters{task}");
-        }
-        if !needs_keyboard(what) {
-            return what.into();
-        }
-        let (step, rest) = what.split_once("in pairs").unwrap_or((what, ""));
-        let step = step.trim_end_matches([' ', ',', ':', '(']);
-        let task = rest.find(':').map_or("", |at| &rest[at..]);
-        format!("{step}{task}, on paper in pairs; the instructor runs two of the answers")
-    }
-}
-
-/// Whether a block of a design's schedule is an exercise step that learners type in.
-pub(crate) fn needs_keyboard(what: &str) -> bool {
-    what.starts_with("Step ") && !what.contains("on paper")
 }
 
 /// All the days of the file.
@@ -249,6 +245,11 @@ impl Days {
         Ok(self)
     }
 
+    /// The days, in the order of the file.
+    pub fn iter(&self) -> impl Iterator<Item = &Day> {
+        self.0.iter()
+    }
+
     /// Looks up a day by name.
     ///
     /// # Errors
@@ -282,12 +283,8 @@ blocks = [
 "#;
 
     fn schedule(text: &str) -> Result<Vec<ScheduledBlock>, String> {
-        let manifest = Manifest::parse(crate::fixture::MANIFEST).unwrap();
         let days = Days::parse(text).map_err(|e| e.to_string())?;
-        days.day("short")?.schedule(|number| match number {
-            "02" => Ok(&manifest),
-            _ => Err(format!("no design {number}")),
-        })
+        days.day("short")?.schedule(&crate::fixture::catalogue())
     }
 
     #[test]
@@ -300,10 +297,8 @@ blocks = [
         assert_eq!(
             descriptions,
             [
-                "09:50 10 Other(\"Open\", \"a clock\")",
-                "10:00 45 Design { number: \"02\", needs: \"\" }",
-                "10:00 10 Part(\"Read\")",
-                "10:10 35 Part(\"Argue\")",
+                "09:50 10 Other(\"Open\")",
+                "10:00 45 Deck { name: \"02\", skip: [] }",
                 "10:45 5 Break(\"Break\")",
             ]
         );
@@ -314,7 +309,7 @@ blocks = [
         let late = schedule(&DAY.replace("11:00", "10:45")).unwrap_err();
         assert_eq!(
             late,
-            "day “short”: it runs until 10:50 but must end by 10:45; shorten or remove a block"
+            "days.toml, day “short”: it runs until 10:50 but must end by 10:45; shorten or remove a block"
         );
         let early = schedule(&DAY.replace("11:00", "11:01")).unwrap_err();
         assert!(early.contains("more than 10 minutes before 11:01"), "{early}");
@@ -325,9 +320,13 @@ blocks = [
     #[test]
     fn invalid_blocks_are_reported() {
         let e = schedule(&DAY.replace("{ design = \"02\" }", "{ design = \"02\", minutes = 3 }")).unwrap_err();
-        assert!(e.contains("block 2 must have either"), "{e}");
+        assert!(e.contains("block 2: its slides take 45 minutes"), "{e}");
+        let e = schedule(&DAY.replace(", minutes = 5", "")).unwrap_err();
+        assert!(e.contains("block 3: it must have either"), "{e}");
+        let e = schedule(&DAY.replace("pause = \"Break\"", "deck = \"02\"")).unwrap_err();
+        assert!(e.contains("block 3: the day already has this deck"), "{e}");
         let e = schedule(&DAY.replace("\"02\"", "\"05\"")).unwrap_err();
-        assert_eq!(e, "day “short”: no design 05");
+        assert!(e.contains("unknown deck “05”"), "{e}");
         let e = schedule(&DAY.replace("09:50", "9.50")).unwrap_err();
         assert!(e.starts_with("days.toml:5: ") && e.contains("for example 09:00"), "{e}");
         let e = schedule(&DAY.replace("title", "titel")).unwrap_err();
@@ -352,26 +351,5 @@ blocks = [
             .unwrap_err()
             .to_string();
         assert!(e.contains("cannot have its own blocks or times"), "{e}");
-    }
-
-    #[test]
-    fn coding_steps_move_to_paper_without_laptops() {
-        let mut day = Days::parse(DAY).unwrap().day("short").unwrap().clone();
-        let step = "Step 4, operate, in pairs at one keyboard";
-        assert_eq!(day.describe(step), step);
-        day.laptops = false;
-        assert_eq!(
-            day.describe(step),
-            "Step 4, operate, on paper in pairs; the instructor runs two of the answers"
-        );
-        assert_eq!(
-            day.describe("Step 3 (choose), in pairs: two decisions"),
-            "Step 3 (choose): two decisions, on paper in pairs; the instructor runs two of the answers"
-        );
-        assert_eq!(
-            day.describe("Lab, in pairs: bound the queue"),
-            "Lab on the projector, with the class choosing the parameters: bound the queue"
-        );
-        assert_eq!(day.describe("Read the brief, alone"), "Read the brief, alone");
     }
 }

@@ -43,7 +43,7 @@ pub fn get(simulator: &Simulator, design: &Entry, run: Option<&str>, key: &str, 
 }
 
 /// Finds a fact by key. `whose` names its owner in the error.
-fn pick(all: &[Fact], key: &str, whose: &str) -> Result<Fact, String> {
+pub(crate) fn pick(all: &[Fact], key: &str, whose: &str) -> Result<Fact, String> {
     all.iter().find(|f| f.key == key).cloned().ok_or_else(|| {
         let there = suggest::available(key, all.iter().map(|f| f.key.as_str()));
         format!("{whose} has no fact “{key}”; {there}")
@@ -58,6 +58,17 @@ pub fn rounded(fact: &Fact, range: &Range) -> String {
         return fact.text.clone();
     }
     print(fact.value)
+}
+
+/// Prints an answer to at least three significant digits, so that a class marks its intervals as the checker does.
+pub fn for_marking(value: f64, digits: usize) -> String {
+    let needed = (2.0 - value.abs().log10().floor()).clamp(0.0, 9.0) as usize;
+    let text = figures::number(value, digits.max(needed), "");
+    if text.contains('.') {
+        text.trim_end_matches('0').trim_end_matches('.').into()
+    } else {
+        text
+    }
 }
 
 /// The range of values for which a sentence is true, such as `600..700 ms`.

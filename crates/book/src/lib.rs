@@ -14,6 +14,7 @@ pub mod config;
 pub mod data;
 pub mod days;
 mod debrief_index;
+pub mod deck;
 pub mod exercises;
 mod export;
 pub mod facts;

@@ -44,7 +44,7 @@ pub struct Screen {
 }
 
 /// One of the lab's figures, cropped to a question's policy and period.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Chart {
     /// The figure's name in the lab.

@@ -183,17 +183,17 @@ fn find_unexpanded(text: &str) -> Vec<(String, &'static str)> {
     out
 }
 
-/// A design's takeaway may appear only in its debrief and facilitation notes.
+/// A design's takeaway may appear only in its debrief, its facilitation notes and the slides.
 fn takeaway_spoilers(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
     let plain = |text: &str| -> String {
         let words = text.replace(['*', '_', '`', '’', '\''], "");
         words.split_whitespace().collect::<Vec<_>>().join(" ")
     };
-    let here = site
-        .pages
-        .iter()
-        .find(|p| p.html == page.name)
-        .and_then(|p| p.design.as_ref());
+    let here = site.pages.iter().find(|p| p.html == page.name);
+    if here.is_some_and(|p| p.slides) {
+        return;
+    }
+    let here = here.and_then(|p| p.design.as_ref());
     let mut text: Option<String> = None;
     for d in &catalogue.designs {
         let own = here.is_some_and(|(folder, tab)| {

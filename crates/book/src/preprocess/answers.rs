@@ -25,10 +25,11 @@ fn of_design(cx: &Cx<'_>, design: &Entry) -> Result<String, String> {
     let mut rows = String::new();
     for (i, question) in m.questions.iter().enumerate() {
         let fact = facts::find(cx.simulator, design, &question.fact)?;
+        let printed = facts::for_marking(fact.value, fact.digits);
         let answer = match question.unit.as_str() {
-            unit if !fact.unit.is_empty() || unit.is_empty() => fact.text.clone(),
-            "1 in" => format!("1 in {}", fact.text),
-            unit => with_unit(&fact.text, unit),
+            "" => printed,
+            "1 in" => format!("1 in {printed}"),
+            unit => with_unit(&printed, unit),
         };
         rows.push_str(&format!(
             "<tr><th scope=\"row\">{}</th><td>{}</td><td>{}</td></tr>",

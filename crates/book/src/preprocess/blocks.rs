@@ -4,7 +4,6 @@ use super::site::Tab;
 use super::{Cx, Page, inline};
 use crate::catalogue::Entry;
 use crate::html::{escape, one_line};
-use design_schema::manifest::Manifest;
 use design_schema::page::Figure;
 
 /// Figure widths in CSS pixels, for desktop and phone.
@@ -153,32 +152,20 @@ pub(super) fn moral(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, 
     ))
 }
 
-/// The command for a coding activity; other activities have none.
-pub(super) fn command(m: &Manifest, what: &str) -> String {
-    if !crate::days::needs_keyboard(what) {
-        return String::new();
-    }
-    format!(
-        " <code class=\"ready\">cargo learn watch {:02}/{}</code>",
-        m.number,
-        m.day_step.word()
-    )
-}
-
-/// `{{day 02}}`.
+/// `{{day 02}}` for a design without a deck: the schedule in its manifest.
 pub(super) fn day(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let m = &cx.catalogue.design(args)?.manifest;
     let mut rows = String::new();
     for block in &m.day {
-        let (what, run) = (page.text(cx, &block.what, false)?, command(m, &block.what));
+        let what = page.text(cx, &block.what, false)?;
         rows.push_str(&format!(
-            "<tr><th scope=\"row\">{what}{run}</th><td>{} min</td></tr>",
+            "<tr><th scope=\"row\">{what}</th><td>{} min</td></tr>",
             block.minutes
         ));
     }
     if rows.is_empty() {
         return Err(format!(
-            "design {args} has no class schedule; add `day` blocks to its design.toml"
+            "design {args} has no class schedule; add a deck.toml beside its design.toml"
         ));
     }
     Ok(format!(

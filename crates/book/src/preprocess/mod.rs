@@ -19,6 +19,7 @@ mod reality;
 mod results;
 mod scan;
 pub mod site;
+mod slides;
 mod steps;
 mod terms;
 #[cfg(test)]
@@ -118,13 +119,6 @@ pub fn expand_book(
             ));
         }
     }
-    let sources: Vec<(&Path, &str)> = site
-        .pages
-        .iter()
-        .zip(&as_written)
-        .map(|(page, text)| (page.source.as_path(), text.as_str()))
-        .collect();
-    all.extend(agenda::too_long(catalogue, &sources));
     let mut expanded = expand_pages(&cx);
     if let Some(why) = simulator.build_error() {
         anyhow::bail!(why.to_owned());
@@ -300,6 +294,8 @@ impl Page {
             ("map", _) => Err("{{map}} takes no arguments; it shows every design".into()),
             ("progress", "") => Ok(blocks::progress(cx)),
             ("progress", _) => Err("{{progress}} takes no arguments; it covers every design".into()),
+            ("slides", "") => slides::manifest::embed(cx, self),
+            ("slides", _) => Err("{{slides}} takes no arguments; it includes every deck".into()),
             ("ledger", _) => ledger::ledger(cx, self, args),
             ("spoiler", "") => Err("{{spoiler}} needs a label, as in {{spoiler Show the result}}".into()),
             ("spoiler", _) => Ok(self.open_spoiler(args)),
@@ -328,6 +324,8 @@ impl Page {
             ("vote", _) => Err("{{vote}} must be a paragraph of its own on a Discuss page".into()),
             ("discussion", _) => Err("{{discussion}} must be a paragraph of its own in the teaching notes".into()),
             ("agenda", _) => agenda::agenda(cx, self, args),
+            ("notes", _) => slides::notes::list(cx, self, args),
+            ("day", _) if cx.catalogue.deck(args).is_ok() => slides::notes::summary(cx, self, args),
             ("day", _) => blocks::day(cx, self, args),
             ("lab", _) => widgets::lab(cx, self, args),
             ("worksheet", _) => worksheet::worksheet(cx, self, args),

@@ -9,7 +9,7 @@ use design_schema::manifest::{Question, ever};
 use serde_json::{Map, Value, json};
 
 /// A chart's widths beside a question and on a phone.
-const WIDTHS: [f64; 2] = [440.0, 310.0];
+pub(super) const WIDTHS: [f64; 2] = [440.0, 310.0];
 
 /// The results as a spoiler section of data, by question id. Readers without JavaScript find them in the debrief.
 pub(super) fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<String, String> {

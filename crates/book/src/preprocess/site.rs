@@ -73,6 +73,8 @@ pub struct Page {
     pub ledger: bool,
     /// Whether it shows an agenda.
     pub agenda: bool,
+    /// Whether it holds the slides.
+    pub slides: bool,
     /// Whether it is an answer key: `instructor/…-key.md`.
     pub key: bool,
     /// The number of `{{guess}}` directives.
@@ -98,6 +100,7 @@ impl Page {
             design,
             ledger: false,
             agenda: false,
+            slides: false,
             key: matches!(slashed.as_slice(), [part, file] if part == "instructor" && file.ends_with("-key.md")),
             guesses: 0,
             drill: None,
@@ -109,6 +112,7 @@ impl Page {
     pub fn has_spoilers(&self) -> bool {
         self.ledger
             || self.agenda
+            || self.slides
             || self.key
             || self.gates() > 0
             || matches!(self.design, Some((_, Tab::Debrief | Tab::Facilitate)))
@@ -178,6 +182,7 @@ impl Site {
                     "calculator" => _ = site.calculators.entry(args).or_insert(site.pages.len()),
                     "ledger" => page.ledger |= args.is_empty(),
                     "agenda" => page.agenda = true,
+                    "slides" => page.slides = true,
                     "guess" => page.guesses += 1,
                     "drill" => page.drill = args.strip_suffix(" answer").map(String::from).or(page.drill),
                     _ => {}

@@ -4,9 +4,6 @@ use super::outline::{Block, apply, blocks, insert, opens, replace};
 use super::{END_SPOILER, LocatedError, directive};
 use crate::html::escape;
 
-/// How long a debate takes in class; see src/instructor/day.md.
-pub(super) const MINUTES: u32 = 15;
-
 pub(super) const START: &str = "<section class=\"debate\">";
 
 /// The argument of the second `{{vote}}`.
@@ -18,7 +15,7 @@ const MAX_SIDE_CHARS: usize = 40;
 /// The arguments of the first `{{vote}}`.
 pub(super) struct Ballot<'a> {
     pub(super) question: &'a str,
-    sides: [&'a str; 2],
+    pub(super) sides: [&'a str; 2],
 }
 
 impl<'a> Ballot<'a> {

@@ -3,6 +3,7 @@
 //! Answers and the debate become spoiler sections before directives are expanded. Prompts are laid out afterwards.
 
 mod debate;
+pub(super) mod excerpts;
 mod notes;
 mod outline;
 pub(super) mod prompts;

@@ -1,9 +1,9 @@
-//! Validates a discussion page and wraps its prompts in sections that can be projected one at a time.
+//! Validates a discussion page and wraps its prompts in sections.
 //!
 //! A prompt is a `## N. Title` heading with text, a question and a tension. `## Change one thing` lists variations.
 
 use super::outline::{Block, Change, Kind, apply, blocks, insert, opens, replace};
-use super::{Cx, Page, VARIATIONS, debate};
+use super::{Cx, Page, VARIATIONS};
 use crate::finding::Finding;
 use crate::html::escape;
 use crate::markdown;
@@ -11,7 +11,7 @@ use design_schema::manifest::Axis;
 use std::ops::Range;
 
 /// How a tension line begins.
-const TENSION: &str = "Tension:";
+pub(super) const TENSION: &str = "Tension:";
 
 /// The evaluation axes and their CSS classes.
 const AXES: [(Axis, &str); 3] = [
@@ -36,7 +36,7 @@ pub(in crate::preprocess) fn lay_out(cx: &Cx<'_>, page: &Page, text: &str) -> Re
 
     let (mut changes, mut errors) = (Vec::new(), Vec::new());
     if let Some(first) = prompts.first() {
-        changes.push(insert(text, blocks[*first].range.start, &room(cx, page)));
+        changes.push(insert(text, blocks[*first].range.start, &introduction(cx, page)));
     }
     for (n, i) in prompts.iter().enumerate() {
         let (blocks, end) = section(*i);
@@ -68,7 +68,7 @@ fn variation_heading(lead: &str) -> String {
 }
 
 /// Parses a heading such as `## 4. Answer, or wait?` into its number and the offset of its title.
-fn number(source: &str) -> Option<(usize, usize)> {
+pub(super) fn number(source: &str) -> Option<(usize, usize)> {
     let (digits, title) = source.strip_prefix("## ")?.split_once(". ")?;
     Some((digits.trim().parse().ok()?, source.len() - title.len()))
 }
@@ -183,49 +183,17 @@ fn variations(text: &str, title: &str, blocks: &[Block], end: usize) -> Vec<Chan
 }
 
 /// Minutes that a group has for one prompt.
-const PROMPT: u32 = 5;
+pub(in crate::preprocess) const PROMPT_MINUTES: u32 = 5;
 
-/// Seconds that a group has to report.
-const REPORT: u32 = 90;
-
-/// Renders the timings and instructor's notes. The projector view reads its timers from this markup, so the two agree.
-fn room(cx: &Cx<'_>, page: &Page) -> String {
-    let folder = cx.site.pages[page.index()].design.as_ref().map(|(folder, _)| folder);
-    let Some((folder, design)) = folder.and_then(|f| Some((f, cx.catalogue.by_folder(f)?))) else {
+/// The line above the prompts, which points instructors to their notes.
+fn introduction(cx: &Cx<'_>, page: &Page) -> String {
+    let design = cx.site.pages[page.index()].design.as_ref();
+    let Some(notes) = design.and_then(|(folder, _)| cx.site.page(&format!("designs/{folder}/facilitate.md"))) else {
         return String::new();
     };
-    let Some(notes) = cx.site.page(&format!("designs/{folder}/facilitate.md")) else {
-        return String::new();
-    };
-    let named = |word| {
-        design
-            .manifest
-            .day
-            .iter()
-            .find(|b| b.what.to_lowercase().starts_with(word))
-    };
-    // Groups report to each other, so this takes the same time for any class size.
-    let closing = |minutes: u32| match minutes.saturating_sub(PROMPT + 2 * REPORT / 60) {
-        2.. if named("debrief").is_none() => ", including the answers and the debrief",
-        _ => "",
-    };
-    let block = named("discuss");
-    let (data, all) = block.map_or((String::new(), String::new()), |b| {
-        (
-            format!(" data-all=\"{}\"", b.minutes * 60),
-            format!(
-                " In the workshop, the whole discussion takes {} min{}.",
-                b.minutes,
-                closing(b.minutes)
-            ),
-        )
-    });
     format!(
-        "<p class=\"room\" data-design=\"{}\" data-prompt=\"{}\" data-report=\"{REPORT}\"{data} data-debate=\"{}\">More prompts follow. In a group, allow {PROMPT} min per prompt, then {REPORT} s for each group to report to the next table.{all} \
-         Instructors will find all the answers in the <a class=\"room-notes\" href=\"{}\">teaching notes</a>.</p>\n\n",
-        design.number(),
-        PROMPT * 60,
-        debate::MINUTES * 60,
+        "<p class=\"room\">More prompts follow. In a group, allow {PROMPT_MINUTES} min for each. \
+         Instructors will find the slides and all the answers in the <a href=\"{}\">teaching notes</a>.</p>\n\n",
         escape(&page.href(notes)),
     )
 }
@@ -265,16 +233,16 @@ mod tests {
     }
 
     #[test]
-    fn instructor_notes_include_the_scheduled_minutes() {
+    fn the_introduction_links_to_the_teaching_notes() {
         let out = book(&[(DISCUSS, TEXT), NOTES]).unwrap();
-        let data = "<p class=\"room\" data-design=\"02\" data-prompt=\"300\" data-report=\"90\" data-debate=\"900\">More prompts follow. In a group, allow 5 min per prompt, then 90 s for each group to report to the next table. Instructors";
+        let data = "<p class=\"room\">More prompts follow.";
         let room = out.find(data).unwrap_or_else(|| panic!("{out}"));
         assert!(
             room < out.find("Prompt 1 of 2").unwrap() && room > out.find("For groups").unwrap(),
             "{out}"
         );
         assert!(
-            out.contains("<a class=\"room-notes\" href=\"facilitate.html\">"),
+            out.contains("<a href=\"facilitate.html\">"),
             "{out}"
         );
         assert!(!book(&[(DISCUSS, TEXT)]).unwrap().contains("class=\"room\""));

@@ -1,0 +1,28 @@
+// @ts-check
+// node contact-sheets.mjs BOOK OUT DECK…: draws each deck as OUT/DECK.png, and lists the slides that overflow.
+import { chromium } from '@playwright/test';
+import { openEverySlide, overflowing } from './slides.mjs';
+import config from './workspace/playwright.config.mjs';
+
+const [book, out, ...decks] = process.argv.slice(2);
+if (!decks.length) throw new Error('usage: node contact-sheets.mjs BOOK OUT DECK…');
+
+const GRID = `
+  main.deck-print { display: flex; flex-wrap: wrap; gap: 8px; max-width: none; padding: 8px; background: gray; --scale: .375; }
+  .deck-print > :not(.slide-sheet), .slide-screen + * { display: none; }
+  .slide-sheet { display: block; margin: 0; }`;
+
+const browser = await chromium.launch(config.use?.launchOptions);
+try {
+  const page = await browser.newPage({ viewport: { width: 1960, height: 280 } });
+  for (const deck of decks) {
+    await openEverySlide(page, book, deck);
+    const ids = await overflowing(page);
+    console.log(`${deck}: ${ids.length ? `shorten ${ids.join(', ')}` : 'every slide fits'}`);
+    if (ids.length) process.exitCode = 1;
+    await page.addStyleTag({ content: GRID });
+    await page.screenshot({ path: `${out}/${deck}.png`, fullPage: true });
+  }
+} finally {
+  await browser.close();
+}

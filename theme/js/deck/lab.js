@@ -1,0 +1,79 @@
+// Reruns a lab slide with the instructor's settings. Runs are deterministic, so each window does its own.
+/** @import { Knob, Lab, LabChanges } from './types.js' */
+import { make } from '../common/make.js';
+import { quantity } from '../common/typed.js';
+import { getEngine } from '../engine.js';
+
+/** The seed of every lab run in the book. */
+const SEED = 7;
+
+let latestRun = 0;
+
+/** @param {Knob} knob @param {number} value */
+const describe = (knob, value) =>
+  `${knob.label}: ${knob.names[Math.round((value - knob.min) / knob.step)] ?? quantity(value.toLocaleString('en-GB'), knob.unit)}`;
+
+/**
+ * @param {HTMLElement} element @param {Lab} lab
+ * @param {{figures: {key: string, svg: string}[], facts: {key: string, value: number, digits: number, unit: string}[]}} picture
+ */
+function drawRun(element, lab, { figures, facts }) {
+  const drawing = /** @type {Element} */ (element.querySelector('.slide-drawing'));
+  drawing.innerHTML = figures.find(({ key }) => key === lab.figure)?.svg ?? '';
+  element.querySelectorAll('.slide-numbers b').forEach((number, i) => {
+    const fact = facts.find(({ key }) => key === lab.results[i]);
+    number.textContent = fact ? quantity(fact.value.toLocaleString('en-GB', { maximumFractionDigits: fact.digits }), fact.unit) : '–';
+  });
+}
+
+/** @param {HTMLElement} element @param {Lab} lab @param {LabChanges} changes */
+export async function rerun(element, lab, changes) {
+  const token = ++latestRun;
+  const knobs = { ...lab.settings, ...changes };
+  const kicker = /** @type {Element} */ (element.querySelector('.slide-kicker'));
+  // The slide's own words describe the prepared run.
+  for (const words of element.querySelectorAll('.slide-bar, .slide-text > :not(.slide-numbers)')) words.remove();
+  element.querySelector('h2')?.replaceWith(make('h2', { className: 'medium' }, lab.knobs.map(knob => describe(knob, knobs[knob.name])).join(' · ')));
+  drawRun(element, lab, { figures: [], facts: [] });
+  kicker.textContent = 'Lab · running…';
+  const fail = (/** @type {string} */ why) => kicker.replaceChildren(`The lab could not run: ${why}.`);
+
+  const engine = getEngine(lab.number);
+  engine.listeners.set(lab.number, (/** @type {any} */ message) => {
+    if (message.token !== null && message.token !== token) return;
+    if (message.kind === 'error') return fail(message.error);
+    drawRun(element, lab, message.picture);
+    if (!message.more) kicker.textContent = 'Lab · your run';
+  });
+  try {
+    await engine.load();
+    engine.tell({ kind: 'run', lab: lab.number, number: lab.number, token, knobs, seed: SEED, width: lab.width, calm: true });
+  } catch (error) {
+    fail(/** @type {Error} */ (error).message);
+  }
+}
+
+/** @param {Knob} knob @param {number} value */
+function field({ name, label, unit, min, max, step, names }, value) {
+  const options = names.map((text, i) => make('option', { value: min + i * step, defaultSelected: min + i * step === value }, text));
+  const input = options.length
+    ? make('select', { name }, ...options)
+    : make('input', { name, type: 'number', required: true, min, max, step, defaultValue: value });
+  return make('label', {}, unit ? `${label} (${unit})` : label, input);
+}
+
+/** @param {Lab} lab @param {(changes: LabChanges | null) => void} onChange @returns {HTMLFormElement} */
+export function labForm(lab, onChange) {
+  const form = make(
+    'form',
+    { className: 'speaker-lab', onreset: () => onChange(null) },
+    ...lab.knobs.map(knob => field(knob, lab.settings[knob.name])),
+    make('button', { className: 'btn quiet' }, 'Run'),
+    make('button', { className: 'btn quiet', type: 'reset' }, 'Reset'),
+  );
+  form.addEventListener('submit', (/** @type {Event} */ event) => {
+    event.preventDefault();
+    onChange(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, Number(value)])));
+  });
+  return form;
+}

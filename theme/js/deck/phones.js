@@ -1,0 +1,69 @@
+// Adds what the phones have sent to a slide, and summarises it for the speaker.
+/** @import { Interval, Manifest, Question, Room, Slide } from './types.js' */
+import { count, make } from '../common/make.js';
+import { byMidpoint, drawIntervals } from './intervals.js';
+import { part } from './slide.js';
+
+/** @param {Manifest} manifest @param {Slide} slide */
+export const questionOf = (manifest, slide) => manifest.designs[slide.design ?? '']?.questions.find(({ id }) => id === slide.question);
+
+/** @param {Slide} slide @param {Room} room */
+function turnout(slide, { answered = 0, people = 0, expected = people }) {
+  if (slide.kind === 'predict') return `${answered} of ${expected} answered`;
+  if (slide.phase === 'vote' || slide.phase === 'revote') return `${answered} of ${expected} voted`;
+  return slide.kind === 'join' ? `${people} joined` : '';
+}
+
+/** @param {Element} body @param {Interval[]} intervals @param {Question} question @param {boolean} revealed */
+function addIntervals(body, intervals, question, revealed) {
+  const all = count(intervals.length, 'interval');
+  const caption = revealed ? `${intervals.filter(({ hit }) => hit).length} of ${all} hit` : `${all} (${question.unit})`;
+  // There is space for one more column, and the last is the chart if there is one.
+  const beside = (revealed && body.querySelector('.slide-columns > :last-child')) || '';
+  const chart = part('figure slide-class', part('caption', caption), drawIntervals(intervals, question, revealed));
+  body.replaceChildren(part('columns', chart, beside));
+}
+
+/** @param {Element} body @param {Room} room */
+function addVotes(body, { totals, gained }) {
+  if (!totals) return;
+  body.querySelectorAll('.slide-sides > p').forEach((side, i) => {
+    side.append(make('b', {}, totals.map(round => round[i]).join(' → ')));
+    if (gained) side.append(make('small', {}, `${gained[i]} moved to this side`));
+  });
+}
+
+/** @param {HTMLElement} element @param {Slide} slide @param {Room} room @param {Question} [question] */
+export function addPhones(element, slide, room, question) {
+  const body = /** @type {Element} */ (element.querySelector('.slide-body'));
+  const { intervals, join, score } = room;
+  element.classList.add('live');
+  element.querySelector('.slide-bar')?.append(part('count', turnout(slide, room)));
+  addVotes(body, room);
+  if (question && intervals?.length && slide.kind !== 'predict') addIntervals(body, intervals, question, slide.kind === 'result');
+  if (slide.kind === 'join' && join) {
+    const code = part('join', make('img', { src: join.qr, alt: 'QR code of the address below' }), join.url);
+    (body.querySelector('.slide-columns') ?? body).append(code);
+  }
+  if (slide.kind === 'score' && score?.answers) {
+    const rate = make('b', {}, `${Math.round((100 * score.hits) / score.answers)}%`);
+    body.append(part('numbers', make('p', {}, rate, ` of this class's ${count(score.answers, 'interval')} hit`)));
+  }
+}
+
+/** @param {Interval} interval */
+const describe = ({ label, name, low, high }) =>
+  `${label}${name && name !== label ? ` (${name})` : ''}, ${low.toLocaleString('en-GB')} to ${high.toLocaleString('en-GB')}`;
+
+/** @param {Slide} slide @param {Room} room @param {Question} [question] */
+export function summarisePhones(slide, room, question) {
+  const lines = [turnout(slide, room) || `${room.people ?? 0} joined`];
+  const sorted = byMidpoint(room.intervals ?? []);
+  if (!question || !sorted.length) return lines;
+  if (slide.kind === 'result') {
+    const misses = sorted.filter(({ hit }) => !hit);
+    const low = misses.filter(({ high }) => high < question.value).length;
+    lines.push(`${low} low, ${count(sorted.length - misses.length, 'hit')}, ${misses.length - low} high`);
+  }
+  return [...lines, `Lowest: ${describe(sorted[0])}`, `Highest: ${describe(sorted[sorted.length - 1])}`];
+}

@@ -1,0 +1,78 @@
+// A presentation as one window sees it: the latest state, and the commands that change it.
+/** @import { Driver, LabChanges, Manifest, State } from './types.js' */
+import { locate, neighbour } from './position.js';
+import { advance } from './timing.js';
+
+const TICK_MS = 250;
+
+export class Session {
+  /** @type {State} */
+  state = { show: null, slide: null, clock: null, began: null };
+  /** @type {LabChanges | null} */
+  labChanges = null;
+  receivedAt = 0;
+  /** Why the last command failed. */
+  failure = '';
+  pending = Promise.resolve();
+  onChange = () => {};
+
+  /** @param {Manifest} manifest @param {Driver} driver */
+  constructor(manifest, driver) {
+    this.manifest = manifest;
+    this.driver = driver;
+  }
+
+  get position() {
+    return locate(this.manifest, this.state);
+  }
+
+  get clock() {
+    return this.state.clock && advance(this.state.clock, Date.now() - this.receivedAt);
+  }
+
+  /** @param {() => void} draw @param {() => void} drawTime */
+  watch(draw, drawTime) {
+    this.onChange = () => {
+      draw();
+      drawTime();
+    };
+    setInterval(drawTime, TICK_MS);
+  }
+
+  /** @param {State} state */
+  receive(state) {
+    if (state.slide !== this.state.slide) this.labChanges = null;
+    this.state = state;
+    this.receivedAt = Date.now();
+    this.onChange();
+  }
+
+  /** @param {LabChanges | null} changes */
+  changeLab(changes) {
+    this.labChanges = changes;
+    this.onChange();
+  }
+
+  /** Runs commands in order, so that two quick presses of Next move two slides. @param {() => unknown} command */
+  attempt(command) {
+    this.pending = this.pending.then(async () => {
+      try {
+        await command();
+        this.failure = '';
+      } catch (error) {
+        this.failure = /** @type {Error} */ (error).message;
+      }
+      return this.onChange();
+    });
+  }
+
+  /** @param {string} action */
+  act(action) {
+    this.attempt(() => {
+      if (action === 'pause') return this.driver.setRunning(!this.clock?.running);
+      if (action === 'extend') return this.driver.addMinute();
+      const target = neighbour(this.manifest, this.position, action === 'back' ? -1 : 1);
+      return target && this.driver.go(target.show.name, target.slide.id);
+    });
+  }
+}

@@ -1,0 +1,58 @@
+// Draws one slide at 1280×720.
+/** @import { Manifest, Position, Show } from './types.js' */
+import { make } from '../common/make.js';
+import { numberOf } from './position.js';
+import { dueAt } from './timing.js';
+
+export const WIDTH = 1280;
+
+/** Body text sizes in pixels. Anything smaller can't be read from the back of a room. */
+const TEXT_SIZES = [38, 36, 34, 32, 30, 28, 26];
+
+/** A longer title is set smaller. */
+const SHORT_TITLE_CHARS = 42;
+const MEDIUM_TITLE_CHARS = 100;
+
+/** @param {string} name @param {...(Node | string)} children @returns {HTMLElement} */
+export const part = (name, ...children) => make('div', { className: `slide-${name}` }, ...children);
+
+/** For HTML from the book's own build only. @param {string} name @param {string} innerHTML */
+export const htmlPart = (name, innerHTML) => Object.assign(part(name), { innerHTML });
+
+/** @param {Show} show */
+function agenda(show) {
+  const rows = show.sections.map(({ title, first }) => make('p', {}, make('b', {}, dueAt(show, first)), ' ', title));
+  return part('agenda', ...rows);
+}
+
+/** @param {Manifest} manifest @param {Position} position @returns {HTMLElement} */
+export function drawSlide(manifest, position) {
+  const { show, slide } = position;
+  const { number, total } = numberOf(manifest, position);
+  const heading = make('h2', { innerHTML: slide.heading });
+  if (slide.title.length > SHORT_TITLE_CHARS) heading.className = slide.title.length > MEDIUM_TITLE_CHARS ? 'long' : 'medium';
+  const body = htmlPart('body', slide.body);
+  if (slide.kind === 'agenda') body.append(agenda(show));
+  if (slide.kind === 'break') body.append(part('return'));
+  for (const code of body.querySelectorAll('code.language-rust')) Reflect.get(window, 'hljs')?.highlightBlock(code);
+  const element = make(
+    'div',
+    { className: 'slide', 'data-id': slide.id, 'data-kind': slide.kind, style: `--progress: ${number / total}` },
+    part('top', htmlPart('kicker', slide.kicker), slide.timer ? Object.assign(part('timer', `${slide.minutes}:00`), { role: 'timer' }) : ''),
+    heading,
+    body,
+    slide.bar ? part('bar', htmlPart('instruction', slide.bar)) : '',
+    part('footer', make('span', {}, slide.footer), slide.optional ? 'Optional' : `${number} / ${total}`),
+  );
+  element.classList.toggle('on-paper', !show.laptops);
+  return element;
+}
+
+/** Uses the largest text that fits. The slide must be in the document. @param {HTMLElement} element */
+export function fit(element) {
+  const boxes = [...element.querySelectorAll('.slide-body, .slide-text, pre > code')];
+  for (const size of TEXT_SIZES) {
+    element.style.setProperty('--text', `${size}px`);
+    if (boxes.every(box => box.scrollHeight <= box.clientHeight + 2 && box.scrollWidth <= box.clientWidth + 2)) return;
+  }
+}

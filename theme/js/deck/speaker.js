@@ -1,0 +1,133 @@
+// The speaker view: this slide and its note, the next slide, the timer and the pace.
+/** @import { Session } from './session.js' */
+import { button, make } from '../common/make.js';
+import { listenForKeys } from './keys.js';
+import { labForm } from './lab.js';
+import { questionOf, summarisePhones } from './phones.js';
+import { neighbour, numberOf, sectionOf } from './position.js';
+import { SlideScreen } from './screen.js';
+import { SlideList, makeDialog } from './slide-list.js';
+import { htmlPart } from './slide.js';
+import { describePace, formatTimer, minutesBehind, timeOfDay } from './timing.js';
+import { listen, send } from './windows.js';
+
+/** @param {string} name @param {...(Node | string)} children @returns {HTMLElement} */
+const box = (name, ...children) => make('div', { className: `speaker-${name}` }, ...children);
+
+export class SpeakerView {
+  /** @type {Window | null} */
+  projector = null;
+  /** The show and slide whose note is on screen. */
+  noted = '';
+  where = make('div', { role: 'status' });
+  timer = make('div', { className: 'speaker-timer', role: 'timer' });
+  pace = box('pace');
+  note = make('section', { className: 'speaker-note', tabIndex: 0, 'aria-label': 'Note' });
+  nextLabel = box('label');
+  phones = box('phones');
+  problem = make('p', { className: 'deck-problem', role: 'status' });
+  pause = button('Pause', () => this.session.act('pause'));
+
+  /** @param {HTMLElement} root @param {Session} session */
+  constructor(root, session) {
+    this.session = session;
+    this.current = new SlideScreen(session.manifest);
+    this.next = new SlideScreen(session.manifest);
+    this.next.element.inert = true;
+    const controls = box(
+      'controls',
+      button('Back', () => session.act('back')),
+      this.pause,
+      button('+1 min', () => session.act('extend')),
+      button('Next', () => session.act('next'), 'btn'),
+    );
+    root.append(
+      box('head', this.where, this.timer, this.pace),
+      box('slides', this.current.element, box('next', this.nextLabel, this.next.element), this.phones),
+      box('side', this.tools(), this.note, this.problem, controls),
+    );
+    session.watch(() => this.draw(), () => this.drawTime());
+    session.driver.subscribe(state => session.receive(state));
+    listenForKeys(action => session.act(action));
+    listen(
+      source => source.opener === window,
+      ({ action }, source) => {
+        this.projector = source;
+        if (action) session.act(action);
+        else this.updateProjector();
+      },
+    );
+  }
+
+  tools() {
+    const { driver } = this.session;
+    const list = new SlideList(this.session);
+    const tools = box('tools', button('Open projector', () => this.openProjector()), button('Slides', () => list.open()), list.dialog);
+    if (driver.mountControls) {
+      const controls = make('div');
+      const dialog = makeDialog('Room', controls);
+      driver.mountControls(controls);
+      tools.append(button('Room', () => dialog.showModal()), dialog);
+    }
+    return tools;
+  }
+
+  openProjector() {
+    if (this.projector && !this.projector.closed) return this.projector.focus();
+    this.projector = window.open(this.session.driver.projectorUrl, '_blank', 'popup,width=1280,height=720');
+    this.session.failure = this.projector ? '' : 'The browser blocked the projector window. Allow pop-ups for this page, and try again.';
+    this.draw();
+  }
+
+  updateProjector() {
+    const { state, clock, labChanges } = this.session;
+    // A room's state has participants' names, and the projector gets its own from the server.
+    const shared = state.room ? undefined : { ...state, clock };
+    if (this.projector) send(this.projector, { state: shared, slide: state.slide, labChanges });
+  }
+
+  draw() {
+    const { manifest, position, state, labChanges, failure } = this.session;
+    const { show, slide } = position;
+    this.updateProjector();
+    this.current.show(position, state.room, labChanges);
+    const next = neighbour(manifest, position, 1);
+    this.nextLabel.textContent = next ? `Next · ${next.slide.minutes} min` : 'This is the last slide.';
+    this.next.element.hidden = !next;
+    if (next) this.next.show(next, state.room && { people: state.room.people });
+    const lines = state.room ? summarisePhones(slide, state.room, questionOf(manifest, slide)) : [];
+    this.phones.replaceChildren(state.room ? box('label', 'Phones') : '', ...lines.map(line => make('div', {}, line)));
+    this.note.classList.toggle('live', Boolean(state.room));
+    this.note.classList.toggle('on-paper', !show.laptops);
+    this.problem.textContent = state.problem || failure;
+    if (this.noted !== show.name + slide.id) this.drawNote();
+    this.noted = show.name + slide.id;
+  }
+
+  drawNote() {
+    const { manifest, position } = this.session;
+    const { note, lab, background, optional } = position.slide;
+    const { number, total } = numberOf(manifest, position);
+    this.where.textContent = `${sectionOf(position).title} · ${optional ? 'optional' : `${number} of ${total}`}`;
+    this.note.replaceChildren(
+      htmlPart('note', note),
+      lab?.knobs.length ? labForm(lab, changes => this.session.changeLab(changes)) : '',
+      background ? make('details', {}, make('summary', {}, 'More detail'), htmlPart('background', background)) : '',
+    );
+    this.note.scrollTop = 0;
+  }
+
+  drawTime() {
+    const { clock, position, state: { began } } = this.session;
+    const [left, now] = [clock?.left ?? 0, Date.now()];
+    if (clock) this.current.showTime(left);
+    const label = clock?.running ? 'Pause' : 'Start';
+    if (this.pause.textContent !== label) this.pause.textContent = label;
+    this.timer.replaceChildren(make('b', {}, formatTimer(left)), left < 0 ? ' over' : ` left of ${position.slide.minutes}:00`);
+    this.timer.classList.toggle('late', left < 0);
+    const { spare } = sectionOf(position);
+    const behind = began ? minutesBehind(position, { began, left, now }) : 0;
+    this.pace.textContent = `${timeOfDay(now)} · ${began ? describePace(behind, spare) : 'not started'}`;
+    this.pace.classList.toggle('late', behind > spare);
+  }
+}

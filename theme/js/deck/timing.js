@@ -1,0 +1,46 @@
+// Timers, and how far a show is from its schedule.
+/** @import { Clock, Position, Show } from './types.js' */
+
+export const MINUTE = 60_000;
+
+/** An agenda that starts within this long of its planned time follows the wall clock. */
+const ON_SCHEDULE = 25 * MINUTE;
+
+const twoDigits = (/** @type {number} */ n) => String(n).padStart(2, '0');
+
+/** @param {Clock} clock @param {number} elapsed @returns {Clock} */
+export const advance = ({ left, running }, elapsed) => ({ left: running ? left - elapsed : left, running });
+
+/** Minutes and seconds, without a sign. @param {number} ms */
+export function formatTimer(ms) {
+  const seconds = Math.abs(Math.ceil(ms / 1000));
+  return `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`;
+}
+
+/** @param {number} epochMs */
+export const timeOfDay = epochMs => new Date(epochMs).toTimeString().slice(0, 5);
+
+/** When a slide is due: a time of day, or minutes into a single session. @param {Show} show @param {number} index */
+export function dueAt({ begins, starts }, index) {
+  if (begins === null) return `Minute ${starts[index]}`;
+  const minutes = begins + starts[index];
+  return `${twoDigits(Math.floor(minutes / 60))}:${twoDigits(minutes % 60)}`;
+}
+
+/** How late this slide will end if its timer runs out, in minutes. Negative means early.
+ * @param {Position} position @param {{began: number, left: number, now: number}} times */
+export function minutesBehind({ show, index, slide }, { began, left, now }) {
+  let start = began - (show.starts[1] ?? 0) * MINUTE;
+  if (show.begins !== null) {
+    const planned = new Date(start).setHours(0, show.begins, 0, 0);
+    if (Math.abs(start - planned) <= ON_SCHEDULE) start = planned;
+  }
+  const plannedEnd = show.starts[index] + (slide.optional ? 0 : slide.minutes);
+  return Math.round((now + Math.max(0, left) - start) / MINUTE) - plannedEnd;
+}
+
+/** @param {number} behind @param {number} spare The section's planned spare minutes. */
+export function describePace(behind, spare) {
+  const pace = behind ? `${Math.abs(behind)} min ${behind > 0 ? 'behind' : 'ahead'}` : 'on time';
+  return spare && spare > behind ? `${pace} · ${spare - behind} min spare` : pace;
+}

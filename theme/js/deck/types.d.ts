@@ -1,0 +1,123 @@
+// The manifest that crates/book/src/preprocess/slides writes, and the driver that holds a presentation's state.
+
+export interface Manifest {
+  shows: Show[];
+  slides: Record<string, Slide>;
+  designs: Record<string, { questions: Question[] }>;
+}
+
+/** An agenda or a single deck. Times are in minutes. */
+export interface Show {
+  name: string;
+  title: string;
+  begins: number | null;
+  laptops: boolean;
+  slides: string[];
+  starts: number[];
+  sections: { title: string; first: number; spare: number }[];
+}
+
+/** `title` and `footer` are plain text. The other text is HTML. */
+export interface Slide {
+  id: string;
+  kind: string;
+  minutes: number;
+  optional: boolean;
+  timer: boolean;
+  title: string;
+  kicker: string;
+  heading: string;
+  body: string;
+  bar: string;
+  footer: string;
+  note: string;
+  background: string;
+  design: string | null;
+  question: string | null;
+  phase: string | null;
+  lab: Lab | null;
+}
+
+export interface Question {
+  id: string;
+  unit: string;
+  scale: string;
+  value: number;
+  printed: string;
+}
+
+export interface Lab {
+  number: string;
+  figure: string;
+  width: number;
+  results: string[];
+  settings: Record<string, number>;
+  knobs: Knob[];
+}
+
+export interface Knob {
+  name: string;
+  label: string;
+  unit: string;
+  min: number;
+  max: number;
+  step: number;
+  names: string[];
+}
+
+/** Settings that the instructor has changed on a lab slide. */
+export type LabChanges = Record<string, number>;
+
+/** `left` is in milliseconds, and negative after an overrun. */
+export interface Clock {
+  left: number;
+  running: boolean;
+}
+
+export interface Interval {
+  label: string;
+  name?: string;
+  low: number;
+  high: number;
+  hit?: boolean;
+}
+
+/** What the phones have sent. */
+export interface Room {
+  join?: { url: string; qr: string };
+  people?: number;
+  answered?: number;
+  expected?: number;
+  intervals?: Interval[];
+  /** Votes by round, then by side. */
+  totals?: number[][];
+  gained?: number[];
+  score?: { hits: number; answers: number };
+}
+
+export interface State {
+  show: string | null;
+  slide: string | null;
+  clock: Clock | null;
+  /** When the show left its first slide, in epoch milliseconds. */
+  began: number | null;
+  problem?: string;
+  room?: Room;
+}
+
+/** `cargo room` supplies one as `window.deckDriver`. A command may return a promise. */
+export interface Driver {
+  subscribe(listener: (state: State) => void): void;
+  go(show: string, slide: string): unknown;
+  setRunning(running: boolean): unknown;
+  addMinute(): unknown;
+  reset?(): unknown;
+  mountControls?(element: HTMLElement): void;
+  projectorUrl: string;
+}
+
+export interface Position {
+  show: Show;
+  index: number;
+  slide: Slide;
+}

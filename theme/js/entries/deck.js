@@ -1,0 +1,1 @@
+import '../deck/main.js';
