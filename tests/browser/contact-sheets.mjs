@@ -1,7 +1,7 @@
 // @ts-check
 // node contact-sheets.mjs BOOK OUT DECK…: draws each deck as OUT/DECK.png, and lists the slides that overflow.
 import { chromium } from '@playwright/test';
-import { openEverySlide, overflowing } from './slides.mjs';
+import { openEverySlide, overflowing } from './workspace/slides.mjs';
 import config from './workspace/playwright.config.mjs';
 
 const [book, out, ...decks] = process.argv.slice(2);

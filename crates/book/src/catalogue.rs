@@ -194,7 +194,10 @@ impl Catalogue {
     pub fn deck(&self, name: &str) -> Result<&Deck, String> {
         let decks: BTreeMap<_, _> = self.decks().collect();
         decks.get(name).copied().ok_or_else(|| {
-            format!("unknown deck “{name}”; {}", suggest::available(name, decks.keys().map(String::as_str)))
+            format!(
+                "unknown deck “{name}”; {}",
+                suggest::available(name, decks.keys().map(String::as_str))
+            )
         })
     }
 

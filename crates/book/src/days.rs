@@ -5,6 +5,7 @@ use crate::data;
 use crate::deck::Spec;
 use crate::finding::{Finding, Findings};
 use serde::Deserialize;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
 
@@ -31,6 +32,9 @@ pub struct Day {
     pub laptops: bool,
     /// Another day to inherit all blocks and times from.
     pub like: Option<String>,
+    /// The ids of further slides to leave out of the inherited decks, by deck.
+    #[serde(default)]
+    pub skip: BTreeMap<String, Vec<String>>,
     /// The activities, in order.
     #[serde(default)]
     pub blocks: Vec<Block>,
@@ -232,13 +236,18 @@ impl Days {
     fn resolve_inheritance(mut self) -> Result<Days, String> {
         for i in 0..self.0.len() {
             let Some(name) = self.0[i].like.clone() else { continue };
-            let Day { begins, ends, blocks, .. } = self.day(&name)?.clone();
+            let Day { begins, ends, mut blocks, .. } = self.day(&name)?.clone();
             let own = &mut self.0[i];
             if !own.blocks.is_empty() || own.begins.is_some() || own.ends.is_some() {
                 return Err(format!(
                     "day “{}” sets like = “{name}”, so it cannot have its own blocks or times",
                     own.name
                 ));
+            }
+            for (deck, ids) in &own.skip {
+                let block = blocks.iter_mut().find(|block| block.deck.as_ref() == Some(deck));
+                let block = block.ok_or_else(|| format!("day “{name}” has no deck “{deck}”; remove it from “skip”"))?;
+                block.skip.extend_from_slice(ids);
             }
             *own = Day { begins, ends, blocks, ..own.clone() };
         }

@@ -100,7 +100,7 @@ pub(crate) struct Spec {
 
 impl Spec {
     /// Its own id, or else its kind and question.
-    pub fn id(&self) -> String {
+    pub(crate) fn id(&self) -> String {
         let kind = format!("{:?}", self.kind).to_lowercase();
         match &self.question {
             _ if !self.id.is_empty() => self.id.clone(),
@@ -110,7 +110,7 @@ impl Spec {
     }
 
     /// The minutes that it adds to the session.
-    pub fn planned_minutes(&self) -> u32 {
+    pub(crate) fn planned_minutes(&self) -> u32 {
         match self.kind {
             _ if self.optional => 0,
             Kind::Debate => DEBATE_MINUTES,

@@ -37,10 +37,6 @@ test('a reader votes, meets the opposing case first and votes again', async ({ l
 
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.spoiler:visible')).toHaveCount(0);
-  await page.emulateMedia({ media: 'screen' });
-  await page.locator('.prompt .prompt-tools button').first().press('Enter');
-  await expect(page.locator('.wall-text')).toContainText('Tension');
-  await expect(page.locator('.wall-text')).not.toContainText('Our answer');
 });
 
 test('the notice names only what is unsolved, and does not hold back a handout', async ({ learner, page }) => {

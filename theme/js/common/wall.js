@@ -1,4 +1,4 @@
-// The projector view: a full-screen dialog for a keyboard or clicker. It shows discussion prompts and lab runs.
+// The projector view: a full-screen dialog for a keyboard or clicker. It shows lab runs.
 import { make } from './make.js';
 
 /**
@@ -7,16 +7,15 @@ import { make } from './make.js';
  * @param {Record<string, string>} label An `aria-label` or `aria-labelledby` attribute.
  * @param {Record<string, () => void>} keys Handlers by key, with letters in lower case.
  * @param {() => void} onClose
- * @param {() => boolean} [staysOpen] Whether to stay open on leaving full screen.
  */
-export function wall(stage, label, keys, onClose, staysOpen = () => false) {
+export function wall(stage, label, keys, onClose) {
   /** @type {HTMLElement | null} */
   let opener = null;
   const restoreFocus = () => opener?.focus();
   const dialog = make('dialog', { className: 'wall', ...label }, stage);
   document.body.append(dialog);
   dialog.addEventListener('fullscreenchange', () => {
-    if (!document.fullscreenElement && dialog.open && !staysOpen()) dialog.close();
+    if (!document.fullscreenElement && dialog.open) dialog.close();
   });
   dialog.addEventListener('close', () => {
     onClose();

@@ -29,7 +29,11 @@ export function axisFor(values, scale) {
 }
 
 /** @param {number} value */
-const formatTick = value => value.toLocaleString('en-GB', { maximumSignificantDigits: 1 + Number(value < 100), notation: value < 1e6 ? 'standard' : 'compact' });
+const formatTick = value =>
+  value.toLocaleString('en-GB', {
+    maximumSignificantDigits: 1 + Number(value < 100),
+    notation: value < 1e6 ? 'standard' : 'compact',
+  });
 
 /** Until the result is revealed, the axis ignores it, so that its range gives nothing away.
  * @param {Interval[]} intervals @param {Question} question @param {boolean} revealed @returns {HTMLElement} */
@@ -37,7 +41,8 @@ export function drawIntervals(intervals, question, revealed) {
   const bounds = intervals.flatMap(({ low, high }) => [low, high]);
   const { ticks, percent } = axisFor(revealed ? [...bounds, question.value] : bounds, question.scale);
   /** @param {string} className @param {number} value @param {string} label */
-  const line = (className, value, label) => make('div', { className, style: `bottom: ${percent(value)}%` }, make('span', {}, label));
+  const line = (className, value, label) =>
+    make('div', { className, style: `bottom: ${percent(value)}%` }, make('span', {}, label));
   const clear = ticks.filter(tick => !revealed || Math.abs(percent(tick) - percent(question.value)) > RESULT_CLEARANCE);
   const bars = byMidpoint(intervals).map(({ label, low, high, hit }, i) =>
     make(
@@ -49,11 +54,18 @@ export function drawIntervals(intervals, question, revealed) {
   );
   const chart = make(
     'div',
-    { className: 'slide-intervals', role: 'img', 'aria-label': `Intervals between ${Math.min(...bounds)} and ${Math.max(...bounds)}` },
+    {
+      className: 'slide-intervals',
+      role: 'img',
+      'aria-label': `Intervals between ${Math.min(...bounds)} and ${Math.max(...bounds)}`,
+    },
     ...clear.map(tick => line('interval-tick', tick, formatTick(tick))),
     ...bars,
     revealed ? line('interval-tick interval-result', question.value, question.printed) : '',
   );
-  chart.classList.toggle('named', intervals.some(({ label }) => label.length > 1));
+  chart.classList.toggle(
+    'named',
+    intervals.some(({ label }) => label.length > 1),
+  );
   return chart;
 }

@@ -22,7 +22,9 @@ function drawRun(element, lab, { figures, facts }) {
   drawing.innerHTML = figures.find(({ key }) => key === lab.figure)?.svg ?? '';
   element.querySelectorAll('.slide-numbers b').forEach((number, i) => {
     const fact = facts.find(({ key }) => key === lab.results[i]);
-    number.textContent = fact ? quantity(fact.value.toLocaleString('en-GB', { maximumFractionDigits: fact.digits }), fact.unit) : '–';
+    number.textContent = fact
+      ? quantity(fact.value.toLocaleString('en-GB', { maximumFractionDigits: fact.digits }), fact.unit)
+      : '–';
   });
 }
 
@@ -33,7 +35,11 @@ export async function rerun(element, lab, changes) {
   const kicker = /** @type {Element} */ (element.querySelector('.slide-kicker'));
   // The slide's own words describe the prepared run.
   for (const words of element.querySelectorAll('.slide-bar, .slide-text > :not(.slide-numbers)')) words.remove();
-  element.querySelector('h2')?.replaceWith(make('h2', { className: 'medium' }, lab.knobs.map(knob => describe(knob, knobs[knob.name])).join(' · ')));
+  element
+    .querySelector('h2')
+    ?.replaceWith(
+      make('h2', { className: 'medium' }, lab.knobs.map(knob => describe(knob, knobs[knob.name])).join(' · ')),
+    );
   drawRun(element, lab, { figures: [], facts: [] });
   kicker.textContent = 'Lab · running…';
   const fail = (/** @type {string} */ why) => kicker.replaceChildren(`The lab could not run: ${why}.`);
@@ -47,7 +53,16 @@ export async function rerun(element, lab, changes) {
   });
   try {
     await engine.load();
-    engine.tell({ kind: 'run', lab: lab.number, number: lab.number, token, knobs, seed: SEED, width: lab.width, calm: true });
+    engine.tell({
+      kind: 'run',
+      lab: lab.number,
+      number: lab.number,
+      token,
+      knobs,
+      seed: SEED,
+      width: lab.width,
+      calm: true,
+    });
   } catch (error) {
     fail(/** @type {Error} */ (error).message);
   }
@@ -55,7 +70,9 @@ export async function rerun(element, lab, changes) {
 
 /** @param {Knob} knob @param {number} value */
 function field({ name, label, unit, min, max, step, names }, value) {
-  const options = names.map((text, i) => make('option', { value: min + i * step, defaultSelected: min + i * step === value }, text));
+  const options = names.map((text, i) =>
+    make('option', { value: min + i * step, defaultSelected: min + i * step === value }, text),
+  );
   const input = options.length
     ? make('select', { name }, ...options)
     : make('input', { name, type: 'number', required: true, min, max, step, defaultValue: value });

@@ -18,14 +18,19 @@ export class LocalDriver {
   }
 
   get projectorUrl() {
-    return `?${new URLSearchParams({ deck: this.position.show.name, view: 'projector' })}`;
+    return `?${new URLSearchParams({ deck: this.position.show.name, slide: this.position.slide.id, view: 'projector' })}`;
   }
 
   /** Brings the current slide's clock up to date. The first slide's waits, because it is up while people arrive. */
   clock() {
-    const { timers, position: { slide, index } } = this;
+    const {
+      timers,
+      position: { slide, index },
+    } = this;
     const stored = timers.clocks[slide.id];
-    timers.clocks[slide.id] = stored ? advance(stored, Date.now() - timers.since) : { left: slide.minutes * MINUTE, running: index > 0 };
+    timers.clocks[slide.id] = stored
+      ? advance(stored, Date.now() - timers.since)
+      : { left: slide.minutes * MINUTE, running: index > 0 };
     timers.since = Date.now();
     return timers.clocks[slide.id];
   }
@@ -55,7 +60,10 @@ export class LocalDriver {
     this.clock();
     if (show !== this.position.show.name) this.timers.began = null;
     this.position = locate(this.manifest, { show, slide });
-    const { index, show: { starts } } = this.position;
+    const {
+      index,
+      show: { starts },
+    } = this.position;
     if (index > 0) this.timers.began ??= Date.now() - (starts[index] - starts[1]) * MINUTE;
     this.publish();
   }

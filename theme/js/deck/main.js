@@ -15,7 +15,10 @@ const liveDriver = Reflect.get(window, 'deckDriver');
 /** Text is fitted by measuring it, so the fonts must be ready first. */
 function loadAssets() {
   const fonts = [...document.fonts].filter(font => font.family.includes('Workbook'));
-  return Promise.allSettled([late.script(document.documentElement.dataset.highlight ?? ''), ...fonts.map(font => font.load())]);
+  return Promise.allSettled([
+    late.script(document.documentElement.dataset.highlight ?? ''),
+    ...fonts.map(font => font.load()),
+  ]);
 }
 
 /** @param {HTMLElement} data */
@@ -24,12 +27,22 @@ async function start(data) {
   const manifest = JSON.parse(data.textContent);
   const show = manifest.shows.find(({ name }) => name === query.get('deck'));
   if (!show && !liveDriver) {
-    data.parentElement?.prepend(make('p', { className: 'deck-problem', role: 'alert' }, 'This link names slides that are not in this book. Choose from the lists below.'));
+    data.parentElement?.prepend(
+      make(
+        'p',
+        { className: 'deck-problem', role: 'alert' },
+        'This link names slides that are not in this book. Choose from the lists below.',
+      ),
+    );
     return;
   }
   const view = ['projector', 'print'].find(name => name === query.get('view')) ?? 'speaker';
   document.title = view === 'print' && show ? show.title : `Slides: ${view} view`;
-  const root = make('main', { className: `deck deck-${view}` }, make('h1', { className: view === 'print' ? '' : 'sr' }, document.title));
+  const root = make(
+    'main',
+    { className: `deck deck-${view}` },
+    make('h1', { className: view === 'print' ? '' : 'sr' }, document.title),
+  );
   document.body.replaceChildren(root);
   await loadAssets();
   if (view === 'print') return showPrintable(root, manifest, show ?? manifest.shows[0], query.has('all'));

@@ -5,7 +5,8 @@ import { byMidpoint, drawIntervals } from './intervals.js';
 import { part } from './slide.js';
 
 /** @param {Manifest} manifest @param {Slide} slide */
-export const questionOf = (manifest, slide) => manifest.designs[slide.design ?? '']?.questions.find(({ id }) => id === slide.question);
+export const questionOf = (manifest, slide) =>
+  manifest.designs[slide.design ?? '']?.questions.find(({ id }) => id === slide.question);
 
 /** @param {Slide} slide @param {Room} room */
 function turnout(slide, { answered = 0, people = 0, expected = people }) {
@@ -40,7 +41,8 @@ export function addPhones(element, slide, room, question) {
   element.classList.add('live');
   element.querySelector('.slide-bar')?.append(part('count', turnout(slide, room)));
   addVotes(body, room);
-  if (question && intervals?.length && slide.kind !== 'predict') addIntervals(body, intervals, question, slide.kind === 'result');
+  if (question && intervals?.length && slide.kind !== 'predict')
+    addIntervals(body, intervals, question, slide.kind === 'result');
   if (slide.kind === 'join' && join) {
     const code = part('join', make('img', { src: join.qr, alt: 'QR code of the address below' }), join.url);
     (body.querySelector('.slide-columns') ?? body).append(code);

@@ -10,7 +10,8 @@ export function locate(manifest, wanted) {
 }
 
 /** @param {Manifest} manifest @param {Show} show @returns {Position[]} */
-export const positionsOf = (manifest, show) => show.slides.map((id, index) => ({ show, index, slide: manifest.slides[id] }));
+export const positionsOf = (manifest, show) =>
+  show.slides.map((id, index) => ({ show, index, slide: manifest.slides[id] }));
 
 /** The next or previous slide. Optional ones are skipped, unless they continue the current activity.
  * @param {Manifest} manifest @param {Position} from @param {1 | -1} direction */
@@ -18,7 +19,9 @@ export function neighbour(manifest, from, direction) {
   const all = positionsOf(manifest, from.show);
   const ahead = direction > 0 ? all.slice(from.index + 1) : all.slice(0, from.index).toReversed();
   const { phase, question } = from.slide;
-  return ahead.find(({ slide }) => !slide.optional || (phase && slide.phase) || (question && slide.question === question));
+  return ahead.find(
+    ({ slide }) => !slide.optional || (phase && slide.phase) || (question && slide.question === question),
+  );
 }
 
 /** The deck or break that a slide belongs to. @param {Position} position */
@@ -31,6 +34,7 @@ export function sectionOf({ show, index }) {
  * @param {Manifest} manifest @param {Position} position */
 export function numberOf(manifest, position) {
   const { first, end } = sectionOf(position);
-  const countTo = (/** @type {number} */ index) => position.show.slides.slice(first, index).filter(id => !manifest.slides[id].optional).length;
+  const countTo = (/** @type {number} */ index) =>
+    position.show.slides.slice(first, index).filter(id => !manifest.slides[id].optional).length;
   return { number: countTo(position.index + 1), total: countTo(end) };
 }

@@ -12,7 +12,12 @@ const ROUTINE = new Set(['intervals', 'debate argue', 'debate minority', 'debate
 export function showPrintable(root, manifest, show, everySlide) {
   root.classList.toggle('on-paper', !show.laptops);
   root.append(
-    make('p', { className: 'cta' }, button('Print', () => print(), 'btn'), make('a', { className: 'btn quiet', href: `?deck=${show.name}` }, 'Present')),
+    make(
+      'p',
+      { className: 'cta' },
+      button('Print', () => print(), 'btn'),
+      make('a', { className: 'btn quiet', href: `?deck=${show.name}` }, 'Present'),
+    ),
   );
   const explained = new Set();
   const slides = [];

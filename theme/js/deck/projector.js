@@ -30,7 +30,7 @@ export function showProjector(root, session, isLive) {
     },
   );
   listenForKeys(action => {
-    if (window.opener) send(window.opener, { action });
+    if (window.opener && !window.opener.closed) send(window.opener, { action });
     else if (!isLive) session.act(action);
   });
   const hello = () => window.opener && send(window.opener, {});

@@ -7,7 +7,13 @@ import { dueAt } from './timing.js';
 
 /** @param {string} title @param {HTMLElement} contents @returns {HTMLDialogElement} */
 export function makeDialog(title, contents) {
-  const heading = make('div', { className: 'speaker-row' }, make('h2', {}, title), button('Close', () => dialog.close()));
+  const heading = make(
+    'div',
+    { className: 'speaker-row' },
+    make('h2', {}, title),
+    button('Close', () => dialog.close()),
+  );
+  /** @type {HTMLDialogElement} */
   const dialog = make('dialog', { className: 'speaker-dialog', 'aria-label': title }, heading, contents);
   return dialog;
 }
@@ -27,7 +33,10 @@ export class SlideList {
       ...manifest.shows.map(({ name, title }) => make('option', { value: name }, title)),
     );
     const reset = driver.reset ? button('Start again', () => this.choose(() => driver.reset?.())) : '';
-    this.contents.append(make('div', { className: 'speaker-row' }, make('label', {}, 'Agenda or session ', this.chooser), reset), this.sections);
+    this.contents.append(
+      make('div', { className: 'speaker-row' }, make('label', {}, 'Agenda or session ', this.chooser), reset),
+      this.sections,
+    );
   }
 
   open() {
@@ -35,7 +44,7 @@ export class SlideList {
     this.chooser.value = show.name;
     this.list(show);
     this.dialog.showModal();
-    this.sections.querySelector('[aria-current]').focus();
+    /** @type {HTMLElement} */ (this.sections.querySelector('[aria-current]')).focus();
   }
 
   /** @param {() => unknown} command */

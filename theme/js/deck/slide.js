@@ -30,7 +30,8 @@ export function drawSlide(manifest, position) {
   const { show, slide } = position;
   const { number, total } = numberOf(manifest, position);
   const heading = make('h2', { innerHTML: slide.heading });
-  if (slide.title.length > SHORT_TITLE_CHARS) heading.className = slide.title.length > MEDIUM_TITLE_CHARS ? 'long' : 'medium';
+  if (slide.title.length > SHORT_TITLE_CHARS)
+    heading.className = slide.title.length > MEDIUM_TITLE_CHARS ? 'long' : 'medium';
   const body = htmlPart('body', slide.body);
   if (slide.kind === 'agenda') body.append(agenda(show));
   if (slide.kind === 'break') body.append(part('return'));
@@ -38,7 +39,11 @@ export function drawSlide(manifest, position) {
   const element = make(
     'div',
     { className: 'slide', 'data-id': slide.id, 'data-kind': slide.kind, style: `--progress: ${number / total}` },
-    part('top', htmlPart('kicker', slide.kicker), slide.timer ? Object.assign(part('timer', `${slide.minutes}:00`), { role: 'timer' }) : ''),
+    part(
+      'top',
+      htmlPart('kicker', slide.kicker),
+      slide.timer ? Object.assign(part('timer', `${slide.minutes}:00`), { role: 'timer' }) : '',
+    ),
     heading,
     body,
     slide.bar ? part('bar', htmlPart('instruction', slide.bar)) : '',

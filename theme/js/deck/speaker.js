@@ -46,7 +46,10 @@ export class SpeakerView {
       box('slides', this.current.element, box('next', this.nextLabel, this.next.element), this.phones),
       box('side', this.tools(), this.note, this.problem, controls),
     );
-    session.watch(() => this.draw(), () => this.drawTime());
+    session.watch(
+      () => this.draw(),
+      () => this.drawTime(),
+    );
     session.driver.subscribe(state => session.receive(state));
     listenForKeys(action => session.act(action));
     listen(
@@ -62,12 +65,20 @@ export class SpeakerView {
   tools() {
     const { driver } = this.session;
     const list = new SlideList(this.session);
-    const tools = box('tools', button('Open projector', () => this.openProjector()), button('Slides', () => list.open()), list.dialog);
+    const tools = box(
+      'tools',
+      button('Open projector', () => this.openProjector()),
+      button('Slides', () => list.open()),
+      list.dialog,
+    );
     if (driver.mountControls) {
       const controls = make('div');
       const dialog = makeDialog('Room', controls);
       driver.mountControls(controls);
-      tools.append(button('Room', () => dialog.showModal()), dialog);
+      tools.append(
+        button('Room', () => dialog.showModal()),
+        dialog,
+      );
     }
     return tools;
   }
@@ -75,7 +86,9 @@ export class SpeakerView {
   openProjector() {
     if (this.projector && !this.projector.closed) return this.projector.focus();
     this.projector = window.open(this.session.driver.projectorUrl, '_blank', 'popup,width=1280,height=720');
-    this.session.failure = this.projector ? '' : 'The browser blocked the projector window. Allow pop-ups for this page, and try again.';
+    this.session.failure = this.projector
+      ? ''
+      : 'The browser blocked the projector window. Allow pop-ups for this page, and try again.';
     this.draw();
   }
 
@@ -118,12 +131,19 @@ export class SpeakerView {
   }
 
   drawTime() {
-    const { clock, position, state: { began } } = this.session;
+    const {
+      clock,
+      position,
+      state: { began },
+    } = this.session;
     const [left, now] = [clock?.left ?? 0, Date.now()];
     if (clock) this.current.showTime(left);
     const label = clock?.running ? 'Pause' : 'Start';
     if (this.pause.textContent !== label) this.pause.textContent = label;
-    this.timer.replaceChildren(make('b', {}, formatTimer(left)), left < 0 ? ' over' : ` left of ${position.slide.minutes}:00`);
+    this.timer.replaceChildren(
+      make('b', {}, formatTimer(left)),
+      left < 0 ? ' over' : ` left of ${position.slide.minutes}:00`,
+    );
     this.timer.classList.toggle('late', left < 0);
     const { spare } = sectionOf(position);
     const behind = began ? minutesBehind(position, { began, left, now }) : 0;

@@ -11,6 +11,7 @@ export const send = (to, deck) => to.postMessage({ deck }, location.protocol ===
 export function listen(isPartner, listener) {
   addEventListener('message', event => {
     const source = /** @type {Window | null} */ (event.source);
-    if (event.origin === self.origin && source && isPartner(source) && event.data?.deck) listener(event.data.deck, source);
+    if (event.origin === self.origin && source && isPartner(source) && event.data?.deck)
+      listener(event.data.deck, source);
   });
 }

@@ -21,9 +21,15 @@ pub(super) fn agenda(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
             let within: u32 = schedule.iter().map(|block| block.spare).sum();
             let spare = within + ends.since_midnight() - over.since_midnight();
             let slides = link(cx, page, args, "", "Present this agenda");
-            ("Time", format!("Finishes by {ends}, including {spare} spare minutes. {slides}"))
+            (
+                "Time",
+                format!("Finishes by {ends}, including {spare} spare minutes. {slides}"),
+            )
         }
-        None => ("Session", format!("{minutes} min in {}", plural(schedule.len(), "session"))),
+        None => (
+            "Session",
+            format!("{minutes} min in {}", plural(schedule.len(), "session")),
+        ),
     };
     Ok(format!(
         "<div class=\"table-wrapper\"><table class=\"agenda\"><caption>{}</caption>\
@@ -38,7 +44,14 @@ fn row(cx: &Cx<'_>, page: &mut Page, block: &ScheduledBlock, session: usize) -> 
         Activity::Deck { name, .. } => {
             let title = escape(&cx.catalogue.deck_title(name));
             let has_slides = cx.catalogue.deck(name).is_ok();
-            ("other", if has_slides { link(cx, page, name, "", &title) } else { title })
+            (
+                "other",
+                if has_slides {
+                    link(cx, page, name, "", &title)
+                } else {
+                    title
+                },
+            )
         }
         Activity::Break(name) => ("pause", escape(name)),
         Activity::Other(text) => ("other", page.text(cx, text, false)?),
@@ -93,8 +106,14 @@ mod tests {
         let mut catalogue = catalogue();
         catalogue.days = Days::parse(day).unwrap();
         let out = super::super::tests::book_of(&catalogue, &[("a.md", "# A\n\n{{agenda w}}\n")]).unwrap();
-        assert!(out.contains(">1</td><td class=\"minutes\">45</td><td>02 Fixture search"), "{out}");
-        assert!(out.contains(">2</td><td class=\"minutes\">60</td><td>Own system"), "{out}");
+        assert!(
+            out.contains(">1</td><td class=\"minutes\">45</td><td>02 Fixture search"),
+            "{out}"
+        );
+        assert!(
+            out.contains(">2</td><td class=\"minutes\">60</td><td>Own system"),
+            "{out}"
+        );
         assert!(out.contains("105 min in 2 sessions"), "{out}");
     }
 }

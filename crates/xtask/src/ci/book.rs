@@ -11,6 +11,7 @@ const NOT_CHECKS: &[&str] = &[
     "axe",
     "browser",
     "colour-fallback",
+    "contact-sheets",
     "drill-times",
     "figures",
     "lab-times",
@@ -26,7 +27,7 @@ const NOT_CHECKS: &[&str] = &[
 const WORKSPACE: &str = "workspace";
 /// These start first, so that no long check is left running alone at the end.
 const SLOWEST_CHECKS: &[&str] = &[
-    "designs", "labs", "pages", "places", "rooms", "sheets", "states", "storage", "system", WORKSPACE,
+    "designs", "labs", "pages", "paper", "places", "sheets", "states", "storage", "system", WORKSPACE,
 ];
 
 /// Collects modules that match the sources. CI compiles only the stale ones, and the nightly suite all of them.

@@ -17,6 +17,7 @@ pub(super) const FILES: &[(&str, &str)] = files! {
     "chapter/exercise.md"
     "chapter/facilitate.md"
     "design/Cargo.toml"
+    "design/deck.toml"
     "design/design.toml"
     "design/pictures.toml"
     "design/predictions.toml"

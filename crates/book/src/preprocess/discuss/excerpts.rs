@@ -46,7 +46,10 @@ pub(in crate::preprocess) fn debate(text: &str) -> Option<Debate> {
         question: ballot.question.into(),
         sides: ballot.sides.map(String::from),
         situation: join(text, situation),
-        cases: [without_lead(&arguments[..second])?, without_lead(&arguments[second..evidence])?],
+        cases: [
+            without_lead(&arguments[..second])?,
+            without_lead(&arguments[second..evidence])?,
+        ],
         evidence: without_lead(&arguments[evidence..])?,
         outcome: join(text, outcome),
     })
@@ -65,5 +68,8 @@ pub(in crate::preprocess) fn prompts(text: &str) -> Vec<Prompt> {
             answer: answer.replacen(ANSWER, "**Our answer.**", 1),
         })
     };
-    blocks(text).chunk_by(|_, next| !opens(next)).filter_map(prompt).collect()
+    blocks(text)
+        .chunk_by(|_, next| !opens(next))
+        .filter_map(prompt)
+        .collect()
 }

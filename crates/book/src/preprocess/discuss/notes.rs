@@ -10,7 +10,8 @@ use regex::Regex;
 use std::path::Path;
 use std::sync::LazyLock;
 
-pub(super) static EXPLICIT_ID: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"\s*\{#[\w-]+\}").expect("the pattern is valid"));
+pub(super) static EXPLICIT_ID: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r"\s*\{#[\w-]+\}").expect("the pattern is valid"));
 
 pub(super) fn include(cx: &Cx<'_>, text: &str) -> Result<String, LocatedError> {
     let mut changes = Vec::new();

@@ -241,10 +241,7 @@ mod tests {
             room < out.find("Prompt 1 of 2").unwrap() && room > out.find("For groups").unwrap(),
             "{out}"
         );
-        assert!(
-            out.contains("<a href=\"facilitate.html\">"),
-            "{out}"
-        );
+        assert!(out.contains("<a href=\"facilitate.html\">"), "{out}");
         assert!(!book(&[(DISCUSS, TEXT)]).unwrap().contains("class=\"room\""));
     }
 

@@ -29,21 +29,63 @@ const TABLE: &str = "{table}";
 
 /// Each phase's minutes, label and note.
 const PHASES: [(Phase, u32, &str, &str); 8] = [
-    (Phase::Vote, 2, "vote", "**Read** the situation aloud. Everyone votes, without conferring."),
-    (Phase::Argue, 5, "argue", "**Say:** “Your vote doesn't matter here. One minute to prepare, then one each to speak and one each to reply.”"),
-    (Phase::Minority, 1, "the count", "**Ask** two people on the smaller side. If the vote was unanimous, make the other case from the next slide."),
-    (Phase::Cases, 2, "the two cases", "**Let** the class read. Which argument did no table make?"),
-    (Phase::Model, 2, "the evidence", "**Read** the numbers aloud. Keep your own view to yourself."),
-    (Phase::Revote, 1, "vote again", "**Say:** “Changing your mind is allowed. Votes aren't scored.”"),
-    (Phase::Result, 1, "who moved", "**Ask** someone who changed sides. If nobody did, what would it take?"),
-    (Phase::Outcome, 1, "the outcome", "**Say** which fact decides it. Now you can give your own view."),
+    (
+        Phase::Vote,
+        2,
+        "vote",
+        "**Read** the situation aloud. Everyone votes, without conferring.",
+    ),
+    (
+        Phase::Argue,
+        5,
+        "argue",
+        "**Say:** “Your vote doesn't matter here. One minute to prepare, then one each to speak and one each to reply.”",
+    ),
+    (
+        Phase::Minority,
+        1,
+        "the count",
+        "**Ask** two people on the smaller side. If the vote was unanimous, make the other case from the next slide.",
+    ),
+    (
+        Phase::Cases,
+        2,
+        "the two cases",
+        "**Let** the class read. Which argument did no table make?",
+    ),
+    (
+        Phase::Model,
+        2,
+        "the evidence",
+        "**Read** the numbers aloud. Keep your own view to yourself.",
+    ),
+    (
+        Phase::Revote,
+        1,
+        "vote again",
+        "**Say:** “Changing your mind is allowed. Votes aren't scored.”",
+    ),
+    (
+        Phase::Result,
+        1,
+        "who moved",
+        "**Ask** someone who changed sides. If nobody did, what would it take?",
+    ),
+    (
+        Phase::Outcome,
+        1,
+        "the outcome",
+        "**Say** which fact decides it. Now you can give your own view.",
+    ),
 ];
 
 /// The source of a design's Discuss page, or nothing if the book has no such page.
 pub(super) fn source(cx: &Cx<'_>, design: &Entry) -> String {
     let file = format!("designs/{}/{}", design.manifest.folder(), Tab::Discuss.file());
     let index = cx.site.find(Path::new(&file));
-    index.map(|index| cx.texts[index].replace("\r\n", "\n")).unwrap_or_default()
+    index
+        .map(|index| cx.texts[index].replace("\r\n", "\n"))
+        .unwrap_or_default()
 }
 
 /// A phase's two columns and bar. The deck's shorter text takes precedence over the page's.
@@ -51,15 +93,30 @@ fn contents(phase: Phase, spec: &Spec, debate: &Debate) -> [String; 3] {
     let sides = debate.sides.each_ref().map(|side| escape(side));
     let [a, b] = &sides;
     let situation = or(&spec.text, &debate.situation);
-    let case = |i: usize| format!("### {}\n\n{}", sides[i], spec.cases.as_ref().unwrap_or(&debate.cases)[i]);
+    let case = |i: usize| {
+        format!(
+            "### {}\n\n{}",
+            sides[i],
+            spec.cases.as_ref().unwrap_or(&debate.cases)[i]
+        )
+    };
     let (text, bar) = match phase {
         Phase::Cases => return [case(0), case(1), String::new()],
-        Phase::Vote => (situation, format!("<span class=\"without-phones\">Write down your vote: </span>**{a}** or **{b}**?")),
+        Phase::Vote => (
+            situation,
+            format!("<span class=\"without-phones\">Write down your vote: </span>**{a}** or **{b}**?"),
+        ),
         Phase::Argue => (situation, "At your table, one pair argues each side.".into()),
-        Phase::Minority => (String::new(), "If you are in the minority: what are the others missing?".into()),
+        Phase::Minority => (
+            String::new(),
+            "If you are in the minority: what are the others missing?".into(),
+        ),
         Phase::Model => {
             let rows: Vec<_> = debate.evidence.lines().filter(|line| line.starts_with('|')).collect();
-            (or(&spec.evidence.replace(TABLE, &rows.join("\n")), &debate.evidence), String::new())
+            (
+                or(&spec.evidence.replace(TABLE, &rows.join("\n")), &debate.evidence),
+                String::new(),
+            )
         }
         Phase::Revote => (String::new(), "Vote again, on your own.".into()),
         Phase::Result => (String::new(), "If you changed sides: which argument moved you?".into()),
@@ -94,7 +151,11 @@ impl Builder<'_> {
                 optional: spec.optional,
                 timer: matches!(phase, Phase::Vote | Phase::Argue | Phase::Revote),
                 title: escape(&debate.question),
-                note: if phase == Phase::Vote { format!("{}\n{note}", spec.note) } else { note.into() },
+                note: if phase == Phase::Vote {
+                    format!("{}\n{note}", spec.note)
+                } else {
+                    note.into()
+                },
                 text,
                 aside,
                 bar,
@@ -102,7 +163,10 @@ impl Builder<'_> {
             };
             let mut slide = self.slide(&part, &format!("Debate · {label}"))?;
             if slide.body.is_empty() {
-                let sides = debate.sides.each_ref().map(|side| format!("<p><span>{}</span></p>", escape(side)));
+                let sides = debate
+                    .sides
+                    .each_ref()
+                    .map(|side| format!("<p><span>{}</span></p>", escape(side)));
                 slide.body = div("sides", &sides.concat());
             }
             slide.phase = Some(phase);

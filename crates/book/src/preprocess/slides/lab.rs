@@ -22,7 +22,11 @@ fn knob<'a>(form: &'a Form, name: &str) -> Result<&'a Knob, String> {
 
 /// Every knob's value as a number, which is what the lab's worker takes.
 fn settings<'a>(form: &'a Form, run: &'a str) -> Result<BTreeMap<&'a str, f64>, String> {
-    let mut values: BTreeMap<_, _> = form.knobs.iter().map(|knob| (knob.name.as_str(), knob.default)).collect();
+    let mut values: BTreeMap<_, _> = form
+        .knobs
+        .iter()
+        .map(|knob| (knob.name.as_str(), knob.default))
+        .collect();
     for (name, text) in run.split_whitespace().filter_map(|setting| setting.split_once('=')) {
         let named = knob(form, name)?.words.iter().find(|(_, word)| word == text);
         let value = named.map(|(value, _)| *value).or_else(|| text.parse().ok());

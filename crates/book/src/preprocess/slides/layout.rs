@@ -23,7 +23,9 @@ pub(super) fn figure(caption: &str, svg: &str) -> String {
 }
 
 fn aspect_ratio(svg: &str) -> Option<f64> {
-    let Token::Open(tag) = tokens(svg).into_iter().next()? else { return None };
+    let Token::Open(tag) = tokens(svg).into_iter().next()? else {
+        return None;
+    };
     let mut size = tag.attr("viewBox")?.split(' ').skip(2).flat_map(str::parse::<f64>);
     Some(size.next()? / size.next()?)
 }
@@ -45,13 +47,23 @@ impl Builder<'_> {
             }
         }
         let (timeline, numbers) = (self.labelled(&spec.timeline)?, self.labelled(&spec.numbers)?);
-        Ok([banner, div("columns", &columns), div("timeline", &timeline), div("numbers", &numbers)].concat())
+        Ok([
+            banner,
+            div("columns", &columns),
+            div("timeline", &timeline),
+            div("numbers", &numbers),
+        ]
+        .concat())
     }
 
     pub(super) fn labelled(&mut self, items: &[[String; 2]]) -> Result<String, String> {
         let mut html = String::new();
         for [value, label] in items {
-            html += &format!("<p><b>{}</b> <span>{}</span></p>", self.inline(value)?, self.inline(label)?);
+            html += &format!(
+                "<p><b>{}</b> <span>{}</span></p>",
+                self.inline(value)?,
+                self.inline(label)?
+            );
         }
         Ok(html)
     }
@@ -61,7 +73,11 @@ impl Builder<'_> {
         let knobs = format!("{}{}", chart.run.as_deref().unwrap_or_default(), chart.crop_options());
         let [_, drawn] = (self.cx.simulator, self.design()?).figure(&chart.figure, WIDTHS, &knobs)?;
         let id = format!("slide-{}-{id}", self.name);
-        Ok(pictures::named(&drawn.svg, (&id, "The simulated run", Some(&chart.caption)), WIDTHS[1]))
+        Ok(pictures::named(
+            &drawn.svg,
+            (&id, "The simulated run", Some(&chart.caption)),
+            WIDTHS[1],
+        ))
     }
 
     fn picture(&self, name: &str, widths: [f64; 2]) -> Result<String, String> {

@@ -51,7 +51,8 @@ impl Show {
             used += if slide.optional { 0 } else { slide.minutes };
         }
         if self.slides.len() > first {
-            self.sections.push(Section { title, first, spare: slot.saturating_sub(used) });
+            self.sections
+                .push(Section { title, first, spare: slot.saturating_sub(used) });
         }
         self.minutes += slot;
     }
@@ -60,7 +61,9 @@ impl Show {
 pub(in crate::preprocess) fn embed(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
     let (mut decks, mut sessions, mut errors) = (BTreeMap::new(), Vec::new(), Vec::new());
     for (name, deck) in cx.catalogue.decks() {
-        let slides = build(cx, page, &name).map_err(|what| errors.push(what)).unwrap_or_default();
+        let slides = build(cx, page, &name)
+            .map_err(|what| errors.push(what))
+            .unwrap_or_default();
         let title = cx.catalogue.deck_title(&name);
         let mut show = Show { name: name.clone(), title: title.clone(), laptops: true, ..Show::default() };
         show.add(title, deck.minutes(), &slides);
@@ -109,7 +112,11 @@ fn chain(
         let (kind, title, note) = match what {
             Activity::Deck { name, skip } => {
                 let slides = decks.get(&name).into_iter().flatten();
-                show.add(cx.catalogue.deck_title(&name), minutes, slides.filter(|slide| !skip.contains(&slide.source)));
+                show.add(
+                    cx.catalogue.deck_title(&name),
+                    minutes,
+                    slides.filter(|slide| !skip.contains(&slide.source)),
+                );
                 continue;
             }
             Activity::Break(title) => (

@@ -100,10 +100,12 @@ fn or(written: &str, default: &str) -> String {
 }
 
 fn plain_text(html: &str) -> String {
-    let texts = html5gum::Tokenizer::new(html).flatten().filter_map(|token| match token {
-        html5gum::Token::String(text) => Some(String::from_utf8_lossy(&text).into_owned()),
-        _ => None,
-    });
+    let texts = html5gum::Tokenizer::new(html)
+        .flatten()
+        .filter_map(|token| match token {
+            html5gum::Token::String(text) => Some(String::from_utf8_lossy(&text).into_owned()),
+            _ => None,
+        });
     texts.collect()
 }
 
@@ -123,7 +125,8 @@ impl<'a> Builder<'a> {
     }
 
     fn design(&self) -> Result<&'a Entry, String> {
-        self.design.ok_or_else(|| "this needs a design; move it to a design's deck".into())
+        self.design
+            .ok_or_else(|| "this needs a design; move it to a design's deck".into())
     }
 
     fn inline(&mut self, text: &str) -> Result<String, String> {
@@ -176,7 +179,11 @@ impl<'a> Builder<'a> {
 
     fn exercise(&mut self, spec: &Spec) -> Result<Slide, String> {
         let manifest = &self.design()?.manifest;
-        let found = manifest.steps.iter().zip(1..).find(|(step, _)| step.kind == manifest.day_step);
+        let found = manifest
+            .steps
+            .iter()
+            .zip(1..)
+            .find(|(step, _)| step.kind == manifest.day_step);
         let (step, number) = found.ok_or("set `day-step` in design.toml to one of its steps")?;
         let mut slide = self.slide(spec, "Exercise · in pairs")?;
         let directions = format!(
@@ -190,7 +197,11 @@ impl<'a> Builder<'a> {
         }
         slide.phone = Phone {
             html: Some(self.block(&spec.text)?),
-            link: self.link(Tab::Exercise, &format!("#workspace-{}", step.kind.word()), "Open the exercise"),
+            link: self.link(
+                Tab::Exercise,
+                &format!("#workspace-{}", step.kind.word()),
+                "Open the exercise",
+            ),
         };
         Ok(slide)
     }

@@ -8,7 +8,12 @@ use crate::html::escape;
 /// Links to a deck or an agenda, if the book has a page of slides. `rest` continues the URL.
 pub(in crate::preprocess) fn link(cx: &Cx<'_>, page: &Page, show: &str, rest: &str, html: &str) -> String {
     match cx.site.pages.iter().find(|page| page.slides) {
-        Some(slides) => format!("<a href=\"{}?deck={}{}\">{html}</a>", page.href(slides), escape(show), escape(rest)),
+        Some(slides) => format!(
+            "<a href=\"{}?deck={}{}\">{html}</a>",
+            page.href(slides),
+            escape(show),
+            escape(rest)
+        ),
         None => html.into(),
     }
 }

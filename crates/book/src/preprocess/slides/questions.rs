@@ -34,7 +34,11 @@ impl Builder<'_> {
     fn asked(&self, spec: &Spec) -> Result<Asked, String> {
         let id = spec.question.as_deref().unwrap_or_default();
         let Some(design) = self.design else {
-            let practice = self.deck.practice.get(id).ok_or_else(|| format!("add [practice.{id}]"))?;
+            let practice = self
+                .deck
+                .practice
+                .get(id)
+                .ok_or_else(|| format!("add [practice.{id}]"))?;
             return Ok(Asked {
                 kicker: "Practice".into(),
                 text: practice.text.clone(),
@@ -52,7 +56,12 @@ impl Builder<'_> {
         let screen = design.predictions.questions.get(id);
         let in_class = self.deck.questions();
         let number = in_class.iter().take_while(|other| **other != id).count() + 1;
-        let notes: Vec<_> = design.predictions.notes(id).iter().map(|note| format!("- {note}")).collect();
+        let notes: Vec<_> = design
+            .predictions
+            .notes(id)
+            .iter()
+            .map(|note| format!("- {note}"))
+            .collect();
         Ok(Asked {
             kicker: format!("Prediction {number} of {}", in_class.len()),
             text: question.text.clone(),
@@ -115,7 +124,8 @@ impl Builder<'_> {
             note: "**Ask** the lowest and the highest for one sentence each. Don't say who is closer.".into(),
             ..Spec::default()
         };
-        let steps = self.block("1. Pens down.\n2. Show your interval to your table.\n3. Find the lowest and the highest.")?;
+        let steps =
+            self.block("1. Pens down.\n2. Show your interval to your table.\n3. Find the lowest and the highest.")?;
         let body = div("columns", &div("text without-phones", &steps));
         Ok(Slide { body, ..self.slide(&spec, &format!("{} · your answers", asked.kicker))? })
     }
@@ -125,14 +135,21 @@ impl Builder<'_> {
 pub(super) fn check_order(design: &Entry, slides: &[Slide]) -> Result<(), String> {
     for question in &design.manifest.questions {
         let closes = |slide: &Slide| slide.kind == Kind::Intervals && slide.question.as_ref() == Some(&question.id);
-        let Some(closed) = slides.iter().position(closes) else { continue };
+        let Some(closed) = slides.iter().position(closes) else {
+            continue;
+        };
         let fact = format!("data-fact=\"{}.{}\"", design.number(), question.fact);
         let gives_away = |slide: &&Slide| {
-            let screen = slide.question.as_ref().and_then(|id| design.predictions.questions.get(id));
+            let screen = slide
+                .question
+                .as_ref()
+                .and_then(|id| design.predictions.questions.get(id));
             let must_wait = screen.is_some_and(|screen| screen.waits_for.contains(&question.id));
             (slide.kind == Kind::Result && must_wait)
                 || slide.kind == Kind::Takeaway
-                || [&slide.kicker, &slide.heading, &slide.body, &slide.bar].iter().any(|html| html.contains(&fact))
+                || [&slide.kicker, &slide.heading, &slide.body, &slide.bar]
+                    .iter()
+                    .any(|html| html.contains(&fact))
         };
         if let Some(slide) = slides[..closed].iter().find(gives_away) {
             return Err(format!(

@@ -36,7 +36,9 @@ fn manifest(deck: &str) -> Result<Value, String> {
 fn slides_take_their_text_from_the_design() {
     let manifest = manifest(DECK).unwrap();
     let field = |id: &str, name: &str| manifest["slides"][format!("02/{id}")][name].as_str().unwrap();
-    let printed = manifest["designs"]["02-fixture-search"]["questions"][0]["printed"].as_str().unwrap();
+    let printed = manifest["designs"]["02-fixture-search"]["questions"][0]["printed"]
+        .as_str()
+        .unwrap();
     assert_eq!(field("hook", "title"), "A slow leaf & more");
     assert_eq!(field("predict-busy", "title"), "How busy is a leaf?");
     assert_eq!(field("result-busy", "title"), format!("It is {printed}%"));
@@ -58,13 +60,20 @@ fn an_agenda_chains_decks_with_their_spare_time() {
     let shows = &manifest(DECK).unwrap()["shows"];
     assert_eq!(shows[0]["starts"], json!([0, 2, 5, 6, 7, 20]));
     assert_eq!(shows[0]["sections"][0]["spare"], 3);
-    assert_eq!(shows[1]["starts"].as_array().unwrap().last().unwrap(), 7 + DEBATE_MINUTES);
+    assert_eq!(
+        shows[1]["starts"].as_array().unwrap().last().unwrap(),
+        7 + DEBATE_MINUTES
+    );
 }
 
 #[test]
 fn mistakes_in_a_deck_are_reported_with_a_fix() {
     for (from, to, error) in [
-        ("Opening", "{{fact 02.busy 0..100 %}}", "“hook” gives away the answer to “busy”"),
+        (
+            "Opening",
+            "{{fact 02.busy 0..100 %}}",
+            "“hook” gives away the answer to “busy”",
+        ),
         ("id = 'hook'", "kind = 'takeaway'", "“takeaway” gives away"),
         ("'busy'", "'idle'", "no question “idle”; available: busy"),
         ("{result}", "50", "put {result} in its title"),
@@ -73,7 +82,11 @@ fn mistakes_in_a_deck_are_reported_with_a_fix() {
         ("'hook'", "'exercise'", "an `id` that no other slide has"),
         ("minutes = 10", "minutes = 121", "between 1 and 120"),
         ("Alone", "", "add a `note`"),
-        ("'debate',", "'debate', id = 'vote',", "no slide “debate”; remove it from “skip”"),
+        (
+            "'debate',",
+            "'debate', id = 'vote',",
+            "no slide “debate”; remove it from “skip”",
+        ),
     ] {
         let found = manifest(&DECK.replace(from, to)).unwrap_err();
         assert!(found.contains(error), "{to}: {found}");
@@ -92,7 +105,12 @@ fn notes_appear_only_on_pages_for_instructors() {
 
 #[test]
 fn answers_have_enough_digits_to_mark_an_interval() {
-    for (value, digits, printed) in [(1.862, 1, "1.86"), (1000.0, 0, "1,000"), (30.0, 0, "30"), (0.01234, 2, "0.0123")] {
+    for (value, digits, printed) in [
+        (1.862, 1, "1.86"),
+        (1000.0, 0, "1,000"),
+        (30.0, 0, "30"),
+        (0.01234, 2, "0.0123"),
+    ] {
         assert_eq!(facts::for_marking(value, digits), printed);
     }
 }

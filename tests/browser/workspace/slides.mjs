@@ -16,12 +16,14 @@ export async function openEverySlide(page, book, show) {
 
 /** The ids of the slides whose contents don't fit. @param {Page} page */
 export const overflowing = page =>
-  page.locator('.slide').evaluateAll(slides =>
-    slides
-      .filter(slide =>
-        [slide, ...slide.querySelectorAll('.slide-top, .slide-body, .slide-text, .slide-bar, pre > code')].some(
-          box => box.scrollHeight > box.clientHeight + 4 || box.scrollWidth > box.clientWidth + 4,
-        ),
-      )
-      .map(slide => slide.dataset.id),
-  );
+  page
+    .locator('.slide')
+    .evaluateAll(slides =>
+      slides
+        .filter(slide =>
+          [slide, ...slide.querySelectorAll('.slide-top, .slide-body, .slide-text, .slide-bar, pre > code')].some(
+            box => box.scrollHeight > box.clientHeight + 4 || box.scrollWidth > box.clientWidth + 4,
+          ),
+        )
+        .map(slide => slide.dataset.id),
+    );

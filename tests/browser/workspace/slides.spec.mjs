@@ -1,0 +1,118 @@
+// @ts-check
+// Presents the slides without a room, and checks every deck's layout.
+import { readFileSync, readdirSync } from 'node:fs';
+import { BOOK, expect, test } from './fixtures.mjs';
+import { openEverySlide, overflowing, slidesUrl } from './slides.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+const html = readFileSync(`${BOOK}/instructor/slides.html`, 'utf8');
+/** @type {import('../../../theme/js/deck/types.js').Manifest} */
+const manifest = JSON.parse(html.split('id="deck-manifest">')[1].split('</script>')[0]);
+const decks = manifest.shows.filter(show => show.begins === null);
+
+/** @param {Page} page @param {string} name */
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+/** @param {Page} page @param {string} id */
+const expectSlide = (page, id) => expect(page.locator('.slide').first()).toHaveAttribute('data-id', id);
+
+/** @param {Page} page */
+async function openProjector(page) {
+  const [projector] = await Promise.all([page.waitForEvent('popup'), press(page, 'Open projector')]);
+  return projector;
+}
+
+test('from disk, both windows stay in step through reloads and jumps', async ({ learner, page }) => {
+  await page.goto(`${slidesUrl(BOOK)}?deck=whole&slide=04/hook`);
+  const projector = await openProjector(page);
+  await expectSlide(projector, '04/hook');
+  await projector.keyboard.press('PageDown');
+  await expectSlide(page, '04/brief');
+  await expect(projector.locator('.slide-note')).toHaveCount(0);
+  await learner.expectAccessible();
+
+  await page.reload();
+  await press(page, 'Next');
+  await expectSlide(projector, '04/predict-stall_tries');
+  await press(page, 'Slides');
+  await page.getByRole('button', { name: 'Who fails first?' }).click();
+  await projector.reload();
+  await expectSlide(projector, '04/prompt-3');
+  await press(page, 'Next');
+  await expectSlide(projector, '04/ending');
+
+  await page.close();
+  await projector.keyboard.press('PageDown');
+  await expectSlide(projector, '04/takeaway');
+});
+
+test('going back or reloading does not restart a timer', async ({ page }) => {
+  const timer = page.locator('.speaker-timer');
+  await page.clock.setFixedTime('2026-03-02T12:00:00');
+  await page.goto('instructor/slides.html?deck=04');
+  await press(page, 'Next');
+  await page.clock.setFixedTime('2026-03-02T12:01:30');
+  await press(page, 'Next');
+  await page.clock.setFixedTime('2026-03-02T12:05:00');
+  await expect(timer).toHaveText('0:30 over');
+  await press(page, 'Back');
+  await press(page, 'Pause');
+  await press(page, '+1 min');
+  await page.clock.setFixedTime('2026-03-02T12:06:30');
+  await page.reload();
+  await expect(timer).toHaveText('3:30 left of 4:00');
+  await expect(page.locator('.speaker-pace')).toHaveText('12:06 · 6 min behind');
+});
+
+test('the speaker reruns a lab on the projector, and the clicker still works', async ({ page }) => {
+  await page.goto('instructor/slides.html?deck=04&slide=04/lab-short-queue');
+  const projector = await openProjector(page);
+  const successRate = async () => parseFloat(await projector.locator('.slide-numbers b').innerText());
+  expect(await successRate()).toBeGreaterThan(80);
+  await page.getByRole('spinbutton').fill('1000');
+  await page.keyboard.press('Enter');
+  await expect(projector.locator('.slide-kicker')).toHaveText('Lab · your run');
+  expect(await successRate()).toBeLessThan(1);
+  await page.keyboard.press('PageDown');
+  await expectSlide(projector, '04/debate-vote');
+});
+
+for (const [scope, names] of Object.entries({
+  'the first day': ['whole'],
+  'any deck @nightly': decks.map(({ name }) => name),
+})) {
+  test(`no slide of ${scope} overflows`, async ({ page }) => {
+    for (const name of names) {
+      await openEverySlide(page, BOOK, name);
+      expect.soft(await overflowing(page)).toEqual([]);
+    }
+    await page
+      .locator('.slide-text')
+      .first()
+      .evaluate(text => text.append('word '.repeat(400)));
+    expect(await overflowing(page)).toHaveLength(1);
+  });
+}
+
+test('no slide states an answer before its result', () => {
+  for (const deck of decks) {
+    let shown = '';
+    for (const slide of deck.slides.map(id => manifest.slides[id])) {
+      const question = manifest.designs[slide.design ?? '']?.questions.find(({ id }) => id === slide.question);
+      if (question && slide.kind === 'result') {
+        const answer = question.unit === '%' ? `${question.printed}%` : `${question.printed} ${question.unit}`;
+        expect.soft(shown.includes(` ${answer}`), `${slide.id}: ${answer}`).toBe(false);
+      }
+      shown += ` ${slide.heading} ${slide.body} ${slide.bar}`
+        .replaceAll(/<svg.*?<\/svg>|<[^>]*>/g, ' ')
+        .replaceAll(/\s+/g, ' ');
+    }
+  }
+});
+
+test('notes stay out of search and the printed book', () => {
+  const cue = 'Only the headroom drains the backlog. Requests';
+  expect(html).toContain(cue);
+  const files = readdirSync(BOOK).filter(name => /^(searchindex.*\.js|print\.html)$/.test(name));
+  expect(files.map(name => readFileSync(`${BOOK}/${name}`, 'utf8').includes(cue))).toEqual([false, false]);
+});

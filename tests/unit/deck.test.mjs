@@ -1,0 +1,49 @@
+// @ts-check
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { axisFor } from '../../theme/js/deck/intervals.js';
+import { locate, neighbour, numberOf } from '../../theme/js/deck/position.js';
+import { MINUTE, describePace, minutesBehind } from '../../theme/js/deck/timing.js';
+
+/** @type {any} */
+const manifest = {
+  shows: [
+    { name: 'day', begins: 540, slides: ['a', 'b', 'extra', 'c'], starts: [0, 4, 10, 10], sections: [{ first: 0 }] },
+  ],
+  slides: { a: { minutes: 4 }, b: { minutes: 6 }, extra: { minutes: 5, optional: true }, c: { minutes: 1 } },
+};
+const at = (/** @type {string} */ slide) => locate(manifest, { show: 'day', slide });
+const time = (/** @type {string} */ text) => Date.parse(`2026-03-02T${text}`);
+
+test('Next and Back skip optional slides, and stop at the ends', () => {
+  assert.deepEqual(neighbour(manifest, at('b'), 1), at('c'));
+  assert.deepEqual(neighbour(manifest, at('c'), -1), at('b'));
+  assert.equal(neighbour(manifest, at('c'), 1), undefined);
+  assert.equal(neighbour(manifest, at('unknown'), -1), undefined);
+  assert.deepEqual(numberOf(manifest, at('c')), { number: 3, total: 3 });
+});
+
+test('a late start counts as a delay, but a start at another time of day does not', () => {
+  assert.equal(minutesBehind(at('b'), { began: time('09:14'), now: time('09:15'), left: 5 * MINUTE }), 10);
+  assert.equal(minutesBehind(at('b'), { began: time('13:04'), now: time('13:05'), left: 5 * MINUTE }), 0);
+});
+
+test('an overrun uses up the spare time', () => {
+  const behind = minutesBehind(at('b'), { began: time('09:04'), now: time('09:12'), left: -2 * MINUTE });
+  assert.equal(describePace(behind, 10), '2 min behind · 8 min spare');
+  assert.equal(describePace(12, 10), '12 min behind');
+  assert.equal(describePace(-1, 0), '1 min ahead');
+});
+
+test('the axis holds any intervals with a few ticks', () => {
+  for (const values of [
+    [10, 10],
+    [0, 5],
+    [0, 0],
+    [1e-9, 1e15],
+  ]) {
+    const { ticks, percent } = axisFor(values, 'ratio');
+    assert.ok(ticks.length >= 2 && ticks.length <= 7, String(ticks));
+    for (const value of values) assert.ok(percent(value) >= 0 && percent(value) <= 100, String(values));
+  }
+});
