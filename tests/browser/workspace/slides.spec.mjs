@@ -49,7 +49,7 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
 test('going back or reloading does not restart a timer', async ({ page }) => {
   const timer = page.locator('.speaker-timer');
   await page.clock.setFixedTime('2026-03-02T12:00:00');
-  await page.goto('instructor/slides.html?deck=04');
+  await page.goto('instructor/slides.html?deck=04&slide=04/hook');
   await press(page, 'Next');
   await page.clock.setFixedTime('2026-03-02T12:01:30');
   await press(page, 'Next');

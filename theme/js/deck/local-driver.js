@@ -37,7 +37,12 @@ export class LocalDriver {
 
   publish() {
     const { show, slide } = this.position;
-    const state = { show: show.name, slide: slide.id, clock: { ...this.clock() }, began: this.timers.began };
+    const state = {
+      show: show.name,
+      slide: slide.id,
+      clock: slide.minutes ? { ...this.clock() } : null,
+      began: this.timers.began,
+    };
     for (const listener of this.listeners) listener(state);
     const url = new URL(location.href);
     url.searchParams.set('deck', show.name);

@@ -10,7 +10,7 @@ export const WIDTH = 1280;
 const TEXT_SIZES = [38, 36, 34, 32, 30, 28, 26];
 
 /** A longer title is set smaller. */
-const SHORT_TITLE_CHARS = 42;
+const SHORT_TITLE_CHARS = 40;
 const MEDIUM_TITLE_CHARS = 100;
 
 /** @param {string} name @param {...(Node | string)} children @returns {HTMLElement} */
@@ -23,6 +23,18 @@ export const htmlPart = (name, innerHTML) => Object.assign(part(name), { innerHT
 function agenda(show) {
   const rows = show.sections.map(({ title, first }) => make('p', {}, make('b', {}, dueAt(show, first)), ' ', title));
   return part('agenda', ...rows);
+}
+
+/** Removes the citations from the text, and returns them for the footer. @param {HTMLElement} body */
+function takeCitations(body) {
+  const sources = new Set();
+  for (const citation of body.querySelectorAll('.cites')) {
+    const before = citation.previousSibling;
+    if (before instanceof Text) before.data = before.data.trimEnd();
+    sources.add(citation.textContent.slice(1, -1));
+    citation.remove();
+  }
+  return part('sources', sources.size ? `Source: ${[...sources].join('; ')}` : '');
 }
 
 /** @param {Manifest} manifest @param {Position} position @returns {HTMLElement} */
@@ -47,7 +59,12 @@ export function drawSlide(manifest, position) {
     heading,
     body,
     slide.bar ? part('bar', htmlPart('instruction', slide.bar)) : '',
-    part('footer', make('span', {}, slide.footer), slide.optional ? 'Optional' : `${number} / ${total}`),
+    part(
+      'footer',
+      make('span', {}, slide.footer),
+      takeCitations(body),
+      slide.optional ? 'Optional' : `${number} / ${total}`,
+    ),
   );
   element.classList.toggle('on-paper', !show.laptops);
   return element;

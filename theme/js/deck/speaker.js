@@ -144,6 +144,7 @@ export class SpeakerView {
       make('b', {}, formatTimer(left)),
       left < 0 ? ' over' : ` left of ${position.slide.minutes}:00`,
     );
+    this.timer.style.visibility = clock ? '' : 'hidden';
     this.timer.classList.toggle('late', left < 0);
     const { spare } = sectionOf(position);
     const behind = began ? minutesBehind(position, { began, left, now }) : 0;

@@ -45,7 +45,7 @@ const PHASES: [(Phase, u32, &str, &str); 8] = [
         Phase::Minority,
         1,
         "the count",
-        "**Ask** two people on the smaller side. If the vote was unanimous, make the other case from the next slide.",
+        "<span class=\"without-phones\">**Count** hands for the written votes.</span> **Ask** two people on the smaller side. If the vote was unanimous, make the other case from the next slide.",
     ),
     (
         Phase::Cases,
@@ -69,7 +69,7 @@ const PHASES: [(Phase, u32, &str, &str); 8] = [
         Phase::Result,
         1,
         "who moved",
-        "**Ask** someone who changed sides. If nobody did, what would it take?",
+        "<span class=\"without-phones\">**Count** hands again.</span> **Ask** someone who changed sides. If nobody did, what would it take?",
     ),
     (
         Phase::Outcome,

@@ -2,6 +2,7 @@
 //!
 //! The manifest is in a `<script>` element, which mdBook never indexes for search.
 
+use super::layout::div;
 use super::questions::PRACTICE;
 use super::{Cx, Page, Slide, build, debate, plain_text, render};
 use crate::catalogue::Entry;
@@ -60,20 +61,23 @@ impl Show {
 
 pub(in crate::preprocess) fn embed(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
     let (mut decks, mut sessions, mut errors) = (BTreeMap::new(), Vec::new(), Vec::new());
+    let mut interludes = Vec::new();
     for (name, deck) in cx.catalogue.decks() {
         let slides = build(cx, page, &name)
             .map_err(|what| errors.push(what))
             .unwrap_or_default();
         let title = cx.catalogue.deck_title(&name);
         let mut show = Show { name: name.clone(), title: title.clone(), laptops: true, ..Show::default() };
-        show.add(title, deck.minutes(), &slides);
+        let welcome = cx.catalogue.design(&name).ok().map(welcome);
+        show.add(title, deck.minutes(), welcome.iter().chain(&slides));
+        interludes.extend(welcome);
         sessions.push(show);
         decks.insert(name, slides);
     }
     if !errors.is_empty() {
         return Err(errors.join("\n"));
     }
-    let (mut shows, mut interludes) = (Vec::new(), Vec::new());
+    let mut shows = Vec::new();
     for day in cx.catalogue.days.iter().filter(|day| day.begins.is_some()) {
         shows.push(chain(cx, page, day, &decks, &mut interludes)?);
     }
@@ -91,6 +95,28 @@ pub(in crate::preprocess) fn embed(cx: &Cx<'_>, page: &mut Page) -> Result<Strin
         "<div class=\"deck-menu\">{menu}<script type=\"application/json\" class=\"spoiler\" id=\"deck-manifest\">{}</script></div>",
         json_script(&manifest)
     ))
+}
+
+/// The untimed slide that stands in for a day's opening when a design is taught on its own.
+fn welcome(design: &Entry) -> Slide {
+    let rules = "<p>Answer each prediction with a low and a high bound. Aim to miss only <strong>one time in ten</strong>.</p>\
+                 <p>The high bound can be at most 10× the low one, or 40 points above it for a percentage.</p>";
+    let needs = "<span class=\"with-phones\">Scan the code.</span><span class=\"without-phones\">Find a pen and paper.</span> \
+                 Each pair needs a laptop.";
+    let note = "<p><strong>Before you start,</strong> press Open projector, and move that window to the projector. \
+                Have each pair open this design in the book.</p>";
+    Slide {
+        id: format!("{}/welcome", design.number()),
+        kind: Kind::Join,
+        design: Some(design.manifest.folder()),
+        kicker: format!("Design {}", design.number()),
+        title: design.manifest.title.clone(),
+        heading: escape(&design.manifest.title),
+        body: div("columns", &div("text", rules)),
+        bar: needs.into(),
+        note: note.into(),
+        ..Slide::default()
+    }
 }
 
 /// Chains a day's decks. Each block without a deck gets one slide, which is added to `interludes`.

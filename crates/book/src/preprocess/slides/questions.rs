@@ -78,15 +78,14 @@ impl Builder<'_> {
 
     pub(super) fn predict(&mut self, spec: &Spec) -> Result<Slide, String> {
         let asked = self.asked(spec)?;
-        let unit = match asked.unit.as_str() {
-            "" => String::new(),
-            "1 in" => " (1 in …)".into(),
-            unit => format!(" ({})", escape(unit)),
+        let blanks = match asked.unit.as_str() {
+            "1 in" => "1 in ____ to ____".into(),
+            unit => format!("____ to ____ {unit}"),
         };
         let filled = Spec {
             title: or(&spec.title, &asked.text),
             text: or(&spec.text, &asked.notes),
-            bar: or(&spec.bar, &format!("Give a low and a high bound{unit}. Be 90% sure.")),
+            bar: or(&spec.bar, &format!("Be 90% sure: from {}", escape(&blanks))),
             ..spec.clone()
         };
         let background = self.block(&format!("{}\n\n{}", asked.text, asked.notes))?;
