@@ -4,7 +4,7 @@ import { action, arrow, box, group, round, segments, tag, text, toned } from './
 /** @typedef {{n: number, w: number, r: number, choice: number}} State `choice` indexes the read sets; -1 is the last. */
 
 const NAMES = ['A', 'B', 'C', 'D', 'E'];
-const BADGE_WIDTH = 164;
+const BADGE_WIDTH = 180;
 
 /** Every set of `r` of the `n` replicas. @param {number} n @param {number} r @returns {number[][]} */
 export function readSets(n, r, first = 0) {
@@ -28,7 +28,8 @@ const named = set => new Intl.ListFormat('en-GB').format(set.map(replica => NAME
 /** @param {State} state @param {'n' | 'w' | 'r'} key @param {string} label @param {string} tone */
 function stepper(state, key, label, tone) {
   const button = (/** @type {string} */ sign, /** @type {string} */ verb, /** @type {number} */ value) => {
-    const { n, w, r } = { ...state, [key]: value };
+    const changed = { ...state, [key]: value };
+    const { n, w, r } = changed;
     return action(
       sign,
       { n, w: Math.min(w, n), r: Math.min(r, n), choice: -1 },

@@ -33,7 +33,7 @@ export function replaceGates(main) {
 export function moveSpoilers(main) {
   const answers = all(main, '.spoiler:not(.spoiler *)').map((spoiler, index) => {
     const label = `Answer ${index + 1}`;
-    const topic = all(main, ':is(h1, h2, h3):not(.spoiler *)').findLast(
+    const topic = all(main, ':is(h1, h2, h3):not(.spoiler *, .interactive *, .calculator-still *)').findLast(
       heading => heading.compareDocumentPosition(spoiler) & Node.DOCUMENT_POSITION_FOLLOWING,
     );
     const summary = one(spoiler, 'summary');

@@ -50,10 +50,10 @@ fn thumbnail(cx: &Cx<'_>, card: &Card) -> Result<String, String> {
             .with(name, |timeline| Ok(timeline.draw(&about, Switch::Off, Screen::Wide)?.0))?,
         CardPicture::Toy(name) => toy(cx, name)?,
         CardPicture::Diagram(name) => {
-            let [wide, _] = catalogue
+            let [_, narrow] = catalogue
                 .block_pictures
                 .draw_for_block(name, [blocks::WIDE, blocks::NARROW])?;
-            wide.svg
+            narrow.svg
         }
     };
     let (_, [class, view_box, shapes]) = FIGURE
