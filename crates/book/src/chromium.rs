@@ -50,7 +50,7 @@ pub(crate) enum Format {
     Png { width: u32, height: u32 },
 }
 
-/// Renders a page, or the part of it that a URL fragment names, to `output`, which must not exist yet.
+/// Renders a page, or the part of it that a URL query or fragment names, to `output`, which must not exist yet.
 pub(crate) fn render(chromium: &Path, page: &Path, part: &str, format: Format, output: &Path) -> Result<()> {
     let (kind, options) = match format {
         Format::Pdf => (

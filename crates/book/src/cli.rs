@@ -72,12 +72,12 @@ enum Command {
         #[arg(long)]
         stale_only: bool,
     },
-    /// Build the book and a list of class hand-outs, with PDFs if Chromium is available
+    /// Build the book and each agenda's booklet and slides with notes, as PDFs if Chromium is available
     #[command(
         after_help = "Example: cargo book handouts --dest ../handouts\n\nOpen handouts.html in that folder. To get PDFs, put Chromium or Chrome on your PATH, or set $CHROMIUM to its location. Otherwise, print the pages from any browser."
     )]
     Handouts {
-        /// Output folder for the book and its hand-outs [default: target/handouts]
+        /// Output folder for the book and its handouts [default: target/handouts]
         #[arg(long, value_name = "DIR")]
         dest: Option<PathBuf>,
         /// Build the pages only, without PDFs
@@ -223,7 +223,7 @@ fn write_handouts(root: &Path, dest: Option<PathBuf>, no_pdf: bool) -> Result<()
     };
     println!(
         "Built {}. Open {} for the list.{pdfs}",
-        plural(list, "hand-out"),
+        plural(list, "handout"),
         dest.join(handouts::LIST).display()
     );
     Ok(())

@@ -87,6 +87,8 @@ pub(crate) struct Spec {
     /// The highlighted line at the bottom.
     pub bar: String,
     pub note: String,
+    /// Pages of the book to print in the booklet, relative to `src/`.
+    pub handouts: Vec<String>,
     pub question: Option<String>,
     /// A lab slide's knob settings.
     pub run: String,

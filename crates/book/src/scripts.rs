@@ -16,6 +16,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"debate\"", &["bundles/discuss", "css/discuss"]),
     ("class=\"reveals\"", &["bundles/discuss", "css/discuss"]),
     ("id=\"deck-manifest\"", &["bundles/deck", "css/deck", "css/slides"]),
+    ("id=\"booklets\"", &["bundles/booklet", "css/booklet", "css/reviews"]),
     ("/debrief.md\"", &["bundles/debrief"]),
     ("class=\"own-verdict\"", &["bundles/debrief"]),
     ("data-page=\"own-system.md\"", &["bundles/system", "css/dashboard"]),

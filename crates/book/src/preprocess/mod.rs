@@ -5,6 +5,7 @@
 mod agenda;
 mod answers;
 mod blocks;
+mod booklet;
 mod cards;
 mod discuss;
 mod drills;
@@ -296,6 +297,8 @@ impl Page {
             ("progress", _) => Err("{{progress}} takes no arguments; it covers every design".into()),
             ("slides", "") => slides::manifest::embed(cx, self),
             ("slides", _) => Err("{{slides}} takes no arguments; it includes every deck".into()),
+            ("booklets", "") => booklet::embed(cx, self),
+            ("booklets", _) => Err("{{booklets}} takes no arguments; it includes every booklet".into()),
             ("ledger", _) => ledger::ledger(cx, self, args),
             ("spoiler", "") => Err("{{spoiler}} needs a label, as in {{spoiler Show the result}}".into()),
             ("spoiler", _) => Ok(self.open_spoiler(args)),

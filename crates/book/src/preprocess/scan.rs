@@ -11,6 +11,7 @@ pub(super) const INLINE: &[&str] = &["fact", "given", "holds", "own", "recorded"
 pub(super) const BLOCK: &[&str] = &[
     "agenda",
     "answers",
+    "booklets",
     "calculator",
     "cards",
     "day",

@@ -71,7 +71,7 @@ pub struct Page {
     pub design: Option<(String, Tab)>,
     /// Whether it shows the whole ledger.
     pub ledger: bool,
-    /// Whether it shows an agenda.
+    /// Whether it shows an agenda, on its own or in a booklet.
     pub agenda: bool,
     /// Whether it holds the slides.
     pub slides: bool,
@@ -181,7 +181,7 @@ impl Site {
                     "lab" => _ = site.labs.entry(args).or_insert(site.pages.len()),
                     "calculator" => _ = site.calculators.entry(args).or_insert(site.pages.len()),
                     "ledger" => page.ledger |= args.is_empty(),
-                    "agenda" => page.agenda = true,
+                    "agenda" | "booklets" => page.agenda = true,
                     "slides" => page.slides = true,
                     "guess" => page.guesses += 1,
                     "drill" => page.drill = args.strip_suffix(" answer").map(String::from).or(page.drill),

@@ -85,8 +85,8 @@ fn build(cx: &Cx<'_>, page: &mut Page, name: &str) -> Result<Vec<Slide>, String>
     Ok(slides)
 }
 
-/// Renders Markdown without links or robustness marks, which nobody can follow on a projector.
-fn render(cx: &Cx<'_>, page: &mut Page, text: &str, block: bool) -> Result<String, String> {
+/// Renders Markdown without links or robustness marks, which nobody can follow on a projector or on paper.
+pub(super) fn render(cx: &Cx<'_>, page: &mut Page, text: &str, block: bool) -> Result<String, String> {
     static LINK: LazyLock<Regex> = LazyLock::new(|| Regex::new("<a [^>]*>|</a>").expect("the pattern is valid"));
     static MARK: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r#"\{\{holds [^}"]*\}\}"#).expect("the pattern is valid"));
