@@ -1,0 +1,59 @@
+// @ts-check
+// Opens the participants' booklets from disk, and prints them.
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { BOOK, expect, test } from './fixtures.mjs';
+
+const url = pathToFileURL(resolve(BOOK, 'instructor/booklet.html')).href;
+
+/** @param {string} name @param {string} id */
+function embeddedJson(name, id) {
+  const html = readFileSync(`${BOOK}/instructor/${name}.html`, 'utf8');
+  return JSON.parse(html.split(`id="${id}">`)[1].split('</script>')[0]);
+}
+
+test('the first day prints on 11 sheets, with the feedback form alone on the last', async ({ page, browserName }) => {
+  test.skip(browserName !== 'chromium', 'Only Chromium prints to PDF.');
+  await page.goto(`${url}?deck=whole`);
+  await expect(page.locator('.booklet-question')).toHaveCount(12);
+  await expect(page.locator('.review-paper')).toBeVisible();
+  await expect(page.locator('.review-key, .review-concern')).toHaveCount(0);
+  await expect(page.locator('.booklet-part').last()).toContainText('This form is anonymous');
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(21);
+});
+
+test('only a class without laptops gets the starter code', async ({ page }) => {
+  const starters = page.locator('.booklet-starter:visible');
+  await page.goto(`${url}?deck=unknown`);
+  await expect(page.getByText('names a booklet that is not in this book')).toBeVisible();
+  await page.getByRole('link', { name: 'One-day workshop without laptops' }).click();
+  await expect(starters).toHaveCount(4);
+  await page.getByLabel('Include the starter code').uncheck();
+  await expect(starters).toHaveCount(0);
+  await page.goto(`${url}?deck=04&paper`);
+  await expect(starters).toContainText('fn on_failure');
+});
+
+test('no brief or page of predictions states an answer', () => {
+  /** @type {import('../../../theme/js/deck/types.js').Manifest} */
+  const { slides, designs } = embeddedJson('slides', 'deck-manifest');
+  /** @type {{ booklets: { contents: string[] }[], parts: Record<string, { html: string }[]> }} */
+  const { booklets, parts } = embeddedJson('booklet', 'booklets');
+  const results = Object.values(slides).filter(({ kind, design }) => kind === 'result' && design !== 'practice');
+  expect(results.length).toBeGreaterThan(0);
+  for (const result of results) {
+    const contents = booklets.find(booklet => slides[booklet.contents[0]]?.design === result.design)?.contents ?? [];
+    const shown = contents
+      .slice(0, contents.findIndex(id => slides[id].kind === 'predict') + 1)
+      .flatMap(id => parts[id].map(({ html }) => html))
+      .join(' ')
+      .replaceAll(/<[^>]*>/g, ' ')
+      .replaceAll(/\s+/g, ' ');
+    const { printed, unit } = designs[result.design ?? ''].questions.find(({ id }) => id === result.question) ?? {};
+    const answer = unit === '%' ? ` ${printed}%` : ` ${printed} ${unit}`;
+    expect(shown).toContain('Predictions');
+    expect.soft(shown.includes(answer), `${result.id}:${answer}`).toBe(false);
+  }
+});
