@@ -13,7 +13,7 @@ const LIMIT = 250 * 1024;
 const EXERCISE_LIMIT = 320 * 1024;
 // A lab's page carries the architecture diagram that its animation runs on, and the worksheet's guide, results and charts.
 const LAB_LIMIT = 300 * 1024;
-// The Slides page holds every deck, so that a day of teaching needs no further page load.
+// The Slides page holds every deck, so that a day of teaching needs no further page load. The Booklets page does likewise.
 const SLIDES_LIMIT = 600 * 1024;
 const PACKED = /\.(woff2|png|gz)$/;
 const LOOKS = [['light', 1400], ['navy', 360], ['navy', 1400], ['light', 360]];
@@ -73,7 +73,7 @@ async function look(browser, base, name, looks) {
     const headings = await page.$$eval('h1', all => all.length);
     check(headings === 1, `${name}: ${headings} h1, there must be one`);
     const bytes = await weight();
-    const limit = name === 'instructor/slides.html' ? SLIDES_LIMIT : name.endsWith('/exercise.html') ? EXERCISE_LIMIT : name.endsWith('/evaluate.html') ? LAB_LIMIT : LIMIT;
+    const limit = /^instructor\/(slides|booklet)\.html$/.test(name) ? SLIDES_LIMIT : name.endsWith('/exercise.html') ? EXERCISE_LIMIT : name.endsWith('/evaluate.html') ? LAB_LIMIT : LIMIT;
     check(bytes > 1000 && bytes <= limit, `${name} weighs ${bytes} bytes compressed; at most ${limit} are allowed`);
   }
   await page.setViewport({ width: 320, height: 700 });

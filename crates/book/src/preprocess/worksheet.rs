@@ -10,7 +10,7 @@ use design_schema::manifest::{Axis, Question, ever};
 use std::collections::BTreeMap;
 
 /// The free-text fields of a worksheet's verdict: the key in `worksheet.toml` and the prompt.
-const VERDICT: [(&str, &str); 5] = [
+pub(super) const VERDICT: [(&str, &str); 5] = [
     (
         "decision",
         "Your decision: what would you build, and how confident are you (in %)?",

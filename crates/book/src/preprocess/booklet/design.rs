@@ -8,11 +8,17 @@ use crate::html::escape;
 use crate::markdown;
 use crate::preprocess::discuss::excerpts;
 use crate::preprocess::site::Tab;
+use crate::preprocess::slides::render;
+use crate::preprocess::worksheet::VERDICT;
 
 impl Builder<'_> {
     pub(super) fn design_parts(&mut self, design: &Entry, kind: Kind) -> Result<Vec<Part>, String> {
         let html = match kind {
             Kind::Brief => self.brief(design)?,
+            Kind::Predict if design.predictions.assessed => {
+                let pages = [self.predictions(design)?, self.verdict(design)?];
+                return Ok(pages.map(|html| Part { html, ..Part::default() }).into());
+            }
             Kind::Predict => self.predictions(design)?,
             Kind::Debate => self.debate(design)?,
             Kind::Exercise => return self.exercise(design),
@@ -53,6 +59,16 @@ impl Builder<'_> {
                 escape(&question.text),
                 self.markdown(&notes.join("\n"))?
             );
+        }
+        Ok(html)
+    }
+
+    /// The written evaluation that the rubric scores.
+    fn verdict(&mut self, design: &Entry) -> Result<String, String> {
+        let mut html = String::from("<h2>Your verdict</h2>");
+        for (key, general) in VERDICT {
+            let prompt = design.predictions.verdict.get(key).map_or(general, String::as_str);
+            html += &ruled(&render(self.cx, self.page, prompt, false)?, 4);
         }
         Ok(html)
     }
