@@ -7,6 +7,7 @@ use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::predictions::{self, Predictions};
 use crate::reality::{self, Report};
+use crate::reviews::{self, Review};
 use crate::sources::Sources;
 use anyhow::Context;
 use cli_support::suggest;
@@ -78,6 +79,8 @@ pub struct Catalogue {
     pub reality: Vec<Report>,
     /// Reviews and incidents to practise on.
     pub drills: Vec<Drill>,
+    /// Proposals to comment on.
+    pub reviews: Vec<Review>,
 }
 
 /// The folder of design manifests: `<this>/<name>/design.toml`.
@@ -128,6 +131,7 @@ impl Catalogue {
         let reality = reality::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let cards = cards::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let block_pictures = Pictures::load_for_blocks(root).map_err(|e| all.extend(e.iter().cloned()));
+        let reviews = reviews::load(root).map_err(|e| all.push(e));
         let drills = drill_kit::numbers(root)
             .and_then(|numbers| numbers.iter().map(|number| Drill::load(root, number)).collect())
             .map_err(|e| all.push(Finding { file: e.file.into(), line: e.line, message: e.message }));
@@ -142,6 +146,7 @@ impl Catalogue {
             days: days.unwrap_or_default(),
             numbers: numbers.unwrap_or_default(),
             drills: drills.unwrap_or_default(),
+            reviews: reviews.unwrap_or_default(),
             reality: reality.unwrap_or_default(),
         })
     }
@@ -157,6 +162,14 @@ impl Catalogue {
                 "unknown design “{number}”; {}",
                 suggest::available(number, known.iter().map(String::as_str))
             )
+        })
+    }
+
+    /// Looks up a design review by number (`01`).
+    pub(crate) fn review(&self, number: &str) -> Result<&Review, String> {
+        self.reviews.iter().find(|review| review.number == number).ok_or_else(|| {
+            let known = self.reviews.iter().map(|review| review.number.as_str());
+            format!("unknown review “{number}”; {}", suggest::available(number, known))
         })
     }
 

@@ -37,6 +37,7 @@ pub mod previews;
 pub mod print;
 pub mod reality;
 mod repository_url;
+pub mod reviews;
 pub mod scripts;
 pub mod serve;
 pub mod simulator;

@@ -36,7 +36,8 @@ pub fn of_site(
     let about_book = book.description.clone().unwrap_or_default();
     let mut all = BTreeMap::new();
     for (i, page) in site.pages.iter().enumerate() {
-        let (title, description) = match of_design_page(page, catalogue).or_else(|| of_drill(page, catalogue)) {
+        let derived = of_design_page(page, catalogue).or_else(|| of_drill(page, catalogue)).or_else(|| of_review(page, catalogue));
+        let (title, description) = match derived {
             Some(both) => both,
             None if i == 0 => (book_title.clone(), about_book.clone()),
             None => (
@@ -70,6 +71,11 @@ fn parse(text: &str, site: &Site) -> Result<BTreeMap<String, String>, Findings> 
             }
         });
     by_url.collect()
+}
+
+fn of_review(page: &Page, catalogue: &Catalogue) -> Option<(String, String)> {
+    let key = &catalogue.review(page.review.as_ref()?).ok()?.key;
+    Some((format!("Design review: {}", key.title), key.teaser.clone()))
 }
 
 fn of_drill(page: &Page, catalogue: &Catalogue) -> Option<(String, String)> {

@@ -30,6 +30,7 @@ exercises/NN-slug/debate.toml      your votes and note in the debate, which earn
 exercises/NN-slug/kept/            earlier versions, saved by `reset` or by a worksheet import
 exercises/NN-slug/DECISIONS.md     your decision log, if you keep one
 exercises/drills/                  your answers to the drills, with earlier versions in kept/
+exercises/drills/review-NN.toml    your comments in a design review, which earn no points
 .learn/progress.toml               solved steps and their dates, attempts, hints and first commits
 .learn/disputes/                   reports written by `cargo learn dispute`
 
@@ -135,7 +136,7 @@ impl Archive {
         }
     }
 
-    /// Adds the drill answers that differ from their starters, and their backups.
+    /// Adds the drill answers that differ from their starters, the design reviews, and their backups.
     fn drills(&mut self, workspace: &Workspace) {
         let (exercise, below) = (
             workspace.exercise(drills::FOLDER),
@@ -144,7 +145,9 @@ impl Archive {
         // List the answers rather than the drills, so that work on a withdrawn drill is exported too.
         for entry in fs::read_dir(&exercise).into_iter().flatten().flatten() {
             let name = entry.file_name().to_string_lossy().into_owned();
-            if name
+            if name.starts_with("review-") && name.ends_with(".toml") {
+                self.file(format!("{below}/{name}"), &entry.path(), &|_| true);
+            } else if name
                 .strip_suffix(".toml")
                 .is_some_and(|stem| stem.parse::<u8>().is_ok())
             {
@@ -164,7 +167,7 @@ impl Archive {
             .pieces
             .keys()
             .filter_map(|name| name.strip_prefix(&below)?.strip_suffix(".toml"));
-        stems.filter(|stem| !stem.contains('/')).collect()
+        stems.filter(|stem| stem.parse::<u8>().is_ok()).collect()
     }
 
     /// Adds a folder's files, if it exists.

@@ -175,6 +175,17 @@ impl Pictures {
         Ok(Some(svg.0))
     }
 
+    /// Draws both layouts of a diagram that belongs to no design.
+    pub(crate) fn draw_diagram(&self, name: &str, id: &str) -> Result<[Figure; 2], String> {
+        let found = self.0.get(name).zip(self.diagram(name));
+        let (picture, diagram) = found.ok_or_else(|| format!("{FILE} needs a diagram named “{name}”"))?;
+        diagram::draw(diagram, &picture.about(id)).map_err(|e| format!("{FILE}, “{name}”: {e}"))
+    }
+
+    pub(crate) fn title(&self, name: &str) -> Option<&str> {
+        Some(&self.0.get(name)?.title)
+    }
+
     /// The numbered steps that go with a diagram, if it has any.
     pub fn path(&self, name: &str) -> Option<&RequestPath> {
         self.diagram(name)?.path.as_ref()

@@ -1,7 +1,7 @@
 //! Adds each page's header and footer: kicker, tabs, spoiler gate, sources, date and navigation links.
 
 use super::site::Tab;
-use super::{Cx, Page, drills};
+use super::{Cx, Page, drills, reviews};
 use crate::finding::Finding;
 use crate::html::escape;
 use crate::markdown;
@@ -15,7 +15,8 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
     let here = &cx.site.pages[page.index()];
     let Some((folder, tab)) = &here.design else {
         let drill = here.drill.as_ref().and_then(|number| cx.catalogue.drill(number).ok());
-        let kicker = drill.map(drills::kicker).unwrap_or_default();
+        let review = here.review.as_deref().map(reviews::kicker);
+        let kicker = drill.map(drills::kicker).or(review).unwrap_or_default();
         let close = "</details>\n\n".repeat(here.gates());
         let out = format!("{}\n\n{}", text.trim_end(), foot(cx, page, cx.as_of, &close));
         return Ok(match here.has_spoilers() {

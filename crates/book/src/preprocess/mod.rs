@@ -17,6 +17,7 @@ mod numbers;
 mod own_verdict;
 mod reality;
 mod results;
+mod reviews;
 mod scan;
 pub mod site;
 mod steps;
@@ -296,6 +297,8 @@ impl Page {
             ("cards", _) => Err("{{cards}} takes no arguments; it shows every design".into()),
             ("drills", "") => drills::list(cx, self),
             ("drills", _) => Err("{{drills}} takes no arguments; it lists every drill".into()),
+            ("reviews", "") => reviews::list(cx, self),
+            ("reviews", _) => Err("{{reviews}} takes no arguments; it lists every review".into()),
             ("map", "") => Ok(blocks::map(cx, self)),
             ("map", _) => Err("{{map}} takes no arguments; it shows every design".into()),
             ("progress", "") => Ok(blocks::progress(cx)),
@@ -315,6 +318,7 @@ impl Page {
             ("figure", _) => blocks::figure(cx, self, args),
             ("drill", _) => drills::part(cx, args),
             ("recorded", _) => drills::recorded(cx, args),
+            ("review", _) => reviews::review(cx, self, args),
             ("guess", _) => reality::guess(cx, args),
             ("reality", _) => reality::reality(cx, self, args),
             ("objectives", _) => blocks::objectives(cx, self, args),

@@ -32,6 +32,8 @@ pub(super) const BLOCK: &[&str] = &[
     "progress",
     "reality",
     "reveals",
+    "review",
+    "reviews",
     "setup",
     "spoiler",
     "step",

@@ -79,6 +79,8 @@ pub struct Page {
     pub guesses: usize,
     /// The number of the drill that the reader answers here.
     pub drill: Option<String>,
+    /// The number of the design review on this page.
+    pub review: Option<String>,
 }
 
 impl Page {
@@ -101,11 +103,12 @@ impl Page {
             key: matches!(slashed.as_slice(), [part, file] if part == "instructor" && file.ends_with("-key.md")),
             guesses: 0,
             drill: None,
+            review: None,
         }
     }
 
     /// Whether the page gives away answers, which excludes it from search and print. Besides debriefs and answer keys,
-    /// this covers the ledger, agendas, drills and reality checks.
+    /// this covers the ledger, agendas, drills, reviews and reality checks.
     pub fn has_spoilers(&self) -> bool {
         self.ledger
             || self.agenda
@@ -122,7 +125,7 @@ impl Page {
 
     /// The number of gates that its directives open, each of which runs to the end of the page.
     pub fn gates(&self) -> usize {
-        self.guesses + usize::from(self.drill.is_some())
+        self.guesses + usize::from(self.drill.is_some()) + usize::from(self.review.is_some())
     }
 
     /// Whether it is a debrief.
@@ -179,6 +182,7 @@ impl Site {
                     "ledger" => page.ledger |= args.is_empty(),
                     "agenda" => page.agenda = true,
                     "guess" => page.guesses += 1,
+                    "review" => page.review = Some(args),
                     "drill" => page.drill = args.strip_suffix(" answer").map(String::from).or(page.drill),
                     _ => {}
                 }

@@ -6,6 +6,7 @@ mod glossary;
 mod lab_runs;
 mod ledger;
 mod reality;
+mod reviews;
 
 use super::*;
 use crate::{fixture, html};

@@ -93,7 +93,7 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
     }
     text += &summary::line("Skipped exercises that are not in this release", unknown);
     if from.is_dir() {
-        text += "\nOnly answers, worksheets, claims, their backups and your progress records are imported. Copy anything else, such as notes or tests, manually.\n";
+        text += "\nOnly answers, worksheets, claims, reviews, their backups and your progress records are imported. Copy anything else, such as notes or tests, manually.\n";
     }
     let (there, here) = (
         version_of(&files),
@@ -119,6 +119,7 @@ fn owner_of(name: &str) -> Option<String> {
     let (exercise, file) = name.strip_prefix("exercises/")?.split_once('/')?;
     let own = release::as_answer(name).is_some()
         || file.starts_with("kept/")
+        || (exercise == release::DRILLS && file.starts_with("review-") && file.ends_with(".toml"))
         || ["DECISIONS.md", "claims.toml", "debate.toml"].contains(&file);
     own.then(|| format!("exercises/{exercise}"))
 }

@@ -1,0 +1,58 @@
+// Step 3: the reader judges the author's changes, and gets their result.
+import { button, make } from '../common/make.js';
+import { hasSeenBlockers, resultText } from './outcome.js';
+import { copyOf } from './page.js';
+
+/** @typedef {import('./page.js').ReviewPage} ReviewPage */
+
+/** @param {ReviewPage} page @param {ReviewPage['changes'][number]} change */
+function changeCard(page, { id, element, goal, meetsGoal }) {
+  /** @param {boolean} answer */
+  function judge(answer) {
+    page.save(review => {
+      review.changes[id] = answer;
+      review.finished = page.changes.every(change => change.id in review.changes);
+    });
+    page.show(`change-${id}`);
+  }
+
+  const card = make(
+    'div',
+    { className: 'review-card' },
+    copyOf(element.querySelector('blockquote')),
+    page.quote(goal),
+    make('p', {}, make('b', {}, element.querySelector('summary')?.textContent ?? '')),
+  );
+  const given = page.review.changes[id];
+  if (given === undefined) {
+    card.append(make('p', { className: 'answer-actions' }, button('Yes', () => judge(true)), button('No', () => judge(false))));
+    return card;
+  }
+  const [className, agreement] = given === meetsGoal ? ['answer-pass', 'and we agree'] : ['answer-error', 'but we disagree'];
+  card.append(
+    make('p', { className, id: `change-${id}`, tabIndex: -1 }, `You said ${given ? 'yes' : 'no'}, ${agreement}.`),
+    copyOf(element.querySelector('details > div')),
+  );
+  return card;
+}
+
+/** @param {ReviewPage} page */
+export function changesStep(page) {
+  const { review, concerns, changes } = page;
+  if (!hasSeenBlockers(review, concerns)) return [];
+  // One at a time, because a later change can give away the answer to an earlier one.
+  const next = changes.findIndex(({ id }) => !(id in review.changes));
+  const step = [
+    make('h2', {}, '3. The author replies'),
+    make('p', {}, `The author has read everyone’s comments, and offers ${changes.length} changes. Judge each on its own.`),
+    ...changes.slice(0, next < 0 ? undefined : next + 1).map(change => changeCard(page, change)),
+  ];
+  if (next >= 0) return step;
+  return [
+    ...step,
+    make('h2', {}, 'Your result'),
+    make('p', { className: 'answer-summary' }, resultText(review, concerns, changes)),
+    make('h3', {}, 'A model review'),
+    copyOf(document.querySelector('.review-key .review-closing')),
+  ];
+}

@@ -1,0 +1,75 @@
+// Sets up a design review's page, or adds progress to the list of reviews.
+import * as Reviews from '../answers/reviews.js';
+import * as Transfer from '../answers/transfer.js';
+import { button, make } from '../common/make.js';
+import { changesStep } from './changes.js';
+import { decisionPanel, enableComments, showComments } from './comments.js';
+import { toMarkdown } from './markdown.js';
+import { ReviewPage } from './page.js';
+import { blank } from './record.js';
+import { repliesStep } from './replies.js';
+
+/** @param {ReviewPage} page */
+function tools(page) {
+  const status = make('p', { role: 'status' });
+
+  async function copy() {
+    const title = document.querySelector('main h1')?.textContent ?? '';
+    const value = toMarkdown(title, page.review, id => page.nameOf(id));
+    try {
+      await navigator.clipboard.writeText(value);
+      status.textContent = 'Copied your decision and comments.';
+    } catch {
+      const field = make('textarea', { value, rows: 8, readOnly: true });
+      status.replaceChildren(make('label', {}, 'The browser blocked the clipboard, so copy this text yourself:', field));
+      field.select();
+    }
+  }
+
+  function restart() {
+    if (!confirm('Delete your comments and answers in this review? To keep them, cancel and copy them first.')) return;
+    page.save(review => Object.assign(review, blank()));
+    page.show(page.targets[0].element.id, 'center');
+  }
+
+  return make(
+    'div',
+    { className: 'review-tools' },
+    make('p', { className: 'answer-actions' }, button('Copy as Markdown', copy, 'link'), button('Print the proposal', () => print(), 'link'), button('Start again', restart, 'link')),
+    status,
+    make('details', {}, make('summary', {}, 'Export or import your answers'), Transfer.controls()),
+  );
+}
+
+/** @param {Element} paper @param {string} number */
+function setUpReview(paper, number) {
+  const decision = make('div', { className: 'review-decision' });
+  const steps = make('div', { className: 'review-steps' });
+  const page = new ReviewPage(number, () => {
+    showComments(page);
+    decision.replaceChildren(...decisionPanel(page));
+    steps.replaceChildren(...repliesStep(page), ...changesStep(page));
+  });
+  enableComments(page);
+  paper.before(page.storageWarning);
+  paper.append(decision);
+  paper.after(steps, tools(page));
+  Reviews.watch(page.render);
+  addEventListener('beforeunload', event => page.storageWarning.textContent && event.preventDefault());
+}
+
+/** @param {Element} item @param {string} number */
+function showProgress(item, number) {
+  const label = item.appendChild(make('span'));
+  Reviews.watch(() => {
+    const { finished } = Reviews.read(number);
+    const unfinished = Reviews.isStarted(number) ? 'In progress' : 'Not started';
+    label.textContent = finished ? '✓ Finished' : unfinished;
+    label.className = finished ? 'answer-pass' : '';
+  });
+}
+
+for (const element of document.querySelectorAll('html:not(.print-page) [data-review]')) {
+  const setUp = element.matches('.review-paper') ? setUpReview : showProgress;
+  setUp(element, element.getAttribute('data-review') ?? '');
+}

@@ -1,0 +1,94 @@
+// What the steps of a review share: the proposal and key in the page's markup, and the reader's stored work.
+import * as Reviews from '../answers/reviews.js';
+import { make } from '../common/make.js';
+
+/** @param {string} selector */
+const all = selector => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
+
+/** @param {HTMLElement} element */
+function readTarget(element) {
+  const label = element.querySelector('.review-number')?.textContent;
+  const kind = label?.startsWith('G') ? 'Goal' : 'Sentence';
+  const cells = [element.lastElementChild, element.closest('td')?.nextElementSibling];
+  return {
+    id: element.id.replace('at-', ''),
+    element,
+    name: label ? `${kind} ${label}` : 'Section',
+    text: cells.flatMap(cell => cell?.textContent ?? []).join(': '),
+  };
+}
+
+export class ReviewPage {
+  targets = all('.review-target').map(readTarget);
+  concerns = all('.review-concern').map(element => ({
+    element,
+    id: element.dataset.concern ?? '',
+    verdict: element.dataset.verdict ?? '',
+    goal: element.dataset.goal ?? '',
+    offeredAt: element.dataset.offeredAt?.split(' ') ?? [],
+    text: element.querySelector('b')?.textContent ?? '',
+  }));
+  changes = all('.review-change').map(element => ({
+    element,
+    id: element.dataset.change ?? '',
+    goal: element.dataset.goal ?? '',
+    meetsGoal: element.dataset.meetsGoal === 'true',
+  }));
+  storageWarning = make('p', { className: 'review-warning', role: 'alert' });
+
+  /** @param {string} number @param {() => void} render */
+  constructor(number, render) {
+    this.number = number;
+    this.render = render;
+  }
+
+  get review() {
+    return Reviews.read(this.number);
+  }
+
+  /** @param {(review: import('./record.js').Review) => unknown} change */
+  save(change) {
+    const { review } = this;
+    change(review);
+    const trouble = Reviews.write(this.number, review);
+    const warning = trouble ? `${trouble}. Copy or export your comments before you leave this page.` : '';
+    if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
+  }
+
+  /** @param {string} id @param {Partial<import('./record.js').ReviewComment>} fields */
+  saveComment(id, fields) {
+    this.save(({ comments }) => Object.assign(comments.find(comment => comment.id === id) ?? {}, fields));
+  }
+
+  /** Redraws the steps, and moves the focus. @param {string} id @param {ScrollLogicalPosition} [block] */
+  show(id, block = 'nearest') {
+    this.render();
+    const element = document.getElementById(id);
+    element?.focus({ preventScroll: true });
+    (element?.closest('.review-card') ?? element)?.scrollIntoView({ block });
+  }
+
+  /** @param {string} id */
+  target(id) {
+    return this.targets.find(target => target.id === id);
+  }
+
+  /** @param {string} id */
+  nameOf(id) {
+    return this.target(id)?.name ?? 'A sentence that has since been removed';
+  }
+
+  /** @param {string} id @param {string} [text] */
+  quote(id, text = this.target(id)?.text ?? '') {
+    return make('p', { className: 'review-quote' }, make('b', {}, `${this.nameOf(id)}: `), text);
+  }
+}
+
+/** Copies part of the key. A chart refers to its own IDs, so the copy needs new ones. @param {Element | null} element */
+export function copyOf(element) {
+  let html = element?.outerHTML ?? '';
+  for (const { id } of element?.querySelectorAll('[id]') ?? []) {
+    html = html.replaceAll(new RegExp(`${id}(?![\\w-])`, 'g'), `${id}-copy`);
+  }
+  return document.createRange().createContextualFragment(html);
+}
