@@ -8,7 +8,13 @@ import { combine, parse, validate } from '../../theme/js/reviews/record.js';
 const reviewWith = (...comments) =>
   validate({
     decision: 'request-changes',
-    comments: comments.map((fields, index) => ({ id: `c${index}`, target: 'wait', text: 'Slow', ...fields })),
+    comments: comments.map((fields, index) => ({
+      id: `c${index}`,
+      target: 'wait',
+      text: 'Slow',
+      edits: ['a'],
+      ...fields,
+    })),
   });
 
 const CONCERNS = [
@@ -17,17 +23,20 @@ const CONCERNS = [
   { id: 'sum', verdict: 'unfounded' },
 ];
 
-test('a comment that was continued elsewhere stays one comment, in either direction', () => {
+test('a comment that was reworded elsewhere stays one comment, in either direction', () => {
   const older = reviewWith({});
-  const newer = reviewWith({ text: 'Slow at p99', blocks: true, state: 'answered', concern: 'tail' });
+  const newer = reviewWith({ text: 'p99', edits: ['a', 'b'], blocks: true, state: 'answered', concern: 'tail' });
   assert.deepEqual(combine(older, newer), newer);
   assert.deepEqual(combine(newer, older), newer);
 });
 
 test('a comment that was rewritten on both sides becomes two, once', () => {
-  const theirs = reviewWith({ text: 'Expensive' });
-  const both = combine(reviewWith({}), theirs);
-  assert.deepEqual(both.comments.map(({ text }) => text), ['Slow', 'Expensive']);
+  const theirs = reviewWith({ text: 'Expensive', edits: ['a', 'b'] });
+  const both = combine(reviewWith({ edits: ['a', 'c'] }), theirs);
+  assert.deepEqual(
+    both.comments.map(({ text }) => text),
+    ['Slow', 'Expensive'],
+  );
   assert.notEqual(both.comments[0].id, both.comments[1].id);
   assert.deepEqual(combine(both, theirs), both);
 });

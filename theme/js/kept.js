@@ -4,6 +4,7 @@
 // loses what is here. docs/page-markup.md describes the keys and the copy.
 import * as AnswerBackup from './answers/backup.js';
 import * as Records from './answers/records.js';
+import * as Reviews from './answers/reviews.js';
 import * as Transfer from './answers/transfer.js';
 import * as Votes from './answers/votes.js';
 import * as files from './common/files.js';
@@ -110,7 +111,7 @@ import { isCommitted } from './worksheets/gates.js';
     const [stayed, strange] = [[], []];
     for (const [key, text] of entries) {
       const own = store.get(key);
-      if (!fits(key, text) || (Records.stepOfKey(key) && !Records.parse(text))) strange.push(key);
+      if (!fits(key, text) || Reviews.numberOfKey(key) || (Records.stepOfKey(key) && !Records.parse(text))) strange.push(key);
       else if (key in progress.LISTS) {
         const names = progress.parse(key, text)[progress.LISTS[key]];
         const before = progress.listed(key);
@@ -174,6 +175,7 @@ import { isCommitted } from './worksheets/gates.js';
       [sheets.length, n => `${count(n, 'worksheet')} (${sheets.filter(isCommitted).length} committed)`],
       [[...steps].map(id => Records.read(Records.keyOf('draft', id))).filter(draft => draft && !draft.isStarter).length, n => count(n, 'exercise answer')],
       [keys.filter(Votes.designOfKey).length, n => count(n, 'debate')],
+      [Reviews.started().length, n => count(n, 'design review')],
       [keys.filter(isSystem).length, n => count(n, 'system description')],
       [progress.listed('dsr.solved').size, n => count(n, 'solved step')],
       [keys.filter(key => key.endsWith('.unread')).length, n => `${count(n, 'unreadable record')} (set aside, but included when you export)`],

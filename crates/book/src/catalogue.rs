@@ -167,10 +167,13 @@ impl Catalogue {
 
     /// Looks up a design review by number (`01`).
     pub(crate) fn review(&self, number: &str) -> Result<&Review, String> {
-        self.reviews.iter().find(|review| review.number == number).ok_or_else(|| {
-            let known = self.reviews.iter().map(|review| review.number.as_str());
-            format!("unknown review “{number}”; {}", suggest::available(number, known))
-        })
+        self.reviews
+            .iter()
+            .find(|review| review.number == number)
+            .ok_or_else(|| {
+                let known = self.reviews.iter().map(|review| review.number.as_str());
+                format!("unknown review “{number}”; {}", suggest::available(number, known))
+            })
     }
 
     /// Looks up a drill by number (`01`).

@@ -36,7 +36,9 @@ pub fn of_site(
     let about_book = book.description.clone().unwrap_or_default();
     let mut all = BTreeMap::new();
     for (i, page) in site.pages.iter().enumerate() {
-        let derived = of_design_page(page, catalogue).or_else(|| of_drill(page, catalogue)).or_else(|| of_review(page, catalogue));
+        let derived = of_design_page(page, catalogue)
+            .or_else(|| of_drill(page, catalogue))
+            .or_else(|| of_review(page, catalogue));
         let (title, description) = match derived {
             Some(both) => both,
             None if i == 0 => (book_title.clone(), about_book.clone()),

@@ -21,6 +21,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"own-verdict\"", &["bundles/debrief"]),
     ("data-page=\"own-system.md\"", &["bundles/system", "css/dashboard"]),
     ("class=\"drill-", &["bundles/drills", "css/drills", "css/dashboard"]),
+    (" data-review=\"", &["bundles/reviews", "css/reviews"]),
     (WARM_UP, &["bundles/warm-up", "css/warm-up"]),
     (WARM_UP, &["bundles/home", "css/home", "css/returning"]),
 ];

@@ -146,7 +146,9 @@ fn is_answer(path: &str) -> bool {
     let is_portable = is_safe_path(path) && path.len() <= MAX_PATH_BYTES;
     is_portable
         && path.split_once('/').is_some_and(|(folder, file)| {
-            folder == drills::FOLDER || file.starts_with("src/") || ["worksheet.toml", claims::FILE].contains(&file)
+            // Design reviews are stored beside the drills, but earn no points.
+            let is_drill = folder == drills::FOLDER && !file.starts_with("review-");
+            is_drill || file.starts_with("src/") || ["worksheet.toml", claims::FILE].contains(&file)
         })
 }
 

@@ -48,7 +48,9 @@ test('a review can be completed by keyboard', async ({ learner, page }) => {
   for (const text of ['Submit new', 'takes too long to drain', 'Show the replies', 'hint']) await tabTo(page, text);
   await expect(page.locator('#remaining .review-quote')).toHaveText([/^Goal G4/]);
   for (const text of ['Show me', 'Yes', 'Yes', 'Yes']) await tabTo(page, text);
-  await expect(page.locator('.answer-summary')).toContainText('2 of 3 blockers (1 on a second look). You judged 2 of 3');
+  await expect(page.locator('.answer-summary')).toContainText(
+    '2 of 3 blockers (1 on a second look). You judged 2 of 3',
+  );
   await learner.expectAccessible();
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.review-card:visible, .review-key:visible')).toHaveCount(0);
@@ -101,7 +103,9 @@ test('keys stay out of search and the printed book', () => {
   const phrase = 'has forgotten the keys';
   const names = readdirSync(BOOK).filter(name => /^(searchindex|debriefs|print\.html)/.test(name));
   expect(names).toHaveLength(3);
-  expect([PARKING, ...names].filter(name => readFileSync(join(BOOK, name), 'utf8').includes(phrase))).toEqual([PARKING]);
+  expect([PARKING, ...names].filter(name => readFileSync(join(BOOK, name), 'utf8').includes(phrase))).toEqual([
+    PARKING,
+  ]);
 });
 
 test.describe('without JavaScript', () => {

@@ -30,7 +30,7 @@ async function solveAndClaim(learner) {
   await expect(learner.output.getByRole('link', { name: 'Next: step 4' })).toBeVisible();
 }
 
-test('a worksheet, an answer, a claim and a drill travel to the terminal and back', async ({
+test('a worksheet, an answer, a claim, a drill and a review travel to the terminal and back', async ({
   learner,
   elsewhere,
 }, info) => {
@@ -48,6 +48,9 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
     expect(run(process.env.DSR_PROGRAM ?? 'dsr', 'import', 'in.zip')).not.toContain('--prefer');
   }
 
+  await learner.page.goto('reviews/01.html');
+  await learner.page.locator('#at-total').click();
+  await learner.page.getByLabel('Your comment').fill('Too low');
   await learner.commitWorksheet(PHOTOS);
   await learner.open(CHOOSE);
   await learner.enter('// first thoughts');
@@ -64,6 +67,8 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
   await learner.import(zipOf({ [DRILL]: drill }));
   await expect(learner.page.locator('.drill-debrief')).toHaveAttribute('open');
   await withModules(learner.page, ({ Votes }) => Votes.update('01', { second: 'b' }));
+  await learner.page.goto('reviews/01.html');
+  await learner.page.getByLabel('Your comment').fill('A day, not a month');
   const newer = await learner.export();
   expect(newer.message).not.toMatch(/01\/choose|Worksheet/);
 
@@ -92,6 +97,8 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
   const claims = `exercises/${PHOTOS}/claims.toml`;
   expect((await elsewhere.export()).files).toMatchObject({ [claims]: newer.files[claims], [DRILL]: drill });
   expect(await withModules(elsewhere.page, ({ Records }) => Records.wasSolved('drills/02'))).toBe(true);
+  await elsewhere.page.goto('reviews/01.html');
+  await expect(elsewhere.page.getByLabel('Your comment')).toHaveValue('A day, not a month');
   await elsewhere.page.goto('index.html');
   const calibration = elsewhere.page.locator('.calibration');
   await expect(calibration).toContainText('of your 7 intervals');

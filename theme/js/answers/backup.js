@@ -1,9 +1,11 @@
 // The exercise answers in a backup of all data, which kept.js writes and reads.
 import { store } from '../common/store.js';
 import { date } from '../common/values.js';
+import * as ReviewRecord from '../reviews/record.js';
 import * as Designs from './designs.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
+import * as Reviews from './reviews.js';
 import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
@@ -45,6 +47,13 @@ export async function restore(backup) {
     const votes = design && Votes.parse(json);
     if (!votes) continue;
     Votes.planImport(merge, design, votes);
+    rest.delete(key);
+  }
+  for (const [key, json] of rest) {
+    const number = Reviews.numberOfKey(key);
+    const review = number && ReviewRecord.parse(json);
+    if (!review) continue;
+    Reviews.planImport(merge, number, review);
     rest.delete(key);
   }
   if (!(await merge.finish())) throw new Error('you cancelled the import');

@@ -5,6 +5,7 @@ import * as Designs from './designs.js';
 import * as Downloads from './downloads.js';
 import * as Drafts from './drafts.js';
 import * as Records from './records.js';
+import * as Reviews from './reviews.js';
 import * as Revisions from './revisions.js';
 import * as Status from './status.js';
 import * as Votes from './votes.js';
@@ -18,6 +19,7 @@ exercises/NN-slug/claims.toml      your committed claims and their results
 exercises/NN-slug/debate.toml      your votes and note in the debate, which earn no points
 exercises/NN-slug/kept/            other versions of your answers, and their history
 exercises/drills/                  your answers to the drills
+exercises/drills/review-NN.toml    your comments in a design review, which earn no points
 .learn/progress.toml               solved steps and their dates, attempts, hints and first commits
 
 To continue in another browser, press "Import answers" on any exercise page.
@@ -75,6 +77,9 @@ function exerciseFiles(design) {
   }
   const votes = Votes.read(design.number);
   if (votes) add(`${design.number}/debate`, Votes.FILE, Votes.toToml(votes));
+  for (const number of design.folder === Designs.DRILLS ? Reviews.started() : []) {
+    add(`review/${number}`, Reviews.fileOf(number), dsr.archive.toml.stringify(Reviews.read(number)));
+  }
   if (histories.size) files.set(Revisions.FILE, Revisions.format(histories));
   return files;
 }
@@ -140,6 +145,7 @@ function startedDesigns() {
   const started = new Set(
     store.keys().map(key => /^dsr\.(?:worksheet|draft|step|version|debate|show\.\w+)\.(\d\d|drills)/.exec(key)?.[1]),
   );
+  if (Reviews.started().length) started.add(Designs.DRILLS);
   return Promise.all(
     Designs.folders()
       .filter(name => started.has(Designs.numberOf(name)))

@@ -2,11 +2,13 @@
 import * as files from '../common/files.js';
 import { store } from '../common/store.js';
 import { date, pair } from '../common/values.js';
+import * as ReviewRecord from '../reviews/record.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
+import * as Reviews from './reviews.js';
 import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
@@ -91,9 +93,23 @@ class Reader {
     }
   }
 
+  /** @param {Map<string, string[]> | undefined} histories */
+  async reviews(histories) {
+    // The current files go before those in kept/, so that their decisions stand.
+    for (const path of [...this.remaining.keys()].sort().reverse()) {
+      const number = Reviews.numberOfPath(path);
+      if (!number) continue;
+      await this.take(path, text => {
+        Reviews.planImport(this.merge, number, ReviewRecord.validate(parseRecord(text)));
+        this.continueHistory(`review/${number}`, histories?.get(Reviews.fileOf(number)));
+      });
+    }
+  }
+
   /** @param {Design} design */
   async design(design) {
     const histories = await this.take(`exercises/${design.folder}/${Revisions.FILE}`, Revisions.parse);
+    if (design.folder === Designs.DRILLS) await this.reviews(histories);
     const claims = (await this.take(`exercises/${design.folder}/claims.toml`, parseRecord))?.claims;
     if (claims) this.continueHistory(`${design.number}/claims`, histories?.get('claims.toml'));
     for (const step of design.steps) await this.step(step, histories, claims?.[step.kind]);

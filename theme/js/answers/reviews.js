@@ -16,6 +16,12 @@ export const fileOf = number => `review-${number}.toml`;
 /** Also matches the versions that `dsr import` set aside. @param {string} path */
 export const numberOfPath = path => /^exercises\/drills\/(?:kept\/)?review-(\d\d)(?:\.\d+)*\.toml$/.exec(path)?.[1];
 
+/** The numbers of this book's reviews. */
+export const numbers = () =>
+  [...document.querySelectorAll('#contents a')].flatMap(
+    link => /^reviews\/(\d\d)/.exec(link.getAttribute('data-page') ?? '')?.[1] ?? [],
+  );
+
 /** @param {string} number */
 export const read = number => parse(store.get(keyOf(number))) ?? blank();
 

@@ -2,12 +2,20 @@
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Records from '../answers/records.js';
+import * as Reviews from '../answers/reviews.js';
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
 import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
 import * as CalibrationReport from './calibration.js';
 import * as NextTask from './next-task.js';
+
+/** @param {string} number */
+const reviewTile = number => ({
+  name: `reviews/${number}`,
+  href: `reviews/${number}.html`,
+  isSolved: Reviews.read(number).finished,
+});
 
 function setUp() {
   const hero = document.querySelector('[data-first] .hero');
@@ -21,8 +29,9 @@ function setUp() {
   );
   let renders = 0;
 
-  /** @param {string} name A design's number or a drill's ID. */
+  /** @param {string} name A design's number, or the ID of a drill or review. */
   const isStarted = name =>
+    (name.startsWith('reviews/') && Reviews.isStarted(name.slice(-2))) ||
     store.get(`dsr.worksheet.${name}`) !== null ||
     [...progress.listed('dsr.solved'), ...store.keys().map(Records.stepOfKey)].some(id => id?.startsWith(name));
 
@@ -66,6 +75,7 @@ function setUp() {
         'Drills',
         drills.map(name => ({ name, href: `${name}.html`, isSolved: Records.wasSolved(name) })),
       ),
+      ...tiles('Reviews', Reviews.numbers().map(reviewTile)),
       make('h3', {}, make('a', { href: 'how-to-use.html#intervals' }, 'Calibration')),
       calibration,
     );
@@ -94,7 +104,7 @@ function setUp() {
   async function show() {
     const render = ++renders;
     const started = folders.filter(folder => isStarted(Designs.numberOf(folder)));
-    const hasWork = started.length > 0 || drills.some(isStarted);
+    const hasWork = started.length > 0 || drills.some(isStarted) || Reviews.started().length > 0;
     const calibration = make('div', { className: 'calibration' }, 'Loading…');
     if (hasWork) showPanel(calibration);
     else panel.remove();

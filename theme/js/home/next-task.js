@@ -1,5 +1,6 @@
 // Chooses one task for a returning reader: their path, then unfinished work, then something new.
 import * as Records from '../answers/records.js';
+import * as Reviews from '../answers/reviews.js';
 import { store } from '../common/store.js';
 import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
@@ -40,6 +41,12 @@ function inDesign({ number, folder, title, steps }) {
 /** @param {string} why @param {string} href @returns {Task} */
 const pageTask = (why, href) => ({ why, label: Paths.nameOf(href), href });
 
+/** The design reviews that are still to be finished. */
+const openReviews = () =>
+  Reviews.numbers()
+    .filter(number => !Reviews.read(number).finished)
+    .map(number => ({ href: `reviews/${number}.html`, isStarted: Reviews.isStarted(number) }));
+
 /** The last page opened, unless the reader is done with it. @param {string} last @param {Design[]} started */
 function bookmark(last, started) {
   const design = started.find(({ folder }) => last.startsWith(`designs/${folder}/`));
@@ -47,6 +54,8 @@ function bookmark(last, started) {
   if (!Paths.nameOf(last)) return undefined;
   if (last.startsWith('designs/'))
     return { ...pageTask('You left off at:', last.replace(/[^/]+$/, 'index.html')), href: last };
+  if (last.startsWith('reviews/'))
+    return openReviews().some(({ href }) => href === last) ? pageTask('You left off at:', last) : undefined;
   const drill = /^drills\/\d\d/.exec(last)?.[0];
   // A look at the glossary shouldn't displace a design in progress.
   const isDone = drill ? Records.wasSolved(drill) : started.length > 0;
@@ -61,11 +70,21 @@ export function choose(started, unstarted, drills) {
   const unsolved = drills.filter(id => !Records.wasSolved(id));
   const newDesigns = unstarted.map(folder => pageTask('Start a new design:', `designs/${folder}/index.html`));
   const newDrills = unsolved.map(id => pageTask('Try a drill:', `${id}.html`));
+  const reviews = openReviews();
+  const newReviews = reviews.map(({ href }) => pageTask('Try a design review:', href));
   const candidates = [
     bookmark(last, started),
     ...started.map(inDesign),
     ...unsolved.filter(isAttempted).map(id => pageTask('Finish your drill:', `${id}.html`)),
-    ...(last.startsWith('drills/') ? [...newDrills, ...newDesigns] : [...newDesigns, ...newDrills]),
+    ...reviews.filter(({ isStarted }) => isStarted).map(({ href }) => pageTask('Finish your review:', href)),
+    ...(last.startsWith('drills/') ? newDrills : []),
+    ...(/^(drills|reviews)\//.test(last) ? newReviews : []),
+    ...newDesigns,
+    ...newDrills,
+    ...newReviews,
   ];
-  return candidates.find(Boolean) ?? pageTask('You have been through every design and drill. Next:', 'own-system.html');
+  return (
+    candidates.find(Boolean) ??
+    pageTask('You have been through every design, drill and review. Next:', 'own-system.html')
+  );
 }

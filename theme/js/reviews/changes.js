@@ -25,10 +25,18 @@ function changeCard(page, { id, element, goal, meetsGoal }) {
   );
   const given = page.review.changes[id];
   if (given === undefined) {
-    card.append(make('p', { className: 'answer-actions' }, button('Yes', () => judge(true)), button('No', () => judge(false))));
+    card.append(
+      make(
+        'p',
+        { className: 'answer-actions' },
+        button('Yes', () => judge(true)),
+        button('No', () => judge(false)),
+      ),
+    );
     return card;
   }
-  const [className, agreement] = given === meetsGoal ? ['answer-pass', 'and we agree'] : ['answer-error', 'but we disagree'];
+  const [className, agreement] =
+    given === meetsGoal ? ['answer-pass', 'and we agree'] : ['answer-error', 'but we disagree'];
   card.append(
     make('p', { className, id: `change-${id}`, tabIndex: -1 }, `You said ${given ? 'yes' : 'no'}, ${agreement}.`),
     copyOf(element.querySelector('details > div')),
@@ -44,7 +52,11 @@ export function changesStep(page) {
   const next = changes.findIndex(({ id }) => !(id in review.changes));
   const step = [
     make('h2', {}, '3. The author replies'),
-    make('p', {}, `The author has read everyone’s comments, and offers ${changes.length} changes. Judge each on its own.`),
+    make(
+      'p',
+      {},
+      `The author has read everyone’s comments, and offers ${changes.length} changes. Judge each on its own.`,
+    ),
     ...changes.slice(0, next < 0 ? undefined : next + 1).map(change => changeCard(page, change)),
   ];
   if (next >= 0) return step;

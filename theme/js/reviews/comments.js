@@ -1,6 +1,6 @@
 // Step 1: comments beside the proposal, and the decision that submits them.
 import { button, count, make } from '../common/make.js';
-import { newCommentId, writtenComments } from './record.js';
+import { randomId, writtenComments } from './record.js';
 
 /** @typedef {import('./page.js').ReviewPage} ReviewPage */
 /** @typedef {import('./record.js').ReviewComment} ReviewComment */
@@ -14,11 +14,20 @@ function addComment(page, target) {
     alert(`A review is limited to ${MAX_COMMENTS} comments. Delete one, or add to one that you have written.`);
     return;
   }
-  const id = newCommentId();
+  const id = randomId();
   page.save(review => {
     const later = Boolean(review.decision);
     review.comments = writtenComments(review);
-    review.comments.push({ id, target: target.id, quote: target.text, text: '', blocks: false, later, state: 'draft' });
+    review.comments.push({
+      id,
+      target: target.id,
+      quote: target.text,
+      text: '',
+      edits: [],
+      blocks: false,
+      later,
+      state: 'draft',
+    });
   });
   page.show(`comment-${id}`);
 }
@@ -42,7 +51,9 @@ export function enableComments(page) {
 }
 
 /** @param {ReviewPage} page @param {ReviewComment} comment */
-function editor(page, { id, target, text, blocks }) {
+function editor(page, { id, target, text, edits, blocks }) {
+  // Nothing can be exported while the field has the focus, so each visit is one edit.
+  let visit = randomId();
   const limit = make('p', { className: 'answer-error', role: 'status' });
   const field = make('textarea', {
     id: `comment-${id}`,
@@ -51,13 +62,20 @@ function editor(page, { id, target, text, blocks }) {
     rows: 3,
     maxLength: MAX_CHARS,
     value: text,
+    onblur: () => (visit = randomId()),
     oninput() {
-      page.saveComment(id, { text: field.value });
-      limit.textContent = field.value.length < MAX_CHARS ? '' : `A comment is limited to ${count(MAX_CHARS, 'character')}.`;
+      if (!edits.includes(visit)) edits.push(visit);
+      page.saveComment(id, { text: field.value, edits });
+      limit.textContent =
+        field.value.length < MAX_CHARS ? '' : `A comment is limited to ${count(MAX_CHARS, 'character')}.`;
     },
     onkeydown: (/** @type {KeyboardEvent} */ event) => event.key === 'Escape' && !event.isComposing && close(),
   });
-  const box = make('input', { type: 'checkbox', checked: blocks, onchange: () => page.saveComment(id, { blocks: box.checked }) });
+  const box = make('input', {
+    type: 'checkbox',
+    checked: blocks,
+    onchange: () => page.saveComment(id, { blocks: box.checked }),
+  });
 
   function close() {
     page.save(review => (review.comments = writtenComments(review)));
@@ -70,7 +88,11 @@ function editor(page, { id, target, text, blocks }) {
     close();
   }
 
-  const actions = [make('label', {}, box, 'Blocks approval'), button('Done', close, 'link'), button('Delete', remove, 'link')];
+  const actions = [
+    make('label', {}, box, 'Blocks approval'),
+    button('Done', close, 'link'),
+    button('Delete', remove, 'link'),
+  ];
   return [field, limit, make('p', { className: 'answer-actions' }, ...actions)];
 }
 
@@ -86,11 +108,15 @@ export function showComments(page) {
   const margins = [...document.querySelectorAll('.review-margin')];
   for (const margin of margins) margin.replaceChildren();
   for (const { id, element } of page.targets)
-    element.classList.toggle('has-comment', comments.some(({ target }) => target === id));
+    element.classList.toggle(
+      'has-comment',
+      comments.some(({ target }) => target === id),
+    );
   for (const comment of comments) {
     const { target, quote, state } = comment;
     const margin = page.target(target)?.element.closest('.review-section')?.lastElementChild ?? margins[0];
-    const parts = state === 'draft' ? [page.quote(target, quote), ...editor(page, comment)] : frozenComment(page, comment);
+    const parts =
+      state === 'draft' ? [page.quote(target, quote), ...editor(page, comment)] : frozenComment(page, comment);
     margin.append(make('div', { className: 'review-card' }, ...parts));
   }
 }

@@ -2,6 +2,7 @@
 import * as Reviews from '../answers/reviews.js';
 import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
+import { dialog } from '../workspace/dom.js';
 import { changesStep } from './changes.js';
 import { decisionPanel, enableComments, showComments } from './comments.js';
 import { toMarkdown } from './markdown.js';
@@ -21,7 +22,9 @@ function tools(page) {
       status.textContent = 'Copied your decision and comments.';
     } catch {
       const field = make('textarea', { value, rows: 8, readOnly: true });
-      status.replaceChildren(make('label', {}, 'The browser blocked the clipboard, so copy this text yourself:', field));
+      status.replaceChildren(
+        make('label', {}, 'The browser blocked the clipboard, so copy this text yourself:', field),
+      );
       field.select();
     }
   }
@@ -35,9 +38,15 @@ function tools(page) {
   return make(
     'div',
     { className: 'review-tools' },
-    make('p', { className: 'answer-actions' }, button('Copy as Markdown', copy, 'link'), button('Print the proposal', () => print(), 'link'), button('Start again', restart, 'link')),
+    make(
+      'p',
+      { className: 'answer-actions' },
+      button('Copy as Markdown', copy, 'link'),
+      button('Export or import', () => dialog('Export or import', Transfer.controls()), 'link'),
+      button('Print the proposal', () => print(), 'link'),
+      button('Start again', restart, 'link'),
+    ),
     status,
-    make('details', {}, make('summary', {}, 'Export or import your answers'), Transfer.controls()),
   );
 }
 

@@ -4,7 +4,8 @@
 /** @typedef {{id: string, verdict: string}} Concern */
 
 /** @param {Review} review @param {Concern} concern */
-const commentsOn = (review, { id }) => review.comments.filter(({ state, concern }) => state === 'answered' && concern === id);
+const commentsOn = (review, { id }) =>
+  review.comments.filter(({ state, concern }) => state === 'answered' && concern === id);
 
 /** @param {Review} review */
 export const unmatched = review => review.comments.filter(({ state }) => state === 'submitted');
@@ -15,7 +16,9 @@ export const missedBlockers = (review, concerns) =>
 
 /** The author's changes give the blockers away, so they wait until the reader has seen them all. @param {Review} review @param {Concern[]} concerns */
 export const hasSeenBlockers = (review, concerns) =>
-  Boolean(review.decision) && !unmatched(review).length && (review.revealed || !missedBlockers(review, concerns).length);
+  Boolean(review.decision) &&
+  !unmatched(review).length &&
+  (review.revealed || !missedBlockers(review, concerns).length);
 
 /** @param {Review} review @param {Concern[]} concerns @param {{id: string, meetsGoal: boolean}[]} changes */
 export function resultText(review, concerns, changes) {

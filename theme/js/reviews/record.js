@@ -6,6 +6,7 @@
  * @property {string} target The ID of its sentence, goal or heading.
  * @property {string} quote The target's text when the comment was made.
  * @property {string} text
+ * @property {string[]} edits An ID for each time it was edited, so that an import can tell newer text from older.
  * @property {boolean} blocks
  * @property {boolean} later Whether it was made after the decision.
  * @property {'draft' | 'submitted' | 'answered'} state
@@ -26,12 +27,22 @@ const STATES = ['draft', 'submitted', 'answered'];
 
 /** @param {any} raw @param {number} index @returns {ReviewComment} */
 function validComment(raw, index) {
-  const { id, target, quote = '', text, blocks, later, state = 'draft', concern } = raw ?? {};
+  const { id, target, quote = '', text, edits, blocks, later, state = 'draft', concern } = raw ?? {};
   for (const [name, value] of Object.entries({ id, target, quote, text, concern: concern ?? '' })) {
     if (typeof value !== 'string') throw new Error(`comment ${index + 1} needs a string for “${name}”`);
   }
   if (!STATES.includes(state)) throw new Error(`the state of comment ${index + 1} must be one of ${STATES.join(', ')}`);
-  return { id, target, quote, text, blocks: blocks === true, later: later === true, state, concern: concern ?? undefined };
+  return {
+    id,
+    target,
+    quote,
+    text,
+    edits: Array.isArray(edits) ? edits.map(String) : [],
+    blocks: blocks === true,
+    later: later === true,
+    state,
+    concern: concern ?? undefined,
+  };
 }
 
 /** Throws if the record is invalid. @param {any} raw @returns {Review} */
@@ -67,26 +78,28 @@ export function parse(json) {
 /** @param {Review} review */
 export const writtenComments = review => review.comments.filter(({ text }) => text.trim());
 
-export const newCommentId = () => Math.random().toString(36).slice(2);
+export const randomId = () => Math.random().toString(36).slice(2);
 
-/** Whether one comment can stand for both without losing any text. @param {ReviewComment} a @param {ReviewComment} b */
-const overlap = (a, b) =>
-  a.target === b.target && (a.id === b.id ? a.text.includes(b.text) || b.text.includes(a.text) : a.text === b.text);
+/** @param {ReviewComment} comment @param {ReviewComment} other */
+const wasEditedFrom = (comment, other) => comment.edits.slice(0, -1).includes(other.edits.at(-1) ?? '');
 
-/** Keeps the text of every comment on both sides. Where judgements differ, ours stand. @param {Review} ours @param {Review} theirs @returns {Review} */
+/** Whether one comment can stand for both without losing any work. @param {ReviewComment} a @param {ReviewComment} b */
+const overlap = (a, b) => a.target === b.target && (a.text === b.text || wasEditedFrom(a, b) || wasEditedFrom(b, a));
+
+/** Keeps every comment from both sides, in its latest wording. Where judgements differ, ours stand. @param {Review} ours @param {Review} theirs @returns {Review} */
 export function combine(ours, theirs) {
   const comments = [...ours.comments];
   for (const comment of writtenComments(theirs)) {
     const index = comments.findIndex(other => overlap(other, comment));
     if (index < 0) {
       const isTaken = comments.some(({ id }) => id === comment.id);
-      comments.push(isTaken ? { ...comment, id: newCommentId() } : comment);
+      comments.push(isTaken ? { ...comment, id: randomId() } : comment);
       continue;
     }
     const own = comments[index];
-    const longer = comment.text.length > own.text.length ? comment : own;
-    const furthest = [own, comment].find(({ state }) => STATES.indexOf(state) > STATES.indexOf(longer.state)) ?? longer;
-    comments[index] = { ...furthest, id: own.id, text: longer.text };
+    const newer = wasEditedFrom(comment, own) ? comment : own;
+    const furthest = [own, comment].find(({ state }) => STATES.indexOf(state) > STATES.indexOf(newer.state)) ?? newer;
+    comments[index] = { ...furthest, id: own.id, text: newer.text, edits: newer.edits };
   }
   return {
     ...ours,

@@ -8,8 +8,9 @@ import { copyOf } from './page.js';
 /** @typedef {import('./record.js').ReviewComment} ReviewComment */
 
 /** @type {Record<string, string>} */
-const VERDICTS = { blocker: 'You found a blocker', unfounded: 'The design holds', fair: 'Fair, but not blocking' };
-const NO_REPLY = 'We have no prepared answer to this one. It may well be right: try it on a colleague, or look in the key when you finish.';
+const VERDICTS = { blocker: 'You found a blocker', unfounded: 'The design holds here', fair: 'Fair, but not blocking' };
+const NO_REPLY =
+  'We have no prepared answer to this one. It may well be right: try it on a colleague, or look in the key when you finish.';
 
 /** @param {ReviewPage} page @param {ReviewComment} comment */
 function matchingCard(page, comment) {
@@ -42,7 +43,11 @@ function matchingForm(page) {
   return make(
     'form',
     { onsubmit },
-    make('p', {}, 'Our replies are prepared, and nothing reads your prose. For each comment, pick the concern that you meant, even if another now looks better. Some of them hold, and some don’t.'),
+    make(
+      'p',
+      {},
+      'Our replies are prepared, and nothing reads your prose. For each comment, pick the concern that you meant, even if another now looks better. Being listed doesn’t make a concern right.',
+    ),
     ...unmatched(page.review).map(comment => matchingCard(page, comment)),
     make('button', { className: 'btn' }, 'Show the replies'),
   );
@@ -52,7 +57,12 @@ function matchingForm(page) {
 const replyCard = (concern, heading, comments = []) =>
   make(
     'div',
-    { className: 'review-card', id: `reply-${concern?.id ?? ''}`, tabIndex: -1, 'data-verdict': concern?.verdict ?? '' },
+    {
+      className: 'review-card',
+      id: `reply-${concern?.id ?? ''}`,
+      tabIndex: -1,
+      'data-verdict': concern?.verdict ?? '',
+    },
     make('h3', {}, heading),
     ...comments,
     concern ? copyOf(concern.element) : make('p', {}, NO_REPLY),
@@ -69,7 +79,11 @@ function replyCards(page) {
       page.show('replies', 'start');
     }
     const heading = concern ? VERDICTS[concern.verdict] : 'Something else';
-    const card = replyCard(concern, heading, comments.flatMap(comment => frozenComment(page, comment)));
+    const card = replyCard(
+      concern,
+      heading,
+      comments.flatMap(comment => frozenComment(page, comment)),
+    );
     card.append(make('p', {}, button('Change the match', matchAgain, 'link')));
     return card;
   });
@@ -81,7 +95,12 @@ function whatRemains(page) {
   const missed = missedBlockers(review, concerns);
   /** @param {string} lead @param {Node[]} rest */
   const panel = (lead, ...rest) =>
-    make('div', { className: 'answer-panel', id: 'remaining', tabIndex: -1 }, make('p', {}, make('b', {}, lead)), ...rest);
+    make(
+      'div',
+      { className: 'answer-panel', id: 'remaining', tabIndex: -1 },
+      make('p', {}, make('b', {}, lead)),
+      ...rest,
+    );
   if (!concerns.some(({ verdict }) => verdict === 'blocker')) return [panel('We found no blockers in this proposal.')];
   if (!missed.length) return [panel('You found every blocker that we know of.')];
   if (review.revealed) return missed.map(concern => replyCard(concern, 'A blocker that you missed'));

@@ -1,6 +1,9 @@
 // A static book cannot lock anything, so results start on a new page, after a warning.
 import { all, element, link, one, unwrap } from './dom.js';
 
+/** What the reader writes before each kind of gate. */
+const ANSWERS = { '.drill-debrief': 'diagnosis', '.review-key': 'comments' };
+
 /** Starts a new section at `start`, which is a new page in the PDF and a new file in the EPUB. @param {Element} start @param {string} warning */
 const breakBefore = (start, warning) =>
   start.before(element('p', 'stop', element('b', '', 'Stop here. '), warning), element('hr', 'section-break'));
@@ -22,7 +25,7 @@ export function replaceGates(main) {
       : `This debrief contains the answers. Complete the worksheet and the exercise of design ${design} first.`;
   }
   for (const gate of all(main, 'details.gate')) {
-    const answer = gate.matches('.drill-debrief') ? 'diagnosis' : 'predictions';
+    const answer = Object.entries(ANSWERS).find(([kind]) => gate.matches(kind))?.[1] ?? 'predictions';
     if (!gate.dataset.design) breakBefore(gate, `Write down your ${answer} before you turn the page.`);
     gate.querySelector('summary')?.remove();
     unwrap(gate);

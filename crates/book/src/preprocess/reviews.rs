@@ -20,7 +20,9 @@ const GROUPS: [(Verdict, &str, &str); 3] = [
 /// `{{review 01}}`: the proposal, and the key in a gate that the page's footer closes.
 pub(super) fn review(cx: &Cx<'_>, page: &mut Page, number: &str) -> Result<String, String> {
     let review = cx.catalogue.review(number)?;
-    Renderer { cx, page, review }.whole().map_err(|what| format!("data/reviews/{number}: {what}"))
+    Renderer { cx, page, review }
+        .whole()
+        .map_err(|what| format!("data/reviews/{number}: {what}"))
 }
 
 /// Renders the parts of one review for a page.
@@ -48,7 +50,8 @@ impl Renderer<'_> {
     }
 
     pub(super) fn phrase(&mut self, text: &str) -> Result<String, String> {
-        self.page.text(self.cx, &self.review.proposal.with_numbers(text)?, false)
+        self.page
+            .text(self.cx, &self.review.proposal.with_numbers(text)?, false)
     }
 
     pub(super) fn paragraphs(&mut self, text: &str) -> Result<String, String> {
@@ -58,7 +61,10 @@ impl Renderer<'_> {
     fn proposal(&mut self) -> Result<String, String> {
         let mut html = String::new();
         for (index, section) in self.review.proposal.sections.iter().enumerate() {
-            html += &format!("<div class=\"review-section\"><div>{}</div></div>", self.paragraphs(section)?);
+            html += &format!(
+                "<div class=\"review-section\"><div>{}</div></div>",
+                self.paragraphs(section)?
+            );
             if index == 0 {
                 html += &self.figure(ARCHITECTURE, &self.diagram()?);
             }
@@ -67,19 +73,35 @@ impl Renderer<'_> {
     }
 
     pub(super) fn diagram(&self) -> Result<[Figure; 2], String> {
-        self.review.pictures.draw_diagram(ARCHITECTURE, &format!("review-{}", self.review.number))
+        self.review
+            .pictures
+            .draw_diagram(ARCHITECTURE, &format!("review-{}", self.review.number))
     }
 
     pub(super) fn chart(&self, chart: &str, widths: [f64; 2]) -> Result<[Figure; 2], String> {
         let (design, name) = inline::dotted(self.cx, chart)?;
-        let drawn = self.review.pictures.draw(&(self.cx.simulator, design), &design.number(), name, widths);
+        let drawn = self
+            .review
+            .pictures
+            .draw(&(self.cx.simulator, design), &design.number(), name, widths);
         drawn.ok_or_else(|| format!("pictures.toml has no chart “{name}”; add it, or correct the key"))?
     }
 
     fn figure(&self, name: &str, [wide, narrow]: &[Figure; 2]) -> String {
-        let caption = self.review.pictures.title(name).filter(|_| name != ARCHITECTURE).map(escape);
+        let caption = self
+            .review
+            .pictures
+            .title(name)
+            .filter(|_| name != ARCHITECTURE)
+            .map(escape);
         let name = format!("review-{}.{name}", self.review.number);
-        blocks::drawing(&name, &wide.svg, &narrow.svg, &caption.unwrap_or_default(), &blocks::as_table(wide))
+        blocks::drawing(
+            &name,
+            &wide.svg,
+            &narrow.svg,
+            &caption.unwrap_or_default(),
+            &blocks::as_table(wide),
+        )
     }
 
     fn concerns(&mut self) -> Result<String, String> {
@@ -99,7 +121,10 @@ impl Renderer<'_> {
 
     fn concern(&mut self, concern: &Concern, verdict: &str) -> Result<String, String> {
         let review = self.review;
-        let offered_at: Vec<&str> = review.proposal.targets.iter()
+        let offered_at: Vec<&str> = review
+            .proposal
+            .targets
+            .iter()
             .filter(|target| review.choices(target).iter().any(|choice| choice.id == concern.id))
             .map(|target| target.id.as_str())
             .collect();
@@ -162,7 +187,10 @@ pub(super) fn list(cx: &Cx<'_>, page: &Page) -> Result<String, String> {
     let mut items = String::new();
     for Review { number, key, .. } in &cx.catalogue.reviews {
         let source = format!("reviews/{number}.md");
-        let target = cx.site.page(&source).ok_or_else(|| format!("review {number} has no page; add {source} to SUMMARY.md"))?;
+        let target = cx
+            .site
+            .page(&source)
+            .ok_or_else(|| format!("review {number} has no page; add {source} to SUMMARY.md"))?;
         items += &format!(
             "<li data-review=\"{number}\"><a href=\"{}\">{number} · {}</a> <span>{MINUTES} min</span> <p>{}</p></li>",
             page.href(target),

@@ -41,7 +41,10 @@ fn path(number: &str, file: &str) -> PathBuf {
 impl Review {
     fn load(root: &Path, number: &str) -> Result<Self, Finding> {
         if number.len() != 2 || !number.bytes().all(|byte| byte.is_ascii_digit()) {
-            return Err(Finding::of(path(number, ""), "name a review's folder with two digits, such as 05"));
+            return Err(Finding::of(
+                path(number, ""),
+                "name a review's folder with two digits, such as 05",
+            ));
         }
         let read = |file| {
             let file = path(number, file);
@@ -58,7 +61,10 @@ impl Review {
             key: toml::from_str(key).map_err(|e| Finding::in_toml(file(KEY), key, &e))?,
             pictures: Pictures::parse(figures).map_err(|e| Finding::in_toml(file(pictures::FILE), figures, &e))?,
         };
-        review.key.check(&review.proposal).map_err(|(at, what)| Finding::at(file(KEY), line_of(key, at), what))?;
+        review
+            .key
+            .check(&review.proposal)
+            .map_err(|(at, what)| Finding::at(file(KEY), line_of(key, at), what))?;
         if let Some(Target { id, .. }) = review.proposal.targets.iter().find(|target| review.gives_away(target)) {
             let what = format!("a comment on “{id}” could only match a blocker; add a concern that isn't one");
             return Err(Finding::of(file(KEY), what));
@@ -76,7 +82,9 @@ impl Review {
         }
         let targets = self.proposal.targets.iter();
         let section = targets.filter(|other| other.section == target.section && other.kind != Kind::Goal);
-        concerns.filter(|concern| section.clone().any(|other| concern.names(&other.id))).collect()
+        concerns
+            .filter(|concern| section.clone().any(|other| concern.names(&other.id)))
+            .collect()
     }
 
     fn gives_away(&self, target: &Target) -> bool {

@@ -52,7 +52,11 @@ impl Proposal {
             // On the page, the proposal's headings are one level lower.
             self.sections.push("#".into());
         }
-        let section = self.sections.len().checked_sub(1).ok_or("start the proposal with a heading, such as `## Goals`")?;
+        let section = self
+            .sections
+            .len()
+            .checked_sub(1)
+            .ok_or("start the proposal with a heading, such as `## Goals`")?;
         let mut html = format!("{line}\n");
         if let Some(found) = MARKED.captures(line) {
             let (marked, [id, text]) = found.extract();
@@ -70,7 +74,9 @@ impl Proposal {
             self.targets.push(target);
         }
         if html.contains("[#") {
-            return Err("write one `[#id] Sentence.` per line, with an ID of lower-case letters, digits and hyphens".into());
+            return Err(
+                "write one `[#id] Sentence.` per line, with an ID of lower-case letters, digits and hyphens".into(),
+            );
         }
         self.sections[section] += &html;
         Ok(())

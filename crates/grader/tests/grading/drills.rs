@@ -37,6 +37,16 @@ fn an_included_drill_counts_once_and_needs_its_repair() {
 }
 
 #[test]
+fn a_design_review_is_not_an_answer() {
+    let export = zip(&[file(
+        "exercises/drills/review-01.toml",
+        "schema = 1\ndecision = 'approve'\n",
+    )]);
+    let printed = Class::new(&[file("in/ann.zip", export)]).grade(&["in", "--drills", "01"], 0);
+    assert_has(&printed, &["ann: 0 of 103 points", "no answers for this assignment"]);
+}
+
+#[test]
 fn an_assignment_can_have_only_drills() {
     let class = class();
     let mut command = Command::new(env!("CARGO_BIN_EXE_grader"));

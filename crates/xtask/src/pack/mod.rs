@@ -171,7 +171,13 @@ fn source_files(sh: &Shell) -> Result<Files> {
 
 /// Restores the starters, because the person packing may have solved some exercises.
 fn without_answers(mut exercises: Files) -> Files {
-    let personal = ["/kept/", "/DECISIONS.md", "/claims.toml", "/debate.toml", "/drills/review-"];
+    let personal = [
+        "/kept/",
+        "/DECISIONS.md",
+        "/claims.toml",
+        "/debate.toml",
+        "/drills/review-",
+    ];
     exercises.retain(|name, _| !personal.iter().any(|part| name.contains(part)));
     let starters = exercises.iter().filter(|(name, _)| name.contains("/.starter/"));
     let starters: Files = starters

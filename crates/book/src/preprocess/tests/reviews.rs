@@ -24,16 +24,25 @@ fn render(from: &str, to: &str) -> Result<String, String> {
 fn the_key_is_gated_and_the_page_counts_as_a_spoiler() {
     let html = render("", "").unwrap();
     let (open, gated) = html.split_once("<details class=\"gate").unwrap();
-    assert!(open.contains("not-in-print") && open.contains("id=\"at-wait\""), "{open}");
+    assert!(
+        open.contains("not-in-print") && open.contains("id=\"at-wait\""),
+        "{open}"
+    );
     assert!(!open.contains("It breaks") && gated.contains("It breaks G1"), "{html}");
 }
 
 #[test]
 fn a_new_sentence_changes_the_numbers_but_not_the_ids() {
     let before = render("", "").unwrap();
-    assert!(before.contains("#at-wait\">2<") && before.contains("(sentence 1)"), "{before}");
+    assert!(
+        before.contains("#at-wait\">2<") && before.contains("(sentence 1)"),
+        "{before}"
+    );
     let after = render("[#shards] Each", "[#new] New.\n[#shards] Each").unwrap();
-    assert!(after.contains("#at-wait\">3<") && after.contains("(sentence 2)"), "{after}");
+    assert!(
+        after.contains("#at-wait\">3<") && after.contains("(sentence 2)"),
+        "{after}"
+    );
 }
 
 #[test]
@@ -47,7 +56,11 @@ fn a_heading_or_a_sentence_with_one_concern_offers_its_sections_concerns() {
 #[test]
 fn mistakes_fail_the_build() {
     for (from, to, expected) in [
-        ("[#wait] ", "[#await] ", "05/key.toml:12: the proposal has no sentence “wait”"),
+        (
+            "[#wait] ",
+            "[#await] ",
+            "05/key.toml:12: the proposal has no sentence “wait”",
+        ),
         ("sentence [#shards]", "sentence [#gone]", "no sentence “gone”"),
         ("[#slow] ", "[#wait] ", "05/proposal.md:9: the ID “wait” is used twice"),
         ("[#slow] ", "[#Slow] ", "lower-case letters"),
