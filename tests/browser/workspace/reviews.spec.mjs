@@ -16,7 +16,7 @@ async function comment(page, target, text) {
 
 /** Tabs forwards to the control with this text, and presses it. @param {Page} page @param {string} text */
 async function tabTo(page, text) {
-  const focused = () => (document.activeElement?.closest('label') ?? document.activeElement)?.textContent ?? '';
+  const focused = () => document.querySelector('label:focus-within, :focus')?.textContent ?? '';
   for (let tabs = 0; tabs < 80; tabs++) {
     await page.keyboard.press('Tab');
     if ((await page.evaluate(focused)).includes(text)) return page.keyboard.press('Space');
@@ -25,7 +25,7 @@ async function tabTo(page, text) {
 }
 
 test('a review can be completed by keyboard', async ({ learner, page }) => {
-  await page.goto(`${pathToFileURL(BOOK)}/${PARKING}#at-paging`);
+  await page.goto(`${pathToFileURL(BOOK)}/${PARKING}`);
   await page.locator('#at-paging').focus();
   await tabTo(page, 'opens a ticket');
   await page.keyboard.insertText(TEXT);

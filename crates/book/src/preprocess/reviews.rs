@@ -25,11 +25,21 @@ pub(super) fn review(cx: &Cx<'_>, page: &mut Page, number: &str) -> Result<Strin
         .map_err(|what| format!("data/reviews/{number}: {what}"))
 }
 
+/// Draws a review's diagram, or a chart such as `06.backlog`.
+pub(super) fn draw(cx: &Cx<'_>, review: &Review, name: &str) -> Result<[Figure; 2], String> {
+    if name == ARCHITECTURE {
+        return review.pictures.draw_diagram(name, &format!("review-{}", review.number));
+    }
+    let (design, name) = inline::dotted(cx, name)?;
+    let drawn = review.pictures.draw(&(cx.simulator, design), &design.number(), name, [WIDE, NARROW]);
+    drawn.ok_or_else(|| format!("pictures.toml has no chart “{name}”; add it, or correct the key"))?
+}
+
 /// Renders the parts of one review for a page.
-pub(super) struct Renderer<'a> {
-    pub(super) cx: &'a Cx<'a>,
-    pub(super) page: &'a mut Page,
-    pub(super) review: &'a Review,
+struct Renderer<'a> {
+    cx: &'a Cx<'a>,
+    page: &'a mut Page,
+    review: &'a Review,
 }
 
 impl Renderer<'_> {
@@ -49,12 +59,12 @@ impl Renderer<'_> {
         Ok(html.replace(['\r', '\n'], " "))
     }
 
-    pub(super) fn phrase(&mut self, text: &str) -> Result<String, String> {
+    fn phrase(&mut self, text: &str) -> Result<String, String> {
         self.page
             .text(self.cx, &self.review.proposal.with_numbers(text)?, false)
     }
 
-    pub(super) fn paragraphs(&mut self, text: &str) -> Result<String, String> {
+    fn paragraphs(&mut self, text: &str) -> Result<String, String> {
         self.page.text(self.cx, &self.review.proposal.with_numbers(text)?, true)
     }
 
@@ -66,25 +76,10 @@ impl Renderer<'_> {
                 self.paragraphs(section)?
             );
             if index == 0 {
-                html += &self.figure(ARCHITECTURE, &self.diagram()?);
+                html += &self.figure(ARCHITECTURE, &draw(self.cx, self.review, ARCHITECTURE)?);
             }
         }
         Ok(html)
-    }
-
-    pub(super) fn diagram(&self) -> Result<[Figure; 2], String> {
-        self.review
-            .pictures
-            .draw_diagram(ARCHITECTURE, &format!("review-{}", self.review.number))
-    }
-
-    pub(super) fn chart(&self, chart: &str, widths: [f64; 2]) -> Result<[Figure; 2], String> {
-        let (design, name) = inline::dotted(self.cx, chart)?;
-        let drawn = self
-            .review
-            .pictures
-            .draw(&(self.cx.simulator, design), &design.number(), name, widths);
-        drawn.ok_or_else(|| format!("pictures.toml has no chart “{name}”; add it, or correct the key"))?
     }
 
     fn figure(&self, name: &str, [wide, narrow]: &[Figure; 2]) -> String {
@@ -135,7 +130,7 @@ impl Renderer<'_> {
         }
         let mut reply = self.paragraphs(&concern.reply)?;
         if let Some(chart) = &concern.chart {
-            reply += &self.figure(inline::dotted(self.cx, chart)?.1, &self.chart(chart, [WIDE, NARROW])?);
+            reply += &self.figure(inline::dotted(self.cx, chart)?.1, &draw(self.cx, review, chart)?);
         }
         Ok(format!(
             "<div class=\"review-concern\" data-concern=\"{}\" data-verdict=\"{verdict}\" data-goal=\"{}\" data-offered-at=\"{}\">\
@@ -163,7 +158,7 @@ impl Renderer<'_> {
         ))
     }
 
-    pub(super) fn answer(&mut self, change: &Change) -> Result<String, String> {
+    fn answer(&mut self, change: &Change) -> Result<String, String> {
         let answer = if change.meets_goal { "Yes" } else { "No" };
         self.paragraphs(&format!("**{answer}.** {}", change.reply))
     }

@@ -1,8 +1,10 @@
 //! Loads the design reviews in `data/reviews/NN/`, and checks each key against its proposal.
 
+mod deck;
 pub(crate) mod key;
 pub(crate) mod proposal;
 
+use crate::deck::Deck;
 use crate::finding::Finding;
 use crate::markdown::line_of;
 use crate::pictures::{self, Pictures};
@@ -32,6 +34,15 @@ pub(crate) fn load(root: &Path) -> Result<Vec<Review>, Finding> {
         .map(|entry| entry.file_name().to_string_lossy().into_owned())
         .collect();
     numbers.iter().map(|number| Review::load(root, number)).collect()
+}
+
+/// Each review's deck, by name.
+pub(crate) fn decks(reviews: &[Review]) -> Result<Vec<(String, Deck)>, Finding> {
+    let named = |review: &Review| match review.deck() {
+        Ok(deck) => Ok((review.deck_name(), deck)),
+        Err(what) => Err(Finding::of(path(&review.number, KEY), what)),
+    };
+    reviews.iter().map(named).collect()
 }
 
 fn path(number: &str, file: &str) -> PathBuf {
