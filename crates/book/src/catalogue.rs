@@ -143,7 +143,7 @@ impl Catalogue {
             .and_then(|numbers| numbers.iter().map(|number| Drill::load(root, number)).collect())
             .map_err(|e| all.push(Finding { file: e.file.into(), line: e.line, message: e.message }));
         let mut shared_decks = deck::load_shared(root, &mut all);
-shared_decks.extend(reviews::decks(&reviews).map_err(|e| all.push(e)).unwrap_or_default());
+        shared_decks.extend(reviews::decks(&reviews).map_err(|e| all.push(e)).unwrap_or_default());
         let days = Days::load(root).map_err(|e| all.extend(e.iter().cloned()));
         all.into_result()?;
         Ok(Self {

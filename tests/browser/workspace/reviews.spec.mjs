@@ -6,7 +6,7 @@ import { BOOK, expect, test, zipOf } from './fixtures.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 const PARKING = 'reviews/01.html';
-const TEXT = 'A <b>"weekend"</b>\nis 40 h \\ 李雷';
+const TEXT = 'A <b>"weekend"</b>\nis 40/s \\ 李雷';
 
 /** @param {Page} page @param {string} target @param {string} text */
 async function comment(page, target, text) {
@@ -28,7 +28,7 @@ test('a review can be completed by keyboard', async ({ learner, page }) => {
   await page.goto(`${pathToFileURL(BOOK)}/${PARKING}`);
   await page.locator('#at-paging').focus();
   await tabTo(page, 'opens a ticket');
-  await page.keyboard.insertText(TEXT);
+  await page.keyboard.type(TEXT);
   await tabTo(page, 'Blocks approval');
   await tabTo(page, 'Done');
   await expect(page.locator('#at-ticket')).toBeFocused();

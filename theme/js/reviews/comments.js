@@ -69,7 +69,10 @@ function editor(page, { id, target, text, edits, blocks }) {
       limit.textContent =
         field.value.length < MAX_CHARS ? '' : `A comment is limited to ${count(MAX_CHARS, 'character')}.`;
     },
-    onkeydown: (/** @type {KeyboardEvent} */ event) => event.key === 'Escape' && !event.isComposing && close(),
+    /** @param {KeyboardEvent} event */
+    onkeydown(event) {
+      if (event.key === 'Escape' && !event.isComposing) close();
+    },
   });
   const box = make('input', {
     type: 'checkbox',

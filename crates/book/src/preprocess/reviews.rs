@@ -31,7 +31,9 @@ pub(super) fn draw(cx: &Cx<'_>, review: &Review, name: &str) -> Result<[Figure; 
         return review.pictures.draw_diagram(name, &format!("review-{}", review.number));
     }
     let (design, name) = inline::dotted(cx, name)?;
-    let drawn = review.pictures.draw(&(cx.simulator, design), &design.number(), name, [WIDE, NARROW]);
+    let drawn = review
+        .pictures
+        .draw(&(cx.simulator, design), &design.number(), name, [WIDE, NARROW]);
     drawn.ok_or_else(|| format!("pictures.toml has no chart “{name}”; add it, or correct the key"))?
 }
 

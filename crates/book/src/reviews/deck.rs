@@ -10,7 +10,14 @@ use crate::pictures::ARCHITECTURE;
 const DISCUSSED: usize = 5;
 
 fn slide(id: String, kicker: &str, title: &str, note: &str) -> Spec {
-    Spec { id, minutes: 1, kicker: kicker.into(), title: title.into(), note: note.into(), ..Spec::default() }
+    Spec {
+        id,
+        minutes: 1,
+        kicker: kicker.into(),
+        title: title.into(),
+        note: note.into(),
+        ..Spec::default()
+    }
 }
 
 fn quote(target: &Target) -> String {
@@ -70,23 +77,42 @@ impl Review {
                 timer: true,
                 text: goals.map(quote).collect(),
                 bar: "For each blocker, write what goes wrong, when, and a number.".into(),
-                ..slide("agree".into(), "Design review · at your table", "Would you approve this?", agree)
+                ..slide(
+                    "agree".into(),
+                    "Design review · at your table",
+                    "Would you approve this?",
+                    agree,
+                )
             },
             Spec {
                 minutes: 6,
                 text: "Give us one comment that we haven't heard yet:\n\n\
-                       1. Which sentences?\n2. What goes wrong, and when?\n3. Which goal does it break, if any?".into(),
-                ..slide("report".into(), "Design review · each table", "Approve, or request changes?", report)
+                       1. Which sentences?\n2. What goes wrong, and when?\n3. Which goal does it break, if any?"
+                    .into(),
+                ..slide(
+                    "report".into(),
+                    "Design review · each table",
+                    "Approve, or request changes?",
+                    report,
+                )
             },
         ]
     }
 
     fn clue(&self, concern: &Concern) -> Result<Spec, String> {
-        let sentences = concern.sentences.iter().map(|id| self.proposal.target(id.get_ref()).map(quote));
+        let sentences = concern
+            .sentences
+            .iter()
+            .map(|id| self.proposal.target(id.get_ref()).map(quote));
         let note = "**Ask** who commented here, and let one table make its case. Then take a show of hands.";
         Ok(Spec {
             text: sentences.collect::<Result<_, _>>()?,
-            ..slide(format!("{}-clue", concern.id.get_ref()), "Look again", "Does anything here break a goal?", note)
+            ..slide(
+                format!("{}-clue", concern.id.get_ref()),
+                "Look again",
+                "Does anything here break a goal?",
+                note,
+            )
         })
     }
 
@@ -95,14 +121,26 @@ impl Review {
         let note = format!("**If asked** how the model differs: {}", self.key.differences);
         Some(Spec {
             figure: concern.chart.clone(),
-            ..slide(format!("{}-run", concern.id.get_ref()), "The simulated run", caption, &note)
+            ..slide(
+                format!("{}-run", concern.id.get_ref()),
+                "The simulated run",
+                caption,
+                &note,
+            )
         })
     }
 
     fn decision(&self) -> Spec {
-        let blockers: Vec<_> = self.key.with_verdict(Verdict::Blocker).map(|concern| format!("1. {}", concern.text)).collect();
+        let blockers: Vec<_> = self
+            .key
+            .with_verdict(Verdict::Blocker)
+            .map(|concern| format!("1. {}", concern.text))
+            .collect();
         let (title, text) = if blockers.is_empty() {
-            ("We would approve.", "None of the objections that we checked breaks a goal.".into())
+            (
+                "We would approve.",
+                "None of the objections that we checked breaks a goal.".into(),
+            )
         } else {
             ("We would request changes.", blockers.join("\n"))
         };
@@ -114,17 +152,31 @@ impl Review {
     fn change(&self, change: &Change) -> Result<[Spec; 2], String> {
         let (id, goal) = (change.id.get_ref(), self.proposal.target(change.goal.get_ref())?);
         let question = format!("With this change, does it meet {}?", goal.label);
-        let answer = if change.meets_goal { "Yes, it meets" } else { "No, it breaks" };
+        let answer = if change.meets_goal {
+            "Yes, it meets"
+        } else {
+            "No, it breaks"
+        };
         let answer = format!("{answer} {}.", goal.label);
         let kicker = "The author replies";
         Ok([
             Spec {
                 text: format!("“{}”\n\n{}", change.text.trim(), quote(goal)),
-                ..slide(id.clone(), kicker, &question, "**Allow** 30 seconds, then take a show of hands.")
+                ..slide(
+                    id.clone(),
+                    kicker,
+                    &question,
+                    "**Allow** 30 seconds, then take a show of hands.",
+                )
             },
             Spec {
                 text: change.reply.clone(),
-                ..slide(format!("{id}-answer"), kicker, &answer, "**Ask** someone who got it right what they checked.")
+                ..slide(
+                    format!("{id}-answer"),
+                    kicker,
+                    &answer,
+                    "**Ask** someone who got it right what they checked.",
+                )
             },
         ])
     }
@@ -132,10 +184,22 @@ impl Review {
 
 fn finding(concern: &Concern) -> Spec {
     let (kicker, note) = match concern.verdict {
-        Verdict::Blocker => ("A blocker", "**Go through** the numbers, and credit the tables that found it."),
-        Verdict::Unfounded => ("An objection that doesn't hold", "**Say:** “It is worth asking. Check it before you block on it.”"),
-        Verdict::Fair => ("Fair, but not blocking", "**Say:** “Send it to the author, marked as optional.”"),
+        Verdict::Blocker => (
+            "A blocker",
+            "**Go through** the numbers, and credit the tables that found it.",
+        ),
+        Verdict::Unfounded => (
+            "An objection that doesn't hold",
+            "**Say:** “It is worth asking. Check it before you block on it.”",
+        ),
+        Verdict::Fair => (
+            "Fair, but not blocking",
+            "**Say:** “Send it to the author, marked as optional.”",
+        ),
     };
     let title = format!("“{}”", concern.text);
-    Spec { text: concern.reply.clone(), ..slide(format!("{}-reply", concern.id.get_ref()), kicker, &title, note) }
+    Spec {
+        text: concern.reply.clone(),
+        ..slide(format!("{}-reply", concern.id.get_ref()), kicker, &title, note)
+    }
 }

@@ -84,8 +84,8 @@ impl Builder<'_> {
     fn picture(&self, name: &str, widths: [f64; 2]) -> Result<String, String> {
         let [drawn, _] = if let Some(key) = name.strip_prefix("blocks.") {
             self.cx.catalogue.block_pictures.draw_for_block(key, widths)?
-} else if let Some(review) = self.review() {
-reviews::draw(self.cx, review, name)?
+        } else if let Some(review) = self.review() {
+            reviews::draw(self.cx, review, name)?
         } else {
             let (simulator, design) = (self.cx.simulator, self.design()?);
             let drawn = design.pictures.draw(&(simulator, design), self.name, name, widths);

@@ -133,7 +133,11 @@ impl<'a> Builder<'a> {
 
     /// The review that this deck was generated from, if any.
     fn review(&self) -> Option<&'a Review> {
-        self.cx.catalogue.reviews.iter().find(|review| review.deck_name() == self.name)
+        self.cx
+            .catalogue
+            .reviews
+            .iter()
+            .find(|review| review.deck_name() == self.name)
     }
 
     fn inline(&mut self, text: &str) -> Result<String, String> {

@@ -56,7 +56,11 @@ fn a_heading_or_a_sentence_with_one_concern_offers_its_sections_concerns() {
 #[test]
 fn the_deck_asks_before_it_reveals_each_finding() {
     let slides = example("", "").unwrap().deck().unwrap().slides;
-    for (question, answer) in [("We respond once", "It breaks G1"), ("Each search calls", "(sentence 1)"), ("25 larger", "2.5%")] {
+    for (question, answer) in [
+        ("We respond once", "It breaks G1"),
+        ("Each search calls", "(sentence 1)"),
+        ("25 larger", "2.5%"),
+    ] {
         let first = |text| slides.iter().position(|slide| slide.text.contains(text)).unwrap();
         assert_eq!(first(question) + 1, first(answer), "{question}");
     }
