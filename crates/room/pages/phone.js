@@ -1,24 +1,11 @@
-// A phone's page: getting in, what the room is doing, one's group, and what goes home.
-import {
-  Refusal,
-  ask,
-  complain,
-  debateOf,
-  fill,
-  follow,
-  fromAddress,
-  kept,
-  make,
-  one,
-  page,
-  prompts,
-  save,
-  say,
-} from './common.js';
-import { NO_DEBATE, ballot } from './debate.js';
-import { send, sheet } from './sheet.js';
+// A phone's page: joining, following the slides, groups and the worksheets to take home.
+import { Rejection, ask, complain, follow, isStale, onProblem, timeLeft } from './api.js';
+import { bookText, fill, fromAddress, kept, make, one, save, say } from './common.js';
+import { showBallot } from './debate.js';
+import { resend } from './outbox.js';
+import { committedAnswer, showQuestion } from './question.js';
 
-/** @typedef {import('./common.js').View} View */
+/** @import { View } from './types.js' */
 
 /** @type {HTMLFormElement} */
 const door = one('#join');
@@ -31,6 +18,7 @@ let key = kept.get('key') ?? '';
 kept.set('own', kept.get('own') ?? newKey());
 /** What is on the page. @type {View | undefined} */
 let latest;
+let receivedAt = 0;
 
 function newKey() {
   return [...crypto.getRandomValues(new Uint8Array(16))]
@@ -39,100 +27,34 @@ function newKey() {
     .toUpperCase();
 }
 
-/** What to do now. @param {View} view @returns {(Node | string)[]} */
-function now(view) {
-  /** @param {string} name @param {string} words */
-  const link = (name, words) => make('a', { href: page(view, name), target: '_blank' }, words);
-  const brief = link('index.html#the-brief', 'the brief'),
-    { step, question } = view.at;
-  const result = view.phone.questions.find(q => q.id === question)?.result;
-  if (view.phone.removed)
-    return ['The instructor removed this phone from the room. If that was a mistake, ask them to restore it.'];
-  if (view.phone.reopened && ['commit', 'intervals'].includes(step))
-    return ['The instructor removed your worksheet. You can correct it and commit it again.'];
-  switch (step) {
-    case 'join':
-      return ['You have joined. The instructor will start soon.'];
-    case 'brief':
-      return ['Read ', brief, ' on your own.'];
-    case 'commit':
-      return view.phone.committed
-        ? ['Done. Wait for the others.']
-        : ['Answer every question. You can refer to ', brief, '.'];
-    case 'intervals':
-      return [result?.words ?? 'Look at the projector: where does the room disagree?'];
-    case 'exercise':
-      return [
-        'Work in pairs, sharing one keyboard: ',
-        make('code', {}, `cargo learn watch ${view.design.number}/${view.design.step}`),
-      ];
-    case 'lab':
-      return ['Watch the projector, or experiment with ', link('evaluate.html#the-lab', 'the lab'), ' yourself.'];
-    case 'prompt':
-      return ['Discuss: what is your position, what does it cost, and what would change your mind?'];
-    case 'debate':
-      return [view.debate?.open ? 'Vote below. You can change your vote until voting closes.' : 'Follow the debate.'];
-    default:
-      return ['Listen, or read ', link('debrief.html', 'the debrief'), '. Save your worksheet below.'];
-  }
-}
-
-/** The book's gates know only its own worksheet; this opens one as its button "anyway" does. @param {string} gate */
-function unlock(gate) {
-  // Books up to release 0.9.0 read the key without their path.
-  try {
-    for (const prefix of ['dsr@/book/', 'dsr.']) localStorage.setItem(`${prefix}show.${gate}`, '1');
-  } catch {
-    /* the button is still there */
-  }
+/** What to do now, if the slide doesn't say. @param {View} view */
+function instruction({ phone, slide, debate }) {
+  if (phone.removed)
+    return 'The instructor removed this phone from the room. If that was a mistake, ask them to restore it.';
+  if (phone.question) return phone.reopened ? 'The instructor removed your worksheet. You can answer again.' : '';
+  if (debate?.open) return 'Vote below. You can change your vote until voting closes.';
+  if (slide.kind === 'join') return 'You have joined. Keep this page open: it follows the slides.';
+  if (['takeaway', 'score'].includes(slide.kind) && phone.home.length)
+    return 'Save your answers below, to finish the worksheet at home.';
+  return slide.phone?.html || slide.phone?.link || slide.kind === 'break' ? '' : 'Follow along on the projector.';
 }
 
 /** @param {View} view */
-async function showDebate(view) {
-  const { sides = [], slide = NO_DEBATE } = view.debate ? await debateOf(view) : { slide: '' };
-  if (latest !== view) return;
-  fill(one('#debate'), [view.design, view.at, sides], () => {
-    // After a long slide, the ballot would be out of view.
-    if (view.debate) scrollTo(0, 0);
-    return [slide];
-  });
-  ballot(key, view, view.phone.removed ? [] : sides, show);
+function slideContent({ slide, phone, debate, design }) {
+  if (phone.question || slide.kind === 'join') return [];
+  const { html, link } = slide.phone ?? {};
+  return [
+    make('h2', {}, (debate?.open && design?.debate?.question) || slide.title),
+    bookText(html ?? ''),
+    link ? make('p', {}, make('a', { href: `/book/${link.href}`, target: '_blank' }, link.text)) : '',
+  ];
 }
 
-/** Shows a view, or the same one again. @param {View} [view] */
-function show(view = latest) {
-  // A version begins with how often the stage has changed: an answer that was slow does not turn the page back.
-  if (!view || parseInt(view.version) < parseInt(latest?.version ?? '0')) return;
-  latest = view;
-  const { phone, design, at } = view;
-  one('#inside').hidden = false;
-  if (phone.committed && ['lab', 'debrief'].includes(at.step)) unlock(`${at.step}.${design.number}`);
-  say('#title', `${design.number} ${design.title}`);
-  say('#name', phone.name);
-  say('#code', phone.code);
-  fill(
-    one('#now'),
-    [
-      design,
-      at,
-      phone.committed,
-      phone.removed,
-      phone.reopened,
-      phone.questions.map(q => q.id === at.question && q.result),
-    ],
-    () => now(view),
-  );
-  if (at.number)
-    prompts(view).then(
-      all =>
-        latest === view &&
-        fill(one('#prompt'), [design, at, all.length], () => [all[Number(at.number) - 1]?.cloneNode(true) ?? '']),
-    );
-  else fill(one('#prompt'), null, () => []);
-  showDebate(view);
-
-  grouping.hidden = !view.groups || phone.committed || phone.removed;
-  const { group } = phone;
+/** @param {View} view */
+function showGroup({ groups, debate, phone: { group, committed, removed } }) {
+  grouping.hidden = !groups || removed || Boolean(debate);
+  // A worksheet stays with its group for the rest of the design.
+  one('#change-group').hidden = committed;
   fill(one('#in-group'), group, () =>
     group
       ? [
@@ -140,27 +62,64 @@ function show(view = latest) {
           make('bdi', {}, group.of),
           '’s group. The group code is ',
           make('b', {}, group.code),
-          '. One person commits for the whole group.',
+          '. The first answer counts for the whole group.',
         ]
       : ['One person starts a group, and the others join with its code.'],
   );
-  sheet(key, view, show);
+}
 
-  one('#home').hidden = !phone.home.length;
-  fill(one('#home ul'), phone.home, () =>
-    phone.home.map(({ design: folder, title, groups }) => {
-      const onclick = () =>
-        ask(`worksheet?design=${folder}&groups=${groups}`, key).then(
-          text => save(`worksheet-${folder}${groups ? '-group' : ''}.toml`, text),
-          complain,
-        );
-      return make(
-        'li',
-        {},
-        make('button', { onclick }, `Save ${groups ? 'your group’s' : 'your'} worksheet: ${title}`),
-      );
-    }),
+/** @param {View['phone']['home'][0]} worksheet */
+function worksheetItem({ design, title, groups, answers }) {
+  const onclick = () =>
+    ask(`worksheet?design=${design}&groups=${groups}`, key).then(
+      text => save(`worksheet-${design}${groups ? '-group' : ''}.toml`, text),
+      complain,
+    );
+  const rows = answers.map(answer => make('li', {}, make('p', {}, answer.text), ...committedAnswer(answer)));
+  return make(
+    'li',
+    {},
+    make('button', { onclick }, `Save ${groups ? 'your group’s' : 'your'} worksheet: ${title}`),
+    make(
+      'details',
+      {},
+      make('summary', {}, answers.length === 1 ? '1 answer' : `${answers.length} answers`),
+      make('ol', {}, ...rows),
+    ),
   );
+}
+
+/** Phones show the timer only while the participant has something to finish. */
+function clockText() {
+  if (!latest?.clock || !(latest.debate?.open || ['predict', 'exercise', 'break'].includes(latest.slide.kind)))
+    return '';
+  const seconds = Math.ceil(timeLeft(latest.clock, receivedAt) / 1000);
+  if (seconds <= 0) return 'Time is up';
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}${latest.clock.runs ? '' : ' paused'}`;
+}
+
+/** Shows a new view, or redraws the latest one. @param {View} [next] */
+function show(next) {
+  if (next && !isStale(next, latest)) {
+    if (next.position.slide !== latest?.position.slide) scrollTo(0, 0);
+    [latest, receivedAt] = [next, Date.now()];
+  }
+  if (!latest) return;
+  const view = latest;
+  const { phone, design } = view;
+  const { hits, answers } = phone.score;
+  one('#inside').hidden = false;
+  say('#title', design ? `${design.number ?? ''} ${design.title}` : 'The room');
+  say('#score', answers ? `Your score: ${hits} ${hits === 1 ? 'hit' : 'hits'} out of ${answers}` : '');
+  say('#name', phone.name);
+  say('#code', phone.code);
+  say('#now', instruction(view));
+  fill(one('#slide'), view.slide, () => slideContent(view));
+  showBallot(key, view, show);
+  showGroup(view);
+  showQuestion(key, view, show);
+  one('#home').hidden = !phone.home.length;
+  fill(one('#home ul'), phone.home, () => phone.home.map(worksheetItem));
 }
 
 function outside() {
@@ -173,10 +132,10 @@ async function inside() {
   door.hidden = true;
   latest = undefined;
   try {
-    await Promise.all([follow(key, show), send(key, show)]);
+    await Promise.all([follow(key, show), resend(key, show)]);
   } catch (error) {
     // This is another room, at the same address.
-    if (error instanceof Refusal && error.status === 403) outside();
+    if (error instanceof Rejection && error.status === 403) outside();
     else complain(error);
   }
 }
@@ -208,6 +167,9 @@ grouping.addEventListener('submit', event => {
 });
 one('#begin').addEventListener('click', () => group(''));
 
-// The code of another seat, or of another room, is asked about.
+onProblem(message => say('#trouble', message));
+setInterval(() => say('#clock', clockText()), 250);
+
+// A code for another seat or room leads to the join form.
 if (key && [key, kept.get('code'), ''].includes(scanned)) inside();
 else outside();

@@ -1,11 +1,13 @@
 //! Serves static files: the room's embedded pages and the built book. None of them contains participants' data.
 
+use crate::deck;
 use crate::room::normalise_code;
 use crate::store::{PERSONAL_CODE_LEN, ROOM_CODE_LEN, SEAT_CODE_LEN};
 use axum::Router;
-use axum::extract::{Path, Request};
+use axum::body::Bytes;
+use axum::extract::{Path, Request, State};
 use axum::http::{HeaderValue, StatusCode, header};
-use axum::middleware::{Next, from_fn, map_response};
+use axum::middleware::{Next, from_fn, from_fn_with_state, map_response};
 use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::{get, get_service};
 use board::live;
@@ -13,25 +15,33 @@ use tower_http::services::ServeDir;
 
 const CONTENT_SECURITY_POLICY: &str =
     "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+/// Module scripts run in document order with deferred ones, so the driver is ready before the book's scripts start.
+const LIVE_HEAD: &str =
+    r#"<head><script type="module" src="/driver.js"></script><link rel="stylesheet" href="/controls.css">"#;
 
-pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path) -> Router<S> {
+/// `slides` is the HTML of the book's slides page.
+pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path, slides: &str) -> Router<S> {
     let style = live::style() + include_str!("../pages/room.css");
     let mut router = Router::new();
     for (path, text) in [
         ("/", include_str!("../pages/phone.html")),
-        ("/wall", include_str!("../pages/wall.html")),
-        ("/lead", include_str!("../pages/lead.html")),
+        ("/api.js", include_str!("../pages/api.js")),
         ("/common.js", include_str!("../pages/common.js")),
-        ("/phone.js", include_str!("../pages/phone.js")),
-        ("/sheet.js", include_str!("../pages/sheet.js")),
+        ("/controls.css", include_str!("../pages/controls.css")),
+        ("/controls.js", include_str!("../pages/controls.js")),
         ("/debate.js", include_str!("../pages/debate.js")),
-        ("/wall.js", include_str!("../pages/wall.js")),
-        ("/book-page.js", include_str!("../pages/book-page.js")),
-        ("/book-page.css", include_str!("../pages/book-page.css")),
-        ("/lead.js", include_str!("../pages/lead.js")),
-        ("/typed.js", include_str!("../../../theme/js/common/typed.js")),
-        ("/files.js", include_str!("../../../theme/js/common/files.js")),
-        ("/slides.js", include_str!("../../../theme/js/discuss/slides.js")),
+        ("/driver.js", include_str!("../pages/driver.js")),
+        ("/outbox.js", include_str!("../pages/outbox.js")),
+        ("/phone.js", include_str!("../pages/phone.js")),
+        ("/question.js", include_str!("../pages/question.js")),
+        (
+            "/theme/js/common/files.js",
+            include_str!("../../../theme/js/common/files.js"),
+        ),
+        (
+            "/theme/js/common/typed.js",
+            include_str!("../../../theme/js/common/typed.js"),
+        ),
         ("/room.css", &style),
     ] {
         let content_type = match path.rsplit('.').next() {
@@ -47,10 +57,32 @@ pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path) -
         router = router.route(path, get((headers, text.to_owned())));
     }
     let book = get_service(ServeDir::new(book).fallback(get(not_found))).layer(map_response(restore_book_prefix));
+    let live_slides = Bytes::from(slides.replacen("<head>", LIVE_HEAD, 1));
+    let book = book.layer(from_fn_with_state(live_slides, select_live_slides));
+    // Browsers carry the key in the fragment across a redirect.
+    let to_slides = |query| get(Redirect::temporary(&format!("/book/{}?{query}", deck::PAGE)));
     router
+        .route("/lead", to_slides("live"))
+        .route("/wall", to_slides("live&view=projector"))
         .nest_service("/book", book.layer(from_fn(select_class_view)))
         .route("/{code}", get(join_link))
         .fallback(not_found)
+}
+
+/// With `?live`, the slides follow the room. That page has the instructor's controls, so it must not be framed.
+async fn select_live_slides(State(page): State<Bytes>, request: Request, next: Next) -> Response {
+    let uri = request.uri();
+    let is_live = uri
+        .query()
+        .is_some_and(|query| query.split('&').any(|part| part == "live"));
+    if is_live && uri.path().strip_prefix('/') == Some(deck::PAGE) {
+        let headers = [
+            (header::CONTENT_SECURITY_POLICY, "frame-ancestors 'none'"),
+            (header::CACHE_CONTROL, "no-cache"),
+        ];
+        return (headers, Html(page)).into_response();
+    }
+    next.run(request).await
 }
 
 /// Opens worksheets through the class link, so that nobody sees a result before the class does.

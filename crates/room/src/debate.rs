@@ -1,7 +1,7 @@
-//! A debate's two rounds of voting. The pages read the question and the sides' names from the book.
+//! A debate's two rounds of voting.
 
+use crate::deck::Phase;
 use crate::room::{ApiError, Role, Room};
-use crate::stage::{Phase, Step};
 use crate::store::{Ballot, Side};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -19,6 +19,8 @@ pub(crate) struct VoteRequest {
     design: String,
     round: Round,
     side: Side,
+    /// Increases with each of a participant's votes, so that a delayed one cannot replace a newer one.
+    sequence: Option<u64>,
 }
 
 impl Ballot {
@@ -32,25 +34,30 @@ impl Ballot {
 
 impl Room {
     fn open_round(&self) -> Option<Round> {
-        match self.store.stage.step {
-            Step::Debate { phase: Phase::Vote } => Some(Round::First),
-            Step::Debate { phase: Phase::Revote } => Some(Round::Second),
+        match self.slide().phase? {
+            Phase::Vote => Some(Round::First),
+            Phase::Revote => Some(Round::Second),
             _ => None,
         }
     }
 
     /// Records or changes a vote while its round is open. Repeating a recorded vote always succeeds.
-    pub(crate) fn vote(&mut self, me: usize, VoteRequest { design, round, side }: VoteRequest) -> Result<(), ApiError> {
+    pub(crate) fn vote(&mut self, me: usize, request: VoteRequest) -> Result<(), ApiError> {
+        let VoteRequest { design, round, side, sequence } = request;
         self.ensure_not_removed(me)?;
         let ballots = &self.store.ballots;
         let (index, mut ballot) = match ballots.iter().position(|b| b.by == me && b.design == design) {
             Some(index) => (index, ballots[index].clone()),
-            None => (ballots.len(), Ballot { design, by: me, first: None, second: None }),
+            None => (
+                ballots.len(),
+                Ballot { design, by: me, first: None, second: None, sequence: 0 },
+            ),
         };
-        if ballot.side(round) == Some(side) {
+        if sequence.is_some_and(|sequence| sequence <= ballot.sequence) {
             return Ok(());
         }
-        if ballot.design != self.store.stage.design || self.open_round() != Some(round) {
+        let is_open = ballot.design == self.current_design() && self.open_round() == Some(round);
+        if !is_open && ballot.side(round) != Some(side) {
             return Err(ApiError::Invalid(
                 "Voting closed before your vote arrived, so it was not counted.".into(),
             ));
@@ -59,16 +66,17 @@ impl Room {
             Round::First => ballot.first = Some(side),
             Round::Second => ballot.second = Some(side),
         }
+        ballot.sequence = sequence.unwrap_or(ballot.sequence);
         Ok(self.store.save_ballot(index, ballot)?)
     }
 
     /// The ballots that count in the current design's debate.
     fn ballots(&self) -> impl Iterator<Item = &Ballot> {
-        let store = &self.store;
+        let (store, design) = (&self.store, self.current_design());
         store
             .ballots
             .iter()
-            .filter(|b| b.design == store.stage.design && !store.people[b.by].removed)
+            .filter(move |b| b.design == design && !store.people[b.by].removed)
     }
 
     /// How many have voted in the open round.
@@ -79,13 +87,17 @@ impl Room {
 
     /// A phone sees only its own votes. Nobody sees totals while a round is open, because they would sway it.
     pub(crate) fn debate_view(&self, role: Role) -> Value {
-        let Step::Debate { phase } = self.store.stage.step else {
+        let Some(phase) = self.slide().phase else {
             return Value::Null;
         };
         let open = self.open_round();
         if let Role::Phone(me) = role {
-            let own = |round| self.ballots().find(|b| b.by == me)?.side(round);
-            return json!({ "open": open, "own": { "first": own(Round::First), "second": own(Round::Second) } });
+            let ballot = self.ballots().find(|b| b.by == me);
+            return json!({
+                "open": open,
+                "own": { "first": ballot.and_then(|b| b.first), "second": ballot.and_then(|b| b.second) },
+                "sequence": ballot.map_or(0, |b| b.sequence),
+            });
         }
         let totals =
             |round| [Side::A, Side::B].map(|side| self.ballots().filter(|b| b.side(round) == Some(side)).count());

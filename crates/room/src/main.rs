@@ -1,20 +1,27 @@
-//! `cargo room`: a classroom server that collects worksheets from phones and shows them on a projector.
+//! `cargo room`: a classroom server that runs the book's slides and collects answers from phones.
 //!
 //! | Module | Responsibility |
 //! |---|---|
+//! | [`deck`] | The slides, questions and results, read from the built book |
 //! | [`store`] | Participants, worksheets and votes, written through to SQLite |
-//! | [`stage`] | The current step and timer, and the instructor's commands |
-//! | [`room`] | The rules for joining, grouping, committing and removing |
+//! | [`stage`] | The current slide and timers, and the instructor's commands |
+//! | [`room`] | The rules for joining, grouping and removing |
+//! | [`answers`], [`exports`] | Committing and scoring answers, and saving them as files |
 //! | [`debate`] | Voting, and how the class moved |
 //! | [`views`] | The JSON that each role is allowed to see |
 //! | [`routes`], [`assets`] | The long-polling API and the static files |
 //! | [`address`], [`server`] | Choosing an interface and accepting connections |
 //! | [`rate_limit`], [`rejections`] | Request quotas, and counters of what was rejected |
+//! | [`compat`] | Commands and room files from earlier releases |
 //! | [`load_test`] | `cargo room trial` |
 
 mod address;
+mod answers;
 mod assets;
+mod compat;
 mod debate;
+mod deck;
+mod exports;
 mod load_test;
 mod rate_limit;
 mod rejections;
@@ -70,9 +77,9 @@ struct ServeOptions {
     /// Folder containing the built book [default: book/ in a `dsr new` folder; a clone builds it at startup]
     #[arg(long, value_name = "FOLDER")]
     book: Option<PathBuf>,
-    /// Run the simulator only when an answer is revealed
-    #[arg(long, hide = true)]
-    lazy: bool,
+    /// Ignored; earlier releases used it to delay running the simulator
+    #[arg(long = "lazy", hide = true)]
+    _lazy: bool,
 }
 
 #[derive(Subcommand)]
@@ -125,15 +132,16 @@ async fn open(options: ServeOptions) -> Result<()> {
     let catalogue = Catalogue::load(&workspace.root)?;
     let listeners = address::listen(options.listen, options.port).await?;
     let file = options.file.unwrap_or_else(|| workspace.records.join("room.sqlite"));
-    let mut store =
-        store::Store::open(&file).with_context(|| format!("cannot open the room file {}", file.display()))?;
-    store.ensure_seats(options.seats.unwrap_or(0).into())?;
     let book = options.book.map_or_else(|| find_or_build_book(&workspace.root), Ok)?;
-    ensure!(
-        book.is_dir(),
-        "no book found in {}; pass --book the output of `cargo book build`, or book/ from a `dsr new` folder",
-        book.display()
-    );
+    let (deck, slides) = deck::Deck::load(&book).with_context(|| {
+        format!(
+            "cannot read the slides in {}; pass --book this release's book, from `cargo book build` or `dsr new`",
+            book.join(deck::PAGE).display()
+        )
+    })?;
+    let mut store =
+        store::Store::open(&file, &deck).with_context(|| format!("cannot open the room file {}", file.display()))?;
+    store.ensure_seats(options.seats.unwrap_or(0).into())?;
 
     let (local, external) = (listeners[0].local_addr()?, listeners[listeners.len() - 1].local_addr()?);
     println!(
@@ -146,7 +154,7 @@ async fn open(options: ServeOptions) -> Result<()> {
     println!("  projector    http://{local}/wall#{}", store.keys.projector);
     let url = options.public_url.unwrap_or_else(|| format!("http://{external}/"));
     let per_address = options.per_address.max(store.seats().try_into()?);
-    let room = room::Room::new(workspace, catalogue, store, url, per_address)?;
+    let room = room::Room::new(workspace, catalogue, deck, store, url, per_address)?;
     println!("  phones       {}\n", room.invitation());
     if external.ip().is_loopback() {
         println!("Only this machine can reach the room. To let phones connect, restart with --listen.");
@@ -160,9 +168,8 @@ async fn open(options: ServeOptions) -> Result<()> {
     println!("Ctrl-C stops the server. Run the same command again to resume where you left off.");
 
     let rejections = room.rejections.clone();
-    let shared = Arc::new(routes::AppState::new(room, options.lazy));
-    Arc::clone(&shared).prefetch_results();
-    let app = routes::app(shared, &book);
+    let shared = Arc::new(routes::AppState::new(room));
+    let app = routes::app(shared, &book, &slides);
     let serve = |listener| server::serve(listener, app.clone(), per_address, rejections.clone());
     tokio::task::JoinSet::from_iter(listeners.into_iter().map(serve))
         .join_all()

@@ -1,26 +1,22 @@
-//! The room's rules: joining, forming groups, committing worksheets and removing entries. Joins and commits are
-//! idempotent, so phones can retry them.
+//! The room's membership: joining, forming groups and removing entries. Joins are idempotent, so phones can retry.
 
 use crate::address::LOCALHOST;
+use crate::deck::{Deck, Slide};
 use crate::rejections::{Reason, Rejections};
 use crate::stage::{Command, Stage};
-use crate::store::{Answer, Commit, Person, Store};
-use anyhow::{Context, Result};
-use board::live::{self, Truths};
+use crate::store::{Commit, Person, Store};
+use anyhow::Result;
 use cli_support::text::visible;
-use judge::worksheet::{self, Interval, Question, Sheet};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use workbook::steps::{Catalogue, Entry};
+use workbook::steps::Catalogue;
 use workbook::workspace::Workspace;
 
 /// Includes removed participants.
 pub(crate) const MAX_PEOPLE: usize = 1_000;
 /// Longer names are truncated.
 const MAX_NAME_CHARS: usize = 30;
-/// Longer reasons are rejected.
-pub(crate) const MAX_REASON_CHARS: usize = 1_000;
 
 /// Why a request failed.
 #[derive(Debug)]
@@ -41,7 +37,7 @@ impl From<anyhow::Error> for ApiError {
     }
 }
 
-fn invalid<T>(message: &str) -> Result<T, ApiError> {
+pub(crate) fn invalid<T>(message: &str) -> Result<T, ApiError> {
     Err(ApiError::Invalid(message.into()))
 }
 
@@ -71,24 +67,6 @@ pub(crate) struct JoinRequest {
     name: String,
 }
 
-/// An answer before parsing.
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct RawAnswer {
-    low: String,
-    high: String,
-    reason: String,
-}
-
-/// A worksheet as submitted by a phone.
-#[derive(Deserialize)]
-pub(crate) struct Submission {
-    pub(crate) design: String,
-    /// Whether it is submitted for a group.
-    pub(crate) groups: bool,
-    answers: BTreeMap<String, RawAnswer>,
-}
-
 /// Ignores case, separators and full-width forms in a typed code.
 pub(crate) fn normalise_code(code: &str) -> String {
     code.chars()
@@ -112,38 +90,10 @@ fn sanitise_name(name: &str) -> String {
     visible(&truncated, MAX_NAME_CHARS) + if truncated.len() < name.len() { "…" } else { "" }
 }
 
-fn read(question: &Question, typed: &RawAnswer) -> Result<Answer, String> {
-    let number = |text: &str| match text.trim() {
-        "" => Err("enter a number for both bounds".to_owned()),
-        text if text.len() > 40 => Err("that number is too long".to_owned()),
-        text => judge::number::typed(text.strip_suffix(&question.unit).unwrap_or(text).trim_end()),
-    };
-    let (low, high) = (number(&typed.low)?, number(&typed.high)?);
-    Interval { low, high }.check(question.scale)?;
-    if typed.reason.chars().count() > MAX_REASON_CHARS {
-        return Err(format!("shorten your reason to {MAX_REASON_CHARS} characters or fewer"));
-    }
-    Ok(Answer { id: question.id.clone(), low, high, reason: typed.reason.trim().into() })
-}
-
-impl Commit {
-    /// Converts to the worksheet type that the board and the exporter use.
-    pub(crate) fn sheet(&self) -> Sheet {
-        let answer = |Answer { id, low, high, reason }: &Answer| {
-            let first = Some(Interval { low: *low, high: *high });
-            worksheet::Answer { id: id.clone(), answer: first, first, reason: reason.clone(), mechanism: String::new() }
-        };
-        Sheet {
-            design: self.design.clone(),
-            answers: self.answers.iter().map(answer).collect(),
-            verdict: Default::default(),
-        }
-    }
-}
-
 pub(crate) struct Room {
     pub(crate) workspace: Workspace,
     pub(crate) catalogue: Catalogue,
+    pub(crate) deck: Deck,
     pub(crate) store: Store,
     /// The URL that phones open.
     pub(crate) address: String,
@@ -157,22 +107,21 @@ impl Room {
     pub(crate) fn new(
         workspace: Workspace,
         catalogue: Catalogue,
+        deck: Deck,
         mut store: Store,
         address: String,
         phones_per_address: u16,
     ) -> Result<Room> {
-        if catalogue.design(&store.stage.design).is_err() {
-            let design = catalogue
-                .entries
-                .first()
-                .context("the workbook contains no designs")?
-                .folder
-                .clone();
-            store.save_stage(Stage { design, shown: store.stage.shown.clone(), ..Stage::default() })?;
+        // The file is new, or its slide is no longer in the book.
+        if !deck.contains(&store.stage.position) {
+            let mut stage = Stage { position: deck.start_of(&store.stage.position.show), ..store.stage.clone() };
+            stage.run_clock(false, &deck);
+            store.save_stage(stage)?;
         }
         Ok(Room {
             workspace,
             catalogue,
+            deck,
             store,
             address,
             phones_per_address,
@@ -189,15 +138,13 @@ impl Room {
         }
     }
 
-    pub(crate) fn design(&self, folder: &str) -> Result<&Entry, ApiError> {
-        let entry = self.catalogue.entries.iter().find(|entry| entry.folder == folder);
-        entry.map_or_else(|| invalid("That design is not available in this room."), Ok)
+    pub(crate) fn slide(&self) -> &Slide {
+        self.store.stage.slide(&self.deck)
     }
 
-    /// The current design.
-    pub(crate) fn entry(&self) -> &Entry {
-        self.design(&self.store.stage.design)
-            .expect("the stage has a design of the catalogue")
+    /// The current design's folder, which is empty between designs.
+    pub(crate) fn current_design(&self) -> &str {
+        self.slide().design.as_deref().unwrap_or_default()
     }
 
     pub(crate) fn role(&self, key: &str) -> Result<Role, ApiError> {
@@ -282,7 +229,11 @@ impl Room {
             .filter(|name| !name.is_empty())
             .or(person.name)
             .or(Some(String::new()));
+        let is_first = self.store.joined() == 0;
         self.store.save_person(index, person)?;
+        if is_first {
+            self.present(self.store.stage.clone())?;
+        }
         if existing.is_none() {
             self.joined_from.entry(from).or_default().push(index);
         }
@@ -336,109 +287,22 @@ impl Room {
         };
         self.store
             .save_person(me, Person { group: Some(group), ..people[me].clone() })?;
-        self.share(me, &self.store.stage.design.clone())
+        let design = self.current_design().to_owned();
+        self.share(me, &design)
     }
 
-    /// Makes a latecomer an owner of their group's worksheet, unless they already own one for this design.
-    fn share(&mut self, me: usize, design: &str) -> Result<(), ApiError> {
-        let group = self.store.people[me].group;
-        let is_match = |c: &Commit| !c.removed && c.group.is_some() && c.group == group && c.design == design;
-        if let (None, Some(index)) = (
-            self.commit_of(me, design, true),
-            self.store.commits.iter().position(is_match),
-        ) {
-            let mut commit = self.store.commits[index].clone();
-            commit.owners.push(me);
-            self.store.save_commit(index, commit)?;
+    /// Applies an instructor's command.
+    pub(crate) fn apply(&mut self, command: Command) -> Result<(), ApiError> {
+        let stage = self.store.stage.clone().apply(command, &self.deck).or_else(invalid)?;
+        Ok(self.present(stage)?)
+    }
+
+    /// Saves the stage. Looking through the slides before anyone has joined closes no questions.
+    fn present(&mut self, mut stage: Stage) -> Result<()> {
+        if self.store.joined() > 0 {
+            stage.record_shown(&self.deck);
         }
-        Ok(())
-    }
-
-    /// Finds a participant's individual or group worksheet for a design.
-    pub(crate) fn commit_of(&self, me: usize, design: &str, groups: bool) -> Option<&Commit> {
-        let is_match =
-            |c: &&Commit| !c.removed && c.group.is_some() == groups && c.owners.contains(&me) && c.design == design;
-        self.store.commits.iter().find(is_match)
-    }
-
-    /// The current round's worksheets, in commit order.
-    pub(crate) fn round(&self) -> impl Iterator<Item = &Commit> {
-        self.store.commits.iter().filter(|c| !c.removed && self.is_in_round(c))
-    }
-
-    /// Whether a worksheet is for the current design and mode. Removing a person leaves their group's worksheet in.
-    pub(crate) fn is_in_round(&self, commit: &Commit) -> bool {
-        let stage = &self.store.stage;
-        commit.design == stage.design
-            && commit.group.is_some() == stage.groups
-            && (stage.groups || !self.store.people[commit.by].removed)
-    }
-
-    /// The worksheets shown on the projector. Late ones count only if the instructor includes them.
-    pub(crate) fn counted(&self) -> impl Iterator<Item = &Commit> {
-        self.round().filter(|c| !c.late || self.store.stage.late)
-    }
-
-    /// Parses and validates a submission without committing it.
-    pub(crate) fn read(&self, submission: &Submission) -> Result<Vec<Answer>, ApiError> {
-        let (mut answers, mut errors) = (Vec::new(), BTreeMap::new());
-        for question in &self.design(&submission.design)?.manifest.questions {
-            match read(
-                question,
-                submission.answers.get(&question.id).unwrap_or(&RawAnswer::default()),
-            ) {
-                Ok(answer) => answers.push(answer),
-                Err(message) => _ = errors.insert(question.id.clone(), message),
-            }
-        }
-        if errors.is_empty() {
-            Ok(answers)
-        } else {
-            Err(ApiError::Sheet(errors))
-        }
-    }
-
-    /// Commits a worksheet. The first commit wins, and it may arrive after the room has moved to another design.
-    pub(crate) fn commit(&mut self, me: usize, submission: &Submission) -> Result<(), ApiError> {
-        self.ensure_not_removed(me)?;
-        let answers = self.read(submission)?;
-        if submission.groups {
-            self.share(me, &submission.design)?;
-        }
-        if self.commit_of(me, &submission.design, submission.groups).is_some() {
-            return Ok(());
-        }
-        let group = match self.store.people[me].group {
-            None if submission.groups => return invalid("Start or join a group before you commit a group worksheet."),
-            group => group.filter(|_| submission.groups),
-        };
-        let late = self.store.stage.shown.contains_key(&submission.design);
-        let is_teammate = |other: &usize| {
-            group.is_some()
-                && self.store.people[*other].group == group
-                && self.commit_of(*other, &submission.design, true).is_none()
-        };
-        let owners = (0..self.store.people.len())
-            .filter(|other| *other == me || is_teammate(other))
-            .collect();
-        let commit = Commit { design: submission.design.clone(), by: me, group, owners, late, removed: false, answers };
-        Ok(self.store.save_commit(self.store.commits.len(), commit)?)
-    }
-
-    /// Applies an instructor's command. `truths` holds the current design's simulated results.
-    pub(crate) fn apply(&mut self, command: Command, truths: &Truths) -> Result<(), ApiError> {
-        let entry = if let Command::Design(folder) = &command {
-            self.design(folder)?
-        } else {
-            self.entry()
-        };
-        let stage = self
-            .store
-            .stage
-            .clone()
-            .apply(command, entry, truths)
-            .map_err(ApiError::Invalid)?;
-        Ok(self.store.save_stage(stage)?)
+        self.store.save_stage(stage)
     }
 
     /// A participant's name, falling back to their seat or phone number.
@@ -455,14 +319,5 @@ impl Room {
         commit
             .group
             .map_or_else(|| self.name(commit.by), |group| format!("{}’s group", self.name(group)))
-    }
-
-    /// Exports a committed worksheet as `worksheet.toml`.
-    pub(crate) fn worksheet(&self, me: usize, design: &str, groups: bool) -> Result<String, ApiError> {
-        let Some(commit) = self.commit_of(me, design, groups) else {
-            return invalid("You have not committed that worksheet.");
-        };
-        let text = live::worksheet(&self.workspace, self.design(design)?, &commit.sheet())?;
-        Ok(format!("# Committed in the room: {}\n{text}", self.owner(commit)))
     }
 }

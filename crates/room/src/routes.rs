@@ -1,11 +1,11 @@
 //! The JSON API. Pages long-poll for a complete, versioned view, so reconnecting needs no replay.
 
+use crate::answers::Submission;
 use crate::assets;
 use crate::debate::VoteRequest;
 use crate::rate_limit::RateLimits;
-use crate::room::{ApiError, EntryId, JoinRequest, Role, Room, Submission};
+use crate::room::{ApiError, EntryId, JoinRequest, Role, Room};
 use crate::stage::Command;
-use crate::views::format_interval;
 use anyhow::Context;
 use axum::extract::{DefaultBodyLimit, FromRequestParts, Query, Request, State};
 use axum::http::{StatusCode, header, request::Parts};
@@ -13,16 +13,13 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Json, Router};
-use board::live::{self, Truths};
 use serde::Deserialize;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
-use workbook::steps::Entry;
 
 /// Three times the size of six maximum-length reasons in four-byte characters.
 const MAX_BODY_BYTES: usize = 72 * 1024;
@@ -38,23 +35,17 @@ pub(crate) struct AppState {
     limits: RateLimits,
     /// Change notifications: index 0 for the projector and instructor, index 1 for phones.
     changed: [watch::Sender<()>; 2],
-    /// Cached simulator results by design.
-    truths: Mutex<BTreeMap<String, Truths>>,
-    /// Defers running the simulator until an answer is revealed.
-    lazy: bool,
 }
 
 type App = State<Arc<AppState>>;
 type ApiResult<T = Json<Value>> = Result<T, ApiError>;
 
 impl AppState {
-    pub(crate) fn new(room: Room, lazy: bool) -> AppState {
+    pub(crate) fn new(room: Room) -> AppState {
         AppState {
             limits: RateLimits::new(room.phones_per_address),
             room: Arc::new(Mutex::new(room)),
             changed: Default::default(),
-            truths: Mutex::default(),
-            lazy,
         }
     }
 
@@ -88,34 +79,6 @@ impl AppState {
         })
         .await
     }
-
-    /// Returns the current design's folder and simulated results.
-    async fn truths(&self) -> ApiResult<(String, Truths)> {
-        let (workspace, entry) = {
-            let room = self.room.lock().await;
-            let Entry { manifest, folder } = room.entry();
-            (
-                room.workspace.clone(),
-                Entry { manifest: manifest.clone(), folder: folder.clone() },
-            )
-        };
-        let (folder, mut cache) = (entry.folder.clone(), self.truths.lock().await);
-        if !cache.contains_key(&folder) {
-            let task = tokio::task::spawn_blocking(move || live::truths(&workspace, &entry));
-            cache.insert(
-                folder.clone(),
-                task.await.context("internal error while running the simulator")??,
-            );
-        }
-        Ok((folder.clone(), cache[&folder].clone()))
-    }
-
-    /// Warms the cache of results in the background. Errors surface when an answer is revealed.
-    pub(crate) fn prefetch_results(self: Arc<AppState>) {
-        if !self.lazy {
-            tokio::spawn(async move { _ = self.truths().await });
-        }
-    }
 }
 
 impl IntoResponse for ApiError {
@@ -129,7 +92,7 @@ impl IntoResponse for ApiError {
             ApiError::Invalid(message) => (StatusCode::UNPROCESSABLE_ENTITY, message, None),
             ApiError::Sheet(errors) => (
                 StatusCode::UNPROCESSABLE_ENTITY,
-                "The worksheet cannot be committed yet. Fix the marked answers first.".into(),
+                "Your answer was not committed. Correct it and try again.".into(),
                 Some(errors),
             ),
             ApiError::RateLimited => (
@@ -200,8 +163,8 @@ impl Role {
 }
 
 /// Builds the router for the API and the static files.
-pub(crate) fn app(shared: Arc<AppState>, book: &Path) -> Router {
-    assets::router(book)
+pub(crate) fn app(shared: Arc<AppState>, book: &Path, slides: &str) -> Router {
+    assets::router(book, slides)
         .route("/api/join", post(join))
         .route("/api/group", post(group))
         .route("/api/view", get(view))
@@ -254,19 +217,15 @@ async fn view(State(shared): App, role: Role, Query(ViewQuery { seen }): Query<V
     shared.with(move |room| Ok(Json(room.view(role)))).await
 }
 
-/// Returns the parsed intervals for the confirmation dialog, without committing them.
+/// Returns the parsed intervals without committing them.
 async fn read(State(shared): App, role: Role, Json(submission): Json<Submission>) -> ApiResult {
     role.phone()?;
     let room = shared.room.lock().await;
-    let (answers, questions) = (
-        room.read(&submission)?,
-        &room.design(&submission.design)?.manifest.questions,
-    );
+    let answers = room.read(&submission)?;
     Ok(Json(
         answers
             .iter()
-            .zip(questions)
-            .map(|(answer, question)| format_interval(answer, question))
+            .map(|(question, answer)| answer.display(question))
             .collect(),
     ))
 }
@@ -308,24 +267,9 @@ async fn worksheet(
 
 async fn command(State(shared): App, role: Role, Json(command): Json<Command>) -> ApiResult {
     role.require_instructor()?;
-    let (changes_design, reveals) = (
-        matches!(command, Command::Design(_)),
-        matches!(command, Command::Reveal(_)),
-    );
-    let results = if reveals { Some(shared.truths().await?) } else { None };
-    let view = shared.change(true, move |room| {
-        // The design may have changed while the simulator was running.
-        let truths = results
-            .filter(|(design, _)| *design == room.store.stage.design)
-            .map(|(_, truths)| truths);
-        room.apply(command, &truths.unwrap_or_default())
-            .map(|()| Json(room.view(role)))
-    });
-    let view = view.await?;
-    if changes_design {
-        shared.prefetch_results();
-    }
-    Ok(view)
+    shared
+        .change(true, move |room| room.apply(command).map(|()| Json(room.view(role))))
+        .await
 }
 
 async fn remove(State(shared): App, role: Role, Json(id): Json<EntryId>) -> ApiResult {
@@ -356,9 +300,22 @@ async fn slips(State(shared): App, role: Role) -> ApiResult {
     shared.with(|room| Ok(Json(room.slips()))).await
 }
 
-async fn board(State(shared): App, role: Role) -> ApiResult {
+/// Defaults to the round that is on the projector.
+#[derive(Deserialize)]
+struct BoardQuery {
+    design: Option<String>,
+    groups: Option<bool>,
+}
+
+async fn board(State(shared): App, role: Role, Query(query): Query<BoardQuery>) -> ApiResult {
     role.require_instructor()?;
     shared
-        .with(|room| Ok(Json(room.board().page(room.store.stage.names).into())))
+        .with(move |room| {
+            let design = query.design.as_deref().unwrap_or(room.current_design());
+            Ok(Json(
+                room.board(design, query.groups.unwrap_or(room.store.stage.groups))?
+                    .into(),
+            ))
+        })
         .await
 }

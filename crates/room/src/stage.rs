@@ -1,78 +1,12 @@
-//! The session's state machine: the current step, the timer, and the instructor's commands that change them.
+//! The session's state machine: the current slide, the timers, and the instructor's commands that change them.
 
-use board::live::Truths;
+use crate::compat::Step;
+use crate::deck::{Deck, Kind, Position, Slide};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::time::{SystemTime, UNIX_EPOCH};
-use workbook::steps::Entry;
 
-/// What the projector shows.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
-#[serde(tag = "step", rename_all = "lowercase")]
-pub(crate) enum Step {
-    #[default]
-    Join,
-    Brief,
-    Commit,
-    /// Everyone's intervals for one question.
-    Intervals {
-        question: String,
-    },
-    Exercise,
-    Lab,
-    /// A prompt on the Discuss page, numbered from 1.
-    Prompt {
-        number: usize,
-    },
-    Debate {
-        phase: Phase,
-    },
-    Debrief,
-}
-
-/// A debate's slides, as in theme/js/discuss/slides.js.
-#[derive(Clone, Copy, Debug, PartialEq, Deserialize, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub(crate) enum Phase {
-    Vote,
-    Argue,
-    Minority,
-    Cases,
-    Model,
-    Revote,
-    Result,
-    Outcome,
-}
-
-/// Matches the time given on the Discuss page.
-const PROMPT_MINUTES: u32 = 5;
-/// Minutes for comparing the class's intervals, across all questions; see src/instructor/day.md.
-const INTERVALS_MINUTES: u32 = 4;
-/// Minutes for a debate, across all its phases.
-const DEBATE_MINUTES: u32 = 15;
-
-impl Step {
-    /// The time that the agenda allows, or `None` for an untimed step.
-    fn minutes(&self, entry: &Entry) -> Option<u32> {
-        let word = match self {
-            Step::Join => return None,
-            Step::Intervals { .. } => return Some(INTERVALS_MINUTES),
-            Step::Prompt { .. } => return Some(PROMPT_MINUTES),
-            Step::Debate { .. } => return Some(DEBATE_MINUTES),
-            Step::Brief => "read the brief",
-            Step::Commit => "commit the",
-            Step::Exercise => "at one keyboard",
-            Step::Lab => "lab, ",
-            Step::Debrief => "debrief",
-        };
-        entry
-            .manifest
-            .day
-            .iter()
-            .find(|block| block.what.to_lowercase().contains(word))
-            .map(|block| block.minutes)
-    }
-}
+const MINUTE_MS: i64 = 60_000;
 
 /// Wall-clock milliseconds, so that a timer keeps running across a restart.
 fn now() -> i64 {
@@ -91,9 +25,10 @@ pub(crate) enum Clock {
 }
 
 impl Clock {
+    /// Negative once the slide has overrun.
     pub(crate) fn left(self) -> i64 {
         match self {
-            Clock::Running(at) => (at - now()).max(0),
+            Clock::Running(at) => at - now(),
             Clock::Paused(left) => left,
         }
     }
@@ -111,34 +46,55 @@ impl Clock {
     }
 }
 
+/// What the class has been shown of one question.
+#[derive(Clone, Copy, Default, Deserialize, Serialize)]
+pub(crate) struct Shown {
+    pub(crate) intervals: bool,
+    /// Kept apart, so that groups can answer after seeing the individual intervals.
+    pub(crate) group_intervals: bool,
+    pub(crate) result: bool,
+}
+
+impl Shown {
+    /// Whether an answer that arrives now is late.
+    pub(crate) fn is_closed(self, groups: bool) -> bool {
+        self.result || if groups { self.group_intervals } else { self.intervals }
+    }
+}
+
 /// The state that the instructor controls. Field names are part of the file format.
-#[derive(Clone, Debug, Default, Deserialize, Serialize)]
+#[derive(Clone, Default, Deserialize, Serialize)]
 pub(crate) struct Stage {
     /// A revision counter, used in view versions.
     pub(crate) changes: u64,
-    /// The design's folder.
-    pub(crate) design: String,
-    pub(crate) step: Step,
+    pub(crate) position: Position,
     /// Whether participants answer in groups.
     pub(crate) groups: bool,
     /// Whether the projector shows names instead of letters.
     pub(crate) names: bool,
-    /// Whether worksheets committed after a reveal are counted.
+    /// Whether late answers are counted.
     pub(crate) late: bool,
-    pub(crate) clock: Option<Clock>,
-    /// The revealed answers by design.
-    pub(crate) shown: BTreeMap<String, Truths>,
+    /// The timers of the slides visited so far. Only the current slide's can be running.
+    pub(crate) clocks: BTreeMap<String, Clock>,
+    /// When each show left its first slide, in wall-clock milliseconds.
+    pub(crate) began: BTreeMap<String, i64>,
+    /// By design and question ID.
+    pub(crate) shown: BTreeMap<String, BTreeMap<String, Shown>>,
 }
 
 /// An instructor's command, as posted to `/api/order`.
-#[derive(Debug, Deserialize)]
+#[derive(Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Command {
+    /// Names its target, so that a repeated request cannot skip a slide.
+    Slide(Position),
+    /// Goes to a design's first slide.
     Design(String),
+    /// Goes to an activity in the current design.
     Go(Step),
-    /// Reveals a question's simulated result.
+    /// Reveals a question's result, on its slide if it has one.
     Reveal(String),
-    /// Undoes a reveal.
+    /// Hides a question's result and reopens it.
     Hide(String),
     Groups(bool),
     Late(bool),
@@ -147,70 +103,114 @@ pub(crate) enum Command {
     Runs(bool),
     /// Adds a minute to the timer.
     More,
-    /// Resets the timer to the current step's full time.
+    /// Resets the timer to the slide's full time.
     Restart,
 }
 
 impl Stage {
-    /// Changes the step. The timer restarts only if that starts a different activity.
-    fn go_to(&mut self, step: Step, entry: &Entry) {
-        let continues = step == self.step
-            || matches!(
-                (&step, &self.step),
-                (Step::Intervals { .. }, Step::Intervals { .. }) | (Step::Debate { .. }, Step::Debate { .. })
-            );
-        self.step = step;
-        if !continues {
-            self.restart_clock(entry);
+    pub(crate) fn slide<'d>(&self, deck: &'d Deck) -> &'d Slide {
+        &deck.slides[&self.position.slide]
+    }
+
+    pub(crate) fn clock(&self) -> Option<Clock> {
+        self.clocks.get(&self.position.slide).copied()
+    }
+
+    pub(crate) fn shown(&self, design: &str, question: &str) -> Shown {
+        let shown = self.shown.get(design).and_then(|questions| questions.get(question));
+        shown.copied().unwrap_or_default()
+    }
+
+    pub(crate) fn shown_mut(&mut self, design: &str, question: &str) -> &mut Shown {
+        self.shown
+            .entry(design.into())
+            .or_default()
+            .entry(question.into())
+            .or_default()
+    }
+
+    /// Records what the current slide gives away. Going back does not undo it.
+    pub(crate) fn record_shown(&mut self, deck: &Deck) {
+        let Slide { kind, design: Some(design), question: Some(question), .. } = self.slide(deck) else {
+            return;
+        };
+        match kind {
+            Kind::Intervals if self.groups => self.shown_mut(design, question).group_intervals = true,
+            Kind::Intervals => self.shown_mut(design, question).intervals = true,
+            Kind::Result => self.shown_mut(design, question).result = true,
+            _ => {}
         }
     }
 
-    fn restart_clock(&mut self, entry: &Entry) {
-        self.clock = self
-            .step
-            .minutes(entry)
-            .map(|minutes| Clock::of(60_000 * i64::from(minutes), true));
+    fn set_clock(&mut self, left: i64, runs: bool) {
+        self.clocks.insert(self.position.slide.clone(), Clock::of(left, runs));
     }
 
-    /// Returns the stage after a command. `entry` is the design it refers to, and `truths` that design's results.
-    pub(crate) fn apply(mut self, command: Command, entry: &Entry, truths: &Truths) -> Result<Stage, String> {
-        let check_question = |id: &str| match entry.manifest.questions.iter().any(|q| q.id == id) {
-            true => Ok(()),
-            false => Err("That question is not part of this design. Please reload the page.".to_owned()),
-        };
+    /// Resumes or pauses the current slide's timer, creating it on the first visit.
+    pub(crate) fn run_clock(&mut self, runs: bool, deck: &Deck) {
+        match (self.clock(), self.slide(deck).minutes) {
+            (Some(clock), _) => self.set_clock(clock.left(), runs),
+            (None, 0) => {}
+            (None, minutes) => self.set_clock(MINUTE_MS * i64::from(minutes), runs),
+        }
+    }
+
+    fn go_to(&mut self, position: Position, deck: &Deck) {
+        if position == self.position {
+            return;
+        }
+        if position == deck.start_of(&position.show) {
+            self.began.remove(&position.show);
+        } else {
+            self.began.entry(position.show.clone()).or_insert_with(now);
+        }
+        self.run_clock(false, deck);
+        self.position = position;
+        self.run_clock(true, deck);
+    }
+
+    /// Reveals or reopens one of the current design's questions.
+    fn set_revealed(&mut self, id: &str, revealed: bool, deck: &Deck) -> Result<(), &'static str> {
+        let design = self.slide(deck).design.as_deref().unwrap_or_default();
+        deck.question(design, id)
+            .ok_or("That question is not part of this design. Please reload the page.")?;
+        *self.shown_mut(design, id) = Shown { result: revealed, ..Shown::default() };
+        let kind = if revealed { Kind::Result } else { Kind::Predict };
+        let is_target = |slide: &Slide| slide.kind == kind && slide.question.as_deref() == Some(id);
+        if let Some(position) = deck.find(&self.position.show, design, is_target) {
+            self.go_to(position, deck);
+        }
+        Ok(())
+    }
+
+    /// Returns the stage after a command.
+    pub(crate) fn apply(mut self, command: Command, deck: &Deck) -> Result<Stage, &'static str> {
+        const NO_SLIDE: &str = "That slide is not in this room's book. Please reload the page.";
         match command {
-            Command::Design(_) => {
-                (self.design, self.step, self.clock, self.late) = (entry.folder.clone(), Step::Join, None, false);
+            Command::Slide(position) if deck.contains(&position) => self.go_to(position, deck),
+            Command::Slide(_) => return Err(NO_SLIDE),
+            Command::Design(design) => {
+                let position = deck.find(&self.position.show, &design, |_| true);
+                self.go_to(position.ok_or(NO_SLIDE)?, deck);
             }
             Command::Go(step) => {
-                if let Step::Intervals { question } = &step {
-                    check_question(question)?;
-                }
-                self.go_to(step, entry);
+                let design = self.slide(deck).design.as_deref().unwrap_or_default();
+                let position = deck.find(&self.position.show, design, |slide| step.matches(slide));
+                self.go_to(position.ok_or(NO_SLIDE)?, deck);
             }
-            Command::Reveal(question) => {
-                check_question(&question)?;
-                let truth = *truths
-                    .get(&question)
-                    .ok_or("The simulator has no result for this question.")?;
-                self.shown
-                    .entry(entry.folder.clone())
-                    .or_default()
-                    .insert(question.clone(), truth);
-                self.go_to(Step::Intervals { question }, entry);
-            }
-            Command::Hide(question) => {
-                self.shown.entry(entry.folder.clone()).or_default().remove(&question);
-                self.shown.retain(|_, truths| !truths.is_empty());
-            }
+            Command::Reveal(question) => self.set_revealed(&question, true, deck)?,
+            Command::Hide(question) => self.set_revealed(&question, false, deck)?,
             Command::Late(late) => self.late = late,
             Command::Groups(groups) => self.groups = groups,
             Command::Names(names) => self.names = names,
-            Command::Runs(runs) => self.clock = self.clock.map(|clock| Clock::of(clock.left(), runs)),
-            Command::Restart => self.restart_clock(entry),
+            Command::Runs(runs) => self.run_clock(runs, deck),
+            Command::Restart => {
+                self.clocks.remove(&self.position.slide);
+                self.run_clock(true, deck);
+            }
             Command::More => {
-                let (left, runs) = self.clock.map_or((0, true), |clock| (clock.left(), clock.runs()));
-                self.clock = Some(Clock::of(left + 60_000, runs));
+                let (left, runs) = self.clock().map_or((0, true), |clock| (clock.left(), clock.runs()));
+                self.set_clock(left.max(0) + MINUTE_MS, runs);
             }
         }
         Ok(self)

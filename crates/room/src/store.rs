@@ -1,6 +1,8 @@
 //! Keeps the room's state in memory with write-through to SQLite: every change is fsynced before it becomes visible.
 //! Records are stored as JSON, so their serialised field names are part of the file format.
 
+use crate::compat;
+use crate::deck::Deck;
 use crate::stage::Stage;
 use anyhow::{Context, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, params};
@@ -9,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use std::path::Path;
 
 /// The file format's version, stored as SQLite's `user_version`.
-const SCHEMA: u32 = 1;
+const SCHEMA: u32 = 2;
 
 pub(crate) const ROOM_CODE_LEN: usize = 6;
 pub(crate) const SEAT_CODE_LEN: usize = 8;
@@ -72,21 +74,22 @@ pub(crate) struct Answer {
     pub(crate) low: f64,
     pub(crate) high: f64,
     pub(crate) reason: String,
+    /// Whether it arrived after the question's intervals or result had appeared.
+    #[serde(default)]
+    pub(crate) late: bool,
 }
 
-/// A committed worksheet.
+/// A participant's or group's worksheet, which grows by one answer at a time.
 #[derive(Clone, Deserialize, Serialize)]
 pub(crate) struct Commit {
     /// The design's folder.
     pub(crate) design: String,
-    /// The sender's index in [`Store::people`].
+    /// The first sender's index in [`Store::people`].
     pub(crate) by: usize,
     /// The group's founder, or `None` for an individual worksheet.
     pub(crate) group: Option<usize>,
     /// The sender, and anyone who was in the group during this design.
     pub(crate) owners: Vec<usize>,
-    /// Whether it was committed after an answer was revealed.
-    pub(crate) late: bool,
     /// See [`Person::removed`].
     #[serde(default)]
     pub(crate) removed: bool,
@@ -110,6 +113,9 @@ pub(crate) struct Ballot {
     pub(crate) by: usize,
     pub(crate) first: Option<Side>,
     pub(crate) second: Option<Side>,
+    /// The sequence number of the latest vote.
+    #[serde(default)]
+    pub(crate) sequence: u64,
 }
 
 /// The room file and its contents. Change the fields only through the `save_*` methods.
@@ -123,7 +129,7 @@ pub(crate) struct Store {
 }
 
 /// Upserts one JSON record, keyed by kind and index.
-fn put(file: &Connection, kind: &str, index: usize, record: &impl Serialize) -> Result<()> {
+pub(crate) fn put(file: &Connection, kind: &str, index: usize, record: &impl Serialize) -> Result<()> {
     let row = params![kind, i64::try_from(index)?, serde_json::to_string(record)?];
     file.execute("INSERT OR REPLACE INTO things VALUES (?1, ?2, ?3)", row)
         .context("cannot write to the room file; check whether the disk is full")?;
@@ -137,15 +143,15 @@ fn set<T>(records: &mut Vec<T>, index: usize, record: T) {
     }
 }
 
-fn load_all<T: DeserializeOwned>(file: &Connection, kind: &str) -> Result<Vec<T>> {
+pub(crate) fn load_all<T: DeserializeOwned>(file: &Connection, kind: &str) -> Result<Vec<T>> {
     let mut query = file.prepare("SELECT json FROM things WHERE kind = ?1 ORDER BY place")?;
     let rows = query.query_map([kind], |row| row.get::<_, String>(0))?;
     rows.map(|json| Ok(serde_json::from_str(&json?)?)).collect()
 }
 
 impl Store {
-    /// Opens a room file, creating it if necessary.
-    pub(crate) fn open(path: &Path) -> Result<Store> {
+    /// Opens a room file, creating or migrating it if necessary.
+    pub(crate) fn open(path: &Path, deck: &Deck) -> Result<Store> {
         std::fs::create_dir_all(path.parent().unwrap_or(path))?;
         let file = Connection::open(path)?;
         // Hold the lock until exit, and fsync every write (macOS needs fullfsync for that).
@@ -174,10 +180,13 @@ impl Store {
                 &Keys { instructor: code(26), projector: code(26), room: code(ROOM_CODE_LEN) },
             )?;
         }
+        if number("PRAGMA user_version")? == 1 {
+            compat::migrate(&file, deck).context("it could not be upgraded, and was left unchanged")?;
+        }
         let schema = number("PRAGMA user_version")?;
         ensure!(
             schema == SCHEMA,
-            "it uses schema {schema}, but this version only reads schema {SCHEMA}; choose another file with --file"
+            "it uses schema {schema}, but this version only reads schemas 1 to {SCHEMA}; choose another file with --file"
         );
         file.execute_batch("COMMIT")?;
         Ok(Store {

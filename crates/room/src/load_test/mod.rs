@@ -1,6 +1,7 @@
 //! `cargo room trial`: a load and crash-recovery test. It runs simulated phones and a request flood against a temporary
-//! room on loopback, kills the server, and checks that every acknowledged worksheet survives.
+//! room on loopback, kills the server, and checks that every acknowledged answer survives.
 
+mod book;
 mod client;
 
 use crate::address::LOCALHOST;
@@ -30,7 +31,7 @@ pub(crate) struct Options {
     /// Number of times to kill the server while the phones are answering
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u16).range(0..=200))]
     kills: u16,
-    /// Period during which the phones commit their worksheets; each server kill adds 0.5 s
+    /// Period during which the phones commit their three answers; each server kill adds 0.5 s
     #[arg(long, default_value_t = 15, value_parser = clap::value_parser!(u16).range(1..=120))]
     seconds: u16,
 }
@@ -59,7 +60,7 @@ impl Server {
     async fn start(folder: PathBuf, port: u16) -> Result<Server> {
         let mut command = Command::new(std::env::current_exe()?);
         command
-            .args(["--lazy", "--port", &port.to_string(), "--book"])
+            .args(["--port", &port.to_string(), "--book"])
             .arg(&folder)
             .arg("--file")
             .arg(folder.join("room.sqlite"));
@@ -96,22 +97,24 @@ impl Server {
     }
 }
 
-/// A commit that the server acknowledged.
+/// A phone whose answers the server acknowledged.
 struct Acknowledged {
     client: Client,
     /// Its position on the projector, from 1.
     line: u64,
+    /// When its answer to the projected question was acknowledged.
     at: Instant,
-    /// Commit latency, measured on healthy connections only.
+    /// The highest commit latency, measured on healthy connections only.
     latency: Option<Duration>,
-    /// Unique to this phone, so they identify its worksheet.
+    /// Unique, so they identify its answers.
     reasons: Vec<Value>,
 }
 
-/// Simulates a phone: joins, long-polls, and commits at `moment`.
+/// Simulates a phone: joins, long-polls, and commits one answer at a time from `moment`.
 async fn phone(
     client: Client,
     room: String,
+    questions: Vec<String>,
     number: u16,
     moment: Instant,
     done: watch::Sender<u16>,
@@ -129,35 +132,28 @@ async fn phone(
         )
         .await?;
     let view = client.request("view", None, Link::Healthy).await?;
-    let questions = view["phone"]["questions"]
-        .as_array()
-        .context("the server sent no questions")?;
     let reasons: Vec<Value> = (0..questions.len())
         .map(|i| format!("reason {i} of phone {number}").into())
         .collect();
-    let answer = |(question, reason): (&Value, &Value)| {
-        let low = (10.0 + 40.0 * random_fraction()).round();
-        let typed = json!({ "low": low.to_string(), "high": (low + 10.0).to_string(), "reason": reason });
-        (question["id"].as_str().unwrap_or_default().to_owned(), typed)
-    };
-    let answers: serde_json::Map<_, _> = questions.iter().zip(&reasons).map(answer).collect();
-    let sheet = json!({ "design": view["design"]["folder"], "groups": false, "answers": answers });
     let commits = async {
         tokio::time::sleep_until(moment.into()).await;
-        let started = Instant::now();
-        let view = client.request("commit", Some(&sheet), link).await?;
+        let (mut first, mut latency) = (None, Duration::ZERO);
+        for (question, reason) in questions.iter().zip(&reasons) {
+            let low = (10.0 + 40.0 * random_fraction()).round();
+            let typed = json!({ "low": low.to_string(), "high": (low + 10.0).to_string(), "reason": reason });
+            let body = json!({ "design": view["design"]["folder"], "groups": false, "answers": { question: typed } });
+            let started = Instant::now();
+            let reply = client.request("commit", Some(&body), link).await?;
+            latency = latency.max(started.elapsed());
+            first = first.or(reply["phone"]["line"].as_u64().map(|line| (line, Instant::now())));
+        }
         done.send_modify(|done| *done += 1);
-        let (line, at) = (
-            view["phone"]["line"]
-                .as_u64()
-                .context("a committed worksheet is missing from the projector view")?,
-            Instant::now(),
-        );
+        let (line, at) = first.context("a committed answer is missing from the projector view")?;
         Ok(Acknowledged {
             client: client.clone(),
             line,
             at,
-            latency: (link == Link::Healthy).then(|| at - started),
+            latency: (link == Link::Healthy).then_some(latency),
             reasons,
         })
     };
@@ -210,11 +206,13 @@ pub(crate) async fn run(options: Options) -> Result<()> {
 
 async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) -> Result<()> {
     let folder = tempfile::tempdir()?;
+    let questions = book::write(folder.path())?;
     let mut server = Server::start(folder.path().into(), 0).await?;
     let (to, room) = (server.at, server.keys[2].clone());
     let [instructor, projector] = [0, 1].map(|i| Client { from: LOCALHOST, to, key: server.keys[i].clone() });
+    // Half of the answers arrive after the intervals appear, and the projector must show those too.
     instructor
-        .request("order", Some(&json!({ "go": { "step": "commit" } })), Link::Healthy)
+        .request("order", Some(&json!({ "late": true })), Link::Healthy)
         .await?;
     println!(
         "Simulating {} committing over {:.0} s against {to} …",
@@ -229,6 +227,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
         phones.spawn(phone(
             client,
             room.clone(),
+            questions.clone(),
             number,
             started + span.mul_f64(random_fraction()),
             done.clone(),
@@ -251,15 +250,14 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
         };
         follow(&projector, note).await.map(|()| seen)
     });
-    // Halfway through, switch to the most expensive view, which redraws all intervals on every commit.
+    // Halfway through, switch to the most expensive view, which resends all intervals on every commit.
     let mut half = so_far.clone();
     let instructor = tokio::spawn(async move {
         half.wait_for(|done| *done >= people.div_ceil(2)).await?;
-        let question = &instructor.request("view", None, Link::Healthy).await?["lead"]["questions"][0]["id"];
         instructor
             .request(
                 "order",
-                Some(&json!({ "go": { "step": "intervals", "question": question } })),
+                Some(&json!({ "slide": { "show": "trial", "slide": "intervals" } })),
                 Link::Healthy,
             )
             .await?;
@@ -296,25 +294,25 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
     let mut lost = 0;
     for Acknowledged { client, reasons, .. } in &all {
         let view = client.request("view", None, Link::Healthy).await.unwrap_or_default();
-        let stored = view["phone"]["questions"]
-            .as_array()
-            .into_iter()
-            .flatten()
-            .map(|question| &question["reason"]);
-        lost += usize::from(!stored.eq(reasons));
+        let stored = &view["phone"]["home"][0]["answers"];
+        lost += reasons
+            .iter()
+            .enumerate()
+            .filter(|(i, reason)| stored[i]["reason"] != **reason)
+            .count();
     }
     println!(
-        "  worksheets acknowledged    {}\n  acknowledged but lost      {lost}\n  server kills               {}",
-        all.len(),
+        "  answers acknowledged       {}\n  acknowledged but lost      {lost}\n  server kills               {}",
+        all.iter().map(|phone| phone.reasons.len()).sum::<usize>(),
         kills + 1
     );
     ensure!(
         lost == 0,
         "the room file is missing {}",
-        plural(lost, "acknowledged worksheet")
+        plural(lost, "acknowledged answer")
     );
     let Ok(seen) = seen else {
-        bail!("the projector view never showed every worksheet as committed (expected {people})")
+        bail!("the projector view never showed every phone's answer (expected {people})")
     };
     let seen = seen??;
 

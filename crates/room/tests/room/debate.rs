@@ -52,7 +52,7 @@ fn thirty_phones_vote_twice_across_a_restart() {
     assert_eq!(room.tally(), json!({ "totals": [[21, 9], [14, 16]], "gained": [2, 9] }));
     assert_eq!(
         room.request_ok(&phones[12], "view", None)["debate"],
-        json!({ "open": null, "own": { "first": "a", "second": "b" } })
+        json!({ "open": null, "own": { "first": "a", "second": "b" }, "sequence": 0 })
     );
 }
 
@@ -89,4 +89,25 @@ fn a_file_from_before_debates_accepts_votes() {
     room.go_to_phase("vote");
     assert_eq!(room.vote(&format!("{:032}", 1), "first", "b"), 200);
     assert_eq!(room.tally()["voted"], 1);
+}
+
+#[test]
+fn a_delayed_vote_does_not_replace_a_newer_one() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.go_to_phase("vote");
+    for (sequence, side, recorded) in [
+        (1, "a", "a"),
+        (2, "b", "b"),
+        (1, "a", "b"),
+        (4, "b", "b"),
+        (3, "a", "b"),
+    ] {
+        let vote = json!({ "design": DESIGN, "round": "first", "side": side, "sequence": sequence });
+        assert_eq!(
+            room.request_ok(&phone, "vote", Some(vote))["debate"]["own"]["first"],
+            recorded
+        );
+    }
 }

@@ -41,7 +41,8 @@ fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
         let phone = room.join(1, "");
         room.order(json!({ "groups": groups }));
         room.request_ok(&phone, "group", Some(json!({ "code": "" })));
-        let commit = |reason| room.commit(&phone, sheet("1", "2", reason, groups))["questions"][0]["reason"].take();
+        let commit =
+            |reason| room.commit(&phone, sheet("1", "2", reason, groups))["question"]["answer"]["reason"].take();
         commit("original");
         edit(&room, "remove", "worksheet", 0);
         assert_eq!(counts(&room), [0, 1]);
@@ -55,18 +56,36 @@ fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
 }
 
 #[test]
-fn the_timer_restarts_only_on_a_new_step_or_on_request() {
+fn going_back_resumes_a_timer_and_only_restart_resets_it() {
+    const SLIDE_MS: i64 = 120_000;
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
-    let clock_after = |order| room.request_ok(room.key("instructor"), "order", Some(order))["clock"].take();
-    let intervals = |question| json!({ "step": "intervals", "question": question });
-    for (first, second) in [
-        (json!({ "step": "commit" }), json!({ "step": "commit" })),
-        (intervals("both"), intervals("hangs")),
+    let clock = || room.request_ok(room.key("projector"), "view", None)["clock"].take();
+    let is_extended = || clock()["left"].as_i64().unwrap() > SLIDE_MS;
+    room.go("predict-both");
+    (0..10).for_each(|_| room.order(json!("more")));
+    room.order(json!({ "runs": false }));
+    let paused = clock();
+    room.go("predict-both");
+    assert_eq!(clock(), paused);
+    room.go("intervals-both");
+    assert!(clock()["runs"] == true && !is_extended());
+    room.go("predict-both");
+    assert!(clock()["runs"] == true && is_extended());
+    room.order(json!("restart"));
+    assert!(!is_extended());
+}
+
+#[test]
+fn a_slide_outside_its_show_is_rejected() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    for (show, slide) in [
+        ("10", "missing"),
+        ("09", "10/predict-both"),
+        ("missing", "10/predict-both"),
     ] {
-        assert_eq!(clock_after(json!({ "go": first }))["runs"], true);
-        let paused = clock_after(json!({ "runs": false }));
-        assert_eq!(clock_after(json!({ "go": second })), paused);
-        assert_eq!(clock_after(json!("restart"))["runs"], true);
+        let order = json!({ "slide": { "show": show, "slide": slide } });
+        assert_eq!(room.request(room.key("instructor"), "order", Some(order)).0, 422);
     }
 }

@@ -1,9 +1,11 @@
 //! Integration tests that run the real server on loopback with a temporary room file.
 
+mod book;
 mod debate;
 mod instructor;
 #[cfg(target_os = "linux")]
 mod network;
+mod predictions;
 mod storage;
 
 use serde_json::{Value, json};
@@ -21,6 +23,7 @@ struct Room {
 }
 
 fn command(folder: &Path, args: &[&str]) -> Command {
+    book::write(folder);
     let mut command = Command::new(env!("CARGO_BIN_EXE_room"));
     command
         .args(["--lazy", "--port", "0", "--book"])
@@ -97,6 +100,19 @@ impl Room {
         self.request_ok(self.key("instructor"), "order", Some(order));
     }
 
+    fn go(&self, slide: &str) {
+        self.order(json!({ "slide": { "show": "10", "slide": format!("10/{slide}") } }));
+    }
+
+    fn phone(&self, key: &str) -> Value {
+        self.request_ok(key, "view", None)["phone"].take()
+    }
+
+    fn download(&self, key: &str, design: &str, groups: bool) -> judge::worksheet::Sheet {
+        let text = self.request_ok(key, &format!("worksheet?design={design}&groups={groups}"), None);
+        workbook::worksheet::parse(text.as_str().unwrap(), book::entry(design)).unwrap()
+    }
+
     fn projector(&self) -> Value {
         self.request_ok(self.key("projector"), "view", None)["wall"].take()
     }
@@ -154,7 +170,7 @@ fn a_first_commit_is_frozen_and_outlives_the_server() {
 
     let room = Room::open(folder.path(), &[]);
     assert_eq!(room.join(1, ""), phone);
-    let question = &room.request_ok(&phone, "view", None)["phone"]["questions"][0];
+    let question = &room.request_ok(&phone, "view", None)["phone"]["question"]["answer"];
     assert_eq!(
         [&question["interval"], &question["reason"]],
         ["2.5 to 20 records", "first"]
@@ -190,6 +206,10 @@ fn hand_typed_addresses_lead_somewhere_useful() {
         ("/abc234", "303", "location: /#ABC234\r"),
         ("/%20ABCD%202345", "303", "location: /#ABCD2345\r"),
         ("/book/designs", "307", "location: /book/designs/\r"),
+        ("/lead", "307", "location: /book/instructor/slides.html?live\r"),
+        ("/wall", "307", "slides.html?live&view=projector\r"),
+        ("/book/instructor/slides.html?live", "200", "frame-ancestors 'none'"),
+        ("/book/instructor/slides.html", "200", "<head></head>"),
         ("/join", "404", "join the room"),
         ("/book/designs/evaluate.html", "307", "location: evaluate.html?class\r"),
         ("/book/missing.html", "404", "join the room"),
@@ -265,7 +285,7 @@ fn a_seat_commits_once_across_phones() {
         let key = join(&format!("{} {}", &code[..4], code[4..].to_lowercase()), number).1["key"].take();
         let phone = room.commit(key.as_str().unwrap(), sheet("1", high, "", false));
         assert_eq!(
-            [&phone["name"], &phone["questions"][0]["interval"]],
+            [&phone["name"], &phone["question"]["answer"]["interval"]],
             ["seat 2", "1 to 2 records"]
         );
     }
@@ -296,7 +316,7 @@ fn a_group_commits_once_and_nobody_commits_for_two_groups() {
     );
     room.commit(&second, sheet("1", "2", "ours", true));
     assert_eq!(
-        room.commit(&first, sheet("5", "6", "mine", true))["questions"][0]["reason"],
+        room.commit(&first, sheet("5", "6", "mine", true))["question"]["answer"]["reason"],
         "ours"
     );
     group(&second, &json!(""));
@@ -313,13 +333,9 @@ fn a_group_commits_once_and_nobody_commits_for_two_groups() {
 }
 
 #[test]
-fn user_text_is_escaped_on_the_projector_and_in_exports() {
+fn user_text_is_escaped_in_exports() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
-    let entry = workbook::steps::Catalogue::chosen(&workbook::workspace::Workspace::find().unwrap().root, "10")
-        .unwrap()
-        .entries
-        .remove(0);
     let names = [
         "<img src=x onerror=f()>",
         &"𝔴".repeat(10_000),
@@ -337,43 +353,17 @@ fn user_text_is_escaped_on_the_projector_and_in_exports() {
                 .count()
                 < 50
         );
-        let text = room.request_ok(&phone, &format!("worksheet?design={DESIGN}&groups=false"), None);
-        let read = judge::worksheet::Sheet::read(text.as_str().unwrap(), DESIGN, &entry.manifest.questions).unwrap();
+        let read = room.download(&phone, DESIGN, false);
         assert!(
             read.committed() && read.answers.iter().all(|answer| answer.reason == reason),
-            "{text}"
+            "{read:?}"
         );
     }
     room.order(json!({ "names": true }));
-    room.order(json!({ "go": { "step": "intervals", "question": "both" } }));
-    for html in [
-        room.projector()["board"].take(),
-        room.request_ok(room.key("instructor"), "board", None),
-    ] {
-        let html = html.as_str().unwrap();
-        assert!(html.contains("&lt;img src=x") && html.contains("مريم 李雷") && html.contains("⟨U+202E⟩"));
-        assert!(!html.contains("<img") && !html.contains("<script") && !html.contains('\u{202e}'));
-    }
-}
-
-#[test]
-fn a_large_room_projects_a_sample_that_includes_both_extremes() {
-    let folder = tempfile::tempdir().unwrap();
-    let room = Room::open(folder.path(), &[]);
-    for number in 1..=81 {
-        let (low, high) = (number.to_string(), (number + 1).to_string());
-        room.commit(
-            &room.join(number, &format!("n{number}n")),
-            sheet(&low, &high, "", false),
-        );
-    }
-    room.order(json!({ "names": true }));
-    room.order(json!({ "go": { "step": "intervals", "question": "both" } }));
-    let board = room.projector()["board"].take();
-    let (drawn, _) = board.as_str().unwrap().split_once("</figure>").unwrap();
-    let rows: Vec<u32> = (1..=81).filter(|n| drawn.contains(&format!("n{n}n"))).collect();
-    assert_eq!((rows.len(), rows[0], rows[39]), (40, 1, 81));
-    assert!(drawn.contains("Showing an evenly spaced sample of 40 of the 81 intervals"));
+    let html = room.request_ok(room.key("instructor"), "board", None);
+    let html = html.as_str().unwrap();
+    assert!(html.contains("&lt;img src=x") && html.contains("مريم 李雷") && html.contains("⟨U+202E⟩"));
+    assert!(!html.contains("<img") && !html.contains("<script") && !html.contains('\u{202e}'));
 }
 
 #[test]
@@ -386,7 +376,7 @@ fn an_unrelated_file_is_rejected_and_left_unchanged() {
     assert_eq!(std::fs::read_to_string(file).unwrap(), text);
 }
 
-/// The load test fails if a worksheet is lost or a phone is rejected.
+/// The load test fails if an answer is lost or a phone is rejected.
 #[test]
 #[ignore = "slow: kills the program repeatedly"]
 fn the_load_test_survives_kills_and_a_flood() {
@@ -398,7 +388,7 @@ fn the_load_test_survives_kills_and_a_flood() {
         "{output}{}",
         String::from_utf8_lossy(&done.stderr)
     );
-    assert!(output.contains("acknowledged    40"), "{output}");
+    assert!(output.contains("acknowledged       120"), "{output}");
 }
 
 #[test]
@@ -414,6 +404,8 @@ fn full_width_digits_and_a_percentage_from_zero_are_accepted() {
     let view = room.commit(&phone, sheet).to_string();
     assert!(view.contains("0 to 5%") && view.contains("1 to 5 min"), "{view}");
     room.order(json!({ "go": { "step": "intervals", "question": "looked" } }));
-    let board = room.projector()["board"].to_string();
-    assert!(board.contains(">A</text>"), "the interval is not drawn: {board}");
+    assert_eq!(
+        room.projector()["intervals"],
+        json!([{ "label": "A", "low": 0.0, "high": 5.0 }])
+    );
 }

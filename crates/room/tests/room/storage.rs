@@ -16,7 +16,7 @@ fn a_file_from_release_0_3_0_opens_intact() {
     assert_eq!(room.key("phones"), "E54K2U");
     let key = format!("{:032}", 1);
     let view = room.request_ok(&key, "view", None);
-    assert_eq!([&view["design"]["folder"], &view["at"]["step"]], [DESIGN, "commit"]);
+    assert_eq!(view["position"]["slide"], "10/predict-doubled");
     assert_eq!(view["clock"]["runs"], false);
     assert_eq!(view["phone"]["group"]["of"], "première");
     for (groups, first, reason) in [
@@ -32,12 +32,76 @@ fn a_file_from_release_0_3_0_opens_intact() {
     }
 }
 
+/// The questions of release 0.11.0, in its order. Some have since been replaced or moved.
+const RELEASED_QUESTIONS: [(&str, [&str; 6]); 2] = [
+    (
+        "08-coast-to-coast-failover",
+        [
+            "repair_per_second",
+            "repair_after_loss",
+            "page_all",
+            "freeze_lead",
+            "comes_and_goes",
+            "down_factor",
+        ],
+    ),
+    (
+        "13-llm-serving",
+        [
+            "cost",
+            "larger_fleet",
+            "token_time",
+            "more_traffic",
+            "hot_tenant",
+            "crash",
+        ],
+    ),
+];
+
+/// Release 0.11.0's server wrote the fixture. In each design, phone 1 answered question N with N to 2N, giving its ID
+/// as the reason. Phone 2 committed after the third result was revealed. Both then voted twice.
+/// Only the two revealed values were inserted directly, from that release's book.
+#[test]
+fn a_file_from_release_0_11_0_keeps_its_answers_lateness_and_votes() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = include_bytes!("../fixtures/room-0.11.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
+    let [on_time, late] = [1, 2].map(|number| format!("{number:032}"));
+    // The first start migrates the file, and the second reads what it wrote.
+    for _ in 0..2 {
+        let room = Room::resume(folder.path(), &[]);
+        let view = room.request_ok(room.key("projector"), "view", None);
+        assert_eq!(view["position"]["slide"], "13/debate-result");
+        assert_eq!(view["debate"], json!({ "totals": [[2, 0], [1, 1]], "gained": [0, 1] }));
+        assert_eq!(
+            [&on_time, &late].map(|key| room.phone(key)["score"]["answers"].take()),
+            [2, 0]
+        );
+        for (index, (design, ids)) in RELEASED_QUESTIONS.into_iter().enumerate() {
+            let shown = room.phone(&on_time)["home"][index]["answers"].take();
+            let sheet = room.download(&on_time, design, false);
+            assert_eq!(sheet, room.download(&late, design, false));
+            let board = room
+                .request_ok(room.key("instructor"), &format!("board?design={design}"), None)
+                .to_string();
+            for (place, id) in ids.into_iter().enumerate() {
+                let answer = sheet.answer(id).unwrap();
+                assert_eq!((answer.first.unwrap().low, &*answer.reason), (place as f64 + 1.0, id));
+                assert_eq!(shown[place]["reason"], id);
+                assert_eq!(shown[place]["result"].is_object(), place == 2);
+                assert!(board.contains(&format!("Intervals for {id}")), "{id}");
+            }
+        }
+    }
+}
+
 #[test]
 fn deleting_the_file_leaves_no_data_behind() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     room.commit(&room.join(1, "a name"), sheet("1", "2", "", false));
     drop(room);
+    std::fs::remove_dir_all(folder.path().join("instructor")).unwrap();
     std::fs::remove_file(folder.path().join("room.sqlite")).unwrap();
     for file in folder.path().read_dir().unwrap().map(Result::unwrap) {
         assert_eq!(std::fs::read(file.path()).unwrap().len(), 0, "{file:?}");

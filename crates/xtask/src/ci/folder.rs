@@ -72,7 +72,7 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
     for (command, prefix) in [
         (cmd!(sh, "{dsr} read"), ""),
         (cmd!(sh, "cargo book"), ""),
-        (cmd!(sh, "cargo room --lazy"), "book/"),
+        (cmd!(sh, "cargo room"), "book/"),
     ] {
         let server = Server::start(command)?;
         server.get(sh, "")?;
@@ -80,6 +80,9 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
             &server.get(sh, &format!("{prefix}designs/01-photo-store/"))?,
             "Photo store",
         )?;
+        // Only the room adds its driver to the slides.
+        let slides = server.get(sh, &format!("{prefix}instructor/slides.html?live"))?;
+        expect::contains(&slides, if prefix.is_empty() { "deck-manifest" } else { "/driver.js" })?;
         let (_, lab) = lab_scripts::split(&server.get(sh, &format!("{prefix}assets/labs/01.js"))?)?;
         ensure!(
             lab == repo.read_binary_file(output_dir(repo).join("labs/01.wasm"))?,

@@ -1,0 +1,91 @@
+// Calls the room's API with retries, and long-polls for its views.
+
+/** @import { View } from './types.js' */
+
+/** A failure that retrying would not fix. */
+export class Rejection extends Error {
+  /** @param {number} status @param {{ why?: string, questions?: Record<string, string> }} reply */
+  constructor(status, reply) {
+    super(
+      reply.why ??
+        (status === 413
+          ? 'Your text is too long. Shorten it and try again.'
+          : 'The server could not process that request. Please reload the page.'),
+    );
+    this.status = status;
+    this.questions = reply.questions ?? {};
+  }
+}
+
+const UNREACHABLE = 'The server is not responding. This page will keep retrying.';
+let unreachable = false;
+/** @type {(message: string) => void} */
+let report = () => {};
+
+/** Sets how the page shows a problem. An empty message clears it. @param {(message: string) => void} listener */
+export function onProblem(listener) {
+  report = listener;
+}
+
+/** Retries a request until the room responds. With `once`, it makes one attempt with no timeout.
+ * @param {string} path @param {string} key @param {unknown} [body] @param {boolean} [once] @returns {Promise<any>} */
+export async function ask(path, key, body, once = false) {
+  for (;;) {
+    const stop = new AbortController();
+    // The room answers within 20 s. A phone that was asleep does not wait for that.
+    const timer = setTimeout(() => once || stop.abort('silence'), body === undefined ? 30_000 : 10_000);
+    const awake = () => once || document.hidden || stop.abort();
+    document.addEventListener('visibilitychange', awake);
+    try {
+      const headers = { Authorization: `Bearer ${key}`, 'Content-Type': 'application/json' };
+      const post = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
+      const response = await fetch(`/api/${path}`, { ...post, headers, cache: 'no-store', signal: stop.signal });
+      const reply = response.ok ? await response.json() : await response.json().catch(() => ({}));
+      if (unreachable) report('');
+      unreachable = false;
+      if (response.ok) return reply;
+      if (once || (response.status < 500 && response.status !== 429)) throw new Rejection(response.status, reply);
+      unreachable = true;
+      report(reply.why ?? UNREACHABLE);
+    } catch (error) {
+      if (error instanceof Rejection) throw error;
+      if (once)
+        throw new Rejection(0, { why: 'The server is not responding. Check that “cargo room” is still running.' });
+      unreachable ||= !stop.signal.aborted || stop.signal.reason === 'silence';
+      if (unreachable) report(UNREACHABLE);
+    } finally {
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', awake);
+    }
+    // A long poll would hide for 20 s that the room is back.
+    path = path.replace(/\?seen=.*/, '');
+    // Jitter spreads out the phones' retries.
+    await new Promise(done => setTimeout(done, 500 + 1500 * Math.random()));
+  }
+}
+
+/** Shows why a request was rejected. @param {unknown} error @returns {undefined} */
+export function complain(error) {
+  if (!(error instanceof Rejection)) throw error;
+  report(error.message);
+}
+
+/** Shows each new view, until the key is rejected. @param {string} key @param {(view: View) => void} show */
+export async function follow(key, show) {
+  for (let path = 'view'; ;) {
+    /** @type {View} */
+    const view = await ask(path, key);
+    show(view);
+    path = `view?seen=${view.version}`;
+  }
+}
+
+/** Responses can overtake each other. A version starts with the stage's revision and a count of answers. @param {View} view @param {View} [latest] */
+export function isStale(view, latest) {
+  if (!latest) return false;
+  const [next, known] = [view, latest].map(({ version }) => version.split('-').map(Number));
+  return (next[0] - known[0] || next[1] - known[1]) < 0;
+}
+
+/** In milliseconds. @param {{ left: number, runs: boolean }} clock @param {number} receivedAt */
+export const timeLeft = ({ left, runs }, receivedAt) => left - (runs ? Date.now() - receivedAt : 0);

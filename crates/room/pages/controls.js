@@ -1,0 +1,160 @@
+// The speaker view's Room dialog: groups, names, late answers, moderation and downloads.
+import { ask } from './api.js';
+import { fill, make, save } from './common.js';
+
+/** @import { Entry, Round, View } from './types.js' */
+
+const REJECTIONS_POLL_MS = 2000;
+const status = make('p', { role: 'status' });
+
+/** Runs an action and reports its outcome. @param {() => Promise<string | void>} action */
+async function attempt(action) {
+  status.textContent = (await action().catch(error => error.message)) ?? '';
+}
+
+/** @param {string} text @param {() => Promise<string | void>} action @param {Partial<HTMLButtonElement>} [properties] */
+const button = (text, action, properties) =>
+  make('button', { type: 'button', onclick: () => attempt(action), ...properties }, text);
+
+/** @param {string} title @param {...Node} children */
+const fold = (title, ...children) => make('details', {}, make('summary', {}, title), ...children);
+
+/** @param {string} key @param {'person' | 'worksheet'} kind @param {Entry} entry */
+function entryRow(key, kind, { id, name, removed, code, label, first }) {
+  const verb = removed ? 'Restore' : 'Remove';
+  const details = [removed && 'removed', code, label && `labelled ${label}`, first && `first answer ${first}`];
+  const toggle = async () => {
+    await ask(verb.toLowerCase(), key, { [kind]: id }, true);
+  };
+  return make(
+    'li',
+    {},
+    make('span', {}, make('bdi', {}, name), ` ${details.filter(Boolean).join(' · ')}`),
+    button(verb, toggle, {
+      id: `${kind}-${id}`,
+      ariaLabel: `${verb} ${name}${kind === 'worksheet' ? '’s worksheet' : ''}`,
+    }),
+  );
+}
+
+/** @param {View['wall']['intervals']} intervals */
+const answerRows = intervals =>
+  [...(intervals ?? [])]
+    .sort((a, b) => a.low + a.high - b.low - b.high)
+    .map(({ label, name = '', low, high, reason }) =>
+      make(
+        'li',
+        {},
+        make(
+          'span',
+          {},
+          label === name ? '' : `${label} · `,
+          make('bdi', {}, name),
+          ` ${low} to ${high}`,
+          make('p', { dir: 'auto' }, reason ?? ''),
+        ),
+      ),
+    );
+
+/** @param {string} key @param {Round} round */
+async function saveBoard(key, { design, groups }) {
+  const html = await ask(`board?design=${design}&groups=${groups}`, key, undefined, true);
+  const name = save(`board-${design}${groups ? '-groups' : ''}.html`, html);
+  return `Saved as ${name}.${name.endsWith('.txt') ? ' Remove “.txt” from the name to open it in a browser.' : ''}`;
+}
+
+/** @param {string} key */
+async function printSlips(key) {
+  /** @type {{ seat: number, code: string, address: string, scan: string }[]} */
+  const seats = await ask('slips', key, undefined, true);
+  const slips = seats.map(({ seat, code, address, scan }) =>
+    make(
+      'div',
+      {},
+      make('div', { innerHTML: scan }),
+      make('p', {}, make('b', {}, `Seat ${seat}`), address, make('code', {}, `${code.slice(0, 4)} ${code.slice(4)}`)),
+    ),
+  );
+  const sheet = make('div', { id: 'seat-slips' }, ...slips);
+  document.body.append(sheet);
+  addEventListener('afterprint', () => sheet.remove(), { once: true });
+  print();
+}
+
+/** Polled apart from the view, so that a flood of rejections doesn't redraw the slides. @param {string} key @param {HTMLElement} list */
+async function watchRejections(key, list) {
+  for (;;) {
+    /** @type {{ count: number, latest: string, message: string }[]} */
+    const all = await ask('rejections', key);
+    fill(list, all, () =>
+      all.map(({ count, latest, message }) =>
+        make('li', {}, make('span', {}, `${message} (${count}×, last from `, make('bdi', {}, latest), ')')),
+      ),
+    );
+    await new Promise(done => setTimeout(done, REJECTIONS_POLL_MS));
+  }
+}
+
+/**
+ * Builds the controls, and returns the function that updates them.
+ * @param {HTMLElement} element @param {string} key @param {(command: unknown) => Promise<void>} order
+ */
+export function roomControls(element, key, order) {
+  const [groups, names, late] = ['groups', 'names', 'late'].map(name => {
+    const box = make('input', { type: 'checkbox' });
+    box.addEventListener('change', () => attempt(() => order({ [name]: box.checked })));
+    return box;
+  });
+  const [answers, worksheets, people, boards, rejections] = Array.from({ length: 5 }, () => make('ul'));
+  const [joining, lateCount, actions] = [make('p'), make('span'), make('p', { className: 'room-actions' })];
+  element.append(
+    make(
+      'div',
+      { className: 'room-controls' },
+      status,
+      joining,
+      make('label', {}, groups, 'Answer in groups'),
+      make('label', {}, names, 'Show names on the projector'),
+      make('label', {}, late, 'Include late answers', lateCount),
+      actions,
+      fold('Answers and reasons on this slide', answers),
+      fold(
+        'Worksheets for this design',
+        make('p', {}, 'Removing a worksheet lets its owner answer again.'),
+        worksheets,
+      ),
+      fold(
+        'Participants and personal codes',
+        make('p', {}, 'Removing a participant stops counting their answers and votes.'),
+        people,
+      ),
+      fold('Save a board', boards),
+      fold('Rejected requests', rejections),
+    ),
+  );
+  attempt(() => watchRejections(key, rejections));
+
+  return (/** @type {View} */ view) => {
+    const { lead, wall, slide } = view;
+    [groups.checked, names.checked, late.checked] = [view.groups, lead.names, lead.late.counted];
+    joining.textContent = `${wall.count.joined} joined. Latecomers open ${wall.address}${wall.code ?? ' and enter their seat code'}`;
+    lateCount.textContent = lead.late.answers ? `(${lead.late.answers} to this question)` : '';
+    fill(actions, [slide.question, lead.closed, Boolean(view.clock)], () => [
+      button('Reopen this question', () => order({ hide: slide.question }), { disabled: !lead.closed }),
+      button('Restart the timer', () => order('restart'), { disabled: !view.clock }),
+      wall.count.seats ? button('Print seat codes', () => printSlips(key)) : '',
+    ]);
+    fill(answers, wall.intervals, () => answerRows(wall.intervals));
+    fill(worksheets, lead.worksheets, () => lead.worksheets.map(entry => entryRow(key, 'worksheet', entry)));
+    fill(people, lead.people, () => lead.people.map(entry => entryRow(key, 'person', entry)));
+    fill(boards, lead.boards, () =>
+      lead.boards.map(round =>
+        make(
+          'li',
+          {},
+          button(`${round.title}${round.groups ? ' (groups)' : ''}`, () => saveBoard(key, round)),
+        ),
+      ),
+    );
+  };
+}

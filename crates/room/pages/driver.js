@@ -1,0 +1,101 @@
+// Connects the book's slides to the room. The server holds the position and the timers, and every window follows it.
+import { ask, complain, follow, isStale, onProblem, timeLeft } from './api.js';
+import { fromAddress, kept } from './common.js';
+import { roomControls } from './controls.js';
+
+/** @import { View } from './types.js' */
+
+const role = new URLSearchParams(location.search).get('view') === 'projector' ? 'wall' : 'lead';
+const key = fromAddress() || kept.get(role) || '';
+kept.set(role, key);
+
+/** @type {((state: object) => void)[]} */
+const listeners = [];
+/** @type {View | undefined} */
+let latest;
+let receivedAt = 0;
+let problem = '';
+/** @type {((view: View) => void) | undefined} */
+let updateControls;
+
+/** @param {View['wall']} wall */
+function invitation({ address, code, scan }) {
+  const hints = [
+    code ? '' : 'Enter the code from the slip at your seat.',
+    address.includes('//127.0.0.1')
+      ? 'Phones cannot connect yet. Restart the room with --listen.'
+      : 'Not loading? Stay on this Wi-Fi, and turn off mobile data.',
+  ];
+  return {
+    url: address + (code ?? ''),
+    qr: scan ? `data:image/svg+xml,${encodeURIComponent(scan)}` : '',
+    hint: hints.join(' ').trim(),
+  };
+}
+
+/** @param {View} view */
+function roomState({ wall, debate, slide }) {
+  const { count } = wall;
+  return {
+    join: invitation(wall),
+    people: count.joined,
+    ...(slide.question && { answered: count.answered, expected: count.of }),
+    ...(debate?.open && { answered: debate.voted, expected: count.joined }),
+    intervals: wall.intervals ?? undefined,
+    totals: debate?.totals,
+    gained: debate?.gained,
+    score: wall.score ?? undefined,
+  };
+}
+
+function publish() {
+  if (!latest && !problem) return;
+  const state = {
+    show: latest?.position.show ?? null,
+    slide: latest?.position.slide ?? null,
+    clock: latest?.clock ? { left: timeLeft(latest.clock, receivedAt), running: latest.clock.runs } : null,
+    began: latest?.began ?? null,
+    problem,
+    room: latest && roomState(latest),
+  };
+  for (const listener of listeners) listener(state);
+  if (latest) updateControls?.(latest);
+}
+
+/** @param {View} view */
+function receive(view) {
+  if (!view[role]) problem = 'This link has the wrong key. Open the link that “cargo room” printed.';
+  else if (!isStale(view, latest)) [latest, receivedAt] = [view, Date.now()];
+  publish();
+}
+
+/** A command is never retried, because one that took effect much later would be a surprise. @param {unknown} command */
+const order = command => ask('order', key, command, true).then(receive);
+
+const driver = {
+  /** @param {(state: object) => void} listener */
+  subscribe(listener) {
+    listeners.push(listener);
+    publish();
+  },
+  /** @param {string} show @param {string} slide */
+  go: (show, slide) => order({ slide: { show, slide } }),
+  /** @param {boolean} runs */
+  setRunning: runs => order({ runs }),
+  addMinute: () => order('more'),
+  get projectorUrl() {
+    return `/wall#${latest?.lead?.wall ?? ''}`;
+  },
+  /** @param {HTMLElement} element */
+  mountControls(element) {
+    updateControls = roomControls(element, key, order);
+    if (latest) updateControls(latest);
+  },
+};
+Object.assign(window, { deckDriver: driver });
+
+onProblem(message => {
+  problem = message;
+  publish();
+});
+follow(key, receive).catch(complain);

@@ -1,0 +1,108 @@
+// The JSON that src/views.rs sends.
+
+export interface Answer {
+  id: string;
+  text: string;
+  interval: string;
+  reason: string;
+  late: boolean;
+  result: { hit: boolean; words: string } | null;
+}
+
+export interface Question {
+  id: string;
+  text: string;
+  /** HTML from the book. */
+  notes: string[];
+  unit: string;
+  percentage: boolean;
+  closed: boolean;
+  answer: Answer | null;
+  /** Whether the answer missed, and was narrower than most. */
+  narrow: boolean;
+}
+
+/** A design's individual or group answers. */
+export interface Round {
+  design: string;
+  groups: boolean;
+}
+
+/** The body of `/api/commit`, which phones also store until it is acknowledged. */
+export interface Submission extends Round {
+  answers: Record<string, Record<string, string>>;
+}
+
+/** A participant or worksheet that the instructor can remove. */
+export interface Entry {
+  id: number;
+  name: string;
+  removed: boolean;
+  code?: string;
+  label?: string | null;
+  first?: string | null;
+}
+
+interface Score {
+  hits: number;
+  answers: number;
+}
+
+/** Phones get `phone`, the projector gets `wall`, and the instructor gets `wall` and `lead`. */
+export interface View {
+  version: string;
+  position: { show: string; slide: string };
+  slide: {
+    kind: string;
+    title: string;
+    question: string | null;
+    phone: { html: string | null; link: { href: string; text: string } | null } | null;
+  };
+  design: {
+    folder: string;
+    number: string | null;
+    title: string;
+    debate: { question: string; sides: string[] } | null;
+  } | null;
+  groups: boolean;
+  debate: {
+    open?: string | null;
+    own?: Record<string, string | null>;
+    sequence?: number;
+    voted?: number;
+    totals?: number[][];
+    gained?: number[];
+  } | null;
+  clock: { left: number; runs: boolean } | null;
+  began: number | null;
+  phone: {
+    name: string;
+    code: string;
+    removed: boolean;
+    reopened: boolean;
+    group: { of: string; code: string } | null;
+    question: Question | null;
+    longest: number;
+    committed: boolean;
+    letter: string | null;
+    score: Score;
+    home: (Round & { title: string; answers: Answer[] })[];
+  };
+  wall: {
+    count: { answered: number; of: number; what: string; joined: number; seats: number };
+    address: string;
+    code: string | null;
+    scan: string | null;
+    intervals: { label: string; low: number; high: number; hit?: boolean; name?: string; reason?: string }[] | null;
+    score: Score | null;
+  };
+  lead: {
+    names: boolean;
+    late: { answers: number; counted: boolean };
+    closed: boolean;
+    wall: string;
+    people: Entry[];
+    worksheets: Entry[];
+    boards: (Round & { title: string })[];
+  };
+}

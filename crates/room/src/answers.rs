@@ -1,0 +1,223 @@
+//! Committing answers, and which of them count. The first answer to each question wins, so phones can retry.
+
+use crate::deck::Question;
+use crate::room::{ApiError, Room, invalid};
+use crate::store::{Answer, Commit};
+use judge::worksheet::{Interval, Scale, Side};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// Longer reasons are rejected.
+pub(crate) const MAX_REASON_CHARS: usize = 1_000;
+const MAX_NUMBER_CHARS: usize = 40;
+
+/// An answer before parsing.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct RawAnswer {
+    low: String,
+    high: String,
+    reason: String,
+}
+
+/// One or more answers from a phone, by question ID.
+#[derive(Deserialize)]
+pub(crate) struct Submission {
+    pub(crate) design: String,
+    /// Whether it is submitted for a group.
+    pub(crate) groups: bool,
+    answers: BTreeMap<String, RawAnswer>,
+}
+
+impl RawAnswer {
+    fn parse(&self, question: &Question, late: bool) -> Result<Answer, String> {
+        let max = if question.scale == Scale::Share {
+            100.0
+        } else {
+            f64::INFINITY
+        };
+        let number = |text: &str| match text.trim() {
+            "" => Err("enter a number for both bounds".to_owned()),
+            text if text.chars().count() > MAX_NUMBER_CHARS => {
+                Err(format!("shorten that number to {MAX_NUMBER_CHARS} characters or fewer"))
+            }
+            text => quantity::number::parse_field(text, &question.unit, max),
+        };
+        let (low, high) = (number(&self.low)?, number(&self.high)?);
+        Interval { low, high }.check(question.scale)?;
+        if self.reason.chars().count() > MAX_REASON_CHARS {
+            return Err(format!("shorten your reason to {MAX_REASON_CHARS} characters or fewer"));
+        }
+        Ok(Answer { id: question.id.clone(), low, high, reason: self.reason.trim().into(), late })
+    }
+}
+
+impl Answer {
+    pub(crate) fn interval(&self) -> Interval {
+        Interval { low: self.low, high: self.high }
+    }
+
+    /// "40 to 120 ms".
+    pub(crate) fn display(&self, question: &Question) -> String {
+        question.with_unit(&format!("{} to {}", self.low, self.high))
+    }
+}
+
+impl Commit {
+    pub(crate) fn answer(&self, id: &str) -> Option<&Answer> {
+        self.answers.iter().find(|answer| answer.id == id)
+    }
+}
+
+/// How many intervals contained their result.
+#[derive(Default, Serialize)]
+pub(crate) struct Score {
+    hits: usize,
+    answers: usize,
+}
+
+impl Room {
+    /// Makes a latecomer an owner of their group's worksheet, unless they already own one for this design.
+    pub(crate) fn share(&mut self, me: usize, design: &str) -> Result<(), ApiError> {
+        let group = self.store.people[me].group;
+        let is_match = |c: &Commit| !c.removed && c.group.is_some() && c.group == group && c.design == design;
+        if let (None, Some(index)) = (
+            self.commit_of(me, design, true),
+            self.store.commits.iter().position(is_match),
+        ) {
+            let mut commit = self.store.commits[index].clone();
+            commit.owners.push(me);
+            self.store.save_commit(index, commit)?;
+        }
+        Ok(())
+    }
+
+    /// Finds a participant's individual or group worksheet for a design.
+    pub(crate) fn commit_of(&self, me: usize, design: &str, groups: bool) -> Option<&Commit> {
+        self.commit_index(me, design, groups)
+            .map(|index| &self.store.commits[index])
+    }
+
+    fn commit_index(&self, me: usize, design: &str, groups: bool) -> Option<usize> {
+        let is_match =
+            |c: &Commit| !c.removed && c.group.is_some() == groups && c.owners.contains(&me) && c.design == design;
+        self.store.commits.iter().position(is_match)
+    }
+
+    /// Removing a person hides their own worksheets, but not their group's.
+    pub(crate) fn has_present_owner(&self, commit: &Commit) -> bool {
+        commit.group.is_some() || !self.store.people[commit.by].removed
+    }
+
+    /// The worksheets that the instructor has not removed.
+    pub(crate) fn worksheets(&self) -> impl Iterator<Item = &Commit> {
+        self.store
+            .commits
+            .iter()
+            .filter(|c| !c.removed && self.has_present_owner(c))
+    }
+
+    /// A design's individual or group worksheets, in the order of their letters.
+    pub(crate) fn round(&self, design: &str, groups: bool) -> impl Iterator<Item = &Commit> {
+        self.worksheets()
+            .filter(move |c| c.design == design && c.group.is_some() == groups)
+    }
+
+    /// Late answers count only if the instructor includes them.
+    pub(crate) fn counts(&self, answer: &Answer) -> bool {
+        !answer.late || self.store.stage.late
+    }
+
+    /// Every answer to the current slide's question, with its worksheet and that worksheet's place in the round.
+    pub(crate) fn current_answers(&self) -> impl Iterator<Item = (usize, &Commit, &Answer)> {
+        let question = self.slide().question.as_deref();
+        self.round(self.current_design(), self.store.stage.groups)
+            .enumerate()
+            .filter_map(move |(place, commit)| Some((place, commit, commit.answer(question?)?)))
+    }
+
+    /// Where the result lies relative to an answer, once it has been revealed.
+    pub(crate) fn mark(&self, design: &str, answer: &Answer) -> Option<Side> {
+        let result = self.deck.question(design, &answer.id)?.result.value;
+        self.store
+            .stage
+            .shown(design, &answer.id)
+            .result
+            .then(|| answer.interval().side(result))
+    }
+
+    /// Scores the revealed answers, except for the practice question.
+    pub(crate) fn score<'a>(&self, worksheets: impl Iterator<Item = &'a Commit>) -> Score {
+        let is_scored = |c: &&Commit| {
+            self.deck
+                .designs
+                .get(&c.design)
+                .is_some_and(|design| design.number.is_some())
+        };
+        let mut score = Score::default();
+        for commit in worksheets.filter(is_scored) {
+            let counted = commit.answers.iter().filter(|answer| self.counts(answer));
+            for side in counted.filter_map(|answer| self.mark(&commit.design, answer)) {
+                score.answers += 1;
+                score.hits += usize::from(side == Side::Inside);
+            }
+        }
+        score
+    }
+
+    /// Parses and validates a submission without committing it.
+    pub(crate) fn read(&self, submission: &Submission) -> Result<Vec<(&Question, Answer)>, ApiError> {
+        let Submission { design, groups, answers: typed } = submission;
+        if typed.is_empty() || typed.keys().any(|id| self.deck.question(design, id).is_none()) {
+            return invalid("That question is not available in this room. Please reload the page.");
+        }
+        let (mut answers, mut errors) = (Vec::new(), BTreeMap::new());
+        for question in &self.deck.designs[design].questions {
+            let Some(raw) = typed.get(&question.id) else { continue };
+            let late = self.store.stage.shown(design, &question.id).is_closed(*groups);
+            match raw.parse(question, late) {
+                Ok(answer) => answers.push((question, answer)),
+                Err(message) => _ = errors.insert(question.id.clone(), message),
+            }
+        }
+        if errors.is_empty() {
+            Ok(answers)
+        } else {
+            Err(ApiError::Sheet(errors))
+        }
+    }
+
+    fn new_worksheet(&self, me: usize, design: &str, groups: bool) -> Result<Commit, ApiError> {
+        let people = &self.store.people;
+        let group = match people[me].group {
+            None if groups => return invalid("Start or join a group before you answer for one."),
+            group => group.filter(|_| groups),
+        };
+        let is_teammate =
+            |other: usize| groups && people[other].group == group && self.commit_of(other, design, true).is_none();
+        let owners = (0..people.len())
+            .filter(|other| *other == me || is_teammate(*other))
+            .collect();
+        Ok(Commit { design: design.into(), by: me, group, owners, removed: false, answers: Vec::new() })
+    }
+
+    /// Adds answers to their worksheet. They may arrive after the room has moved on.
+    pub(crate) fn commit(&mut self, me: usize, submission: &Submission) -> Result<(), ApiError> {
+        self.ensure_not_removed(me)?;
+        let mut answers: Vec<Answer> = self.read(submission)?.into_iter().map(|(_, answer)| answer).collect();
+        let (design, groups) = (&submission.design, submission.groups);
+        if groups {
+            self.share(me, design)?;
+        }
+        let (index, mut commit) = match self.commit_index(me, design, groups) {
+            Some(index) => (index, self.store.commits[index].clone()),
+            None => (self.store.commits.len(), self.new_worksheet(me, design, groups)?),
+        };
+        answers.retain(|answer| commit.answer(&answer.id).is_none());
+        if !answers.is_empty() {
+            commit.answers.extend(answers);
+            self.store.save_commit(index, commit)?;
+        }
+        Ok(())
+    }
+}

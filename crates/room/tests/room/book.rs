@@ -1,0 +1,49 @@
+//! A stand-in for the built book, with four designs' real questions. The browser tests use the real slides.
+
+use judge::worksheet::ever;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::sync::LazyLock;
+use workbook::steps::{Catalogue, Entry};
+
+static CATALOGUE: LazyLock<Catalogue> =
+    LazyLock::new(|| Catalogue::chosen(&workbook::workspace::source_root(), "08,09,10,13").unwrap());
+
+pub(crate) fn entry(folder: &str) -> &'static Entry {
+    CATALOGUE.entries.iter().find(|entry| entry.folder == folder).unwrap()
+}
+
+/// Slides have IDs such as `10/predict-both`. Every result is 18.64, printed as 18.6.
+pub(crate) fn write(folder: &Path) {
+    let mut manifest = json!({ "schema": 1, "shows": [] });
+    for entry in &CATALOGUE.entries {
+        let (number, items) = (entry.number(), &entry.manifest.questions);
+        let predictions = items
+            .iter()
+            .flat_map(|q| ["predict", "intervals", "result"].map(|kind| (kind, "question", q.id.as_str())));
+        let debate = ["vote", "minority", "revote", "result"].map(|phase| ("debate", "phase", phase));
+        let mut ids = Vec::new();
+        for (kind, field, value) in predictions.chain(debate) {
+            let id = format!("{number}/{kind}-{value}");
+            manifest["slides"][&id] =
+                json!({ "kind": kind, "title": "", "minutes": 2, "design": entry.folder, field: value });
+            ids.push(id);
+        }
+        let questions: Value = ever(items)
+            .map(|q| {
+                json!({
+                    "id": q.id, "text": q.text, "unit": q.unit, "scale": q.scale,
+                    "notes": [], "value": 18.64, "printed": "18.6",
+                })
+            })
+            .collect();
+        manifest["designs"][&entry.folder] = json!({ "number": number, "title": "", "questions": questions });
+        manifest["shows"]
+            .as_array_mut()
+            .unwrap()
+            .push(json!({ "name": number, "slides": ids }));
+    }
+    std::fs::create_dir_all(folder.join("instructor")).unwrap();
+    let page = format!("<head></head><script id=\"deck-manifest\">{manifest}</script>");
+    std::fs::write(folder.join("instructor/slides.html"), page).unwrap();
+}
