@@ -1,20 +1,18 @@
 // @ts-check
-// node phones.mjs FOLDER [PICTURES]: checks `cargo room` under classroom conditions: plain HTTP, small screens, two tabs, blocked
-// storage and older browsers. The room starts from a file written by release 0.3.0. With PICTURES, it saves screenshots there.
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+// node phones.mjs FOLDER: checks `cargo room` where Playwright can't: Chromium's blocking of downloads over plain HTTP,
+// colours in older browsers, and Firefox. workspace/room.spec.mjs covers the class itself.
+import puppeteer from 'puppeteer-core';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { violations } from './axe.mjs';
 import { INSECURE_HOST, PATIENCE, verdict, withBrowser } from './browser.mjs';
 import { fallbackDifferences } from './colour-fallback.mjs';
-import { startRoom } from './room-server.mjs';
+import { RoomServer } from './room-server.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
 
-const [book, pictures] = process.argv.slice(2);
+const room = new RoomServer(process.argv[2]);
 const { check, done } = verdict('phones');
-const scratch = mkdtempSync(join(tmpdir(), 'phones-'));
-const DESIGN = '09-lease-service';
+const DESIGN = '04-retry-storm';
 
 /** @param {Page} page @param {string} selector @param {string} text */
 const shows = (page, selector, text) =>
@@ -49,22 +47,26 @@ const enter = (page, selector, value) =>
     value,
   );
 
-/** Checks accessibility and the colour fallback. @param {Page} page @param {string} name */
-async function inspect(page, name) {
-  for (const value of ['light', 'dark']) {
-    await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value }]);
-    const found = await violations(page, /** @type {any} */ ({ exclude: ['iframe'] }));
-    check(!found.length, `${name}, ${value}: ${found.join('\n')}`);
-    if (pictures) await page.screenshot({ path: `${pictures}/${name}-${value}.png` });
-  }
-  const differences = await fallbackDifferences(page);
-  check(!differences, `${name} without light-dark(): ${differences}`);
+/** @param {import('puppeteer-core').Browser} browser @param {string} link */
+async function joinAndAnswer(browser, link) {
+  const phone = await browser.newPage();
+  phone.setDefaultTimeout(PATIENCE.timeout);
+  phone.on('pageerror', error => check(false, `${link}: ${error}`));
+  await phone.setViewport({ width: 360, height: 740 });
+  await phone.goto(link);
+  await press(phone, '#join button');
+  await shows(phone, '#form', 'Commit');
+  await enter(phone, field('low'), '200');
+  await enter(phone, field('high'), '400');
+  await press(phone, '#form button');
+  await shows(phone, '#answer', 'Committed: 200 to 400');
+  return phone;
 }
 
 /** Presses a button and returns the path of the file that it downloads. @param {Page} page @param {string} button @param {string} name */
 async function download(page, button, name) {
   await press(page, button);
-  const file = join(scratch, name);
+  const file = join(room.folder, name);
   for (let attempt = 0; attempt < 600 && !existsSync(file); attempt += 1)
     await new Promise(later => setTimeout(later, 100));
   if (!existsSync(file)) throw new Error(`${name} was not saved`);
@@ -77,138 +79,20 @@ async function upload(page, file, within = 'body') {
   await (await container?.waitForSelector('input[type=file]'))?.uploadFile(file);
 }
 
-const file = join(scratch, 'room.sqlite');
-copyFileSync(new URL('../../crates/room/tests/fixtures/room-0.3.0.sqlite', import.meta.url), file);
-const room = await startRoom(['--lazy', '--port', '0', '--book', book, '--file', file]);
-const [instructorLink, projectorLink, phoneLink] = room.addresses;
-const invitation = phoneLink.replace('127.0.0.1', INSECURE_HOST),
-  { origin, hash } = new URL(invitation);
 try {
+  await room.start();
+  await room.ask(DESIGN);
+  const invitation = room.links.phones.replace('127.0.0.1', INSECURE_HOST);
+  const { origin } = new URL(invitation);
   await withBrowser(
     async (/** @type {import('puppeteer-core').Browser} */ browser) => {
-      /** @param {string} url @param {{ context?: import('puppeteer-core').BrowserContext, width?: number, script?: () => void }} options */
-      const open = async (url, { context, width = 360, script } = {}) => {
-        const page = await (context ?? (await browser.createBrowserContext())).newPage();
-        page.setDefaultTimeout(PATIENCE.timeout);
-        page.on('pageerror', error => check(false, `${url}: ${error}`));
-        await page.setViewport({ width, height: 740 });
-        if (script) await page.evaluateOnNewDocument(script);
-        await page.goto(url);
-        return page;
-      };
-      const instructor = await open(instructorLink, { width: 1300 }),
-        context = browser.defaultBrowserContext();
-
-      // A phone that joined under 0.3.0 is still in the room, with its draft.
-      const phone = await open(`${origin}/no/such/page`, { context });
+      const phone = await joinAndAnswer(browser, invitation);
       check(!(await phone.evaluate(() => isSecureContext)), 'the phone should be on plain HTTP');
-      await phone.evaluate(
-        entries => void Object.assign(localStorage, entries),
-        JSON.parse(readFileSync(new URL('fixtures/storage-0.3.0.json', import.meta.url), 'utf8')),
-      );
-      await press(phone, 'a[href="/"]');
-      await shows(phone, '#name', 'third');
-      await shows(phone, field('doubled.low'), '1,5');
-      await shows(phone, field('doubled.reason'), 'phone draft');
-
-      await instructor.select('#design', DESIGN);
-      await shows(phone, '#title', '09');
-      await press(instructor, '#step-commit');
-      await press(phone, field('four.low'));
-      await phone.keyboard.press('Enter');
-      check(await phone.$(`${field('four.high')}:focus`), 'Enter does not move to the next field');
-
-      // The second tab misses storage events, as a suspended tab can.
-      const tab = await open(invitation, {
-        context,
-        script: () => addEventListener('storage', event => event.stopImmediatePropagation()),
-      });
-      await tab.waitForSelector('#answers input');
-      await enter(phone, field('four.reason'), 'first tab');
-      await tab.waitForFunction(() => JSON.stringify(localStorage).includes('first tab'));
-      await enter(tab, field('looked.reason'), 'second tab');
-      await shows(phone, field('looked.reason'), 'second tab');
-      await tab.close();
-      await phone.reload();
-      await shows(phone, field('four.reason'), 'first tab');
-      await shows(phone, field('looked.reason'), 'second tab');
-
-      await enter(phone, '[name$=".low"]', '１２');
-      await enter(phone, '[name$=".high"]', '２０');
-      await enter(phone, field('looked.low'), '0');
-      await enter(phone, field('looked.high'), '5 %');
-      await enter(phone, field('four.high'), '1.200');
-      await press(phone, '#answers button');
-      await shows(phone, '#wrong-four', 'ambiguous');
-      await enter(phone, field('four.high'), '20,5 min');
-      await press(phone, '#answers button');
-      await shows(phone, 'dialog', '12 to 20.5 min');
-      await shows(phone, 'dialog', '0 to 5%');
-      check(
-        await phone.$$eval('dialog button, dialog h2', all =>
-          all.every(element => {
-            const { x, y, width, height } = element.getBoundingClientRect();
-            return document.elementFromPoint(x + width / 2, y + height - 2) === element;
-          }),
-        ),
-        'the confirmation needs scrolling to reach its buttons',
-      );
-      await inspect(phone, 'phone-confirm');
-      await press(phone, 'dialog .main');
-      await shows(instructor, '#count', '1 of 3');
-
-      // This phone blocks storage, and its owner types the address and the code as one URL.
-      const blocked = await open(`${origin}/ ${hash.slice(1)}`, {
-        script: () => {
-          Object.defineProperty(window, 'localStorage', {
-            get() {
-              throw new DOMException('', 'SecurityError');
-            },
-          });
-        },
-      });
-      await shows(blocked, '#no-storage', 'Keep this tab open');
-      await inspect(blocked, 'phone-blocked');
-      await press(blocked, '#join button');
-      await shows(blocked, '#name', 'phone 4');
-      await enter(blocked, field('four.reason'), 'no storage');
-      await blocked.reload();
-      await shows(blocked, field('four.reason'), 'no storage');
-      await shows(blocked, '#name', 'phone 4');
-
-      // A scanner app's temporary browser starts empty every time.
-      const scanner = await open(invitation);
-      await enter(scanner, '#join [name=code]', 'WRONG');
-      await press(scanner, '#join button');
-      await shows(instructor, '#rejections', 'wrong code');
-      await enter(scanner, '#join [name=code]', await phone.$eval('#code', code => code.textContent));
-      await press(scanner, '#join button');
-      await shows(scanner, '#answers', 'first tab');
-      await shows(instructor, '#count', '1 of 4');
-
-      await press(instructor, '#entries summary');
-      await press(instructor, '#person-3');
-      await shows(blocked, '#now', 'removed this phone');
-      await press(instructor, '#worksheets button');
-      await shows(instructor, '#count', '0 of 3');
-      await shows(phone, '#now', 'removed your worksheet');
-      await shows(phone, field('four.reason'), 'first tab');
-      await inspect(phone, 'phone-reopened');
-      await press(instructor, '#worksheets button');
-      await shows(phone, '#sheet-title', 'Committed');
-      await inspect(instructor, 'instructor');
-      const projector = await open(projectorLink, { width: 1300 });
-      await shows(projector, '#show', 'turn off mobile data');
-      await inspect(projector, 'projector-join');
-      await press(instructor, '#show-looked');
-      await shows(projector, '#door', 'and enter the code');
-      await inspect(projector, 'projector-intervals');
-      const board = await fetch(new URL('/api/board', instructorLink), {
-        headers: { Authorization: `Bearer ${instructorLink.split('#')[1]}` },
-      });
-      const saved = await open('about:blank');
-      await saved.setContent(await board.json());
+      check(!(await fallbackDifferences(phone)), 'the phone changes colour without light-dark()');
+      const saved = await browser.newPage();
+      await saved.setContent(await room.request('board'));
       check(!(await fallbackDifferences(saved)), 'the saved board changes colour without light-dark()');
+      await saved.close();
 
       // Every export saves over plain HTTP and opens again.
       const worksheet = await download(phone, '#home button', `worksheet-${DESIGN}.toml.txt`);
@@ -216,7 +100,7 @@ try {
       await upload(phone, worksheet);
       await shows(phone, '.sheet-message', 'Opened');
       await phone.reload();
-      await shows(phone, '[data-question=looked] .q-first', 'First commit: 0 to 5%');
+      await shows(phone, '[data-question=stall_tries] .q-first', 'First commit: 200 to 400');
       await download(phone, 'button::-p-text(Save as worksheet)', 'worksheet.toml.txt');
       await shows(phone, '.sheet-message', 'Saved as worksheet.toml.txt');
       await phone.goto(`${origin}/book/how-to-use.html`);
@@ -231,19 +115,22 @@ try {
       await upload(phone, await download(phone, 'button::-p-text(Save as a file)', 'my-system.toml.txt'));
       await phone.waitForSelector('.own-top [label=Yours] option:nth-child(2)');
 
-      // The book's own form accepts a percentage from 0 too.
-      await scanner.goto(`${origin}/book/designs/${DESIGN}/evaluate.html`);
-      await enter(scanner, 'design-worksheet .interval input', '5');
-      await enter(scanner, field('answers.looked.low'), '0');
-      await press(scanner, 'button::-p-text(Commit worksheet)');
-      await shows(scanner, '.sheet-sure', '0 to 5%');
+      // The other questions can be finished in the book, whose form accepts a percentage from 0.
+      await phone.goto(`${origin}/book/designs/${DESIGN}/evaluate.html`);
+      await enter(phone, 'design-worksheet .interval input:not([name*=stall_tries])', '5');
+      await enter(phone, field('answers.half_speed.low'), '0');
+      await press(phone, 'button::-p-text(Commit worksheet)');
+      await shows(phone, '.sheet-sure', '0 to 5%');
     },
-    { downloads: scratch },
+    { downloads: room.folder },
   );
+  if (process.env.FIREFOX) {
+    const firefox = await puppeteer.launch({ browser: 'firefox', executablePath: process.env.FIREFOX, ...PATIENCE });
+    await joinAndAnswer(firefox, room.links.phones).finally(() => firefox.close());
+  } else console.log('SKIPPED Firefox: set FIREFOX to its path');
 } catch (error) {
   check(false, String(/** @type {Error} */ (error).stack));
 } finally {
-  room.child.kill('SIGKILL');
-  rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
+  await room.close();
 }
 done();

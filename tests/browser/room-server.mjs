@@ -1,17 +1,72 @@
 // @ts-check
-// Starts `cargo room` on the loopback interface for the browser checks.
+// Runs `cargo room` on the loopback interface for the browser checks.
 import { spawn } from 'node:child_process';
-import { resolve } from 'node:path';
+import { once } from 'node:events';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 
 const program = resolve(process.env.CARGO_TARGET_DIR ?? 'target', 'debug/room');
 
-/** Returns the process and its instructor, projector and phone links. @param {string[]} args */
-export async function startRoom(args) {
-  const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  await new Promise((ready, failed) => {
-    child.stdout.on('data', text => (output += text).includes('Ctrl-C') && ready(0));
-    child.on('exit', () => failed(new Error('the room did not start')));
-  });
-  return { child, addresses: [...(output.match(/http:\S+/g) ?? [])] };
+export class RoomServer {
+  folder = mkdtempSync(join(tmpdir(), 'room-'));
+  file = join(this.folder, 'room.sqlite');
+  port = '0';
+  links = { instructor: '', projector: '', phones: '' };
+
+  /** @param {string} book */
+  constructor(book) {
+    this.book = book;
+  }
+
+  /** Starts from a file that an earlier release wrote. @param {string} release */
+  startFrom(release) {
+    copyFileSync(new URL(`../../crates/room/tests/fixtures/room-${release}.sqlite`, import.meta.url), this.file);
+    return this.start();
+  }
+
+  /** After `kill`, this restarts on the same port. @param {...string} flags */
+  async start(...flags) {
+    const args = ['--port', this.port, '--book', this.book, '--file', this.file, ...flags];
+    const child = (this.child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] }));
+    let output = '';
+    await new Promise((ready, failed) => {
+      child.stdout.on('data', text => (output += text).includes('Ctrl-C') && ready(0));
+      child.on('exit', () => failed(new Error('the room did not start')));
+    });
+    const [instructor, projector, phones] = output.match(/http:\S+/g) ?? ['', '', ''];
+    this.links = { instructor, projector, phones };
+    this.port = new URL(phones).port;
+  }
+
+  async kill() {
+    if (this.child?.kill('SIGKILL')) await once(this.child, 'exit');
+  }
+
+  async close() {
+    await this.kill();
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  /** Calls the API, by default as the instructor. @param {string} path @param {unknown} [body] */
+  async request(path, body, key = this.links.instructor.split('#')[1]) {
+    const headers = { Authorization: `Bearer ${key}`, 'Content-Type': 'application/json', Connection: 'close' };
+    const post = body ? { method: 'POST', body: JSON.stringify(body) } : {};
+    const response = await fetch(`http://127.0.0.1:${this.port}/api/${path}`, { headers, ...post });
+    if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
+    return response.json();
+  }
+
+  /** Shows a design's first prediction. @param {string} design */
+  async ask(design) {
+    await this.request('order', { design });
+    await this.request('order', { go: { step: 'commit' } });
+  }
+
+  /** Joins a phone that has no browser, and returns its key. @param {number} number */
+  async join(number, name = '') {
+    const key = String(number).padStart(32, '0');
+    await this.request('join', { code: this.links.phones.split('#')[1], key, name });
+    return key;
+  }
 }

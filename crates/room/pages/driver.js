@@ -83,6 +83,7 @@ const driver = {
   /** @param {boolean} runs */
   setRunning: runs => order({ runs }),
   addMinute: () => order('more'),
+  reset: () => order('reset'),
   get projectorUrl() {
     return `/wall#${latest?.lead?.wall ?? ''}`;
   },

@@ -26,6 +26,17 @@ pub(crate) struct Deck {
 pub(crate) struct Show {
     pub(crate) name: String,
     pub(crate) slides: Vec<String>,
+    /// When each slide is due, in minutes from the start.
+    #[serde(default)]
+    starts: Vec<i64>,
+}
+
+impl Show {
+    /// The planned minutes between leaving the first slide and reaching this one.
+    pub(crate) fn minutes_until(&self, slide: &str) -> Option<i64> {
+        let index = self.slides.iter().position(|id| id == slide)?;
+        Some(self.starts.get(index)? - self.starts.get(1)?)
+    }
 }
 
 /// Phones receive the current slide as it is, so it has no field for notes or results.

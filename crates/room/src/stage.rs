@@ -105,6 +105,8 @@ pub(crate) enum Command {
     More,
     /// Resets the timer to the slide's full time.
     Restart,
+    /// Returns to the first slide and resets every timer. Answers and closed questions stay as they are.
+    Reset,
 }
 
 impl Stage {
@@ -159,14 +161,23 @@ impl Stage {
         if position == self.position {
             return;
         }
-        if position == deck.start_of(&position.show) {
-            self.began.remove(&position.show);
-        } else {
-            self.began.entry(position.show.clone()).or_insert_with(now);
+        // Agendas share slides, such as the welcome, and each needs the full time for them.
+        if !self.began.contains_key(&position.show) {
+            self.clocks.clear();
+        }
+        // The first slide is up while people arrive, so the time starts after it.
+        let has_begun = position != deck.start_of(&position.show);
+        if has_begun {
+            let skipped = deck
+                .show(&position.show)
+                .and_then(|show| show.minutes_until(&position.slide));
+            self.began
+                .entry(position.show.clone())
+                .or_insert(now() - MINUTE_MS * skipped.unwrap_or(0));
         }
         self.run_clock(false, deck);
         self.position = position;
-        self.run_clock(true, deck);
+        self.run_clock(has_begun, deck);
     }
 
     /// Reveals or reopens one of the current design's questions.
@@ -207,6 +218,12 @@ impl Stage {
             Command::Restart => {
                 self.clocks.remove(&self.position.slide);
                 self.run_clock(true, deck);
+            }
+            Command::Reset => {
+                self.clocks.clear();
+                self.began.clear();
+                self.position = deck.start_of(&self.position.show);
+                self.run_clock(false, deck);
             }
             Command::More => {
                 let (left, runs) = self.clock().map_or((0, true), |clock| (clock.left(), clock.runs()));

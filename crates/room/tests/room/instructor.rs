@@ -56,7 +56,7 @@ fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
 }
 
 #[test]
-fn going_back_resumes_a_timer_and_only_restart_resets_it() {
+fn going_back_resumes_a_timer_which_restarts_only_on_request() {
     const SLIDE_MS: i64 = 120_000;
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
@@ -74,6 +74,9 @@ fn going_back_resumes_a_timer_and_only_restart_resets_it() {
     assert!(clock()["runs"] == true && is_extended());
     room.order(json!("restart"));
     assert!(!is_extended());
+    let view = room.request_ok(room.key("instructor"), "order", Some(json!("reset")));
+    assert_eq!(view["clock"], json!({ "left": SLIDE_MS, "runs": false }));
+    assert!(view["position"]["slide"] == "10/predict-doubled" && view["began"].is_null());
 }
 
 #[test]

@@ -1,0 +1,201 @@
+// @ts-check
+// A live class in `cargo room`: the speaker view, the projector and phones. ../phones.mjs covers browsers' limitations.
+import { test as base, expect } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { RoomServer } from '../room-server.mjs';
+import { BOOK, Learner } from './fixtures.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+/** @typedef {(url: string, options?: { width?: number, script?: () => void }) => Promise<Page>} Open */
+
+const DESIGN = '04-retry-storm';
+const MARKUP = '<img src=x>';
+
+/** `open` uses a new browser profile each time. @type {ReturnType<typeof base.extend<{room: RoomServer, open: Open}>>} */
+const test = base.extend({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
+  async room({}, use) {
+    const room = new RoomServer(BOOK);
+    await use(room);
+    await room.close();
+  },
+  async open({ browser }, use) {
+    /** @type {unknown[]} */
+    const errors = [];
+    await use(async (url, { width = 360, script } = {}) => {
+      const context = await browser.newContext({ viewport: { width, height: 720 } });
+      context.on('weberror', error => errors.push(error.error()));
+      context.on('console', message => /Content.Security.Policy/.test(message.text()) && errors.push(message.text()));
+      if (script) await context.addInitScript(script);
+      const page = await context.newPage();
+      await page.goto(url);
+      return page;
+    });
+    for (const context of browser.contexts()) await context.close();
+    expect(errors).toEqual([]);
+  },
+});
+
+/** @param {Page} page @param {string | RegExp} name */
+const press = (page, name) => page.getByRole('button', { name, exact: true }).press('Enter');
+/** @param {Page} page @param {string} selector @param {string | RegExp} text */
+const shows = (page, selector, text) => expect(page.locator(selector).filter({ visible: true })).toContainText(text);
+/** @param {Page} page */
+const expectAccessible = page => new Learner(page).expectAccessible();
+
+/** @param {Page} phone @param {string} low @param {string} high */
+async function answer(phone, low, high) {
+  await phone.locator('[name=low]').fill(low);
+  await phone.locator('[name=high]').fill(high);
+  await press(phone, /^Commit/);
+}
+
+test('a class of 24 predicts and votes, across a restart in mid-question', async ({ room, open }) => {
+  await room.start();
+  const speaker = await open(room.links.instructor, { width: 1280 });
+  await shows(speaker, '.speaker-phones', '0 joined');
+  const [projector] = await Promise.all([speaker.waitForEvent('popup'), press(speaker, 'Open projector')]);
+  const phone = await open(room.links.phones);
+  await phone.getByLabel('Your name').fill(MARKUP);
+  await press(phone, 'Join');
+  const others = await Promise.all(Array.from({ length: 23 }, (_, i) => room.join(i)));
+
+  await room.ask(DESIGN);
+  await shows(phone, '#notes', '400');
+  await answer(phone, '100', '1.800');
+  await shows(phone, '#problem', 'ambiguous');
+  await answer(phone, '100', '1800');
+  await shows(phone, '#problem', 'factor of ten');
+  await expect(phone.locator('[name=low]')).toBeFocused();
+  await expectAccessible(phone);
+  for (const [i, key] of others.entries()) {
+    const answers = { stall_tries: { low: String(100 + 10 * i), high: '900' } };
+    await room.request('commit', { design: DESIGN, groups: false, answers }, key);
+  }
+  await shows(projector, '.slide', '23 of 24 answered');
+  expect(speaker.url() + projector.url()).not.toContain('#');
+
+  await room.kill();
+  await answer(phone, '１２００', '1.8k');
+  await shows(phone, '#answer', 'Sending');
+  await shows(speaker, '.deck-problem', 'not responding');
+  await room.start();
+  await shows(phone, '#answer', 'Committed: 1200 to 1800');
+  await shows(projector, '.slide', '24 of 24 answered');
+
+  await press(speaker, 'Next');
+  await expect(projector.locator('.interval-bar')).toHaveCount(24);
+  await shows(speaker, '.speaker-phones', `X (${MARKUP})`);
+  for (const page of [projector, phone]) await expect(page.locator('main')).not.toContainText('1,619');
+  await projector.keyboard.press('PageDown');
+  const letter = projector.locator('.interval-bar.hit span');
+  await expect(letter).toHaveText('X');
+  expect(await letter.evaluate(label => parseFloat(getComputedStyle(label).fontSize))).toBeGreaterThanOrEqual(20);
+  await shows(phone, '#answer', 'Hit. The result is 1,619');
+  await shows(phone, '#score', '1 hit out of 1');
+  await expectAccessible(projector);
+  await room.request('order', { names: true });
+  await expect(letter).toHaveText(MARKUP);
+
+  await press(speaker, 'Next');
+  await press(speaker, 'Next');
+  await shows(phone, '#answer', 'has closed');
+  await answer(phone, '30', '40');
+  await shows(phone, '#answer', 'was late');
+
+  await room.request('order', { go: { step: 'exercise' } });
+  await expect(phone.locator('#slide a')).toHaveAttribute('href', new RegExp(`^/book/designs/${DESIGN}/exercise.html`));
+  for (const [phase, side, label] of [
+    ['vote', 'a', 'First vote'],
+    ['revote', 'b', 'Second vote'],
+  ]) {
+    await room.request('order', { go: { step: 'debate', phase } });
+    await expect(phone.locator('#side-a')).toHaveAttribute('aria-pressed', 'false');
+    await phone.locator(`#side-${side}`).click();
+    await shows(phone, '#voted', label);
+    await shows(projector, '.slide', '1 of 24 voted');
+  }
+  await phone.emulateMedia({ colorScheme: 'dark' });
+  await expectAccessible(phone);
+  await press(speaker, 'Next');
+  await shows(projector, '.slide-sides', /1 → 0.*0 → 1/s);
+
+  await phone.goto(new URL('/lead', room.links.phones).href);
+  await shows(phone, '.deck-problem', 'needs a valid access key');
+});
+
+test('a phone keeps its draft and unsent answer through tabs, reloads and moderation', async ({ room, open }) => {
+  await room.startFrom('0.3.0');
+  await room.ask(DESIGN);
+  const { origin, hash } = new URL(room.links.phones);
+  const phone = await open(`${origin}/no/such/page`);
+  // Release 0.3.0 wrote this storage. Its draft is moved to a question that the deck asks.
+  const stored = readFileSync(new URL('../fixtures/storage-0.3.0.json', import.meta.url), 'utf8')
+    .replaceAll('10-replicated-log', DESIGN)
+    .replaceAll('doubled', 'stall_tries');
+  await phone.evaluate(entries => void Object.assign(localStorage, entries), JSON.parse(stored));
+  await phone.getByRole('link', { name: 'join the room' }).click();
+  await expect(phone.locator('[name=low]')).toHaveValue('1,5');
+  await phone.locator('[name=low]').press('Enter');
+  await expect(phone.locator('[name=high]')).toBeFocused();
+
+  // The second tab misses storage events, as a suspended tab can.
+  const tab = await phone.context().newPage();
+  await tab.addInitScript(() => addEventListener('storage', event => event.stopImmediatePropagation()));
+  await tab.goto(origin);
+  await expect(tab.locator('[name=reason]')).toHaveValue('phone draft');
+  await phone.locator('[name=reason]').fill('first tab');
+  await expect.poll(() => tab.evaluate(() => JSON.stringify(localStorage))).toContain('first tab');
+  await tab.locator('[name=high]').fill('9');
+  await phone.route('**/api/commit', route => route.abort());
+  await press(phone, /^Commit 1.5 to 9/);
+  await phone.reload();
+  await shows(phone, '#answer', 'Sending');
+  await phone.unrouteAll();
+  await shows(phone, '#answer', /1.5 to 9.*first tab/);
+
+  // This phone blocks storage, and its owner types the address and the code as one URL.
+  const blocked = await open(`${origin}/ ${hash.slice(1)}`, {
+    script: () =>
+      Object.defineProperty(window, 'localStorage', {
+        get() {
+          throw new DOMException('', 'SecurityError');
+        },
+      }),
+  });
+  await shows(blocked, '#no-storage', 'Keep this tab open');
+  await expectAccessible(blocked);
+  await press(blocked, 'Join');
+  await blocked.locator('[name=reason]').fill('no storage');
+  await blocked.reload();
+  await expect(blocked.locator('[name=reason]')).toHaveValue('no storage');
+
+  const speaker = await open(room.links.instructor, { width: 1280 });
+  await press(speaker, 'Room');
+  await expect(room.request('join', { code: 'WRONG', key: '', name: '' })).rejects.toThrow();
+  for (const fold of await speaker.locator('.room-controls summary').all()) await fold.press('Enter');
+  await press(speaker, 'Remove phone 4');
+  await shows(blocked, '#now', 'removed this phone');
+  await press(speaker, 'Restore phone 4');
+  await press(speaker, 'Remove third’s worksheet');
+  await shows(phone, '#now', 'removed your worksheet');
+  await shows(phone, '#form', 'Commit 1.5 to 9');
+  await shows(speaker, '.room-controls', 'wrong code');
+  await expectAccessible(speaker);
+
+  await speaker.getByLabel('Answer in groups').click();
+  await press(phone, 'Start a group');
+  await blocked.getByLabel('Group code').fill(await phone.locator('#in-group b').innerText());
+  await press(blocked, 'Join group');
+  await answer(blocked, '200', '400');
+  await shows(phone, '#answer', '200 to 400');
+});
+
+test('a room file from 0.11.0 shows its replaced questions with their results', async ({ room, open }) => {
+  await room.startFrom('0.11.0');
+  const phone = await open(room.links.phones);
+  await phone.locator('#join [name=code]').fill('00000 00001');
+  await press(phone, 'Join');
+  await expect(phone.locator('#home ol li')).toHaveCount(12);
+  await shows(phone, '#home', /Hit. The result is 3.17.*Miss. The result is 16.2/s);
+});
