@@ -78,7 +78,8 @@ export function fromAddress() {
 
 /** Parses HTML from the book. Its links are dropped, because they are relative to another page. @param {string} html */
 export function bookText(html) {
-  const { content } = make('template', { innerHTML: html });
+  // Tables align their columns with inline styles, which this page's policy forbids.
+  const { content } = make('template', { innerHTML: html.replace(/ style="[^"]*"/g, '') });
   for (const link of content.querySelectorAll('a')) link.replaceWith(...link.childNodes);
   return content;
 }

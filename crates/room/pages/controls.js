@@ -100,19 +100,19 @@ async function watchRejections(key, list) {
  * @param {HTMLElement} element @param {string} key @param {(command: unknown) => Promise<void>} order
  */
 export function roomControls(element, key, order) {
-  const [groups, names, late] = ['groups', 'names', 'late'].map(name => {
+  const [invite, groups, names, late] = ['invite', 'groups', 'names', 'late'].map(name => {
     const box = make('input', { type: 'checkbox' });
     box.addEventListener('change', () => attempt(() => order({ [name]: box.checked })));
     return box;
   });
   const [answers, worksheets, people, boards, rejections] = Array.from({ length: 5 }, () => make('ul'));
-  const [joining, lateCount, actions] = [make('p'), make('span'), make('p', { className: 'room-actions' })];
+  const [lateCount, actions] = [make('span'), make('p', { className: 'room-actions' })];
   element.append(
     make(
       'div',
       { className: 'room-controls' },
       status,
-      joining,
+      make('label', {}, invite, 'Show the QR code'),
       make('label', {}, groups, 'Answer in groups'),
       make('label', {}, names, 'Show names on the projector'),
       make('label', {}, late, 'Include late answers', lateCount),
@@ -137,7 +137,7 @@ export function roomControls(element, key, order) {
   return (/** @type {View} */ view) => {
     const { lead, wall, slide } = view;
     [groups.checked, names.checked, late.checked] = [view.groups, lead.names, lead.late.counted];
-    joining.textContent = `${wall.count.joined} joined. Latecomers open ${wall.address}${wall.code ?? ' and enter their seat code'}`;
+    invite.checked = wall.inviting;
     lateCount.textContent = lead.late.answers ? `(${lead.late.answers} to this question)` : '';
     fill(actions, [slide.question, lead.closed, Boolean(view.clock)], () => [
       button('Reopen this question', () => order({ hide: slide.question }), { disabled: !lead.closed }),

@@ -38,6 +38,7 @@ function roomState({ wall, debate, slide }) {
   const { count } = wall;
   return {
     join: invitation(wall),
+    inviting: wall.inviting,
     people: count.joined,
     ...(slide.question && { answered: count.answered, expected: count.of }),
     ...(debate?.open && { answered: debate.voted, expected: count.joined }),
@@ -83,6 +84,7 @@ const driver = {
   /** @param {boolean} runs */
   setRunning: runs => order({ runs }),
   addMinute: () => order('more'),
+  closeInvitation: () => order({ invite: false }),
   reset: () => order('reset'),
   get projectorUrl() {
     return `/wall#${latest?.lead?.wall ?? ''}`;

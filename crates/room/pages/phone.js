@@ -40,14 +40,14 @@ function instruction({ phone, slide, debate }) {
 }
 
 /** @param {View} view */
-function slideContent({ slide, phone, debate, design }) {
-  if (phone.question || slide.kind === 'join') return [];
+function showSlide({ slide, phone, debate, design }) {
   const { html, link } = slide.phone ?? {};
-  return [
-    make('h2', {}, (debate?.open && design?.debate?.question) || slide.title),
+  const title = (debate?.open && design?.debate?.question) || slide.title;
+  say('#slide-title', phone.question ? '' : title);
+  fill(one('#slide'), slide.phone, () => [
     bookText(html ?? ''),
     link ? make('p', {}, make('a', { href: `/book/${link.href}`, target: '_blank' }, link.text)) : '',
-  ];
+  ]);
 }
 
 /** @param {View} view */
@@ -114,7 +114,7 @@ function show(next) {
   say('#name', phone.name);
   say('#code', phone.code);
   say('#now', instruction(view));
-  fill(one('#slide'), view.slide, () => slideContent(view));
+  showSlide(view);
   showBallot(key, view, show);
   showGroup(view);
   showQuestion(key, view, show);

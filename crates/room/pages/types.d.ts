@@ -92,6 +92,7 @@ export interface View {
     count: { answered: number; of: number; what: string; joined: number; seats: number };
     address: string;
     code: string | null;
+    inviting: boolean;
     scan: string | null;
     intervals: { label: string; low: number; high: number; hit?: boolean; name?: string; reason?: string }[] | null;
     score: Score | null;

@@ -74,6 +74,8 @@ pub(crate) struct Stage {
     pub(crate) names: bool,
     /// Whether late answers are counted.
     pub(crate) late: bool,
+    /// Whether the QR code replaces the slide.
+    pub(crate) inviting: bool,
     /// The timers of the slides visited so far. Only the current slide's can be running.
     pub(crate) clocks: BTreeMap<String, Clock>,
     /// When each show left its first slide, in wall-clock milliseconds.
@@ -99,6 +101,8 @@ pub(crate) enum Command {
     Groups(bool),
     Late(bool),
     Names(bool),
+    /// Shows or hides the QR code.
+    Invite(bool),
     /// Resumes or pauses the timer.
     Runs(bool),
     /// Adds a minute to the timer.
@@ -176,7 +180,10 @@ impl Stage {
                 .or_insert(now() - MINUTE_MS * skipped.unwrap_or(0));
         }
         self.run_clock(false, deck);
+        // A deck on its own has no slide for joining.
+        let is_new_show = position.show != self.position.show;
         self.position = position;
+        self.inviting = is_new_show && !has_begun && self.slide(deck).kind != Kind::Join;
         self.run_clock(has_begun, deck);
     }
 
@@ -213,6 +220,7 @@ impl Stage {
             Command::Hide(question) => self.set_revealed(&question, false, deck)?,
             Command::Late(late) => self.late = late,
             Command::Groups(groups) => self.groups = groups,
+            Command::Invite(inviting) => self.inviting = inviting,
             Command::Names(names) => self.names = names,
             Command::Runs(runs) => self.run_clock(runs, deck),
             Command::Restart => {

@@ -129,12 +129,13 @@ impl Room {
 
     /// What the slide shows about the class.
     fn class(&self, role: Role) -> Value {
-        let kind = self.slide().kind;
+        let (kind, inviting) = (self.slide().kind, self.store.stage.inviting);
         json!({
             "count": self.count(),
             "address": self.address,
             "code": (self.store.seats() == 0).then_some(&self.store.keys.room),
-            "scan": (kind == Kind::Join).then(|| qr_code(&self.invitation())),
+            "inviting": inviting,
+            "scan": (inviting || kind == Kind::Join).then(|| qr_code(&self.invitation())),
             "intervals": matches!(kind, Kind::Intervals | Kind::Result).then(|| self.intervals(role)),
             "score": (kind == Kind::Score).then(|| self.score(self.worksheets())),
         })

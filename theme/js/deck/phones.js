@@ -27,26 +27,34 @@ function addIntervals(body, intervals, question, revealed) {
 
 /** @param {Element} body @param {Room} room */
 function addVotes(body, { totals, gained }) {
-  if (!totals) return;
+  // With no votes from phones, the class is using a show of hands.
+  if (!totals?.flat().some(Boolean)) return;
   body.querySelectorAll('.slide-sides > p').forEach((side, i) => {
     side.append(make('b', {}, totals.map(round => round[i]).join(' → ')));
     if (gained) side.append(make('small', {}, `${gained[i]} moved to this side`));
   });
 }
 
+/** @param {NonNullable<Room['join']>} join */
+const invitation = ({ qr, url, hint }) =>
+  part('join', make('img', { src: qr, alt: 'QR code of the address below' }), url, make('small', {}, hint));
+
 /** @param {HTMLElement} element @param {Slide} slide @param {Room} room @param {Question} [question] */
 export function addPhones(element, slide, room, question) {
   const body = /** @type {Element} */ (element.querySelector('.slide-body'));
   const { intervals, join, score } = room;
   element.classList.add('live');
+  if (join && room.inviting) {
+    body.replaceChildren(invitation(join));
+    element.replaceChildren(make('h2', {}, 'Join on your phone'), body, part('bar', `${room.people} joined`));
+    return;
+  }
   element.querySelector('.slide-bar')?.append(part('count', turnout(slide, room)));
   addVotes(body, room);
   if (question && intervals?.length && slide.kind !== 'predict')
     addIntervals(body, intervals, question, slide.kind === 'result');
-  if (slide.kind === 'join' && join) {
-    const code = part('join', make('img', { src: join.qr, alt: 'QR code of the address below' }), join.url);
-    (body.querySelector('.slide-columns') ?? body).append(code);
-  }
+  if (join && slide.kind === 'join') (body.querySelector('.slide-columns') ?? body).append(invitation(join));
+  else if (join) element.querySelector('.slide-footer > span')?.after(make('span', {}, `Join: ${join.url}`));
   if (slide.kind === 'score' && score?.answers) {
     const rate = make('b', {}, `${Math.round((100 * score.hits) / score.answers)}%`);
     body.append(part('numbers', make('p', {}, rate, ` of this class's ${count(score.answers, 'interval')} hit`)));

@@ -19,14 +19,14 @@ export class SlideScreen {
   /** @param {Position} position @param {Room} [room] @param {LabChanges | null} [labChanges] */
   show(position, room, labChanges) {
     const { show, slide } = position;
-    const wanted = JSON.stringify([show.name, slide.id, slide.lab ? labChanges : room]);
+    const wanted = JSON.stringify([show.name, slide.id, slide.lab && !room?.inviting ? labChanges : room]);
     if (wanted === this.drawn) return;
     this.drawn = wanted;
     const element = drawSlide(this.manifest, position);
     if (room) addPhones(element, slide, room, questionOf(this.manifest, slide));
     this.element.replaceChildren(element);
     fit(element);
-    if (slide.lab && labChanges) rerun(element, slide.lab, labChanges);
+    if (slide.lab && labChanges && !room?.inviting) rerun(element, slide.lab, labChanges);
   }
 
   /** @param {number} left Milliseconds. */

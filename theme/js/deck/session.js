@@ -71,6 +71,7 @@ export class Session {
     this.attempt(() => {
       if (action === 'pause') return this.driver.setRunning(!this.clock?.running);
       if (action === 'extend') return this.driver.addMinute();
+      if (action === 'next' && this.state.room?.inviting) return this.driver.closeInvitation?.();
       const target = neighbour(this.manifest, this.position, action === 'back' ? -1 : 1);
       return target && this.driver.go(target.show.name, target.slide.id);
     });

@@ -104,7 +104,7 @@ export class SpeakerView {
     const { show, slide } = position;
     this.updateProjector();
     this.current.show(position, state.room, labChanges);
-    const next = neighbour(manifest, position, 1);
+    const next = state.room?.inviting ? position : neighbour(manifest, position, 1);
     this.nextLabel.textContent = next ? `Next · ${next.slide.minutes} min` : 'This is the last slide.';
     this.next.element.hidden = !next;
     if (next) this.next.show(next, state.room && { people: state.room.people });

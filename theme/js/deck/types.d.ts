@@ -84,7 +84,9 @@ export interface Interval {
 
 /** What the phones have sent. */
 export interface Room {
-  join?: { url: string; qr: string };
+  join?: { url: string; qr: string; hint: string };
+  /** Whether the QR code replaces the slide, until Next is pressed. */
+  inviting?: boolean;
   people?: number;
   answered?: number;
   expected?: number;
@@ -111,6 +113,7 @@ export interface Driver {
   go(show: string, slide: string): unknown;
   setRunning(running: boolean): unknown;
   addMinute(): unknown;
+  closeInvitation?(): unknown;
   reset?(): unknown;
   mountControls?(element: HTMLElement): void;
   projectorUrl: string;
