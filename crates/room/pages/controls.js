@@ -14,7 +14,7 @@ async function attempt(action) {
 
 /** @param {string} text @param {() => Promise<string | void>} action @param {Partial<HTMLButtonElement>} [properties] */
 const button = (text, action, properties) =>
-  make('button', { type: 'button', onclick: () => attempt(action), ...properties }, text);
+  make('button', { type: 'button', className: 'btn quiet', onclick: () => attempt(action), ...properties }, text);
 
 /** @param {string} title @param {...Node} children */
 const fold = (title, ...children) => make('details', {}, make('summary', {}, title), ...children);

@@ -20,16 +20,12 @@ let updateControls;
 
 /** @param {View['wall']} wall */
 function invitation({ address, code, scan }) {
-  const hints = [
-    code ? '' : 'Enter the code from the slip at your seat.',
-    address.includes('//127.0.0.1')
-      ? 'Phones cannot connect yet. Restart the room with --listen.'
-      : 'Not loading? Stay on this Wi-Fi, and turn off mobile data.',
-  ];
+  const help = code ? 'Not loading? Turn off mobile data.' : 'Enter the code on your seat’s slip.';
   return {
     url: address + (code ?? ''),
     qr: scan ? `data:image/svg+xml,${encodeURIComponent(scan)}` : '',
-    hint: hints.join(' ').trim(),
+    hint: address.includes('//127.0.0.1') ? 'For phones, restart with --listen.' : help,
+    book: `${address}book`,
   };
 }
 

@@ -180,7 +180,7 @@ impl Stage {
                 .or_insert(now() - MINUTE_MS * skipped.unwrap_or(0));
         }
         self.run_clock(false, deck);
-        // A deck on its own has no slide for joining.
+        // Some shows have no slide for joining.
         let is_new_show = position.show != self.position.show;
         self.position = position;
         self.inviting = is_new_show && !has_begun && self.slide(deck).kind != Kind::Join;

@@ -60,9 +60,10 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   await press(phone, 'Join');
   const others = await Promise.all(Array.from({ length: 23 }, (_, i) => room.join(i)));
 
-  // A deck on its own starts with the QR code, and Next must not skip its first slide.
+  // Next dismisses the QR code without skipping the slide behind it.
   await room.request('order', { slide: { show: '04', slide: '04/hook' } });
-  await shows(projector, '.slide', /Join on your phone.*24 joined/);
+  await room.request('order', { invite: true });
+  for (const page of [projector, speaker]) await shows(page, 'main', /Join on your phone.*24 joined/);
   await press(speaker, 'Next');
   await shows(projector, '[data-id="04/hook"] .slide-footer', 'Join: http');
 

@@ -63,9 +63,8 @@ export function drawIntervals(intervals, question, revealed) {
     ...bars,
     revealed ? line('interval-tick interval-result', question.value, question.printed) : '',
   );
-  chart.classList.toggle(
-    'named',
-    intervals.some(({ label }) => label.length > 1),
-  );
+  const labelLength = Math.max(...intervals.map(({ label }) => label.length));
+  chart.classList.toggle('named', labelLength > 1);
+  chart.style.setProperty('--label-length', String(labelLength));
   return chart;
 }

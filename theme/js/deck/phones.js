@@ -54,7 +54,10 @@ export function addPhones(element, slide, room, question) {
   if (question && intervals?.length && slide.kind !== 'predict')
     addIntervals(body, intervals, question, slide.kind === 'result');
   if (join && slide.kind === 'join') (body.querySelector('.slide-columns') ?? body).append(invitation(join));
-  else if (join) element.querySelector('.slide-footer > span')?.after(make('span', {}, `Join: ${join.url}`));
+  else if (join)
+    element
+      .querySelector('.slide-footer > span')
+      ?.after(slide.kind === 'exercise' ? `The book: ${join.book}` : `Join: ${join.url}`);
   if (slide.kind === 'score' && score?.answers) {
     const rate = make('b', {}, `${Math.round((100 * score.hits) / score.answers)}%`);
     body.append(part('numbers', make('p', {}, rate, ` of this class's ${count(score.answers, 'interval')} hit`)));

@@ -84,7 +84,7 @@ export interface Interval {
 
 /** What the phones have sent. */
 export interface Room {
-  join?: { url: string; qr: string; hint: string };
+  join?: { url: string; qr: string; hint: string; book: string };
   /** Whether the QR code replaces the slide, until Next is pressed. */
   inviting?: boolean;
   people?: number;

@@ -92,3 +92,12 @@ fn a_slide_outside_its_show_is_rejected() {
         assert_eq!(room.request(room.key("instructor"), "order", Some(order)).0, 422);
     }
 }
+
+#[test]
+fn a_show_without_a_join_slide_starts_with_the_qr_code() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    assert!(room.projector()["scan"].is_string());
+    room.go("predict-both");
+    assert!(room.projector()["scan"].is_null());
+}
