@@ -7,6 +7,7 @@ export const one = selector => /** @type {T} */ (document.querySelector(selector
 /**
  * Makes an element. Text among its children stays text.
  * @template {keyof HTMLElementTagNameMap} K @param {K} name @param {Partial<HTMLElementTagNameMap[K]>} properties @param {...(Node | string)} children
+ * @returns {HTMLElementTagNameMap[K]}
  */
 export function make(name, properties = {}, ...children) {
   const element = Object.assign(document.createElement(name), properties);

@@ -1,4 +1,4 @@
-//! Counts rejected requests for the instructor view. There is one counter per reason, so a flood cannot grow it.
+//! Counts rejected requests for the speaker view. There is one counter per reason, so a flood cannot grow it.
 
 use serde::Serialize;
 use std::collections::BTreeMap;
