@@ -33,7 +33,10 @@ struct Handout {
 }
 
 fn all(days: &Days) -> Vec<Handout> {
-    let jobs = [("booklet", "Booklet", BOOKLET, ""), ("slides", "Slides with notes", SLIDES, "&view=print")];
+    let jobs = [
+        ("booklet", "Booklet", BOOKLET, ""),
+        ("slides", "Slides with notes", SLIDES, "&view=print"),
+    ];
     let agendas = days.iter().filter(|day| day.begins.is_some());
     agendas
         .flat_map(|day| {
@@ -107,7 +110,12 @@ fn page(list: &[Handout]) -> String {
         }
         agendas += "</ul>\n";
     }
-    format!(include_str!("handouts/list.html"), agendas = agendas, booklet = BOOKLET, slides = SLIDES)
+    format!(
+        include_str!("handouts/list.html"),
+        agendas = agendas,
+        booklet = BOOKLET,
+        slides = SLIDES
+    )
 }
 
 #[cfg(test)]
@@ -135,6 +143,9 @@ mod tests {
         let book = tempfile::tempdir().unwrap();
         redirect_steps(book.path(), &crate::fixture::catalogue()).unwrap();
         let html = fs::read_to_string(book.path().join("steps/02.html")).unwrap();
-        assert!(html.contains("URL=../instructor/booklet.html?deck=02&amp;paper"), "{html}");
+        assert!(
+            html.contains("URL=../instructor/booklet.html?deck=02&amp;paper"),
+            "{html}"
+        );
     }
 }

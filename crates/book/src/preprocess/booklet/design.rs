@@ -33,7 +33,8 @@ impl Builder<'_> {
 
     fn brief(&mut self, design: &Entry) -> Result<String, String> {
         let source = self.tab(design, Tab::Read)?;
-        let (start, _) = markdown::section(&source, "the-brief").ok_or("add “## The brief” to the design's README.md")?;
+        let (start, _) =
+            markdown::section(&source, "the-brief").ok_or("add “## The brief” to the design's README.md")?;
         let (_, rest) = source[start..].split_once('\n').unwrap_or_default();
         let brief = self.markdown(rest.split("\n## ").next().unwrap_or_default())?;
         Ok(format!("<h2>The brief</h2><div class=\"booklet-brief\">{brief}</div>"))
@@ -48,7 +49,12 @@ impl Builder<'_> {
         for (id, number) in design.deck.questions().into_iter().zip(1..) {
             let question = design.manifest.questions.iter().find(|question| question.id == id);
             let question = question.ok_or_else(|| format!("design.toml has no question “{id}”; correct its id"))?;
-            let notes: Vec<_> = design.predictions.notes(id).iter().map(|note| format!("- {note}")).collect();
+            let notes: Vec<_> = design
+                .predictions
+                .notes(id)
+                .iter()
+                .map(|note| format!("- {note}"))
+                .collect();
             let bounds = match question.unit.as_str() {
                 "1 in" => "1 in ________ to 1 in ________".into(),
                 unit => format!("________ to ________ {}", escape(unit)),
@@ -90,7 +96,10 @@ impl Builder<'_> {
         let starter = format!(
             "<h2>The starter</h2><pre><code>{}</code></pre>{}",
             escape(&code.join("\n")),
-            ruled("Our answer, in words or formulas. Give every limit as a number with a unit.", 5)
+            ruled(
+                "Our answer, in words or formulas. Give every limit as a number with a unit.",
+                5
+            )
         );
         Ok(vec![
             Part { html: task, ..Part::default() },
@@ -99,7 +108,8 @@ impl Builder<'_> {
     }
 
     fn debate(&mut self, design: &Entry) -> Result<String, String> {
-        let debate = excerpts::debate(&self.tab(design, Tab::Discuss)?).ok_or("add a debate to the design's discuss.md")?;
+        let debate =
+            excerpts::debate(&self.tab(design, Tab::Discuss)?).ok_or("add a debate to the design's discuss.md")?;
         let [a, b] = debate.sides.each_ref().map(|side| escape(side));
         let vote = |round| format!("<p class=\"booklet-blanks\">{round} vote: &emsp; ☐ {a} &emsp; ☐ {b}</p>");
         Ok([

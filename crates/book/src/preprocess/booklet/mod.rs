@@ -72,7 +72,10 @@ fn menu(heading: &str, booklets: &[Booklet]) -> String {
 
 /// A prompt with ruled lines to write on.
 fn ruled(prompt: &str, lines: usize) -> String {
-    format!("<div class=\"booklet-answer\"><p>{prompt}</p>{}</div>", "<i></i>".repeat(lines))
+    format!(
+        "<div class=\"booklet-answer\"><p>{prompt}</p>{}</div>",
+        "<i></i>".repeat(lines)
+    )
 }
 
 impl Builder<'_> {
@@ -117,7 +120,10 @@ impl Builder<'_> {
     fn contents(&self, name: &str, skip: &[String]) -> Vec<String> {
         let slides = self.cx.catalogue.deck(name).into_iter().flat_map(|deck| &deck.slides);
         let shown = slides.map(Spec::id).filter(|id| !skip.contains(id));
-        shown.map(|id| format!("{name}/{id}")).filter(|id| self.parts.contains_key(id)).collect()
+        shown
+            .map(|id| format!("{name}/{id}"))
+            .filter(|id| self.parts.contains_key(id))
+            .collect()
     }
 
     fn agenda(&mut self, day: &Day) -> Result<Booklet, String> {
@@ -136,14 +142,16 @@ impl Builder<'_> {
         }
         let monday = ruled("At the end: what will you find out on Monday? Include a number.", 3);
         let html = format!(include_str!("cover.html"), timetable = timetable, monday = monday);
-        self.parts.insert(cover, vec![Part { header: day.title.clone(), html, paper: false }]);
+        self.parts
+            .insert(cover, vec![Part { header: day.title.clone(), html, paper: false }]);
         Ok(Booklet { name: day.name.clone(), title: day.title.clone(), laptops: day.laptops, contents })
     }
 
     /// The Markdown of a page that participants may see.
     fn source(&self, file: &str) -> Result<String, String> {
         let index = self.cx.site.find(Path::new(file));
-        let index = index.ok_or_else(|| format!("the booklet needs {file}; add it to SUMMARY.md or correct its name"))?;
+        let index =
+            index.ok_or_else(|| format!("the booklet needs {file}; add it to SUMMARY.md or correct its name"))?;
         if self.cx.site.pages[index].has_spoilers() {
             return Err(format!("{file} gives away answers; remove it from `handouts`"));
         }

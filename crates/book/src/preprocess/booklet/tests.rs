@@ -26,7 +26,10 @@ fn booklets(deck: &str) -> Result<Value, String> {
         ("booklet.md", "# B\n\n{{booklets}}\n"),
         ("form.md", "# A form\n"),
         ("instructor/form-key.md", "# Its key\n"),
-        ("designs/02-fixture-search/README.md", "# R\n\n## The brief\n\nOverview.\n\n## The dossier\n\nDetails.\n"),
+        (
+            "designs/02-fixture-search/README.md",
+            "# R\n\n## The brief\n\nOverview.\n\n## The dossier\n\nDetails.\n",
+        ),
         ("designs/02-fixture-search/discuss.md", DISCUSS),
     ];
     let page = book_of(&catalogue, &pages)?;
@@ -40,7 +43,15 @@ fn a_booklet_has_the_questions_without_their_answers() {
     for shown in ["Overview.", "<h2>A form</h2>", "1. How busy is a leaf?", "Situation."] {
         assert!(parts.contains(shown), "{shown} is missing from {parts}");
     }
-    for withheld in ["Details", "An earlier result", "It is", "Cue", "Faster", "Seven", "We would"] {
+    for withheld in [
+        "Details",
+        "An earlier result",
+        "It is",
+        "Cue",
+        "Faster",
+        "Seven",
+        "We would",
+    ] {
         assert!(!parts.contains(withheld), "{withheld} is in {parts}");
     }
 }
@@ -48,14 +59,26 @@ fn a_booklet_has_the_questions_without_their_answers() {
 #[test]
 fn an_agenda_leaves_out_the_pages_of_skipped_slides() {
     let booklets = &booklets(DECK).unwrap()["booklets"];
-    assert_eq!(booklets[0]["contents"], json!(["x/cover", "02/brief", "02/predict-busy"]));
-    assert_eq!(booklets[1]["contents"], json!(["02/brief", "02/predict-busy", "02/debate"]));
+    assert_eq!(
+        booklets[0]["contents"],
+        json!(["x/cover", "02/brief", "02/predict-busy"])
+    );
+    assert_eq!(
+        booklets[1]["contents"],
+        json!(["02/brief", "02/predict-busy", "02/debate"])
+    );
 }
 
 #[test]
 fn a_handout_must_exist_and_have_no_answers() {
-    for (file, expected) in [("from.md", "needs from.md"), ("instructor/form-key.md", "gives away answers")] {
+    for (file, expected) in [
+        ("from.md", "needs from.md"),
+        ("instructor/form-key.md", "gives away answers"),
+    ] {
         let error = booklets(&DECK.replace("form.md", file)).unwrap_err();
-        assert!(error.contains("deck 02, slide “brief”") && error.contains(expected), "{error}");
+        assert!(
+            error.contains("deck 02, slide “brief”") && error.contains(expected),
+            "{error}"
+        );
     }
 }

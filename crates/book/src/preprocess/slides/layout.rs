@@ -7,6 +7,7 @@ use crate::pictures::{self, Lab};
 use crate::predictions::Chart;
 use crate::preprocess::blocks::{NARROW, WIDE};
 use crate::preprocess::results::WIDTHS;
+use crate::preprocess::reviews;
 
 /// A figure at least this many times wider than it is tall goes above the text instead of beside it.
 const BANNER_RATIO: f64 = 2.8;
@@ -83,6 +84,8 @@ impl Builder<'_> {
     fn picture(&self, name: &str, widths: [f64; 2]) -> Result<String, String> {
         let [drawn, _] = if let Some(key) = name.strip_prefix("blocks.") {
             self.cx.catalogue.block_pictures.draw_for_block(key, widths)?
+        } else if let Some(review) = self.review() {
+            reviews::draw(self.cx, review, name)?
         } else {
             let (simulator, design) = (self.cx.simulator, self.design()?);
             let drawn = design.pictures.draw(&(simulator, design), self.name, name, widths);
