@@ -57,7 +57,7 @@ impl Review {
 
     fn group_work(&self) -> Vec<Spec> {
         let goals = self.proposal.targets.iter().filter(|target| target.kind == Kind::Goal);
-        let read = "**Hand out** the printed proposal. It is also in the book, under Drills.\n\
+        let read = "**Point to** the proposal, in the booklet or in the book under Drills.\n\
                     **Say:** “A colleague asks what you think. It may have several serious problems, or none.”";
         let agree = "**Don't** say how many problems there are.\n\
                      **If a table is stuck,** ask: “Pick one goal. What is its worst day?”";
@@ -104,15 +104,15 @@ impl Review {
             .sentences
             .iter()
             .map(|id| self.proposal.target(id.get_ref()).map(quote));
+        // An objection can share its sentences with a blocker, so the slide has to state it.
+        let (kicker, title) = match concern.verdict {
+            Verdict::Blocker => ("Look again", "Does anything here break a goal?".into()),
+            _ => ("Should this comment block approval?", format!("“{}”", concern.text)),
+        };
         let note = "**Ask** who commented here, and let one table make its case. Then take a show of hands.";
         Ok(Spec {
             text: sentences.collect::<Result<_, _>>()?,
-            ..slide(
-                format!("{}-clue", concern.id.get_ref()),
-                "Look again",
-                "Does anything here break a goal?",
-                note,
-            )
+            ..slide(format!("{}-clue", concern.id.get_ref()), kicker, &title, note)
         })
     }
 

@@ -87,7 +87,7 @@ impl Review {
     pub(crate) fn choices(&self, target: &Target) -> Vec<&Concern> {
         let concerns = self.key.concerns.iter();
         let own: Vec<_> = concerns.clone().filter(|concern| concern.names(&target.id)).collect();
-        let is_a_choice = own.len() > 1 && !only_blockers(&own);
+        let is_a_choice = !own.is_empty() && !only_blockers(&own);
         if target.kind == Kind::Goal || (target.kind == Kind::Sentence && is_a_choice) {
             return own;
         }

@@ -46,7 +46,7 @@ fn a_new_sentence_changes_the_numbers_but_not_the_ids() {
 }
 
 #[test]
-fn a_heading_or_a_sentence_with_one_concern_offers_its_sections_concerns() {
+fn a_heading_or_a_sentence_with_only_a_blocker_offers_its_sections_concerns() {
     let review = example("", "").unwrap();
     for id in ["design", "slow"] {
         assert_eq!(review.choices(review.proposal.target(id).unwrap()).len(), 2, "{id}");
