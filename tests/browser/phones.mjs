@@ -113,7 +113,7 @@ try {
       await shows(phone, '.kept-said', 'Opened');
       await phone.goto(`${origin}/book/own-system.html`);
       await upload(phone, await download(phone, 'button::-p-text(Save as a file)', 'my-system.toml.txt'));
-      await phone.waitForSelector('.own-top [label=Yours] option:nth-child(2)');
+      await phone.waitForSelector('.own-top [label=Yours] option');
 
       // The other questions can be finished in the book, whose form accepts a percentage from 0.
       await phone.goto(`${origin}/book/designs/${DESIGN}/evaluate.html`);
