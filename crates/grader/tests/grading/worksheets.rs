@@ -33,7 +33,7 @@ fn a_worksheet_earns_its_points_if_it_is_committed_or_passes_its_test() {
 
 #[test]
 fn worksheets_from_0_11_earn_the_same_points() {
-    for folder in ["08-coast-to-coast-failover", "13-llm-serving"] {
+    for (folder, points) in [("08-coast-to-coast-failover", 20), ("13-llm-serving", 15)] {
         let path = source_root().join(format!("tests/fixtures/worksheets-0.11.0/{folder}.toml"));
         let committed = std::fs::read_to_string(path).unwrap();
         // Without a commit, the points depend on the former questions' results and mechanisms.
@@ -47,6 +47,7 @@ fn worksheets_from_0_11_earn_the_same_points() {
             grader.args(["grade", "--designs", &folder[..2], "ann", "bob", "cat"]),
             0,
         );
-        assert_eq!(class.totals(), ["ann,,20", "bob,,20", "cat,,0"], "{folder}");
+        let expected = [format!("ann,,{points}"), format!("bob,,{points}"), "cat,,0".into()];
+        assert_eq!(class.totals(), expected, "{folder}");
     }
 }
