@@ -7,13 +7,15 @@ import { bare, quantity, read, said } from '../../theme/js/common/typed.js';
 
 const cases = JSON.parse(readFileSync(new URL('../../crates/quantity/tests/cases.json', import.meta.url), 'utf8'));
 
-test('a field reads numbers as the terminal does', () => {
-  for (const { text, unit, max, value, readings, invalid } of cases) {
+test('a field reads numbers as the table says', () => {
+  for (const { text, unit, max, converted, value = converted, readings, invalid } of cases) {
     const result = read(text, unit, max);
     const context = `${JSON.stringify(text)} gave ${JSON.stringify(result)}`;
     assert.equal(result.value, value, context);
     if (readings) assert.ok(result.why?.endsWith(`either ${readings[1]} or ${readings[0]}.`), context);
-    if (invalid) assert.match(result.why ?? '', /is not a number|^Remove/, context);
+    if (invalid && !converted) assert.match(result.why ?? '', /is not a number/, context);
+    // Dropping part of the text could change its value.
+    assert.doesNotMatch(result.why ?? '', /remove|only the number/i, context);
   }
 });
 

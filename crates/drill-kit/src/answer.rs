@@ -49,7 +49,7 @@ impl Answer {
         let written = Written::parse(text)?;
         let pick = |value: Option<Spanned<String>>, what, choices: Vec<Choice>| {
             let ids: Vec<String> = choices.into_iter().map(|choice| choice.id).collect();
-            let value = value.filter(|value| !value.get_ref().trim().is_empty());
+            let value = value.filter(|value| !visible(value.get_ref()).is_empty());
             value.map_or(Ok(String::new()), |value| one_of(text, &value, what, &ids))
         };
         Ok(Answer {
@@ -98,8 +98,13 @@ impl Written {
     }
 }
 
+/// Drops the invisible characters that copied text can bring with it.
+fn visible(value: &str) -> String {
+    judge::text::plain_blanks(value).trim().to_owned()
+}
+
 fn one_of(text: &str, value: &Spanned<String>, what: &str, ids: &[String]) -> Result<String, Error> {
-    let typed = value.get_ref().trim();
+    let typed = &visible(value.get_ref());
     ids.iter()
         .find(|id| id.eq_ignore_ascii_case(typed))
         .cloned()
@@ -117,7 +122,7 @@ fn changes(text: &str, list: &Spanned<Vec<Spanned<String>>>, drill: &Drill) -> R
     let parse = |item: &Spanned<String>| {
         drill
             .spec
-            .parse_pick(item.get_ref())
+            .parse_pick(&visible(item.get_ref()))
             .map_err(error_at(item.span().start))
     };
     let picks = list.get_ref().iter().map(parse).collect::<Result<_, _>>()?;

@@ -10,7 +10,12 @@ pub fn plot(plot: &Plot, width: f64) -> Svg {
         "Repairs compared",
         "Each repair's cost and its lowest on-time rate.",
     );
-    let mut figure = Scatter::new(about, (&plot.cost_title, "$"), ("lowest on-time rate", "%"));
+    let rate = if plot.has_exemptions() {
+        "lowest non-exempt on-time rate"
+    } else {
+        "lowest on-time rate"
+    };
+    let mut figure = Scatter::new(about, (&plot.cost_title, "$"), (rate, "%"));
     // The labels are too long to fit, so each point has the number of its row in the table.
     for (point, row) in plot.points.iter().zip(1..) {
         let at = (point.cost, point.on_time);

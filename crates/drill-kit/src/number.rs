@@ -1,6 +1,6 @@
 //! The number that a learner types for a change.
 
-use quantity::number::unambiguous;
+use quantity::number::{parse_field, unambiguous};
 use serde::Deserialize;
 
 /// The unit and range of a change's number.
@@ -24,13 +24,30 @@ pub struct Number {
 impl Number {
     /// Reads a value in any suitable unit. A bare number is in this one's.
     pub(crate) fn parse(&self, typed: &str) -> Result<f64, String> {
-        let is_bare = typed.ends_with(|c: char| c.is_ascii_digit() || c == 'k');
+        let value = self.parse_quantity(typed).or_else(|why| {
+            // Whatever a prediction's field accepts is valid here too.
+            let value = parse_field(typed, &self.unit, self.max).ok();
+            value
+                .filter(|value| !self.is_count() || value.fract() == 0.0)
+                .ok_or(why)
+        })?;
+        let value = self.round(value);
+        if (self.min..=self.max).contains(&value) {
+            Ok(value)
+        } else {
+            Err(format!("“{typed}” is out of range"))
+        }
+    }
+
+    fn parse_quantity(&self, typed: &str) -> Result<f64, String> {
+        let multipliers = ["k", "K", "thousand", "million"];
+        let is_bare = typed.ends_with(char::is_numeric) || multipliers.iter().any(|word| typed.ends_with(word));
         let with_unit = if is_bare {
             self.with_unit(typed)
         } else {
             typed.to_owned()
         };
-        let value = match self.unit.as_str() {
+        Ok(match self.unit.as_str() {
             "ms" => 1_000.0 * quantity::seconds(&with_unit)?,
             "s" => quantity::seconds(&with_unit)?,
             "%" => 100.0 * quantity::fraction(&with_unit)?,
@@ -45,13 +62,7 @@ impl Number {
                         .trim(),
                 )?
             }
-        };
-        let value = self.round(value);
-        if (self.min..=self.max).contains(&value) {
-            Ok(value)
-        } else {
-            Err(format!("“{typed}” is out of range"))
-        }
+        })
     }
 
     /// The allowed value that is nearest to `value`.

@@ -123,6 +123,9 @@ pub struct Point {
     pub cost: f64,
     /// The lowest on-time percentage of any judged route or queue in any scenario.
     pub on_time: f64,
+    /// The routes and queues that missed their SLO while exempt, such as "exports at 0.5%".
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub exempt: Vec<String>,
     /// Whether it met every objective.
     pub passed: bool,
     /// Whether it stopped the incident without passing.
@@ -178,6 +181,11 @@ impl Verdict {
 }
 
 impl Plot {
+    /// Whether the on-time rates leave out a route that missed its SLO.
+    pub(crate) fn has_exemptions(&self) -> bool {
+        self.points.iter().any(|point| !point.exempt.is_empty())
+    }
+
     /// The points as a table.
     pub fn text(&self) -> String {
         let row = |point: &Point| {
@@ -191,6 +199,9 @@ impl Plot {
             );
             for change in &point.changes {
                 text += &format!("{:14}{change}\n", "");
+            }
+            if !point.exempt.is_empty() {
+                text += &format!("{:14}Exempt: {}\n", "", point.exempt.join(", "));
             }
             for objective in &point.missed {
                 text += &format!("{:14}{objective}\n", "");

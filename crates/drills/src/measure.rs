@@ -20,6 +20,8 @@ pub(crate) struct Measured {
     /// Whether every route and queue reached its pass mark.
     pub(crate) is_on_time: bool,
     pub(crate) lowest_on_time: f64,
+    /// The on-time rate of each exempt route or queue that missed its SLO.
+    pub(crate) exempt: Vec<String>,
 }
 
 impl Measured {
@@ -81,6 +83,9 @@ impl Measured {
                 limit: format!("at least {}", exact_share(target)),
                 met: share >= target,
             });
+        } else if share < slo.share {
+            self.exempt
+                .push(format!("{name} at {}", share_beside(share, slo.share)));
         }
     }
 
@@ -110,6 +115,7 @@ impl Model<'_> {
             losses: Vec::new(),
             is_on_time: true,
             lowest_on_time: 1.0,
+            exempt: Vec::new(),
         };
         if replay.is_aborted {
             let value = "requests piled up until the run was stopped".to_owned();

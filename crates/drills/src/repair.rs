@@ -41,7 +41,13 @@ pub fn judge(drill: &Drill, answer: &str) -> Result<Verdict, Error> {
         }
         Outcome::Fails => {}
     }
-    let run = trial.most_telling_run();
+    // Once temporary changes are undone, a run is the same as the original's.
+    let is_stopgap = verdict.stage == Stage::Mitigated && picks.iter().all(|pick| pick.change.temporary);
+    let run = if is_stopgap {
+        &trial.runs[0]
+    } else {
+        trial.most_telling_run()
+    };
     verdict.replay_title = run.scenario.title();
     if !picks.is_empty() {
         verdict.replay_title += ", with and without your changes";
@@ -101,6 +107,9 @@ fn plot(drill: &Drill, yours: Point) -> Plot {
     let mut note = format!("The comparison counts an engineer-day as {}.", amount(DAY_RATE, "$"));
     if points.iter().any(|point| point.mitigated) {
         note += " A mitigation is on time in today's incident, so a low rate comes from a later scenario.";
+    }
+    if points.iter().any(|point| !point.exempt.is_empty()) {
+        note += " The lowest rate leaves out exempt routes, so the table also lists those that missed their SLO.";
     }
     // The axis starts at zero, so it can show differences from today's cost only if no repair saves money.
     let today = 12.0 * drill.results.monthly;

@@ -3,6 +3,7 @@
 use crate::measure::{Measured, at_most};
 use crate::model::Model;
 use drill_kit::{Change, Error, Kind, Objective, Outcome, Pick, Point, Scenario, days, monthly};
+use std::collections::BTreeSet;
 
 /// The assumed dollars per engineer-day, which puts work and running costs on one axis of the plot.
 pub(crate) const DAY_RATE: f64 = 1_000.0;
@@ -71,10 +72,12 @@ impl Trial {
     }
 
     pub(crate) fn point(&self, picks: &[Pick]) -> Point {
+        let exempt: BTreeSet<_> = self.runs.iter().flat_map(|run| &run.exempt).collect();
         Point {
             label: label(picks),
             cost: self.first_year_cost,
             on_time: (1_000.0 * self.lowest_on_time()).round() / 10.0,
+            exempt: exempt.into_iter().cloned().collect(),
             passed: self.passed(),
             mitigated: self.outcome() == Outcome::Mitigates,
             missed: self.missed().cloned().collect(),

@@ -72,10 +72,38 @@ const withExponent = text =>
     .replace(/ ?[×x*·] ?10\^(?=[+-]?\d)/, 'e')
     .replace(/^([+-]? ?)10\^(?=[+-]?\d)/, (_, sign) => `${sign}1e`);
 
+/** @type {[RegExp, number][]} */
+const MULTIPLIERS = [
+  [/^(k|thousand)\b/i, 1e3],
+  [/^(M|[mM]illion)\b/, 1e6],
+  [/^(bn|billion)\b/i, 1e9],
+];
+/** @type {[RegExp, number][]} */
+const MILLISECONDS = [
+  [/^(ms|milliseconds?)$/i, 1],
+  [/^(s|secs?|seconds?)$/i, 1e3],
+  [/^(mins?|minutes?)$/i, 6e4],
+  [/^(h|hours?)$/i, 36e5],
+  [/^days?$/i, 864e5],
+];
+
+/** How many of the field's unit the words after a number stand for, or NaN. @param {string} words @param {string} unit */
+function scaleOf(words, unit) {
+  const singular = unit.replace(/(\w{3})s$/, '$1'); // "1 slot"
+  const isUnit = (/** @type {string} */ text) =>
+    ['', unit, singular].some(known => known.toLowerCase() === text.trim().toLowerCase());
+  if (isUnit(words)) return 1;
+  // In a field of MB or of millions, "5 M" probably repeats the unit.
+  if (/\b([kKMGT]i?([Bb]|\b)|thousand|[mb]illion)/.test(unit)) return NaN;
+  const multiplier = MULTIPLIERS.find(([name]) => name.test(words) && isUnit(words.replace(name, '')));
+  const [from, to] = [words, unit].map(text => MILLISECONDS.find(([name]) => name.test(text))?.[1] ?? NaN);
+  return multiplier?.[1] ?? from / to;
+}
+
 /**
  * Parses a field's text, which may repeat the field's unit. Returns the value, or the reason why there is none.
  * `max` rules out one reading of an ambiguous number. This mirrors `quantity::number::parse_field`, and both must
- * pass crates/quantity/tests/cases.json.
+ * pass crates/quantity/tests/cases.json. The page also converts the cases marked `converted`, such as 1.8k.
  * @param {string} text
  * @param {string} [unit]
  * @param {number} [max]
@@ -91,13 +119,15 @@ export function read(text, unit = '', max = Infinity) {
   const parts = /^([+-]?) ?((?:\d|[.,](?=\d))(?:[\d.,_'’]| (?=\d))*)(?:e([+-]?\d+))? ?(.*)$/i.exec(withExponent(plain));
   if (!parts) return { why: `“${shown}” is not a number. Use a format like 1200 or 0.5.` };
   const [, sign, digits, exponent, rest] = parts;
-  const singular = unit.replace(/(\w{3})s$/, '$1'); // "1 slot"
-  if (rest && ![unit, singular].some(known => known.toLowerCase() === rest.toLowerCase()))
-    return {
-      why: `Remove “${rest}” and enter only the number${unit && !isPrefix(unit) && !/^(for|per) /.test(unit) ? `, in ${unit}` : ''}.`,
-    };
+  const scale = scaleOf(rest, unit);
+  // Never advise removing the words, because they may be part of the value.
+  if (!scale) {
+    const inUnit = unit && !isPrefix(unit) && !/^(for|per) /.test(unit) ? `, in ${unit}` : '';
+    return { why: `“${shown}” is not a number that this field can read. Work out its value${inUnit}, and enter that.` };
+  }
   const all = readings(digits, exponent)
     .map(value => (sign === '-' ? -value : value))
+    .map(value => (scale === 1 ? value : Number((value * scale).toPrecision(12))))
     .filter(Number.isFinite);
   const inRange = all.filter(value => value <= max);
   // A round number such as 1.000 probably means an out-of-range 1000, so ask, unless it is a percentage.

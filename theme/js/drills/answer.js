@@ -1,6 +1,7 @@
 // Reads, writes and judges a drill's answer, which is the same TOML file as in the terminal.
 import * as Downloads from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
+import { BLANK } from '../common/typed.js';
 import { getEngine } from '../engine.js';
 import * as Dom from '../workspace/dom.js';
 
@@ -13,14 +14,17 @@ export function format(step, { cause, evidence, changes }) {
     .replace(/^changes = \[\]/m, () => `changes = [${list}]`);
 }
 
+/** Copied text can bring invisible characters with it. @param {unknown} value */
+const visible = value => String(value).replace(new RegExp(BLANK, 'g'), ' ').trim();
+
 /** Reads what it can, and leaves it to the judge to explain a malformed file. @param {string} text @returns {DrillAnswer} */
 export function parse(text) {
   try {
     const { cause = '', evidence = '', changes } = dsr.archive.toml.parse(text);
     return {
-      cause: String(cause).trim().toLowerCase(),
-      evidence: String(evidence).trim().toLowerCase(),
-      changes: Array.isArray(changes) ? changes.map(String) : [],
+      cause: visible(cause).toLowerCase(),
+      evidence: visible(evidence).toLowerCase(),
+      changes: Array.isArray(changes) ? changes.map(visible) : [],
     };
   } catch {
     return { cause: '', evidence: '', changes: [] };

@@ -79,7 +79,7 @@ export class DrillResult {
     const rows = plot.points.map((point, index) => [
       `${index + 1}${point.yours ? ' (yours)' : ''}. ${point.changes.join('. ') || 'No change'}`,
       `$${Math.round(point.cost).toLocaleString('en-GB')}`,
-      `${point.on_time.toFixed(1)}%`,
+      `${point.on_time.toFixed(1)}%${point.exempt ? `, but ${point.exempt.join(' and ')}` : ''}`,
       [
         point.passed ? 'Passes' : point.mitigated ? 'Mitigates' : 'Fails',
         ...point.missed.map(({ name, value, limit }) => `${name}: ${value} (${limit})`),

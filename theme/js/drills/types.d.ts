@@ -47,6 +47,7 @@ interface DrillPoint {
   label: string;
   cost: number;
   on_time: number;
+  exempt?: string[];
   passed: boolean;
   mitigated: boolean;
   missed: DrillVerdict['objectives'];

@@ -100,7 +100,12 @@ function claimForm(step, draft) {
   }
 
   async function confirmInterval() {
-    const request = { low: low.value, high: high.value, unit, scale };
+    // The simulator explains whatever the page can't read, and knows some more units.
+    const [from, to] = [low.value, high.value].map(text => {
+      const { value } = typed.read(text, unit, scale === 'share' ? 100 : Infinity);
+      return value === undefined ? text : typed.bare(value);
+    });
+    const request = { low: from, high: to, unit, scale };
     const progress = Dom.progress('Checking the interval…');
     status.replaceChildren(progress.element);
     await Simulator.load({ onProgress: progress.downloading });

@@ -18,6 +18,8 @@ fn a_number_can_be_written_in_any_usual_way() {
         ("01", "timeout = 3,000 ms", "timeout = 3000 ms"),
         ("01", "timeout = 1,500", "timeout = 1500 ms"),
         ("01", "bulkhead = 1 call", "bulkhead = 1"),
+        ("01", "timeout = １００", "timeout = 100 ms"),
+        ("01", "timeout = 100.", "timeout = 100 ms"),
         ("01", "C", "timeout = 700 ms"),
         ("05", "queue = 2,048 requests", "queue = 2048"),
         ("07", "reuse = 7", "reuse = 7%"),
@@ -85,4 +87,43 @@ fn the_menu_prices_each_unit() {
         let offers = drill(number).menu().changes;
         assert_eq!(offers.iter().find(|offer| offer.id == id).unwrap().cost, expected);
     }
+}
+
+#[test]
+fn a_drill_reads_the_table_of_cases_that_every_field_shares() {
+    let table = std::fs::read_to_string(root().join("crates/quantity/tests/cases.json")).unwrap();
+    let mut drill = drill("01");
+    for case in serde_json::from_str::<Vec<serde_json::Value>>(&table).unwrap() {
+        // No drill takes odds, and drills keep three decimals.
+        let Some(expected) = case["value"]
+            .as_f64()
+            .or(case["converted"].as_f64())
+            .filter(|_| case["unit"] != "1 in")
+        else {
+            continue;
+        };
+        let number = drill.spec.changes.get_mut("timeout").unwrap().number.as_mut().unwrap();
+        number.unit = case["unit"].as_str().unwrap_or("ms").into();
+        (number.min, number.max) = (-1e9, case["max"].as_f64().unwrap_or(1e9).max(expected));
+        let change = format!("timeout = {}", case["text"].as_str().unwrap());
+        let picks = drill
+            .spec
+            .parse_repair(&[change])
+            .unwrap_or_else(|why| panic!("{case}: {why}"));
+        assert!(
+            (picks[0].value.unwrap() - expected).abs() < 0.0006,
+            "{case}: {}",
+            picks[0]
+        );
+    }
+}
+
+#[test]
+fn invisible_characters_are_ignored() {
+    let text = "cause = \"events/slow\u{200b}\"\nevidence = \"\u{feff}\"\nchanges = [\"timeout\u{200b} = 100\"]";
+    let answer = Answer::parse(text, &drill("01")).unwrap();
+    assert_eq!(
+        [answer.cause, answer.evidence, drills::label(&answer.changes)],
+        ["events/slow", "", "timeout = 100 ms"]
+    );
 }

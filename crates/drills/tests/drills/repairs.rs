@@ -40,7 +40,7 @@ fn too_little_and_too_much_fail_and_a_thin_margin_warns() {
 #[test]
 fn a_stopgap_mitigates_until_a_lasting_change_joins_it() {
     let stopgap = expect("01", &["turn-off"], Stage::Mitigated, "Still to do");
-    assert!(stopgap.replay_title.starts_with("A repeat") && stopgap.plot.is_none());
+    assert!(stopgap.replay_title.starts_with("The incident") && stopgap.plot.is_none());
     expect("01", &["turn-off", "background"], Stage::Solved, "No usage is recorded");
     expect("01", &["turn-off", "timeout = 5"], Stage::Repair, "A normal peak:");
     expect("01", &["turn-off", "app = 12"], Stage::Repair, "Running cost comes to");
@@ -77,4 +77,22 @@ fn a_pass_names_what_the_pass_marks_allow_it_to_break() {
         "transient errors",
     );
     assert!(!real.text().contains("still hang"));
+}
+
+#[test]
+fn the_comparison_shows_damage_to_exempt_routes() {
+    let plot = expect("07", &["reports = 1000"], Stage::Solved, "`exports`")
+        .plot
+        .unwrap();
+    let exempt = |label| {
+        plot.points
+            .iter()
+            .find(|point| point.label == label)
+            .unwrap()
+            .exempt
+            .join(", ")
+    };
+    assert_eq!(exempt("reports = 1000 ms"), "exports at 0.46%, news at 0%");
+    assert_eq!(exempt("news-pool = 3"), "news at 0%");
+    assert!(plot.text().contains("exports at 0.46%"));
 }
