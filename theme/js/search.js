@@ -53,6 +53,9 @@ import { loadDebriefs } from './debrief-search.js';
   const SOURCES = 'Sources on this page';
   // `cargo book` leaves these out of the index: no answer before a judgement. A plain `mdbook build` does not.
   const ANSWERS = /\/(debrief|facilitate)\.html|^ledger\.html|^instructor\/[a-z-]+-key\.html/;
+  // It also indexes the folded answers on these pages.
+  const FOLDED_ANSWERS = /\/discuss\.html|^(drills|reviews)\/\d|^reality\/r\d|^instructor\//;
+  const isPlainBuild = () => !panel.dataset.debriefs;
   const placeOf = ({ url, first, breadcrumbs, ...doc }, text) => {
     const term = url.startsWith('glossary.html#') && !first && text !== '';
     const kind = url.startsWith('designs/') ? 0 : url.startsWith('blocks/') ? 1 : term ? 2 : 3;
@@ -67,7 +70,7 @@ import { loadDebriefs } from './debrief-search.js';
       where: path.filter(part => part !== title && part !== doc.title && !(term && part === chapter)),
       body: term ? text.slice(also[0].length).replace(/See [^.]*\.$/, '').trim() : text,
       text: `${breadcrumbs} ${text}`.toLowerCase(),
-      shown: (first || text !== '') && !ANSWERS.test(url),
+      shown: (first || text !== '') && !ANSWERS.test(url) && !(isPlainBuild() && FOLDED_ANSWERS.test(url)),
     };
   };
 

@@ -127,6 +127,25 @@ mod tests {
     }
 
     #[test]
+    fn a_formula_is_indexed_once() {
+        let dir = small_book();
+        fs::write(dir.path().join("src/two.md"), "# Two\n\nIt lasts $C$ seconds.\n").unwrap();
+        let dest = build(dir.path(), &dir.path().join("out")).unwrap().folder;
+        let mut files = fs::read_dir(&dest).unwrap().map(Result::unwrap);
+        let index = files.find(|file| file.file_name().to_string_lossy().starts_with("searchindex"));
+        assert!(
+            fs::read_to_string(index.unwrap().path())
+                .unwrap()
+                .contains("lasts C seconds")
+        );
+        assert!(
+            fs::read_to_string(dest.join("two.html"))
+                .unwrap()
+                .contains("katex-mathml\"><math ")
+        );
+    }
+
+    #[test]
     fn a_spoiler_section_is_on_its_page_but_not_in_search_or_print() {
         let dir = small_book();
         let text = "# Two\n\nbefore\n\n{{spoiler Result}}\n*walrus* [one](one.md)\n\n{{spoiler More}}\n\n## Deep\n\nnarwhal\n\

@@ -274,12 +274,16 @@ fn preprocess(name: &str, question: Option<Question>) -> Result<ExitCode> {
             ExitCode::FAILURE
         });
     }
-    let (ctx, book) =
-        parse_input(std::io::stdin().lock()).context("standard input is not valid mdBook 0.5 preprocessor input")?;
+    let (ctx, book) = parse_input(std::io::stdin().lock()).context(
+        "standard input is not valid mdBook 0.5 preprocessor input; upgrade mdBook, or build with `cargo book`",
+    )?;
     let ours = mdbook_preprocessor::MDBOOK_VERSION;
     let line = |v: &str| v.split('.').take(2).map(str::to_string).collect::<Vec<_>>();
     if line(&ctx.mdbook_version) != line(ours) {
-        bail!("this is mdBook {}, but the book needs {ours}", ctx.mdbook_version);
+        bail!(
+            "this is mdBook {}, but the book needs {ours}; build it with `cargo book`",
+            ctx.mdbook_version
+        );
     }
     // mdBook clears its output folder after preprocessing, so the scripts go into a git-ignored folder that it copies.
     if name == "workbook"

@@ -26,7 +26,7 @@ pub fn close() -> String {
     format!("{END}</details>")
 }
 
-/// Keeps the sections out of the search index.
+/// Keeps the sections out of the search index, along with MathML, which would repeat each formula twice more.
 ///
 /// mdBook can exclude only whole pages, but it renders the Markdown inside a `<style>` element without indexing it.
 /// This preprocessor adds that wrapper, and [`unwrap`] removes it from the built pages.
@@ -42,7 +42,9 @@ impl Preprocessor for HideFromSearch {
             chapter.content = chapter
                 .content
                 .replace(START, UNINDEXED_START)
-                .replace(END, UNINDEXED_END);
+                .replace(END, UNINDEXED_END)
+                .replace("<math ", &format!("{UNINDEXED_START}<math "))
+                .replace("</math>", &format!("</math>{UNINDEXED_END}"));
         });
         Ok(book)
     }

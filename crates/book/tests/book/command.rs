@@ -202,6 +202,10 @@ fn the_preprocessors_speak_mdbooks_protocol() {
     let other = input.to_string().replace("0.5.4", "0.4.52");
     let out = run_with_stdin(book(dir.path(), &["preprocess", "katex"]), &other);
     assert!(!out.status.success() && String::from_utf8_lossy(&out.stderr).contains("this is mdBook 0.4.52"));
+    // Real 0.4 input fails to parse before its version is read.
+    let old = other.replace(r#""src":"src""#, r#""src":"src","multilingual":false"#);
+    let out = run_with_stdin(book(dir.path(), &["preprocess", "katex"]), &old);
+    assert!(String::from_utf8_lossy(&out.stderr).contains("upgrade mdBook, or build with `cargo book`"));
 }
 
 /// Serves the book, edits a page, breaks it, and stops the server with SIGINT.

@@ -45,6 +45,18 @@ fn newer_work_replaces_unchanged_work_but_older_work_does_not() {
 }
 
 #[test]
+fn a_note_is_imported_whole_or_not_at_all() {
+    const DEBATE: &str = "exercises/01-a/debate.toml";
+    let (home, office) = (fresh(), fresh());
+    let note = |length| format!("schema = 1\nnote = \"{}\"\n", "x".repeat(length));
+    for (length, is_skipped) in [(5_000, false), (2_000_000, true)] {
+        home.write(DEBATE, &note(length));
+        assert_eq!(copy_answers(&home, &office).contains("limit of 1 MB"), is_skipped);
+        assert_eq!(office.files()[DEBATE], note(5_000));
+    }
+}
+
+#[test]
 fn a_conflict_waits_for_a_choice() {
     let (home, office) = (fresh(), fresh());
     home.write(OPERATE, "shared");

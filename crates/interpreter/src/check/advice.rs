@@ -102,7 +102,11 @@ impl Checker<'_> {
                 )
             )
         } else if is(BinaryOp::Mul) && left.is_number() && scalings.any(|known| known.left == *right) {
-            format!("; put the `{}` first", self.show(right))
+            let name = self.show(right);
+            format!(
+                "{}; or put the `{name}` first, if you want a `{name}` as the result",
+                self.reading(right)
+            )
         } else if left.head == Head::Option && right.is_number() {
             UNWRAP.into()
         } else if left == right {

@@ -96,6 +96,7 @@ const INVALID: &[(&str, &str)] = &[
     ("ms(1) §> 20;", "make a `Time` with `ms(…)`"),
     ("ms(1) §* a;", "the right side must be `u64`"),
     ("2 §* ms(1);", "put the `Time` first"),
+    ("x §* ms(1);", "get a number from a `Time`"),
     ("ms(1) §as f64;", "with `.as_ms()`"),
     ("} fn f(x: f64) -> f64 { x * 2.0§;", "this `;` discards the value"),
     ("} fn f(x: f64) { §x", "`-> Type`"),

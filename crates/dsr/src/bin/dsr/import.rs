@@ -15,6 +15,8 @@ use std::path::Path;
 
 /// Exports from the first release have no version.
 const FIRST: Version = Version([0, 1, 0]);
+/// The same limit as the page's import.
+const MAX_DEBATE_BYTES: usize = 1024 * 1024;
 
 pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Result<String> {
     if [".toml", ".toml.txt"]
@@ -38,6 +40,7 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
     }
     let (mut imported, mut same, mut conflicts, mut unknown) = (0, 0, Vec::new(), BTreeSet::new());
     let (mut steps, mut replaced, mut declined) = (BTreeSet::new(), Vec::new(), Vec::new());
+    let mut too_large = Vec::new();
     for (name, contents) in files.iter().filter(|(name, _)| !name.ends_with(history::FILE)) {
         let Some(home) = owner_of(name) else { continue };
         let starter = release::as_answer(name).map(|(_, file)| format!("{home}/.starter/{file}"));
@@ -51,6 +54,10 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
         }
         if home != ".learn" && !folder.path(&home).is_dir() {
             unknown.insert(home);
+            continue;
+        }
+        if name.ends_with("/debate.toml") && contents.len() > MAX_DEBATE_BYTES {
+            too_large.push(name.clone());
             continue;
         }
         let merged = merge(folder, &files, &home, name, prefer)?;
@@ -92,6 +99,10 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
             &format!("Run `cargo learn check --all`{drills} to add the steps that pass to this folder's progress.\n");
     }
     text += &summary::line("Skipped exercises that are not in this release", unknown);
+    text += &summary::line(
+        "Skipped notes over the limit of 1 MB; shorten them and import again",
+        too_large,
+    );
     if from.is_dir() {
         text += "\nOnly answers, worksheets, claims, their backups and your progress records are imported. Copy anything else, such as notes or tests, manually.\n";
     }
