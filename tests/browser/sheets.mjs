@@ -247,10 +247,10 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     await a.type(`[name="answers.${why}.reason"]`, 'three sentences');
     await wait(600);
     await b.bringToFront();
-    await b.type('[name="verdict.weakest"]', 'a point');
+    await b.type('[name="verdict.decision"]', 'a point');
     await wait(600);
     const both = await sheetOf(b);
-    check(both.answers[why].reason === 'three sentences' && both.verdict.weakest === 'a point', `two tabs: ${JSON.stringify([both.answers[why].reason, both.verdict.weakest])} is left`);
+    check(both.answers[why].reason === 'three sentences' && both.verdict.decision === 'a point', `two tabs: ${JSON.stringify([both.answers[why].reason, both.verdict.decision])} is left`);
     await a.bringToFront();
     await fill(a);
     await commit(a);

@@ -192,7 +192,7 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     const at = await visit(page(one, 'evaluate'), { script: `Object.defineProperty(navigator, 'vendor', { get: () => '${vendor}' });` });
     await fill(at);
     await commit(at);
-    check((await text(at, '.sheet-message')).includes('seven days') === vendor.startsWith('Apple'), `a commit, ${vendor}: ${await text(at, '.sheet-message')}`);
+    check((await text(at, '.sheet-kept')).includes('seven days') === vendor.startsWith('Apple'), `a commit, ${vendor}: ${await text(at, '.sheet-kept')}`);
   });
 
   // Addresses that mean nothing.

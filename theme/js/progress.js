@@ -94,7 +94,7 @@ function showMap() {
   const rows = [...main.querySelectorAll('[data-design][data-steps]')].map(row => {
     const at = standing(row.dataset.design);
     const steps = row.dataset.steps.split(' ').length;
-    const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', at.solved && `${at.solved} of ${steps} steps solved`];
+    const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', store.get(`dsr.debate.${row.dataset.design}`) && 'debated', at.solved && `${at.solved} of ${steps} steps solved`];
     return { row, words: words.filter(Boolean).map(part => part.replaceAll(' ', '\u00a0')).join(' · ') };
   });
   if (!rows.some(({ words }) => words)) return;
@@ -123,12 +123,12 @@ function showResume() {
   document.querySelector('.elsewhere')?.remove();
   const apart = !lastPage() && store.elsewhere();
   if (apart) main.querySelector('h1 + p')?.after(make('p', 'resume elsewhere', apart));
-  if (lastPage() || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
+  if (lastPage() || location.hash.startsWith('#finished-') || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|debate|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
 }
 
 const startPath = ({ target }) => {
   const path = target.closest('a:not(.header, .term)')?.closest('[data-path]');
-  if (path) store.set('dsr.path', path.dataset.path);
+  if (path && store.get('dsr.path')?.split(' ')[0] !== path.dataset.path) store.set('dsr.path', path.dataset.path);
 };
 for (const type of ['click', 'auxclick']) main.addEventListener(type, startPath);
 

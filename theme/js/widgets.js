@@ -52,6 +52,7 @@ class Lab extends HTMLElement {
     this.number = this.getAttribute('name');
     this.engine = getEngine(this.number);
     this.token = 0;
+    this.id ||= `lab-${this.number}`;
     this.box = this.querySelector('.lab');
     this.querySelector('.lab-note')?.remove();
     this.querySelector('.lab-form').addEventListener('submit', e => e.preventDefault());
@@ -276,17 +277,19 @@ class Lab extends HTMLElement {
     }
     const { picture, glance, more, stopped, redrawn } = message;
     this.shown = message.run;
-    this.draw(picture, glance);
+    // A design words its results for a whole run, so part-way through they can say the opposite of the outcome.
+    const pending = !more ? '' : stopped ? 'The run was stopped before it had a result. Resume it to see one.' : 'The results appear when the run ends.';
+    this.draw(picture, glance, pending);
     if (redrawn) return;
     this.phase(stopped ? 'stopped' : more ? 'running' : 'complete', picture.done);
     this.dispatchEvent(new CustomEvent('dsr:picture', { detail: { ms: performance.now() - this.turnedAt, done: picture.done, token: message.token } }));
     // Said aloud once, when the numbers have come to rest.
     clearTimeout(this.saying);
-    if (!more || stopped) this.saying = setTimeout(() => { this.live.textContent = (stopped ? `Stopped at ${Math.floor(picture.done * 100)}%. ` : '') + picture.summary; }, 700);
+    if (!more || stopped) this.saying = setTimeout(() => { this.live.textContent = (stopped ? `Stopped at ${Math.floor(picture.done * 100)}%. ` : '') + this.words.textContent; }, 700);
   }
 
   // The results of both policies side by side: a row for what is measured, a group for its axis. Most pictures change numbers only.
-  compare({ facts, table: { head: [, ...sides] } }) {
+  compare({ facts, table: { head: [, ...sides] } }, pending) {
     const rows = rowsOf(facts);
     const now = JSON.stringify([sides, rows.map(r => [r.axis, r.what])]);
     if (now !== this.compared) {
@@ -301,28 +304,32 @@ class Lab extends HTMLElement {
     }
     rows.forEach((row, i) => this.cells[i].forEach((cell, side) => {
       const fact = row.sides[side];
-      cell.textContent = fact ? value(fact) : '–';
+      cell.textContent = pending ? '…' : fact ? value(fact) : '–';
       cell.dataset.key = fact?.key ?? '';
     }));
   }
 
-  draw(picture, glance) {
+  draw(picture, glance, pending) {
+    // Keep the text's height, so that a slider doesn't move under the pointer.
+    if (!pending !== !this.pending) for (const el of [this.words, this.front.outcome]) el.style.minHeight = pending && el.offsetHeight + 'px';
+    this.pending = pending;
     this.picture = picture;
     this.map.offer(picture.facts);
     const figures = picture.figures.map(({ key, caption, svg }) => {
       // The drawing comes from our own worker and from nowhere else, and a template runs no script.
       const drawing = make('template', { innerHTML: svg }).content;
       drawing.querySelectorAll('script, foreignObject').forEach(el => el.remove());
+      if (pending) drawing.querySelector('desc')?.replaceChildren('The run so far.');
       return make('figure', { className: 'lab-figure', id: `figure-${this.number}-${key}` }, drawing, make('figcaption', {}, caption));
     });
-    this.view.replaceChildren(...this.front.draw(picture, glance, figures));
-    this.words.textContent = picture.summary;
-    this.compare(picture);
+    this.view.replaceChildren(...this.front.draw(picture, glance, figures, pending));
+    this.words.textContent = pending || picture.summary;
+    this.compare(picture, pending);
     const { caption, head, rows } = picture.table;
     const cell = (tag, text, scope) => make(tag, scope ? { scope } : {}, text);
     this.data.replaceChildren(make('table', {}, make('caption', {}, caption),
       make('thead', {}, make('tr', {}, ...head.map(h => (h ? cell('th', h, 'col') : make('td'))))),
-      make('tbody', {}, ...rows.map(([first, ...rest]) => make('tr', {}, cell('th', first, 'row'), ...rest.map(t => cell('td', t)))))));
+      make('tbody', {}, ...rows.map(([first, ...rest]) => make('tr', {}, cell('th', first, 'row'), ...rest.map(t => cell('td', pending ? '…' : t)))))));
     // Whether it is wider than the page is measured only while it is seen.
     if (this.data.parentElement.open) document.dispatchEvent(new Event('dsr:table'));
   }

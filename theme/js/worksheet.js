@@ -6,10 +6,11 @@ import { store } from './common/store.js';
 import * as typed from './common/typed.js';
 import { day } from './common/values.js';
 import { announce, spoilers } from './worksheets/gates.js';
+import { brokenLimit } from './worksheets/intervals.js';
 import * as sheetToml from './worksheets/sheet-toml.js';
 
+const EXPIRY_WARNING = ' Safari deletes a site’s data after seven days without a visit, so also save your answers as worksheet.toml.';
 const LARGEST_FILE = 1024 * 1024;
-const ROUNDING = 1e-9; // as in `Interval::check`
 const { FIELDS, VERDICT, parseEnd: end, intervalOf: ends, rank: says } = sheetToml;
 const { interval } = typed;
 
@@ -32,16 +33,7 @@ const objection = (answer, q) => {
   return brokenLimit(read.map(({ value }) => value), q);
 };
 
-const brokenLimit = ([low, high], q) => {
-  const share = q.scale === 'share';
-  if (share && Math.min(low, high) < 0) return 'a percentage cannot be negative.';
-  if (!share && Math.min(low, high) <= 0) return 'both values must be greater than zero.';
-  if (low > high) return `the low value (${typed.said(low)}) is greater than the high value (${typed.said(high)}).`;
-  if (share && high > 100) return 'a percentage cannot exceed 100%.';
-  if (share && high - low > 40 + ROUNDING) return `this interval is ${typed.said(high - low)} percentage points wide, and the limit is 40. Narrow it to a prediction that could be wrong.`;
-  if (!share && high / low > 10 + ROUNDING) return `the high value is ${typed.said(Number((high / low).toPrecision(3)))}× the low value, and the limit is 10×. Narrow the interval to a prediction that could be wrong.`;
-  return null;
-};
+const faultyField = q => [q.inputs.low, q.inputs.high].find(input => end(input.value, q).why) ?? q.inputs.low;
 
 // For an ambiguous number or a low of zero: what to ask, and the values that one click can put in the field.
 const offer = (answer, q) => {
@@ -136,7 +128,7 @@ class Worksheet extends HTMLElement {
     this.sheet.updated = new Date().toISOString();
     const trouble = store.set(this.key, JSON.stringify(this.sheet));
     if (!trouble) this.unsaved.clear();
-    this.kept.textContent = trouble ? `${trouble}. Your answers will be lost when you leave this page, so save them as worksheet.toml.` : 'Saved in this browser only.';
+    this.kept.textContent = trouble ? `${trouble}. Your answers will be lost when you leave this page, so save them as worksheet.toml.` : `Saved in this browser only.${store.expires ? EXPIRY_WARNING : ''}`;
     this.kept.classList.toggle('trouble', trouble !== null);
   }
 
@@ -231,7 +223,7 @@ class Worksheet extends HTMLElement {
     for (const [id, q] of this.questions) {
       const what = this.sheet.answers[id].first.length ? null : objection(this.sheet.answers[id], q);
       this.mark(q, what);
-      if (what !== null) wrong.push(make('li', {}, make('a', { href: '#' + q.el.id, onclick: e => { e.preventDefault(); q.inputs.low.focus(); } }, q.text), ' ' + what[0].toUpperCase() + what.slice(1)));
+      if (what !== null) wrong.push(make('li', {}, make('a', { href: '#' + q.el.id, onclick: e => { e.preventDefault(); faultyField(q).focus(); } }, q.text), ' ' + what[0].toUpperCase() + what.slice(1)));
     }
     if (wrong.length) {
       const n = wrong.length;
@@ -262,7 +254,7 @@ class Worksheet extends HTMLElement {
     const what = objection(this.sheet.answers[id], q);
     const choice = q.read.querySelector('button');
     if (!choice) this.mark(q, what);
-    if (what === null) this.freeze([id]); else (choice ?? q.inputs.low).focus();
+    if (what === null) this.freeze([id]); else (choice ?? faultyField(q)).focus();
     return what === null;
   }
 
@@ -280,23 +272,19 @@ class Worksheet extends HTMLElement {
     if (this.sheet.committed) announce(this.number);
   }
 
-  isWithinLimits(id) {
-    return brokenLimit(this.sheet.answers[id].first, this.questions.get(id)) === null;
-  }
-
   awaitsVerdict() {
     return spoilers.awaitsVerdict(this.sheet, this.data.assessed);
   }
 
   opened() {
     this.say(`Committed on ${day(this.sheet.committed)}. Only these first answers are scored. In a class, wait for your instructor before you look at the results. To work in a terminal, save the worksheet and run `,
-      make('code', {}, `cargo learn check ${this.number}/predict`), `.${this.unsaid()}${store.lasting()}`);
+      make('code', {}, `cargo learn check ${this.number}/predict`), `.${this.unsaid()}`);
   }
 
   // What is still empty and no fault: a debrief lives on it.
   unsaid() {
     const reasons = Object.values(this.sheet.answers).filter(a => !a.reason.trim()).length;
-    const lines = VERDICT.filter(k => !this.sheet.verdict[k].trim()).length;
+    const lines = (this.data.assessed ? VERDICT : ['decision']).filter(k => !this.sheet.verdict[k].trim()).length;
     const count = (n, one, many) => (n ? [`${n} ${n === 1 ? one : many}`] : []);
     const what = [...count(reasons, 'reason', 'reasons'), ...count(lines, 'verdict field', 'verdict fields')];
     return what.length ? ` You have left ${what.join(' and ')} blank. You will get more out of the debrief if you complete the worksheet.` : '';

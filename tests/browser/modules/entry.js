@@ -7,4 +7,3 @@ export * as DrillFile from '../../../theme/js/drills/answer.js';
 export * as Paths from '../../../theme/js/paths/paths.js';
 export * as Runner from '../../../theme/js/workspace/runner.js';
 export * as Simulator from '../../../theme/js/workspace/simulator.js';
-export { Prediction } from '../../../theme/js/evaluate/prediction.js';

@@ -84,6 +84,20 @@ test('votes and notes travel in a zip and in a backup, and neither note is lost'
   expect(await stored(learner)).toMatchObject(merged);
 });
 
+test('a note that was corrected elsewhere comes back corrected', async ({ learner, elsewhere }) => {
+  await voteOnce(learner, 0, 'A p99 of 200 ms');
+  for (const each of [learner, elsewhere]) await each.open(CHOOSE);
+  const original = (await learner.export()).zip;
+  await elsewhere.import(original);
+  await withModules(elsewhere.page, ({ Votes }) => Votes.update('10', { note: 'A p99 of 300 ms' }));
+  for (const zip of [(await elsewhere.export()).zip, original]) {
+    await learner.import(zip);
+    expect((await stored(learner))?.note).toBe('A p99 of 300 ms');
+  }
+  const quoted = zipOf({ [`exercises/${LOG}/debate.toml`]: 'schema = "1"' });
+  expect((await learner.import(quoted)).message).toContain('without quotation marks');
+});
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 

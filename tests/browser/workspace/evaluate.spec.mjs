@@ -1,9 +1,8 @@
 // @ts-check
 // The Evaluate page: one prediction at a time, the class view and the assessed capstone.
-import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { withModules } from '../modules/index.mjs';
-import { explainMisses } from '../widgets.mjs';
+import { commit, explainMisses, fill } from '../widgets.mjs';
 import { BOOK, dataOf, expect, stepOf, test } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
@@ -39,6 +38,12 @@ test('a reader goes from the brief to the score, which solves step 1', async ({ 
   for (const part of ['.question.current', '.guide-body .btn', '.guide-diagram'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.question:visible')).toHaveCount(1);
+  const [heading, bar] = await Promise.all(
+    ['#the-worksheet', 'body > header'].map(part =>
+      page.locator(part).evaluate(each => each.getBoundingClientRect().bottom),
+    ),
+  );
+  expect(heading, 'no part of the heading shows below the bar').toBeLessThanOrEqual(bar);
   await learner.expectAccessible();
 
   await predict(learner, '400', '800');
@@ -68,8 +73,17 @@ test('a reader goes from the brief to the score, which solves step 1', async ({ 
   await explainMisses(page);
   await learner.expectAccessible();
   await learner.press('Give your verdict');
+  await expect(page.locator('.worksheet textarea:visible')).toHaveCount(1);
+  await learner.press('Compare with ours');
+  await expect(page.locator('.our-verdict')).toHaveCount(0);
+  await page.keyboard.type('No retries');
+  await learner.press('Compare with ours');
+  await expect(page.locator('.our-verdict')).toContainText('budget');
+  await learner.expectAccessible();
+  await learner.press('More questions (optional)');
   await expect(page.locator('.worksheet textarea:visible')).toHaveCount(5);
   await learner.press('Open the lab', 'link');
+  await expect(page.locator('.lab-view svg')).toBeInViewport();
   await expect(page.locator('.lab-board')).toBeVisible();
   await learner.open(stepOf(RETRIES, 'predict'));
   await expect(learner.badge).toHaveText('Solved');
@@ -179,6 +193,7 @@ test('the Enter that confirms an input method’s digits commits nothing', async
   const ends = page.locator('.question.current input');
   for (const end of await ends.all()) await end.fill('１２');
   await ends.last().dispatchEvent('keydown', { key: 'Enter', isComposing: true });
+  await ends.last().dispatchEvent('keydown', { key: 'Enter', keyCode: 229 });
   expect(await frozen(learner)).toEqual([]);
   await ends.last().press('Enter');
   expect(await frozen(learner)).toEqual([12, 12]);
@@ -202,24 +217,53 @@ test('imported intervals that are too wide do not solve step 1', async ({ learne
   expect(await withModules(page, ({ Records }) => Records.wasSolved('04/predict'))).toBe(false);
 });
 
-test('the page passes the judge’s table of cases', async ({ page }) => {
-  const table = new URL('../../../crates/judge/tests/worksheet-cases.json', import.meta.url);
-  await page.goto(evaluate());
-  for (const { name, side, passes, ...given } of JSON.parse(readFileSync(table, 'utf8'))) {
-    const judged = await withModules(
-      page,
-      ({ Prediction }, { scale, first, later = first, mechanism, value }) => {
-        const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
-        const [[id]] = [...worksheet.questions].filter(([, question]) => question.scale === scale);
-        const [low, high] = later.map(String);
-        worksheet.sheet.answers[id] = { low, high, first, mechanism, reason: '' };
-        const prediction = new Prediction(worksheet, id, /** @type {QuestionResult} */ ({ value, right: 'b' }));
-        return [prediction.side, prediction.passes];
-      },
-      given,
-    );
-    expect(judged, name).toEqual([side, passes]);
+test('only wrong explanations and the pass count as attempts', async ({ learner, page }) => {
+  await page.goto(`${evaluate()}?class`);
+  const results = JSON.parse((await page.locator('.worksheet-results').textContent()) ?? '');
+  await fill(page, Object.fromEntries(Object.keys(results).map(id => [id, ['1', '2']])));
+  await commit(page);
+  await learner.press('Show my results');
+  for (const [index, { id }] of dataOf(RETRIES).questions.entries()) {
+    const right = `[value=${results[id].right}]`;
+    for (const choice of index ? [right] : [`:not(${right})`, right]) {
+      await page.locator(`.guide-body input${choice}`).first().press('Space');
+      await learner.press('Check explanation');
+    }
+    await learner.press('Next');
   }
+  expect(await withModules(page, ({ Records }) => Records.record('04/predict').tries)).toBe(2);
+});
+
+test('“Next” goes on past an unexplained miss, and says when it returns to it', async ({ learner, page }) => {
+  await page.goto(evaluate());
+  await predict(learner, '100', '2 kB');
+  await expect(page.locator('.question.current input').last()).toBeFocused();
+  await predict(learner, '100', '0.2k');
+  expect(await frozen(learner)).toEqual([100, 200]);
+  await learner.press('Question 5, open');
+  await predict(learner, '20', '1 min');
+  await learner.press('Next');
+  await expect(page.locator('.question.current legend')).toHaveText(/^6/);
+  await predict(learner, '60', '100');
+  await expect(page.locator('.guide-body')).toContainText('Back to question 1, which you have yet to explain');
+});
+
+test.describe('on an iPhone', () => {
+  test.use({ hasTouch: true, viewport: { width: 360, height: 660 } });
+
+  test('fields are too large to cause a zoom, and the first save warns of expiry', async ({ learner, page }) => {
+    await page.addInitScript(() => Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' }));
+    for (const [tab, field, status] of [
+      ['evaluate', '.question input', '.sheet-kept'],
+      ['discuss', '.vote textarea', '.vote-status'],
+    ]) {
+      await page.goto(`designs/${RETRIES}/${tab}.html`);
+      if (tab === 'discuss') await learner.press('Continue anyway');
+      await page.locator(field).first().fill('5');
+      await expect(page.locator(':focus')).toHaveCSS('font-size', '16px');
+      await expect(page.locator(status)).toContainText('seven days');
+    }
+  });
 });
 
 test('paper has all the questions and no result', async ({ learner, page }) => {

@@ -21,16 +21,35 @@ test('the one-hour path leads through predictions, the lab and a debate to the d
   }
   await explainMisses(page);
   await learner.press('Give your verdict');
+  await page.locator('[name="verdict.decision"]').fill('Retry once, unless the load doubles.');
+  await learner.press('Compare with ours');
   await learner.press('Open the lab', 'link');
   await bar.getByText('Next: Take a side').click();
   await expect(bar).toContainText('step 3 of 4');
-  await learner.press('Continue anyway');
+  await expect(bar).toContainText('Skip to: Read the debrief');
+  await page.goto('designs/04-retry-storm/index.html');
+  await learner.press('Back to: Take a side in the debate', 'link');
   await expect(page.locator('.debate h2')).toBeInViewport();
   for (const round of [0, 1]) await page.locator('.vote').nth(round).getByRole('button').first().click();
   await learner.expectAccessible();
   await page.locator('.debate + .path-next a').click();
   await page.locator('.gate[open] .path-next a').click();
-  await expect(page.locator('.hero')).toBeVisible();
+  const ending = page.locator('.path-ending');
+  await expect(ending.locator('h1')).toHaveText('You have finished the one-hour path');
+  await expect(ending.locator('ul li')).toHaveText([
+    /6 predictions.*held 2 of/,
+    /1 debate/,
+    /1 debrief/,
+    /your verdict/,
+  ]);
+  await expect(ending.locator('ol li:visible')).toHaveCount(3);
+  await expect(ending.locator('.btn')).toHaveAttribute('href', 'drills/01.html');
+  await learner.expectAccessible();
+  expect(String(await learner.download('Export answers'))).toContain('04-retry-storm/debate.toml');
+  await learner.press('See all your progress', 'link');
+  const progress = page.locator('.reader-progress');
+  await expect(progress).toContainText(/1 predicted, 1 debated.*04, question 1/s);
+  await expect(progress).not.toContainText(/overconfident|\w_\w|solved/);
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
 });
 
@@ -52,7 +71,12 @@ test('a path matches its list, survives a detour and is left with one click, fro
   await expect(page.locator('.path-bar')).toContainText('step 2 of 5');
   await page.goto(`${book}map.html`);
   await learner.press('Back to: 01 Photo store', 'link');
-  await page.locator('.path-next').waitFor();
+  await page.goto(`${book}designs/07-quorum-store/discuss.html`);
+  await expect(page.locator('.path-bar')).toContainText('step 2 of 5');
+  await learner.press('Continue from here');
+  await expect(page.locator('.path-bar')).toContainText('step 3 of 5');
+  // A path doesn't reveal the answers to predictions that were skipped.
+  await expect(page.locator('.debate')).toBeHidden();
   await learner.press('Leave path');
   await expect(page.locator('.path-bar, .path-next')).toHaveCount(0);
   await expect(page.locator('.reading-path [rel=next]')).toBeVisible();

@@ -24,3 +24,14 @@ test('search finds a debrief once it is unlocked, and lists bibliographies last'
   await expect(page).toHaveURL(/04-retry-storm\/debrief/);
   await expect(page.locator(':target')).toBeInViewport();
 });
+
+test('under plain mdBook, which indexes folded answers, search skips their pages', async ({ learner, page }) => {
+  for (const isPlain of [false, true]) {
+    await page.goto('method.html');
+    if (isPlain) await page.locator('#search').evaluate(panel => panel.removeAttribute('data-debriefs'));
+    await learner.press('Search');
+    await page.locator('#search-words').fill('debate');
+    await expect(page.locator('#search-count')).toContainText('found');
+    expect((await page.locator('#search-results a[href*="discuss.html"]').count()) === 0).toBe(isPlain);
+  }
+});

@@ -2,16 +2,21 @@
 import { store } from '../common/store.js';
 import { date } from '../common/values.js';
 import * as Designs from './designs.js';
+import { MAX_FILE_BYTES } from './import.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
 import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
-/** Records each draft's revision, so that a later backup is known to be newer. */
+/** Records the revision of each draft and note, so that a later backup is known to be newer. */
 export function checkpoint() {
   for (const key of store.keys().filter(name => name.startsWith('dsr.draft.'))) {
     const [id, text] = [Records.stepOfKey(key), Records.read(key)?.text];
     if (id && text !== undefined) Revisions.checkpoint(id, text);
+  }
+  for (const design of store.keys().flatMap(key => Votes.designOfKey(key) ?? [])) {
+    const note = Votes.read(design)?.note;
+    if (note !== undefined) Revisions.checkpoint(`${design}/note`, note);
   }
 }
 
@@ -44,7 +49,11 @@ export async function restore(backup) {
     const design = Votes.designOfKey(key);
     const votes = design && Votes.parse(json);
     if (!votes) continue;
-    Votes.planImport(merge, design, votes);
+    const id = `${design}/note`;
+    const remote = Revisions.endingWith(Revisions.valid(take(Records.keyOf('history', id))?.revisions), votes.note);
+    if (new Blob([votes.note]).size > MAX_FILE_BYTES)
+      merge.notes.push(`Skipped debate ${design}: its note is over the limit of 1 MB.`);
+    else Votes.planImport(merge, design, votes, { id, remote, textOf: ({ note }) => note });
     rest.delete(key);
   }
   if (!(await merge.finish())) throw new Error('you cancelled the import');

@@ -10,12 +10,14 @@ import * as Records from './records.js';
 import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
-const MAX_FILE_BYTES = 1024 * 1024;
+export const MAX_FILE_BYTES = 1024 * 1024;
 
 /** @param {string} text */
 function parseRecord(text) {
   const table = dsr.archive.toml.parse(text);
   if (table.schema === 1) return /** @type {RecordFile} */ (table);
+  if (!['number', 'undefined'].includes(typeof table.schema))
+    throw new Error('its schema must be a number without quotation marks, as in schema = 1');
   throw new Error(`its schema version is ${table.schema ?? 'missing'}, but this page requires version 1`);
 }
 
@@ -98,8 +100,9 @@ class Reader {
     if (claims) this.continueHistory(`${design.number}/claims`, histories?.get('claims.toml'));
     for (const step of design.steps) await this.step(step, histories, claims?.[step.kind]);
     await this.take(`exercises/${design.folder}/${Votes.FILE}`, text => {
-      Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)));
-      this.continueHistory(`${design.number}/debate`, histories?.get(Votes.FILE));
+      const remote = Revisions.endingWith(histories?.get(Votes.FILE) ?? [], text);
+      const history = { id: `${design.number}/debate`, remote, textOf: Votes.toToml };
+      Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)), history);
     });
     if (this.progress.designs?.[design.folder]?.shown_anyway) {
       this.merge.plan(() => store.set(`dsr.show.lab.${design.number}`, '1'));

@@ -120,9 +120,9 @@ export function update(id, change) {
 /**
  * Records a pass or a failure. Attempts count up to the first pass, and repeating an answer is not a new attempt.
  * @param {string} id
- * @param {{passed: boolean, source: string, hasClaim?: boolean, best?: StepProgress['best']}} verdict
+ * @param {{passed: boolean, source: string, isAttempt?: boolean, hasClaim?: boolean, best?: StepProgress['best']}} verdict
  */
-export function recordVerdict(id, { passed, source, hasClaim = false, best }) {
+export function recordVerdict(id, { passed, source, isAttempt = true, hasClaim = false, best }) {
   const answer = hash(source);
   update(id, stored => {
     const { progress } = stored;
@@ -137,7 +137,7 @@ export function recordVerdict(id, { passed, source, hasClaim = false, best }) {
       progress.fallen = !passed;
       return;
     }
-    if (!progress.before_reset && progress.answer !== answer) {
+    if (isAttempt && !progress.before_reset && progress.answer !== answer) {
       progress.tries += 1;
       progress.answer = answer;
     }
@@ -147,6 +147,12 @@ export function recordVerdict(id, { passed, source, hasClaim = false, best }) {
     progress.answer = progress.before_reset = undefined;
   });
 }
+
+/** Counts a wrong choice within a step, which is not a verdict on the whole answer. @param {string} id */
+export const recordAttempt = id =>
+  update(id, ({ progress }) => {
+    if (!progress.solved && !progress.before_reset) progress.tries += 1;
+  });
 
 /** @param {string} id @param {number} count */
 export const recordHints = (id, count) =>

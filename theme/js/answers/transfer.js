@@ -94,9 +94,9 @@ async function importZip(file) {
   return [`Opened ${file.name}.`, ...summary, Drafts.storageWarning()].filter(Boolean).map(line => make('p', {}, line));
 }
 
-export function controls() {
+/** Runs one transfer at a time, and reports on it in `status`. */
+function reporter() {
   const status = make('div', { role: 'status' });
-  const picker = make('input', { type: 'file', accept: '.zip,.txt,application/zip', hidden: true });
   let busy = false;
 
   /** @param {string} action @param {() => Promise<HTMLElement[]>} work */
@@ -112,6 +112,32 @@ export function controls() {
     }
     busy = false;
   }
+
+  return { status, run };
+}
+
+/** For pages that have nothing to do with a course, so the grading warnings are folded. */
+export function exportControl() {
+  const { status, run } = reporter();
+  async function work() {
+    const [saved, warnings] = await exportZip();
+    return [
+      saved,
+      make('details', { hidden: warnings.hidden }, make('summary', {}, 'If this is for a course'), warnings),
+    ];
+  }
+  const action = button('Export answers', () => run('export', work), 'link');
+  return make(
+    'div',
+    { className: 'answer-export' },
+    make('p', {}, 'Your work is saved in this browser only. ', action),
+    status,
+  );
+}
+
+export function controls() {
+  const { status, run } = reporter();
+  const picker = make('input', { type: 'file', accept: '.zip,.txt,application/zip', hidden: true });
 
   picker.addEventListener('change', () => {
     const file = picker.files?.[0];

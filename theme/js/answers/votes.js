@@ -1,6 +1,7 @@
 // Stores the reader's votes and note in each design's debate. They are exported, but earn no points.
 import { store } from '../common/store.js';
 import { date } from '../common/values.js';
+import * as Revisions from './revisions.js';
 /** @import { Merge } from './merge.js' */
 
 const SCHEMA = 1;
@@ -52,11 +53,21 @@ function combine(ours, theirs) {
   };
 }
 
-/** @param {Merge} merge @param {string} design @param {StoredVotes} theirs */
-export const planImport = (merge, design, theirs) =>
+/**
+ * A note replaces one that it was edited from. Otherwise both are kept.
+ * @param {Merge} merge @param {string} design @param {StoredVotes} theirs
+ * @param {{id: string, remote: string[], textOf: (votes: StoredVotes) => string}} history
+ *   Its ID here, its revisions up to `theirs`, and the text that a revision is the hash of.
+ */
+export const planImport = (merge, design, theirs, { id, remote, textOf }) =>
   merge.plan(() => {
     const ours = read(design);
+    const local = ours ? Revisions.endingWith(Revisions.stored(id), textOf(ours)) : Revisions.stored(id);
+    const keepsOurs = ours && Revisions.isNewer(local, remote);
     const both = ours ? combine(ours, theirs) : theirs;
+    if (keepsOurs) both.note = ours.note;
+    else if (Revisions.isNewer(remote, local)) both.note = theirs.note;
+    Revisions.save(id, keepsOurs ? Revisions.merge(local, remote) : Revisions.merge(remote, local));
     if (JSON.stringify(both) === JSON.stringify(ours)) return;
     update(design, both);
     merge.imported.add(`debate ${design}`);

@@ -100,7 +100,7 @@ export const store = {
    * @param {string} text
    */
   set(key, text) {
-    if (isWork(key) && !written.has(key)) lasting();
+    if (isWork(key) && !written.has(key)) requestPersistence();
     written.add(key);
     publish(key, text);
     if (WORK.test(key)) rememberPort();
@@ -155,7 +155,6 @@ export const store = {
   },
   joined,
   elsewhere,
-  lasting,
 };
 
 /**
@@ -195,13 +194,9 @@ function elsewhere() {
 }
 if (hasWork()) rememberPort();
 
-/** Requests persistent storage, and returns a warning if the data may expire. */
-function lasting() {
+function requestPersistence() {
   // Firefox, whose vendor is empty, would show a permission prompt.
   if (navigator.vendor) navigator.storage?.persist?.().catch(() => {});
-  return store.expires
-    ? ' Safari deletes a site’s data if you use the browser for seven days without visiting the site. Save your answers as worksheet.toml now, and open that file here if you ever find the form empty.'
-    : '';
 }
 
 // A page in the back/forward cache can miss storage events. Replay them, or its next save would overwrite newer work.

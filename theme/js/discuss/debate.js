@@ -1,6 +1,7 @@
 // Adds voting to a debate. Each vote unfolds the next part, and the opposing case comes first.
 import * as Votes from '../answers/votes.js';
 import { button, count, make } from '../common/make.js';
+import { store } from '../common/store.js';
 
 function setUp() {
   const design = /^designs\/(\d\d)-/.exec(document.documentElement.dataset.page ?? '')?.[1] ?? '';
@@ -32,9 +33,13 @@ function setUp() {
     let message = 'Saved in this browser. Votes earn no points.';
     if (note.value.length >= MAX_NOTE_CHARS)
       message = `Saved. A note is limited to ${count(MAX_NOTE_CHARS, 'character')}.`;
+    if (store.expires)
+      message +=
+        ' Safari deletes a site’s data after seven days without a visit, so export your answers from the front page.';
     if (trouble) message = `${trouble}. Your votes and note will be lost when you leave this page.`;
     if (status.textContent !== message) status.textContent = message;
     show();
+    if (change.second) document.dispatchEvent(new Event('dsr:vote'));
   }
 
   function show() {

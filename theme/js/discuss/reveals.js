@@ -1,6 +1,7 @@
 // Holds a Discuss page back until the reader has solved what it gives away, or chooses to continue.
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
+import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
 import { spoilers } from '../worksheets/gates.js';
 
@@ -9,15 +10,19 @@ function setUp() {
   const notice = document.querySelector('.reveals');
   if (!design || !notice) return;
   const key = `dsr.show.discuss.${design}`;
+  const here = document.documentElement.dataset.page?.replace(/\.md$/, '.html');
 
   const update = () => {
     const solved = progress.listed('dsr.solved');
     if (spoilers.areUnlocked(design, notice.hasAttribute('data-assessed'))) solved.add(`${design}/predict`);
+    // A path may lead past the coding steps and the drills, but predictions still come first.
+    if (solved.has(`${design}/predict`) && Paths.current(here)?.stop.address === here) store.set(key, '1');
     for (const item of notice.querySelectorAll('li')) if (solved.has(item.dataset.reveals ?? '')) item.remove();
     if (store.get(key) || !notice.querySelector('li')) notice.remove();
   };
   update();
   addEventListener('storage', update);
+  document.addEventListener('dsr:path', update);
 
   const linkTarget = () => document.querySelector('.reveals ~ :target, .reveals ~ * :target');
   const proceed = () => {

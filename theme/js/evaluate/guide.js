@@ -2,11 +2,11 @@
 import * as Designs from '../answers/designs.js';
 import * as Records from '../answers/records.js';
 import { button, make } from '../common/make.js';
-import { store } from '../common/store.js';
 import { announce } from '../worksheets/gates.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import { Prediction } from './prediction.js';
 import * as PredictionResults from './results.js';
+import * as Verdict from './verdict.js';
 
 export class WorksheetGuide {
   /** These two screens follow the questions, whose screens are named by their IDs. */
@@ -22,6 +22,8 @@ export class WorksheetGuide {
   #unseen = new Set();
   /** Whether the results are waiting for the verdict. */
   #isHeld = false;
+  /** Whether the reader has asked for our verdict. */
+  #wantsOurs = false;
 
   /** @param {WorksheetElement} worksheet @param {Record<string, QuestionResult>} results */
   constructor(worksheet, results) {
@@ -31,8 +33,8 @@ export class WorksheetGuide {
     worksheet.form.addEventListener('keydown', event => {
       const current = this.#find(this.#screen);
       if (!this.isOpen || !current || event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
-      // With an input method, this Enter only confirms the digits.
-      if (event.isComposing) return;
+      // With an input method, this Enter only confirms the digits. Safari shows that by its key code alone.
+      if (event.isComposing || event.keyCode === 229) return;
       event.preventDefault();
       if (event.target === current.fields.inputs.low) current.fields.inputs.high.focus();
       else this.#commit(current.id);
@@ -67,7 +69,7 @@ export class WorksheetGuide {
     // The verdict may have been written in the class view, after the commit, so the lab is still locked.
     if (worksheet.data.assessed && !this.#isHeld) announce(worksheet.number);
     this.#unseen = new Set(this.#predictions.filter(each => review || !this.#isRevealed(each)).map(({ id }) => id));
-    this.#screen = this.#nextScreen();
+    this.#screen = this.#nextScreen('');
     this.#render();
   }
 
@@ -91,12 +93,15 @@ export class WorksheetGuide {
     target.focus({ preventScroll: true });
   }
 
-  #nextScreen() {
+  #nextScreen(from = this.#screen) {
     const all = this.#predictions;
+    const current = this.#find(from);
+    const unfinished = all.filter(each => !each.isCommitted || (this.#isRevealed(each) && !each.isSettled));
     const next =
-      all.find(each => this.#isRevealed(each) && (this.#unseen.has(each.id) || !each.isSettled)) ??
-      this.#find(this.#find(this.#screen)?.blockers[0] ?? '') ??
-      all.find(each => !each.isCommitted);
+      all.find(each => this.#isRevealed(each) && this.#unseen.has(each.id)) ??
+      this.#find(current?.blockers[0] ?? '') ??
+      unfinished.find(({ number }) => number > (current?.number ?? 0)) ??
+      unfinished.at(0);
     return next?.id ?? (this.#isHeld ? WorksheetGuide.VERDICT : WorksheetGuide.SCORE);
   }
 
@@ -111,7 +116,9 @@ export class WorksheetGuide {
   }
 
   /** @param {Prediction} prediction @param {string} mechanism */
-  #choose({ answer }, mechanism) {
+  #choose({ answer, result }, mechanism) {
+    if (![answer.mechanism, result.right].includes(mechanism))
+      Records.recordAttempt(`${this.worksheet.number}/predict`);
     answer.mechanism = mechanism;
     this.worksheet.save();
     this.#render();
@@ -119,7 +126,7 @@ export class WorksheetGuide {
     /** @type {HTMLElement} */ (this.#body.querySelector('.guide-feedback')).focus();
   }
 
-  /** Records the verdict on the exercise's predict step. */
+  /** Records the verdict on the exercise's predict step. Having misses left to explain is not an attempt. */
   #record() {
     const { number, design, sheet } = this.worksheet;
     const passed = this.#predictions.every(({ passes }) => passes);
@@ -130,7 +137,7 @@ export class WorksheetGuide {
       ),
       sheet,
     );
-    Records.recordVerdict(`${number}/predict`, { passed, source });
+    Records.recordVerdict(`${number}/predict`, { passed, source, isAttempt: passed });
   }
 
   #render() {
@@ -184,6 +191,15 @@ export class WorksheetGuide {
     return make('p', { className: 'answer-actions' }, primary, ...beside);
   }
 
+  /** Says why “Next” leads to an earlier question, if it does. @param {Prediction} current */
+  #returnNote(current) {
+    const next = this.#find(this.#nextScreen());
+    if (!next || next.number >= current.number) return '';
+    let reason = this.#unseen.has(next.id) ? 'whose result is now ready' : 'which you have yet to explain';
+    if (!next.isCommitted) reason = 'which you have yet to answer';
+    return make('span', { className: 'answer-note' }, `Back to question ${next.number}, ${reason}.`);
+  }
+
   /** Says when the result will appear. @param {Prediction} prediction */
   #waitNote({ blockers }) {
     if (this.#isHeld) return 'This worksheet is assessed, so the results follow your verdict.';
@@ -206,7 +222,10 @@ export class WorksheetGuide {
       this.#picture.replaceChildren(make('div', { className: 'guide-diagram' }, diagram));
       this.#body.replaceChildren(
         ...(prediction.isCommitted
-          ? [make('p', {}, `You committed ${prediction.intervalText}.`), this.#actions('Next', undefined, note)]
+          ? [
+              make('p', {}, `You committed ${prediction.intervalText}.`),
+              this.#actions('Next', undefined, this.#returnNote(prediction), note),
+            ]
           : [this.#actions(wait ? 'Commit and continue' : 'Commit and see the result', () => this.#commit(id), note)]),
       );
       return;
@@ -218,7 +237,7 @@ export class WorksheetGuide {
     this.#body.replaceChildren(
       answer.reason.trim() && make('p', { className: 'answer-note' }, `Your reason: ${answer.reason}`),
       ...(prediction.isSettled
-        ? [explanation(prediction), this.#actions('Next', undefined, labLink)]
+        ? [explanation(prediction), this.#actions('Next', undefined, this.#returnNote(prediction), labLink)]
         : [mechanisms(prediction, key => this.#choose(prediction, key))]),
       make('details', { hidden: !question.notes.length }, make('summary', {}, 'Numbers and definitions'), this.#notes),
     );
@@ -244,21 +263,31 @@ export class WorksheetGuide {
     this.#picture.replaceChildren(table);
     this.#body.replaceChildren(...summary, this.#stepStatus());
     if (open) this.#body.append(this.#actions('Explain the next miss', () => this.go(open.id)));
-    else if (this.worksheet.data.assessed) this.#body.append(this.#labLink());
+    else if (this.worksheet.data.assessed)
+      this.#body.append(make('p', { className: 'answer-actions' }, this.#labLink()));
     else this.#body.append(this.#actions('Give your verdict', () => this.go(WorksheetGuide.VERDICT)));
   }
 
-  #labLink() {
-    const note = make(
-      'span',
-      { className: 'answer-note' },
-      `The debrief compares your verdict with ours.${store.lasting()}`,
-    );
-    return make(
-      'p',
-      { className: 'answer-actions' },
-      make('a', { className: 'btn', href: '#the-lab' }, 'Open the lab'),
-      note,
+  #labLink(className = 'btn') {
+    return make('a', { className, href: `#lab-${this.worksheet.number}` }, 'Open the lab');
+  }
+
+  #renderComparison() {
+    const ours = Verdict.ours();
+    const hasDecided = () => this.worksheet.sheet.verdict.decision.trim() !== '';
+    const isShown = ours && this.#wantsOurs && hasDecided();
+    const note = make('span', { className: 'answer-note', role: 'status' }, 'Ours hints at the exercise’s answers.');
+    const compare = () => {
+      this.#wantsOurs = hasDecided();
+      if (this.#wantsOurs) return this.go();
+      note.textContent = 'First write your own verdict. A sentence is enough.';
+      /** @type {HTMLElement} */ (this.worksheet.form.querySelector('.verdict textarea')).focus();
+    };
+    if (isShown) this.#picture.append(ours);
+    this.#body.replaceChildren(
+      ours && !isShown
+        ? this.#actions('Compare with ours', compare, this.#labLink('btn quiet'), note)
+        : make('p', { className: 'answer-actions' }, this.#labLink()),
     );
   }
 
@@ -275,6 +304,7 @@ export class WorksheetGuide {
       this.go(this.#nextScreen());
     };
     this.#picture.replaceChildren();
-    this.#body.replaceChildren(this.#isHeld ? this.#actions('Show the results', release, problem) : this.#labLink());
+    if (this.#isHeld) this.#body.replaceChildren(this.#actions('Show the results', release, problem));
+    else this.#renderComparison();
   }
 }

@@ -3,6 +3,7 @@ import * as Records from '../answers/records.js';
 import { button } from '../common/make.js';
 import { spoilers } from '../worksheets/gates.js';
 import { WorksheetGuide } from './guide.js';
+import { foldOptionalFields } from './verdict.js';
 
 function setUp() {
   const worksheet = /** @type {WorksheetElement} */ (document.querySelector('design-worksheet'));
@@ -10,6 +11,7 @@ function setUp() {
   // The printed book has worksheets, but no results.
   if (!results) return;
 
+  if (!worksheet.data.assessed) foldOptionalFields(worksheet);
   const guide = new WorksheetGuide(worksheet, JSON.parse(results.textContent));
   const definitions = document.querySelector('.worksheet-definitions')?.closest('details');
   const toggle = button('', switchView, 'link view-toggle');

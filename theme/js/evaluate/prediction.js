@@ -3,6 +3,7 @@
 import * as typed from '../common/typed.js';
 import { sideOf } from '../common/values.js';
 import { spoilers } from '../worksheets/gates.js';
+import { brokenLimit } from '../worksheets/intervals.js';
 
 export class Prediction {
   /** @param {WorksheetElement} worksheet @param {string} id @param {QuestionResult} result */
@@ -42,7 +43,8 @@ export class Prediction {
   }
 
   get passes() {
-    return this.isSettled && this.worksheet.isWithinLimits(this.id);
+    // An interval from an edited file may break the limits.
+    return this.isSettled && !brokenLimit(this.answer.first, this.question);
   }
 
   /** The result, with extra digits if rounding would move it across an end of the interval. */

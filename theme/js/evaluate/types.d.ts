@@ -35,8 +35,6 @@ interface WorksheetElement extends HTMLElement, SheetForm {
   questions: Map<string, QuestionFields>;
   /** Returns whether the interval was valid. */
   commitAnswer(id: string): boolean;
-  /** Whether the committed interval is valid. One from an edited file may not be. */
-  isWithinLimits(id: string): boolean;
   /** Whether an assessed worksheet still lacks its verdict. */
   awaitsVerdict(): boolean;
   save(): void;

@@ -6,31 +6,39 @@ import { getEngine } from '../engine.js';
 import { spoilers, storedSheet } from '../worksheets/gates.js';
 
 const MAX_UNFOLDED_ROWS = 8;
+/** A worksheet or two says more about the design than about the reader. */
+const MIN_ASSESSED_INTERVALS = 20;
 
 /** Whether the Evaluate page is still holding back every result. @param {Design} design @param {Partial<StoredSheet>} sheet */
 function isWithheld({ number, assessed }, sheet) {
   const id = `${number}/predict`;
-  if (Records.record(id).tries || Records.wasSolved(id)) return false;
+  // Showing the results records a verdict, as does checking the worksheet in a terminal.
+  const { failing, progress } = Records.step(id);
+  if (failing || progress.answer || Records.wasSolved(id)) return false;
   return spoilers.isClassView() || spoilers.awaitsVerdict(sheet, assessed);
 }
 
-/** A design's committed intervals, with null for each whose result is withheld. @param {Design} design */
-function intervalsOf(design) {
-  const { number, questions, truths, waitsFor, steps } = design;
+/** A design's committed predictions, with null for each whose result is withheld. @param {Design} design */
+export function predictionsOf(design) {
+  const { number, questions, truths, waitsFor } = design;
   const sheet = storedSheet(number);
-  const isCommitted = (/** @type {string} */ id) => pair(sheet.answers?.[id]?.first);
-  const predictions = questions
-    .flatMap(current => [current, ...(current.former ?? [])].find(({ id }) => isCommitted(id)) ?? [])
-    .map(({ id, scale, fact }) => {
-      if (spoilers.blockers(sheet, waitsFor[id]).length || isWithheld(design, sheet)) return null;
-      return { name: `${number} ${id}`, interval: sheet.answers?.[id].first, scale, value: truths[fact] };
-    });
-  const claims = steps.flatMap(({ id, claim }) => {
-    const { interval, value, text } = Records.step(id).claim ?? {};
-    return claim && interval ? { name: `${id} claim`, interval, scale: claim.scale, value: Number(value), text } : [];
+  const intervalOf = (/** @type {string} */ id) => sheet.answers?.[id]?.first ?? [];
+  return questions.flatMap((current, index) => {
+    const asked = [current, ...(current.former ?? [])].find(({ id }) => pair(intervalOf(id)));
+    if (!asked) return [];
+    const { id, scale, fact } = asked;
+    if (spoilers.blockers(sheet, waitsFor[id]).length || isWithheld(design, sheet)) return null;
+    return { name: `${number}, question ${index + 1}`, interval: intervalOf(id), scale, value: truths[fact] };
   });
-  return [...predictions, ...claims];
 }
+
+/** @param {Design} design */
+const claimsOf = ({ number, steps }) =>
+  steps.flatMap(({ id, claim }, index) => {
+    const { interval, value, text } = Records.step(id).claim ?? {};
+    const name = `${number}, step ${index + 1} claim`;
+    return claim && interval ? { name, interval, scale: claim.scale, value: Number(value), text } : [];
+  });
 
 /** @param {string} text */
 const note = text => make('p', { className: 'progress-note' }, text);
@@ -50,7 +58,13 @@ async function score(intervals, width) {
       make('b', {}, `${report.inside} of your ${count(report.count, 'interval')} held the result`),
       `; 90% would be about ${report.target}.`,
     ),
-    note(`${report.assessment} Your interval score is ${report.score}; lower is better.`),
+    ...(report.count < MIN_ASSESSED_INTERVALS
+      ? []
+      : [
+          note(
+            `${report.assessment} Your interval score is ${report.score}: 0 is perfect, and both width and misses add to it.`,
+          ),
+        ]),
     make(
       'details',
       { open: report.count <= MAX_UNFOLDED_ROWS },
@@ -63,7 +77,7 @@ async function score(intervals, width) {
 
 /** @param {Design[]} designs @param {number} width */
 export async function render(designs, width) {
-  const all = designs.flatMap(intervalsOf);
+  const all = designs.flatMap(design => [...predictionsOf(design), ...claimsOf(design)]);
   if (!all.length) return [note('Commit a prediction to see how often your intervals hold the result.')];
   const shown = all.filter(each => each !== null);
   const parts = shown.length ? await score(shown, width) : [];

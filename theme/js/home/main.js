@@ -2,11 +2,15 @@
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Records from '../answers/records.js';
+import * as Transfer from '../answers/transfer.js';
+import * as Votes from '../answers/votes.js';
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
 import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
+import { isCommitted } from '../worksheets/gates.js';
 import * as CalibrationReport from './calibration.js';
+import * as Ending from './ending.js';
 import * as NextTask from './next-task.js';
 
 function setUp() {
@@ -15,15 +19,22 @@ function setUp() {
   const start = /** @type {HTMLElement} */ (hero.querySelector('.cta'));
   const resume = make('p', { className: 'resume' });
   const panel = make('section', { className: 'reader-progress', 'aria-label': 'Your progress' });
+  const ending = make('section', { className: 'path-ending' });
+  const exportControl = Transfer.exportControl();
+  const finished = Paths.ALL.find(({ id }) => location.hash === Paths.endingOf(id));
   const folders = Designs.folders().filter(folder => folder !== Designs.DRILLS);
   const drills = [...document.querySelectorAll('#contents a')].flatMap(
     link => /^drills\/\d\d/.exec(link.getAttribute('data-page') ?? '')?.[0] ?? [],
   );
   let renders = 0;
 
+  /** @param {string} number */
+  const hasDebated = number => Votes.read(number) !== null;
+
   /** @param {string} name A design's number or a drill's ID. */
   const isStarted = name =>
     store.get(`dsr.worksheet.${name}`) !== null ||
+    hasDebated(name) ||
     [...progress.listed('dsr.solved'), ...store.keys().map(Records.stepOfKey)].some(id => id?.startsWith(name));
 
   /** @param {string} heading @param {{name: string, href: string, isSolved: boolean}[]} items */
@@ -34,10 +45,15 @@ function setUp() {
       const title = `${Paths.nameOf(href)}: ${state}`;
       return make('a', { href, title, 'aria-label': title, 'data-state': state }, name.slice(-2));
     });
-    const [solved, started] = ['solved', 'started'].map(
-      state => links.filter(link => link.dataset.state === state).length,
-    );
-    const totals = ` ${solved} of ${items.length} solved${started ? `, ${started} started` : ''}`;
+    const names = items.map(({ name }) => name);
+    const counts = {
+      started: names.filter(isStarted),
+      predicted: names.filter(isCommitted),
+      debated: names.filter(hasDebated),
+      solved: items.filter(({ isSolved }) => isSolved),
+    };
+    const done = Object.entries(counts).flatMap(([what, { length }]) => (length ? `${length} ${what}` : []));
+    const totals = ` ${done.join(', ') || `${items.length} to try`}`;
     return [
       make('h3', {}, heading, make('span', { className: 'progress-note' }, totals)),
       make('p', { className: 'progress-tiles' }, ...links),
@@ -68,6 +84,7 @@ function setUp() {
       ),
       make('h3', {}, make('a', { href: 'how-to-use.html#intervals' }, 'Calibration')),
       calibration,
+      exportControl,
     );
     hero?.querySelector('warm-up')?.before(panel);
   }
@@ -91,6 +108,14 @@ function setUp() {
     start.hidden = true;
   }
 
+  /** @param {(Node | string)[]} parts */
+  function showEnding(parts) {
+    ending.replaceChildren(...parts);
+    if (ending.isConnected) return;
+    hero?.before(ending);
+    ending.querySelector('h1')?.focus({ preventScroll: true });
+  }
+
   async function show() {
     const render = ++renders;
     const started = folders.filter(folder => isStarted(Designs.numberOf(folder)));
@@ -98,7 +123,7 @@ function setUp() {
     const calibration = make('div', { className: 'calibration' }, 'Loading…');
     if (hasWork) showPanel(calibration);
     else panel.remove();
-    if (!hasWork && !Paths.nameOf(progress.lastPage()) && !Paths.current()) {
+    if (!finished && !hasWork && !Paths.nameOf(progress.lastPage()) && !Paths.current()) {
       resume.remove();
       start.hidden = false;
       return;
@@ -106,13 +131,13 @@ function setUp() {
     try {
       const designs = await Promise.all(started.map(Designs.load));
       if (render !== renders) return;
-      showTask(
-        NextTask.choose(
-          designs,
-          folders.filter(folder => !started.includes(folder)),
-          drills,
-        ),
+      const task = NextTask.choose(
+        designs,
+        folders.filter(folder => !started.includes(folder)),
+        drills,
       );
+      if (finished) return showEnding(Ending.render(finished, designs, task));
+      showTask(task);
       calibration.replaceChildren(...(await CalibrationReport.render(designs, calibration.clientWidth)));
     } catch (error) {
       const reason = PageError.from(error).message.replace(/\.$/, '');
@@ -121,7 +146,10 @@ function setUp() {
   }
 
   void show();
-  addEventListener('storage', show);
+  // Another tab's editor saves its draft on every keystroke.
+  addEventListener('storage', ({ key, oldValue, newValue }) => {
+    if (!(key?.startsWith('dsr.draft.') && oldValue && newValue)) void show();
+  });
   addEventListener('pageshow', ({ persisted }) => persisted && show());
 }
 

@@ -158,28 +158,29 @@ export class FrontPanel {
    * @param {Picture} picture
    * @param {Glance} glance
    * @param {HTMLElement[]} figures
+   * @param {string} pending what to say instead of the results, until the run ends
    * @returns {HTMLElement[]} the figures that this panel doesn't show
    */
-  draw(picture, glance, figures) {
+  draw(picture, glance, figures, pending) {
     const headline = picture.facts.find(fact => fact.key === this.resultKey) ?? picture.facts[0];
     const row = [0, 1].map(side =>
       picture.facts.find(fact => fact.place && fact.place.what === headline?.place?.what && fact.place.side === side),
     );
     formatHeadlines(row).forEach((text, i) => {
-      this.sides[i].value.textContent = text;
+      this.sides[i].value.textContent = pending ? '…' : text;
     });
     this.sides.forEach(({ name, caption }, i) => {
       if (name) name.textContent = glance.sides[i] ?? '';
       caption.textContent = glance.says;
     });
-    this.outcome.textContent = glance.how;
+    this.outcome.textContent = pending || glance.how;
     const mainIndex = Math.max(
       0,
       picture.figures.findIndex(figure => figure.key === this.figureKey),
     );
     this.view.replaceChildren(...figures.slice(mainIndex, mainIndex + 1));
     for (const knob of this.lab.knobs) knob.el.hidden = glance.idle.includes(knob.name);
-    this.showPredictions(glance.answers);
+    this.showPredictions(pending ? [] : glance.answers);
     return figures.filter((_, i) => i !== mainIndex);
   }
 

@@ -1,4 +1,5 @@
 // Shows the reader's place on a path, and its next step, in a bar on every page and again where the step ends.
+import * as Votes from '../answers/votes.js';
 import { button, make } from '../common/make.js';
 import { progress } from '../progress.js';
 import { isCommitted } from '../worksheets/gates.js';
@@ -16,10 +17,10 @@ function setUp() {
   const fullTimes = kicker?.nodeValue ?? '';
 
   /** @param {ActivePath} path */
-  function nextLink({ stop, next }) {
+  function nextLink({ id, stop, next }) {
     if (stop.address !== here) return make('a', { className: 'btn', href: root + stop.href }, `Back to: ${stop.title}`);
-    const worksheet = /(\d\d)-[^/]+\/evaluate/.exec(here)?.[1];
-    const isEarly = Boolean(worksheet && !isCommitted(worksheet));
+    const [, design, tab] = /(\d\d)-[^/]+\/(\w+)/.exec(here) ?? [];
+    const isEarly = (tab === 'evaluate' && !isCommitted(design)) || (tab === 'discuss' && !Votes.read(design)?.second);
     const onclick = () => {
       // A step can end above the foot of its page, which is what usually marks a page as read.
       if (stop.endsBefore && !document.querySelector('.gate:not([open])')) progress.change('dsr.read', [here]);
@@ -27,13 +28,19 @@ function setUp() {
     };
     return make(
       'a',
-      { className: isEarly ? 'btn quiet' : 'btn', href: root + (next?.href ?? 'index.html'), onclick },
-      next ? `${isEarly ? 'Skip to' : 'Next'}: ${next.title}` : 'Finish and see your progress',
+      {
+        className: isEarly ? 'btn quiet' : 'btn',
+        href: root + (next?.href ?? `index.html${Paths.endingOf(id)}`),
+        onclick,
+      },
+      next ? `${isEarly ? 'Skip to' : 'Next'}: ${next.title}` : 'Finish the path',
     );
   }
 
-  function leave() {
-    Paths.leave();
+  /** @param {() => void} change */
+  function update(change) {
+    change();
+    document.dispatchEvent(new Event('dsr:path'));
     show();
     document.querySelector('main')?.focus({ preventScroll: true });
   }
@@ -47,19 +54,10 @@ function setUp() {
     document
       .querySelector(endsBefore)
       ?.before(make('p', { className: 'path-next' }, nextLink(path), 'The rest of this page is optional.'));
-    document
-      .querySelector('.reveals > :last-child')
-      ?.before(
-        make(
-          'p',
-          { className: 'path-note' },
-          'Your path skips the coding steps and the drills, so you can continue without them.',
-        ),
-      );
   }
 
   function show() {
-    for (const old of document.querySelectorAll('.path-bar, .path-next, .path-note')) old.remove();
+    for (const old of document.querySelectorAll('.path-bar, .path-next')) old.remove();
     if (kicker) kicker.nodeValue = fullTimes;
     const path = Paths.current(here);
     if (!path) return;
@@ -69,7 +67,10 @@ function setUp() {
         'nav',
         { className: 'path-bar', 'aria-label': 'Your path' },
         place,
-        button('Leave path', leave, 'link'),
+        path.includesOpened && path.stop.address !== here
+          ? button('Continue from here', () => update(() => Paths.moveTo(path.id, here)), 'link')
+          : '',
+        button('Leave path', () => update(Paths.leave), 'link'),
         nextLink(path),
       ),
     );
@@ -84,7 +85,7 @@ function setUp() {
   arrive();
   addEventListener('pageshow', ({ persisted }) => persisted && arrive());
   addEventListener('storage', ({ key }) => (key === null || key === 'dsr.path') && show());
-  document.addEventListener('dsr:commit', show);
+  for (const type of ['dsr:commit', 'dsr:vote']) document.addEventListener(type, show);
 }
 
 setUp();

@@ -8,6 +8,8 @@ import { store } from '../common/store.js';
  * @property {number} [minutes]
  * @property {string} [endsBefore] Selects the first element that the path skips.
  */
+/** @typedef {{id: string, name: string, steps: Stop[][]}} Path */
+
 const KEY = 'dsr.path';
 const RETRIES = 'designs/04-retry-storm';
 
@@ -17,7 +19,7 @@ const page = name => [{ href: `${name}.html` }];
 const design = folder =>
   ['index', 'evaluate', 'exercise', 'discuss', 'debrief'].flatMap(name => page(`designs/${folder}/${name}`));
 
-/** @type {{id: string, name: string, steps: Stop[][]}[]} */
+/** @type {Path[]} */
 export const ALL = [
   {
     id: 'hour',
@@ -64,26 +66,41 @@ export function nameOf(address) {
   return name && /^drills\/\d/.test(address) ? `Drill ${name}` : name;
 }
 
-/** The active path, if any. The reader is at the open page, or else at the last one that they visited. @param {string} [opened] */
+/** @param {Path} path */
+export const stopsOf = ({ steps }) =>
+  steps.flatMap((step, index) =>
+    step.map(stop => {
+      const [address] = stop.href.split('#');
+      return { title: nameOf(address), ...stop, address, place: `step ${index + 1} of ${steps.length}` };
+    }),
+  );
+
+/**
+ * The active path, if any. The reader is at the furthest stop that they reached in order, so looking back or ahead
+ * doesn't move them. They may skip an exercise.
+ * @param {string} [opened] The open page.
+ */
 export function current(opened) {
   const [id, saved] = (store.get(KEY) ?? '').split(' ');
   const path = ALL.find(each => each.id === id);
   if (!path) return undefined;
-  const stops = path.steps.flatMap((step, index) =>
-    step.map(stop => {
-      const [address] = stop.href.split('#');
-      return { title: nameOf(address), ...stop, address, place: `step ${index + 1} of ${path.steps.length}` };
-    }),
-  );
-  const at = (/** @type {string | undefined} */ address) => stops.find(stop => stop.address === address);
-  const stop = at(opened) ?? at(saved) ?? stops[0];
-  return { id, name: path.name, stop, next: stops.at(stops.indexOf(stop) + 1) };
+  const stops = stopsOf(path);
+  const [from, to] = [saved, opened].map(address => stops.findIndex(stop => stop.address === address));
+  const isNext = to > from && stops.slice(from + 1, to).every(({ address }) => address.endsWith('/exercise.html'));
+  const index = Math.max(0, from < 0 || isNext ? to : from);
+  return { id, name: path.name, stop: stops[index], next: stops.at(index + 1), includesOpened: to >= 0 };
 }
+
+/** @param {string} id @param {string} address */
+export const moveTo = (id, address) => store.set(KEY, `${id} ${address}`);
 
 /** @param {string} address */
 export function recordVisit(address) {
   const path = current(address);
-  if (path) store.set(KEY, `${path.id} ${path.stop.address}`);
+  if (path) moveTo(path.id, path.stop.address);
 }
 
 export const leave = () => store.remove(KEY);
+
+/** The fragment at which the front page shows a path's ending. @param {string} id */
+export const endingOf = id => `#finished-${id}`;

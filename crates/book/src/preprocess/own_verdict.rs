@@ -1,6 +1,8 @@
 //! Renders `{{own 02.strongest}}`: a place in the debrief for one free-text field of the reader's worksheet.
 
 use super::{Cx, Page, inline};
+use crate::catalogue::Entry;
+use crate::html::json_script;
 
 /// Each field's key in `worksheet.toml`, and its label.
 const FIELDS: [(&str, &str); 5] = [
@@ -24,6 +26,31 @@ pub(super) fn field(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     Ok(format!(
         "<b>{label}</b> <span class=\"own-verdict\" data-worksheet=\"{}\" data-field=\"{key}\"></span>",
         design.number()
+    ))
+}
+
+/// The debrief's decision and what would reverse it, as spoiler data for the Evaluate page.
+pub(super) fn model_data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<String, String> {
+    let mut answers = serde_json::Map::new();
+    let debrief = format!("designs/{}/debrief.md", design.manifest.folder());
+    let text = cx.site.find(debrief.as_ref()).map_or("", |index| &cx.texts[index]);
+    for key in ["decision", "reverses_when"] {
+        let first_cell = format!("| {{{{own {}.{key}}}}} |", design.number());
+        let Some(answer) = text.lines().find_map(|line| line.strip_prefix(&first_cell)) else {
+            continue;
+        };
+        page.open_spoilers += 1;
+        let html = page.text(cx, answer.trim_end().trim_end_matches('|'), false);
+        page.open_spoilers -= 1;
+        answers.insert(
+            key.into(),
+            html.map_err(|e| format!("{debrief}, model answer “{key}”: {e}"))?
+                .into(),
+        );
+    }
+    Ok(format!(
+        "<script type=\"application/json\" class=\"model-verdict spoiler\">{}</script>",
+        json_script(&answers.into())
     ))
 }
 

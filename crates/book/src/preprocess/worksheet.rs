@@ -1,7 +1,7 @@
 //! Renders a worksheet as a plain form that can be read and printed, with the data that its scripts need.
 
 use super::widgets::unit;
-use super::{Cx, Page, results};
+use super::{Cx, Page, own_verdict, results};
 use crate::catalogue::Entry;
 use crate::html::{escape, json_script};
 use crate::pictures::ARCHITECTURE;
@@ -58,7 +58,7 @@ pub(super) fn worksheet(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Stri
     }
     let verdict = verdict(cx, page, &design.predictions.verdict)?;
     let data = data(cx, page, design)?;
-    let results = results::data(cx, page, design)?;
+    let results = results::data(cx, page, design)? + &own_verdict::model_data(cx, page, design)?;
     Ok(format!(
         "<div class=\"worksheet-frame\"><design-worksheet name=\"{args}\" id=\"worksheet-{args}\">\
          <p class=\"worksheet-title\"><b>{args} {title}</b> <span>Worksheet. Answer with intervals you are 90% sure of. The high end can be \

@@ -1,0 +1,44 @@
+// @ts-check
+import './blank-page.mjs';
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { test } from 'node:test';
+import { store } from '../../theme/js/common/store.js';
+import { ENDINGS } from '../../theme/js/paths/endings.js';
+import * as Paths from '../../theme/js/paths/paths.js';
+
+const retries = (/** @type {string} */ tab) => `designs/04-retry-storm/${tab}.html`;
+const BACKLOG = 'designs/06-backlogged-pipeline/index.html';
+
+/** @param {string[]} visits */
+function placeAfter(...visits) {
+  store.set('dsr.path', 'on-call');
+  visits.forEach(Paths.recordVisit);
+  return Paths.current()?.stop.address;
+}
+
+test('a reader advances in order, with or without the exercise', () => {
+  for (const code of [['exercise'], []]) {
+    const tabs = ['index', 'evaluate', ...code, 'discuss', 'debrief'];
+    assert.equal(placeAfter(...tabs.map(retries), BACKLOG), BACKLOG);
+  }
+});
+
+test('looking back, ahead or elsewhere keeps the place', () => {
+  for (const detour of [retries('debrief'), 'drills/01.html', BACKLOG.replace('index', 'debrief'), 'glossary.html'])
+    assert.equal(placeAfter(BACKLOG, detour), BACKLOG, detour);
+});
+
+test('every path ends with three lessons, and tasks that are not on it', () => {
+  for (const path of Paths.ALL) {
+    const { lessons, next } = ENDINGS[path.id];
+    assert.equal(lessons.length, 3);
+    for (const page of next) {
+      assert.ok(existsSync(new URL(`../../src/${page.replace(/index$/, 'README')}.md`, import.meta.url)), page);
+      assert.ok(
+        Paths.stopsOf(path).every(({ address }) => address !== `${page}.html`),
+        page,
+      );
+    }
+  }
+});

@@ -1,0 +1,99 @@
+// The end of a path: what the reader did, three things to remember and one next task.
+import * as Records from '../answers/records.js';
+import * as Transfer from '../answers/transfer.js';
+import * as Votes from '../answers/votes.js';
+import { count, make } from '../common/make.js';
+import { sideOf } from '../common/values.js';
+import { ENDINGS } from '../paths/endings.js';
+import * as Paths from '../paths/paths.js';
+import { progress } from '../progress.js';
+import { spoilers, storedSheet } from '../worksheets/gates.js';
+import { predictionsOf } from './calibration.js';
+
+/** @param {Design[]} designs */
+function predictionSummary(designs) {
+  const all = designs.flatMap(predictionsOf);
+  if (!all.length) return '';
+  const seen = all.filter(each => each !== null);
+  const hits = seen.filter(({ value, interval }) => sideOf(value, interval) === 'inside').length;
+  const made = `Made ${count(all.length, 'prediction')}.`;
+  if (!seen.length) return made;
+  const results = seen.length < all.length ? `the ${count(seen.length, 'result')} that you have seen` : 'the results';
+  return `${made} Your intervals held ${hits || 'none'} of ${results}.`;
+}
+
+/** @param {Design[]} designs */
+function debateSummary(designs) {
+  const votes = designs
+    .flatMap(({ number }) => Votes.read(number) ?? [])
+    .filter(({ first, second }) => first ?? second);
+  const changes = votes.filter(({ first, second }) => first && second && first !== second).length;
+  const changed = `, and changed your mind${votes.length > 1 ? ` in ${changes}` : ''}`;
+  return votes.length ? `Took a side in ${count(votes.length, 'debate')}${changes ? changed : ''}.` : '';
+}
+
+/** @param {string[]} pages @param {Design[]} designs */
+function achievements(pages, designs) {
+  const read = pages.filter(page => progress.listed('dsr.read').has(page));
+  const debriefs = read.filter(page => page.endsWith('/debrief.html'));
+  const steps = designs
+    .flatMap(design => design.steps)
+    .filter(({ id, kind }) => kind !== 'predict' && Records.wasSolved(id));
+  const drills = pages.filter(page => Records.wasSolved(page.replace('.html', '')));
+  const verdicts = designs.filter(({ number }) => String(storedSheet(number).verdict?.decision ?? '').trim());
+  const lines = [
+    predictionSummary(designs),
+    debateSummary(designs),
+    steps.length ? `Solved ${count(steps.length, 'coding step')}.` : '',
+    drills.length ? `Solved ${count(drills.length, 'drill')}.` : '',
+    read.length ? `Read ${debriefs.length ? count(debriefs.length, 'debrief') : count(read.length, 'page')}.` : '',
+  ];
+  return [
+    ...lines.filter(Boolean).map(line => make('li', {}, line)),
+    ...verdicts.map(({ folder, title }) =>
+      make(
+        'li',
+        {},
+        'Gave ',
+        make('a', { href: `designs/${folder}/debrief.html#your-verdict` }, `your verdict on “${title}”`),
+        '.',
+      ),
+    ),
+  ];
+}
+
+/** @param {Paths.Path} path @param {Design[]} started @param {import('./next-task.js').Task} fallback */
+export function render(path, started, fallback) {
+  const { lessons, next, why } = ENDINGS[path.id];
+  const pages = Paths.stopsOf(path).map(({ address }) => address);
+  const designs = started.filter(({ folder }) => pages.includes(`designs/${folder}/index.html`));
+  const done = achievements(pages, designs);
+  const unlocked = designs.filter(({ number, assessed }) => spoilers.areUnlocked(number, assessed));
+  const hasPredicted = unlocked.length === pages.filter(page => page.endsWith('/evaluate.html')).length;
+  const list = make('ol', {}, ...lessons.map(([lead, rest]) => make('li', {}, make('b', {}, lead), ` ${rest}`)));
+  const page = next.find(id => !Records.wasSolved(id));
+  const task = page ? { why, label: Paths.nameOf(`${page}.html`), href: `${page}.html` } : fallback;
+  /** @param {string} heading @param {...(Node | string)} content */
+  const part = (heading, ...content) => make('div', {}, make('h2', {}, heading), ...content);
+  return [
+    make('h1', { tabIndex: -1 }, `You have finished the ${path.name.toLowerCase()}`),
+    done.length ? part('What you did', make('ul', {}, ...done)) : '',
+    part(
+      'Three things to remember',
+      hasPredicted
+        ? list
+        : make(
+            'details',
+            {},
+            make('summary', {}, 'Show them, although they give away predictions that you skipped'),
+            list,
+          ),
+    ),
+    part('Next', make('p', {}, task.why), make('a', { className: 'btn', href: task.href }, task.label)),
+    part(
+      'Your work',
+      started.length ? Transfer.exportControl() : '',
+      make('a', { href: 'index.html' }, 'See all your progress'),
+    ),
+  ];
+}
