@@ -38,7 +38,7 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
   await page.getByRole('button', { name: 'Who fails first?' }).click();
   await projector.reload();
   await expectSlide(projector, '04/prompt-3');
-  await press(page, 'Next');
+  await page.keyboard.press('Space');
   await expectSlide(projector, '04/ending');
 
   await page.close();

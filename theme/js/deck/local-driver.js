@@ -69,7 +69,9 @@ export class LocalDriver {
       index,
       show: { starts },
     } = this.position;
-    if (index > 0) this.timers.began ??= Date.now() - (starts[index] - starts[1]) * MINUTE;
+    // Returning to the first slide, as after testing the clicker, means that the show hasn't begun.
+    if (index === 0) this.timers.began = null;
+    else this.timers.began ??= Date.now() - (starts[index] - starts[1]) * MINUTE;
     this.publish();
   }
 

@@ -34,12 +34,17 @@ export class SpeakerView {
     this.current = new SlideScreen(session.manifest);
     this.next = new SlideScreen(session.manifest);
     this.next.element.inert = true;
+    const forward = button('Next', () => session.act('next'), 'btn');
+    // After a mouse click, Space must advance instead of pressing that button again.
+    root.addEventListener('click', ({ detail, target }) => {
+      if (detail && /** @type {Element} */ (target).closest('button, summary')) forward.focus();
+    });
     const controls = box(
       'controls',
       button('Back', () => session.act('back')),
       this.pause,
       button('+1 min', () => session.act('extend')),
-      button('Next', () => session.act('next'), 'btn'),
+      forward,
     );
     root.append(
       box('head', this.where, this.timer, this.pace),
