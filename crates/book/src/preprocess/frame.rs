@@ -148,8 +148,13 @@ fn brief_end(cx: &Cx<'_>, page: &Page, folder: &str, number: &str) -> String {
 fn kicker(cx: &Cx<'_>, page: &Page, design: &crate::catalogue::Entry) -> String {
     let m = &design.manifest;
     let mut parts = vec![format!("<b>Design {}</b>", design.number())];
-    if m.day_minutes() > 0 {
-        parts.push(format!("{} min in class", m.day_minutes()));
+    let in_class = if design.deck.slides.is_empty() {
+        m.day_minutes()
+    } else {
+        design.deck.minutes()
+    };
+    if in_class > 0 {
+        parts.push(format!("{in_class} min in class"));
     }
     parts.push(format!("{} min of self-study", m.self_study_minutes));
     if !m.blocks.is_empty() {

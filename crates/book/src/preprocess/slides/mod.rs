@@ -192,7 +192,7 @@ impl<'a> Builder<'a> {
             self.name, step.kind
         );
         slide.bar = or(&slide.bar, &directions);
-        slide.note += "<p class=\"without-laptops\"><strong>With five minutes left,</strong> type two pairs' answers into the Exercise page and run them.</p>";
+        slide.note += "<p class=\"without-laptops\"><strong>Without laptops,</strong> stop five minutes early. Type two pairs' answers into the Exercise page and run them.</p>";
         for (hint, number) in step.hints.iter().zip(1..) {
             slide.background += &self.block(&format!("**Hint {number}.** {}", hint.replace('$', "\\$")))?;
         }

@@ -97,7 +97,7 @@ fn mistakes_in_a_deck_are_reported_with_a_fix() {
 fn notes_appear_only_on_pages_for_instructors() {
     let text = "# F\n\n{{day 02}}\n\n{{notes 02}}\n";
     let page = expand(DECK, ("designs/02-fixture-search/facilitate.md", text)).unwrap();
-    for part in ["32 minutes", "<dt>Minute 22: Hedge</dt><dd><p>Last cue</p></dd>"] {
+    for part in ["32 minutes", "<dt>Minute 22: Hedge</dt><dd><p>Last cue</p>"] {
         assert!(page.contains(part), "{part}: {page}");
     }
     assert!(expand(DECK, ("a.md", text)).unwrap_err().contains("gives away answers"));
