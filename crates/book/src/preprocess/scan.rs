@@ -35,6 +35,8 @@ pub(super) const BLOCK: &[&str] = &[
     "progress",
     "reality",
     "reveals",
+    "review",
+    "reviews",
     "setup",
     "slides",
     "spoiler",
