@@ -1,10 +1,12 @@
 // The exercise answers in a backup of all data, which kept.js writes and reads.
 import { store } from '../common/store.js';
 import { date } from '../common/values.js';
+import * as ReviewRecord from '../reviews/record.js';
 import * as Designs from './designs.js';
 import { MAX_FILE_BYTES } from './import.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
+import * as Reviews from './reviews.js';
 import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
@@ -54,6 +56,13 @@ export async function restore(backup) {
     if (new Blob([votes.note]).size > MAX_FILE_BYTES)
       merge.notes.push(`Skipped debate ${design}: its note is over the limit of 1 MB.`);
     else Votes.planImport(merge, design, votes, { id, remote, textOf: ({ note }) => note });
+    rest.delete(key);
+  }
+  for (const [key, json] of rest) {
+    const number = Reviews.numberOfKey(key);
+    const review = number && ReviewRecord.parse(json);
+    if (!review) continue;
+    Reviews.planImport(merge, number, review);
     rest.delete(key);
   }
   if (!(await merge.finish())) throw new Error('you cancelled the import');

@@ -2,6 +2,7 @@
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Records from '../answers/records.js';
+import * as Reviews from '../answers/reviews.js';
 import * as Transfer from '../answers/transfer.js';
 import * as Votes from '../answers/votes.js';
 import { button, make } from '../common/make.js';
@@ -12,6 +13,13 @@ import { isCommitted } from '../worksheets/gates.js';
 import * as CalibrationReport from './calibration.js';
 import * as Ending from './ending.js';
 import * as NextTask from './next-task.js';
+
+/** @param {string} number */
+const reviewTile = number => ({
+  name: `reviews/${number}`,
+  href: `reviews/${number}.html`,
+  isSolved: Reviews.read(number).finished,
+});
 
 function setUp() {
   const hero = document.querySelector('[data-first] .hero');
@@ -31,8 +39,9 @@ function setUp() {
   /** @param {string} number */
   const hasDebated = number => Votes.read(number) !== null;
 
-  /** @param {string} name A design's number or a drill's ID. */
+  /** @param {string} name A design's number, or the ID of a drill or review. */
   const isStarted = name =>
+    (name.startsWith('reviews/') && Reviews.isStarted(name.slice(-2))) ||
     store.get(`dsr.worksheet.${name}`) !== null ||
     hasDebated(name) ||
     [...progress.listed('dsr.solved'), ...store.keys().map(Records.stepOfKey)].some(id => id?.startsWith(name));
@@ -82,6 +91,7 @@ function setUp() {
         'Drills',
         drills.map(name => ({ name, href: `${name}.html`, isSolved: Records.wasSolved(name) })),
       ),
+      ...tiles('Reviews', Reviews.numbers().map(reviewTile)),
       make('h3', {}, make('a', { href: 'how-to-use.html#intervals' }, 'Calibration')),
       calibration,
       exportControl,
@@ -119,7 +129,7 @@ function setUp() {
   async function show() {
     const render = ++renders;
     const started = folders.filter(folder => isStarted(Designs.numberOf(folder)));
-    const hasWork = started.length > 0 || drills.some(isStarted);
+    const hasWork = started.length > 0 || drills.some(isStarted) || Reviews.started().length > 0;
     const calibration = make('div', { className: 'calibration' }, 'Loading…');
     if (hasWork) showPanel(calibration);
     else panel.remove();

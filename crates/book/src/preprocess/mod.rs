@@ -11,14 +11,17 @@ mod drills;
 mod frame;
 mod holds;
 mod inline;
+mod interactive;
 mod ledger;
 mod matrix;
 mod numbers;
 mod own_verdict;
 mod reality;
 mod results;
+mod reviews;
 mod scan;
 pub mod site;
+mod slides;
 mod steps;
 mod terms;
 #[cfg(test)]
@@ -118,13 +121,6 @@ pub fn expand_book(
             ));
         }
     }
-    let sources: Vec<(&Path, &str)> = site
-        .pages
-        .iter()
-        .zip(&as_written)
-        .map(|(page, text)| (page.source.as_path(), text.as_str()))
-        .collect();
-    all.extend(agenda::too_long(catalogue, &sources));
     let mut expanded = expand_pages(&cx);
     if let Some(why) = simulator.build_error() {
         anyhow::bail!(why.to_owned());
@@ -296,10 +292,16 @@ impl Page {
             ("cards", _) => Err("{{cards}} takes no arguments; it shows every design".into()),
             ("drills", "") => drills::list(cx, self),
             ("drills", _) => Err("{{drills}} takes no arguments; it lists every drill".into()),
+            ("reviews", "") => reviews::list(cx, self),
+            ("reviews", _) => Err("{{reviews}} takes no arguments; it lists every review".into()),
+            ("gallery", "") => interactive::gallery::render(cx, self),
+            ("gallery", _) => Err("{{gallery}} takes no arguments; it shows every primer".into()),
             ("map", "") => Ok(blocks::map(cx, self)),
             ("map", _) => Err("{{map}} takes no arguments; it shows every design".into()),
             ("progress", "") => Ok(blocks::progress(cx)),
             ("progress", _) => Err("{{progress}} takes no arguments; it covers every design".into()),
+            ("slides", "") => slides::manifest::embed(cx, self),
+            ("slides", _) => Err("{{slides}} takes no arguments; it includes every deck".into()),
             ("ledger", _) => ledger::ledger(cx, self, args),
             ("spoiler", "") => Err("{{spoiler}} needs a label, as in {{spoiler Show the result}}".into()),
             ("spoiler", _) => Ok(self.open_spoiler(args)),
@@ -315,6 +317,7 @@ impl Page {
             ("figure", _) => blocks::figure(cx, self, args),
             ("drill", _) => drills::part(cx, args),
             ("recorded", _) => drills::recorded(cx, args),
+            ("review", _) => reviews::review(cx, self, args),
             ("guess", _) => reality::guess(cx, args),
             ("reality", _) => reality::reality(cx, self, args),
             ("objectives", _) => blocks::objectives(cx, self, args),
@@ -328,10 +331,15 @@ impl Page {
             ("vote", _) => Err("{{vote}} must be a paragraph of its own on a Discuss page".into()),
             ("discussion", _) => Err("{{discussion}} must be a paragraph of its own in the teaching notes".into()),
             ("agenda", _) => agenda::agenda(cx, self, args),
+            ("notes", _) => slides::notes::list(cx, self, args),
+            ("day", _) if cx.catalogue.deck(args).is_ok() => slides::notes::summary(cx, self, args),
             ("day", _) => blocks::day(cx, self, args),
             ("lab", _) => widgets::lab(cx, self, args),
             ("worksheet", _) => worksheet::worksheet(cx, self, args),
             ("definitions", _) => worksheet::definitions(cx, self, args),
+            ("curve", _) => interactive::curve::render(cx, self, args),
+            ("timeline", _) => interactive::timeline::render(cx, args),
+            ("toy", _) => interactive::toy(cx, args),
             ("calculator", _) => widgets::calculator(cx, self, args),
             _ => Err(format!("directive “{name}” is not implemented")),
         }
