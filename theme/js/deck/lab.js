@@ -48,7 +48,8 @@ export async function rerun(element, lab, changes) {
   engine.listeners.set(lab.number, (/** @type {any} */ message) => {
     if (message.token !== null && message.token !== token) return;
     if (message.kind === 'error') return fail(message.error);
-    drawRun(element, lab, message.picture);
+    // Part-way through a run, its numbers can say the opposite of the outcome.
+    drawRun(element, lab, message.more ? { ...message.picture, facts: [] } : message.picture);
     if (!message.more) kicker.textContent = 'Lab · your run';
   });
   try {
