@@ -4,10 +4,12 @@ use crate::cards::{self, Cards};
 use crate::days::Days;
 use crate::deck::{self, Deck};
 use crate::finding::{Finding, Findings};
+use crate::interactive::Interactive;
 use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::predictions::{self, Predictions};
 use crate::reality::{self, Report};
+use crate::reviews::{self, Review};
 use crate::sources::Sources;
 use anyhow::Context;
 use cli_support::suggest;
@@ -70,6 +72,8 @@ pub struct Catalogue {
     pub cards: Cards,
     /// Figures of the building blocks.
     pub block_pictures: Pictures,
+    /// Their curves, timelines and gallery.
+    pub(crate) interactive: Interactive,
     /// Models of the calculators.
     pub models: &'static [&'static Model],
     /// Cited sources.
@@ -84,6 +88,8 @@ pub struct Catalogue {
     pub reality: Vec<Report>,
     /// Reviews and incidents to practise on.
     pub drills: Vec<Drill>,
+    /// Proposals to comment on.
+    pub reviews: Vec<Review>,
 }
 
 /// The folder of design manifests: `<this>/<name>/design.toml`.
@@ -134,23 +140,28 @@ impl Catalogue {
         let numbers = numbers::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let reality = reality::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let cards = cards::load(root).map_err(|e| all.extend(e.iter().cloned()));
+        let interactive = Interactive::load(root, &mut all);
         let block_pictures = Pictures::load_for_blocks(root).map_err(|e| all.extend(e.iter().cloned()));
+        let reviews = reviews::load(root).map_err(|e| all.push(e)).unwrap_or_default();
         let drills = drill_kit::numbers(root)
             .and_then(|numbers| numbers.iter().map(|number| Drill::load(root, number)).collect())
             .map_err(|e| all.push(Finding { file: e.file.into(), line: e.line, message: e.message }));
-        let shared_decks = deck::load_shared(root, &mut all);
+        let mut shared_decks = deck::load_shared(root, &mut all);
+        shared_decks.extend(reviews::decks(&reviews).map_err(|e| all.push(e)).unwrap_or_default());
         let days = Days::load(root).map_err(|e| all.extend(e.iter().cloned()));
         all.into_result()?;
         Ok(Self {
             designs,
             cards: cards.unwrap_or_default(),
             block_pictures: block_pictures.unwrap_or_default(),
+            interactive,
             models,
             sources: sources.unwrap_or_default(),
             shared_decks,
             days: days.unwrap_or_default(),
             numbers: numbers.unwrap_or_default(),
             drills: drills.unwrap_or_default(),
+            reviews,
             reality: reality.unwrap_or_default(),
         })
     }
@@ -167,6 +178,17 @@ impl Catalogue {
                 suggest::available(number, known.iter().map(String::as_str))
             )
         })
+    }
+
+    /// Looks up a design review by number (`01`).
+    pub(crate) fn review(&self, number: &str) -> Result<&Review, String> {
+        self.reviews
+            .iter()
+            .find(|review| review.number == number)
+            .ok_or_else(|| {
+                let known = self.reviews.iter().map(|review| review.number.as_str());
+                format!("unknown review “{number}”; {}", suggest::available(number, known))
+            })
     }
 
     /// Looks up a drill by number (`01`).

@@ -11,12 +11,14 @@ mod drills;
 mod frame;
 mod holds;
 mod inline;
+mod interactive;
 mod ledger;
 mod matrix;
 mod numbers;
 mod own_verdict;
 mod reality;
 mod results;
+mod reviews;
 mod scan;
 pub mod site;
 mod slides;
@@ -290,6 +292,10 @@ impl Page {
             ("cards", _) => Err("{{cards}} takes no arguments; it shows every design".into()),
             ("drills", "") => drills::list(cx, self),
             ("drills", _) => Err("{{drills}} takes no arguments; it lists every drill".into()),
+            ("reviews", "") => reviews::list(cx, self),
+            ("reviews", _) => Err("{{reviews}} takes no arguments; it lists every review".into()),
+            ("gallery", "") => interactive::gallery::render(cx, self),
+            ("gallery", _) => Err("{{gallery}} takes no arguments; it shows every primer".into()),
             ("map", "") => Ok(blocks::map(cx, self)),
             ("map", _) => Err("{{map}} takes no arguments; it shows every design".into()),
             ("progress", "") => Ok(blocks::progress(cx)),
@@ -311,6 +317,7 @@ impl Page {
             ("figure", _) => blocks::figure(cx, self, args),
             ("drill", _) => drills::part(cx, args),
             ("recorded", _) => drills::recorded(cx, args),
+            ("review", _) => reviews::review(cx, self, args),
             ("guess", _) => reality::guess(cx, args),
             ("reality", _) => reality::reality(cx, self, args),
             ("objectives", _) => blocks::objectives(cx, self, args),
@@ -330,6 +337,9 @@ impl Page {
             ("lab", _) => widgets::lab(cx, self, args),
             ("worksheet", _) => worksheet::worksheet(cx, self, args),
             ("definitions", _) => worksheet::definitions(cx, self, args),
+            ("curve", _) => interactive::curve::render(cx, self, args),
+            ("timeline", _) => interactive::timeline::render(cx, args),
+            ("toy", _) => interactive::toy(cx, args),
             ("calculator", _) => widgets::calculator(cx, self, args),
             _ => Err(format!("directive “{name}” is not implemented")),
         }
