@@ -9,6 +9,7 @@ use crate::numbers::{self, Number};
 use crate::pictures::{self, Pictures};
 use crate::predictions::{self, Predictions};
 use crate::reality::{self, Report};
+use crate::reviews::{self, Review};
 use crate::sources::Sources;
 use anyhow::Context;
 use cli_support::suggest;
@@ -87,6 +88,8 @@ pub struct Catalogue {
     pub reality: Vec<Report>,
     /// Reviews and incidents to practise on.
     pub drills: Vec<Drill>,
+    /// Proposals to comment on.
+    pub reviews: Vec<Review>,
 }
 
 /// The folder of design manifests: `<this>/<name>/design.toml`.
@@ -139,10 +142,12 @@ impl Catalogue {
         let cards = cards::load(root).map_err(|e| all.extend(e.iter().cloned()));
         let interactive = Interactive::load(root, &mut all);
         let block_pictures = Pictures::load_for_blocks(root).map_err(|e| all.extend(e.iter().cloned()));
+        let reviews = reviews::load(root).map_err(|e| all.push(e)).unwrap_or_default();
         let drills = drill_kit::numbers(root)
             .and_then(|numbers| numbers.iter().map(|number| Drill::load(root, number)).collect())
             .map_err(|e| all.push(Finding { file: e.file.into(), line: e.line, message: e.message }));
-        let shared_decks = deck::load_shared(root, &mut all);
+        let mut shared_decks = deck::load_shared(root, &mut all);
+        shared_decks.extend(reviews::decks(&reviews).map_err(|e| all.push(e)).unwrap_or_default());
         let days = Days::load(root).map_err(|e| all.extend(e.iter().cloned()));
         all.into_result()?;
         Ok(Self {
@@ -156,6 +161,7 @@ impl Catalogue {
             days: days.unwrap_or_default(),
             numbers: numbers.unwrap_or_default(),
             drills: drills.unwrap_or_default(),
+            reviews,
             reality: reality.unwrap_or_default(),
         })
     }
@@ -172,6 +178,17 @@ impl Catalogue {
                 suggest::available(number, known.iter().map(String::as_str))
             )
         })
+    }
+
+    /// Looks up a design review by number (`01`).
+    pub(crate) fn review(&self, number: &str) -> Result<&Review, String> {
+        self.reviews
+            .iter()
+            .find(|review| review.number == number)
+            .ok_or_else(|| {
+                let known = self.reviews.iter().map(|review| review.number.as_str());
+                format!("unknown review “{number}”; {}", suggest::available(number, known))
+            })
     }
 
     /// Looks up a drill by number (`01`).
