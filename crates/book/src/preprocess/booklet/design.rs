@@ -91,7 +91,7 @@ impl Builder<'_> {
             task += &checks::table(&checks::of_step(self.cx.root, design, kind).map_err(|error| format!("{error:#}"))?);
         }
         // In a Rust comment, a dollar sign is money and not the start of a formula.
-        let task = self.markdown(&task.replace('$', "\\$"))? + &ruled("Our approach, and where it will fail first", 3);
+        let task = self.markdown(&task.replace('$', "\\$"))? + &ruled("Our approach", 3);
         let code: Vec<_> = code.filter(|line| !line.is_empty()).collect();
         let starter = format!(
             "<h2>The starter</h2><pre><code>{}</code></pre>{}",
