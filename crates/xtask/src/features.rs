@@ -26,6 +26,15 @@ const COMMANDS: &[&str] = &[
     "--package xtask --edges no-dev",
 ];
 
+const TARGETS: [&str; 3] = [
+    "x86_64-unknown-linux-gnu",
+    "aarch64-apple-darwin",
+    "x86_64-pc-windows-msvc",
+];
+
+/// These packages' features select what a program contains. `book`, `learn` and `room` use neither.
+const CONFIGURABLE: [&str; 2] = ["designs", "system-analyser"];
+
 /// Features that may differ, because they cost only `reality` or `xtask` a few seconds of compilation.
 const EXEMPT: &[(&str, &[&str])] = &[
     ("form_urlencoded", &["default"]),
@@ -41,9 +50,13 @@ const BUILD: &str = "build-dependencies";
 type Features = BTreeMap<(String, &'static str), BTreeSet<String>>;
 
 pub(crate) fn check(sh: &Shell) -> Result<()> {
+    TARGETS.into_iter().try_for_each(|target| check_target(sh, target))
+}
+
+fn check_target(sh: &Shell, target: &str) -> Result<()> {
     let resolved = COMMANDS
         .iter()
-        .map(|command| resolve(sh, command))
+        .map(|command| resolve(sh, command, target))
         .collect::<Result<Vec<_>>>()?;
     let mut union = Features::new();
     for (key, features) in resolved.iter().flatten() {
@@ -64,10 +77,10 @@ pub(crate) fn check(sh: &Shell) -> Result<()> {
     }
     ensure!(
         consistent,
-        "add the missing features to crates/workspace-hack/Cargo.toml"
+        "add the missing features for {target} to crates/workspace-hack/Cargo.toml"
     );
     println!(
-        "{} dependencies have consistent features across {} commands",
+        "{target}: {} dependencies have consistent features across {} commands",
         union.len(),
         COMMANDS.len()
     );
@@ -75,18 +88,19 @@ pub(crate) fn check(sh: &Shell) -> Result<()> {
 }
 
 fn is_exempt(package: &str, feature: &str) -> bool {
-    EXEMPT
-        .iter()
-        .any(|(name, features)| package.split('@').next() == Some(name) && features.contains(&feature))
+    let name = package.split_once('@').map_or(package, |(name, _)| name);
+    CONFIGURABLE.contains(&name)
+        || EXEMPT
+            .iter()
+            .any(|(exempt, features)| name == *exempt && features.contains(&feature))
 }
 
-fn resolve(sh: &Shell, command: &str) -> Result<Features> {
+fn resolve(sh: &Shell, command: &str, target: &str) -> Result<Features> {
     let args = command.split(' ');
     let format = "{p};{f}";
-    // Without an explicit target, cargo would merge a build dependency with its identical normal one.
     let tree = cmd!(
         sh,
-        "cargo tree {args...} --locked --target host-tuple --color never --charset ascii --format {format}"
+        "cargo tree {args...} --locked --target {target} --color never --charset ascii --format {format}"
     )
     .read()?;
     let features = parse_tree(&tree);
@@ -114,12 +128,10 @@ fn parse_tree(tree: &str) -> Features {
         let Some((package, enabled)) = entry.trim_end_matches(" (*)").rsplit_once(';') else {
             continue;
         };
-        let package = package.trim_end_matches(" (proc-macro)");
-        // Our own crates are followed by their path, in brackets.
-        if !package.ends_with(')') {
-            let known = features.entry((package.replace(" v", "@"), section)).or_default();
-            known.extend(enabled.split_terminator(',').map(String::from));
-        }
+        // The brackets hold `proc-macro`, or the path of one of our crates.
+        let package = package.split_once(" (").map_or(package, |(package, _)| package);
+        let known = features.entry((package.replace(" v", "@"), section)).or_default();
+        known.extend(enabled.split_terminator(',').map(String::from));
     }
     features
 }
@@ -148,6 +160,7 @@ ours v1 (/clone/ours);all
             [
                 "cc@1 build-dependencies {}",
                 "derive@1 build-dependencies {}",
+                r#"ours@1 dependencies {"all"}"#,
                 r#"syn@3 build-dependencies {"derive"}"#,
                 r#"syn@3 dependencies {"full", "visit"}"#,
                 r#"tester@1 dependencies {"std"}"#,
