@@ -11,6 +11,11 @@ use tempfile::NamedTempFile;
 /// A temporary file older than this is assumed to be abandoned.
 const STALE_AFTER: Duration = Duration::from_secs(3_600);
 
+/// A path with `/` between its parts on every platform, for URLs, archives and messages.
+pub fn with_slashes(path: &Path) -> String {
+    path.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
 /// Removes temporary files left by killed processes. The caller must hold the folder's [`Lock`].
 pub fn sweep(folder: &Path) {
     remove_leftovers(folder, &|_| true);

@@ -1,5 +1,6 @@
 //! Diagnostics for ledger entries.
 
+use cli_support::files::with_slashes;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
@@ -23,7 +24,7 @@ impl Finding {
 
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.file.display())?;
+        f.write_str(&with_slashes(&self.file))?;
         if let Some(line) = self.line {
             write!(f, ":{line}")?;
         }

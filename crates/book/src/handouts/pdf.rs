@@ -30,7 +30,7 @@ mod tests {
     #[test]
     fn a_browser_that_produces_no_pdf_is_reported() {
         let folder = tempfile::tempdir().unwrap();
-        let program = Path::new(if cfg!(windows) { "where.exe" } else { "/bin/true" });
+        let program = Path::new(if cfg!(windows) { "where.exe" } else { "true" });
         let e = print(program, &folder.path().join("a.html"), "", &folder.path().join("a.pdf")).unwrap_err();
         assert!(e.to_string().starts_with("the browser produced no PDF"), "{e}");
     }
