@@ -6,6 +6,7 @@
 use crate::repo::{self, RELEASES};
 use anyhow::{Context, Result, ensure};
 use regex::Regex;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 use xshell::{Shell, cmd};
@@ -15,7 +16,7 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     let target = repo::target_dir(sh);
     let package = target.join("released-answers");
     sh.remove_path(&package)?;
-    let mut modules = Vec::new();
+    let (mut modules, mut seen) = (Vec::new(), BTreeSet::new());
     for release in RELEASES {
         let extracted = package.join(release.version);
         release.extract(sh, &["exercises", "solutions"], &extracted)?;
@@ -26,7 +27,7 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
             let name = format!("v{}_{folder}", release.version).replace(['.', '-'], "_");
             sh.write_file(
                 package.join(format!("src/{name}.rs")),
-                design_module(sh, &extracted, folder)?,
+                design_module(sh, &extracted, folder, &mut seen)?,
             )?;
             modules.push(format!("pub mod {name};\n"));
         }
@@ -52,8 +53,8 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     Ok(())
 }
 
-/// Declares one design's solution, stored answers and tests as modules.
-fn design_module(sh: &Shell, release: &Path, folder: &str) -> Result<String> {
+/// Declares one design's solution, stored answers and tests as modules, omitting stored answers already `seen`.
+fn design_module(sh: &Shell, release: &Path, folder: &str, seen: &mut BTreeSet<String>) -> Result<String> {
     let declare = |name: &str, path: &Path| format!("#[path = {path:?}]\npub mod {name};\n");
     let steps = |directory| rust_files(directory).filter(|(stem, _)| stem.starts_with("step"));
     let solution = release.join("solutions").join(folder);
@@ -62,6 +63,9 @@ fn design_module(sh: &Shell, release: &Path, folder: &str) -> Result<String> {
         .collect();
     let stored = rust_files(solution.join("misconceptions")).chain(rust_files(solution.join("styles")));
     for (index, (_, path)) in stored.enumerate() {
+        if !seen.insert(sh.read_file(&path)?) {
+            continue;
+        }
         // Wrong answers leave things unused on purpose.
         source += "#[allow(unused)]\n";
         source += &declare(&format!("answer_{index}"), &path);
