@@ -53,6 +53,8 @@ jobs:
       # Installs missing packages with sudo.
       - run: .ci/run ${{ matrix.part }}
         env:
+          # A pull request verifies the designs that it changes. This is empty for other events.
+          DSR_BASE: ${{ github.event.pull_request.base.sha }}
           # Checks build whole workspaces in the temporary folder, and /tmp may be a small RAM disk.
           TMPDIR: ${{ runner.temp }}
       - uses: actions/upload-artifact@v7
@@ -86,13 +88,9 @@ jobs:
       - name: Build and check the book
         run: cargo book check
       - name: cargo learn
-        run: |
-          cargo test --locked -p learn
-          cargo test --locked -p workbook --test builds
-          cargo learn list
+        run: cargo learn list
       - name: Install dsr and check a step in a new folder
         run: |
-          cargo test --locked -p dsr
           cargo install --locked --path crates/dsr
           dsr new "$RUNNER_TEMP/my Übungen 練習"
           cp solutions/01-photo-store/worksheet.toml "$RUNNER_TEMP/my Übungen 練習/exercises/01-photo-store"
@@ -110,24 +108,24 @@ jobs:
             cp "solutions/$folder/worksheet.toml" "$exercise"
             cargo learn check "$step"
           done
-      - name: Test every solution
-        run: |
-          for solution in solutions/*/Cargo.toml; do
-            cargo test --locked --manifest-path "$solution"
-          done
 
   test:
-    name: cargo test on ${{ matrix.rust }} Rust
+    name: cargo test on ${{ matrix.os }}, ${{ matrix.rust }} Rust
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
     strategy:
       fail-fast: false
       matrix:
-        rust: [minimum, stable]
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        rust: [stable]
+        include:
+          - os: ubuntu-latest
+            rust: minimum
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - name: Rust
+        shell: bash
         env:
           RUST: ${{ matrix.rust }}
         run: |

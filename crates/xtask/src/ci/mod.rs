@@ -5,6 +5,7 @@
 //! `RETRIED`. The summary repeats both, instead of reporting a plain pass.
 
 mod book;
+mod changed;
 mod exercises;
 mod expect;
 mod export;

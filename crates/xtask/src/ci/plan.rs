@@ -2,8 +2,8 @@
 
 use super::scheduler::Step;
 use super::{
-    book, exercises, export, folder, generated, install, links, lint, newer_rust, platforms, step_runner, template,
-    testing, traces, upgrade,
+    book, changed, exercises, export, folder, generated, install, links, lint, newer_rust, platforms, step_runner,
+    template, testing, traces, upgrade,
 };
 use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
@@ -11,8 +11,6 @@ use xshell::{Shell, cmd};
 
 /// The designs that get the browser checks on every commit: one about load and one about replication.
 const SAMPLE_DESIGNS: [&str; 2] = ["04", "08"];
-/// The design whose stored and released answers run on every commit.
-const VERIFIED_DESIGN: &str = "04";
 
 const BUILD_EXAMPLES: &str = "build --locked --example respond";
 
@@ -92,9 +90,10 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
             .apart_from(&["test", "browser"]),
         cargo("setup/examples", BUILD_EXAMPLES),
         Step::new("labs/verdicts", step_runner::parity).after(&["labs/build", "setup/examples"]),
-        run_released_answers(&[VERIFIED_DESIGN]),
-        verify_design(VERIFIED_DESIGN),
     ];
+    let verified = changed::designs_to_verify(sh)?;
+    steps.push(run_released_answers(&verified));
+    steps.extend(verified.iter().map(|number| verify_design(number)));
     steps.extend(browser_steps(sh, &SAMPLE_DESIGNS)?);
     steps.push(Step::new("reality", testing::real_servers).exclusive());
     Ok(steps)
@@ -134,7 +133,11 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
     ];
     let folders = repo::design_folders(sh, &[])?;
     let numbers = folders.iter().map(|folder| &folder[..2]);
-    steps.extend(numbers.filter(|number| *number != VERIFIED_DESIGN).map(verify_design));
+    steps.extend(
+        numbers
+            .filter(|number| *number != changed::DEFAULT_DESIGN)
+            .map(verify_design),
+    );
     steps.extend(interpreter_steps(&folders));
     steps.extend(browser_steps(sh, &[])?);
     steps.push(Step::new("reality", traces::predict_imported_shop).exclusive());
@@ -151,7 +154,7 @@ fn cargo(name: &str, args: &'static str) -> Step {
 fn xtask(name: &str, args: &str) -> Step {
     let args = args.to_owned();
     Step::new(name, move |sh| {
-        Ok(sh.cmd(std::env::current_exe()?).args(args.split(' ')).run()?)
+        Ok(sh.cmd(std::env::current_exe()?).args(args.split_whitespace()).run()?)
     })
 }
 
@@ -182,8 +185,8 @@ fn verify_design(number: &str) -> Step {
 }
 
 /// Builds in the same way as [`verify_design`].
-fn run_released_answers(designs: &[&str]) -> Step {
-    let args = [&["released-answers", "--run"], designs].concat().join(" ");
+fn run_released_answers(designs: &[String]) -> Step {
+    let args = format!("released-answers --run {}", designs.join(" "));
     xtask("exercises/released-verdicts", &args).apart_from(&["test", "shuffled", "exercises"])
 }
 
