@@ -12,7 +12,7 @@ const MAX_ENTRIES = 10_000;
 /** A learner's file, and the folders that re-zipping may have put around it. */
 const ANSWER_PATH = new RegExp(
   '^(?<root>(?:[^/]+/)*?)(?<path>\\.learn/(?:progress\\.toml|kept/history\\.txt|disputes/.+)' +
-    '|exercises/drills/\\d\\d\\.toml' +
+    '|exercises/drills/(?:review-)?\\d\\d\\.toml' +
     '|exercises/[^/]+/(?:worksheet\\.toml|claims\\.toml|debate\\.toml|DECISIONS\\.md|(?:src|kept)/.+))$',
 );
 const SYSTEM_FILE = /(^|\/)(__MACOSX\/.*|\.[^/]*|Thumbs\.db|desktop\.ini)$/;
@@ -94,9 +94,9 @@ async function importZip(file) {
   return [`Opened ${file.name}.`, ...summary, Drafts.storageWarning()].filter(Boolean).map(line => make('p', {}, line));
 }
 
-export function controls() {
+/** Runs one transfer at a time, and reports on it in `status`. */
+function reporter() {
   const status = make('div', { role: 'status' });
-  const picker = make('input', { type: 'file', accept: '.zip,.txt,application/zip', hidden: true });
   let busy = false;
 
   /** @param {string} action @param {() => Promise<HTMLElement[]>} work */
@@ -113,6 +113,32 @@ export function controls() {
     busy = false;
   }
 
+  return { status, run };
+}
+
+/** For pages that have nothing to do with a course, so the grading warnings are folded. */
+export function exportControl() {
+  const { status, run } = reporter();
+  async function work() {
+    const [saved, warnings] = await exportZip();
+    return [
+      saved,
+      make('details', { hidden: warnings.hidden }, make('summary', {}, 'If this is for a course'), warnings),
+    ];
+  }
+  const action = button('Export answers', () => run('export', work), 'link');
+  return make(
+    'div',
+    { className: 'answer-export' },
+    make('p', {}, 'Your work is saved in this browser only. ', action),
+    status,
+  );
+}
+
+export function controls() {
+  const { status, run } = reporter();
+  const picker = make('input', { type: 'file', accept: '.zip,.txt,application/zip', hidden: true });
+
   picker.addEventListener('change', () => {
     const file = picker.files?.[0];
     picker.value = '';
@@ -125,7 +151,7 @@ export function controls() {
       'p',
       {},
       'Your answers stay in this browser. An export is one zip file with your work on every ' +
-        'design and drill. An import takes whichever answer is newer, and keeps the other under “Other versions”.',
+        'design, drill and review. An import takes whichever answer is newer, and keeps the other under “Other versions”.',
     ),
     make(
       'p',

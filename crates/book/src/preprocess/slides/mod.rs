@@ -13,6 +13,7 @@ use super::site::Tab;
 use super::{Cx, Page};
 use crate::catalogue::Entry;
 use crate::deck::{self, Deck, Kind, Spec};
+use crate::reviews::Review;
 use regex::Regex;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -66,6 +67,7 @@ fn build(cx: &Cx<'_>, page: &mut Page, name: &str) -> Result<Vec<Slide>, String>
     let (deck, design) = (cx.catalogue.deck(name)?, cx.catalogue.design(name).ok());
     let file = match design {
         Some(_) => format!("{} of design {name}", deck::FILE),
+        None if name.starts_with("review-") => format!("the deck {name}"),
         None => format!("{}/{name}.toml", deck::SHARED),
     };
     let mut builder = Builder { cx, page, name, deck, design };
@@ -129,6 +131,15 @@ impl<'a> Builder<'a> {
             .ok_or_else(|| "this needs a design; move it to a design's deck".into())
     }
 
+    /// The review that this deck was generated from, if any.
+    fn review(&self) -> Option<&'a Review> {
+        self.cx
+            .catalogue
+            .reviews
+            .iter()
+            .find(|review| review.deck_name() == self.name)
+    }
+
     fn inline(&mut self, text: &str) -> Result<String, String> {
         render(self.cx, self.page, text, false)
     }
@@ -170,9 +181,11 @@ impl<'a> Builder<'a> {
     }
 
     fn brief(&mut self, spec: &Spec) -> Result<Slide, String> {
+        let proposal = self.review().map(|review| format!("reviews/{}.html", review.number));
+        let proposal = proposal.map(|href| json!({ "href": href, "text": "Read the proposal" }));
         let phone = Phone {
             html: Some(self.block(&spec.text)?),
-            link: self.link(Tab::Read, "#the-brief", "Read the brief"),
+            link: self.link(Tab::Read, "#the-brief", "Read the brief").or(proposal),
         };
         Ok(Slide { phone, ..self.slide(spec, "The brief")? })
     }
@@ -192,6 +205,7 @@ impl<'a> Builder<'a> {
             self.name, step.kind
         );
         slide.bar = or(&slide.bar, &directions);
+        slide.note += "<p class=\"without-laptops\"><strong>Without laptops,</strong> stop five minutes early. Type two pairs' answers into the Exercise page and run them.</p>";
         for (hint, number) in step.hints.iter().zip(1..) {
             slide.background += &self.block(&format!("**Hint {number}.** {}", hint.replace('$', "\\$")))?;
         }
