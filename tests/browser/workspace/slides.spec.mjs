@@ -42,6 +42,7 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
   await expectSlide(projector, '04/ending');
 
   await page.close();
+  await expect.poll(() => projector.evaluate(() => window.opener?.closed ?? true)).toBe(true);
   await projector.keyboard.press('PageDown');
   await expectSlide(projector, '04/takeaway');
 });
@@ -99,7 +100,8 @@ test('no slide states an answer before its result', () => {
     let shown = '';
     for (const slide of deck.slides.map(id => manifest.slides[id])) {
       const question = manifest.designs[slide.design ?? '']?.questions.find(({ id }) => id === slide.question);
-      if (question && slide.kind === 'result') {
+      // A question can name its own answer, as in “how many of 1,000?”.
+      if (question && slide.kind === 'result' && !question.text.includes(` ${question.printed} `)) {
         const answer = question.unit === '%' ? `${question.printed}%` : `${question.printed} ${question.unit}`;
         expect.soft(shown.includes(` ${answer}`), `${slide.id}: ${answer}`).toBe(false);
       }

@@ -40,6 +40,7 @@ export interface Slide {
 
 export interface Question {
   id: string;
+  text: string;
   unit: string;
   scale: string;
   value: number;

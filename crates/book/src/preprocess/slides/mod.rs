@@ -141,7 +141,10 @@ impl<'a> Builder<'a> {
     }
 
     fn inline(&mut self, text: &str) -> Result<String, String> {
-        render(self.cx, self.page, text, false)
+        // A leading word stops Markdown from reading “+ 43 s” or “1. Cost” as a list.
+        const GUARD: &str = "inline";
+        let html = render(self.cx, self.page, &format!("{GUARD} {text}"), false)?;
+        Ok(html.replacen(GUARD, "", 1).trim_start().into())
     }
 
     fn block(&mut self, text: &str) -> Result<String, String> {

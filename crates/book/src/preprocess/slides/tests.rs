@@ -5,7 +5,7 @@ use crate::{facts, fixture};
 use serde_json::{Value, json};
 
 const DECK: &str = "slide = [
-  { id = 'hook', minutes = 2, title = 'A *slow* leaf & more', text = 'Opening', note = 'First cue' },
+  { id = 'hook', minutes = 2, title = '+ A *slow* leaf & more', text = 'Opening', note = 'First cue' },
   { kind = 'predict', question = 'busy', minutes = 3, note = 'Alone' },
   { kind = 'result', question = 'busy', minutes = 2, title = 'It is {result}%', note = 'Why' },
   { kind = 'debate', note = 'Define it', evidence = '{table}' },
@@ -39,7 +39,7 @@ fn slides_take_their_text_from_the_design() {
     let printed = manifest["designs"]["02-fixture-search"]["questions"][0]["printed"]
         .as_str()
         .unwrap();
-    assert_eq!(field("hook", "title"), "A slow leaf & more");
+    assert_eq!(field("hook", "title"), "+ A slow leaf & more");
     assert_eq!(field("predict-busy", "title"), "How busy is a leaf?");
     assert_eq!(field("result-busy", "title"), format!("It is {printed}%"));
     for (id, shown, withheld) in [
