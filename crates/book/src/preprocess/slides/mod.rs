@@ -87,8 +87,8 @@ fn build(cx: &Cx<'_>, page: &mut Page, name: &str) -> Result<Vec<Slide>, String>
     Ok(slides)
 }
 
-/// Renders Markdown without links or robustness marks, which nobody can follow on a projector.
-fn render(cx: &Cx<'_>, page: &mut Page, text: &str, block: bool) -> Result<String, String> {
+/// Renders Markdown without links or robustness marks, which nobody can follow on a projector or on paper.
+pub(super) fn render(cx: &Cx<'_>, page: &mut Page, text: &str, block: bool) -> Result<String, String> {
     static LINK: LazyLock<Regex> = LazyLock::new(|| Regex::new("<a [^>]*>|</a>").expect("the pattern is valid"));
     static MARK: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r#"\{\{holds [^}"]*\}\}"#).expect("the pattern is valid"));
@@ -141,7 +141,10 @@ impl<'a> Builder<'a> {
     }
 
     fn inline(&mut self, text: &str) -> Result<String, String> {
-        render(self.cx, self.page, text, false)
+        // A leading word stops Markdown from reading “+ 43 s” or “1. Cost” as a list.
+        const GUARD: &str = "inline";
+        let html = render(self.cx, self.page, &format!("{GUARD} {text}"), false)?;
+        Ok(html.replacen(GUARD, "", 1).trim_start().into())
     }
 
     fn block(&mut self, text: &str) -> Result<String, String> {
