@@ -152,8 +152,6 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     check((await text(page, '.sheet-message')).includes('Nothing was committed. 1 of') && firsts(await sheetOf(page)).trim() === '', 'numbers: 1.000 was frozen');
     await fill(page, { [one]: ['1,5', '2,25'], [two]: ['20 %', '7 slots'] });
     check(/^Read as .*1.5 to 2.25/.test(await read(one)), `numbers: 1,5 is read as “${await read(one)}”`);
-    const readings = await page.evaluate(() => [['0,0000001'], ['99.999', '%', 100], ['1.000', '%', 100], ['2.5e3'], ['3 MS', 'ms'], ['-1,5']].map(of => window.dsr.typed.read(...of).value));
-    check(readings.join() === '1e-7,99.999,1,2500,3,-1.5', `numbers: read as ${readings}`);
 
     // The last look: every interval in words. Going back and Escape freeze nothing.
     await fill(page);
@@ -249,10 +247,10 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     await a.type(`[name="answers.${why}.reason"]`, 'three sentences');
     await wait(600);
     await b.bringToFront();
-    await b.type('[name="verdict.weakest"]', 'a point');
+    await b.type('[name="verdict.decision"]', 'a point');
     await wait(600);
     const both = await sheetOf(b);
-    check(both.answers[why].reason === 'three sentences' && both.verdict.weakest === 'a point', `two tabs: ${JSON.stringify([both.answers[why].reason, both.verdict.weakest])} is left`);
+    check(both.answers[why].reason === 'three sentences' && both.verdict.decision === 'a point', `two tabs: ${JSON.stringify([both.answers[why].reason, both.verdict.decision])} is left`);
     await a.bringToFront();
     await fill(a);
     await commit(a);

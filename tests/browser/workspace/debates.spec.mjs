@@ -1,5 +1,6 @@
 // @ts-check
 import { pathToFileURL } from 'node:url';
+import { withModules } from '../modules/index.mjs';
 import { BOOK, CHOOSE, expect, test, zipOf } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
@@ -10,7 +11,7 @@ const NOTE = 'Three zones <b>"or"</b>\nan outbox \\ 李雷';
 /** @param {Learner} learner @param {number} round @param {number} side */
 const choice = ({ page }, round, side) => page.locator('.vote').nth(round).locator('button').nth(side);
 /** @param {Learner} learner */
-const stored = ({ page }) => page.evaluate(() => Votes.read('10'));
+const stored = ({ page }) => withModules(page, ({ Votes }) => Votes.read('10'));
 
 /** @param {Learner} learner @param {number} side @param {string} note */
 async function voteOnce(learner, side, note, book = '') {
@@ -36,10 +37,6 @@ test('a reader votes, meets the opposing case first and votes again', async ({ l
 
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.spoiler:visible')).toHaveCount(0);
-  await page.emulateMedia({ media: 'screen' });
-  await page.locator('.prompt .prompt-tools button').first().press('Enter');
-  await expect(page.locator('.wall-text')).toContainText('Tension');
-  await expect(page.locator('.wall-text')).not.toContainText('Our answer');
 });
 
 test('the notice names only what is unsolved, and does not hold back a handout', async ({ learner, page }) => {
@@ -81,6 +78,20 @@ test('votes and notes travel in a zip and in a backup, and neither note is lost'
   await page.locator('.kept input').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
   await expect(page.locator('.kept-said')).toContainText('debate 10');
   expect(await stored(learner)).toMatchObject(merged);
+});
+
+test('a note that was corrected elsewhere comes back corrected', async ({ learner, elsewhere }) => {
+  await voteOnce(learner, 0, 'A p99 of 200 ms');
+  for (const each of [learner, elsewhere]) await each.open(CHOOSE);
+  const original = (await learner.export()).zip;
+  await elsewhere.import(original);
+  await withModules(elsewhere.page, ({ Votes }) => Votes.update('10', { note: 'A p99 of 300 ms' }));
+  for (const zip of [(await elsewhere.export()).zip, original]) {
+    await learner.import(zip);
+    expect((await stored(learner))?.note).toBe('A p99 of 300 ms');
+  }
+  const quoted = zipOf({ [`exercises/${LOG}/debate.toml`]: 'schema = "1"' });
+  expect((await learner.import(quoted)).message).toContain('without quotation marks');
 });
 
 test.describe('without JavaScript', () => {

@@ -3,8 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { CHOOSE, PHOTOS, ROOT, expect, stepOf, test, zipOf } from './fixtures.mjs';
+import { withModules } from '../modules/index.mjs';
 import { explainMisses } from '../widgets.mjs';
+import { CHOOSE, PHOTOS, ROOT, expect, stepOf, test, zipOf } from './fixtures.mjs';
 
 /** @typedef {import('./fixtures.mjs').Learner} Learner */
 const DRILL = 'exercises/drills/02.toml';
@@ -29,7 +30,7 @@ async function solveAndClaim(learner) {
   await expect(learner.output.getByRole('link', { name: 'Next: step 4' })).toBeVisible();
 }
 
-test('a worksheet, an answer, a claim and a drill travel to the terminal and back', async ({
+test('a worksheet, an answer, a claim, a drill and a review travel to the terminal and back', async ({
   learner,
   elsewhere,
 }, info) => {
@@ -47,10 +48,13 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
     expect(run(process.env.DSR_PROGRAM ?? 'dsr', 'import', 'in.zip')).not.toContain('--prefer');
   }
 
+  await learner.page.goto('reviews/01.html');
+  await learner.page.locator('#at-total').click();
+  await learner.page.getByLabel('Your comment').fill('Too low');
   await learner.commitWorksheet(PHOTOS);
   await learner.open(CHOOSE);
   await learner.enter('// first thoughts');
-  await learner.page.evaluate(() => Votes.update('01', { first: 'a' }));
+  await withModules(learner.page, ({ Votes }) => Votes.update('01', { first: 'a' }));
   const older = await learner.export();
   await learner.open(stepOf(PHOTOS, 'predict'));
   await learner.press('Show my results', 'link');
@@ -62,7 +66,9 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
   await learner.page.goto('drills/02.html');
   await learner.import(zipOf({ [DRILL]: drill }));
   await expect(learner.page.locator('.drill-debrief')).toHaveAttribute('open');
-  await learner.page.evaluate(() => Votes.update('01', { second: 'b' }));
+  await withModules(learner.page, ({ Votes }) => Votes.update('01', { second: 'b' }));
+  await learner.page.goto('reviews/01.html');
+  await learner.page.getByLabel('Your comment').fill('A day, not a month');
   const newer = await learner.export();
   expect(newer.message).not.toMatch(/01\/choose|Worksheet/);
 
@@ -87,18 +93,22 @@ test('a worksheet, an answer, a claim and a drill travel to the terminal and bac
     await expect(each.badge).toHaveText('No verdict yet (passed earlier)');
   }
   expect(await elsewhere.record()).toEqual(await learner.record());
-  expect(await elsewhere.page.evaluate(() => Votes.read('01'))).toMatchObject({ first: 'a', second: 'b' });
+  expect(await withModules(elsewhere.page, ({ Votes }) => Votes.read('01'))).toMatchObject({ first: 'a', second: 'b' });
   const claims = `exercises/${PHOTOS}/claims.toml`;
   expect((await elsewhere.export()).files).toMatchObject({ [claims]: newer.files[claims], [DRILL]: drill });
-  expect(await elsewhere.page.evaluate(() => Records.wasSolved('drills/02'))).toBe(true);
+  expect(await withModules(elsewhere.page, ({ Records }) => Records.wasSolved('drills/02'))).toBe(true);
+  await elsewhere.page.goto('reviews/01.html');
+  await expect(elsewhere.page.getByLabel('Your comment')).toHaveValue('A day, not a month');
   await elsewhere.page.goto('index.html');
   const calibration = elsewhere.page.locator('.calibration');
   await expect(calibration).toContainText('of your 7 intervals');
   if (process.env.EACH === 'all') {
     for (const step of ['01/predict', '01/choose']) expect(run('learn', 'check', step)).toContain('✓');
-    // The chart's description has the totals, the score and every miss.
+    // The chart's description has the totals and the score, and then names the misses in its own way.
     run('learn', 'calibration', '--svg', 'chart.svg');
-    expect(readFileSync(join(cwd, 'chart.svg'), 'utf8')).toContain(await calibration.locator('desc').textContent());
+    expect(readFileSync(join(cwd, 'chart.svg'), 'utf8')).toContain(
+      (await calibration.locator('desc').textContent())?.split('Result below')[0],
+    );
   }
   rmSync(cwd, { recursive: true });
 });

@@ -1,18 +1,29 @@
 // Leads the reader through a worksheet, one screen at a time. The fields and their storage remain the worksheet's.
-class WorksheetGuide {
+import * as Designs from '../answers/designs.js';
+import * as Records from '../answers/records.js';
+import { button, make } from '../common/make.js';
+import { announce } from '../worksheets/gates.js';
+import * as sheetToml from '../worksheets/sheet-toml.js';
+import { Prediction } from './prediction.js';
+import * as PredictionResults from './results.js';
+import * as Verdict from './verdict.js';
+
+export class WorksheetGuide {
   /** These two screens follow the questions, whose screens are named by their IDs. */
   static SCORE = ':score';
   static VERDICT = ':verdict';
 
-  #steps = dsr.make('div', { className: 'guide-steps', role: 'group', 'aria-label': 'Worksheet steps' });
-  #notes = dsr.make('ul', { className: 'guide-notes' });
-  #picture = dsr.make('div', { className: 'guide-picture' });
-  #body = dsr.make('div', { className: 'guide-body' });
+  #steps = make('div', { className: 'guide-steps', role: 'group', 'aria-label': 'Worksheet steps' });
+  #notes = make('ul', { className: 'guide-notes' });
+  #picture = make('div', { className: 'guide-picture' });
+  #body = make('div', { className: 'guide-body' });
   #screen = '';
   /** Questions whose results the reader has yet to see. @type {Set<string>} */
   #unseen = new Set();
   /** Whether the results are waiting for the verdict. */
   #isHeld = false;
+  /** Whether the reader has asked for our verdict. */
+  #wantsOurs = false;
 
   /** @param {WorksheetElement} worksheet @param {Record<string, QuestionResult>} results */
   constructor(worksheet, results) {
@@ -22,8 +33,8 @@ class WorksheetGuide {
     worksheet.form.addEventListener('keydown', event => {
       const current = this.#find(this.#screen);
       if (!this.isOpen || !current || event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
-      // With an input method, this Enter only confirms the digits.
-      if (event.isComposing) return;
+      // With an input method, this Enter only confirms the digits. Safari shows that by its key code alone.
+      if (event.isComposing || event.keyCode === 229) return;
       event.preventDefault();
       if (event.target === current.fields.inputs.low) current.fields.inputs.high.focus();
       else this.#commit(current.id);
@@ -56,9 +67,9 @@ class WorksheetGuide {
     worksheet.form.after(this.#picture, this.#body);
     this.#isHeld = worksheet.awaitsVerdict();
     // The verdict may have been written in the class view, after the commit, so the lab is still locked.
-    if (worksheet.data.assessed && !this.#isHeld) dsr.announce(worksheet.number);
+    if (worksheet.data.assessed && !this.#isHeld) announce(worksheet.number);
     this.#unseen = new Set(this.#predictions.filter(each => review || !this.#isRevealed(each)).map(({ id }) => id));
-    this.#screen = this.#nextScreen();
+    this.#screen = this.#nextScreen('');
     this.#render();
   }
 
@@ -82,12 +93,15 @@ class WorksheetGuide {
     target.focus({ preventScroll: true });
   }
 
-  #nextScreen() {
+  #nextScreen(from = this.#screen) {
     const all = this.#predictions;
+    const current = this.#find(from);
+    const unfinished = all.filter(each => !each.isCommitted || (this.#isRevealed(each) && !each.isSettled));
     const next =
-      all.find(each => this.#isRevealed(each) && (this.#unseen.has(each.id) || !each.isSettled)) ??
-      this.#find(this.#find(this.#screen)?.blockers[0] ?? '') ??
-      all.find(each => !each.isCommitted);
+      all.find(each => this.#isRevealed(each) && this.#unseen.has(each.id)) ??
+      this.#find(current?.blockers[0] ?? '') ??
+      unfinished.find(({ number }) => number > (current?.number ?? 0)) ??
+      unfinished.at(0);
     return next?.id ?? (this.#isHeld ? WorksheetGuide.VERDICT : WorksheetGuide.SCORE);
   }
 
@@ -102,7 +116,9 @@ class WorksheetGuide {
   }
 
   /** @param {Prediction} prediction @param {string} mechanism */
-  #choose({ answer }, mechanism) {
+  #choose({ answer, result }, mechanism) {
+    if (![answer.mechanism, result.right].includes(mechanism))
+      Records.recordAttempt(`${this.worksheet.number}/predict`);
     answer.mechanism = mechanism;
     this.worksheet.save();
     this.#render();
@@ -110,18 +126,18 @@ class WorksheetGuide {
     /** @type {HTMLElement} */ (this.#body.querySelector('.guide-feedback')).focus();
   }
 
-  /** Records the verdict on the exercise's predict step. */
+  /** Records the verdict on the exercise's predict step. Having misses left to explain is not an attempt. */
   #record() {
     const { number, design, sheet } = this.worksheet;
     const passed = this.#predictions.every(({ passes }) => passes);
-    const source = dsr.sheetToml.toToml(
+    const source = sheetToml.toToml(
       Designs.formOf(
         design,
         this.#predictions.map(each => each.question),
       ),
       sheet,
     );
-    Records.recordVerdict(`${number}/predict`, { passed, source });
+    Records.recordVerdict(`${number}/predict`, { passed, source, isAttempt: passed });
   }
 
   #render() {
@@ -142,7 +158,6 @@ class WorksheetGuide {
 
   /** @param {boolean} hasScore */
   #renderSteps(hasScore) {
-    const { make } = dsr;
     /** @param {string} screen @param {string} text @param {object} properties */
     const step = (screen, text, properties) =>
       make(
@@ -172,8 +187,17 @@ class WorksheetGuide {
   /** @param {string} label @param {() => void} action @param {...(Node | string)} beside */
   #actions(label, action = () => this.go(this.#nextScreen()), ...beside) {
     // The next screen's button can appear under the pointer, so ignore the rest of a double click.
-    const button = dsr.button(label, event => event.detail < 2 && action(), 'btn');
-    return dsr.make('p', { className: 'answer-actions' }, button, ...beside);
+    const primary = button(label, event => event.detail < 2 && action(), 'btn');
+    return make('p', { className: 'answer-actions' }, primary, ...beside);
+  }
+
+  /** Says why “Next” leads to an earlier question, if it does. @param {Prediction} current */
+  #returnNote(current) {
+    const next = this.#find(this.#nextScreen());
+    if (!next || next.number >= current.number) return '';
+    let reason = this.#unseen.has(next.id) ? 'whose result is now ready' : 'which you have yet to explain';
+    if (!next.isCommitted) reason = 'which you have yet to answer';
+    return make('span', { className: 'answer-note' }, `Back to question ${next.number}, ${reason}.`);
   }
 
   /** Says when the result will appear. @param {Prediction} prediction */
@@ -186,7 +210,6 @@ class WorksheetGuide {
 
   /** @param {Prediction} prediction */
   #renderPrediction(prediction) {
-    const { make } = dsr;
     const { fragment, outcome, explanation, mechanisms } = PredictionResults;
     const { id, question, answer, result, fields } = prediction;
     this.#notes.replaceChildren(...question.notes.map(note => make('li', {}, fragment(note))));
@@ -199,7 +222,10 @@ class WorksheetGuide {
       this.#picture.replaceChildren(make('div', { className: 'guide-diagram' }, diagram));
       this.#body.replaceChildren(
         ...(prediction.isCommitted
-          ? [make('p', {}, `You committed ${prediction.intervalText}.`), this.#actions('Next', undefined, note)]
+          ? [
+              make('p', {}, `You committed ${prediction.intervalText}.`),
+              this.#actions('Next', undefined, this.#returnNote(prediction), note),
+            ]
           : [this.#actions(wait ? 'Commit and continue' : 'Commit and see the result', () => this.#commit(id), note)]),
       );
       return;
@@ -211,7 +237,7 @@ class WorksheetGuide {
     this.#body.replaceChildren(
       answer.reason.trim() && make('p', { className: 'answer-note' }, `Your reason: ${answer.reason}`),
       ...(prediction.isSettled
-        ? [explanation(prediction), this.#actions('Next', undefined, labLink)]
+        ? [explanation(prediction), this.#actions('Next', undefined, this.#returnNote(prediction), labLink)]
         : [mechanisms(prediction, key => this.#choose(prediction, key))]),
       make('details', { hidden: !question.notes.length }, make('summary', {}, 'Numbers and definitions'), this.#notes),
     );
@@ -219,7 +245,6 @@ class WorksheetGuide {
   }
 
   #stepStatus() {
-    const { make } = dsr;
     const failing = this.#predictions.find(({ passes }) => !passes);
     if (!failing) return make('p', { className: 'answer-pass' }, '✓ You have solved step 1 of the exercise.');
     if (!failing.isSettled) return make('p', {}, 'To solve step 1 of the exercise, explain your remaining misses.');
@@ -238,27 +263,36 @@ class WorksheetGuide {
     this.#picture.replaceChildren(table);
     this.#body.replaceChildren(...summary, this.#stepStatus());
     if (open) this.#body.append(this.#actions('Explain the next miss', () => this.go(open.id)));
-    else if (this.worksheet.data.assessed) this.#body.append(this.#labLink());
+    else if (this.worksheet.data.assessed)
+      this.#body.append(make('p', { className: 'answer-actions' }, this.#labLink()));
     else this.#body.append(this.#actions('Give your verdict', () => this.go(WorksheetGuide.VERDICT)));
   }
 
-  #labLink() {
-    const { make, store } = dsr;
-    const note = make(
-      'span',
-      { className: 'answer-note' },
-      `The debrief compares your verdict with ours.${store.lasting()}`,
-    );
-    return make(
-      'p',
-      { className: 'answer-actions' },
-      make('a', { className: 'btn', href: '#the-lab' }, 'Open the lab'),
-      note,
+  #labLink(className = 'btn') {
+    return make('a', { className, href: `#lab-${this.worksheet.number}` }, 'Open the lab');
+  }
+
+  #renderComparison() {
+    const ours = Verdict.ours();
+    const hasDecided = () => this.worksheet.sheet.verdict.decision.trim() !== '';
+    const isShown = ours && this.#wantsOurs && hasDecided();
+    const note = make('span', { className: 'answer-note', role: 'status' }, 'Ours hints at the exercise’s answers.');
+    const compare = () => {
+      this.#wantsOurs = hasDecided();
+      if (this.#wantsOurs) return this.go();
+      note.textContent = 'First write your own verdict. A sentence is enough.';
+      /** @type {HTMLElement} */ (this.worksheet.form.querySelector('.verdict textarea')).focus();
+    };
+    if (isShown) this.#picture.append(ours);
+    this.#body.replaceChildren(
+      ours && !isShown
+        ? this.#actions('Compare with ours', compare, this.#labLink('btn quiet'), note)
+        : make('p', { className: 'answer-actions' }, this.#labLink()),
     );
   }
 
   #renderVerdict() {
-    const problem = dsr.make('span', { className: 'answer-error', role: 'alert' });
+    const problem = make('span', { className: 'answer-error', role: 'alert' });
     const release = () => {
       if (this.worksheet.awaitsVerdict()) {
         problem.textContent = 'First write your decision, and what would change your mind.';
@@ -266,10 +300,11 @@ class WorksheetGuide {
       }
       this.#isHeld = false;
       this.worksheet.save();
-      dsr.announce(this.worksheet.number);
+      announce(this.worksheet.number);
       this.go(this.#nextScreen());
     };
     this.#picture.replaceChildren();
-    this.#body.replaceChildren(this.#isHeld ? this.#actions('Show the results', release, problem) : this.#labLink());
+    if (this.#isHeld) this.#body.replaceChildren(this.#actions('Show the results', release, problem));
+    else this.#renderComparison();
   }
 }
