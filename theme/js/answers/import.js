@@ -2,20 +2,24 @@
 import * as files from '../common/files.js';
 import { store } from '../common/store.js';
 import { date, pair } from '../common/values.js';
+import * as ReviewRecord from '../reviews/record.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
+import * as Reviews from './reviews.js';
 import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
-const MAX_FILE_BYTES = 1024 * 1024;
+export const MAX_FILE_BYTES = 1024 * 1024;
 
 /** @param {string} text */
 function parseRecord(text) {
   const table = dsr.archive.toml.parse(text);
   if (table.schema === 1) return /** @type {RecordFile} */ (table);
+  if (!['number', 'undefined'].includes(typeof table.schema))
+    throw new Error('its schema must be a number without quotation marks, as in schema = 1');
   throw new Error(`its schema version is ${table.schema ?? 'missing'}, but this page requires version 1`);
 }
 
@@ -91,15 +95,30 @@ class Reader {
     }
   }
 
+  /** @param {Map<string, string[]> | undefined} histories */
+  async reviews(histories) {
+    // The current files go before those in kept/, so that their decisions stand.
+    for (const path of [...this.remaining.keys()].sort().reverse()) {
+      const number = Reviews.numberOfPath(path);
+      if (!number) continue;
+      await this.take(path, text => {
+        Reviews.planImport(this.merge, number, ReviewRecord.validate(parseRecord(text)));
+        this.continueHistory(`review/${number}`, histories?.get(Reviews.fileOf(number)));
+      });
+    }
+  }
+
   /** @param {Design} design */
   async design(design) {
     const histories = await this.take(`exercises/${design.folder}/${Revisions.FILE}`, Revisions.parse);
+    if (design.folder === Designs.DRILLS) await this.reviews(histories);
     const claims = (await this.take(`exercises/${design.folder}/claims.toml`, parseRecord))?.claims;
     if (claims) this.continueHistory(`${design.number}/claims`, histories?.get('claims.toml'));
     for (const step of design.steps) await this.step(step, histories, claims?.[step.kind]);
     await this.take(`exercises/${design.folder}/${Votes.FILE}`, text => {
-      Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)));
-      this.continueHistory(`${design.number}/debate`, histories?.get(Votes.FILE));
+      const remote = Revisions.endingWith(histories?.get(Votes.FILE) ?? [], text);
+      const history = { id: `${design.number}/debate`, remote, textOf: Votes.toToml };
+      Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)), history);
     });
     if (this.progress.designs?.[design.folder]?.shown_anyway) {
       this.merge.plan(() => store.set(`dsr.show.lab.${design.number}`, '1'));

@@ -34,12 +34,17 @@ export class SpeakerView {
     this.current = new SlideScreen(session.manifest);
     this.next = new SlideScreen(session.manifest);
     this.next.element.inert = true;
+    const forward = button('Next', () => session.act('next'), 'btn');
+    // After a mouse click, Space must advance instead of pressing that button again.
+    root.addEventListener('click', ({ detail, target }) => {
+      if (detail && /** @type {Element} */ (target).closest('button, summary')) forward.focus();
+    });
     const controls = box(
       'controls',
       button('Back', () => session.act('back')),
       this.pause,
       button('+1 min', () => session.act('extend')),
-      button('Next', () => session.act('next'), 'btn'),
+      forward,
     );
     root.append(
       box('head', this.where, this.timer, this.pace),
@@ -104,7 +109,7 @@ export class SpeakerView {
     const { show, slide } = position;
     this.updateProjector();
     this.current.show(position, state.room, labChanges);
-    const next = neighbour(manifest, position, 1);
+    const next = state.room?.inviting ? position : neighbour(manifest, position, 1);
     this.nextLabel.textContent = next ? `Next · ${next.slide.minutes} min` : 'This is the last slide.';
     this.next.element.hidden = !next;
     if (next) this.next.show(next, state.room && { people: state.room.people });

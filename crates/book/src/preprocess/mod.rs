@@ -5,6 +5,7 @@
 mod agenda;
 mod answers;
 mod blocks;
+mod booklet;
 mod cards;
 mod discuss;
 mod drills;
@@ -18,6 +19,7 @@ mod numbers;
 mod own_verdict;
 mod reality;
 mod results;
+mod reviews;
 mod scan;
 pub mod site;
 mod slides;
@@ -291,6 +293,8 @@ impl Page {
             ("cards", _) => Err("{{cards}} takes no arguments; it shows every design".into()),
             ("drills", "") => drills::list(cx, self),
             ("drills", _) => Err("{{drills}} takes no arguments; it lists every drill".into()),
+            ("reviews", "") => reviews::list(cx, self),
+            ("reviews", _) => Err("{{reviews}} takes no arguments; it lists every review".into()),
             ("gallery", "") => interactive::gallery::render(cx, self),
             ("gallery", _) => Err("{{gallery}} takes no arguments; it shows every primer".into()),
             ("map", "") => Ok(blocks::map(cx, self)),
@@ -299,6 +303,8 @@ impl Page {
             ("progress", _) => Err("{{progress}} takes no arguments; it covers every design".into()),
             ("slides", "") => slides::manifest::embed(cx, self),
             ("slides", _) => Err("{{slides}} takes no arguments; it includes every deck".into()),
+            ("booklets", "") => booklet::embed(cx, self),
+            ("booklets", _) => Err("{{booklets}} takes no arguments; it includes every booklet".into()),
             ("ledger", _) => ledger::ledger(cx, self, args),
             ("spoiler", "") => Err("{{spoiler}} needs a label, as in {{spoiler Show the result}}".into()),
             ("spoiler", _) => Ok(self.open_spoiler(args)),
@@ -314,6 +320,7 @@ impl Page {
             ("figure", _) => blocks::figure(cx, self, args),
             ("drill", _) => drills::part(cx, args),
             ("recorded", _) => drills::recorded(cx, args),
+            ("review", _) => reviews::review(cx, self, args),
             ("guess", _) => reality::guess(cx, args),
             ("reality", _) => reality::reality(cx, self, args),
             ("objectives", _) => blocks::objectives(cx, self, args),

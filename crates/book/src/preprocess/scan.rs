@@ -11,6 +11,7 @@ pub(super) const INLINE: &[&str] = &["fact", "given", "holds", "own", "recorded"
 pub(super) const BLOCK: &[&str] = &[
     "agenda",
     "answers",
+    "booklets",
     "calculator",
     "cards",
     "curve",
@@ -35,6 +36,8 @@ pub(super) const BLOCK: &[&str] = &[
     "progress",
     "reality",
     "reveals",
+    "review",
+    "reviews",
     "setup",
     "slides",
     "spoiler",

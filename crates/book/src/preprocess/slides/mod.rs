@@ -13,6 +13,7 @@ use super::site::Tab;
 use super::{Cx, Page};
 use crate::catalogue::Entry;
 use crate::deck::{self, Deck, Kind, Spec};
+use crate::reviews::Review;
 use regex::Regex;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -66,6 +67,7 @@ fn build(cx: &Cx<'_>, page: &mut Page, name: &str) -> Result<Vec<Slide>, String>
     let (deck, design) = (cx.catalogue.deck(name)?, cx.catalogue.design(name).ok());
     let file = match design {
         Some(_) => format!("{} of design {name}", deck::FILE),
+        None if name.starts_with("review-") => format!("the deck {name}"),
         None => format!("{}/{name}.toml", deck::SHARED),
     };
     let mut builder = Builder { cx, page, name, deck, design };
@@ -85,8 +87,8 @@ fn build(cx: &Cx<'_>, page: &mut Page, name: &str) -> Result<Vec<Slide>, String>
     Ok(slides)
 }
 
-/// Renders Markdown without links or robustness marks, which nobody can follow on a projector.
-fn render(cx: &Cx<'_>, page: &mut Page, text: &str, block: bool) -> Result<String, String> {
+/// Renders Markdown without links or robustness marks, which nobody can follow on a projector or on paper.
+pub(super) fn render(cx: &Cx<'_>, page: &mut Page, text: &str, block: bool) -> Result<String, String> {
     static LINK: LazyLock<Regex> = LazyLock::new(|| Regex::new("<a [^>]*>|</a>").expect("the pattern is valid"));
     static MARK: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r#"\{\{holds [^}"]*\}\}"#).expect("the pattern is valid"));
@@ -129,8 +131,20 @@ impl<'a> Builder<'a> {
             .ok_or_else(|| "this needs a design; move it to a design's deck".into())
     }
 
+    /// The review that this deck was generated from, if any.
+    fn review(&self) -> Option<&'a Review> {
+        self.cx
+            .catalogue
+            .reviews
+            .iter()
+            .find(|review| review.deck_name() == self.name)
+    }
+
     fn inline(&mut self, text: &str) -> Result<String, String> {
-        render(self.cx, self.page, text, false)
+        // A leading word stops Markdown from reading “+ 43 s” or “1. Cost” as a list.
+        const GUARD: &str = "inline";
+        let html = render(self.cx, self.page, &format!("{GUARD} {text}"), false)?;
+        Ok(html.replacen(GUARD, "", 1).trim_start().into())
     }
 
     fn block(&mut self, text: &str) -> Result<String, String> {
@@ -170,9 +184,11 @@ impl<'a> Builder<'a> {
     }
 
     fn brief(&mut self, spec: &Spec) -> Result<Slide, String> {
+        let proposal = self.review().map(|review| format!("reviews/{}.html", review.number));
+        let proposal = proposal.map(|href| json!({ "href": href, "text": "Read the proposal" }));
         let phone = Phone {
             html: Some(self.block(&spec.text)?),
-            link: self.link(Tab::Read, "#the-brief", "Read the brief"),
+            link: self.link(Tab::Read, "#the-brief", "Read the brief").or(proposal),
         };
         Ok(Slide { phone, ..self.slide(spec, "The brief")? })
     }
@@ -192,6 +208,7 @@ impl<'a> Builder<'a> {
             self.name, step.kind
         );
         slide.bar = or(&slide.bar, &directions);
+        slide.note += "<p class=\"without-laptops\"><strong>Without laptops,</strong> stop five minutes early. Type two pairs' answers into the Exercise page and run them.</p>";
         for (hint, number) in step.hints.iter().zip(1..) {
             slide.background += &self.block(&format!("**Hint {number}.** {}", hint.replace('$', "\\$")))?;
         }
