@@ -1,17 +1,27 @@
+// @ts-nocheck
 // Everything that this book keeps in the browser, in the reader's hands: solved steps imported from `cargo learn`, a copy to take
 // along and open elsewhere, and an end to all of it. What a file says is checked, and shown as text. An import never
 // loses what is here. docs/page-markup.md describes the keys and the copy.
+import * as AnswerBackup from './answers/backup.js';
+import * as Records from './answers/records.js';
+import * as Reviews from './answers/reviews.js';
+import * as Transfer from './answers/transfer.js';
+import * as Votes from './answers/votes.js';
+import * as files from './common/files.js';
+import { count } from './common/make.js';
+import { store } from './common/store.js';
+import { progress } from './progress.js';
+import { isCommitted } from './worksheets/gates.js';
+
 (() => {
   const place = document.querySelector('.kept');
   if (!place) return;
   const BOOK = 'distributed-systems-reasoning';
   const SCHEMA = 1;
   const LARGEST_FILE = 32 * 1024 * 1024; // browsers keep 5 MB, which can grow threefold as UTF-8 in JSON
-  const { store, files, isCommitted, progress } = window.dsr;
   const { make } = progress;
   const steps = new Set(place.dataset.steps.split(' '));
 
-  const { count } = window.dsr;
   // Some names out of a file, short enough to read.
   const some = names => {
     const shown = names.slice(0, 8).map(name => (name.length > 40 ? name.slice(0, 40) + '…' : name));
@@ -101,7 +111,7 @@
     const [stayed, strange] = [[], []];
     for (const [key, text] of entries) {
       const own = store.get(key);
-      if (!fits(key, text) || (Records.stepOfKey(key) && !Records.parse(text))) strange.push(key);
+      if (!fits(key, text) || Reviews.numberOfKey(key) || (Records.stepOfKey(key) && !Records.parse(text))) strange.push(key);
       else if (key in progress.LISTS) {
         const names = progress.parse(key, text)[progress.LISTS[key]];
         const before = progress.listed(key);
@@ -165,6 +175,7 @@
       [sheets.length, n => `${count(n, 'worksheet')} (${sheets.filter(isCommitted).length} committed)`],
       [[...steps].map(id => Records.read(Records.keyOf('draft', id))).filter(draft => draft && !draft.isStarter).length, n => count(n, 'exercise answer')],
       [keys.filter(Votes.designOfKey).length, n => count(n, 'debate')],
+      [Reviews.started().length, n => count(n, 'design review')],
       [keys.filter(isSystem).length, n => count(n, 'system description')],
       [progress.listed('dsr.solved').size, n => count(n, 'solved step')],
       [keys.filter(key => key.endsWith('.unread')).length, n => `${count(n, 'unreadable record')} (set aside, but included when you export)`],

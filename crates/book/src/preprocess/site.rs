@@ -71,14 +71,18 @@ pub struct Page {
     pub design: Option<(String, Tab)>,
     /// Whether it shows the whole ledger.
     pub ledger: bool,
-    /// Whether it shows an agenda.
+    /// Whether it shows an agenda, on its own or in a booklet.
     pub agenda: bool,
+    /// Whether it holds the slides.
+    pub slides: bool,
     /// Whether it is an answer key: `instructor/…-key.md`.
     pub key: bool,
     /// The number of `{{guess}}` directives.
     pub guesses: usize,
     /// The number of the drill that the reader answers here.
     pub drill: Option<String>,
+    /// The number of the design review on this page.
+    pub review: Option<String>,
 }
 
 impl Page {
@@ -98,17 +102,20 @@ impl Page {
             design,
             ledger: false,
             agenda: false,
+            slides: false,
             key: matches!(slashed.as_slice(), [part, file] if part == "instructor" && file.ends_with("-key.md")),
             guesses: 0,
             drill: None,
+            review: None,
         }
     }
 
     /// Whether the page gives away answers, which excludes it from search and print. Besides debriefs and answer keys,
-    /// this covers the ledger, agendas, drills and reality checks.
+    /// this covers the ledger, agendas, drills, reviews and reality checks.
     pub fn has_spoilers(&self) -> bool {
         self.ledger
             || self.agenda
+            || self.slides
             || self.key
             || self.gates() > 0
             || matches!(self.design, Some((_, Tab::Debrief | Tab::Facilitate)))
@@ -122,7 +129,7 @@ impl Page {
 
     /// The number of gates that its directives open, each of which runs to the end of the page.
     pub fn gates(&self) -> usize {
-        self.guesses + usize::from(self.drill.is_some())
+        self.guesses + usize::from(self.drill.is_some()) + usize::from(self.review.is_some())
     }
 
     /// Whether it is a debrief.
@@ -177,8 +184,10 @@ impl Site {
                     "lab" => _ = site.labs.entry(args).or_insert(site.pages.len()),
                     "calculator" => _ = site.calculators.entry(args).or_insert(site.pages.len()),
                     "ledger" => page.ledger |= args.is_empty(),
-                    "agenda" => page.agenda = true,
+                    "agenda" | "booklets" => page.agenda = true,
+                    "slides" => page.slides = true,
                     "guess" => page.guesses += 1,
+                    "review" => page.review = Some(args),
                     "drill" => page.drill = args.strip_suffix(" answer").map(String::from).or(page.drill),
                     _ => {}
                 }
