@@ -7,7 +7,7 @@ use proptest::test_runner::TestRunner;
 use std::collections::BTreeMap;
 use system_analyser::replay::{Replay, Schedule};
 use system_analyser::run::Count;
-use system_analyser::{Effort, Outcome, Report, System};
+use system_analyser::{Effort, Outcome, Report, System, Verdict};
 
 const RATE: f64 = 50.0;
 /// The plain run's length. At 2% overload, the deepest queues and buckets take 100,000 requests to fill or drain.
@@ -17,6 +17,7 @@ const SLICES: usize = 100;
 const TOLERANCE: f64 = 0.25;
 /// A small budget is quicker, and leaves the analyser's own runs further from settled.
 const EFFORT: f64 = 0.04;
+const RETRIED_TIMEOUT: &str = "attempts = 2\ntimeout = '4 s'";
 
 #[derive(Clone, Copy, Debug)]
 enum Bottleneck {
@@ -56,7 +57,7 @@ fn descriptions() -> impl Strategy<Value = String> {
         (0.0, ""),
         (0.1, "attempts = 3"),
         (0.1, "attempts = 3\nbackoff = '100 ms'\nretry_budget = '20%'"),
-        (0.0, "attempts = 2\ntimeout = '4 s'"),
+        (0.0, RETRIED_TIMEOUT),
     ]);
     let load = select(vec![0.85, 0.93, 0.97, 1.02, 1.04, 1.08]);
     let slo = select(vec!["90% within 10 s", "95% within 2 s", "99% within 5 s"]);
@@ -121,8 +122,15 @@ fn compare(systems: usize) {
     for n in 0..systems {
         let text = descriptions().new_tree(&mut runner).unwrap().current();
         let system = system_analyser::read(&text).expect(&text);
-        let verdicts = Report::without_faults(&system, Effort::of(&system, 1).times(EFFORT)).verdicts();
-        for (verdict, settled) in verdicts.iter().zip(settled_shares(&system)) {
+        let judge = |effort: f64| Report::without_faults(&system, Effort::of(&system, 1).times(effort)).verdicts();
+        let (mut verdicts, settled) = (judge(EFFORT), settled_shares(&system));
+        // Retried timeouts can start a collapse after hours, which takes the analyser's usual budget to find.
+        let has_collapsed = |(verdict, settled): (&Verdict, &f64)| verdict.measured > Some(settled + 0.2);
+        if text.contains(RETRIED_TIMEOUT) && verdicts.iter().zip(&settled).any(has_collapsed) {
+            println!("System {n} is judged again with the usual budget");
+            verdicts = judge(1.0);
+        }
+        for (verdict, settled) in verdicts.iter().zip(settled) {
             let margin = (settled - verdict.target) / (1.0 - verdict.target);
             let is_wrong = match verdict.outcome {
                 Outcome::Met => margin < -TOLERANCE,

@@ -29,18 +29,30 @@ fn a_slight_overload_misses_the_slo_unless_a_full_queue_is_short_enough() {
 }
 
 #[test]
-fn a_backlog_that_outgrows_the_longest_run_is_inconclusive_during_a_fault_too() {
-    // The wait takes 100 hours to reach the SLO.
+fn a_fault_that_starts_before_the_backlog_has_built_up_is_inconclusive() {
+    // The overload is 0.1%, which looks like a level backlog for a long time.
     let components = "[component.api]\nreplicas = 1\nconcurrency = 1\nlatency = '100 ms'\nqueue_limit = 100000\n\
         [fault.blip]\ncomponent = 'api'\nkind = 'frozen'\nduration = '6 min'\nslo = '50% within 20 min'";
     let system = super::system("95% within 6 min", 10.01, components);
     let report = Report::of(&system, Effort::of(&system, 1).times(0.01));
-    assert!(
-        report.verdicts().iter().all(|one| one.outcome == Inconclusive),
-        "{:?}",
-        report.verdicts()
+    assert_eq!(
+        Vec::from_iter(report.verdicts().iter().map(|one| one.outcome)),
+        [Missed, Inconclusive]
     );
-    assert_says(&report.sections()[0], "The backlog at api had not settled");
+}
+
+#[test]
+fn a_backlog_that_outgrows_the_longest_run_is_inconclusive() {
+    // Redeliveries make 101 deliveries/s for a capacity of 100, so the wait takes days to reach an hour.
+    let components = "[component.jobs]\nkind = 'queue'\nconsumer = 'worker'\nslo = '99% within 1 h'\n\
+        [component.worker]\nreplicas = 1\nconcurrency = 1\nlatency = '10 ms'\nerror_rate = '10%'";
+    let system = super::system("99% within 1 s", 91.0, components);
+    let report = Report::without_faults(&system, Effort::of(&system, 1).times(0.05));
+    assert_eq!(
+        Vec::from_iter(report.verdicts().iter().map(|one| one.outcome)),
+        [Met, Inconclusive]
+    );
+    assert_says(&report.sections()[0], "The backlog at jobs had not settled");
 }
 
 #[test]
