@@ -26,8 +26,8 @@ pub fn find_chromium() -> Option<PathBuf> {
         .find(|program| program.is_file())
 }
 
-/// The timeout for rendering one page.
-const TIMEOUT: Duration = Duration::from_secs(60);
+/// The timeout for rendering one page, which may hold a whole day's slides.
+const TIMEOUT: Duration = Duration::from_secs(300);
 
 /// A percent-encoded `file://` URL.
 fn file_url(path: &Path) -> String {
