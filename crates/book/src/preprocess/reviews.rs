@@ -25,6 +25,15 @@ pub(super) fn review(cx: &Cx<'_>, page: &mut Page, number: &str) -> Result<Strin
         .map_err(|what| format!("data/reviews/{number}: {what}"))
 }
 
+/// The task and the proposal alone, for a booklet.
+pub(super) fn without_key(cx: &Cx<'_>, page: &mut Page, number: &str) -> Result<String, String> {
+    let whole = review(cx, page, number)?;
+    let (paper, _) = whole
+        .split_once("<details class=\"gate review-key\"")
+        .expect("review.html has a key");
+    Ok(paper.into())
+}
+
 /// Draws a review's diagram, or a chart such as `06.backlog`.
 pub(super) fn draw(cx: &Cx<'_>, review: &Review, name: &str) -> Result<[Figure; 2], String> {
     if name == ARCHITECTURE {
