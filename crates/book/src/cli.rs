@@ -62,7 +62,11 @@ enum Command {
     #[command(
         after_help = "Example: cargo book check\n\nEach error is printed as FILE:LINE: MESSAGE. The exit code is 1 if there are any errors."
     )]
-    Check,
+    Check {
+        /// Check the book in this folder instead of building it again
+        #[arg(long, value_name = "DIR")]
+        built: Option<PathBuf>,
+    },
     /// Build the book, recomputing every simulated number and figure, and each lab's controls
     #[command(
         after_help = "Example: cargo book compute\n\nYou do not need this after changing a model, because the next build recomputes the affected results. It rewrites the committed results in crates/book/cache, as part of `cargo xtask regenerate`."
@@ -148,9 +152,9 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
             on_interrupt("\nStopped; the previous build is unchanged.", 130)?;
             build_to(&root()?, dest, CacheMode::from_env())?;
         }
-        Command::Check => {
+        Command::Check { built } => {
             on_interrupt("\nStopped; the previous build is unchanged.", 130)?;
-            return run_check(&root()?);
+            return run_check(&root()?, built);
         }
         Command::Compute { stale_only } => {
             on_interrupt("\nStopped; the next build will compute whatever is missing.", 130)?;
@@ -245,9 +249,16 @@ fn check_generated(root: &Path) -> Result<()> {
     Ok(())
 }
 
-fn run_check(root: &Path) -> Result<ExitCode> {
-    let built = build_to(root, None, CacheMode::from_env())?;
-    let report = check::check(root, &built.folder)?;
+fn run_check(root: &Path, built: Option<PathBuf>) -> Result<ExitCode> {
+    let folder = match built {
+        Some(folder) if folder.join("index.html").is_file() => folder,
+        Some(folder) => bail!(
+            "there is no built book in {}; omit --built to build one",
+            folder.display()
+        ),
+        None => build_to(root, None, CacheMode::from_env())?.folder,
+    };
+    let report = check::check(root, &folder)?;
     for finding in report.findings.iter() {
         eprintln!("{finding}");
     }

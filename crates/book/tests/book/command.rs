@@ -85,6 +85,18 @@ fn a_book_is_built_and_checked() {
 }
 
 #[test]
+fn an_existing_build_can_be_checked() {
+    let dir = small_book();
+    let dest = dir.path().join("target/book");
+    let check = || run(dir.path(), &["check", "--built", dest.to_str().unwrap()]);
+    assert!(check().2.contains("there is no built book in"));
+    assert!(run(dir.path(), &["build"]).0 && check().0);
+    std::fs::remove_file(dest.join("sub/index.html")).unwrap();
+    let (ok, _, err) = check();
+    assert!(!ok && err.contains("dead link"), "{err}");
+}
+
+#[test]
 fn errors_have_a_file_a_line_and_a_failing_exit_code() {
     let dir = small_book();
     write(dir.path(), "src/one.md", "# One\n\n[gone](gone.md)\n");

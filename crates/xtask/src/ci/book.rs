@@ -23,11 +23,11 @@ const NOT_CHECKS: &[&str] = &[
     "widgets",
     "workspace-actions",
 ];
-/// The check that is a folder of Playwright tests.
+/// The check that is a folder of Playwright tests. It takes longest, so it starts first.
 const WORKSPACE: &str = "workspace";
-/// These start first, so that no long check is left running alone at the end.
+/// These start next, so that no long check is left running alone at the end.
 const SLOWEST_CHECKS: &[&str] = &[
-    "designs", "labs", "pages", "paper", "places", "sheets", "states", "storage", "system", WORKSPACE,
+    "designs", "labs", "pages", "paper", "places", "sheets", "states", "storage", "system",
 ];
 
 /// Collects modules that match the sources. CI compiles only the stale ones, and the nightly suite all of them.
@@ -51,8 +51,9 @@ pub(super) fn build(sh: &Shell) -> Result<()> {
 }
 
 pub(super) fn check(sh: &Shell) -> Result<()> {
-    use_built_labs(sh);
-    Ok(cmd!(sh, "cargo book check").run()?)
+    Ok(cmd!(sh, "cargo book check --built")
+        .arg(output_dir(sh).join("book"))
+        .run()?)
 }
 
 pub(super) fn lab_parity_on_many_seeds(sh: &Shell) -> Result<()> {
@@ -128,8 +129,8 @@ pub(super) fn browser_checks(sh: &Shell) -> Result<Vec<String>> {
         .iter()
         .filter_map(|path| path.file_name()?.to_str()?.strip_suffix(".mjs"));
     let mut checks: Vec<_> = scripts.filter(|name| !NOT_CHECKS.contains(name)).collect();
-    checks.push(WORKSPACE);
     checks.sort_by_key(|name| !SLOWEST_CHECKS.contains(name));
+    checks.insert(0, WORKSPACE);
     Ok(checks.into_iter().map(String::from).collect())
 }
 

@@ -67,7 +67,7 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
     sh.change_dir(FOLDER_NAME);
     cmd!(sh, "{dsr} update --from {archive}").run()?;
     commit_all(sh)?;
-    sandbox.set_designs_opt_level(0)?;
+    sandbox.disable_optimisation()?;
 
     for (command, prefix) in [
         (cmd!(sh, "{dsr} read"), ""),
@@ -82,7 +82,14 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
         )?;
         // Only the room adds its driver to the slides.
         let slides = server.get(sh, &format!("{prefix}instructor/slides.html?live"))?;
-        expect::contains(&slides, if prefix.is_empty() { "deck-manifest" } else { "/driver.js" })?;
+        expect::contains(
+            &slides,
+            if prefix.is_empty() {
+                "deck-manifest"
+            } else {
+                "/driver.js"
+            },
+        )?;
         let (_, lab) = lab_scripts::split(&server.get(sh, &format!("{prefix}assets/labs/01.js"))?)?;
         ensure!(
             lab == repo.read_binary_file(output_dir(repo).join("labs/01.wasm"))?,

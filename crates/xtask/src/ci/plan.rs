@@ -76,13 +76,11 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("exercises/starters", exercises::starters_fail),
         Step::new("exercises/released", |sh| released_answers::check(sh, &[])),
         Step::new("exercises/upgrade", upgrade::check),
-        // A room rebuilds the simulator, which deletes a test binary that this step may have yet to run.
         cargo(
             "test/slow",
             "test --locked --no-fail-fast --tests -- --ignored --skip nightly_",
         )
-        .after(&["test/build"])
-        .apart_from(&["browser"]),
+        .after(&["test/build"]),
         Step::new("lint/docs", lint::rustdoc),
         Step::new("test/new-layout", testing::new_build_layout).after(&["test/build"]),
         Step::new("test/newer-rust", newer_rust::check)

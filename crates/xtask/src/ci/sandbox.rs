@@ -53,7 +53,18 @@ impl Sandbox {
     /// Trades simulation speed for compile time, for checks that simulate little.
     pub(super) fn set_designs_opt_level(&self, level: u8) -> Result<()> {
         let folders = repo::design_folders(&self.sh, &[])?;
-        let packages = folders.iter().map(|folder| members::design_package(folder));
+        self.set_opt_level(folders.iter().map(|folder| members::design_package(folder)), level)
+    }
+
+    /// Overrides every package that the manifest optimises, for checks that would spend most of their time on that.
+    pub(super) fn disable_optimisation(&self) -> Result<()> {
+        let manifest: toml::Value = repo::read_toml(&self.sh, "Cargo.toml")?;
+        let overrides = manifest["profile"]["dev"]["package"].as_table().into_iter().flatten();
+        let optimised = overrides.filter(|(_, settings)| settings.get("opt-level").is_some());
+        self.set_opt_level(optimised.map(|(package, _)| package.clone()), 0)
+    }
+
+    fn set_opt_level(&self, packages: impl Iterator<Item = String>, level: u8) -> Result<()> {
         let config: String = packages
             .map(|package| format!("[profile.dev.package.{package}]\nopt-level = {level}\n"))
             .collect();
