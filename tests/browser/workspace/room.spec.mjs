@@ -124,6 +124,7 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   }
   await phone.emulateMedia({ colorScheme: 'dark' });
   await expectAccessible(phone);
+  await shows(speaker, '[data-id$=revote]', '1 of 24 voted');
   await press(speaker, 'Next');
   await shows(projector, '.slide-sides', /1 → 0.*0 → 1/s);
 
