@@ -2,7 +2,6 @@
 
 use super::section::section;
 use super::{Board, page};
-use crate::theme;
 use anyhow::{Context, Result};
 use judge::worksheet::Sheet;
 use workbook::steps::Entry;
@@ -20,11 +19,6 @@ pub fn page(entry: &Entry, sheets: &[(String, Sheet)], result: impl Fn(&str) -> 
     }
     let reveal = section.asked.iter().any(|asked| asked.truth.is_some());
     page::page(&Board { sections: vec![section], skipped: Vec::new(), names, reveal })
-}
-
-/// The style sheet of a board.
-pub fn style() -> String {
-    [theme::TOKENS, figures::CSS, page::CSS].join("\n")
 }
 
 /// Renders a worksheet as `worksheet.toml`. Fails if the starter is unreadable or lacks a needed field.

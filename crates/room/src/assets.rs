@@ -10,7 +10,6 @@ use axum::http::{HeaderValue, StatusCode, header};
 use axum::middleware::{Next, from_fn, from_fn_with_state, map_response};
 use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::{get, get_service};
-use board::live;
 use tower_http::services::ServeDir;
 
 const CONTENT_SECURITY_POLICY: &str =
@@ -21,7 +20,7 @@ const LIVE_HEAD: &str =
 
 /// `slides` is the HTML of the book's slides page.
 pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path, slides: &str) -> Router<S> {
-    let style = live::style() + include_str!("../pages/room.css");
+    let style = board::theme::TOKENS.to_owned() + include_str!("../pages/room.css");
     let mut router = Router::new();
     for (path, text) in [
         ("/", include_str!("../pages/phone.html")),
@@ -67,6 +66,15 @@ pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path, s
         .nest_service("/book", book.layer(from_fn(select_class_view)))
         .route("/{code}", get(join_link))
         .fallback(not_found)
+        .layer(from_fn(add_book_slash))
+}
+
+/// Without the slash, the front page's relative links would lead outside the book.
+async fn add_book_slash(request: Request, next: Next) -> Response {
+    if request.uri().path() == "/book" {
+        return Redirect::temporary("/book/").into_response();
+    }
+    next.run(request).await
 }
 
 /// With `?live`, the slides follow the room. That page has the instructor's controls, so it must not be framed.

@@ -61,11 +61,11 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   const others = await Promise.all(Array.from({ length: 23 }, (_, i) => room.join(i)));
 
   // Next dismisses the QR code without skipping the slide behind it.
-  await room.request('order', { slide: { show: '04', slide: '04/hook' } });
+  await room.request('order', { slide: { show: '04', slide: '04/brief' } });
   await room.request('order', { invite: true });
   for (const page of [projector, speaker]) await shows(page, 'main', /Join on your phone.*24 joined/);
   await press(speaker, 'Next');
-  await shows(projector, '[data-id="04/hook"] .slide-footer', 'Join: http');
+  await shows(projector, '[data-id="04/brief"] .slide-footer', 'Join: http');
 
   await room.ask(DESIGN);
   await shows(phone, '#notes', '400');
@@ -127,6 +127,10 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   await shows(speaker, '[data-id$=revote]', '1 of 24 voted');
   await press(speaker, 'Next');
   await shows(projector, '.slide-sides', /1 → 0.*0 → 1/s);
+
+  // A number that the book gives in words stays within its sentence.
+  await room.request('order', { slide: { show: '08', slide: '08/debate-model' } });
+  await expect(phone.locator('#slide .said').first()).toHaveCSS('display', 'inline');
 
   await phone.goto(new URL('/lead', room.links.phones).href);
   await shows(phone, '.deck-problem', 'needs a valid access key');

@@ -54,7 +54,8 @@ export function addPhones(element, slide, room, question) {
   if (question && intervals?.length && slide.kind !== 'predict')
     addIntervals(body, intervals, question, slide.kind === 'result');
   if (join && slide.kind === 'join') (body.querySelector('.slide-columns') ?? body).append(invitation(join));
-  else if (join)
+  // The footer has space for the address or for citations.
+  else if (join && !element.querySelector('.slide-sources')?.textContent)
     element
       .querySelector('.slide-footer > span')
       ?.after(slide.kind === 'exercise' ? `The book: ${join.book}` : `Join: ${join.url}`);

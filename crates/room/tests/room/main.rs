@@ -210,6 +210,7 @@ fn hand_typed_addresses_lead_somewhere_useful() {
         ("/wall", "307", "slides.html?live&view=projector\r"),
         ("/book/instructor/slides.html?live", "200", "frame-ancestors 'none'"),
         ("/book/instructor/slides.html", "200", "<head></head>"),
+        ("/book", "307", "location: /book/\r"),
         ("/join", "404", "join the room"),
         ("/book/designs/evaluate.html", "307", "location: evaluate.html?class\r"),
         ("/book/missing.html", "404", "join the room"),
