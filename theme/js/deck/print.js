@@ -19,6 +19,7 @@ export function showPrintable(root, manifest, show, everySlide) {
       make('a', { className: 'btn quiet', href: `?deck=${show.name}` }, 'Present'),
     ),
   );
+  if (!everySlide) root.append(make('p', {}, 'Slides and cues that repeat in every session appear here only once.'));
   const explained = new Set();
   const slides = [];
   for (const position of positionsOf(manifest, show)) {
@@ -26,9 +27,14 @@ export function showPrintable(root, manifest, show, everySlide) {
     const activity = slide.phase ? `debate ${slide.phase}` : slide.kind;
     if (!everySlide && (slide.optional || explained.has(activity))) continue;
     if (ROUTINE.has(activity)) explained.add(activity);
+    const note = htmlPart('note', slide.note);
+    for (const cue of note.querySelectorAll('p')) {
+      if (!everySlide && explained.has(cue.textContent)) cue.remove();
+      explained.add(cue.textContent);
+    }
     const element = drawSlide(manifest, position);
     const when = make('p', { className: 'speaker-label' }, `${dueAt(show, index)} · ${slide.minutes} min`);
-    root.append(part('sheet', part('screen', element), make('div', {}, when, htmlPart('note', slide.note))));
+    root.append(part('sheet', part('screen', element), make('div', {}, when, note)));
     slides.push(element);
   }
   slides.forEach(fit);

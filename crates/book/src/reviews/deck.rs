@@ -7,7 +7,7 @@ use crate::deck::{self, Deck, Spec};
 use crate::pictures::ARCHITECTURE;
 
 /// How many concerns the class discusses. The rest become optional slides.
-const DISCUSSED: usize = 5;
+const DISCUSSED: usize = 4;
 
 fn slide(id: String, kicker: &str, title: &str, note: &str) -> Spec {
     Spec {
@@ -42,10 +42,17 @@ impl Review {
         for change in &self.key.changes {
             slides.extend(self.change(change)?);
         }
-        let note = "**Say:** “Each point names a situation and gives a number. It also says what is fine.”\n\
-                    **Ask** everyone to rewrite one of their comments that way.";
-        let closing = slide("model-review".into(), "Takeaway", "What we would send the author", note);
-        slides.push(Spec { minutes: 2, text: self.key.model_review.clone(), ..closing });
+        let note = "**Say:** “Each point names a situation and gives a number. It also says what is fine.”";
+        let closing = slide(
+            "model-review".into(),
+            "An example",
+            "What we would send the author",
+            note,
+        );
+        slides.extend([
+            takeaway(),
+            Spec { optional: true, text: self.key.model_review.clone(), ..closing },
+        ]);
         slides.extend(concerns.map(|concern| Spec { optional: true, ..finding(concern) }));
         for Spec { title, text, note, .. } in &mut slides {
             for prose in [title, text, note] {
@@ -73,7 +80,7 @@ impl Review {
                 ..slide("read".into(), "Design review · on your own", &self.key.title, read)
             },
             Spec {
-                minutes: 14,
+                minutes: 12,
                 timer: true,
                 text: goals.map(quote).collect(),
                 bar: "For each blocker, write what goes wrong, when, and a number.".into(),
@@ -85,7 +92,7 @@ impl Review {
                 )
             },
             Spec {
-                minutes: 6,
+                minutes: 5,
                 text: "Give us one comment that we haven't heard yet:\n\n\
                        1. Which sentences?\n2. What goes wrong, and when?\n3. Which goal does it break, if any?"
                     .into(),
@@ -111,6 +118,7 @@ impl Review {
         };
         let note = "**Ask** who commented here, and let one table make its case. Then take a show of hands.";
         Ok(Spec {
+            minutes: 2,
             text: sentences.collect::<Result<_, _>>()?,
             ..slide(format!("{}-clue", concern.id.get_ref()), kicker, &title, note)
         })
@@ -120,6 +128,7 @@ impl Review {
         let caption = self.pictures.title(concern.chart.as_ref()?.split_once('.')?.1)?;
         let note = format!("**If asked** how the model differs: {}", self.key.differences);
         Some(Spec {
+            optional: true,
             figure: concern.chart.clone(),
             ..slide(
                 format!("{}-run", concern.id.get_ref()),
@@ -179,6 +188,21 @@ impl Review {
                 )
             },
         ])
+    }
+}
+
+fn takeaway() -> Spec {
+    let note = "**Ask** everyone to check one of their comments against this. Our own review is in the slide list.";
+    Spec {
+        text: "1. Name the situation.\n2. Give the number, and the goal that it breaks.\n3. Ask for a specific change."
+            .into(),
+        bar: "Also say what is fine, and which comments don't block.".into(),
+        ..slide(
+            "takeaway".into(),
+            "Takeaway",
+            "Write comments that the author can act on.",
+            note,
+        )
     }
 }
 

@@ -107,6 +107,7 @@ impl Builder<'_> {
         ])
     }
 
+    /// The situation stays on the slide, because it often assumes the exercise's solution.
     fn debate(&mut self, design: &Entry) -> Result<String, String> {
         let debate =
             excerpts::debate(&self.tab(design, Tab::Discuss)?).ok_or("add a debate to the design's discuss.md")?;
@@ -114,7 +115,6 @@ impl Builder<'_> {
         let vote = |round| format!("<p class=\"booklet-blanks\">{round} vote: &emsp; ☐ {a} &emsp; ☐ {b}</p>");
         Ok([
             format!("<h2>Debate</h2><h3>{}</h3>", escape(&debate.question)),
-            self.markdown(&debate.situation)?,
             vote("First"),
             ruled("Our pair's best argument, with a number", 4),
             ruled("The other side's best argument", 3),

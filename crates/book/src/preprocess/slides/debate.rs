@@ -75,7 +75,7 @@ const PHASES: [(Phase, u32, &str, &str); 8] = [
         Phase::Outcome,
         1,
         "the outcome",
-        "**Say** which fact decides it. Now you can give your own view.",
+        "**Read** our verdict and its reason. Now you can give your own view.",
     ),
 ];
 
@@ -168,6 +168,11 @@ impl Builder<'_> {
                     .each_ref()
                     .map(|side| format!("<p><span>{}</span></p>", escape(side)));
                 slide.body = div("sides", &sides.concat());
+            }
+            if phase == Phase::Model && !spec.evidence.is_empty() {
+                // The working that the slide leaves out.
+                let prose: Vec<_> = debate.evidence.lines().filter(|line| !line.starts_with('|')).collect();
+                slide.note += &self.block(&prose.join("\n"))?;
             }
             slide.phase = Some(phase);
             slide.background = self.block(&background(phase, &debate))?;

@@ -148,7 +148,7 @@ fn chain(
             Activity::Break(title) => (
                 Kind::Break,
                 title,
-                "**Check** the pace. If you are over ten minutes behind, use Slides to skip the next lab. Over twenty, skip the next debate too.",
+                "**Check** the pace. To catch up, end the next group activity five minutes early. Skipping a debate saves 15.",
             ),
             Activity::Other(title) => (Kind::Talk, title, ""),
         };

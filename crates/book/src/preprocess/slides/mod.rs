@@ -11,7 +11,7 @@ mod tests;
 
 use super::site::Tab;
 use super::{Cx, Page};
-use crate::catalogue::Entry;
+use crate::catalogue::{Entry, SOLUTIONS};
 use crate::deck::{self, Deck, Kind, Spec};
 use crate::reviews::Review;
 use regex::Regex;
@@ -190,7 +190,14 @@ impl<'a> Builder<'a> {
             html: Some(self.block(&spec.text)?),
             link: self.link(Tab::Read, "#the-brief", "Read the brief").or(proposal),
         };
-        Ok(Slide { phone, ..self.slide(spec, "The brief")? })
+        let mut slide = Slide { phone, ..self.slide(spec, "The brief")? };
+        if let Some(path) = self
+            .design
+            .and_then(|design| design.pictures.path(spec.figure.as_ref()?))
+        {
+            slide.note += &self.block(&format!("**{}:** {}", path.title, path.steps.join(" ")))?;
+        }
+        Ok(slide)
     }
 
     fn exercise(&mut self, spec: &Spec) -> Result<Slide, String> {
@@ -211,6 +218,14 @@ impl<'a> Builder<'a> {
         slide.note += "<p class=\"without-laptops\"><strong>Without laptops,</strong> stop five minutes early. Type two pairs' answers into the Exercise page and run them.</p>";
         for (hint, number) in step.hints.iter().zip(1..) {
             slide.background += &self.block(&format!("**Hint {number}.** {}", hint.replace('$', "\\$")))?;
+        }
+        let name = manifest.step_name(step.kind).unwrap_or_default();
+        let file = format!("{SOLUTIONS}/{}/src/{name}.rs", manifest.folder());
+        // A course may have removed the solutions.
+        if let Ok(solution) = workbook::read_text(&self.cx.root.join(file)) {
+            let is_code = |line: &&str| !line.is_empty() && !line.trim_start().starts_with("//");
+            let code: Vec<_> = solution.lines().filter(is_code).collect();
+            slide.background += &self.block(&format!("**A solution.**\n\n```rust\n{}\n```", code.join("\n")))?;
         }
         slide.phone = Phone {
             html: Some(self.block(&spec.text)?),
