@@ -40,7 +40,7 @@ fn booklets(deck: &str) -> Result<Value, String> {
 #[test]
 fn a_booklet_has_the_questions_without_their_answers() {
     let parts = booklets(DECK).unwrap()["parts"].to_string();
-    for shown in ["Overview.", "<h2>A form</h2>", "1. How busy is a leaf?", "Situation."] {
+    for shown in ["Overview.", "<h2>A form</h2>", "1. How busy is a leaf?", "Hedge?"] {
         assert!(parts.contains(shown), "{shown} is missing from {parts}");
     }
     for withheld in [
@@ -48,6 +48,7 @@ fn a_booklet_has_the_questions_without_their_answers() {
         "An earlier result",
         "It is",
         "Cue",
+        "Situation",
         "Faster",
         "Seven",
         "We would",
