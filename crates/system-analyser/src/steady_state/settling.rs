@@ -90,7 +90,8 @@ impl Unsettled {
             // With LIFO, new requests overtake the backlog.
             let is_overtaken = usage.waits_at == usage.component && is_lifo(system, usage.component);
             let is_abandoned = total(|batch| batch.errors.sum) > ABANDONED * total(|batch| batch.errors.count);
-            !(usage.has_ceiling && is_held_back(system, &flow, sample, usage.component))
+            let is_capped = usage.has_ceiling && is_held_back(system, &flow, sample, usage.component);
+            !is_capped
                 && !is_overtaken
                 && !is_abandoned
                 && may_be_overloaded(usage.utilisation, usage.growth, total(|batch| batch.service_time.count))
