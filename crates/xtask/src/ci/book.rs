@@ -30,6 +30,9 @@ const SLOWEST_CHECKS: &[&str] = &[
     "designs", "labs", "pages", "paper", "places", "sheets", "states", "storage", "system",
 ];
 
+/// These test behaviour that the headless shell lacks, such as blocking insecure downloads.
+const NEED_FULL_BROWSER: &[&str] = &["phones"];
+
 /// Collects modules that match the sources. CI compiles only the stale ones, and the nightly suite all of them.
 pub(super) fn build_labs(sh: &Shell, suite: Suite) -> Result<()> {
     let (xtask, labs) = (std::env::current_exe()?, output_dir(sh).join("labs"));
@@ -123,6 +126,13 @@ pub(super) fn chromium(sh: &Shell) -> Result<PathBuf> {
         .context("Chromium was not found; install it or set CHROMIUM")
 }
 
+/// Prefers the headless shell, which opens a page in half the CPU time because it builds no browser window.
+fn chromium_for(sh: &Shell, check: &str) -> Result<PathBuf> {
+    repo::find_program(&["chromium-headless-shell"])
+        .filter(|_| sh.var_os("CHROMIUM").is_none() && !NEED_FULL_BROWSER.contains(&check))
+        .map_or_else(|| chromium(sh), Ok)
+}
+
 pub(super) fn browser_checks(sh: &Shell) -> Result<Vec<String>> {
     let files = sh.read_dir("tests/browser")?;
     let scripts = files
@@ -137,7 +147,7 @@ pub(super) fn browser_checks(sh: &Shell) -> Result<Vec<String>> {
 /// Runs one browser check on the given designs, or on all of them if the list is empty.
 pub(super) fn browser_check(sh: &Shell, name: &str, designs: &[&str]) -> Result<()> {
     use_built_labs(sh);
-    sh.set_var("CHROMIUM", chromium(sh)?);
+    sh.set_var("CHROMIUM", chromium_for(sh, name)?);
     sh.set_var("DSR_PROGRAM", super::folder::artifacts(sh).0);
     if let (None, Some(firefox)) = (sh.var_os("FIREFOX"), repo::find_program(&["firefox-esr", "firefox"])) {
         sh.set_var("FIREFOX", firefox);
