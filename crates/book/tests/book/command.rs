@@ -1,7 +1,6 @@
 //! End-to-end tests that run `cargo book` on a small book in a temporary folder.
 
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
+use std::io::{BufRead, BufReader, Write};
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
@@ -224,6 +223,8 @@ fn the_preprocessors_speak_mdbooks_protocol() {
 #[cfg(unix)]
 #[test]
 fn the_server_rebuilds_on_changes_and_stops_cleanly() {
+    use std::{io::Read, net::TcpStream};
+
     let dir = small_book();
     let mut child = book(dir.path(), &["--port", "0"])
         .stdout(Stdio::piped())

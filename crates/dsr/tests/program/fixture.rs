@@ -140,7 +140,8 @@ fn below(folder: &Path, prefix: &str, files: &mut Files) {
         let name = format!("{prefix}{}", entry.file_name().to_str().unwrap());
         if entry.path().is_dir() {
             below(&entry.path(), &format!("{name}/"), files);
-        } else {
+        } else if name != ".dsr/lock" {
+            // Windows can't read a file while it is locked.
             files.insert(name, String::from_utf8_lossy(&fs::read(entry.path()).unwrap()).into());
         }
     }

@@ -93,10 +93,8 @@ fn the_book_is_served_from_wherever_the_folder_has_moved() {
 fn the_library_manifest_for_learner_folders_has_the_same_dependencies() {
     let required = |manifest: &'static str| -> Vec<&str> {
         let lines = manifest.lines().skip_while(|line| *line != "[dependencies]");
-        lines
-            .take_while(|line| !line.is_empty())
-            .filter(|line| !line.contains("optional = true"))
-            .collect()
+        // The program's own dependencies follow a blank line.
+        lines.take_while(|line| !line.is_empty()).collect()
     };
     assert_eq!(
         required(include_str!("../../folder/crates/dsr/Cargo.toml.in")),
