@@ -1,5 +1,5 @@
 // node firefox.mjs BASE: the same book in Firefox ($FIREFOX or firefox-esr): every page without a complaint, a lab that runs, a
-// worksheet that is kept, a calculator, the glossary's notes, the wall and a whole exercise.
+// worksheet that is kept, a calculator, the glossary's notes, the slides and a whole exercise.
 // Skipped, and said so, where there is no Firefox.
 import puppeteer from 'puppeteer-core';
 import { execFileSync } from 'node:child_process';
@@ -74,12 +74,11 @@ await withBook(process.argv[2], async base => {
     await eventually(page, () => document.querySelector('a.term + .term-note')?.matches(':popover-open') ?? false, 'a focused term shows its definition');
     clean('calculator and terms');
 
-    await go(evaluate.replace('evaluate', 'discuss'));
-    await page.evaluate(() => [...document.querySelectorAll('.prompt button')].find(b => b.textContent.startsWith('Present')).click());
-    await eventually(page, () => document.querySelector('dialog[open]') !== null, 'a prompt is shown large');
-    await page.keyboard.press('Escape');
-    await eventually(page, () => document.querySelector('dialog[open]') === null, 'Escape closes it');
-    clean('the wall');
+    await go('instructor/slides.html?deck=04&slide=04/hook');
+    await eventually(page, () => document.querySelector('.slide')?.dataset.id === '04/hook', 'a deck opens at the named slide');
+    await page.keyboard.press('PageDown');
+    await eventually(page, () => document.querySelector('.slide').dataset.id === '04/brief', 'Page Down shows the next slide');
+    clean('the slides');
 
     const unsolved = await solveDesign(page, base, '09-lease-service');
     check(unsolved.length === 0, `every step of an exercise can be solved; unsolved: ${unsolved}`);
