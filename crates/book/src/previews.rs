@@ -147,7 +147,7 @@ fn render(browser: &Path, folder: &Path, previews: &[Preview], book_title: &str)
 fn stamp_pages(folder: &Path, previews: &[Preview], site: &SiteUrl) -> Result<()> {
     for entry in walkdir::WalkDir::new(folder) {
         let file = entry?.into_path();
-        let page = file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/");
+        let page = cli_support::files::with_slashes(file.strip_prefix(folder)?);
         let preview = previews.iter().find(|preview| page.starts_with(&preview.prefix));
         if let Some(preview) = preview.filter(|_| page.ends_with(".html")) {
             let html = fs::read_to_string(&file)?;

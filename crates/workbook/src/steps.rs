@@ -126,7 +126,7 @@ impl Catalogue {
         let mut files: Vec<PathBuf> = found.flatten().map(|f| f.path().join("design.toml")).collect();
         files.sort();
         for file in files.iter().filter(|f| f.is_file()) {
-            let below = file.strip_prefix(root).unwrap_or(file).display();
+            let below = cli_support::files::with_slashes(file.strip_prefix(root).unwrap_or(file));
             let manifest = Manifest::parse(&crate::read_text(file)?)
                 .map_err(|e| anyhow!(e))
                 .with_context(|| format!("a design's manifest is invalid; fix {below}"))?;

@@ -90,7 +90,7 @@ fn exclude_from_search(config: &mut Config, site: &Site) -> Result<()> {
         settings.enable = Some(false);
         search
             .chapter
-            .insert(page.source.to_string_lossy().replace('\\', "/"), settings);
+            .insert(cli_support::files::with_slashes(&page.source), settings);
     }
     html.search = Some(search);
     config.set("output.html", html)

@@ -30,7 +30,7 @@ pub(super) fn hash_folder(root: &Path, folder: &str) -> Result<String> {
     for entry in entries.filter_entry(|entry| entry.depth() == 0 || is_source(&entry.file_name().to_string_lossy())) {
         let path = entry?.into_path();
         if path.is_file() {
-            let name = path.strip_prefix(root)?.to_string_lossy().replace('\\', "/");
+            let name = cli_support::files::with_slashes(path.strip_prefix(root)?);
             writeln!(listing, "{name} {}", hash_file(root, &name)?)?;
         }
     }

@@ -94,7 +94,7 @@ fn distinct_answers(sh: &Shell, entry: &Entry, extracted: &Path, versions: &[&st
             for file in files(&solution) {
                 if seen.insert(sh.read_file(&file)?) {
                     answers.push(Answer {
-                        name: file.strip_prefix(extracted)?.to_string_lossy().replace('\\', "/"),
+                        name: cli_support::files::with_slashes(file.strip_prefix(extracted)?),
                         step: entry.test(index),
                         source: if step.kind == StepKind::Predict {
                             no_code.clone()
