@@ -1,1 +1,2 @@
 import '../early.js';
+import '../print-page.js';
