@@ -1,6 +1,6 @@
-// Hides the single-page book until it is parsed. Otherwise the browser restyles all of it after every chunk.
+// Hides the single-page book while it loads. Otherwise every chunk of HTML and every widget restyles all of it.
 const { classList } = document.documentElement;
 if (classList.contains('print-page') && document.readyState === 'loading') {
-  classList.add('is-parsing');
-  document.addEventListener('readystatechange', () => classList.remove('is-parsing'), { once: true });
+  classList.add('is-loading-book');
+  document.addEventListener('DOMContentLoaded', () => classList.remove('is-loading-book'));
 }
