@@ -2,7 +2,7 @@
 //!
 //! New files are first staged in [`STAGING`], so a failure leaves the folder unchanged. Writing the release's index there
 //! is the commit point. Only renames follow, and any later `dsr` can finish them. Creating a folder is an update from
-//! an empty release. See `docs/decisions/0021-a-folder-is-a-release.md`.
+//! an empty release. See `docs/decisions/0021-releases-as-learner-folders.md`.
 
 use crate::folder::{self, Folder, write_error};
 use crate::release::{self, INDEX, Index, MANIFEST, Release};
