@@ -28,9 +28,11 @@ pub struct Manifest {
     pub needs: Vec<String>,
     /// The Rust knowledge that its steps require.
     pub rust: RustLevel,
-    /// The design's role in a taught day.
+    /// Ignored, but accepted so that a course's own designs from before 0.12.0 still build.
+    #[serde(default)]
     pub role: Role,
-    /// The agenda when it is taught.
+    /// The class schedule of such a design, which has no `deck.toml`.
+    #[serde(default)]
     pub day: Vec<DayBlock>,
     /// The [`Step`] done in class.
     pub day_step: StepKind,
@@ -64,7 +66,7 @@ pub enum RustLevel {
 }
 
 /// The design's role in a taught day.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
     /// Taught.
@@ -74,6 +76,7 @@ pub enum Role {
     /// Can be swapped in.
     Alternate,
     /// Self-study only.
+    #[default]
     SelfStudy,
 }
 

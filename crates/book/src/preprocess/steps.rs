@@ -3,7 +3,7 @@
 
 use super::{Cx, Page, inline, site};
 use crate::exercises::checks;
-use design_schema::manifest::{Manifest, Role, Step, StepKind};
+use design_schema::manifest::{Manifest, Step, StepKind};
 
 /// The facts that open a step's section: its time, its file and its commands.
 pub(super) fn step(cx: &Cx<'_>, args: &str) -> Result<String, String> {
@@ -95,9 +95,7 @@ pub(super) fn list(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, S
 
 /// The planned minutes, with a badge for the step that is done in class.
 fn duration(manifest: &Manifest, step: &Step) -> String {
-    // A clinic is discussed in class, and its exercise is homework.
-    let in_class = manifest.role != Role::Clinic && step.kind == manifest.day_step;
-    let badge = if in_class {
+    let badge = if step.kind == manifest.day_step {
         " <span class=\"day-step\">in-class step</span>"
     } else {
         ""
