@@ -315,6 +315,7 @@ impl Page {
             )),
             ("fact", _) => inline::fact(cx, self, args),
             ("given", _) => inline::given(cx, self, args),
+            ("explanation", _) => results::explanation(cx, self, args),
             ("holds", _) => holds::holds(cx, self, args),
             ("givens", _) => blocks::givens(cx, self, args),
             ("figure", _) => blocks::figure(cx, self, args),

@@ -5,6 +5,7 @@ use crate::catalogue::Entry;
 use crate::html::json_script;
 use crate::pictures::{self, Lab};
 use crate::predictions::{Chart, FILE};
+use cli_support::suggest;
 use design_schema::manifest::{Question, ever};
 use serde_json::{Map, Value, json};
 
@@ -25,6 +26,22 @@ pub(super) fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<Strin
         "<script type=\"application/json\" class=\"worksheet-results spoiler\">{}</script>",
         json_script(&Value::Object(results))
     ))
+}
+
+/// `{{explanation 04.stall_tries}}`: the explanation that the Evaluate page gives for a result.
+pub(super) fn explanation(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
+    let (design, id) = inline::dotted(cx, args)?;
+    if !page.allows_spoilers(cx) {
+        return Err(format!(
+            "the explanation of {args} would give the answer away here; move it to the debrief"
+        ));
+    }
+    let questions = &design.predictions.questions;
+    let screen = questions.get(id).ok_or_else(|| {
+        let available = suggest::available(id, questions.keys().map(String::as_str));
+        format!("{FILE} has no question “{id}”; {available}")
+    })?;
+    page.text(cx, &screen.explanation, false)
 }
 
 fn result(cx: &Cx<'_>, page: &mut Page, design: &Entry, question: &Question) -> Result<Value, String> {
@@ -62,4 +79,35 @@ fn draw(cx: &Cx<'_>, design: &Entry, id: &str, chart: &Chart, run: Option<&str>)
         &caption,
         &blocks::as_table(&figures[0]),
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::preprocess::tests::{book_of, catalogue};
+
+    const DEBRIEF: &str = "designs/02-fixture-search/debrief.md";
+
+    fn expand(path: &str, id: &str) -> Result<String, String> {
+        let mut catalogue = catalogue();
+        let screen = toml::from_str("needs = []\nexplanation = 'By *Little*.'").unwrap();
+        catalogue.designs[0].predictions.questions.insert("busy".into(), screen);
+        book_of(
+            &catalogue,
+            &[(path, &format!("# A\n\nWhy? {{{{explanation 02.{id}}}}}\n"))],
+        )
+    }
+
+    #[test]
+    fn a_debrief_shows_the_explanation_of_a_result() {
+        let page = expand(DEBRIEF, "busy").unwrap();
+        assert!(page.contains("By <em>Little</em>."), "{page}");
+        let error = expand(DEBRIEF, "idle").unwrap_err();
+        assert!(error.contains("has no question “idle”"), "{error}");
+    }
+
+    #[test]
+    fn an_explanation_is_refused_where_it_would_be_a_spoiler() {
+        let error = expand("a.md", "busy").unwrap_err();
+        assert!(error.contains("would give the answer away"), "{error}");
+    }
 }
