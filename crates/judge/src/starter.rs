@@ -10,7 +10,7 @@ pub fn is_untouched(exercise: &Path, step: &str) -> bool {
 }
 
 /// Marks a report as the starter's, whose policy the learner didn't write.
-pub(crate) fn mark(report: &mut Report) {
+pub fn mark(report: &mut Report) {
     report.is_starter = true;
     let verdict = &mut report.verdict;
     for text in [&mut verdict.observed, &mut verdict.instead, &mut verdict.ask] {

@@ -34,7 +34,7 @@ impl Presented {
         let unreadable = |error| format!("the test's result cannot be read: {error}");
         let mut report: Report = serde_json::from_str(&verdict).map_err(unreadable)?;
         if is_starter {
-            mark_as_starter(&mut report);
+            judge::starter::mark(&mut report);
         }
         Ok(Presented {
             verdict: RawValue::from_string(verdict).map_err(unreadable)?,
@@ -60,17 +60,6 @@ impl Presented {
             self.lines.splice(1..1, lines);
         }
         self
-    }
-}
-
-/// Words a report as `judge::starter` does under `cargo test`, where it can read the starter from disk.
-fn mark_as_starter(report: &mut Report) {
-    report.is_starter = true;
-    let verdict = &mut report.verdict;
-    for text in [&mut verdict.observed, &mut verdict.instead, &mut verdict.ask] {
-        *text = text
-            .replace("your policy", "this policy")
-            .replace("Your policy", "This policy");
     }
 }
 
