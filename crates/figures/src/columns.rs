@@ -132,7 +132,7 @@ impl Columns {
                     } else {
                         wide / 2.0
                     };
-                canvas.text("f-strong", anchor, (at, y.at(values[i]) - 5.0), text.trim_end());
+                canvas.text("f-strong f-clear", anchor, (at, y.at(values[i]) - 5.0), text.trim_end());
             }
             for i in (0..values.len()).filter(|i| *i == 0 || (i + 1) % 5 == 0) {
                 canvas.text(

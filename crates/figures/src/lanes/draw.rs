@@ -218,13 +218,13 @@ fn names_and_labels(canvas: &mut Canvas, track: &Track<'_>, x: &Scale, (left, be
         canvas.text("f-strong", Anchor::End, (left - 12.0, track.first + 16.0), track.name);
     } else {
         let name = text::clip(track.name, room(x), strong);
-        canvas.text("f-strong", Anchor::Start, (left, track.top + 13.0), &name);
+        canvas.text("f-strong f-clear", Anchor::Start, (left, track.top + 13.0), &name);
     }
     let rows = track.outside.iter().map(|o| o.row + 1).max().unwrap_or(0);
     for label in &track.outside {
         let bottom = track.bottom - ROW * (rows - 1 - label.row) as f64;
         canvas.line("f-lead", label.under, (label.middle, bottom - ROW + 4.0));
-        canvas.text("", Anchor::Middle, (label.middle, bottom - 4.0), &label.text);
+        canvas.text("f-clear", Anchor::Middle, (label.middle, bottom - 4.0), &label.text);
     }
     for (bar, row) in track.bars.iter().filter(|(b, _)| !b.label.is_empty() && fits(b, x)) {
         let middle = (x.at(bar.from) + x.at(bar.to)) / 2.0;
