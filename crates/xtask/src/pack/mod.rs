@@ -9,6 +9,7 @@ mod manifests;
 use crate::repo;
 use anyhow::{Context, Result, ensure};
 use archive::Files;
+use cli_support::files::with_slashes;
 use regex::Regex;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -195,14 +196,10 @@ fn included_files(files: &Files) -> Result<Vec<String>> {
         for found in include.captures_iter(str::from_utf8(source)?) {
             let base = Path::new(name).ancestors().nth(1 + found[1].matches("../").count());
             let base = base.with_context(|| format!("{name} includes a file from outside the repository"))?;
-            included.push(archive_name(&base.join(&found[2])));
+            included.push(with_slashes(&base.join(&found[2])));
         }
     }
     Ok(included)
-}
-
-fn archive_name(path: &Path) -> String {
-    path.to_string_lossy().replace('\\', "/")
 }
 
 /// The repository's lock file with the same versions, less the packages that a learner's folder doesn't need.
@@ -235,7 +232,7 @@ fn built_book(sh: &Shell, pdf: bool) -> Result<Files> {
     for entry in WalkDir::new(book) {
         let entry = entry?;
         if entry.file_type().is_file() && !entry.file_name().to_string_lossy().starts_with('.') {
-            let name = archive_name(entry.path().strip_prefix(book)?);
+            let name = with_slashes(entry.path().strip_prefix(book)?);
             files.insert(format!("book/{name}"), sh.read_binary_file(entry.path())?);
         }
     }

@@ -5,6 +5,7 @@ use crate::backup;
 use crate::steps::Entry;
 use crate::verdict::tests_in_order;
 use crate::workspace::Workspace;
+use cli_support::files::with_slashes;
 use design_schema::manifest::StepKind;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -72,11 +73,7 @@ fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path
     for (folder, is_solution) in [(exercise, false), (solution, true)] {
         let given = modules(folder);
         for path in files_under(folder, |name| IGNORED.contains(&name)) {
-            let name = path
-                .strip_prefix(folder)
-                .unwrap_or(&path)
-                .to_string_lossy()
-                .replace('\\', "/");
+            let name = with_slashes(path.strip_prefix(folder).unwrap_or(&path));
             let known = if is_solution {
                 in_solution(&name, entry, &given)
             } else {

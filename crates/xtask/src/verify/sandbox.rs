@@ -12,6 +12,7 @@ use crate::files;
 use crate::steps::Entry;
 use crate::workspace::Workspace;
 use anyhow::{Context, Result};
+use cli_support::files::with_slashes;
 use std::collections::BTreeSet;
 use std::env;
 use std::fs;
@@ -118,7 +119,7 @@ impl Sandbox {
         for i in 0..entry.manifest.steps.len() {
             let test = entry.test(i);
             let path = exercise.join(format!("tests/{test}.rs"));
-            tests.push(table([("name", test.into()), ("path", text_of(&path).into())]));
+            tests.push(table([("name", test.into()), ("path", with_slashes(&path).into())]));
         }
         manifest.insert("test".into(), tests.into());
         write_if_changed(&folder.join("Cargo.toml"), &toml::to_string(&manifest)?)?;
@@ -159,7 +160,7 @@ impl Sandbox {
             let named = modules_named(&source, &library(entry));
             modules += &format!(
                 "pub mod {module} {{\n    #[path = {:?}]\n    pub mod {step};\n",
-                text_of(path)
+                with_slashes(path)
             );
             // Take any other modules that the test uses from the solution.
             for other in named.iter().filter(|m| *m != step) {
@@ -169,7 +170,7 @@ impl Sandbox {
                     .join(&entry.folder)
                     .join(format!("src/{other}.rs"));
                 if path.is_file() {
-                    modules += &format!("    #[path = {:?}]\n    pub mod {other};\n", text_of(&path));
+                    modules += &format!("    #[path = {:?}]\n    pub mod {other};\n", with_slashes(&path));
                 }
             }
             modules += "}\n";
@@ -181,7 +182,7 @@ impl Sandbox {
             )?;
             tests += &format!(
                 "mod {module} {{\n    #[path = {:?}]\n    mod {step};\n}}\n",
-                text_of(&copy)
+                with_slashes(&copy)
             );
         }
         write_if_changed(&folder.join("src/lib.rs"), &modules)?;
@@ -253,7 +254,7 @@ fn workspace_manifest(root: &str, folder: &Path) -> Result<String> {
         for (_, dependency) in dependencies.iter_mut() {
             let path = dependency.get_mut("path");
             if let Some(path) = path {
-                *path = text_of(&folder.join(path.as_str().unwrap_or_default())).into();
+                *path = with_slashes(&folder.join(path.as_str().unwrap_or_default())).into();
             }
         }
     }
@@ -273,7 +274,7 @@ fn package_manifest(text: &str, name: &str, designs: &Path) -> Result<toml::Tabl
     }
     let dependency = manifest.get_mut("dependencies").and_then(|all| all.get_mut("designs"));
     if let Some(path) = dependency.and_then(|dependency| dependency.get_mut("path")) {
-        *path = text_of(designs).into();
+        *path = with_slashes(designs).into();
     }
     Ok(manifest)
 }
@@ -283,11 +284,6 @@ fn table<const N: usize>(rows: [(&str, toml::Value); N]) -> toml::Value {
         .map(|(k, v)| (k.to_owned(), v))
         .collect::<toml::Table>()
         .into()
-}
-
-/// Formats a path with forward slashes for a manifest or source file.
-fn text_of(path: &Path) -> String {
-    path.to_string_lossy().replace('\\', "/")
 }
 
 fn write_if_changed(path: &Path, text: &str) -> Result<()> {
