@@ -1,6 +1,6 @@
-//! The board and worksheets that `cargo room` exports.
+//! The board and worksheets of `cargo room`.
 
-use super::section::section;
+use super::section::{Section, section};
 use super::{Board, page};
 use anyhow::{Context, Result};
 use judge::worksheet::Sheet;
@@ -10,15 +10,45 @@ use workbook::workspace::Workspace;
 
 pub use super::section::letters;
 
-/// One design's board, as `cargo learn board` writes it. `result` looks up a revealed result by question ID.
-pub fn page(entry: &Entry, sheets: &[(String, Sheet)], result: impl Fn(&str) -> Option<f64>, names: bool) -> String {
-    let sheets: Vec<_> = sheets.iter().map(|(label, sheet)| (label.as_str(), sheet)).collect();
-    let mut section = section(entry, &sheets);
-    for asked in &mut section.asked {
-        asked.truth = result(&asked.question.id);
+/// The board of one design.
+pub struct Live<'a>(Section<'a>);
+
+impl<'a> Live<'a> {
+    /// Builds a board from labelled worksheets. `result` looks up a revealed result by question ID.
+    pub fn new(entry: &'a Entry, sheets: &[(String, Sheet)], result: impl Fn(&str) -> Option<f64>) -> Live<'a> {
+        let sheets: Vec<_> = sheets.iter().map(|(label, sheet)| (label.as_str(), sheet)).collect();
+        let mut section = section(entry, &sheets);
+        for asked in &mut section.asked {
+            asked.truth = result(&asked.question.id);
+        }
+        Live(section)
     }
-    let reveal = section.asked.iter().any(|asked| asked.truth.is_some());
-    page::page(&Board { sections: vec![section], skipped: Vec::new(), names, reveal })
+
+    /// Question IDs with a description of their disagreement, largest first.
+    pub fn order(&self) -> Vec<(&str, String)> {
+        self.0
+            .asked
+            .iter()
+            .map(|asked| (asked.question.id.as_str(), asked.describe_disagreement()))
+            .collect()
+    }
+
+    /// One question as an HTML fragment.
+    pub fn question(&self, id: &str) -> Option<String> {
+        let asked = self.0.asked.iter().find(|asked| asked.question.id == id)?;
+        let mut html = String::new();
+        match asked.sample() {
+            Some((figure, note)) => page::question(&mut html, asked, &[figure], &note),
+            None => page::question(&mut html, asked, &asked.figures(), ""),
+        }
+        Some(html)
+    }
+
+    /// The complete page, as `cargo learn board` writes it.
+    pub fn page(self, names: bool) -> String {
+        let reveal = self.0.asked.iter().any(|asked| asked.truth.is_some());
+        page::page(&Board { sections: vec![self.0], skipped: Vec::new(), names, reveal })
+    }
 }
 
 /// Renders a worksheet as `worksheet.toml`. Fails if the starter is unreadable or lacks a needed field.

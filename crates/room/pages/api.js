@@ -58,7 +58,7 @@ export async function ask(path, key, body, once = false) {
       document.removeEventListener('visibilitychange', awake);
     }
     // A long poll would hide for 20 s that the room is back.
-    path = path.replace(/\?seen=.*/, '');
+    path = path.replace(/&seen=.*/, '');
     // Jitter spreads out the phones' retries.
     await new Promise(done => setTimeout(done, 500 + 1500 * Math.random()));
   }
@@ -72,11 +72,11 @@ export function complain(error) {
 
 /** Shows each new view, until the key is rejected. @param {string} key @param {(view: View) => void} show */
 export async function follow(key, show) {
-  for (let path = 'view'; ;) {
+  for (let path = 'view?compact=true'; ;) {
     /** @type {View} */
     const view = await ask(path, key);
     show(view);
-    path = `view?seen=${view.version}`;
+    path = `view?compact=true&seen=${view.version}`;
   }
 }
 
@@ -87,5 +87,5 @@ export function isStale(view, latest) {
   return (next[0] - known[0] || next[1] - known[1]) < 0;
 }
 
-/** In milliseconds. @param {{ left: number, runs: boolean }} clock @param {number} receivedAt */
-export const timeLeft = ({ left, runs }, receivedAt) => left - (runs ? Date.now() - receivedAt : 0);
+/** In milliseconds, negative after an overrun. @param {NonNullable<View['clock']>} clock @param {number} receivedAt */
+export const timeLeft = ({ left, overrun, runs }, receivedAt) => left - overrun - (runs ? Date.now() - receivedAt : 0);

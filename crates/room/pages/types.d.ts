@@ -73,7 +73,7 @@ export interface View {
     totals?: number[][];
     gained?: number[];
   } | null;
-  clock: { left: number; runs: boolean } | null;
+  clock: { left: number; overrun: number; runs: boolean } | null;
   began: number | null;
   phone: {
     name: string;

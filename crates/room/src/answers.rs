@@ -128,6 +128,10 @@ impl Room {
         !answer.late || self.store.stage.late
     }
 
+    pub(crate) fn has_counted_answer(&self, commit: &Commit) -> bool {
+        commit.answers.iter().any(|answer| self.counts(answer))
+    }
+
     /// Every answer to the current slide's question, with its worksheet and that worksheet's place in the round.
     pub(crate) fn current_answers(&self) -> impl Iterator<Item = (usize, &Commit, &Answer)> {
         let question = self.slide().question.as_deref();

@@ -1,15 +1,17 @@
-//! Translates the activities and room files of releases up to 0.11.0, which had no slides.
+//! Translates the activities, views and room files of releases up to 0.11.0, which had no slides.
 
-use crate::deck::{Deck, Kind, Phase, Slide};
+mod view;
+
+use crate::deck::{Deck, Kind, Phase, Position, Slide};
 use crate::stage::{Clock, Stage};
 use crate::store::{Commit, load_all, put};
 use anyhow::Result;
 use rusqlite::Connection;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// An activity within a design, as `/api/order` and schema 1 name it.
-#[derive(Deserialize)]
+/// An activity within a design, as the API and schema 1 name it.
+#[derive(PartialEq, Deserialize, Serialize)]
 #[serde(tag = "step", rename_all = "lowercase")]
 pub(crate) enum Step {
     Join,
@@ -24,19 +26,46 @@ pub(crate) enum Step {
 }
 
 impl Step {
+    fn of(slide: &Slide) -> Option<Step> {
+        Some(match slide.kind {
+            Kind::Join => Step::Join,
+            Kind::Brief => Step::Brief,
+            Kind::Predict => Step::Commit,
+            Kind::Intervals | Kind::Result => Step::Intervals { question: slide.question.clone()? },
+            Kind::Exercise => Step::Exercise,
+            Kind::Lab => Step::Lab,
+            Kind::Prompt => Step::Prompt { number: slide.number? },
+            Kind::Debate => Step::Debate { phase: slide.phase? },
+            Kind::Takeaway => Step::Debrief,
+            Kind::Score | Kind::Break | Kind::Talk => return None,
+        })
+    }
+
+    /// A slide's activity. One that has none continues its design's previous activity.
+    fn at(position: &Position, deck: &Deck) -> Step {
+        let design = &deck.slides[&position.slide].design;
+        let ids = deck.show(&position.show).into_iter().flat_map(|show| &show.slides);
+        ids.rev()
+            .skip_while(|id| **id != position.slide)
+            .map(|id| &deck.slides[id])
+            .take_while(|slide| slide.design == *design)
+            .find_map(Step::of)
+            .unwrap_or(Step::Join)
+    }
+
     /// The first of a design's slides that matches takes this step's place.
-    pub(crate) fn matches(&self, slide: &Slide) -> bool {
-        match self {
-            Step::Join => true,
-            Step::Brief => slide.kind == Kind::Brief,
-            Step::Commit => slide.kind == Kind::Predict,
-            Step::Intervals { question } => slide.kind == Kind::Intervals && slide.question.as_ref() == Some(question),
-            Step::Exercise => slide.kind == Kind::Exercise,
-            Step::Lab => slide.kind == Kind::Lab,
-            Step::Prompt { number } => slide.number == Some(*number),
-            Step::Debate { phase } => slide.phase == Some(*phase),
-            Step::Debrief => slide.kind == Kind::Takeaway,
-        }
+    fn matches(&self, slide: &Slide) -> bool {
+        *self == Step::Join || (slide.kind != Kind::Result && Step::of(slide).as_ref() == Some(self))
+    }
+
+    /// This activity's slide in the current design or, during the opening or a break, in the next one.
+    pub(crate) fn find(&self, from: &Position, deck: &Deck) -> Option<Position> {
+        let ids = deck.show(&from.show)?.slides.iter();
+        let design = ids
+            .skip_while(|id| **id != from.slide)
+            .filter_map(|id| deck.slides[id].design.as_deref())
+            .find(|folder| deck.designs.get(*folder).is_some_and(|design| design.number.is_some()))?;
+        deck.find(&from.show, design, |slide| self.matches(slide))
     }
 }
 

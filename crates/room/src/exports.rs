@@ -2,7 +2,7 @@
 
 use crate::room::{ApiError, Room, invalid};
 use crate::store::{Answer, Commit};
-use board::live;
+use board::live::{self, Live};
 use judge::worksheet::{self, Item, Sheet, ever};
 use workbook::steps::Entry;
 
@@ -48,8 +48,8 @@ impl Room {
         Ok(format!("# Committed in the room: {}\n{text}", self.owner(commit)))
     }
 
-    /// Renders the questions that the class answered, with the results revealed so far.
-    pub(crate) fn board(&self, design: &str, groups: bool) -> Result<String, ApiError> {
+    /// The questions that the class answered, with the results revealed so far.
+    pub(crate) fn board(&self, design: &str, groups: bool) -> Result<Live<'_>, ApiError> {
         let (entry, stage) = (self.entry(design)?, &self.store.stage);
         let was_asked = |item: &&Item| {
             self.round(design, groups)
@@ -70,6 +70,6 @@ impl Room {
             let question = self.deck.question(design, id)?;
             stage.shown(design, id).result.then_some(question.result.value)
         };
-        Ok(live::page(entry, &sheets, result, stage.names))
+        Ok(Live::new(entry, &sheets, result))
     }
 }

@@ -12,7 +12,7 @@
 //! | [`routes`], [`assets`] | The long-polling API and the static files |
 //! | [`address`], [`server`] | Choosing an interface and accepting connections |
 //! | [`rate_limit`], [`rejections`] | Request quotas, and counters of what was rejected |
-//! | [`compat`] | Commands and room files from earlier releases |
+//! | [`compat`] | Commands, views and room files from earlier releases |
 //! | [`load_test`] | `cargo room trial` |
 
 mod address;

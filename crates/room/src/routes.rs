@@ -203,9 +203,12 @@ async fn group(State(shared): App, role: Role, Json(GroupRequest { code }): Json
 #[derive(Deserialize)]
 struct ViewQuery {
     seen: Option<String>,
+    /// Omits the fields that are kept for earlier releases, some of which are large.
+    #[serde(default)]
+    compact: bool,
 }
 
-async fn view(State(shared): App, role: Role, Query(ViewQuery { seen }): Query<ViewQuery>) -> ApiResult {
+async fn view(State(shared): App, role: Role, Query(ViewQuery { seen, compact }): Query<ViewQuery>) -> ApiResult {
     let is_a_phone = role.phone().is_ok();
     let mut changes = shared.changed[usize::from(is_a_phone)].subscribe();
     let next_version =
@@ -214,7 +217,15 @@ async fn view(State(shared): App, role: Role, Query(ViewQuery { seen }): Query<V
     if !is_a_phone && seen.is_some() {
         tokio::time::sleep(BATCH_WINDOW).await;
     }
-    shared.with(move |room| Ok(Json(room.view(role)))).await
+    shared
+        .with(move |room| {
+            Ok(Json(if compact {
+                room.compact_view(role)
+            } else {
+                room.view(role)
+            }))
+        })
+        .await
 }
 
 /// Returns the parsed intervals without committing them.
@@ -312,10 +323,8 @@ async fn board(State(shared): App, role: Role, Query(query): Query<BoardQuery>) 
     shared
         .with(move |room| {
             let design = query.design.as_deref().unwrap_or(room.current_design());
-            Ok(Json(
-                room.board(design, query.groups.unwrap_or(room.store.stage.groups))?
-                    .into(),
-            ))
+            let board = room.board(design, query.groups.unwrap_or(room.store.stage.groups))?;
+            Ok(Json(board.page(room.store.stage.names).into()))
         })
         .await
 }

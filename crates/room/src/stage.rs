@@ -194,11 +194,26 @@ impl Stage {
             .ok_or("That question is not part of this design. Please reload the page.")?;
         *self.shown_mut(design, id) = Shown { result: revealed, ..Shown::default() };
         let kind = if revealed { Kind::Result } else { Kind::Predict };
+        self.go_to_question(design, id, kind, deck);
+        Ok(())
+    }
+
+    /// Goes to one of a question's slides, if it has any.
+    fn go_to_question(&mut self, design: &str, id: &str, kind: Kind, deck: &Deck) {
         let is_target = |slide: &Slide| slide.kind == kind && slide.question.as_deref() == Some(id);
         if let Some(position) = deck.find(&self.position.show, design, is_target) {
             self.go_to(position, deck);
         }
-        Ok(())
+    }
+
+    /// Staying on an intervals slide would close the question before the new round could answer it.
+    fn set_groups(&mut self, groups: bool, deck: &Deck) {
+        if let Slide { kind: Kind::Intervals, design: Some(design), question: Some(id), .. } = self.slide(deck)
+            && !self.shown(design, id).is_closed(groups)
+        {
+            self.go_to_question(design, id, Kind::Predict, deck);
+        }
+        self.groups = groups;
     }
 
     /// Returns the stage after a command.
@@ -212,14 +227,13 @@ impl Stage {
                 self.go_to(position.ok_or(NO_SLIDE)?, deck);
             }
             Command::Go(step) => {
-                let design = self.slide(deck).design.as_deref().unwrap_or_default();
-                let position = deck.find(&self.position.show, design, |slide| step.matches(slide));
+                let position = step.find(&self.position, deck);
                 self.go_to(position.ok_or(NO_SLIDE)?, deck);
             }
             Command::Reveal(question) => self.set_revealed(&question, true, deck)?,
             Command::Hide(question) => self.set_revealed(&question, false, deck)?,
             Command::Late(late) => self.late = late,
-            Command::Groups(groups) => self.groups = groups,
+            Command::Groups(groups) => self.set_groups(groups, deck),
             Command::Invite(inviting) => self.inviting = inviting,
             Command::Names(names) => self.names = names,
             Command::Runs(runs) => self.run_clock(runs, deck),

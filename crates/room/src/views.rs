@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// Renders a URL as an inline SVG QR code.
-fn qr_code(address: &str) -> String {
+pub(crate) fn qr_code(address: &str) -> String {
     let svg = QrCode::new(address)
         .expect("an address is short")
         .render::<svg::Color>()
@@ -49,10 +49,15 @@ impl Room {
         )
     }
 
-    pub(crate) fn view(&self, role: Role) -> Value {
+    /// What the room's own pages read.
+    pub(crate) fn compact_view(&self, role: Role) -> Value {
         let (stage, folder) = (&self.store.stage, self.current_design());
         let design = self.deck.designs.get(folder).map(|design| {
             json!({ "folder": folder, "number": design.number, "title": design.title, "debate": design.debate })
+        });
+        let clock = stage.clock().map(|clock| {
+            let left = clock.left();
+            json!({ "left": left.max(0), "overrun": (-left).max(0), "runs": clock.runs() })
         });
         let mut view = json!({
             "version": self.version(role),
@@ -61,7 +66,7 @@ impl Room {
             "design": design,
             "groups": stage.groups,
             "debate": self.debate_view(role),
-            "clock": stage.clock().map(|clock| json!({ "left": clock.left(), "runs": clock.runs() })),
+            "clock": clock,
             "began": stage.began.get(&stage.position.show),
         });
         match role {
@@ -94,18 +99,22 @@ impl Room {
             .len()
     }
 
-    /// How many phones, seats or groups have answered the current question, and out of how many.
-    fn count(&self) -> Value {
+    /// How many phones, seats or groups have answered the slide's question, or else its design, and out of how many.
+    pub(crate) fn count(&self) -> Value {
         let store = &self.store;
         let (of, what) = match store.seats() {
             _ if store.stage.groups => (self.group_count(), "groups"),
             0 => (store.joined(), "phones"),
             _ => (store.joined(), "seats"),
         };
-        let answered = self
-            .current_answers()
-            .filter(|(.., answer)| self.counts(answer))
-            .count();
+        let answered = if self.slide().question.is_some() {
+            self.current_answers()
+                .filter(|(.., answer)| self.counts(answer))
+                .count()
+        } else {
+            let round = self.round(self.current_design(), store.stage.groups);
+            round.filter(|commit| self.has_counted_answer(commit)).count()
+        };
         json!({ "answered": answered, "of": of, "what": what, "joined": store.joined(), "seats": store.seats() })
     }
 

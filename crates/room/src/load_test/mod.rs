@@ -165,13 +165,16 @@ async fn phone(
 
 /// Long-polls until `enough` returns true.
 async fn follow(client: &Client, mut enough: impl FnMut(&Value) -> bool) -> Result<()> {
-    let mut path = "view".to_owned();
+    let mut path = "view?compact=true".to_owned();
     loop {
         let view = client.request(&path, None, Link::Healthy).await?;
         if enough(&view) {
             return Ok(());
         }
-        path = format!("view?seen={}", view["version"].as_str().unwrap_or_default());
+        path = format!(
+            "view?compact=true&seen={}",
+            view["version"].as_str().unwrap_or_default()
+        );
     }
 }
 

@@ -29,7 +29,7 @@ impl Room {
             .filter(move |c| !c.removed && c.owners.contains(&me))
     }
 
-    fn answer_view(&self, design: &str, answer: &Answer) -> Option<Value> {
+    pub(crate) fn answer_view(&self, design: &str, answer: &Answer) -> Option<Value> {
         let question = self.deck.question(design, &answer.id)?;
         Some(json!({
             "id": answer.id,

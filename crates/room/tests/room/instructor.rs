@@ -75,7 +75,7 @@ fn going_back_resumes_a_timer_which_restarts_only_on_request() {
     room.order(json!("restart"));
     assert!(!is_extended());
     let view = room.request_ok(room.key("instructor"), "order", Some(json!("reset")));
-    assert_eq!(view["clock"], json!({ "left": SLIDE_MS, "runs": false }));
+    assert_eq!(view["clock"], json!({ "left": SLIDE_MS, "overrun": 0, "runs": false }));
     assert!(view["position"]["slide"] == "10/predict-doubled" && view["began"].is_null());
 }
 

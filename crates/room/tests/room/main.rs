@@ -1,6 +1,7 @@
 //! Integration tests that run the real server on loopback with a temporary room file.
 
 mod book;
+mod compat;
 mod debate;
 mod instructor;
 #[cfg(target_os = "linux")]
@@ -114,7 +115,7 @@ impl Room {
     }
 
     fn projector(&self) -> Value {
-        self.request_ok(self.key("projector"), "view", None)["wall"].take()
+        self.request_ok(self.key("projector"), "view?compact=true", None)["wall"].take()
     }
 
     /// Joins with a key derived from `number`, and returns it.

@@ -120,3 +120,15 @@ fn partial_worksheets_download_and_appear_on_the_board() {
         2
     );
 }
+
+#[test]
+fn switching_to_groups_on_the_intervals_slide_leaves_their_question_open() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.go("intervals-both");
+    room.order(json!({ "groups": true }));
+    let view = room.request_ok(&phone, "view", None);
+    assert_eq!(view["position"]["slide"], "10/predict-both");
+    assert_eq!(view["phone"]["question"]["closed"], false);
+}
