@@ -45,7 +45,7 @@ impl Term {
     }
 
     /// Detects the capabilities of stderr.
-    pub fn detect_stderr() -> Term {
+    fn detect_stderr() -> Term {
         Term::of(io::stderr().is_terminal(), columns(Stream::Errors))
     }
 

@@ -51,7 +51,7 @@ impl Assignment {
         for at in catalogue.all() {
             let (name, step) = (catalogue.short(at), catalogue.step(at));
             let folder = catalogue.entry(at).folder.clone();
-            let file = catalogue.entry(at).file(at.step).to_string_lossy().replace('\\', "/");
+            let file = cli_support::files::with_slashes(&catalogue.entry(at).file(at.step));
             items.push(Item {
                 task: Task::Step(at),
                 folder: folder.clone(),

@@ -61,7 +61,7 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
             // designs.
             let sheet = nth == 0 && name == Path::new("worksheet.toml");
             let changed = |bytes: &[u8]| sheet || starter.as_deref().is_none_or(|s| !reset::same_text(bytes, s));
-            let inside = format!("{below}/{}", name.to_string_lossy().replace('\\', "/"));
+            let inside = format!("{below}/{}", files::with_slashes(&name));
             contents.file(inside, &exercise.join(&name), &changed);
         }
         for name in ["DECISIONS.md", "debate.toml", claims::FILE] {

@@ -232,12 +232,7 @@ fn a_clone_earns_nothing_until_it_is_solved() {
     };
     let entries = walkdir::WalkDir::new(&root).into_iter().filter_entry(is_ours).flatten();
     let read = |entry: walkdir::DirEntry| {
-        let path = entry
-            .path()
-            .strip_prefix(&root)
-            .unwrap()
-            .to_string_lossy()
-            .replace('\\', "/");
+        let path = cli_support::files::with_slashes(entry.path().strip_prefix(&root).unwrap());
         file(&path, fs::read(entry.path()).unwrap())
     };
     let mut clone: Vec<File> = entries.filter(|entry| entry.file_type().is_file()).map(read).collect();

@@ -116,7 +116,8 @@ impl Report<'_> {
     fn text(&self) -> String {
         let catalogue = &self.session.catalogue;
         let entry = catalogue.entry(self.at);
-        let file = format!("exercises/{}/{}", entry.folder, entry.file(self.at.step).display()).replace('\\', "/");
+        let file = files::with_slashes(&entry.file(self.at.step));
+        let file = format!("exercises/{}/{file}", entry.folder);
         let language = if file.ends_with(".toml") { "toml" } else { "rust" };
         let pool = std::env::var("DSR_POOL").unwrap_or_else(|_| "0 (the default)".into());
         let mut out = format!(
