@@ -235,7 +235,14 @@ impl Days {
     /// Resolves `like` references.
     fn resolve_inheritance(mut self) -> Result<Days, String> {
         for i in 0..self.0.len() {
-            let Some(name) = self.0[i].like.clone() else { continue };
+            let day = &self.0[i];
+            if day.like.is_none() && !day.skip.is_empty() {
+                return Err(format!(
+                    "day “{}” has “skip” without “like”; move it to the deck's block",
+                    day.name
+                ));
+            }
+            let Some(name) = day.like.clone() else { continue };
             let Day { begins, ends, mut blocks, .. } = self.day(&name)?.clone();
             let own = &mut self.0[i];
             if !own.blocks.is_empty() || own.begins.is_some() || own.ends.is_some() {
@@ -342,6 +349,8 @@ blocks = [
         assert!(e.starts_with("days.toml:") && e.contains("titel"), "{e}");
         let e = schedule(&DAY.replace("\"short\"", "\"long\"")).unwrap_err();
         assert!(e.contains("available: long"), "{e}");
+        let e = schedule(&DAY.replace("title", "skip = { 02 = ['debate'] }\ntitle")).unwrap_err();
+        assert!(e.contains("“skip” without “like”"), "{e}");
     }
 
     #[test]

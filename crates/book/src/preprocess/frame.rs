@@ -128,7 +128,7 @@ fn given_note(text: &str) -> &'static str {
 }
 
 /// Where the dossier begins.
-pub(super) fn dossier(body: &str) -> Option<usize> {
+fn dossier(body: &str) -> Option<usize> {
     markdown::section(body, "the-dossier").map(|(at, _)| at)
 }
 

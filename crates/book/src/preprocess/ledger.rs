@@ -142,7 +142,7 @@ fn table(cx: &Cx<'_>, page: &Page, entry: &Outcome, run: &Recomputed) -> String 
             format!("{}: {}{ours}", escape(&i.label), amount(&i.stated))
         })
         .collect();
-    let model = match cx.site.calculator(&run.model) {
+    let model = match cx.site.calculator(&run.model, &cx.catalogue.interactive) {
         Some(home) => {
             format!(
                 "<a href=\"{}#calc-{}-title\">{}</a>",

@@ -1,6 +1,7 @@
 //! The site map: each page's design, its relative URLs and the reading order.
 
 use super::scan::{self, Kind};
+use crate::interactive::Interactive;
 use mdbook_preprocessor::book::Book;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -166,6 +167,7 @@ pub struct Site {
     givens: BTreeMap<String, usize>,
     labs: BTreeMap<String, usize>,
     calculators: BTreeMap<String, usize>,
+    curves: BTreeMap<String, usize>,
 }
 
 impl Site {
@@ -182,7 +184,11 @@ impl Site {
                 match name {
                     "givens" => _ = site.givens.entry(args).or_insert(site.pages.len()),
                     "lab" => _ = site.labs.entry(args).or_insert(site.pages.len()),
-                    "calculator" => _ = site.calculators.entry(args).or_insert(site.pages.len()),
+                    "calculator" => {
+                        let model = args.split_whitespace().next().unwrap_or_default();
+                        site.calculators.entry(model.to_owned()).or_insert(site.pages.len());
+                    }
+                    "curve" => _ = site.curves.entry(args).or_insert(site.pages.len()),
                     "ledger" => page.ledger |= args.is_empty(),
                     "agenda" | "booklets" => page.agenda = true,
                     "slides" => page.slides = true,
@@ -217,9 +223,16 @@ impl Site {
         self.labs.get(number).map(|i| &self.pages[*i])
     }
 
-    /// The first page that has the calculator of a model.
-    pub fn calculator(&self, model: &str) -> Option<&Page> {
-        self.calculators.get(model).map(|i| &self.pages[*i])
+    /// The first page that has the calculator of a model, on its own or below a curve.
+    pub(crate) fn calculator(&self, model: &str, figures: &Interactive) -> Option<&Page> {
+        let has_it = |name: &str| {
+            figures
+                .curves
+                .with(name, |curve| Ok(curve.model == model && !curve.hide_calculator))
+        };
+        let below_curves = self.curves.iter().filter(|(name, _)| has_it(name) == Ok(true));
+        let first = below_curves.map(|(_, i)| i).chain(self.calculators.get(model)).min();
+        first.map(|i| &self.pages[*i])
     }
 
     /// The page that shows the whole ledger.
@@ -313,6 +326,20 @@ mod tests {
         let page = &site(&[("drills/01.md", "{{drill 01 answer}}\n\n{{drill 01 diagram}}\n")]).pages[0];
         assert_eq!(page.drill.as_deref(), Some("01"));
         assert!(page.has_spoilers() && page.on_reading_path());
+    }
+
+    #[test]
+    fn a_calculator_is_found_with_options_or_below_a_curve() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let figures = Interactive::load(&root, &mut crate::finding::Findings::default());
+        for (text, is_found) in [
+            ("{{calculator tails.any_slow parts=5 folded}}\n", true),
+            ("{{curve fan-out}}\n", true),
+            ("{{curve utilisation}}\n", false),
+        ] {
+            let s = site(&[("a.md", text)]);
+            assert_eq!(s.calculator("tails.any_slow", &figures).is_some(), is_found, "{text}");
+        }
     }
 
     #[test]

@@ -88,8 +88,15 @@ pub(in crate::preprocess) fn embed(cx: &Cx<'_>, page: &mut Page) -> Result<Strin
     for entry in &cx.catalogue.designs {
         designs.insert(entry.manifest.folder(), design(cx, page, entry)?);
     }
-    let slides = decks.values().flatten().chain(&interludes);
-    let slides: BTreeMap<_, _> = slides.map(|slide| (&slide.id, slide)).collect();
+    let mut slides = BTreeMap::new();
+    for slide in decks.values().flatten().chain(&interludes) {
+        if slides.insert(&slide.id, slide).is_some() {
+            return Err(format!(
+                "a generated slide also has the id “{}”; choose another `id`",
+                slide.id
+            ));
+        }
+    }
     let manifest = json!({ "schema": SCHEMA, "shows": shows, "slides": slides, "designs": designs });
     Ok(format!(
         "<div class=\"deck-menu\">{menu}<script type=\"application/json\" class=\"spoiler\" id=\"deck-manifest\">{}</script></div>",
@@ -136,6 +143,9 @@ fn chain(
     };
     for (ScheduledBlock { minutes, what, .. }, number) in day.schedule(cx.catalogue)?.into_iter().zip(1..) {
         let (kind, title, note) = match what {
+            Activity::Deck { name, .. } if !decks.contains_key(&name) => {
+                (Kind::Talk, cx.catalogue.deck_title(&name), "")
+            }
             Activity::Deck { name, skip } => {
                 let slides = decks.get(&name).into_iter().flatten();
                 show.add(

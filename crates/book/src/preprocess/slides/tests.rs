@@ -67,6 +67,15 @@ fn an_agenda_chains_decks_with_their_spare_time() {
 }
 
 #[test]
+fn a_design_without_a_deck_has_one_slide_in_an_agenda() {
+    let mut catalogue = fixture::catalogue();
+    let days = "day = [{ name = 'x', title = 'X', begins = '09:00', ends = '09:45', blocks = [{ deck = '02' }] }]";
+    catalogue.days = Days::parse(days).unwrap();
+    let page = book_of(&catalogue, &[("slides.md", "# S\n\n{{slides}}\n")]).unwrap();
+    assert!(page.contains("block-1"), "{page}");
+}
+
+#[test]
 fn mistakes_in_a_deck_are_reported_with_a_fix() {
     for (from, to, error) in [
         (
@@ -80,6 +89,7 @@ fn mistakes_in_a_deck_are_reported_with_a_fix() {
         ("'predict'", "'result'", "add a predict slide"),
         ("'result'", "'talk'", "add a result slide"),
         ("'hook'", "'exercise'", "an `id` that no other slide has"),
+        ("'hook'", "'welcome'", "also has the id “02/welcome”"),
         ("minutes = 10", "minutes = 121", "between 1 and 120"),
         ("Alone", "", "add a `note`"),
         (
