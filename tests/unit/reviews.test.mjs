@@ -41,6 +41,15 @@ test('a comment that was rewritten on both sides becomes two, once', () => {
   assert.deepEqual(combine(both, theirs), both);
 });
 
+test('a deleted comment returns only if it was reworded or submitted elsewhere', () => {
+  const deleted = reviewWith({ text: '', edits: ['a', 'b'] });
+  assert.deepEqual(combine(deleted, reviewWith({})), deleted);
+  assert.deepEqual(combine(reviewWith({}), deleted), reviewWith({}));
+  const submitted = reviewWith({ state: 'submitted' });
+  assert.deepEqual(combine(deleted, submitted), submitted);
+  assert.equal(combine(deleted, reviewWith({ text: 'p99', edits: ['a', 'c'] })).comments[1].text, 'p99');
+});
+
 test('a damaged or newer record is not read', () => {
   for (const json of ['{', 'null', '{"schema":2}', '{"schema":1,"comments":[null]}', '{"schema":1,"decision":1}'])
     assert.equal(parse(json), null, json);

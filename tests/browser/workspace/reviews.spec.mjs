@@ -99,6 +99,17 @@ test('comments travel in a zip and in a backup, and outlive their sentence', asy
   await expect(page.locator('.review-quote')).toHaveText([/since been removed: Drivers/, /^Sentence 21/, /Total/]);
 });
 
+test('an older export does not restore a deleted comment', async ({ learner, page }) => {
+  await page.goto(PARKING);
+  await comment(page, 'ticket', TEXT);
+  const { zip } = await learner.export();
+  page.once('dialog', dialog => dialog.accept());
+  await learner.press('Delete');
+  expect((await learner.import(zip)).message).toContain('Nothing new');
+  await learner.press('Approve');
+  await expect(page.locator('.review-card, .has-comment, .review-resubmit')).toHaveCount(0);
+});
+
 test('keys stay out of search and the printed book', () => {
   const phrase = 'has forgotten the keys';
   const names = readdirSync(BOOK).filter(name => /^(searchindex|debriefs|print\.html)/.test(name));

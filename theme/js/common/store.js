@@ -256,6 +256,8 @@ function receive(key, text) {
  */
 function reconcile(key, local, remote) {
   const [first, second] = written.has(key) ? [local, remote] : [remote, local];
+  // Comments get edited and deleted, so adding a stale page's would duplicate or restore them.
+  if (key.startsWith('dsr.review.')) return first;
   try {
     const [a, b] = [JSON.parse(first), JSON.parse(second)];
     if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));

@@ -1,6 +1,6 @@
 // Step 1: comments beside the proposal, and the decision that submits them.
 import { button, count, make } from '../common/make.js';
-import { randomId, writtenComments } from './record.js';
+import { dropUnused, randomId, visibleComments, writtenComments } from './record.js';
 
 /** @typedef {import('./page.js').ReviewPage} ReviewPage */
 /** @typedef {import('./record.js').ReviewComment} ReviewComment */
@@ -17,7 +17,7 @@ function addComment(page, target) {
   const id = randomId();
   page.save(review => {
     const later = Boolean(review.decision);
-    review.comments = writtenComments(review);
+    dropUnused(review);
     review.comments.push({
       id,
       target: target.id,
@@ -81,13 +81,13 @@ function editor(page, { id, target, text, edits, blocks }) {
   });
 
   function close() {
-    page.save(review => (review.comments = writtenComments(review)));
+    page.save(dropUnused);
     page.show(`at-${target}`);
   }
 
   function remove() {
     if (field.value.trim() && !confirm('Delete this comment?')) return;
-    page.saveComment(id, { text: '' });
+    page.saveComment(id, { text: '', edits: [...edits, randomId()] });
     close();
   }
 
@@ -107,7 +107,7 @@ export const frozenComment = (page, { target, quote, text, blocks }) => [
 
 /** @param {ReviewPage} page */
 export function showComments(page) {
-  const { comments } = page.review;
+  const comments = visibleComments(page.review);
   const margins = [...document.querySelectorAll('.review-margin')];
   for (const margin of margins) margin.replaceChildren();
   for (const { id, element } of page.targets)
@@ -128,18 +128,19 @@ export function showComments(page) {
 function submit(page, decision) {
   page.save(review => {
     review.decision = decision;
-    review.comments = writtenComments(review);
-    for (const comment of review.comments) if (comment.state === 'draft') comment.state = 'submitted';
+    dropUnused(review);
+    for (const comment of writtenComments(review)) if (comment.state === 'draft') comment.state = 'submitted';
   });
   page.show('replies', 'start');
 }
 
 /** @param {ReviewPage} page */
 export function decisionPanel(page) {
-  const { decision, comments } = page.review;
+  const { decision } = page.review;
   if (decision) {
     const send = button('Submit new comments', () => submit(page, decision), 'btn');
-    return comments.some(({ state }) => state === 'draft') ? [make('p', { className: 'review-resubmit' }, send)] : [];
+    const hasDrafts = visibleComments(page.review).some(({ state }) => state === 'draft');
+    return hasDrafts ? [make('p', { className: 'review-resubmit' }, send)] : [];
   }
   const problem = make('p', { className: 'answer-error', role: 'alert' });
   const isBlocked = () => writtenComments(page.review).some(({ blocks }) => blocks);

@@ -78,6 +78,17 @@ export function parse(json) {
 /** @param {Review} review */
 export const writtenComments = review => review.comments.filter(({ text }) => text.trim());
 
+/** A deleted comment stays as an edit with no text, so that an older export can't restore it. @param {ReviewComment} comment */
+export const isDeleted = ({ text, edits }) => !text.trim() && edits.length > 0;
+
+/** @param {Review} review */
+export const visibleComments = review => review.comments.filter(comment => !isDeleted(comment));
+
+/** Drops the comments that were opened but never typed in. @param {Review} review */
+export function dropUnused(review) {
+  review.comments = review.comments.filter(comment => comment.text.trim() || isDeleted(comment));
+}
+
 export const randomId = () => Math.random().toString(36).slice(2);
 
 /** @param {ReviewComment} comment @param {ReviewComment} other */
@@ -97,7 +108,9 @@ export function combine(ours, theirs) {
       continue;
     }
     const own = comments[index];
-    const newer = wasEditedFrom(comment, own) ? comment : own;
+    // A submitted comment is part of a decision, so deleting its draft elsewhere doesn't remove it.
+    const outlivesDeletion = isDeleted(own) && comment.state !== 'draft';
+    const newer = outlivesDeletion || wasEditedFrom(comment, own) ? comment : own;
     const furthest = [own, comment].find(({ state }) => STATES.indexOf(state) > STATES.indexOf(newer.state)) ?? newer;
     comments[index] = { ...furthest, id: own.id, text: newer.text, edits: newer.edits };
   }
