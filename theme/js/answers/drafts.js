@@ -9,7 +9,7 @@ const { keyOf, parse, read, write, hash, notify } = Records;
 const opened = new Map();
 
 /** A stored starter follows the current one. @param {ExerciseStep} step */
-export function storedText(step) {
+function storedText(step) {
   const { text, isStarter } = read(keyOf('draft', step.id)) ?? {};
   return text !== undefined && (isStarter || Designs.isStarter(step, text)) ? step.starter : text;
 }

@@ -7,7 +7,7 @@ const NAMES = ['A', 'B', 'C', 'D', 'E'];
 const BADGE_WIDTH = 180;
 
 /** Every set of `r` of the `n` replicas. @param {number} n @param {number} r @returns {number[][]} */
-export function readSets(n, r, first = 0) {
+function readSets(n, r, first = 0) {
   if (r === 0) return [[]];
   if (first === n) return [];
   return [...readSets(n, r - 1, first + 1).map(rest => [first, ...rest]), ...readSets(n, r, first + 1)];

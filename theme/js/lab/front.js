@@ -2,6 +2,7 @@
 // the main parameters. widgets.js creates it when the lab unlocks, and puts everything else below it.
 import { make } from '../common/make.js';
 import * as typed from '../common/typed.js';
+import { sideOf } from '../common/values.js';
 import { frozen } from '../worksheets/gates.js';
 import { formatNumber } from './knob.js';
 
@@ -197,7 +198,7 @@ export class FrontPanel {
       const question = questionFor(fact);
       const prediction = question && worksheet?.answers[question.question ?? ''];
       if (!prediction) return [];
-      const inRange = fact.value >= prediction[0] && fact.value <= prediction[1];
+      const inRange = sideOf(fact.value, prediction) === 'inside';
       return [
         make(
           'div',

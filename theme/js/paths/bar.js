@@ -8,8 +8,8 @@ import * as Paths from './paths.js';
 function setUp() {
   /** @typedef {NonNullable<ReturnType<typeof Paths.current>>} ActivePath */
   const { root = '', page = '', first } = document.documentElement.dataset;
-  // The front page offers the next step itself, and a framed page is on a classroom's projector.
-  if (first !== undefined || window.top !== window) return;
+  // The front page offers the next step itself.
+  if (first !== undefined) return;
   const here = page.replace(/\.md$/, '.html');
   const kicker = [...(document.querySelector('.kicker')?.childNodes ?? [])].find(node =>
     node.nodeValue?.includes('self-study'),

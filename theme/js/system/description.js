@@ -4,6 +4,11 @@
 export const MAX_BYTES = 1024 * 1024;
 export const MAX_NAME_LENGTH = 60;
 
+/** Throws if the text is too long. @param {string} text */
+export function checkSize(text) {
+  if (new Blob([text]).size > MAX_BYTES) throw new Error('the limit for a description is 1 MB');
+}
+
 /** @param {string} text */
 export const nameOf = text =>
   /^\s*name\s*=\s*(["'])(.+)\1/m

@@ -119,7 +119,7 @@ export class SystemEditor extends HTMLElement {
    * @param {string} notice
    */
   async openText(text, notice) {
-    if (new Blob([text]).size > SystemDescription.MAX_BYTES) throw new Error('the limit for a description is 1 MB');
+    SystemDescription.checkSize(text);
     await this.queue;
     await this.#open(this.#library.keyOf(text) ?? this.#library.save(text));
     // Keep any storage warning.
@@ -216,7 +216,7 @@ export class SystemEditor extends HTMLElement {
   /** @param {string} text */
   #applyTyping(text) {
     void this.enqueue(async () => {
-      if (text.length > SystemDescription.MAX_BYTES) throw new Error('the limit for a description is 1 MB');
+      SystemDescription.checkSize(text);
       this.#history.noteKeystroke();
       const { textarea } = this.#textPanel;
       // Skip a text that later keystrokes have already replaced.
