@@ -130,8 +130,6 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
             `${design}: no summary in words, or no data table`,
           );
           await firstScreen(page, `${design}, 1400 px`);
-          // From the top: a control that the bar covers while the page is scrolled is not too small.
-          await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
           for (const rule of await violations(page, 'main')) check(false, `${design}, its lab: ${rule}`);
 
           const phone = await visit(sheet, { width: 390, height: 844 });

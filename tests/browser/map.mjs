@@ -114,8 +114,6 @@ async function look(browser, base, path) {
   });
   await page.waitForFunction(() => document.querySelector('.map-state').textContent.includes('have changed since') && !document.querySelector('.map-view .f-here'), { timeout: 20_000 });
 
-  // From the top: a control that the bar covers while the page is scrolled is not too small.
-  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
   for (const theme of ['light', 'navy']) {
     await page.evaluate(t => document.documentElement.classList.replace(t === 'light' ? 'navy' : 'light', t), theme);
     const wrong = await violations(page, '.lab-map');

@@ -67,8 +67,7 @@ async function look(browser, base, name, looks) {
     await page.setViewport({ width: 360, height: 900 });
     await settle(page);
     // A worker redraws some figures after a resize.
-    await comes(page, `(${figures})().said === ''`);
-    const { said } = await page.evaluate(figures);
+    const said = await comes(page, `(${figures})().said === ''`) ? '' : (await page.evaluate(figures)).said;
     check(said === '', `${name}: ${said}`);
     const headings = await page.$$eval('h1', all => all.length);
     check(headings === 1, `${name}: ${headings} h1, there must be one`);

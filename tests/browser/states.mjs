@@ -42,8 +42,6 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     for (const [j, width] of [1400, 360].entries()) {
       await profile(check, browser, base, `axe ${theme} ${width}`, async visit => {
         const judge = async (page, what) => {
-          // From the top: a control that the bar covers while the page is scrolled is not too small.
-          await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
           for (const rule of await violations(page, 'main')) check(false, `axe, ${what}, ${theme}, ${width} px: ${rule}`);
           check(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${what}, ${theme}, ${width} px: wider than the screen`);
         };

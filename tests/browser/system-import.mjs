@@ -108,7 +108,6 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
     const failure = line('ads', 1, 2, 1e6).replace('"kind":2', '"kind":2,"status":{"code":2}');
     const warned = await choose(file('survived.jsonl', line('web', 1, 1, 5e6) + failure));
     check(warned.includes('Warning: The draft does not reproduce “GET /”'), `a wrong draft: ${warned}`);
-    await page.evaluate('scrollTo(0, 0)');
     const problems = [...(await violations(page, 'own-system')), ...page.complaints];
     check(problems.length === 0, problems.join('; '));
     check(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), 'wider than the screen');

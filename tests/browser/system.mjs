@@ -74,8 +74,6 @@ async function visit(browser, base, options) {
       await settled();
     },
     async sound(state) {
-      // The bar at the top of the window is to cover nothing.
-      await page.evaluate(() => scrollTo(0, 0));
       const wrong = [...(await violations(page, 'own-system')), ...page.complaints.splice(0)];
       check(wrong.length === 0, `${state}: ${wrong.join('; ')}`);
       check(

@@ -31,8 +31,6 @@ test('the one-hour path leads through predictions, the lab and a debate to the d
   await learner.press('Back to: Take a side in the debate', 'link');
   await expect(page.locator('.debate h2')).toBeInViewport();
   for (const round of [0, 1]) await page.locator('.vote').nth(round).getByRole('button').first().click();
-  // From the top: a link that has scrolled under the header is not too small.
-  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
   await learner.expectAccessible();
   await page.locator('.debate + .path-next a').click();
   await page.locator('.gate[open] .path-next a').click();
