@@ -43,6 +43,7 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
 
   await page.close();
   await expect.poll(() => projector.evaluate(() => window.opener?.closed ?? true)).toBe(true);
+  await projector.keyboard.press('p');
   await projector.keyboard.press('PageDown');
   await expectSlide(projector, '04/takeaway');
 });

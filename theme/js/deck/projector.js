@@ -31,7 +31,11 @@ export function showProjector(root, session, isLive) {
   );
   listenForKeys(action => {
     if (window.opener && !window.opener.closed) send(window.opener, { action });
-    else if (!isLive) session.act(action);
+    else if (!isLive) {
+      // This window's own driver has not followed the speaker's.
+      session.driver.go(session.position.show.name, session.position.slide.id);
+      session.act(action);
+    }
   });
   const hello = () => window.opener && send(window.opener, {});
   hello();
