@@ -120,13 +120,17 @@ mod tests {
     #[cfg(target_os = "linux")]
     #[test]
     fn reads_scheduler_statistics() {
-        let before = SchedStats::of("self");
-        let started = Instant::now();
-        while started.elapsed() < Duration::from_millis(50) {}
-        let now = SchedStats::of("self");
-        assert!(
-            now.running + now.waiting > before.running + before.waiting,
-            "{before:?} {now:?}"
-        );
+        // This process's totals fall whenever another test's thread exits, so watch a child.
+        let mut busy = std::process::Command::new("yes");
+        let mut child = busy.stdout(std::process::Stdio::null()).spawn().unwrap();
+        let process = child.id().to_string();
+        let before = SchedStats::of(&process);
+        let has_run = (0..1_000).any(|_| {
+            std::thread::sleep(Duration::from_millis(10));
+            SchedStats::of(&process).running > before.running
+        });
+        child.kill().unwrap();
+        child.wait().unwrap();
+        assert!(has_run, "still {before:?}");
     }
 }
