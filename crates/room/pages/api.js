@@ -18,6 +18,7 @@ export class Rejection extends Error {
 }
 
 const UNREACHABLE = 'The server is not responding. This page will keep retrying.';
+const HIDDEN_POLL_MS = 5000;
 let unreachable = false;
 /** @type {(message: string) => void} */
 let report = () => {};
@@ -32,9 +33,9 @@ export function onProblem(listener) {
 export async function ask(path, key, body, once = false) {
   for (;;) {
     const stop = new AbortController();
-    // The room answers within 20 s. A phone that was asleep does not wait for that.
+    // The room answers within 20 s. A phone that was asleep does not wait for that, and a hidden tab ends its long poll.
     const timer = setTimeout(() => once || stop.abort('silence'), body === undefined ? 30_000 : 10_000);
-    const awake = () => once || document.hidden || stop.abort();
+    const awake = () => once || (document.hidden && !path.includes('&seen=')) || stop.abort();
     document.addEventListener('visibilitychange', awake);
     try {
       const headers = { Authorization: `Bearer ${key}`, 'Content-Type': 'application/json' };
@@ -70,13 +71,28 @@ export function complain(error) {
   report(error.message);
 }
 
+/** Resolves when the tab is shown or hidden, or after a few seconds. */
+const nextCheck = () =>
+  new Promise(resolve => {
+    const timer = setTimeout(finish, HIDDEN_POLL_MS);
+    function finish() {
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', finish);
+      resolve(undefined);
+    }
+    document.addEventListener('visibilitychange', finish);
+  });
+
 /** Shows each new view, until the key is rejected. @param {string} key @param {(view: View) => void} show */
 export async function follow(key, show) {
   for (let path = 'view?compact=true'; ;) {
     /** @type {View} */
     const view = await ask(path, key);
     show(view);
-    path = `view?compact=true&seen=${view.version}`;
+    // A browser opens only six connections to a server, so a hidden tab must not hold one with a long poll.
+    const wasHidden = document.hidden;
+    if (wasHidden) await nextCheck();
+    path = wasHidden ? 'view?compact=true' : `view?compact=true&seen=${view.version}`;
   }
 }
 

@@ -5,6 +5,10 @@ import { roomControls } from './controls.js';
 
 /** @import { View } from './types.js' */
 
+const SLOW_MS = 2000;
+const SLOW =
+  'Still waiting for the room, so there is no need to press again. Close any other windows that show this room, because they share a few connections.';
+
 const role = new URLSearchParams(location.search).get('view') === 'projector' ? 'wall' : 'lead';
 const key = fromAddress() || kept.get(role) || '';
 kept.set(role, key);
@@ -15,6 +19,8 @@ const listeners = [];
 let latest;
 let receivedAt = 0;
 let problem = '';
+/** The timers of the commands that are overdue. */
+const slowCommands = new Set();
 /** @type {((view: View) => void) | undefined} */
 let updateControls;
 
@@ -52,7 +58,7 @@ function publish() {
     slide: latest?.position.slide ?? null,
     clock: latest?.clock ? { left: timeLeft(latest.clock, receivedAt), running: latest.clock.runs } : null,
     began: latest?.began ?? null,
-    problem,
+    problem: problem || (slowCommands.size ? SLOW : ''),
     room: latest && roomState(latest),
   };
   for (const listener of listeners) listener(state);
@@ -67,7 +73,18 @@ function receive(view) {
 }
 
 /** A command is never retried, because one that took effect much later would be a surprise. @param {unknown} command */
-const order = command => ask('order', key, command, true).then(receive);
+async function order(command) {
+  const timer = setTimeout(() => {
+    slowCommands.add(timer);
+    publish();
+  }, SLOW_MS);
+  try {
+    receive(await ask('order', key, command, true));
+  } finally {
+    clearTimeout(timer);
+    if (slowCommands.delete(timer)) publish();
+  }
+}
 
 const driver = {
   /** @param {(state: object) => void} listener */

@@ -206,6 +206,38 @@ test('a phone keeps its draft and unsent answer through tabs, reloads and modera
   await shows(phone, '#answer', '200 to 400');
 });
 
+test('hidden tabs hold no connection, and a slow command is explained', async ({ room, open }) => {
+  await room.start();
+  await room.request('order', { slide: { show: '04', slide: '04/hook' } });
+  const speaker = await open(room.links.instructor, { width: 1280 });
+  const tab = await speaker.context().newPage();
+  /** @type {Set<unknown>} */
+  const longPolls = new Set();
+  tab.on('request', request => request.url().includes('&seen=') && longPolls.add(request));
+  tab.on('requestfinished', request => longPolls.delete(request));
+  tab.on('requestfailed', request => longPolls.delete(request));
+  // A headless browser never hides a tab.
+  const setHidden = (/** @type {boolean} */ hidden) =>
+    tab.evaluate(value => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+    }, hidden);
+  await tab.goto(room.links.instructor);
+  await expect.poll(() => longPolls.size).toBe(1);
+  await Promise.all([tab.waitForResponse(/compact=true$/), setHidden(true)]);
+
+  const [command] = await Promise.all([
+    new Promise(resolve => void speaker.route('**/api/order', resolve).then(() => press(speaker, 'Next'))),
+    shows(speaker, '.deck-problem', 'Close any other windows'),
+  ]);
+  expect(longPolls.size).toBe(0);
+  await command.continue();
+  await expect(speaker.locator('.deck-problem')).toBeEmpty();
+  await setHidden(false);
+  await expect(tab.locator('.slide').first()).toHaveAttribute('data-id', '04/brief');
+  await expect.poll(() => longPolls.size).toBe(1);
+});
+
 test('a room file from 0.11.0 shows its replaced questions with their results', async ({ room, open }) => {
   await room.startFrom('0.11.0');
   const phone = await open(room.links.phones);
