@@ -48,6 +48,112 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
   await expectSlide(projector, '04/takeaway');
 });
 
+test('a reopened speaker view resumes and reconnects, and a second one takes over only when asked', async ({
+  context,
+  page,
+}) => {
+  const day = `${slidesUrl(BOOK)}?deck=whole`;
+  await page.goto(`${day}&slide=04/hook`);
+  const projector = await openProjector(page);
+  await press(page, 'Next');
+  await press(page, 'Pause');
+  await press(page, '+1 min');
+  await expectSlide(projector, '04/brief');
+  const timer = await page.locator('.speaker-timer').innerText();
+  await page.close();
+  await expect(projector.locator('.deck-problem')).toContainText('The speaker view has closed');
+
+  const reopened = await context.newPage();
+  await reopened.goto(day);
+  await press(reopened, 'Resume');
+  await expect(reopened.locator('.speaker-timer')).toHaveText(timer);
+  await expect(projector.locator('.deck-problem')).toBeEmpty();
+  await expectSlide(projector, '04/brief');
+  await projector.keyboard.press('PageUp');
+  await expectSlide(reopened, '04/hook');
+
+  const second = await context.newPage();
+  await second.goto(day);
+  await press(second, 'Start from the beginning');
+  await expect(second.getByText('The projector is following another tab')).toBeVisible();
+  await expectSlide(projector, '04/hook');
+  await press(second, 'Open projector');
+  await expectSlide(projector, 'opening/welcome');
+});
+
+test("a clicker's keys step, blank and enter full screen", async ({ page }) => {
+  await page.goto('instructor/slides.html?deck=04&slide=04/hook');
+  const projector = await openProjector(page);
+  await expectSlide(projector, '04/hook');
+  for (const view of [page, projector]) {
+    for (const back of ['ArrowUp', 'Shift+Space']) {
+      await view.keyboard.press('ArrowDown');
+      await expectSlide(projector, '04/brief');
+      await view.keyboard.press(back);
+      await expectSlide(projector, '04/hook');
+    }
+    for (const [blank, show] of ['..', 'bb', ['.', 'PageDown']]) {
+      await view.keyboard.press(blank);
+      await expect(projector.locator('.slide')).toBeHidden();
+      await expect(page.getByText('The projector is blank')).toBeVisible();
+      await view.keyboard.press(show);
+      await expect(projector.locator('[data-id="04/hook"]')).toBeVisible();
+    }
+  }
+  await projector.keyboard.press('F5');
+  await expect(projector.locator(':root:fullscreen')).toHaveCount(1);
+});
+
+test('both windows keep the screen awake, or say that they cannot', async ({ context, page }) => {
+  // A headless browser has no display to keep awake.
+  await context.addInitScript(() => {
+    const request = async () => {
+      document.documentElement.dataset.awake = 'yes';
+      const lock = new EventTarget();
+      addEventListener('hide', () => {
+        delete document.documentElement.dataset.awake;
+        lock.dispatchEvent(new Event('release'));
+      });
+      return lock;
+    };
+    Object.defineProperty(navigator, 'wakeLock', { value: location.hash ? undefined : { request } });
+  });
+  await page.goto('instructor/slides.html?deck=04');
+  for (const view of [page, await openProjector(page)]) {
+    await expect(view.locator('html')).toHaveAttribute('data-awake');
+    await view.evaluate(() => dispatchEvent(new Event('hide')));
+    await view.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await expect(view.locator('html')).toHaveAttribute('data-awake');
+  }
+  const advice = page.getByText('Turn off sleep');
+  await expect(advice).toHaveCount(0);
+  await page.goto('instructor/slides.html?deck=01#no-wake-lock');
+  await expect(advice).toBeVisible();
+});
+
+test('the speaker view fits a small laptop at 150% zoom', async ({ page }) => {
+  await page.setViewportSize({ width: 911, height: 430 });
+  await page.goto('instructor/slides.html?deck=04&slide=04/exercise');
+  /** @param {string} selector */
+  const edges = selector => page.locator(selector).evaluate(box => box.getBoundingClientRect().toJSON());
+  const [current, next] = [await edges('.speaker-slides > .slide-screen'), await edges('.speaker-next')];
+  expect(next.top).toBeGreaterThanOrEqual(current.bottom);
+  expect(next.bottom).toBeLessThanOrEqual(430);
+  await expect(page.getByRole('button', { name: 'Next' })).toBeInViewport({ ratio: 1 });
+});
+
+test("a lab slide uses its knobs' words", async ({ page }) => {
+  const heading = page.locator('.slide h2').first();
+  await page.goto('instructor/slides.html?deck=08&slide=08/lab');
+  await page.getByLabel(/Freeze the East after.*0 = never/).fill('0');
+  await press(page, 'Run');
+  await expect(heading).toContainText('Freeze the East after: never');
+  await page.goto('instructor/slides.html?deck=16&slide=16/lab');
+  await page.getByRole('combobox', { name: 'Break-glass key' }).selectOption('yes');
+  await press(page, 'Run');
+  await expect(heading).toHaveText('Break-glass key: yes');
+});
+
 test('going back or reloading does not restart a timer', async ({ page }) => {
   const timer = page.locator('.speaker-timer');
   await page.clock.setFixedTime('2026-03-02T12:00:00');
@@ -75,7 +181,7 @@ test('the speaker reruns a lab on the projector, and the clicker still works', a
   await page.keyboard.press('Enter');
   await expect(projector.locator('.slide-kicker')).toHaveText('Lab · your run');
   expect(await successRate()).toBeLessThan(1);
-  await page.keyboard.press('PageDown');
+  await page.keyboard.press('ArrowDown');
   await expectSlide(projector, '04/debate-vote');
 });
 

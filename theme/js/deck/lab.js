@@ -9,9 +9,21 @@ const SEED = 7;
 
 let latestRun = 0;
 
+/** The name of each of a knob's values, or none if some are plain numbers. @param {Knob} knob */
+function optionNames({ min, max, step, names, words }) {
+  if (names.length) return names;
+  const valueCount = Math.round((max - min) / step) + 1;
+  return words.length === valueCount ? words.map(([, word]) => word.replaceAll('-', ' ')) : [];
+}
+
 /** @param {Knob} knob @param {number} value */
-const describe = (knob, value) =>
-  `${knob.label}: ${knob.names[Math.round((value - knob.min) / knob.step)] ?? quantity(value.toLocaleString('en-GB'), knob.unit)}`;
+function describe(knob, value) {
+  const text =
+    optionNames(knob)[Math.round((value - knob.min) / knob.step)] ??
+    knob.words.find(([named]) => named === value)?.[1] ??
+    quantity(value.toLocaleString('en-GB'), knob.unit);
+  return `${knob.label}: ${text}`;
+}
 
 /**
  * @param {HTMLElement} element @param {Lab} lab
@@ -70,14 +82,15 @@ export async function rerun(element, lab, changes) {
 }
 
 /** @param {Knob} knob @param {number} value */
-function field({ name, label, unit, min, max, step, names }, value) {
-  const options = names.map((text, i) =>
+function field(knob, value) {
+  const { name, label, unit, min, max, step, words } = knob;
+  const options = optionNames(knob).map((text, i) =>
     make('option', { value: min + i * step, defaultSelected: min + i * step === value }, text),
   );
-  const input = options.length
-    ? make('select', { name }, ...options)
-    : make('input', { name, type: 'number', required: true, min, max, step, defaultValue: value });
-  return make('label', {}, unit ? `${label} (${unit})` : label, input);
+  if (options.length) return make('label', {}, label, make('select', { name }, ...options));
+  const key = [unit, ...words.map(([named, word]) => `${named} = ${word}`)].filter(Boolean).join('; ');
+  const input = make('input', { name, type: 'number', required: true, min, max, step, defaultValue: value });
+  return make('label', {}, key ? `${label} (${key})` : label, input);
 }
 
 /** @param {Lab} lab @param {(changes: LabChanges | null) => void} onChange @returns {HTMLFormElement} */
@@ -91,6 +104,8 @@ export function labForm(lab, onChange) {
   );
   form.addEventListener('submit', (/** @type {Event} */ event) => {
     event.preventDefault();
+    // In a field, a clicker's Up and Down would change the value.
+    if (form.contains(document.activeElement)) form.querySelector('button')?.focus();
     onChange(Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, Number(value)])));
   });
   return form;

@@ -5,6 +5,7 @@ import { make } from '../common/make.js';
 import { LocalDriver } from './local-driver.js';
 import { showPrintable } from './print.js';
 import { showProjector } from './projector.js';
+import { offerToResume, rememberPlace } from './resume.js';
 import { Session } from './session.js';
 import { SpeakerView } from './speaker.js';
 
@@ -46,8 +47,13 @@ async function start(data) {
   document.body.replaceChildren(root);
   await loadAssets();
   if (view === 'print') return showPrintable(root, manifest, show ?? manifest.shows[0], query.has('all'));
+  const isLive = Boolean(liveDriver);
+  // A room remembers its own place.
+  const isResumable = show && !isLive && view === 'speaker';
+  if (isResumable) await offerToResume(root, manifest, show);
   const session = new Session(manifest, liveDriver ?? new LocalDriver(manifest));
-  return view === 'projector' ? showProjector(root, session, Boolean(liveDriver)) : new SpeakerView(root, session);
+  if (isResumable) session.driver.subscribe(rememberPlace);
+  return view === 'projector' ? showProjector(root, session, isLive) : new SpeakerView(root, session, isLive);
 }
 
 const data = document.getElementById('deck-manifest');

@@ -11,6 +11,8 @@ export class Session {
   /** @type {LabChanges | null} */
   labChanges = null;
   receivedAt = 0;
+  /** Whether the projector is black, so that the class looks at the speaker. */
+  isBlank = false;
   /** Why the last command failed. */
   failure = '';
   pending = Promise.resolve();
@@ -69,6 +71,9 @@ export class Session {
   /** @param {string} action */
   act(action) {
     this.attempt(() => {
+      // Moving while the projector is blank could pass a slide that nobody saw, so the first press only ends the blank.
+      if (action === 'blank' || (this.isBlank && ['next', 'back'].includes(action)))
+        return (this.isBlank = !this.isBlank);
       if (action === 'pause') return this.driver.setRunning(!this.clock?.running);
       if (action === 'extend') return this.driver.addMinute();
       if (action === 'next' && this.state.room?.inviting) return this.driver.closeInvitation?.();

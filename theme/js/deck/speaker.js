@@ -1,22 +1,21 @@
 // The speaker view: this slide and its note, the next slide, the timer and the pace.
 /** @import { Session } from './session.js' */
 import { button, make } from '../common/make.js';
+import { keepAwake } from './awake.js';
 import { listenForKeys } from './keys.js';
 import { labForm } from './lab.js';
 import { questionOf, summarisePhones } from './phones.js';
 import { neighbour, numberOf, sectionOf } from './position.js';
+import { ProjectorLink } from './projector-link.js';
 import { SlideScreen } from './screen.js';
 import { SlideList, makeDialog } from './slide-list.js';
 import { htmlPart } from './slide.js';
 import { describePace, formatTimer, minutesBehind, timeOfDay } from './timing.js';
-import { listen, send } from './windows.js';
 
 /** @param {string} name @param {...(Node | string)} children @returns {HTMLElement} */
 const box = (name, ...children) => make('div', { className: `speaker-${name}` }, ...children);
 
 export class SpeakerView {
-  /** @type {Window | null} */
-  projector = null;
   /** The show and slide whose note is on screen. */
   noted = '';
   where = make('div', { role: 'status' });
@@ -26,18 +25,20 @@ export class SpeakerView {
   nextLabel = box('label');
   phones = box('phones');
   problem = make('p', { className: 'deck-problem', role: 'status' });
+  projectorStatus = make('p', { className: 'deck-notice', role: 'status' });
   pause = button('Pause', () => this.session.act('pause'));
 
-  /** @param {HTMLElement} root @param {Session} session */
-  constructor(root, session) {
+  /** @param {HTMLElement} root @param {Session} session @param {boolean} isLive */
+  constructor(root, session, isLive) {
     this.session = session;
+    this.projector = new ProjectorLink(session, isLive);
     this.current = new SlideScreen(session.manifest);
     this.next = new SlideScreen(session.manifest);
     this.next.element.inert = true;
     const forward = button('Next', () => session.act('next'), 'btn');
-    // After a mouse click, Space must advance instead of pressing that button again.
+    // After a mouse click, the keys must change slides instead of pressing that button again or scrolling the note.
     root.addEventListener('click', ({ detail, target }) => {
-      if (detail && /** @type {Element} */ (target).closest('button, summary')) forward.focus();
+      if (detail && !(/** @type {Element} */ (target).closest('label, input, select'))) forward.focus();
     });
     const controls = box(
       'controls',
@@ -49,22 +50,17 @@ export class SpeakerView {
     root.append(
       box('head', this.where, this.timer, this.pace),
       box('slides', this.current.element, box('next', this.nextLabel, this.next.element), this.phones),
-      box('side', this.tools(), this.note, this.problem, controls),
+      box('side', this.tools(), this.note, keepAwake(), this.projectorStatus, this.problem, controls),
     );
     session.watch(
       () => this.draw(),
-      () => this.drawTime(),
+      () => {
+        this.drawTime();
+        this.drawProjectorStatus();
+      },
     );
     session.driver.subscribe(state => session.receive(state));
     listenForKeys(action => session.act(action));
-    listen(
-      source => source.opener === window,
-      ({ action }, source) => {
-        this.projector = source;
-        if (action) session.act(action);
-        else this.updateProjector();
-      },
-    );
   }
 
   tools() {
@@ -89,25 +85,24 @@ export class SpeakerView {
   }
 
   openProjector() {
-    if (this.projector && !this.projector.closed) return this.projector.focus();
-    this.projector = window.open(this.session.driver.projectorUrl, '_blank', 'popup,width=1280,height=720');
-    this.session.failure = this.projector
+    this.session.failure = this.projector.open()
       ? ''
       : 'The browser blocked the projector window. Allow pop-ups for this page, and try again.';
     this.draw();
   }
 
-  updateProjector() {
-    const { state, clock, labChanges } = this.session;
-    // A room's state has participants' names, and the projector gets its own from the server.
-    const shared = state.room ? undefined : { ...state, clock };
-    if (this.projector) send(this.projector, { state: shared, slide: state.slide, labChanges });
+  drawProjectorStatus() {
+    let status = '';
+    if (this.projector.isElsewhere)
+      status = 'The projector is following another tab. Press Open projector to control it from here.';
+    else if (this.session.isBlank) status = 'The projector is blank. Press Next or B to show the slide again.';
+    if (this.projectorStatus.textContent !== status) this.projectorStatus.textContent = status;
   }
 
   draw() {
     const { manifest, position, state, labChanges, failure } = this.session;
     const { show, slide } = position;
-    this.updateProjector();
+    this.projector.update();
     this.current.show(position, state.room, labChanges);
     const next = state.room?.inviting ? position : neighbour(manifest, position, 1);
     this.nextLabel.textContent = next ? `Next · ${next.slide.minutes} min` : 'This is the last slide.';

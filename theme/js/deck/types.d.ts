@@ -65,6 +65,8 @@ export interface Knob {
   min: number;
   max: number;
   step: number;
+  /** Words for special values, such as `[0, 'never']`. */
+  words: [number, string][];
   names: string[];
 }
 
@@ -120,6 +122,25 @@ export interface Driver {
   reset?(): unknown;
   mountControls?(element: HTMLElement): void;
   projectorUrl: string;
+}
+
+/** Sent every second, and for each key. */
+export interface FromProjector {
+  /** The ID of a speaker view, or '' if it has none. */
+  follows: string;
+  /** When it last had a speaker, in epoch milliseconds, or null while it has one. */
+  lostAt: number | null;
+  action?: string;
+}
+
+export interface FromSpeaker {
+  speaker: string;
+  claims?: boolean;
+  leaving?: boolean;
+  state?: State;
+  slide?: string | null;
+  labChanges?: LabChanges | null;
+  isBlank?: boolean;
 }
 
 export interface Position {
