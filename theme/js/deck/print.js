@@ -6,7 +6,7 @@ import { drawSlide, fit, htmlPart, part } from './slide.js';
 import { dueAt } from './timing.js';
 
 /** Slides that only repeat the one before, and so have nothing to prepare. */
-const ROUTINE = new Set(['intervals', 'debate argue', 'debate minority', 'debate revote', 'debate result']);
+const ROUTINE = new Set(['intervals', 'debate result']);
 
 /** @param {HTMLElement} root @param {Manifest} manifest @param {Show} show @param {boolean} everySlide */
 export function showPrintable(root, manifest, show, everySlide) {

@@ -15,6 +15,12 @@ pub(crate) const FILE: &str = "days.toml";
 /// The most minutes a day may end early. A larger gap suggests a missing block.
 const MAX_SPARE_MINUTES: u32 = 10;
 
+/// How much a release may lengthen or shorten a deck. An agenda that is off by no more than this for each deck gets a
+/// warning instead of an error, so that one written for an earlier release still builds.
+const DECK_DRIFT_MINUTES: u32 = 15;
+
+const MAX_BLOCK_MINUTES: u32 = 24 * 60;
+
 /// A course format: a single day or weekly sessions.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -117,6 +123,8 @@ pub(crate) struct ScheduledBlock {
     pub what: Activity,
     /// The minutes that no slide uses.
     pub spare: u32,
+    /// The minutes by which its slides exceed it.
+    pub overrun: u32,
     /// The materials to prepare, in Markdown.
     pub needs: String,
 }
@@ -137,46 +145,70 @@ pub(crate) enum Activity {
     Other(String),
 }
 
-/// How long a deck takes without the skipped slides. A design that has no deck uses the schedule in its manifest.
-fn deck_minutes(catalogue: &Catalogue, name: &str, skip: &[String]) -> Result<u32, String> {
+/// How long a deck takes without the skipped slides, and the ids of those. Skipping a question or its result skips
+/// both. A design that has no deck uses the schedule in its manifest.
+fn without_skipped(catalogue: &Catalogue, name: &str, skip: &[String]) -> Result<(u32, Vec<String>), String> {
     let slides = match (catalogue.deck(name), catalogue.design(name)) {
-        (Err(_), Ok(design)) => return Ok(design.manifest.day_minutes()),
+        (Err(_), Ok(design)) => return Ok((design.manifest.day_minutes(), Vec::new())),
         (deck, _) => &deck?.slides,
     };
     if let Some(id) = skip.iter().find(|id| slides.iter().all(|spec| spec.id() != **id)) {
         return Err(format!("deck {name} has no slide “{id}”; remove it from “skip”"));
     }
-    let kept = slides.iter().filter(|spec| !skip.contains(&spec.id()));
-    Ok(kept.map(Spec::planned_minutes).sum())
+    let is_named = |spec: &&Spec| skip.contains(&spec.id());
+    let questions: Vec<_> = slides.iter().filter(is_named).flat_map(|spec| &spec.question).collect();
+    let (skipped, kept): (Vec<_>, Vec<_>) = slides
+        .iter()
+        .partition(|spec| is_named(spec) || spec.question.as_ref().is_some_and(|id| questions.contains(&id)));
+    let minutes = kept.into_iter().map(Spec::planned_minutes).sum();
+    Ok((minutes, skipped.into_iter().map(Spec::id).collect()))
 }
 
 impl Block {
     fn schedule(&self, at: Option<TimeOfDay>, catalogue: &Catalogue) -> Result<ScheduledBlock, String> {
         let Block { deck, skip, pause, what, minutes, needs } = self.clone();
+        if minutes.is_some_and(|minutes| minutes > MAX_BLOCK_MINUTES) {
+            return Err(format!("set “minutes” to at most {MAX_BLOCK_MINUTES}"));
+        }
         let (used, what) = match (deck, pause, what, minutes) {
-            (Some(name), None, None, _) => (deck_minutes(catalogue, &name, &skip)?, Activity::Deck { name, skip }),
+            (Some(name), None, None, _) => {
+                let (used, skip) = without_skipped(catalogue, &name, &skip)?;
+                (used, Activity::Deck { name, skip })
+            }
             (None, Some(name), None, Some(minutes)) => (minutes, Activity::Break(name)),
             (None, None, Some(what), Some(minutes)) => (minutes, Activity::Other(what)),
             _ => return Err("it must have either “deck”, or one of “pause” and “what” with “minutes”".into()),
         };
         let minutes = minutes.unwrap_or(used);
-        let spare = minutes.checked_sub(used);
-        let spare = spare.ok_or_else(|| format!("its slides take {used} minutes; raise “minutes” or skip some"))?;
-        Ok(ScheduledBlock { at, minutes, what, spare, needs })
+        let (spare, overrun) = (minutes.saturating_sub(used), used.saturating_sub(minutes));
+        Ok(ScheduledBlock { at, minutes, what, spare, overrun, needs })
     }
+}
+
+/// A deck that doesn't fit its slot, or blocks that don't fit their day.
+struct Misfit {
+    message: String,
+    /// Whether it is too large to have come from a change in the decks' lengths.
+    is_error: bool,
 }
 
 impl Day {
     /// Computes the day's timetable.
     ///
     /// # Errors
-    /// Fails if a block is invalid, a deck is unknown or the durations do not fit the day.
+    /// Fails if a block is invalid, a deck is unknown or the durations are far from fitting the day.
     pub(crate) fn schedule(&self, catalogue: &Catalogue) -> Result<Vec<ScheduledBlock>, String> {
-        let fault = |what: String| format!("{FILE}, day “{}”: {what}", self.name);
+        if self.begins.is_some() != self.ends.is_some() {
+            return Err(self.fault("set both “begins” and “ends”, or neither"));
+        }
+        // Timed agendas and decks are both presented as `?deck=NAME`.
+        if self.begins.is_some() && catalogue.deck(&self.name).is_ok() {
+            return Err(self.fault("a deck has the same name; rename one of them"));
+        }
         let mut now = self.begins;
         let mut out = Vec::new();
         for (i, block) in self.blocks.iter().enumerate() {
-            let in_block = |what: String| fault(format!("block {}: {what}", i + 1));
+            let in_block = |what: String| self.fault(&format!("block {}: {what}", i + 1));
             if block.deck.is_some() && self.blocks[..i].iter().any(|earlier| earlier.deck == block.deck) {
                 return Err(in_block("the day already has this deck; remove one of them".into()));
             }
@@ -184,22 +216,46 @@ impl Day {
             now = now.map(|time| time.plus(scheduled.minutes));
             out.push(scheduled);
         }
-        match (now, self.ends) {
-            (None, None) => {}
-            (Some(over), Some(ends)) if over > ends => {
-                return Err(fault(format!(
-                    "it runs until {over} but must end by {ends}; shorten or remove a block"
-                )));
-            }
-            (Some(over), Some(ends)) if over.plus(MAX_SPARE_MINUTES) < ends => {
-                return Err(fault(format!(
-                    "it finishes at {over}, more than {MAX_SPARE_MINUTES} minutes before {ends}; add a block or set an earlier end"
-                )));
-            }
-            (Some(_), Some(_)) => {}
-            _ => return Err(fault("set both “begins” and “ends”, or neither".into())),
+        match self.misfits(&out).into_iter().find(|misfit| misfit.is_error) {
+            Some(misfit) => Err(misfit.message),
+            None => Ok(out),
         }
-        Ok(out)
+    }
+
+    fn fault(&self, what: &str) -> String {
+        format!("{FILE}, day “{}”: {what}", self.name)
+    }
+
+    fn misfits(&self, schedule: &[ScheduledBlock]) -> Vec<Misfit> {
+        let mut found = Vec::new();
+        let mut add = |what: String, is_error| found.push(Misfit { message: self.fault(&what), is_error });
+        for (block, number) in schedule.iter().zip(1..).filter(|(block, _)| block.overrun > 0) {
+            let used = block.minutes + block.overrun;
+            add(
+                format!("block {number}: its slides take {used} minutes; raise “minutes” or skip some"),
+                block.overrun > DECK_DRIFT_MINUTES,
+            );
+        }
+        if let Some((begins, ends)) = self.begins.zip(self.ends) {
+            let over = begins.plus(schedule.iter().map(|block| block.minutes).sum());
+            // Only a deck without a slot moves the end of the day.
+            let without_slot = self.blocks.iter().filter(|block| block.minutes.is_none());
+            let drift = without_slot.map(|_| DECK_DRIFT_MINUTES).sum();
+            if over > ends {
+                add(
+                    format!("it runs until {over} but must end by {ends}; shorten or remove a block"),
+                    over > ends.plus(drift),
+                );
+            } else if over.plus(MAX_SPARE_MINUTES) < ends {
+                add(
+                    format!(
+                        "it finishes at {over}, more than {MAX_SPARE_MINUTES} minutes before {ends}; add a block or set an earlier end"
+                    ),
+                    over.plus(MAX_SPARE_MINUTES + drift) < ends,
+                );
+            }
+        }
+        found
     }
 }
 
@@ -232,10 +288,13 @@ impl Days {
             .map_err(|what| Finding::of(FILE, what))?)
     }
 
-    /// Resolves `like` references.
+    /// Resolves `like` references, which need each day to have its own name.
     fn resolve_inheritance(mut self) -> Result<Days, String> {
         for i in 0..self.0.len() {
             let day = &self.0[i];
+            if self.0[..i].iter().any(|earlier| earlier.name == day.name) {
+                return Err(format!("two days are called “{}”; rename one of them", day.name));
+            }
             if day.like.is_none() && !day.skip.is_empty() {
                 return Err(format!(
                     "day “{}” has “skip” without “like”; move it to the deck's block",
@@ -266,6 +325,13 @@ impl Days {
         self.0.iter()
     }
 
+    /// Where an agenda doesn't quite fit. An agenda that has an error reports that when it is scheduled.
+    pub(crate) fn warnings(&self, catalogue: &Catalogue) -> Vec<String> {
+        let misfits = |day: &Day| day.schedule(catalogue).map(|schedule| day.misfits(&schedule));
+        let all = self.iter().flat_map(misfits).flatten();
+        all.map(|misfit| misfit.message).collect()
+    }
+
     /// Looks up a day by name.
     ///
     /// # Errors
@@ -282,92 +348,4 @@ impl Days {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    const DAY: &str = r#"
-[[day]]
-name = "short"
-title = "A short day"
-begins = "09:50"
-ends = "11:00"
-blocks = [
-  { what = "Open", minutes = 10, needs = "a clock" },
-  { design = "02" },
-  { pause = "Break", minutes = 5 },
-]
-"#;
-
-    fn schedule(text: &str) -> Result<Vec<ScheduledBlock>, String> {
-        let days = Days::parse(text).map_err(|e| e.to_string())?;
-        days.day("short")?.schedule(&crate::fixture::catalogue())
-    }
-
-    #[test]
-    fn times_follow_from_the_manifests_minutes() {
-        let all = schedule(DAY).unwrap();
-        let descriptions: Vec<String> = all
-            .iter()
-            .map(|t| format!("{} {} {:?}", t.at.unwrap(), t.minutes, t.what))
-            .collect();
-        assert_eq!(
-            descriptions,
-            [
-                "09:50 10 Other(\"Open\")",
-                "10:00 45 Deck { name: \"02\", skip: [] }",
-                "10:45 5 Break(\"Break\")",
-            ]
-        );
-    }
-
-    #[test]
-    fn durations_must_fit_the_day() {
-        let late = schedule(&DAY.replace("11:00", "10:45")).unwrap_err();
-        assert_eq!(
-            late,
-            "days.toml, day “short”: it runs until 10:50 but must end by 10:45; shorten or remove a block"
-        );
-        let early = schedule(&DAY.replace("11:00", "11:01")).unwrap_err();
-        assert!(early.contains("more than 10 minutes before 11:01"), "{early}");
-        let open = schedule(&DAY.replace("ends = \"11:00\"\n", "")).unwrap_err();
-        assert!(open.contains("set both"), "{open}");
-    }
-
-    #[test]
-    fn invalid_blocks_are_reported() {
-        let e = schedule(&DAY.replace("{ design = \"02\" }", "{ design = \"02\", minutes = 3 }")).unwrap_err();
-        assert!(e.contains("block 2: its slides take 45 minutes"), "{e}");
-        let e = schedule(&DAY.replace(", minutes = 5", "")).unwrap_err();
-        assert!(e.contains("block 3: it must have either"), "{e}");
-        let e = schedule(&DAY.replace("pause = \"Break\"", "deck = \"02\"")).unwrap_err();
-        assert!(e.contains("block 3: the day already has this deck"), "{e}");
-        let e = schedule(&DAY.replace("\"02\"", "\"05\"")).unwrap_err();
-        assert!(e.contains("unknown deck “05”"), "{e}");
-        let e = schedule(&DAY.replace("09:50", "9.50")).unwrap_err();
-        assert!(e.starts_with("days.toml:5: ") && e.contains("for example 09:00"), "{e}");
-        let e = schedule(&DAY.replace("title", "titel")).unwrap_err();
-        assert!(e.starts_with("days.toml:") && e.contains("titel"), "{e}");
-        let e = schedule(&DAY.replace("\"short\"", "\"long\"")).unwrap_err();
-        assert!(e.contains("available: long"), "{e}");
-        let e = schedule(&DAY.replace("title", "skip = { 02 = ['debate'] }\ntitle")).unwrap_err();
-        assert!(e.contains("“skip” without “like”"), "{e}");
-    }
-
-    #[test]
-    fn a_day_can_inherit_from_another() {
-        let paper = "\n[[day]]\nname = \"paper\"\ntitle = \"On paper\"\nlaptops = false\nlike = \"short\"\n";
-        let days = Days::parse(&format!("{DAY}{paper}")).unwrap();
-        let (short, paper_day) = (days.day("short").unwrap(), days.day("paper").unwrap());
-        assert_eq!((paper_day.begins, paper_day.ends), (short.begins, short.ends));
-        assert_eq!(paper_day.blocks.len(), short.blocks.len());
-        assert!(!paper_day.laptops && short.laptops);
-        let e = Days::parse(&format!("{DAY}{}", paper.replace("\"short\"", "\"shrot\"")))
-            .unwrap_err()
-            .to_string();
-        assert!(e.contains("no day “shrot”; available: short"), "{e}");
-        let e = Days::parse(&format!("{DAY}{paper}begins = \"08:00\"\n"))
-            .unwrap_err()
-            .to_string();
-        assert!(e.contains("cannot have its own blocks or times"), "{e}");
-    }
-}
+mod tests;

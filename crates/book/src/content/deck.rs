@@ -14,8 +14,11 @@ pub(crate) const FILE: &str = "deck.toml";
 /// The decks that belong to no design, such as a day's opening.
 pub(crate) const SHARED: &str = "data/decks";
 
-/// How long a debate's slides take together.
-pub(crate) const DEBATE_MINUTES: u32 = 15;
+/// How long a debate's slides take together, without the optional ones.
+pub(crate) const DEBATE_MINUTES: u32 = 14;
+
+/// The part of a result's minutes that goes to comparing intervals.
+pub(crate) const INTERVALS_MINUTES: u32 = 2;
 
 const MAX_SLIDE_MINUTES: u32 = 120;
 
@@ -95,8 +98,14 @@ impl Spec {
         match self.kind {
             _ if self.optional => 0,
             Kind::Debate => DEBATE_MINUTES,
+            Kind::Result => INTERVALS_MINUTES + self.minutes_after_intervals(),
             _ => self.minutes,
         }
+    }
+
+    /// The minutes of a result's own slide. It gets one even from a deck that allows only enough for the intervals.
+    pub(crate) fn minutes_after_intervals(&self) -> u32 {
+        self.minutes.saturating_sub(INTERVALS_MINUTES).max(1)
     }
 
     fn check(&self, earlier: &[Spec], later: &[Spec]) -> Result<(), String> {
@@ -144,9 +153,12 @@ impl Deck {
         self.slides.iter().map(Spec::planned_minutes).sum()
     }
 
-    /// The ids of the questions that the class answers, in order.
+    /// The ids of the questions that the class answers, in order, without the optional ones.
     pub(crate) fn questions(&self) -> Vec<&str> {
-        let asked = self.slides.iter().filter(|spec| spec.kind == Kind::Predict);
+        let asked = self
+            .slides
+            .iter()
+            .filter(|spec| spec.kind == Kind::Predict && !spec.optional);
         asked.filter_map(|spec| spec.question.as_deref()).collect()
     }
 }

@@ -18,13 +18,17 @@ pub(super) fn agenda(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
     let (column, total) = match day.begins.zip(day.ends) {
         Some((begins, ends)) => {
             let over = begins.plus(minutes);
-            let within: u32 = schedule.iter().map(|block| block.spare).sum();
-            let spare = within + ends.since_midnight() - over.since_midnight();
+            let (within, overrun): (u32, u32) = (
+                schedule.iter().map(|block| block.spare).sum(),
+                schedule.iter().map(|block| block.overrun).sum(),
+            );
+            let needed = over.since_midnight() + overrun - within;
+            let fit = match ends.since_midnight().checked_sub(needed) {
+                Some(spare) => format!("Finishes by {ends}, including {spare} spare minutes."),
+                None => format!("Runs {} min past {ends}.", needed - ends.since_midnight()),
+            };
             let slides = link(cx, page, args, "", "Present this agenda");
-            (
-                "Time",
-                format!("Finishes by {ends}, including {spare} spare minutes. {slides}"),
-            )
+            ("Time", format!("{fit} {slides}"))
         }
         None => (
             "Session",
@@ -98,6 +102,15 @@ mod tests {
             errors.contains("src/a.md:3: days.toml has no day “y”; available: x"),
             "{errors}"
         );
+    }
+
+    #[test]
+    fn an_agenda_whose_deck_has_outgrown_its_slot_says_so() {
+        let day = "day = [{ name = 'x', title = 'X', begins = '09:00', ends = '09:40', blocks = [{ deck = '02', minutes = 40 }] }]";
+        let mut catalogue = catalogue();
+        catalogue.days = Days::parse(day).unwrap();
+        let out = super::super::tests::book_of(&catalogue, &[("a.md", "# A\n\n{{agenda x}}\n")]).unwrap();
+        assert!(out.contains("Runs 5 min past 09:40."), "{out}");
     }
 
     #[test]

@@ -24,7 +24,23 @@ impl Finding {
     /// Converts a TOML parse error.
     pub(crate) fn in_toml(file: impl AsRef<Path>, text: &str, e: &toml::de::Error) -> Self {
         let line = e.span().map(|s| crate::support::markdown::line_of(text, s.start));
-        Self { file: file.as_ref().into(), line, message: e.message().into() }
+        // The parser's message doesn't say that what looks like a space isn't one.
+        let culprit = e.span().and_then(|span| {
+            let length = text.get(span.clone())?.chars().count().max(1);
+            let marked = text[span.start..].chars().take(length);
+            marked
+                .take_while(|c| !"\"'#\n".contains(*c))
+                .find(|c| c.is_whitespace() && !c.is_ascii())
+        });
+        let message = match culprit {
+            Some('\u{a0}') => "replace the no-break space (U+00A0) with an ordinary one".into(),
+            Some(space) => format!(
+                "replace the unusual space (U+{:04X}) with an ordinary one",
+                u32::from(space)
+            ),
+            None => e.message().into(),
+        };
+        Self { file: file.as_ref().into(), line, message }
     }
 
     /// An error that applies to a whole file.

@@ -6,7 +6,7 @@ use super::proposal::{Kind, Target};
 use crate::content::deck::{self, Deck, Spec};
 use crate::content::pictures::ARCHITECTURE;
 
-/// How many concerns the class discusses. The rest become optional slides.
+/// How many concerns the class discusses, unless it takes more to cover the blockers. The rest are optional slides.
 const DISCUSSED: usize = 4;
 
 fn slide(id: String, kicker: &str, title: &str, note: &str) -> Spec {
@@ -21,7 +21,9 @@ fn slide(id: String, kicker: &str, title: &str, note: &str) -> Spec {
 }
 
 fn quote(target: &Target) -> String {
-    format!("**\\[{}\\]** {}\n\n", target.label, target.text)
+    let Target { label, text, cells, .. } = target;
+    let separator = if cells.is_empty() { "" } else { ": " };
+    format!("**\\[{label}\\]** {text}{separator}{cells}\n\n")
 }
 
 impl Review {
@@ -31,16 +33,24 @@ impl Review {
 
     pub(crate) fn deck(&self) -> Result<Deck, String> {
         let mut slides = self.group_work();
+        let mut discussed: Vec<_> = self.key.with_verdict(Verdict::Blocker).collect();
+        let blockers = discussed.len();
         // Objections stay in file order, so that regrading one doesn't remove a slide that links may name.
         let is_objection = |concern: &&Concern| concern.verdict != Verdict::Blocker;
-        let objections = self.key.concerns.iter().filter(is_objection);
-        let mut concerns = self.key.with_verdict(Verdict::Blocker).chain(objections);
-        let blockers = self.key.with_verdict(Verdict::Blocker).count();
-        for concern in concerns.by_ref().take(DISCUSSED.max(blockers)) {
-            slides.extend([self.clue(concern)?, finding(concern)]);
-            slides.extend(self.evidence(concern));
+        let objections: Vec<_> = self.key.concerns.iter().filter(is_objection).collect();
+        let with_clues = &objections[..objections.len().min(DISCUSSED.saturating_sub(blockers))];
+        // It comes second, so that the class learns early that the answer can be no.
+        discussed.splice(blockers.min(1)..blockers.min(1), self.sound_passage());
+        for objection in with_clues {
+            if discussed.len() < DISCUSSED && !discussed.contains(objection) {
+                discussed.push(objection);
+            }
         }
-        slides.push(self.decision());
+        let others: Vec<_> = objections.iter().copied().filter(|c| !discussed.contains(c)).collect();
+        for concern in discussed {
+            slides.extend(self.discussion(concern)?);
+        }
+        slides.push(self.decision(&others));
         for change in &self.key.changes {
             slides.extend(self.change(change)?);
         }
@@ -55,7 +65,14 @@ impl Review {
             takeaway(),
             Spec { optional: true, text: self.key.model_review.clone(), ..closing },
         ]);
-        slides.extend(concerns.map(|concern| Spec { optional: true, ..finding(concern) }));
+        for concern in others {
+            let more = if with_clues.contains(&concern) {
+                self.discussion(concern)?
+            } else {
+                vec![finding(concern)]
+            };
+            slides.extend(more.into_iter().map(|spec| Spec { optional: true, ..spec }));
+        }
         for Spec { title, text, note, .. } in &mut slides {
             for prose in [title, text, note] {
                 *prose = self.proposal.with_numbers(prose)?;
@@ -108,15 +125,38 @@ impl Review {
         ]
     }
 
-    fn clue(&self, concern: &Concern) -> Result<Spec, String> {
+    /// The first unfounded objection whose sentences no blocker involves. Without it, every passage that the class is
+    /// asked about would break a goal.
+    fn sound_passage(&self) -> Option<&Concern> {
+        let blockers = || self.key.with_verdict(Verdict::Blocker);
+        blockers().next()?;
+        let is_sound = |id: &str| blockers().all(|blocker| !blocker.names(id));
+        let mut unfounded = self.key.with_verdict(Verdict::Unfounded);
+        unfounded.find(|concern| concern.sentences.iter().all(|id| is_sound(id.get_ref())))
+    }
+
+    /// The question, our reply, and the simulated run if there is one.
+    fn discussion(&self, concern: &Concern) -> Result<Vec<Spec>, String> {
+        let is_sound = self.sound_passage() == Some(concern);
+        let mut reply = finding(concern);
+        if is_sound {
+            reply.kicker = "No, and this objection doesn't hold".into();
+        }
+        let mut slides = vec![self.clue(concern, is_sound)?, reply];
+        slides.extend(self.evidence(concern));
+        Ok(slides)
+    }
+
+    fn clue(&self, concern: &Concern, is_sound: bool) -> Result<Spec, String> {
         let sentences = concern
             .sentences
             .iter()
             .map(|id| self.proposal.target(id.get_ref()).map(quote));
         // An objection can share its sentences with a blocker, so the slide has to state it.
-        let (kicker, title) = match concern.verdict {
-            Verdict::Blocker => ("Look again", "Does anything here break a goal?".into()),
-            _ => ("Should this comment block approval?", format!("“{}”", concern.text)),
+        let (kicker, title) = if is_sound || concern.verdict == Verdict::Blocker {
+            ("Look again", "Does anything here break a goal?".into())
+        } else {
+            ("Should this comment block approval?", format!("“{}”", concern.text))
         };
         let note = "**Ask** who commented here, and let one table make its case. Then take a show of hands.";
         Ok(Spec {
@@ -130,7 +170,6 @@ impl Review {
         let caption = self.pictures.title(concern.chart.as_ref()?.split_once('.')?.1)?;
         let note = format!("**If asked** how the model differs: {}", self.key.differences);
         Some(Spec {
-            optional: true,
             figure: concern.chart.clone(),
             ..slide(
                 format!("{}-run", concern.id.get_ref()),
@@ -141,7 +180,7 @@ impl Review {
         })
     }
 
-    fn decision(&self) -> Spec {
+    fn decision(&self, others: &[&Concern]) -> Spec {
         let blockers: Vec<_> = self
             .key
             .with_verdict(Verdict::Blocker)
@@ -155,9 +194,18 @@ impl Review {
         } else {
             ("We would request changes.", blockers.join("\n"))
         };
-        let note = "**Go through** the comments left on the board. The slide list has an optional slide for each of our \
-                    other replies. A comment that we haven't prepared for may still be right.";
-        Spec { minutes: 2, text, ..slide("decision".into(), "Our decision", title, note) }
+        let mut note = "**Go through** the comments left on the board, with the replies below. Each also has an \
+                        optional slide. A comment that we haven't prepared for may still be right."
+            .to_owned();
+        for Concern { text, verdict, reply, .. } in others {
+            let verdict = if *verdict == Verdict::Fair {
+                "Fair"
+            } else {
+                "Doesn't hold"
+            };
+            note += &format!("\n**{text}.** *{verdict}.* {}", reply.trim().replace('\n', " "));
+        }
+        Spec { minutes: 5, text, ..slide("decision".into(), "Our decision", title, &note) }
     }
 
     fn change(&self, change: &Change) -> Result<[Spec; 2], String> {
@@ -172,22 +220,18 @@ impl Review {
         let kicker = "The author replies";
         Ok([
             Spec {
+                minutes: 2,
                 text: format!("“{}”\n\n{}", change.text.trim(), quote(goal)),
                 ..slide(
                     id.clone(),
                     kicker,
                     &question,
-                    "**Allow** 30 seconds, then take a show of hands.",
+                    "**Allow** a minute in pairs, and take a show of hands. Then ask each side what it checked.",
                 )
             },
             Spec {
                 text: change.reply.clone(),
-                ..slide(
-                    format!("{id}-answer"),
-                    kicker,
-                    &answer,
-                    "**Ask** someone who got it right what they checked.",
-                )
+                ..slide(format!("{id}-answer"), kicker, &answer, "**Go through** the numbers.")
             },
         ])
     }
@@ -196,6 +240,7 @@ impl Review {
 fn takeaway() -> Spec {
     let note = "**Ask** everyone to check one of their comments against this. Our own review is in the slide list.";
     Spec {
+        minutes: 2,
         text: "1. Name the situation.\n2. Give the number, and the goal that it breaks.\n3. Ask for a specific change."
             .into(),
         bar: "Also say what is fine, and which comments don't block.".into(),

@@ -21,7 +21,7 @@ pub(crate) struct Key {
 }
 
 /// Something that a reviewer might say, whether or not it is right.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, PartialEq)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Concern {
     pub(crate) id: Spanned<String>,

@@ -25,6 +25,8 @@ pub(crate) struct Target {
     pub(crate) label: String,
     /// Its Markdown.
     pub(crate) text: String,
+    /// The table cells that follow it, such as a price.
+    pub(crate) cells: String,
     /// An index into [`Proposal::sections`].
     pub(crate) section: usize,
 }
@@ -69,7 +71,9 @@ impl Proposal {
                 _ if id.starts_with("goal-") => (Kind::Goal, format!("G{}", next(Kind::Goal))),
                 _ => (Kind::Sentence, next(Kind::Sentence).to_string()),
             };
-            let target = Target { id: id.into(), kind, label, text: text.into(), section };
+            let (_, rest) = line.split_once(marked).unwrap_or_default();
+            let cells = rest.trim_matches(['|', ' ']).replace(" | ", ", ");
+            let target = Target { id: id.into(), kind, label, text: text.into(), cells, section };
             html = html.replacen(marked, &target.markup(), 1);
             self.targets.push(target);
         }

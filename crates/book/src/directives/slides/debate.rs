@@ -14,6 +14,9 @@ use std::path::Path;
 /// Replaced by the Discuss page's table in a deck's `evidence`.
 const TABLE: &str = "{table}";
 
+/// Next skips these. The speaker has the cases in a note, and the evidence is on screen during the second vote.
+const OPTIONAL: [Phase; 3] = [Phase::Minority, Phase::Cases, Phase::Model];
+
 /// Each phase's minutes, label and note.
 const PHASES: [(Phase, u32, &str, &str); 8] = [
     (
@@ -30,7 +33,7 @@ const PHASES: [(Phase, u32, &str, &str); 8] = [
     ),
     (
         Phase::Minority,
-        1,
+        2,
         "the count",
         "<span class=\"without-phones\">**Count** hands for the written votes.</span> **Ask** two people on the smaller side. If the vote was unanimous, make the other case from the next slide.",
     ),
@@ -48,21 +51,21 @@ const PHASES: [(Phase, u32, &str, &str); 8] = [
     ),
     (
         Phase::Revote,
-        1,
-        "vote again",
-        "**Say:** “Changing your mind is allowed. Votes aren't scored.”",
+        3,
+        "the evidence, and a second vote",
+        "**Read** the numbers aloud, and keep your own view to yourself. Then say: “Vote again. Changing your mind is allowed, and votes aren't scored.”",
     ),
     (
         Phase::Result,
-        1,
+        2,
         "who moved",
-        "<span class=\"without-phones\">**Count** hands again.</span> **Ask** someone who changed sides. If nobody did, what would it take?",
+        "<span class=\"without-phones\">**Count** hands for each of the two votes.</span> **Ask** someone who changed sides, and someone on the smaller side. If nobody moved, what would it take?",
     ),
     (
         Phase::Outcome,
-        1,
+        2,
         "the outcome",
-        "**Read** our verdict and its reason. Now you can give your own view.",
+        "**Read** our verdict and its reason. Now you can give your own view, and take one objection.",
     ),
 ];
 
@@ -75,18 +78,31 @@ pub(super) fn source(cx: &Cx<'_>, design: &Entry) -> String {
         .unwrap_or_default()
 }
 
+fn cases<'a>(spec: &'a Spec, debate: &'a Debate) -> &'a [String; 2] {
+    spec.cases.as_ref().unwrap_or(&debate.cases)
+}
+
+/// A phase's note: the cue that every debate has, and what is particular to this one.
+fn cues(phase: Phase, shared: &str, spec: &Spec, debate: &Debate) -> String {
+    let hint = |i: usize| {
+        let (side, case) = (escape(&debate.sides[i]), cases(spec, debate)[i].replace('\n', " "));
+        format!("**If a pair is stuck on “{side}”:** {case}")
+    };
+    match phase {
+        Phase::Vote => format!("{}\n{shared}", spec.note),
+        Phase::Argue => format!("{shared}\n{}\n{}", hint(0), hint(1)),
+        _ => shared.into(),
+    }
+}
+
 /// A phase's two columns and bar. The deck's shorter text takes precedence over the page's.
 fn contents(phase: Phase, spec: &Spec, debate: &Debate) -> [String; 3] {
     let sides = debate.sides.each_ref().map(|side| escape(side));
     let [a, b] = &sides;
     let situation = or(&spec.text, &debate.situation);
-    let case = |i: usize| {
-        format!(
-            "### {}\n\n{}",
-            sides[i],
-            spec.cases.as_ref().unwrap_or(&debate.cases)[i]
-        )
-    };
+    let rows: Vec<_> = debate.evidence.lines().filter(|line| line.starts_with('|')).collect();
+    let evidence = or(&spec.evidence.replace(TABLE, &rows.join("\n")), &debate.evidence);
+    let case = |i: usize| format!("### {}\n\n{}", sides[i], cases(spec, debate)[i]);
     let (text, bar) = match phase {
         Phase::Cases => return [case(0), case(1), String::new()],
         Phase::Vote => (
@@ -98,14 +114,8 @@ fn contents(phase: Phase, spec: &Spec, debate: &Debate) -> [String; 3] {
             String::new(),
             "If you are in the minority: what are the others missing?".into(),
         ),
-        Phase::Model => {
-            let rows: Vec<_> = debate.evidence.lines().filter(|line| line.starts_with('|')).collect();
-            (
-                or(&spec.evidence.replace(TABLE, &rows.join("\n")), &debate.evidence),
-                String::new(),
-            )
-        }
-        Phase::Revote => (String::new(), "Vote again, on your own.".into()),
+        Phase::Model => (evidence, String::new()),
+        Phase::Revote => (evidence, format!("Vote again: **{a}** or **{b}**?")),
         Phase::Result => (String::new(), "If you changed sides: which argument moved you?".into()),
         Phase::Outcome => (or(&spec.outcome, &debate.outcome), spec.bar.clone()),
     };
@@ -135,14 +145,10 @@ impl Builder<'_> {
                 id: format!("{}-{}", spec.id(), format!("{phase:?}").to_lowercase()),
                 kind: Kind::Debate,
                 minutes,
-                optional: spec.optional,
+                optional: spec.optional || OPTIONAL.contains(&phase),
                 timer: matches!(phase, Phase::Vote | Phase::Argue | Phase::Revote),
                 title: escape(&debate.question),
-                note: if phase == Phase::Vote {
-                    format!("{}\n{note}", spec.note)
-                } else {
-                    note.into()
-                },
+                note: cues(phase, note, spec, &debate),
                 text,
                 aside,
                 bar,
@@ -156,7 +162,7 @@ impl Builder<'_> {
                     .map(|side| format!("<p><span>{}</span></p>", escape(side)));
                 slide.body = div("sides", &sides.concat());
             }
-            if phase == Phase::Model && !spec.evidence.is_empty() {
+            if matches!(phase, Phase::Model | Phase::Revote) && !spec.evidence.is_empty() {
                 // The working that the slide leaves out.
                 let prose: Vec<_> = debate.evidence.lines().filter(|line| !line.starts_with('|')).collect();
                 slide.note += &self.block(&prose.join("\n"))?;

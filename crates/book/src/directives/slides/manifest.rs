@@ -115,7 +115,7 @@ fn chain(
             Activity::Break(title) => (
                 Kind::Break,
                 title,
-                "**Check** the pace. To catch up, end the next group activity five minutes early. Skipping a debate saves 15.",
+                "**Check** the pace. To catch up, end the next group activity five minutes early. Skipping a debate saves 14.",
             ),
             Activity::Other(title) => (Kind::Talk, title, ""),
         };

@@ -3,7 +3,7 @@
 use super::layout::div;
 use super::{Builder, Slide, or};
 use crate::content::catalogue::Entry;
-use crate::content::deck::{Kind, Spec};
+use crate::content::deck::{INTERVALS_MINUTES, Kind, Spec};
 use crate::content::predictions::Chart;
 use crate::simulation::facts;
 use crate::support::html::escape;
@@ -15,9 +15,6 @@ pub(super) const PRACTICE: &str = "practice";
 /// Replaced by the computed answer on a result slide.
 const RESULT: &str = "{result}";
 
-/// The part of a result's minutes that goes to comparing intervals.
-const INTERVALS_MINUTES: u32 = 1;
-
 /// What the slides take from a worksheet or practice question.
 #[derive(Default)]
 struct Asked {
@@ -26,6 +23,7 @@ struct Asked {
     unit: String,
     notes: String,
     printed: String,
+    is_simulated: bool,
     explanation: String,
     chart: Option<Chart>,
 }
@@ -55,7 +53,10 @@ impl Builder<'_> {
         let fact = facts::find(self.cx.simulator, design, &question.fact)?;
         let screen = design.predictions.questions.get(id);
         let in_class = self.deck.questions();
-        let number = in_class.iter().take_while(|other| **other != id).count() + 1;
+        let kicker = match in_class.iter().position(|other| *other == id) {
+            Some(index) => format!("Prediction {} of {}", index + 1, in_class.len()),
+            None => "Extra prediction".into(),
+        };
         let notes: Vec<_> = design
             .predictions
             .notes(id)
@@ -63,11 +64,12 @@ impl Builder<'_> {
             .map(|note| format!("- {note}"))
             .collect();
         Ok(Asked {
-            kicker: format!("Prediction {number} of {}", in_class.len()),
+            kicker: kicker,
             text: question.text.clone(),
             unit: question.unit.clone(),
             notes: notes.join("\n"),
             printed: facts::for_marking(fact.value, fact.digits),
+            is_simulated: fact.run.is_some(),
             explanation: screen.map(|screen| screen.explanation.clone()).unwrap_or_default(),
             chart: screen.and_then(|screen| screen.chart.clone()).map(|mut chart| {
                 chart.run = chart.run.or(fact.run);
@@ -82,7 +84,13 @@ impl Builder<'_> {
             "1 in" => "1 in ____ to ____".into(),
             unit => format!("____ to ____ {unit}"),
         };
+        let noise = if asked.is_simulated {
+            " · simulated, so allow for noise"
+        } else {
+            ""
+        };
         let filled = Spec {
+            kicker: or(&spec.kicker, &format!("{}{noise}", asked.kicker)),
             title: or(&spec.title, &asked.text),
             text: or(&spec.text, &asked.notes),
             bar: or(&spec.bar, &format!("Be 90% sure: from {}", escape(&blanks))),
@@ -98,7 +106,7 @@ impl Builder<'_> {
             return Err(format!("put {RESULT} in its title, where the computed answer goes"));
         }
         let mut filled = Spec {
-            minutes: spec.minutes - INTERVALS_MINUTES,
+            minutes: spec.minutes_after_intervals(),
             title: spec.title.replace(RESULT, &asked.printed),
             text: or(&spec.text, &asked.explanation),
             ..spec.clone()
@@ -120,7 +128,7 @@ impl Builder<'_> {
             question: result.question.clone(),
             title: or(predict.map_or("", |spec| &spec.title), &asked.text),
             bar: "Lowest and highest: how did you get there?".into(),
-            note: "**Ask** the lowest and the highest for one sentence each. Don't say who is closer.".into(),
+            note: "**Ask** the lowest and the highest how they got there. Don't say who is closer.".into(),
             ..Spec::default()
         };
         let steps =

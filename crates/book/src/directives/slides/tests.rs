@@ -47,6 +47,7 @@ fn slides_take_their_text_from_the_design() {
         ("debate-vote", "Situation", "Faster"),
         ("debate-cases", "Cheaper", "Preamble"),
         ("debate-model", "<td>7</td>", "Preamble"),
+        ("debate-revote", "<td>7</td>", "Preamble"),
         ("debate-outcome", "Verdict", "Who pays"),
         ("prompt-1", "Who pays for it?", "Everyone"),
     ] {
@@ -60,12 +61,35 @@ fn slides_take_their_text_from_the_design() {
 #[test]
 fn an_agenda_chains_decks_with_their_spare_time() {
     let shows = &manifest(DECK).unwrap()["shows"];
-    assert_eq!(shows[0]["starts"], json!([0, 2, 5, 6, 7, 20]));
-    assert_eq!(shows[0]["sections"][0]["spare"], 3);
+    assert_eq!(shows[0]["starts"], json!([0, 2, 5, 7, 8, 20]));
+    assert_eq!(shows[0]["sections"][0]["spare"], 2);
     assert_eq!(
         shows[1]["starts"].as_array().unwrap().last().unwrap(),
-        7 + DEBATE_MINUTES
+        8 + DEBATE_MINUTES
     );
+}
+
+#[test]
+fn a_debate_has_five_slides_and_keeps_the_others_as_optional_ones() {
+    let manifest = manifest(DECK).unwrap();
+    let slide = |phase: &str| &manifest["slides"][format!("02/debate-{phase}")];
+    for phase in ["vote", "argue", "revote", "result", "outcome"] {
+        assert_eq!(slide(phase)["optional"], false, "{phase}");
+        assert!(slide(phase)["minutes"].as_u64() >= Some(2), "{phase}");
+    }
+    for phase in ["minority", "cases", "model"] {
+        assert_eq!(slide(phase)["optional"], true, "{phase}");
+    }
+    let hints = slide("argue")["note"].as_str().unwrap();
+    assert!(hints.contains("Faster") && hints.contains("Cheaper"), "{hints}");
+}
+
+#[test]
+fn an_optional_prediction_has_no_number() {
+    let kicker = |deck: &str| manifest(deck).unwrap()["slides"]["02/result-busy"]["kicker"].clone();
+    assert_eq!(kicker(DECK), "Prediction 1 of 1 · result");
+    let optional = DECK.replace("question =", "optional = true, question =");
+    assert_eq!(kicker(&optional), "Extra prediction · result");
 }
 
 #[test]

@@ -67,7 +67,7 @@ fn the_deck_asks_before_it_reveals_each_finding() {
 }
 
 #[test]
-fn the_deck_takes_objections_in_file_order_whatever_their_verdict() {
+fn the_deck_takes_the_passage_that_holds_and_then_objections_of_any_verdict() {
     let fair_first = r#"id = "cost"
 verdict = "fair"
 text = "Fifty shards are expensive"
@@ -79,7 +79,38 @@ id = "sum""#;
     let slides = example("id = \"sum\"", fair_first).unwrap().deck().unwrap().slides;
     let ids = slides.iter().map(|slide| slide.id.as_str());
     let clues: Vec<_> = ids.filter(|id| id.ends_with("-clue")).collect();
-    assert_eq!(clues, ["tail-clue", "cost-clue", "sum-clue"]);
+    assert_eq!(clues, ["tail-clue", "sum-clue", "cost-clue"]);
+}
+
+#[test]
+fn a_passage_that_holds_is_asked_like_a_blocker() {
+    let titles = |from, to| {
+        let slides = example(from, to).unwrap().deck().unwrap().slides;
+        let clues = slides.into_iter().filter(|slide| slide.id.ends_with("-clue"));
+        clues.map(|slide| slide.title).collect::<Vec<_>>()
+    };
+    let look_again = "Does anything here break a goal?";
+    assert_eq!(titles("", ""), [look_again; 2]);
+    let shared = titles("[\"shards\"]", "[\"shards\", \"wait\"]");
+    assert_eq!(shared, [look_again, "“The calls add up to 500 ms”"]);
+}
+
+#[test]
+fn the_first_days_review_shows_its_charts_and_keeps_every_reply_in_its_notes() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let review = crate::content::reviews::load(&root).unwrap().remove(1);
+    let slides = review.deck().unwrap().slides;
+    let slide = |id: &str| slides.iter().find(|slide| slide.id == id).unwrap();
+    for id in ["stranded-run", "storm-run", "dormant-table-run", "transfer-cost-clue"] {
+        assert!(!slide(id).optional, "{id}");
+    }
+    assert!(slide("transfer-cost-clue").text.contains("a GB: \\$50"));
+    assert!(slide("split-brain-clue").optional);
+    for concern in &review.key.concerns {
+        let reply = slide(&format!("{}-reply", concern.id.get_ref()));
+        let in_note = slide("decision").note.contains(&reply.text.trim().replace('\n', " "));
+        assert_eq!(in_note, reply.optional, "{}", reply.id);
+    }
 }
 
 #[test]

@@ -63,6 +63,9 @@ pub(super) fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Resul
         fs::write(&printed, print::without_spoilers(&html, &spoiler_pages))?;
     }
     let catalogue = Catalogue::load(root)?;
+    for misfit in catalogue.days.warnings(&catalogue) {
+        eprintln!("warning: {misfit}");
+    }
     exercises::write_short_links(folder, &catalogue)?;
     let metadata = metadata::of_site(root, &book.config.book, &site, &catalogue)?;
     let debriefs = DebriefIndex::write(folder, &site)?;
