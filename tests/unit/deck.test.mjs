@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axisFor } from '../../theme/js/deck/intervals.js';
 import { locate, neighbour, numberOf } from '../../theme/js/deck/position.js';
-import { MINUTE, describePace, minutesBehind } from '../../theme/js/deck/timing.js';
+import { MINUTE, describePace, minutesBehind, untilTimetable } from '../../theme/js/deck/timing.js';
 
 /** @type {any} */
 const manifest = {
@@ -26,6 +26,30 @@ test('Next and Back skip optional slides, and stop at the ends', () => {
 test('a late start counts as a delay, but a start at another time of day does not', () => {
   assert.equal(minutesBehind(at('b'), { began: time('09:14'), now: time('09:15'), left: 5 * MINUTE }), 10);
   assert.equal(minutesBehind(at('b'), { began: time('13:04'), now: time('13:05'), left: 5 * MINUTE }), 0);
+});
+
+test('Next skips the optional slides of a debate, unless the speaker has jumped to one', () => {
+  const slides = {
+    argue: { phase: 'argue' },
+    cases: { phase: 'cases', optional: true },
+    model: { phase: 'model', optional: true },
+    revote: { phase: 'revote' },
+  };
+  /** @type {any} */
+  const debate = { shows: [{ name: 'debate', slides: Object.keys(slides) }], slides };
+  const after = (/** @type {string} */ slide) => neighbour(debate, locate(debate, { show: 'debate', slide }), 1)?.slide;
+  assert.equal(after('argue'), slides.revote);
+  assert.equal(after('cases'), slides.model);
+});
+
+test('a break ends at its printed time, unless the class is late or started at another time of day', () => {
+  const position = { ...at('b'), slide: { ...at('b').slide, kind: /** @type {const} */ ('break') } };
+  const minutesLeft = (/** @type {string} */ began, /** @type {string} */ now) =>
+    untilTimetable({ left: 6 * MINUTE, running: true }, position, { began: time(began), now: time(now) }).left / MINUTE;
+  assert.equal(minutesLeft('09:00', '09:01'), 9);
+  assert.equal(minutesLeft('09:04', '09:04'), 6);
+  assert.equal(minutesLeft('09:04', '09:08'), 6);
+  assert.equal(minutesLeft('07:04', '07:04'), 6);
 });
 
 test('an overrun uses up the spare time', () => {

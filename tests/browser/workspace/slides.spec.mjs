@@ -202,6 +202,30 @@ for (const [scope, names] of Object.entries({
   });
 }
 
+test('a class that skips an optional prediction sees no trace of it', async ({ page }) => {
+  await page.goto('instructor/slides.html?deck=whole&slide=08/result-repair_hours');
+  await expect(page.locator('.slide-kicker').first()).toHaveText('Prediction 2 of 2 · result');
+  await press(page, 'Next');
+  await expectSlide(page, '08/exercise');
+  await page.goto('instructor/booklet.html?deck=08');
+  await expect(page.locator('.booklet-question')).toHaveCount(2);
+});
+
+test('an early break ends when the booklet says', async ({ page }) => {
+  await page.clock.setFixedTime('2026-03-02T10:25:00');
+  await page.goto('instructor/slides.html?deck=whole&slide=01/ending');
+  await press(page, 'Next');
+  await press(page, 'Next');
+  await expect(page.locator('.slide-return').first()).toHaveText('Back at 10:50');
+});
+
+test('a slide on which participants speak has at least two minutes', () => {
+  const invitesSpeech = /<strong>(Ask:?|Take)<\/strong>(?! for hands)|take one|[Tt]hen ask/;
+  const speaking = Object.values(manifest.slides).filter(({ note, phase }) => phase || invitesSpeech.test(note));
+  expect(speaking.filter(({ kind }) => kind === 'intervals').length).toBeGreaterThan(50);
+  expect(speaking.filter(({ minutes }) => minutes < 2).map(({ id }) => id)).toEqual([]);
+});
+
 test('no slide states an answer before its result', () => {
   for (const deck of decks) {
     let shown = '';

@@ -1,7 +1,7 @@
 // A presentation as one window sees it: the latest state, and the commands that change it.
 /** @import { Driver, LabChanges, Manifest, State } from './types.js' */
 import { locate, neighbour } from './position.js';
-import { advance } from './timing.js';
+import { advance, untilTimetable } from './timing.js';
 
 const TICK_MS = 250;
 
@@ -29,7 +29,8 @@ export class Session {
   }
 
   get clock() {
-    return this.state.clock && advance(this.state.clock, Date.now() - this.receivedAt);
+    const [{ clock, began }, now] = [this.state, Date.now()];
+    return clock && untilTimetable(advance(clock, now - this.receivedAt), this.position, { began, now });
   }
 
   /** @param {() => void} draw @param {() => void} drawTime */

@@ -27,14 +27,28 @@ export function dueAt({ begins, starts }, index) {
   return `${twoDigits(Math.floor(minutes / 60))}:${twoDigits(minutes % 60)}`;
 }
 
+/** When the show's first slide was due, and whether that is the time in the printed timetable.
+ * @param {Show} show @param {number} began */
+function startOf({ begins, starts }, began) {
+  const actual = began - (starts[1] ?? 0) * MINUTE;
+  const planned = new Date(actual).setHours(0, begins ?? 0, 0, 0);
+  const isPrinted = begins !== null && Math.abs(actual - planned) <= ON_SCHEDULE;
+  return { start: isPrinted ? planned : actual, isPrinted };
+}
+
+/** Lengthens a break that began early, so that it ends when the printed timetable says.
+ * @param {Clock} clock @param {Position} position @param {{began: number | null, now: number}} times @returns {Clock} */
+export function untilTimetable(clock, { show, index, slide }, { began, now }) {
+  if (slide.kind !== 'break' || !began) return clock;
+  const { start, isPrinted } = startOf(show, began);
+  const end = start + (show.starts[index] + slide.minutes) * MINUTE;
+  return isPrinted ? { ...clock, left: Math.max(clock.left, end - now) } : clock;
+}
+
 /** How late this slide will end if its timer runs out, in minutes. Negative means early.
  * @param {Position} position @param {{began: number, left: number, now: number}} times */
 export function minutesBehind({ show, index, slide }, { began, left, now }) {
-  let start = began - (show.starts[1] ?? 0) * MINUTE;
-  if (show.begins !== null) {
-    const planned = new Date(start).setHours(0, show.begins, 0, 0);
-    if (Math.abs(start - planned) <= ON_SCHEDULE) start = planned;
-  }
+  const { start } = startOf(show, began);
   const plannedEnd = show.starts[index] + (slide.optional ? 0 : slide.minutes);
   return Math.round((now + Math.max(0, left) - start) / MINUTE) - plannedEnd;
 }
