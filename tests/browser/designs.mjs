@@ -6,7 +6,7 @@ import { violations } from './axe.mjs';
 import { comes, verdict, withBook, withBrowser } from './browser.mjs';
 import { figures } from './figures.mjs';
 import { profile, seen, text } from './profile.mjs';
-import { commit, cramped, fill, name, state, widgetsOf } from './widgets.mjs';
+import { commit, cramped, fill, fullLab, name, state, widgetsOf } from './widgets.mjs';
 
 /** @typedef {import('puppeteer-core').Page} Page */
 
@@ -118,7 +118,7 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
         check(await seen(page, '.show-results'), `${design}: no results are offered after the commit`);
 
         if (hasLab) {
-          await state(page, 'complete');
+          await fullLab(page);
           check(!(await page.$('.lab-locked')), `${design}: the commit did not open the lab`);
           const modules = await page.evaluate(() => Object.keys(/** @type {any} */ (window).dsrLabs).join());
           check(
@@ -134,7 +134,7 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
 
           const phone = await visit(sheet, { width: 390, height: 844 });
           await phone.$eval('design-lab', (/** @type {Element} */ lab) => lab.scrollIntoView()); // it runs once it is seen
-          await state(phone, 'complete');
+          await fullLab(phone);
           await firstScreen(phone, `${design}, 390 px`);
 
           await page.bringToFront();

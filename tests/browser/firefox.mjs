@@ -62,6 +62,7 @@ await withBook(process.argv[2], async base => {
     await go(evaluate);
     await eventually(page, () => document.querySelector('design-worksheet').classList.contains('is-committed'), 'the commit is kept over a reload');
     await page.evaluate(() => document.querySelector('design-lab').scrollIntoView());
+    await page.evaluate(() => document.querySelector('.goal-skip')?.click());
     const complete = await page.waitForFunction(() => document.querySelector('design-lab').dataset.state === 'complete', { timeout: 120000 }).then(() => true, () => false);
     check(complete && await page.evaluate(() => document.querySelectorAll('design-lab svg').length > 0 && document.querySelector('.lab-summary').textContent.length > 40), 'the lab runs to its end, draws and speaks');
     clean('worksheet and lab');

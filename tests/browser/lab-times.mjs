@@ -1,9 +1,10 @@
 // @ts-check
-// node lab-times.mjs BOOK: benchmarks each lab's redraw and playback in Chromium, relative to an idle frame.
+// node lab-times.mjs BOOK: benchmarks each lab's redraw and playback in Chromium, relative to an idle frame,
+// and a goal's result, relative to the full lab's.
 // DESIGNS="01 08" selects designs.
 import assert from 'node:assert/strict';
 import { open, withBook, withBrowser } from './browser.mjs';
-import { anyway, name, state, widgetsOf } from './widgets.mjs';
+import { fullLab, name, state, widgetsOf } from './widgets.mjs';
 
 /** Runs in the page. The median time between animation frames, in ms. */
 async function frameTime() {
@@ -37,13 +38,39 @@ async function redrawTime(lab) {
   return times.sort((a, b) => a - b)[CHANGES * 0.95 - 1];
 }
 
+/**
+ * Runs in the page. The median time from a change to its final result, in ms.
+ * @param {Element} panel A goal, or a full lab.
+ */
+async function resultTime(panel) {
+  const slider = /** @type {HTMLInputElement} */ (panel.querySelector('input[type=range]'));
+  const start = slider.value;
+  const step = () => (start === slider.max ? slider.stepDown() : slider.stepUp());
+  const times = [];
+  for (let change = 0; change < 9; change += 1) {
+    if (slider.value === start) step();
+    else slider.value = start;
+    const before = performance.now();
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    while (panel.getAttribute('data-state') !== 'complete')
+      await new Promise(resolve => panel.addEventListener('dsr:picture', resolve, { once: true }));
+    times.push(performance.now() - before);
+  }
+  return times.sort((a, b) => a - b)[4];
+}
+
 await withBook(process.argv[2], (/** @type {string} */ base) =>
   withBrowser(async (/** @type {unknown} */ browser) => {
     for (const path of (await widgetsOf(assert, browser, base)).lab) {
       /** @type {import('puppeteer-core').Page} */
       const page = await open(browser, base);
       await page.goto(base + path);
-      await anyway(page);
+      await page.locator('.lab-locked button').click();
+      const hasGoal = await page.$('.goal');
+      const goal = hasGoal && (await page.waitForSelector('.goal[data-state=complete]'));
+      const goalResult = await goal?.evaluate(resultTime);
+      await fullLab(page);
+      const labResult = goalResult && (await page.$eval('design-lab', resultTime));
       const idle = await page.evaluate(frameTime);
       const redraw = await page.$eval('design-lab', redrawTime);
       await state(page, 'complete');
@@ -52,6 +79,10 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
       const playback = await page.evaluate(frameTime);
       const format = (/** @type {number} */ ms) => `${ms.toFixed(0)} ms (${(ms / idle).toFixed(1)}× an idle frame)`;
       console.log(`${name(path)}: p95 redraw ${format(redraw)}, playback frame ${format(playback)}`);
+      if (goalResult && labResult) {
+        const ratio = (goalResult / labResult).toFixed(2);
+        console.log(`${name(path)}: goal result ${goalResult.toFixed(0)} ms (${ratio}× the full lab's default run)`);
+      }
       await page.close();
     }
   }),

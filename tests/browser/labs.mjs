@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { onDisk, open, verdict, withBook, withBrowser } from './browser.mjs';
 import { profile, seen, text, wait } from './profile.mjs';
 import { serve } from './serve.mjs';
-import { anyway, name, state, widgetsOf } from './widgets.mjs';
+import { anyway, fullLab, name, state, widgetsOf } from './widgets.mjs';
 import { lines, moduleOf } from '../../.ci/labs-node.mjs';
 
 const [given] = process.argv.slice(2);
@@ -124,7 +124,7 @@ await withBook(given, base => withBrowser(async browser => {
     await profile(check, browser, base, what, async visit => {
       const page = await visit(page0, { script });
       await page.click('.lab-locked button');
-      await state(page, 'error');
+      await fullLab(page, 'error');
       check((await text(page, '.lab-note')).includes('cargo learn lab'), `${what}: no way on`);
       check((await text(page, '.lab-run button')) === 'Try again', `${what}: no second attempt`);
       await page.click('.lab-run button');
@@ -146,7 +146,7 @@ await withBook(given, base => withBrowser(async browser => {
     await page.waitForSelector('.lab-locked');
     await tabTo('.lab-locked button');
     await page.keyboard.press('Enter');
-    await state(page, 'complete');
+    await fullLab(page);
     check(await page.evaluate(() => document.activeElement.closest('design-lab') !== null), 'keyboard: after unlocking the focus is lost');
     const opens = await page.$eval('.scene[aria-pressed=true]', el => el.dataset.scene);
     await tabTo('.scene:not([aria-pressed=true])');

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { comes, open, verdict, withBook, withBrowser } from './browser.mjs';
 import { profile, seen, text, wait } from './profile.mjs';
-import { commit, explainMisses, fill, name, state, widgetsOf } from './widgets.mjs';
+import { commit, explainMisses, fill, fullLab, name, widgetsOf } from './widgets.mjs';
 
 const { check, done } = verdict('sheets');
 const folder = mkdtempSync(join(tmpdir(), 'sheets-'));
@@ -49,7 +49,7 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     check(Object.values(sheet.answers).every(a => a.first.length === 2), 'worksheet: not every answer was frozen');
     check(await seen(page, '.show-results'), 'worksheet: no results are offered after the commit');
     if (found.lab.includes(sheetPage)) {
-      await state(page, 'complete');
+      await fullLab(page);
       check(!(await page.$('.lab-locked')), 'worksheet: the commit did not open the lab');
     }
     await fill(page, { [two]: ['7', '8'] });
@@ -277,7 +277,7 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
       check((await text(page, '.sheet-kept')).includes(says), `${what}: no message`);
       await commit(page);
       check(await seen(page, '.show-results'), `${what}: the sheet cannot be committed`);
-      if (found.lab.includes(sheetPage)) await state(page, 'complete');
+      if (found.lab.includes(sheetPage)) await fullLab(page);
     });
   }
   const key = `dsr.worksheet.${number}`;

@@ -3,7 +3,7 @@
 import { violations } from './axe.mjs';
 import { comes, verdict, withBook, withBrowser } from './browser.mjs';
 import { profile } from './profile.mjs';
-import { commit, fill, name, state, widgetsOf } from './widgets.mjs';
+import { commit, fill, fullLab, name, widgetsOf } from './widgets.mjs';
 
 const { check, done } = verdict('states');
 
@@ -55,7 +55,12 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
             await fill(page);
             await commit(page);
           } else await page.click('.lab-locked button');
-          await state(page, 'complete');
+          if (await page.$('.goal-data')) {
+            await page.$eval('design-lab', el => el.scrollIntoView()); // it runs once it is seen
+            await page.waitForSelector('.goal[data-state=complete]');
+            await judge(page, `${name(lab)}, goal`);
+          }
+          await fullLab(page);
           await page.evaluate(() => document.querySelectorAll('.lab-board details').forEach(d => { d.open = true; }));
           await page.evaluate(() => {
             const typed = document.querySelector('.knob .field input');

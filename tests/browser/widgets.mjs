@@ -24,11 +24,18 @@ export const name = path => path.split('/').at(-2) ?? path;
 /** Waits until the lab is in a state. */
 export const state = (page, name) => page.waitForFunction(s => document.querySelector('design-lab').dataset.state === s, {}, name);
 
-/** Opens a lab without a commit. */
+/** Leaves an unlocked lab's goal, if it opened on one, and waits until the full lab is in a state. */
+export const fullLab = async (page, name = 'complete') => {
+  await page.waitForSelector('design-lab.is-open');
+  await page.evaluate(() => document.querySelector('.goal-skip')?.click());
+  await state(page, name);
+};
+
+/** Opens the full lab without a commit. */
 export const anyway = async page => {
   await page.waitForSelector('.lab-locked button');
   await page.click('.lab-locked button');
-  await state(page, 'complete');
+  await fullLab(page);
 };
 
 /** Answers every question of a worksheet, in the class view; `over` names other intervals for some. */

@@ -3,6 +3,7 @@
 // along and open elsewhere, and an end to all of it. What a file says is checked, and shown as text. An import never
 // loses what is here. docs/page-markup.md describes the keys and the copy.
 import * as AnswerBackup from './answers/backup.js';
+import * as Goals from './answers/goals.js';
 import * as Records from './answers/records.js';
 import * as Reviews from './answers/reviews.js';
 import * as Transfer from './answers/transfer.js';
@@ -87,6 +88,7 @@ import { isCommitted } from './worksheets/gates.js';
     if (key in progress.LISTS) return progress.parse(key, text) !== null;
     if (key.startsWith('dsr.show.')) return text === '1';
     if (Votes.designOfKey(key)) return Votes.parse(text) !== null;
+    if (Goals.designOfKey(key)) return Goals.parse(text) !== null;
     const number = sheetNumber(key);
     if (!number) return true;
     try {
@@ -174,6 +176,7 @@ import { isCommitted } from './worksheets/gates.js';
       [progress.listed('dsr.read').size, n => `${count(n, 'page')} read`],
       [sheets.length, n => `${count(n, 'worksheet')} (${sheets.filter(isCommitted).length} committed)`],
       [[...steps].map(id => Records.read(Records.keyOf('draft', id))).filter(draft => draft && !draft.isStarter).length, n => count(n, 'exercise answer')],
+      [keys.filter(Goals.designOfKey).length, n => `${count(n, 'lab goal')} reached`],
       [keys.filter(Votes.designOfKey).length, n => count(n, 'debate')],
       [Reviews.started().length, n => count(n, 'design review')],
       [keys.filter(isSystem).length, n => count(n, 'system description')],

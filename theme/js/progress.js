@@ -56,6 +56,7 @@ function standing(number) {
     read: own.filter(address => read.has(address)).length,
     pages: own.length,
     committed: isCommitted(number),
+    goal: store.get(`dsr.goal.${number}`) !== null,
     solved: [...solved].filter(step => step.startsWith(number + '/')).length,
   };
 }
@@ -80,9 +81,11 @@ function showContents() {
     const [index] = own;
     for (const address of own) {
       if (at.committed && address.endsWith('/evaluate.html')) mark(address, 'committed', 'committed');
+      if (at.goal && address.endsWith('/evaluate.html')) mark(address, 'solved', 'goal reached');
       if (solved && address.endsWith('/exercise.html')) mark(address, 'solved', solved);
     }
     if (solved) mark(index, 'solved', solved);
+    else if (at.goal) mark(index, 'solved', 'goal reached');
     else if (at.committed) mark(index, 'committed', 'committed');
     else if (at.read) mark(index, 'part', `${at.read} of ${at.pages} pages`, at.read / at.pages);
   }
@@ -94,7 +97,7 @@ function showMap() {
   const rows = [...main.querySelectorAll('[data-design][data-steps]')].map(row => {
     const at = standing(row.dataset.design);
     const steps = row.dataset.steps.split(' ').length;
-    const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', store.get(`dsr.debate.${row.dataset.design}`) && 'debated', at.solved && `${at.solved} of ${steps} steps solved`];
+    const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', at.goal && 'goal reached', store.get(`dsr.debate.${row.dataset.design}`) && 'debated', at.solved && `${at.solved} of ${steps} steps solved`];
     return { row, words: words.filter(Boolean).map(part => part.replaceAll(' ', '\u00a0')).join(' · ') };
   });
   if (!rows.some(({ words }) => words)) return;
@@ -123,7 +126,7 @@ function showResume() {
   document.querySelector('.elsewhere')?.remove();
   const apart = !lastPage() && store.elsewhere();
   if (apart) main.querySelector('h1 + p')?.after(make('p', 'resume elsewhere', apart));
-  if (lastPage() || location.hash.startsWith('#finished-') || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|debate|review|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
+  if (lastPage() || location.hash.startsWith('#finished-') || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|debate|goal|review|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
 }
 
 const startPath = ({ target }) => {
@@ -144,7 +147,7 @@ function show() {
   if (main.querySelector('.design-cards, .map-list')) showMap();
 }
 show();
-document.addEventListener('dsr:commit', show);
+for (const type of ['dsr:commit', 'dsr:goal']) document.addEventListener(type, show);
 addEventListener('pageshow', e => e.persisted && show());
 addEventListener('storage', e => (e.key === null || e.key.startsWith('dsr.')) && show());
 

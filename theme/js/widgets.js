@@ -5,6 +5,8 @@ import { button, make } from './common/make.js';
 import { store } from './common/store.js';
 import { quantity, read } from './common/typed.js';
 import { getEngine } from './engine.js';
+import { GoalPanel } from './goal/panel.js';
+import { labFigure } from './lab/figure.js';
 import { FrontPanel } from './lab/front.js';
 import { Knob, describeRange as range, formatNumber as print } from './lab/knob.js';
 import { WatchPanel } from './lab/watch.js';
@@ -15,6 +17,7 @@ const LARGEST_SEED = Number.MAX_SAFE_INTEGER;
 const FIRST_SEED = 7;
 const calm = matchMedia('(prefers-reduced-motion: reduce)');
 const shown = key => store.get(key) === '1';
+const addressNamesRun = () => /(^|&)(lab|seed)=/.test(location.hash.slice(1));
 
 async function copy(text, from) {
   const before = from.textContent;
@@ -132,17 +135,61 @@ class Lab extends HTMLElement {
 
     this.engine.listeners.set(this.number, message => (message.kind === 'cell' ? this.map.cell(message) : this.heard(message)));
     this.arrive();
-    addEventListener('hashchange', () => this.arrive() && this.run());
+    this.addGoal();
+    addEventListener('hashchange', () => {
+      if (this.arrive()) this.openFullLab();
+      else if (this.goal && !this.goal.el.isConnected && location.hash === `#${this.id}`) this.openGoal();
+    });
     new ResizeObserver(seen => this.resized(seen.at(-1).contentRect.width)).observe(this.front.view);
-    near(this, () => this.run());
-    if (focus) this.querySelector('.lab-board :is(select, input), .scene').focus({ preventScroll: true });
+    near(this, () => (this.goal?.el.isConnected ? this.goal : this).run());
+    if (focus) this.takeFocus();
+  }
+
+  takeFocus() {
+    this.querySelector('.goal h3, .lab-board :is(select, input), .scene').focus({ preventScroll: true });
+  }
+
+  // A lab that has a goal opens on it, unless the address names a run.
+  addGoal() {
+    const data = this.querySelector('.goal-data');
+    if (!data) return;
+    this.goal = new GoalPanel(this.number, JSON.parse(data.textContent), () => {
+      this.openFullLab();
+      this.setAddress(this.address());
+    });
+    this.box.prepend(button('Back to the goal', () => {
+      this.setAddress(`#${this.id}`);
+      this.openGoal();
+      this.takeFocus();
+    }, 'link goal-back'));
+    if (!addressNamesRun()) this.prepend(this.goal.el);
+  }
+
+  // The style sheet hides the full lab while the goal is in the page.
+  openGoal() {
+    clearTimeout(this.naming);
+    this.watch.el.open = false;
+    // The goal's chart has the same IDs as these figures, and as any that are still on their way.
+    this.token += 1;
+    for (const el of [this.front.view, this.view]) el.replaceChildren();
+    this.prepend(this.goal.el);
+    this.goal.run();
+  }
+
+  openFullLab() {
+    if (this.goal?.el.isConnected) {
+      const hadFocus = this.goal.el.contains(document.activeElement);
+      this.goal.close();
+      this.laidOut = undefined;
+      if (hadFocus) this.takeFocus();
+    }
+    this.run();
   }
 
   // The address: #lab=02&seed=7&hedge_after=18. Returns whether it speaks of this lab.
   arrive() {
-    const hash = location.hash.slice(1);
-    if (!/(^|&)(lab|seed)=/.test(hash)) return false;
-    const asked = new URLSearchParams(hash);
+    if (!addressNamesRun()) return false;
+    const asked = new URLSearchParams(location.hash.slice(1));
     const lab = asked.get('lab') ?? this.number;
     if (lab !== this.number) {
       const known = [...document.querySelectorAll('design-lab')].map(l => l.getAttribute('name'));
@@ -210,9 +257,11 @@ class Lab extends HTMLElement {
     this.run();
     // Browsers limit how often the address may change: wait for the hand to rest.
     clearTimeout(this.naming);
-    this.naming = setTimeout(() => {
-      try { history.replaceState(history.state, '', this.address()); } catch { /* the address stays as it was; the share button has the right one */ }
-    }, 300);
+    this.naming = setTimeout(() => this.setAddress(this.address()), 300);
+  }
+
+  setAddress(address) {
+    try { history.replaceState(history.state, '', address); } catch { /* the address stays as it was; the share button has the right one */ }
   }
 
   // As it was laid out last. Asking the page for it would lay out anew all that a turned knob has changed.
@@ -315,13 +364,7 @@ class Lab extends HTMLElement {
     this.pending = pending;
     this.picture = picture;
     this.map.offer(picture.facts);
-    const figures = picture.figures.map(({ key, caption, svg }) => {
-      // The drawing comes from our own worker and from nowhere else, and a template runs no script.
-      const drawing = make('template', { innerHTML: svg }).content;
-      drawing.querySelectorAll('script, foreignObject').forEach(el => el.remove());
-      if (pending) drawing.querySelector('desc')?.replaceChildren('The run so far.');
-      return make('figure', { className: 'lab-figure', id: `figure-${this.number}-${key}` }, drawing, make('figcaption', {}, caption));
-    });
+    const figures = picture.figures.map(({ key, caption, svg }) => Object.assign(labFigure(svg, caption, Boolean(pending)), { id: `figure-${this.number}-${key}` }));
     this.view.replaceChildren(...this.front.draw(picture, glance, figures, pending));
     this.words.textContent = pending || picture.summary;
     this.compare(picture, pending);

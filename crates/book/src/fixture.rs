@@ -125,7 +125,8 @@ pub(crate) fn answer(_: &Program, words: &[&str]) -> Result<String, String> {
     json.map_err(|e| e.to_string())
 }
 
-fn form() -> Form {
+/// The form of the design's lab.
+pub(crate) fn form() -> Form {
     let knob = |name: &str, label: &str, unit: &str, (min, max, step, default)| Knob {
         name: name.into(),
         label: label.into(),

@@ -27,6 +27,7 @@ exercises/NN-slug/worksheet.toml   your predictions, reasons and verdict; `first
 exercises/NN-slug/src/             your answers, one file per step, plus any files you added; unchanged starter files are omitted
 exercises/NN-slug/claims.toml      your committed claims and their results
 exercises/NN-slug/debate.toml      your votes and note in the debate, which earn no points
+exercises/NN-slug/lab-goal.toml    when and how you reached the lab's goal, which earns no points
 exercises/NN-slug/kept/            earlier versions, saved by `reset` or by a worksheet import
 exercises/NN-slug/DECISIONS.md     your decision log, if you keep one
 exercises/drills/                  your answers to the drills, with earlier versions in kept/
@@ -64,7 +65,7 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
             let inside = format!("{below}/{}", files::with_slashes(&name));
             contents.file(inside, &exercise.join(&name), &changed);
         }
-        for name in ["DECISIONS.md", "debate.toml", claims::FILE] {
+        for name in ["DECISIONS.md", "debate.toml", "lab-goal.toml", claims::FILE] {
             contents.file(format!("{below}/{name}"), &exercise.join(name), &|_| true);
         }
         contents.folder(&format!("{below}/{}", backup::FOLDER), &exercise.join(backup::FOLDER));

@@ -1,6 +1,7 @@
 // The page modules that browser tests call directly.
 export * as Designs from '../../../theme/js/answers/designs.js';
 export * as Drafts from '../../../theme/js/answers/drafts.js';
+export * as Goals from '../../../theme/js/answers/goals.js';
 export * as Records from '../../../theme/js/answers/records.js';
 export * as Votes from '../../../theme/js/answers/votes.js';
 export * as DrillFile from '../../../theme/js/drills/answer.js';

@@ -83,8 +83,7 @@ test('a reader goes from the brief to the score, which solves step 1', async ({ 
   await learner.press('More questions (optional)');
   await expect(page.locator('.worksheet textarea:visible')).toHaveCount(5);
   await learner.press('Open the lab', 'link');
-  await expect(page.locator('.lab-view svg')).toBeInViewport();
-  await expect(page.locator('.lab-board')).toBeVisible();
+  await expect(page.locator('.goal svg')).toBeInViewport();
   await learner.open(stepOf(RETRIES, 'predict'));
   await expect(learner.badge).toHaveText('Solved');
 });

@@ -5,7 +5,7 @@ import { withModules } from '../modules/index.mjs';
 import { explainMisses } from '../widgets.mjs';
 import { BOOK, expect, test } from './fixtures.mjs';
 
-test('the one-hour path leads through predictions, the lab and a debate to the debrief', async ({ learner, page }) => {
+test('the one-hour path leads through predictions, a goal and a debate to the debrief', async ({ learner, page }) => {
   const bar = page.locator('.path-bar');
   await page.goto('index.html');
   await learner.press('Take the one-hour path', 'link');
@@ -24,6 +24,10 @@ test('the one-hour path leads through predictions, the lab and a debate to the d
   await page.locator('[name="verdict.decision"]').fill('Retry once, unless the load doubles.');
   await learner.press('Compare with ours');
   await learner.press('Open the lab', 'link');
+  await expect(bar).toContainText('Skip to: Take a side');
+  for (const [name, stop] of Object.entries({ 'Maximum attempts': '2', 'Initial backoff': '3', 'Queue size': '1' }))
+    await page.getByRole('slider', { name, exact: true }).fill(stop);
+  await expect(page.locator('.lab-frame + .path-next')).toContainText('Next: Take a side');
   await bar.getByText('Next: Take a side').click();
   await expect(bar).toContainText('step 3 of 4');
   await expect(bar).toContainText('Skip to: Read the debrief');
@@ -38,6 +42,7 @@ test('the one-hour path leads through predictions, the lab and a debate to the d
   await expect(ending.locator('h1')).toHaveText('You have finished the one-hour path');
   await expect(ending.locator('ul li')).toHaveText([
     /6 predictions.*held 2 of/,
+    /1 lab goal/,
     /1 debate/,
     /1 debrief/,
     /your verdict/,
@@ -48,7 +53,7 @@ test('the one-hour path leads through predictions, the lab and a debate to the d
   expect(String(await learner.download('Export answers'))).toContain('04-retry-storm/debate.toml');
   await learner.press('See all your progress', 'link');
   const progress = page.locator('.reader-progress');
-  await expect(progress).toContainText(/1 predicted, 1 debated.*04, question 1/s);
+  await expect(progress).toContainText(/1 predicted, 1 fixed in the lab, 1 debated.*04, question 1/s);
   await expect(progress).not.toContainText(/overconfident|\w_\w|solved/);
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
 });

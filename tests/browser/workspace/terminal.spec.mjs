@@ -55,6 +55,7 @@ test('a worksheet, an answer, a claim, a drill and a review travel to the termin
   await learner.open(CHOOSE);
   await learner.enter('// first thoughts');
   await withModules(learner.page, ({ Votes }) => Votes.update('01', { first: 'a' }));
+  await withModules(learner.page, ({ Goals }) => Goals.reach('01', { memory: 128 }));
   const older = await learner.export();
   await learner.open(stepOf(PHOTOS, 'predict'));
   await learner.press('Show my results', 'link');
@@ -94,6 +95,7 @@ test('a worksheet, an answer, a claim, a drill and a review travel to the termin
   }
   expect(await elsewhere.record()).toEqual(await learner.record());
   expect(await withModules(elsewhere.page, ({ Votes }) => Votes.read('01'))).toMatchObject({ first: 'a', second: 'b' });
+  expect(await withModules(elsewhere.page, ({ Goals }) => Goals.read('01')?.settings)).toEqual({ memory: 128 });
   const claims = `exercises/${PHOTOS}/claims.toml`;
   expect((await elsewhere.export()).files).toMatchObject({ [claims]: newer.files[claims], [DRILL]: drill });
   expect(await withModules(elsewhere.page, ({ Records }) => Records.wasSolved('drills/02'))).toBe(true);

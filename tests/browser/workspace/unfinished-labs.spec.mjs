@@ -14,7 +14,8 @@ function stopAtOnce(lab) {
 for (const design of readdirSync(`${BOOK}/designs`).filter(name => /^\d\d-/.test(name))) {
   const tag = design.startsWith('04') ? [] : '@nightly';
   test(`lab ${design} draws no conclusion from part of a run`, { tag }, async ({ learner, page }) => {
-    await page.goto(`designs/${design}/evaluate.html`);
+    // The fragment selects the full lab, even if there is a goal.
+    await page.goto(`designs/${design}/evaluate.html#lab=${design.slice(0, 2)}`);
     const lab = page.locator('design-lab');
     await lab.evaluate(stopAtOnce);
     await lab.evaluate(element => {

@@ -3,6 +3,7 @@ import { store } from '../common/store.js';
 import { date } from '../common/values.js';
 import * as ReviewRecord from '../reviews/record.js';
 import * as Designs from './designs.js';
+import * as Goals from './goals.js';
 import { MAX_FILE_BYTES } from './import.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
@@ -63,6 +64,13 @@ export async function restore(backup) {
     const review = number && ReviewRecord.parse(json);
     if (!review) continue;
     Reviews.planImport(merge, number, review);
+    rest.delete(key);
+  }
+  for (const [key, json] of rest) {
+    const design = Goals.designOfKey(key);
+    const win = design && Goals.parse(json);
+    if (!win) continue;
+    Goals.planImport(merge, design, win);
     rest.delete(key);
   }
   if (!(await merge.finish())) throw new Error('you cancelled the import');

@@ -4,6 +4,7 @@ import { isCommitted } from '../worksheets/gates.js';
 import * as Designs from './designs.js';
 import * as Downloads from './downloads.js';
 import * as Drafts from './drafts.js';
+import * as Goals from './goals.js';
 import * as Records from './records.js';
 import * as Reviews from './reviews.js';
 import * as Revisions from './revisions.js';
@@ -17,6 +18,7 @@ exercises/NN-slug/worksheet.toml   your predictions, reasons and verdict; \`firs
 exercises/NN-slug/src/             your answers, one file per step; unchanged starter files are omitted
 exercises/NN-slug/claims.toml      your committed claims and their results
 exercises/NN-slug/debate.toml      your votes and note in the debate, which earn no points
+exercises/NN-slug/lab-goal.toml    when and how you reached the lab's goal, which earns no points
 exercises/NN-slug/kept/            other versions of your answers, and their history
 exercises/drills/                  your answers to the drills
 exercises/drills/review-NN.toml    your comments in a design review, which earn no points
@@ -77,6 +79,8 @@ function exerciseFiles(design) {
   }
   const votes = Votes.read(design.number);
   if (votes) add(`${design.number}/debate`, Votes.FILE, Votes.toToml(votes));
+  const win = Goals.read(design.number);
+  if (win) add(`${design.number}/goal`, Goals.FILE, dsr.archive.toml.stringify(win));
   for (const number of design.folder === Designs.DRILLS ? Reviews.started() : []) {
     add(`review/${number}`, Reviews.fileOf(number), dsr.archive.toml.stringify(Reviews.read(number)));
   }
@@ -143,7 +147,9 @@ function gradingWarnings(designs) {
 
 function startedDesigns() {
   const started = new Set(
-    store.keys().map(key => /^dsr\.(?:worksheet|draft|step|version|debate|show\.\w+)\.(\d\d|drills)/.exec(key)?.[1]),
+    store
+      .keys()
+      .map(key => /^dsr\.(?:worksheet|draft|step|version|debate|goal|show\.\w+)\.(\d\d|drills)/.exec(key)?.[1]),
   );
   if (Reviews.started().length) started.add(Designs.DRILLS);
   return Promise.all(

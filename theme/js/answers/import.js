@@ -6,6 +6,7 @@ import * as ReviewRecord from '../reviews/record.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
+import * as Goals from './goals.js';
 import { Merge } from './merge.js';
 import * as Records from './records.js';
 import * as Reviews from './reviews.js';
@@ -119,6 +120,10 @@ class Reader {
       const remote = Revisions.endingWith(histories?.get(Votes.FILE) ?? [], text);
       const history = { id: `${design.number}/debate`, remote, textOf: Votes.toToml };
       Votes.planImport(this.merge, design.number, Votes.validate(parseRecord(text)), history);
+    });
+    await this.take(`exercises/${design.folder}/${Goals.FILE}`, text => {
+      Goals.planImport(this.merge, design.number, Goals.validate(parseRecord(text)));
+      this.continueHistory(`${design.number}/goal`, histories?.get(Goals.FILE));
     });
     if (this.progress.designs?.[design.folder]?.shown_anyway) {
       this.merge.plan(() => store.set(`dsr.show.lab.${design.number}`, '1'));

@@ -1,4 +1,5 @@
 // The end of a path: what the reader did, three things to remember and one next task.
+import * as Goals from '../answers/goals.js';
 import * as Records from '../answers/records.js';
 import * as Transfer from '../answers/transfer.js';
 import * as Votes from '../answers/votes.js';
@@ -41,8 +42,10 @@ function achievements(pages, designs) {
     .filter(({ id, kind }) => kind !== 'predict' && Records.wasSolved(id));
   const drills = pages.filter(page => Records.wasSolved(page.replace('.html', '')));
   const verdicts = designs.filter(({ number }) => String(storedSheet(number).verdict?.decision ?? '').trim());
+  const goals = designs.filter(({ number }) => Goals.read(number));
   const lines = [
     predictionSummary(designs),
+    goals.length ? `Reached ${count(goals.length, 'lab goal')}.` : '',
     debateSummary(designs),
     steps.length ? `Solved ${count(steps.length, 'coding step')}.` : '',
     drills.length ? `Solved ${count(drills.length, 'drill')}.` : '',

@@ -1,6 +1,7 @@
 // A returning reader's front page: one next task, and their progress in place of the warm-up.
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
+import * as Goals from '../answers/goals.js';
 import * as Records from '../answers/records.js';
 import * as Reviews from '../answers/reviews.js';
 import * as Transfer from '../answers/transfer.js';
@@ -38,12 +39,15 @@ function setUp() {
 
   /** @param {string} number */
   const hasDebated = number => Votes.read(number) !== null;
+  /** @param {string} number */
+  const hasReachedGoal = number => Goals.read(number) !== null;
 
   /** @param {string} name A design's number, or the ID of a drill or review. */
   const isStarted = name =>
     (name.startsWith('reviews/') && Reviews.isStarted(name.slice(-2))) ||
     store.get(`dsr.worksheet.${name}`) !== null ||
     hasDebated(name) ||
+    hasReachedGoal(name) ||
     [...progress.listed('dsr.solved'), ...store.keys().map(Records.stepOfKey)].some(id => id?.startsWith(name));
 
   /**
@@ -61,6 +65,7 @@ function setUp() {
     const counts = {
       started: names.filter(isStarted),
       predicted: names.filter(isCommitted),
+      'fixed in the lab': names.filter(hasReachedGoal),
       debated: names.filter(hasDebated),
       [doneState]: items.filter(({ isDone }) => isDone),
     };

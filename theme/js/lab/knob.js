@@ -14,6 +14,16 @@ const formatWithUnit = (/** @type {number} */ n, /** @type {string} */ unit) => 
 export const describeRange = (min, max, unit) =>
   `from ${formatForProse(min)} to ${quantity(formatForProse(max), unit)}`;
 
+/** The marks under a slider. @param {[number, string][]} marks Each one's position from 0 to 1, and its label. */
+export function tickRow(marks) {
+  const ticks = marks.map(([position, label]) => {
+    const tick = make('span', { className: position === 0 ? 'first' : position === 1 ? 'last' : '' }, label);
+    tick.style.setProperty('--at', String(position));
+    return tick;
+  });
+  return make('div', { className: 'ticks', ariaHidden: 'true' }, ...ticks);
+}
+
 export class Knob {
   error = make('p', { className: 'knob-wrong', hidden: true });
 
@@ -259,15 +269,6 @@ export class Knob {
       if (values.every(other => Math.abs(position(other) - position(value)) > 0.24)) values.push(value);
     }
     const keywords = new Map(this.keywords);
-    const ticks = values.map(value => {
-      const tick = make(
-        'span',
-        { className: position(value) === 0 ? 'first' : position(value) === 1 ? 'last' : '' },
-        keywords.get(value) ?? formatNumber(value),
-      );
-      tick.style.setProperty('--at', String(position(value)));
-      return tick;
-    });
-    return make('div', { className: 'ticks', ariaHidden: 'true' }, ...ticks);
+    return tickRow(values.map(value => [position(value), keywords.get(value) ?? formatNumber(value)]));
   }
 }

@@ -1,9 +1,14 @@
 // Shows the reader's place on a path, and its next step, in a bar on every page and again where the step ends.
+import * as Goals from '../answers/goals.js';
 import * as Votes from '../answers/votes.js';
 import { button, make } from '../common/make.js';
 import { progress } from '../progress.js';
 import { isCommitted } from '../worksheets/gates.js';
 import * as Paths from './paths.js';
+
+/** Whether this page has a lab goal that is neither reached nor given up. @param {string} design */
+const hasOpenGoal = design =>
+  document.querySelector('.goal-data') !== null && !Goals.read(design) && !Goals.isSolutionShown(design);
 
 function setUp() {
   /** @typedef {NonNullable<ReturnType<typeof Paths.current>>} ActivePath */
@@ -20,7 +25,9 @@ function setUp() {
   function nextLink({ id, stop, next }) {
     if (stop.address !== here) return make('a', { className: 'btn', href: root + stop.href }, `Back to: ${stop.title}`);
     const [, design, tab] = /(\d\d)-[^/]+\/(\w+)/.exec(here) ?? [];
-    const isEarly = (tab === 'evaluate' && !isCommitted(design)) || (tab === 'discuss' && !Votes.read(design)?.second);
+    const isEarly =
+      (tab === 'evaluate' && (!isCommitted(design) || hasOpenGoal(design))) ||
+      (tab === 'discuss' && !Votes.read(design)?.second);
     const onclick = () => {
       // A step can end above the foot of its page, which is what usually marks a page as read.
       if (stop.endsBefore && !document.querySelector('.gate:not([open])')) progress.change('dsr.read', [here]);
@@ -85,7 +92,7 @@ function setUp() {
   arrive();
   addEventListener('pageshow', ({ persisted }) => persisted && arrive());
   addEventListener('storage', ({ key }) => (key === null || key === 'dsr.path') && show());
-  for (const type of ['dsr:commit', 'dsr:vote']) document.addEventListener(type, show);
+  for (const type of ['dsr:commit', 'dsr:goal', 'dsr:vote']) document.addEventListener(type, show);
 }
 
 setUp();

@@ -26,7 +26,14 @@ export const ALL = [
     name: 'One-hour path',
     steps: [
       [{ href: `${RETRIES}/index.html`, title: 'Read the brief', minutes: 5 }],
-      [{ href: `${RETRIES}/evaluate.html#worksheet-04`, title: 'Predict, then try the lab', minutes: 30 }],
+      [
+        {
+          href: `${RETRIES}/evaluate.html#worksheet-04`,
+          title: 'Predict, then fix the outage',
+          minutes: 35,
+          endsBefore: '.lab-frame + *',
+        },
+      ],
       [
         {
           href: `${RETRIES}/discuss.html#the-debate-add-a-circuit-breaker`,
@@ -35,7 +42,7 @@ export const ALL = [
           endsBefore: '.debate + *',
         },
       ],
-      [{ href: `${RETRIES}/debrief.html`, title: 'Read the debrief', minutes: 15, endsBefore: '#going-deeper' }],
+      [{ href: `${RETRIES}/debrief.html`, title: 'Read the debrief', minutes: 10, endsBefore: '#going-deeper' }],
     ],
   },
   {

@@ -26,8 +26,8 @@ async function runLab(lab) {
   const view = () => /** @type {HTMLElement} */ (lab.front.view);
   lab.unlock();
   view().style.cssText = `box-sizing: content-box; width: ${WIDTHS.wide}px; max-width: none`;
-  // A lab starts when it scrolls into view.
   lab.scrollIntoView();
+  lab.openFullLab();
   await waitFor(`lab ${lab.number}`, () => ['complete', 'error'].includes(lab.dataset.state));
   if (lab.dataset.state === 'error') throw new Error(lab.note.textContent);
   const drawnAt = async (/** @type {number} */ width) => {

@@ -3,6 +3,7 @@
 use crate::content::cards::{self, Cards};
 use crate::content::days::Days;
 use crate::content::deck::{self, Deck};
+use crate::content::goal::{self, Goal};
 use crate::content::interactive::Interactive;
 use crate::content::numbers::{self, Number};
 use crate::content::pictures::{self, Pictures};
@@ -36,6 +37,8 @@ pub(crate) struct Entry {
     pub predictions: Predictions,
     /// Its `deck.toml`, which has no slides if the file is missing.
     pub deck: Deck,
+    /// The goal that its lab opens on, if it has a `goal.toml`.
+    pub goal: Option<Goal>,
     /// Its `comparisons.toml`, which is large, and so is read on first use.
     comparisons: OnceLock<Result<Comparisons, toml::de::Error>>,
 }
@@ -130,6 +133,7 @@ impl Catalogue {
                 predictions.check(&manifest).map(|()| predictions)
             }),
             deck: load_beside(root, file.as_deref(), deck::FILE, &mut all, Deck::parse),
+            goal: load_beside(root, file.as_deref(), goal::FILE, &mut all, Goal::parse),
             comparisons: OnceLock::new(),
             manifest,
             file,

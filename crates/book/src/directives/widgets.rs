@@ -2,8 +2,10 @@
 //! and searched, inside custom elements that scripts upgrade.
 
 use super::{Cx, Page, inline};
+use crate::content::catalogue::{Entry, MANIFESTS};
+use crate::content::goal;
 use crate::content::interactive::{Inputs, input_values};
-use crate::support::html::escape;
+use crate::support::html::{escape, json_script};
 use design_schema::page::{Form, Knob, KnobPlacement};
 use figures::number;
 use models::{Input, Model};
@@ -33,16 +35,32 @@ pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, St
     let policies: Vec<&String> = selectors.flat_map(|k| &k.names).collect();
     let animation = design.pictures.animation(&policies)?;
     let animation = animation.map_or_else(String::new, |json| format!(" data-animation=\"{}\"", escape(&json)));
+    let goal = goal_data(cx, page, design, &lab)?;
     Ok(format!(
         "<div class=\"lab-frame\"><design-lab name=\"{args}\"><section class=\"lab\" aria-labelledby=\"lab-{args}-title\" data-map=\"{}\" data-result=\"{}\" data-figure=\"{}\"{animation}>\
          <h3 id=\"lab-{args}-title\">{}</h3><p class=\"lab-setup\">{setup}</p><p class=\"lab-setup-more\">{more}</p>{scenarios}<form class=\"lab-form\">{sets}</form>\
          <p class=\"lab-note\">This lab runs in your browser and needs JavaScript. You can also run it in a terminal: <code>cargo learn lab {args}</code></p>\
-         </section></design-lab></div>",
+         </section>{goal}</design-lab></div>",
         lab.map.join(" "),
         lab.result[0],
         lab.result[1],
         escape(&lab.title),
         scenarios = scenarios(&lab)
+    ))
+}
+
+/// The lab's goal, if any, as a spoiler section of data. Without JavaScript there is nothing to try it on.
+fn goal_data(cx: &Cx<'_>, page: &mut Page, design: &Entry, form: &Form) -> Result<String, String> {
+    let Some(goal) = &design.goal else {
+        return Ok(String::new());
+    };
+    page.open_spoilers += 1;
+    let data = goal.page_data(form, &mut |text| page.text(cx, text, false));
+    page.open_spoilers -= 1;
+    let data = data.map_err(|e| format!("{MANIFESTS}/{}/{}: {e}", design.manifest.folder(), goal::FILE))?;
+    Ok(format!(
+        "<script type=\"application/json\" class=\"goal-data spoiler\">{}</script>",
+        json_script(&data)
     ))
 }
 

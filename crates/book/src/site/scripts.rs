@@ -14,6 +14,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"interactive ", &["bundles/interactive", "css/interactive"]),
     ("class=\"primer-gallery", &["css/interactive"]),
     ("<design-lab", &["bundles/lab"]),
+    ("class=\"goal-data", &["css/goal"]),
     ("<block-calculator", &["bundles/lab"]),
     ("class=\"debate\"", &["bundles/discuss", "css/discuss"]),
     ("class=\"reveals\"", &["bundles/discuss", "css/discuss"]),

@@ -57,6 +57,15 @@ fn a_note_is_imported_whole_or_not_at_all() {
 }
 
 #[test]
+fn a_reached_lab_goal_is_imported() {
+    const GOAL: &str = "exercises/01-a/lab-goal.toml";
+    let (home, office) = (fresh(), fresh());
+    home.write(GOAL, "schema = 1\n");
+    copy_answers(&home, &office);
+    assert_eq!(office.files()[GOAL], "schema = 1\n");
+}
+
+#[test]
 fn a_conflict_waits_for_a_choice() {
     let (home, office) = (fresh(), fresh());
     home.write(OPERATE, "shared");

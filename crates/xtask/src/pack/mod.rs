@@ -177,6 +177,7 @@ fn without_answers(mut exercises: Files) -> Files {
         "/DECISIONS.md",
         "/claims.toml",
         "/debate.toml",
+        "/lab-goal.toml",
         "/drills/review-",
     ];
     exercises.retain(|name, _| !personal.iter().any(|part| name.contains(part)));

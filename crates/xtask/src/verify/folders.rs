@@ -112,7 +112,7 @@ fn in_exercise(name: &str, entry: &Entry, modules: &[String]) -> bool {
     };
     match name {
         "worksheet.toml" => true,
-        "Cargo.toml" | "README.md" | "debate.toml" | workbook::claims::FILE => !pristine,
+        "Cargo.toml" | "README.md" | "debate.toml" | "lab-goal.toml" | workbook::claims::FILE => !pristine,
         // Backups of the learner's files.
         _ if name.split_once('/').is_some_and(|(first, _)| first == backup::FOLDER) => !pristine,
         _ => is_source(name, modules) || (!pristine && is_one_of(name, "tests/", tests(entry))),

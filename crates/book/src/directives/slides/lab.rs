@@ -3,21 +3,14 @@
 use super::layout::{div, figure};
 use super::{Builder, Slide};
 use crate::content::deck::Spec;
+use crate::content::knobs;
 use crate::content::pictures::{self, Lab};
 use crate::directives::results::WIDTHS;
 use crate::directives::site::Tab;
 use crate::simulation::facts;
 use crate::support::html::escape;
-use cli_support::suggest;
-use design_schema::page::{Form, Knob};
+use design_schema::page::Form;
 use std::collections::BTreeMap;
-
-fn knob<'a>(form: &'a Form, name: &str) -> Result<&'a Knob, String> {
-    form.knobs.iter().find(|knob| knob.name == name).ok_or_else(|| {
-        let known = form.knobs.iter().map(|knob| knob.name.as_str());
-        format!("the lab has no knob “{name}”; {}", suggest::available(name, known))
-    })
-}
 
 /// Every knob's value as a number, which is what the lab's worker takes.
 fn settings(form: &Form, run: &str) -> Result<BTreeMap<String, f64>, String> {
@@ -27,12 +20,7 @@ fn settings(form: &Form, run: &str) -> Result<BTreeMap<String, f64>, String> {
         .map(|knob| (knob.name.clone(), knob.default))
         .collect();
     for (name, text) in run.split_whitespace().filter_map(|setting| setting.split_once('=')) {
-        let named = knob(form, name)?.words.iter().find(|(_, word)| word == text);
-        let value = named.map(|(value, _)| *value).or_else(|| text.parse().ok());
-        values.insert(
-            name.into(),
-            value.ok_or_else(|| format!("write {name}={text} with a number"))?,
-        );
+        values.insert(name.into(), knobs::number(knobs::find(form, name)?, text)?);
     }
     Ok(values)
 }
@@ -54,7 +42,7 @@ impl Builder<'_> {
 
         let mut slide = self.slide(&Spec { figure: None, ..spec.clone() }, "Lab")?;
         slide.body = div("columns", &(div("text", &summary) + &figure("", &svg)));
-        let knobs = spec.knobs.iter().map(|name| knob(&form, name).cloned());
+        let knobs = spec.knobs.iter().map(|name| knobs::find(&form, name).cloned());
         slide.lab = Some(slide_manifest::Lab {
             number: self.name.into(),
             figure: name.clone(),

@@ -135,7 +135,7 @@ fn owner_of(name: &str) -> Option<String> {
     let own = release::as_answer(name).is_some()
         || file.starts_with("kept/")
         || is_review(name)
-        || ["DECISIONS.md", "claims.toml", "debate.toml"].contains(&file);
+        || ["DECISIONS.md", "claims.toml", "debate.toml", "lab-goal.toml"].contains(&file);
     own.then(|| format!("exercises/{exercise}"))
 }
 
