@@ -3,6 +3,7 @@ import './blank-page.mjs';
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { isJustOutside } from '../../theme/js/common/near-miss.js';
 import { Prediction } from '../../theme/js/evaluate/prediction.js';
 
 const cases = JSON.parse(
@@ -22,3 +23,12 @@ for (const { name, scale, first, later = first, mechanism, value, side, passes }
     assert.deepEqual([prediction.side, prediction.passes], [side, passes]);
   });
 }
+
+test('a result within 2% of a bound is just outside', () => {
+  const results = [16_650, 16_670, 17_000, 17_500, 17_568, 17_850, 17_860];
+  assert.deepEqual(
+    results.filter(result => isJustOutside(result, [17_000, 17_500])),
+    [16_670, 17_568, 17_850],
+  );
+  assert.equal(isJustOutside(0.01, [0, 0]), false);
+});

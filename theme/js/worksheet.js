@@ -6,7 +6,7 @@ import { store } from './common/store.js';
 import * as typed from './common/typed.js';
 import { day } from './common/values.js';
 import { announce, spoilers } from './worksheets/gates.js';
-import { brokenLimit } from './worksheets/intervals.js';
+import { brokenLimit, suggestFix } from './worksheets/intervals.js';
 import * as sheetToml from './worksheets/sheet-toml.js';
 
 const EXPIRY_WARNING = ' Safari deletes a site’s data after seven days without a visit, so also save your answers as worksheet.toml.';
@@ -35,14 +35,7 @@ const objection = (answer, q) => {
 
 const faultyField = q => [q.inputs.low, q.inputs.high].find(input => end(input.value, q).why) ?? q.inputs.low;
 
-// For an ambiguous number or a low of zero: what to ask, and the values that one click can put in the field.
-const offer = (answer, q) => {
-  const read = { low: end(answer.low, q), high: end(answer.high, q) };
-  const field = ['low', 'high'].find(f => read[f].readings);
-  if (field) return { field, values: read[field].readings, words: `Does “${answer[field].trim()}” mean ${read[field].readings.map(typed.bare).join(' or ')}?` };
-  if (q.scale === 'share' || read.low.value !== 0 || !(read.high.value > 0)) return null;
-  return { field: 'low', values: [read.high.value / 10], words: 'The low value must be at least a tenth of the high value.' };
-};
+const offer = (answer, q) => suggestFix(answer, { low: end(answer.low, q), high: end(answer.high, q) }, q);
 
 // How the two fields are understood: "40 to 120 ms", "40 to … ms", or what is in doubt.
 const heard = (answer, q) => {

@@ -31,6 +31,14 @@ async function openFile({ page }, toml) {
   await expect(page.locator('.sheet-message')).toContainText('Opened');
 }
 
+test('a result within 2% of a bound is just outside, and still a miss', async ({ learner, page }) => {
+  await page.goto(evaluate());
+  await predict(learner, '1500', '1600');
+  await expect(page.locator('.guide-outcome')).toContainText(/Just outside\..*your reasoning may well be right/);
+  await expect(page.getByRole('button', { name: 'Question 1, just outside' })).toHaveAttribute('data-state', 'miss');
+  await expect(page.locator('.guide-body')).toContainText('What explains the result?');
+});
+
 test('a reader goes from the brief to the score, which solves step 1', async ({ learner, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(`designs/${RETRIES}/index.html`);

@@ -171,9 +171,12 @@ export class WorksheetGuide {
         text,
       );
     const questions = this.#predictions.map(prediction => {
-      const { id, number, isCommitted, isHit } = prediction;
-      let [state, mark] = isCommitted ? ['committed', ' ·'] : ['open', ''];
-      if (this.#isRevealed(prediction) && !this.#unseen.has(id)) [state, mark] = isHit ? ['hit', ' ✓'] : ['miss', ' ✗'];
+      const { id, number, isCommitted, isHit, outcome } = prediction;
+      if (this.#isRevealed(prediction) && !this.#unseen.has(id)) {
+        const label = `Question ${number}, ${outcome.word}`;
+        return step(id, `${number} ${outcome.mark}`, { 'data-state': isHit ? 'hit' : 'miss', 'aria-label': label });
+      }
+      const [state, mark] = isCommitted ? ['committed', ' ·'] : ['open', ''];
       return step(id, number + mark, { 'data-state': state, 'aria-label': `Question ${number}, ${state}` });
     });
     const endings = [

@@ -1,5 +1,6 @@
 // One worksheet question, with the reader's answer and the simulator's result. The rules are `judge::worksheet`'s,
 // and both must pass crates/judge/tests/worksheet-cases.json.
+import { isJustOutside } from '../common/near-miss.js';
 import * as typed from '../common/typed.js';
 import { sideOf } from '../common/values.js';
 import { spoilers } from '../worksheets/gates.js';
@@ -35,6 +36,16 @@ export class Prediction {
 
   get isHit() {
     return this.isCommitted && this.side === 'inside';
+  }
+
+  get isNearMiss() {
+    return this.isCommitted && isJustOutside(this.result.value, this.answer.first);
+  }
+
+  /** How a committed answer is described. */
+  get outcome() {
+    if (this.isHit) return { mark: '✓', word: 'hit' };
+    return this.isNearMiss ? { mark: '≈', word: 'just outside' } : { mark: '✗', word: 'miss' };
   }
 
   /** Whether it is a hit or an explained miss. */

@@ -1,5 +1,6 @@
 // Renders a result against the reader's interval, the choice of mechanism after a miss, and the score.
 import { button, make } from '../common/make.js';
+import { NEAR_MISS_NOTE } from '../common/near-miss.js';
 /** @import { Prediction } from './prediction.js' */
 
 const CONFIDENCE = 0.9;
@@ -25,6 +26,9 @@ function numberLine({ question, answer, result }) {
 }
 
 /** @param {Prediction} prediction */
+const headline = ({ outcome: { mark, word } }) => `${mark} ${word[0].toUpperCase()}${word.slice(1)}.`;
+
+/** @param {Prediction} prediction */
 export const outcome = prediction =>
   make(
     'div',
@@ -33,8 +37,9 @@ export const outcome = prediction =>
     make(
       'p',
       {},
-      make('b', {}, prediction.isHit ? '✓ Hit.' : '✗ Miss.'),
+      make('b', {}, headline(prediction)),
       ` ${prediction.question.unit === '1 in' ? 'N' : 'That'} is ${prediction.side} your interval of ${prediction.intervalText}.`,
+      prediction.isNearMiss ? ` ${NEAR_MISS_NOTE}` : '',
     ),
     numberLine(prediction),
   );
@@ -110,8 +115,8 @@ function calibration(hits, total) {
 export function score(predictions, open) {
   const hits = predictions.filter(({ isHit }) => isHit).length;
   const head = ['Question', 'Your interval', 'Result'].map(text => make('th', { scope: 'col' }, text));
-  const rows = predictions.map(({ id, number, isHit, isSettled, intervalText, resultText }) => {
-    const label = `${number}: ${isHit ? 'hit' : 'miss'}${isSettled ? '' : ', to explain'}`;
+  const rows = predictions.map(({ id, number, outcome: { word }, isSettled, intervalText, resultText }) => {
+    const label = `${number}: ${word}${isSettled ? '' : ', to explain'}`;
     return make(
       'tr',
       {},

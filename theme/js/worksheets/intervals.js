@@ -1,5 +1,5 @@
-// The limits on a prediction's interval, as in `judge::worksheet::Interval::check`.
-import { said } from '../common/typed.js';
+// The limits on a prediction's interval, as in `judge::worksheet::Interval::check`, and the fixes that take one click.
+import { bare, said } from '../common/typed.js';
 
 const ROUNDING = 1e-9;
 
@@ -15,4 +15,21 @@ export function brokenLimit([low, high], { scale }) {
   if (!share && high / low > 10 + ROUNDING)
     return `the high value is ${said(Number((high / low).toPrecision(3)))}× the low value, and the limit is 10×. Narrow the interval to a prediction that could be wrong.`;
   return null;
+}
+
+/**
+ * For an ambiguous number or a low of zero: what to ask, and the values that one click can put in the field.
+ * @param {Record<'low' | 'high', string>} texts
+ * @param {Record<'low' | 'high', {value?: number, readings?: number[]}>} parsed
+ * @param {{scale: string}} question
+ * @returns {{field: 'low' | 'high', values: number[], words: string} | null}
+ */
+export function suggestFix(texts, parsed, { scale }) {
+  for (const field of /** @type {const} */ (['low', 'high'])) {
+    const values = parsed[field].readings;
+    if (values) return { field, values, words: `Does “${texts[field].trim()}” mean ${values.map(bare).join(' or ')}?` };
+  }
+  const high = parsed.high.value ?? 0;
+  if (scale === 'share' || parsed.low.value !== 0 || high <= 0) return null;
+  return { field: 'low', values: [high / 10], words: 'The low value must be at least a tenth of the high value.' };
 }
