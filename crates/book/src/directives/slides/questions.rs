@@ -97,7 +97,10 @@ impl Builder<'_> {
             ..spec.clone()
         };
         let background = self.block(&format!("{}\n\n{}", asked.text, asked.notes))?;
-        Ok(Slide { background, ..self.slide(&filled, &asked.kicker)? })
+        let mut slide = Slide { background, ..self.slide(&filled, &asked.kicker)? };
+        let Spec { text, aside, timeline, numbers, .. } = filled;
+        slide.phone.html = Some(self.body(&Spec { text, aside, timeline, numbers, ..Spec::default() })?);
+        Ok(slide)
     }
 
     pub(super) fn result(&mut self, spec: &Spec) -> Result<Vec<Slide>, String> {

@@ -59,6 +59,14 @@ fn slides_take_their_text_from_the_design() {
 }
 
 #[test]
+fn phones_get_a_predictions_text_and_numbers() {
+    let short = "minutes = 3, text = 'In short', numbers = [['40', 'workers']],";
+    let manifest = manifest(&DECK.replace("minutes = 3,", short)).unwrap();
+    let html = manifest["slides"]["02/predict-busy"]["phone"]["html"].as_str().unwrap();
+    assert!(html.contains("In short") && html.contains("workers"), "{html}");
+}
+
+#[test]
 fn an_agenda_chains_decks_with_their_spare_time() {
     let shows = &manifest(DECK).unwrap()["shows"];
     assert_eq!(shows[0]["starts"], json!([0, 2, 5, 7, 8, 20]));
