@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { axisFor } from '../../theme/js/deck/intervals.js';
 import { locate, neighbour, numberOf } from '../../theme/js/deck/position.js';
-import { MINUTE, describePace, minutesBehind, untilTimetable } from '../../theme/js/deck/timing.js';
+import { MINUTE, describePace, isStale, minutesBehind, untilTimetable } from '../../theme/js/deck/timing.js';
 
 /** @type {any} */
 const manifest = {
@@ -57,6 +57,11 @@ test('an overrun uses up the spare time', () => {
   assert.equal(describePace(behind, 10), '2 min behind · 8 min spare');
   assert.equal(describePace(12, 10), '12 min behind');
   assert.equal(describePace(-1, 0), '1 min ahead');
+});
+
+test('a rehearsal is stale by the next morning, but a class that runs an hour late is not', () => {
+  assert.equal(isStale(at('b'), Date.parse('2026-03-01T21:00'), time('08:30')), true);
+  assert.equal(isStale(at('b'), time('09:04'), time('10:10')), false);
 });
 
 test('the axis holds any intervals with a few ticks', () => {

@@ -36,13 +36,14 @@ function invitation({ address, code, scan }) {
 }
 
 /** @param {View} view */
-function roomState({ wall, debate, slide }) {
+function roomState({ wall, lead, debate, slide }) {
   const { count } = wall;
   return {
     join: invitation(wall),
     inviting: wall.inviting,
     people: count.joined,
-    ...(slide.question && { answered: count.answered, expected: count.of }),
+    ...(slide.question && { answered: count.answered, expected: count.of, closed: wall.closed }),
+    ...(lead && { late: lead.late.counted ? 0 : lead.late.answers, reopenable: lead.reopenable }),
     ...(debate?.open && { answered: debate.voted, expected: count.joined }),
     intervals: wall.intervals ?? undefined,
     totals: debate?.totals,
@@ -56,6 +57,7 @@ function publish() {
   const state = {
     show: latest?.position.show ?? null,
     slide: latest?.position.slide ?? null,
+    detour: latest?.detour ? { ...latest.slide, id: latest.detour } : undefined,
     clock: latest?.clock ? { left: timeLeft(latest.clock, receivedAt), running: latest.clock.runs } : null,
     began: latest?.began ?? null,
     problem: problem || (slowCommands.size ? SLOW : ''),
@@ -99,6 +101,9 @@ const driver = {
   addMinute: () => order('more'),
   closeInvitation: () => order({ invite: false }),
   reset: () => order('reset'),
+  /** @param {string} question */
+  reopen: question => order({ hide: question }),
+  reopenAll: () => order('reopen'),
   get projectorUrl() {
     return `/wall#${latest?.lead?.wall ?? ''}`;
   },

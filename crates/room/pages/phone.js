@@ -41,10 +41,12 @@ function instruction({ phone, slide, debate }) {
 
 /** @param {View} view */
 function showSlide({ slide, phone, debate, design }) {
-  const { html, link } = slide.phone ?? {};
+  // A question has a section of its own.
+  const contents = phone.question ? null : slide.phone;
+  const { html, link } = contents ?? {};
   const title = (debate?.open && design?.debate?.question) || slide.title;
   say('#slide-title', phone.question ? '' : title);
-  fill(one('#slide'), slide.phone, () => [
+  fill(one('#slide'), contents, () => [
     bookText(html ?? ''),
     link ? make('p', {}, make('a', { href: `/book/${link.href}`, target: '_blank' }, link.text)) : '',
   ]);
@@ -101,15 +103,16 @@ function clockText() {
 /** Shows a new view, or redraws the latest one. @param {View} [next] */
 function show(next) {
   if (next && !isStale(next, latest)) {
-    if (next.position.slide !== latest?.position.slide) scrollTo(0, 0);
+    if (next.position.slide !== latest?.position.slide || next.detour !== latest.detour) scrollTo(0, 0);
     [latest, receivedAt] = [next, Date.now()];
   }
   if (!latest) return;
   const view = latest;
-  const { phone, design } = view;
+  const { phone, design, slide } = view;
   const { hits, answers } = phone.score;
   one('#inside').hidden = false;
-  say('#title', design ? `${design.number ?? ''} ${design.title}` : 'The room');
+  // The response to a POST names a design even between designs.
+  say('#title', design && slide.design ? `${design.number ?? ''} ${design.title}` : 'The room');
   say('#score', answers ? `Your score: ${hits} ${hits === 1 ? 'hit' : 'hits'} out of ${answers}` : '');
   say('#name', phone.name);
   say('#code', phone.code);

@@ -1,6 +1,9 @@
 // The current prediction on a phone: a form that saves its draft, and then the committed answer.
+import { NEAR_MISS_NOTE, isJustOutside } from '../../../theme/js/common/near-miss.js';
 import * as typed from '../../../theme/js/common/typed.js';
+import { suggestFix } from '../../../theme/js/worksheets/intervals.js';
 import { Rejection, complain } from './api.js';
+import { readBounds } from './bounds.js';
 import { bookText, fill, kept, make, one, say } from './common.js';
 import { isSending, send } from './outbox.js';
 
@@ -32,10 +35,6 @@ function keepDraft(fields, storageKey, id, changed) {
   restore();
 }
 
-/** @param {HTMLInputElement} input @param {Question} question @returns {{ value?: number, why?: string }} */
-const readBound = ({ value }, { unit, percentage }) =>
-  value.trim() ? typed.read(value, unit, percentage ? 100 : Infinity) : { why: 'Enter a number for both bounds.' };
-
 /** @param {string} word @param {string} unit */
 const boundLabel = (word, unit) => (unit.endsWith(' in') ? `${word}: ${unit}` : `${word}${unit && ` (${unit})`}`);
 
@@ -51,7 +50,27 @@ function form(key, round, question, maxLength, show) {
   const problem = make('p', { id: 'problem', className: 'wrong', role: 'alert' });
   const button = make('button', { className: 'main' });
   const fields = [...bounds, reason];
-  const values = () => bounds.flatMap(input => readBound(input, question).value ?? []);
+  const fix = make('p', { id: 'fix', role: 'status' });
+  const texts = () => ({ low: bounds[0].value, high: bounds[1].value });
+  const parsed = () => readBounds(texts(), question, navigator.language);
+  const values = () => Object.values(parsed()).flatMap(({ value }) => value ?? []);
+
+  /** Offers the values that one tap can put in a field. */
+  function offerFix() {
+    const offer = suggestFix(texts(), parsed(), { scale: question.percentage ? 'share' : 'ratio' });
+    const input = bounds[offer?.field === 'high' ? 1 : 0];
+    /** @param {string} text */
+    const choice = text => {
+      const onclick = () => {
+        input.value = text;
+        input.dispatchEvent(new Event('input'));
+        // Focusing a field would bring the keyboard back.
+        (fix.querySelector('button') ?? button).focus();
+      };
+      return make('button', { type: 'button', onclick }, `Use ${text}`);
+    };
+    fill(fix, offer, () => (offer ? [make('span', {}, offer.words), ...offer.values.map(typed.bare).map(choice)] : []));
+  }
 
   /** @param {string} message @param {HTMLInputElement[]} invalid */
   function report(message, invalid) {
@@ -61,7 +80,7 @@ function form(key, round, question, maxLength, show) {
   }
 
   for (const [index, input] of bounds.entries()) {
-    input.setAttribute('aria-describedby', 'limit problem');
+    input.setAttribute('aria-describedby', 'limit fix problem');
     input.addEventListener('input', () => report('', []));
     // Enter moves on instead of submitting, because a commit is final.
     input.addEventListener('keydown', event => {
@@ -74,14 +93,16 @@ function form(key, round, question, maxLength, show) {
   keepDraft(fields, `${key}.${round.design}.${round.groups}`, question.id, () => {
     const interval = values().length === 2 ? ` ${typed.interval(values(), question.unit)}` : '';
     button.textContent = `Commit${interval}${round.groups ? ' for the group' : ''}`;
+    offerFix();
   });
 
   /** @param {Event} event */
   async function onsubmit(event) {
     event.preventDefault();
-    for (const input of bounds) {
-      const { why } = readBound(input, question);
-      if (why) return report(why, [input]);
+    const choice = fix.querySelector('button');
+    if (choice) return choice.focus();
+    for (const [index, { why }] of Object.values(parsed()).entries()) {
+      if (why) return report(why, [bounds[index]]);
     }
     const [low, high] = values().map(typed.bare);
     const sending = send(key, { ...round, answers: { [question.id]: { low, high, reason: reason.value } } });
@@ -102,26 +123,36 @@ function form(key, round, question, maxLength, show) {
   return make(
     'form',
     { onsubmit },
-    make('p', { id: 'limit', className: 'how' }, `Be 90% sure. High can be at most ${limit}. A commit is final.`),
     make(
       'div',
       { className: 'ends' },
       ...['Low', 'High'].map((word, i) => make('label', {}, boundLabel(word, question.unit), bounds[i])),
     ),
+    fix,
     problem,
+    make('p', { id: 'limit', className: 'how' }, `Be 90% sure. High can be at most ${limit}. A commit is final.`),
     make('label', {}, 'Your reasoning (optional)', reason),
     button,
   );
 }
 
+/** @param {Answer} answer */
+const isNearMiss = ({ result, bounds }) => Boolean(result && isJustOutside(result.value, bounds));
+
+/** @param {Answer} answer */
+function outcome(answer) {
+  if (!answer.result) return '';
+  const { hit, words } = answer.result;
+  if (isNearMiss(answer)) return make('p', {}, make('b', {}, `Just outside. ${words}`), ` ${NEAR_MISS_NOTE}`);
+  return make('p', { className: hit ? 'hit' : 'wrong' }, `${hit ? 'Hit' : 'Miss'}. ${words}`);
+}
+
 /** A committed answer, with its result once that has been revealed. @param {Answer} answer */
-export const committedAnswer = ({ interval, reason, late, result }) => [
-  make('p', {}, 'Committed: ', make('b', {}, interval)),
-  make('p', { className: 'words', dir: 'auto' }, reason),
-  result
-    ? make('p', { className: result.hit ? 'hit' : 'wrong' }, `${result.hit ? 'Hit' : 'Miss'}. ${result.words}`)
-    : '',
-  late ? make('p', { className: 'how' }, 'This answer was late. It is saved, but not projected or scored.') : '',
+export const committedAnswer = answer => [
+  make('p', {}, 'Committed: ', make('b', {}, answer.interval)),
+  make('p', { className: 'words', dir: 'auto' }, answer.reason),
+  outcome(answer),
+  answer.late ? make('p', { className: 'how' }, 'This answer was late. It is saved, but not projected or scored.') : '',
 ];
 
 /** @param {Question} question @param {string?} letter @param {boolean} sending */
@@ -129,11 +160,22 @@ function status({ answer, narrow, closed }, letter, sending) {
   if (answer)
     return [
       ...committedAnswer(answer),
-      narrow ? make('p', {}, 'Your interval was also narrower than most in the room. What made you so sure?') : '',
+      narrow && !isNearMiss(answer)
+        ? make('p', {}, 'Your interval was also narrower than most in the room. What made you so sure?')
+        : '',
       letter && !answer.late ? make('p', {}, 'On the projector, you are ', make('b', {}, letter), '.') : '',
     ];
   if (sending) return ['Sending… Your answer is saved on this phone until the room confirms it.'];
   return closed ? ['This question has closed. You can still save an answer, which will be marked late.'] : [];
+}
+
+/** The slide's wording goes above the fields, and the worksheet's below them. @param {Question} question */
+function showWording({ text, notes, short }) {
+  const list = () => make('ul', {}, ...notes.map(note => make('li', {}, bookText(note))));
+  say('#question h2', short?.title ?? text);
+  fill(one('#notes'), [short, notes], () => [short ? bookText(short.html) : list()]);
+  one('#full-wording').hidden = !short || (short.title === text && !notes.length);
+  fill(one('#full-wording div'), [text, notes], () => [make('p', {}, text), list()]);
 }
 
 /** @param {string} key @param {View} view @param {(view?: View) => void} show */
@@ -143,8 +185,7 @@ export function showQuestion(key, { phone, design, groups }, show) {
   if (!question || !design) return fill(one('#form'), null, () => []);
   const round = { design: design.folder, groups };
   const sending = isSending(key, round, question.id);
-  say('#question h2', question.text);
-  fill(one('#notes'), question.notes, () => question.notes.map(note => make('li', {}, bookText(note))));
+  showWording(question);
   fill(one('#answer'), [question, letter, sending], () => status(question, letter, sending));
   fill(one('#form'), [key, round, question.id], () => [form(key, round, question, phone.longest, show)]);
   one('#form').hidden = Boolean(question.answer) || sending || (groups && !phone.group);

@@ -4,9 +4,10 @@ export interface Answer {
   id: string;
   text: string;
   interval: string;
+  bounds: number[];
   reason: string;
   late: boolean;
-  result: { hit: boolean; words: string } | null;
+  result: { hit: boolean; words: string; value: number } | null;
 }
 
 export interface Question {
@@ -14,6 +15,8 @@ export interface Question {
   text: string;
   /** HTML from the book. */
   notes: string[];
+  /** Its wording on the slide. */
+  short: { title: string; html: string } | null;
   unit: string;
   percentage: boolean;
   closed: boolean;
@@ -52,9 +55,13 @@ interface Score {
 export interface View {
   version: string;
   position: { show: string; slide: string };
+  /** The ID of a plain slide that is showing instead. */
+  detour: string | null;
   slide: {
     kind: string;
     title: string;
+    minutes: number;
+    design: string | null;
     question: string | null;
     phone: { html: string | null; link: { href: string; text: string } | null } | null;
   };
@@ -93,6 +100,7 @@ export interface View {
     address: string;
     code: string | null;
     inviting: boolean;
+    closed: boolean;
     scan: string | null;
     intervals: { label: string; low: number; high: number; hit?: boolean; name?: string; reason?: string }[] | null;
     score: Score | null;
@@ -101,6 +109,8 @@ export interface View {
     names: boolean;
     late: { answers: number; counted: boolean };
     closed: boolean;
+    /** How many of this show's questions are closed. */
+    reopenable: number;
     wall: string;
     people: Entry[];
     worksheets: Entry[];

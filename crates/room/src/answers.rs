@@ -2,6 +2,7 @@
 
 use crate::deck::Question;
 use crate::room::{ApiError, Room, invalid};
+use crate::stage::{Shown, Stage};
 use crate::store::{Answer, Commit};
 use judge::worksheet::{Interval, Scale, Side};
 use serde::{Deserialize, Serialize};
@@ -30,7 +31,7 @@ pub(crate) struct Submission {
 }
 
 impl RawAnswer {
-    fn parse(&self, question: &Question, late: bool) -> Result<Answer, String> {
+    fn parse(&self, question: &Question, shown: Shown, groups: bool) -> Result<Answer, String> {
         let max = if question.scale == Scale::Share {
             100.0
         } else {
@@ -48,7 +49,14 @@ impl RawAnswer {
         if self.reason.chars().count() > MAX_REASON_CHARS {
             return Err(format!("shorten your reason to {MAX_REASON_CHARS} characters or fewer"));
         }
-        Ok(Answer { id: question.id.clone(), low, high, reason: self.reason.trim().into(), late })
+        Ok(Answer {
+            id: question.id.clone(),
+            low,
+            high,
+            reason: self.reason.trim().into(),
+            late: shown.is_closed(groups),
+            after_result: shown.result,
+        })
     }
 }
 
@@ -132,6 +140,26 @@ impl Room {
         commit.answers.iter().any(|answer| self.counts(answer))
     }
 
+    /// Clears the lateness of answers to the questions that `next` reopens before their results were shown.
+    pub(crate) fn clear_lateness(&mut self, next: &Stage) -> anyhow::Result<()> {
+        for index in 0..self.store.commits.len() {
+            let commit = &self.store.commits[index];
+            let is_cleared = |answer: &Answer| {
+                let [before, after] = [&self.store.stage, next].map(|stage| stage.shown(&commit.design, &answer.id));
+                let is_reopened = before.is_closed(commit.group.is_some()) && !after.is_closed(commit.group.is_some());
+                answer.late && is_reopened && !before.result && !answer.after_result
+            };
+            if commit.answers.iter().any(is_cleared) {
+                let mut commit = commit.clone();
+                for answer in &mut commit.answers {
+                    answer.late &= !is_cleared(answer);
+                }
+                self.store.save_commit(index, commit)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Every answer to the current slide's question, with its worksheet and that worksheet's place in the round.
     pub(crate) fn current_answers(&self) -> impl Iterator<Item = (usize, &Commit, &Answer)> {
         let question = self.slide().question.as_deref();
@@ -178,8 +206,7 @@ impl Room {
         let (mut answers, mut errors) = (Vec::new(), BTreeMap::new());
         for question in &self.deck.designs[design].questions {
             let Some(raw) = typed.get(&question.id) else { continue };
-            let late = self.store.stage.shown(design, &question.id).is_closed(*groups);
-            match raw.parse(question, late) {
+            match raw.parse(question, self.store.stage.shown(design, &question.id), *groups) {
                 Ok(answer) => answers.push((question, answer)),
                 Err(message) => _ = errors.insert(question.id.clone(), message),
             }

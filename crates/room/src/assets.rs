@@ -25,6 +25,7 @@ pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path, s
     for (path, text) in [
         ("/", include_str!("../pages/phone.html")),
         ("/api.js", include_str!("../pages/api.js")),
+        ("/bounds.js", include_str!("../pages/bounds.js")),
         ("/common.js", include_str!("../pages/common.js")),
         ("/controls.css", include_str!("../pages/controls.css")),
         ("/controls.js", include_str!("../pages/controls.js")),
@@ -38,8 +39,16 @@ pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path, s
             include_str!("../../../theme/js/common/files.js"),
         ),
         (
+            "/theme/js/common/near-miss.js",
+            include_str!("../../../theme/js/common/near-miss.js"),
+        ),
+        (
             "/theme/js/common/typed.js",
             include_str!("../../../theme/js/common/typed.js"),
+        ),
+        (
+            "/theme/js/worksheets/intervals.js",
+            include_str!("../../../theme/js/worksheets/intervals.js"),
         ),
         ("/room.css", &style),
     ] {

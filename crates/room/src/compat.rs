@@ -2,8 +2,9 @@
 
 mod view;
 
-use crate::deck::{Deck, Kind, Phase, Position, Slide};
-use crate::stage::{Clock, Stage};
+use crate::clock::Clock;
+use crate::deck::{Deck, Kind, Phase, Position, Slide, Target};
+use crate::stage::Stage;
 use crate::store::{Commit, load_all, put};
 use anyhow::Result;
 use rusqlite::Connection;
@@ -41,14 +42,18 @@ impl Step {
         })
     }
 
-    /// A slide's activity. One that has none continues its design's previous activity.
-    fn at(position: &Position, deck: &Deck) -> Step {
-        let design = &deck.slides[&position.slide].design;
+    /// The current slide's activity. One that has none continues the design's previous activity that Next reaches.
+    fn at(stage: &Stage, deck: &Deck) -> Step {
+        let (current, position) = (stage.slide(deck), &stage.position);
         let ids = deck.show(&position.show).into_iter().flat_map(|show| &show.slides);
-        ids.rev()
+        let earlier = ids
+            .rev()
             .skip_while(|id| **id != position.slide)
             .map(|id| &deck.slides[id])
-            .take_while(|slide| slide.design == *design)
+            .take_while(|slide| slide.design == current.design)
+            .filter(|slide| !slide.optional);
+        std::iter::once(current)
+            .chain(earlier)
             .find_map(Step::of)
             .unwrap_or(Step::Join)
     }
@@ -58,14 +63,9 @@ impl Step {
         *self == Step::Join || (slide.kind != Kind::Result && Step::of(slide).as_ref() == Some(self))
     }
 
-    /// This activity's slide in the current design or, during the opening or a break, in the next one.
-    pub(crate) fn find(&self, from: &Position, deck: &Deck) -> Option<Position> {
-        let ids = deck.show(&from.show)?.slides.iter();
-        let design = ids
-            .skip_while(|id| **id != from.slide)
-            .filter_map(|id| deck.slides[id].design.as_deref())
-            .find(|folder| deck.designs.get(*folder).is_some_and(|design| design.number.is_some()))?;
-        deck.find(&from.show, design, |slide| self.matches(slide))
+    /// This activity's slide in the nearest design.
+    pub(crate) fn find(&self, from: &Position, deck: &Deck) -> Option<Target> {
+        deck.target(&from.show, deck.nearest_design(from), |slide| self.matches(slide))
     }
 }
 
@@ -116,7 +116,8 @@ pub(crate) fn migrate(file: &Connection, deck: &Deck) -> Result<()> {
     }
     for (index, CommitV1 { late, mut commit }) in load_all(file, "commit")?.into_iter().enumerate() {
         for answer in &mut commit.answers {
-            answer.late = late;
+            // In schema 1, only a result made a worksheet late.
+            (answer.late, answer.after_result) = (late, late);
         }
         put(file, "commit", index, &commit)?;
     }

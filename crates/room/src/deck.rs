@@ -1,5 +1,7 @@
 //! Reads the slides, questions and results from the built book, so the room never runs the simulator.
 
+mod detours;
+
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
 use slide_manifest::{Debate, Manifest, Phone, Scale, Show};
@@ -14,18 +16,24 @@ pub(crate) const PAGE: &str = "instructor/slides.html";
 /// What the room keeps of the manifest embedded in [`PAGE`].
 pub(crate) struct Deck {
     pub(crate) shows: Vec<Show>,
+    /// The book's slides, and the plain ones that the room generates.
     pub(crate) slides: BTreeMap<String, Slide>,
+    /// The IDs of the plain slides.
+    detours: Vec<String>,
     /// Keyed by folder.
     pub(crate) designs: BTreeMap<String, Design>,
 }
 
 /// Phones receive the current slide as it is, so it has no field for notes or results.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub(crate) struct Slide {
     pub(crate) kind: Kind,
     title: String,
     /// Zero for an untimed slide.
     pub(crate) minutes: u32,
+    /// Whether Next skips it.
+    #[serde(skip)]
+    pub(crate) optional: bool,
     pub(crate) design: Option<String>,
     pub(crate) question: Option<String>,
     pub(crate) phase: Option<Phase>,
@@ -37,10 +45,23 @@ pub(crate) struct Slide {
 
 impl From<slide_manifest::Slide> for Slide {
     fn from(slide: slide_manifest::Slide) -> Self {
-        let slide_manifest::Slide { kind, title, minutes, design, question, phase, number, phone, .. } = slide;
+        let slide_manifest::Slide { kind, title, minutes, optional, design, question, phase, number, phone, .. } =
+            slide;
         // The room's API has no kind for the timetable.
         let kind = if kind == Kind::Agenda { Kind::Talk } else { kind };
-        Slide { kind, title, minutes, design, question, phase, number, phone }
+        Slide { kind, title, minutes, optional, design, question, phase, number, phone }
+    }
+}
+
+impl Slide {
+    fn wording_of(&self, design: &str, question: &str) -> Option<ShortWording> {
+        let asks = self.design.as_deref() == Some(design) && self.question.as_deref() == Some(question);
+        let html = self
+            .phone
+            .html
+            .as_ref()
+            .filter(|_| asks && self.kind == Kind::Predict)?;
+        Some(ShortWording { title: self.title.clone(), html: html.clone() })
     }
 }
 
@@ -72,7 +93,16 @@ pub(crate) struct Question {
     pub(crate) scale: Scale,
     /// The numbers and assumptions that an estimate needs, as HTML.
     pub(crate) notes: Vec<String>,
+    /// `None` if no slide asks it, or the book is from release 0.12.0.
+    pub(crate) short: Option<ShortWording>,
     pub(crate) result: PrintedNumber,
+}
+
+/// A question as its slide asks it.
+#[derive(Serialize)]
+pub(crate) struct ShortWording {
+    title: String,
+    html: String,
 }
 
 /// A result as the slide rounds it. Marking against that value keeps phones and paper in agreement.
@@ -90,7 +120,7 @@ impl TryFrom<slide_manifest::Question> for Question {
             .replace(',', "")
             .parse()
             .with_context(|| format!("the result {printed:?} of question {id} is not a number"))?;
-        Ok(Question { id, text, unit, scale, notes, result: PrintedNumber { text: printed, value } })
+        Ok(Question { id, text, unit, scale, notes, short: None, result: PrintedNumber { text: printed, value } })
     }
 }
 
@@ -116,19 +146,32 @@ impl Deck {
             .split_once("id=\"deck-manifest\"")
             .and_then(|(_, rest)| rest.split_once('>')?.1.split_once("</script>"))
             .context("the page has no list of slides")?;
-        let Manifest { schema, shows, slides, designs } = serde_json::from_str(json)?;
+        Ok((Deck::new(serde_json::from_str(json)?)?, page))
+    }
+
+    pub(crate) fn new(Manifest { schema, shows, slides, designs }: Manifest) -> Result<Deck> {
         ensure!(schema == slide_manifest::SCHEMA, "the book is from another release");
         let is_complete = |show: &Show| !show.slides.is_empty() && show.slides.iter().all(|id| slides.contains_key(id));
         ensure!(
             !shows.is_empty() && shows.iter().all(is_complete),
             "some slides are missing"
         );
-        let slides = slides.into_iter().map(|(id, slide)| (id, slide.into())).collect();
-        let designs = designs
+        let mut slides: BTreeMap<_, Slide> = slides.into_iter().map(|(id, slide)| (id, slide.into())).collect();
+        let mut designs: BTreeMap<_, Design> = designs
             .into_iter()
             .map(|(folder, design)| Ok((folder, design.try_into()?)))
             .collect::<Result<_>>()?;
-        Ok((Deck { shows, slides, designs }, page))
+        let mut detours = Vec::new();
+        for (folder, design) in &mut designs {
+            for question in &mut design.questions {
+                question.short = slides.values().find_map(|slide| slide.wording_of(folder, &question.id));
+            }
+            for (id, slide) in detours::generate(folder, design) {
+                detours.push(id.clone());
+                slides.insert(id, slide);
+            }
+        }
+        Ok(Deck { shows, slides, detours, designs })
     }
 
     pub(crate) fn show(&self, name: &str) -> Option<&Show> {
@@ -156,6 +199,30 @@ impl Deck {
         })
     }
 
+    /// Like [`Deck::find`], but falls back to a plain slide.
+    pub(crate) fn target(&self, preferred: &str, design: &str, matches: impl Fn(&Slide) -> bool) -> Option<Target> {
+        if let Some(position) = self.find(preferred, design, &matches) {
+            return Some(Target::InShow(position));
+        }
+        let is_match = |id: &&String| {
+            let slide = &self.slides[*id];
+            slide.design.as_deref() == Some(design) && matches(slide)
+        };
+        self.detours.iter().find(is_match).cloned().map(Target::Detour)
+    }
+
+    /// The folder of the design at a position, or else the show's next, its last or the book's first.
+    /// The practice questions don't count as a design.
+    pub(crate) fn nearest_design(&self, position: &Position) -> &str {
+        let ids = self.show(&position.show).map_or(&[][..], |show| &show.slides);
+        let (earlier, later) = ids.split_at(ids.iter().position(|id| *id == position.slide).unwrap_or(0));
+        let ids = later.iter().chain(earlier.iter().rev());
+        ids.filter_map(|id| self.slides[id].design.as_ref())
+            .chain(self.designs.keys())
+            .find(|folder| self.designs.get(*folder).is_some_and(|design| design.number.is_some()))
+            .map_or("", String::as_str)
+    }
+
     pub(crate) fn contains(&self, position: &Position) -> bool {
         self.show(&position.show)
             .is_some_and(|show| show.slides.contains(&position.slide))
@@ -166,6 +233,13 @@ impl Deck {
         let show = self.show(name).unwrap_or(&self.shows[0]);
         Position { show: show.name.clone(), slide: show.slides[0].clone() }
     }
+}
+
+/// Where a command leads.
+pub(crate) enum Target {
+    InShow(Position),
+    /// The ID of a plain slide.
+    Detour(String),
 }
 
 /// A slide within a show. Field names are part of the room file's format.

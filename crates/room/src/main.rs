@@ -18,6 +18,7 @@
 mod address;
 mod answers;
 mod assets;
+mod clock;
 mod compat;
 mod debate;
 mod deck;

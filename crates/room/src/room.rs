@@ -1,6 +1,7 @@
 //! The room's membership: joining, forming groups and removing entries. Joins are idempotent, so phones can retry.
 
 use crate::address::LOCALHOST;
+use crate::clock::now;
 use crate::deck::{Deck, Slide};
 use crate::rejections::{Reason, Rejections};
 use crate::stage::{Command, Stage};
@@ -113,9 +114,10 @@ impl Room {
         phones_per_address: u16,
     ) -> Result<Room> {
         // The file is new, or its slide is no longer in the book.
-        if !deck.contains(&store.stage.position) {
-            let mut stage = Stage { position: deck.start_of(&store.stage.position.show), ..store.stage.clone() };
-            stage.run_clock(false, &deck);
+        let Stage { position, detour, .. } = &store.stage;
+        if !deck.contains(position) || detour.as_ref().is_some_and(|id| !deck.slides.contains_key(id)) {
+            let mut stage = Stage { position: deck.start_of(&position.show), detour: None, ..store.stage.clone() };
+            stage.run_clock(false, &deck, now());
             store.save_stage(stage)?;
         }
         Ok(Room {
@@ -145,6 +147,11 @@ impl Room {
     /// The current design's folder, which is empty between designs.
     pub(crate) fn current_design(&self) -> &str {
         self.slide().design.as_deref().unwrap_or_default()
+    }
+
+    /// The current design's folder or, between designs, that of the one that commands refer to.
+    pub(crate) fn nearest_design(&self) -> &str {
+        self.store.stage.design(&self.deck)
     }
 
     pub(crate) fn role(&self, key: &str) -> Result<Role, ApiError> {
@@ -293,7 +300,12 @@ impl Room {
 
     /// Applies an instructor's command.
     pub(crate) fn apply(&mut self, command: Command) -> Result<(), ApiError> {
-        let stage = self.store.stage.clone().apply(command, &self.deck).or_else(invalid)?;
+        let stage = self
+            .store
+            .stage
+            .clone()
+            .apply(command, &self.deck, now())
+            .or_else(invalid)?;
         Ok(self.present(stage)?)
     }
 
@@ -302,6 +314,7 @@ impl Room {
         if self.store.joined() > 0 {
             stage.record_shown(&self.deck);
         }
+        self.clear_lateness(&stage)?;
         self.store.save_stage(stage)
     }
 

@@ -322,7 +322,7 @@ async fn board(State(shared): App, role: Role, Query(query): Query<BoardQuery>) 
     role.require_instructor()?;
     shared
         .with(move |room| {
-            let design = query.design.as_deref().unwrap_or(room.current_design());
+            let design = query.design.as_deref().unwrap_or(room.nearest_design());
             let board = room.board(design, query.groups.unwrap_or(room.store.stage.groups))?;
             Ok(Json(board.page(room.store.stage.names).into()))
         })

@@ -1,50 +1,15 @@
 //! The session's state machine: the current slide, the timers, and the instructor's commands that change them.
+//!
+//! The timers must pass `tests/timer-cases.json`, as must those of `theme/js/deck/local-driver.js`.
 
+#[cfg(test)]
+mod tests;
+
+use crate::clock::{Clock, MINUTE_MS};
 use crate::compat::Step;
-use crate::deck::{Deck, Kind, Position, Slide};
+use crate::deck::{Deck, Kind, Position, Slide, Target};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
-use std::time::{SystemTime, UNIX_EPOCH};
-
-const MINUTE_MS: i64 = 60_000;
-
-/// Wall-clock milliseconds, so that a timer keeps running across a restart.
-fn now() -> i64 {
-    SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .map_or(0, |time| time.as_millis() as i64)
-}
-
-/// A countdown in milliseconds: the deadline while running, or the time left while paused.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
-pub(crate) enum Clock {
-    #[serde(rename = "ends")]
-    Running(i64),
-    #[serde(rename = "stands")]
-    Paused(i64),
-}
-
-impl Clock {
-    /// Negative once the slide has overrun.
-    pub(crate) fn left(self) -> i64 {
-        match self {
-            Clock::Running(at) => at - now(),
-            Clock::Paused(left) => left,
-        }
-    }
-
-    pub(crate) fn runs(self) -> bool {
-        matches!(self, Clock::Running(_))
-    }
-
-    fn of(left: i64, runs: bool) -> Clock {
-        if runs {
-            Clock::Running(now() + left)
-        } else {
-            Clock::Paused(left)
-        }
-    }
-}
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What the class has been shown of one question.
 #[derive(Clone, Copy, Default, Deserialize, Serialize)]
@@ -68,6 +33,9 @@ pub(crate) struct Stage {
     /// A revision counter, used in view versions.
     pub(crate) changes: u64,
     pub(crate) position: Position,
+    /// The ID of a plain slide that is showing instead of the one at `position`.
+    #[serde(default)]
+    pub(crate) detour: Option<String>,
     /// Whether participants answer in groups.
     pub(crate) groups: bool,
     /// Whether the projector shows names instead of letters.
@@ -94,7 +62,7 @@ pub(crate) enum Command {
     Design(String),
     /// Goes to an activity in the current design.
     Go(Step),
-    /// Reveals a question's result, on its slide if it has one.
+    /// Reveals a question's result, on its slide.
     Reveal(String),
     /// Hides a question's result and reopens it.
     Hide(String),
@@ -111,15 +79,27 @@ pub(crate) enum Command {
     Restart,
     /// Returns to the first slide and resets every timer. Answers and closed questions stay as they are.
     Reset,
+    /// Reopens every question of the current show's designs, and hides their results. Answers are kept.
+    Reopen,
 }
 
 impl Stage {
+    fn slide_id(&self) -> &String {
+        self.detour.as_ref().unwrap_or(&self.position.slide)
+    }
+
     pub(crate) fn slide<'d>(&self, deck: &'d Deck) -> &'d Slide {
-        &deck.slides[&self.position.slide]
+        &deck.slides[self.slide_id()]
+    }
+
+    /// The design that a command refers to: the slide's, or else the nearest.
+    pub(crate) fn design<'d>(&self, deck: &'d Deck) -> &'d str {
+        let own = self.slide(deck).design.as_deref();
+        own.unwrap_or_else(|| deck.nearest_design(&self.position))
     }
 
     pub(crate) fn clock(&self) -> Option<Clock> {
-        self.clocks.get(&self.position.slide).copied()
+        self.clocks.get(self.slide_id()).copied()
     }
 
     pub(crate) fn shown(&self, design: &str, question: &str) -> Shown {
@@ -148,108 +128,143 @@ impl Stage {
         }
     }
 
-    fn set_clock(&mut self, left: i64, runs: bool) {
-        self.clocks.insert(self.position.slide.clone(), Clock::of(left, runs));
+    /// How many questions [`Command::Reopen`] would reopen.
+    pub(crate) fn closed_count(&self, deck: &Deck) -> usize {
+        let designs = self.designs_in_show(deck).into_iter();
+        designs
+            .filter_map(|design| self.shown.get(design))
+            .flat_map(BTreeMap::values)
+            .filter(|shown| shown.is_closed(false) || shown.is_closed(true))
+            .count()
+    }
+
+    fn designs_in_show<'d>(&self, deck: &'d Deck) -> BTreeSet<&'d str> {
+        let ids = deck.show(&self.position.show).into_iter().flat_map(|show| &show.slides);
+        ids.filter_map(|id| deck.slides[id].design.as_deref()).collect()
+    }
+
+    fn set_clock(&mut self, clock: Clock) {
+        self.clocks.insert(self.slide_id().clone(), clock);
     }
 
     /// Resumes or pauses the current slide's timer, creating it on the first visit.
-    pub(crate) fn run_clock(&mut self, runs: bool, deck: &Deck) {
-        match (self.clock(), self.slide(deck).minutes) {
-            (Some(clock), _) => self.set_clock(clock.left(), runs),
-            (None, 0) => {}
-            (None, minutes) => self.set_clock(MINUTE_MS * i64::from(minutes), runs),
-        }
+    pub(crate) fn run_clock(&mut self, runs: bool, deck: &Deck, now: i64) {
+        let left = match (self.clock(), self.slide(deck).minutes) {
+            (Some(clock), _) => clock.left(now),
+            (None, 0) => return,
+            (None, minutes) => MINUTE_MS * i64::from(minutes),
+        };
+        self.set_clock(Clock::new(left, runs, now));
     }
 
-    fn go_to(&mut self, position: Position, deck: &Deck) {
-        if position == self.position {
+    fn go_to(&mut self, position: Position, deck: &Deck, now: i64) {
+        if position == self.position && self.detour.is_none() {
             return;
+        }
+        self.run_clock(false, deck, now);
+        // The first slide is up while people arrive. Returning to it, as after testing the clicker, undoes the start.
+        let has_begun = position != deck.start_of(&position.show);
+        if !has_begun {
+            self.began.remove(&position.show);
         }
         // Agendas share slides, such as the welcome, and each needs the full time for them.
         if !self.began.contains_key(&position.show) {
             self.clocks.clear();
         }
-        // The first slide is up while people arrive, so the time starts after it.
-        let has_begun = position != deck.start_of(&position.show);
         if has_begun {
             let skipped = deck
                 .show(&position.show)
                 .and_then(|show| show.minutes_until(&position.slide));
             self.began
                 .entry(position.show.clone())
-                .or_insert(now() - MINUTE_MS * skipped.unwrap_or(0));
+                .or_insert(now - MINUTE_MS * skipped.unwrap_or(0));
         }
-        self.run_clock(false, deck);
         // Some shows have no slide for joining.
         let is_new_show = position.show != self.position.show;
-        self.position = position;
+        (self.position, self.detour) = (position, None);
         self.inviting = is_new_show && !has_begun && self.slide(deck).kind != Kind::Join;
-        self.run_clock(has_begun, deck);
+        self.run_clock(has_begun, deck, now);
+    }
+
+    fn visit(&mut self, target: Target, deck: &Deck, now: i64) {
+        match target {
+            Target::InShow(position) => self.go_to(position, deck, now),
+            Target::Detour(id) => {
+                self.run_clock(false, deck, now);
+                (self.detour, self.inviting) = (Some(id), false);
+                self.run_clock(true, deck, now);
+            }
+        }
     }
 
     /// Reveals or reopens one of the current design's questions.
-    fn set_revealed(&mut self, id: &str, revealed: bool, deck: &Deck) -> Result<(), &'static str> {
-        let design = self.slide(deck).design.as_deref().unwrap_or_default();
+    fn set_revealed(&mut self, id: &str, revealed: bool, deck: &Deck, now: i64) -> Result<(), &'static str> {
+        let design = self.design(deck);
         deck.question(design, id)
             .ok_or("That question is not part of this design. Please reload the page.")?;
         *self.shown_mut(design, id) = Shown { result: revealed, ..Shown::default() };
         let kind = if revealed { Kind::Result } else { Kind::Predict };
-        self.go_to_question(design, id, kind, deck);
+        self.go_to_question(design, id, kind, deck, now);
         Ok(())
     }
 
     /// Goes to one of a question's slides, if it has any.
-    fn go_to_question(&mut self, design: &str, id: &str, kind: Kind, deck: &Deck) {
+    fn go_to_question(&mut self, design: &str, id: &str, kind: Kind, deck: &Deck, now: i64) {
         let is_target = |slide: &Slide| slide.kind == kind && slide.question.as_deref() == Some(id);
-        if let Some(position) = deck.find(&self.position.show, design, is_target) {
-            self.go_to(position, deck);
+        if let Some(target) = deck.target(&self.position.show, design, is_target) {
+            self.visit(target, deck, now);
         }
     }
 
     /// Staying on an intervals slide would close the question before the new round could answer it.
-    fn set_groups(&mut self, groups: bool, deck: &Deck) {
+    fn set_groups(&mut self, groups: bool, deck: &Deck, now: i64) {
         if let Slide { kind: Kind::Intervals, design: Some(design), question: Some(id), .. } = self.slide(deck)
             && !self.shown(design, id).is_closed(groups)
         {
-            self.go_to_question(design, id, Kind::Predict, deck);
+            self.go_to_question(design, id, Kind::Predict, deck, now);
         }
         self.groups = groups;
     }
 
-    /// Returns the stage after a command.
-    pub(crate) fn apply(mut self, command: Command, deck: &Deck) -> Result<Stage, &'static str> {
+    /// Returns the stage after a command that arrives at `now`.
+    pub(crate) fn apply(mut self, command: Command, deck: &Deck, now: i64) -> Result<Stage, &'static str> {
         const NO_SLIDE: &str = "That slide is not in this room's book. Please reload the page.";
         match command {
-            Command::Slide(position) if deck.contains(&position) => self.go_to(position, deck),
+            Command::Slide(position) if deck.contains(&position) => self.go_to(position, deck, now),
             Command::Slide(_) => return Err(NO_SLIDE),
             Command::Design(design) => {
                 let position = deck.find(&self.position.show, &design, |_| true);
-                self.go_to(position.ok_or(NO_SLIDE)?, deck);
+                self.go_to(position.ok_or(NO_SLIDE)?, deck, now);
             }
             Command::Go(step) => {
-                let position = step.find(&self.position, deck);
-                self.go_to(position.ok_or(NO_SLIDE)?, deck);
+                let target = step.find(&self.position, deck);
+                self.visit(target.ok_or(NO_SLIDE)?, deck, now);
             }
-            Command::Reveal(question) => self.set_revealed(&question, true, deck)?,
-            Command::Hide(question) => self.set_revealed(&question, false, deck)?,
+            Command::Reveal(question) => self.set_revealed(&question, true, deck, now)?,
+            Command::Hide(question) => self.set_revealed(&question, false, deck, now)?,
             Command::Late(late) => self.late = late,
-            Command::Groups(groups) => self.set_groups(groups, deck),
+            Command::Groups(groups) => self.set_groups(groups, deck, now),
             Command::Invite(inviting) => self.inviting = inviting,
             Command::Names(names) => self.names = names,
-            Command::Runs(runs) => self.run_clock(runs, deck),
+            Command::Runs(runs) => self.run_clock(runs, deck, now),
             Command::Restart => {
-                self.clocks.remove(&self.position.slide);
-                self.run_clock(true, deck);
+                let id = self.slide_id().clone();
+                self.clocks.remove(&id);
+                self.run_clock(true, deck, now);
             }
             Command::Reset => {
                 self.clocks.clear();
                 self.began.clear();
-                self.position = deck.start_of(&self.position.show);
-                self.run_clock(false, deck);
+                (self.position, self.detour) = (deck.start_of(&self.position.show), None);
+                self.run_clock(false, deck, now);
+            }
+            Command::Reopen => {
+                let designs = self.designs_in_show(deck);
+                self.shown.retain(|design, _| !designs.contains(design.as_str()));
             }
             Command::More => {
-                let (left, runs) = self.clock().map_or((0, true), |clock| (clock.left(), clock.runs()));
-                self.set_clock(left.max(0) + MINUTE_MS, runs);
+                let (left, runs) = self.clock().map_or((0, true), |clock| (clock.left(now), clock.runs()));
+                self.set_clock(Clock::new(left.max(0) + MINUTE_MS, runs, now));
             }
         }
         Ok(self)

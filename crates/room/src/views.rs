@@ -2,6 +2,7 @@
 
 mod phone;
 
+use crate::clock::now;
 use crate::deck::Kind;
 use crate::room::{Role, Room};
 use crate::store::{Answer, Commit, Person};
@@ -49,21 +50,25 @@ impl Room {
         )
     }
 
+    pub(crate) fn design_view(&self, folder: &str) -> Value {
+        self.deck.designs.get(folder).map_or(Value::Null, |design| {
+            json!({ "folder": folder, "number": design.number, "title": design.title, "debate": design.debate })
+        })
+    }
+
     /// What the room's own pages read.
     pub(crate) fn compact_view(&self, role: Role) -> Value {
-        let (stage, folder) = (&self.store.stage, self.current_design());
-        let design = self.deck.designs.get(folder).map(|design| {
-            json!({ "folder": folder, "number": design.number, "title": design.title, "debate": design.debate })
-        });
+        let stage = &self.store.stage;
         let clock = stage.clock().map(|clock| {
-            let left = clock.left();
+            let left = clock.left(now());
             json!({ "left": left.max(0), "overrun": (-left).max(0), "runs": clock.runs() })
         });
         let mut view = json!({
             "version": self.version(role),
             "position": stage.position,
+            "detour": stage.detour,
             "slide": self.slide(),
-            "design": design,
+            "design": self.design_view(self.current_design()),
             "groups": stage.groups,
             "debate": self.debate_view(role),
             "clock": clock,
@@ -144,6 +149,7 @@ impl Room {
             "address": self.address,
             "code": (self.store.seats() == 0).then_some(&self.store.keys.room),
             "inviting": inviting,
+            "closed": self.is_question_closed(),
             "scan": (inviting || kind == Kind::Join).then(|| qr_code(&self.invitation())),
             "intervals": matches!(kind, Kind::Intervals | Kind::Result).then(|| self.intervals(role)),
             "score": (kind == Kind::Score).then(|| self.score(self.worksheets())),
@@ -165,6 +171,7 @@ impl Room {
             "names": self.store.stage.names,
             "late": { "answers": late, "counted": self.store.stage.late },
             "closed": self.is_question_closed(),
+            "reopenable": self.store.stage.closed_count(&self.deck),
             "wall": self.store.keys.projector,
             "people": self.people_list(),
             "worksheets": self.worksheet_list(),

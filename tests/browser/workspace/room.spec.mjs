@@ -6,7 +6,7 @@ import { RoomServer } from '../room-server.mjs';
 import { BOOK, Learner } from './fixtures.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
-/** @typedef {(url: string, options?: { width?: number, script?: () => void }) => Promise<Page>} Open */
+/** @typedef {(url: string, options?: { width?: number, height?: number, locale?: string, script?: () => void }) => Promise<Page>} Open */
 
 const DESIGN = '04-retry-storm';
 const MARKUP = '<img src=x>';
@@ -22,8 +22,8 @@ const test = base.extend({
   async open({ browser }, use) {
     /** @type {unknown[]} */
     const errors = [];
-    await use(async (url, { width = 360, script } = {}) => {
-      const context = await browser.newContext({ viewport: { width, height: 720 } });
+    await use(async (url, { width = 360, height = 720, locale = 'en-GB', script } = {}) => {
+      const context = await browser.newContext({ viewport: { width, height }, locale });
       context.on('weberror', error => errors.push(error.error()));
       context.on('console', message => /Content.Security.Policy/.test(message.text()) && errors.push(message.text()));
       if (script) await context.addInitScript(script);
@@ -70,7 +70,7 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   await room.ask(DESIGN);
   await shows(phone, '#notes', '400');
   await answer(phone, '100', '1.800');
-  await shows(phone, '#problem', 'ambiguous');
+  await shows(phone, '#fix', 'mean 1800 or 1.8?');
   await answer(phone, '100', '1800');
   await shows(phone, '#problem', 'factor of ten');
   await expect(phone.locator('[name=low]')).toBeFocused();
@@ -236,6 +236,77 @@ test('hidden tabs hold no connection, and a slow command is explained', async ({
   await setHidden(false);
   await expect(tab.locator('.slide').first()).toHaveAttribute('data-id', '04/brief');
   await expect.poll(() => longPolls.size).toBe(1);
+});
+
+test('a phone has the short wording, takes natural numbers and is told of a near miss', async ({ room, open }) => {
+  await room.start();
+  const [phone, german] = await Promise.all(
+    ['en-GB', 'de-DE'].map(locale => open(room.links.phones, { height: 640, locale })),
+  );
+  for (const page of [phone, german]) await press(page, 'Join');
+  await room.request('order', { slide: { show: '04', slide: '04/predict-useful_after' } });
+  await shows(phone, '#question h2', (await room.request('view')).slide.title);
+  await expect(phone.locator('#form .main')).toBeInViewport({ ratio: 1 });
+  expect((await phone.locator('[name=low]').boundingBox())?.y).toBeLessThan(320);
+  await answer(phone, '0', '50');
+  await expectAccessible(phone);
+  await press(phone, 'Use 5');
+  await press(phone, /^Commit 5 to 50/);
+  await shows(phone, '#answer', 'Committed: 5 to 50');
+
+  await room.ask(DESIGN);
+  for (const page of [phone, german]) await shows(page, '#question h2', 'per second');
+  await answer(phone, '1,500', '1,600');
+  await answer(german, '1,500', '2000');
+  await press(german, 'Use 1500');
+  await press(german, /^Commit 1500 to 2000/);
+  for (const page of [phone, german]) await shows(page, '#answer', 'Committed: 1500');
+  await room.request('order', { reveal: 'stall_tries' });
+  await shows(phone, '#answer', 'Just outside. The result is 1,619');
+  await shows(phone, '#score', '0 hits out of 1');
+  const projector = await open(room.links.projector, { width: 1280 });
+  await shows(projector, '.slide-class', '1 of 2 intervals hit, 1 just outside');
+  await expect(projector.locator('.interval-bar.near')).toHaveText('A');
+});
+
+test('after a rehearsal, the speaker sees closed questions and can reopen them', async ({ room, open }) => {
+  await room.start();
+  const speaker = await open(room.links.instructor, { width: 1280 });
+  const key = await room.join(1);
+  await room.ask(DESIGN);
+  await room.request('order', { go: { step: 'intervals', question: 'stall_tries' } });
+  const answers = { stall_tries: { low: '1000', high: '2000' } };
+  await room.request('commit', { design: DESIGN, groups: false, answers }, key);
+  await shows(speaker, '.speaker-notice', 'This question is closed. 1 late answer is not counted.');
+  await press(speaker, 'Reopen');
+  await shows(speaker, '.speaker-phones', '1 of 1 answered');
+
+  for (const [choice, turnout] of [
+    ['Only reset the timers', /Closed · 1 of 1/],
+    ['Start again and reopen', /Phones1 of 1/],
+  ]) {
+    await room.request('order', { reveal: 'stall_tries' });
+    await shows(speaker, '.speaker-phones', '1 hit');
+    await press(speaker, 'Slides');
+    await press(speaker, 'Start again');
+    await expectAccessible(speaker);
+    await press(speaker, choice);
+    await shows(speaker, '.speaker-pace', 'not started');
+    await room.ask(DESIGN);
+    await shows(speaker, '.speaker-phones', turnout);
+  }
+
+  // The deck has no slide for this question.
+  await room.request('order', { reveal: 'held_back' });
+  await shows(speaker, '.speaker-slides > .slide-screen', /The result is \d.*shard/s);
+  await press(speaker, 'Next');
+  await shows(speaker, '.speaker-phones', '1 of 1 answered');
+
+  await speaker.clock.setFixedTime(Date.now() + 7 * 24 * 3_600_000);
+  await shows(speaker, '.speaker-notice', 'left over');
+  await press(speaker, 'Start again');
+  await press(speaker, 'Start again and reopen');
+  await shows(speaker, '.speaker-pace', 'not started');
 });
 
 test('a room file from 0.11.0 shows its replaced questions with their results', async ({ room, open }) => {

@@ -172,6 +172,25 @@ test('going back or reloading does not restart a timer', async ({ page }) => {
   await expect(page.locator('.speaker-pace')).toHaveText('12:06 · 6 min behind');
 });
 
+test('a week-old rehearsal offers to start again or continue', async ({ learner, page }) => {
+  const [notice, pace] = [page.locator('.speaker-notice'), page.locator('.speaker-pace')];
+  await page.clock.setFixedTime('2026-03-02T12:00:00');
+  await page.goto('instructor/slides.html?deck=04&slide=04/hook');
+  await press(page, 'Next');
+  await expect(notice).toBeHidden();
+  await page.clock.setFixedTime('2026-03-09T12:00:00');
+  await page.reload();
+  await expect(notice).toContainText('left over');
+  await learner.expectAccessible();
+  await press(page, 'Continue from here');
+  await expect(pace).toContainText('on time');
+  await expectSlide(page, '04/brief');
+  await page.clock.setFixedTime('2026-03-16T12:00:00');
+  await press(page, 'Start again');
+  await expectSlide(page, '04/welcome');
+  await expect(notice).toBeHidden();
+});
+
 test('the speaker reruns a lab on the projector, and the clicker still works', async ({ page }) => {
   await page.goto('instructor/slides.html?deck=04&slide=04/lab-short-queue');
   const projector = await openProjector(page);

@@ -1,6 +1,7 @@
 // Charts the class's intervals as upright bars, from the lowest to the highest.
 /** @import { Interval, Question } from './types.js' */
 import { make } from '../common/make.js';
+import { isJustOutside } from '../common/near-miss.js';
 
 /** With more bars than this, only the two extremes are labelled. */
 const MAX_LABELS = 32;
@@ -11,6 +12,10 @@ const RESULT_CLEARANCE = 9;
 
 /** @param {Interval[]} intervals */
 export const byMidpoint = intervals => intervals.toSorted((a, b) => a.low + a.high - b.low - b.high);
+
+/** The room marks against the result as the slide rounds it. @param {Interval} interval @param {Question} question */
+export const isNearMiss = ({ low, high }, { printed }) =>
+  isJustOutside(Number(printed.replaceAll(',', '')), [low, high]);
 
 /** An axis that covers the values: linear for percentages, and otherwise logarithmic.
  * @param {number[]} values @param {string} scale @returns {{ticks: number[], percent: (value: number) => number}} */
@@ -44,10 +49,12 @@ export function drawIntervals(intervals, question, revealed) {
   const line = (className, value, label) =>
     make('div', { className, style: `bottom: ${percent(value)}%` }, make('span', {}, label));
   const clear = ticks.filter(tick => !revealed || Math.abs(percent(tick) - percent(question.value)) > RESULT_CLEARANCE);
+  /** @param {Interval} interval */
+  const outcome = interval => (interval.hit && 'hit') || (isNearMiss(interval, question) && 'near') || '';
   const bars = byMidpoint(intervals).map(({ label, low, high, hit }, i) =>
     make(
       'div',
-      { className: revealed && hit ? 'interval-bar hit' : 'interval-bar' },
+      { className: `interval-bar ${revealed ? outcome({ label, low, high, hit }) : ''}` },
       make('i', { style: `bottom: ${percent(low)}%; height: ${percent(high) - percent(low)}%` }),
       make('span', {}, intervals.length <= MAX_LABELS || i === 0 || i === intervals.length - 1 ? label : ''),
     ),

@@ -1,4 +1,5 @@
 // Holds the position and timers when there is no room. They live in the tab's history entry, and so survive a reload.
+// The timers must pass crates/room/tests/timer-cases.json, as must the room's.
 /** @import { Clock, Manifest, State } from './types.js' */
 import { locate } from './position.js';
 import { MINUTE, advance } from './timing.js';
@@ -12,36 +13,43 @@ export class LocalDriver {
     const query = new URLSearchParams(location.search);
     this.manifest = manifest;
     this.position = locate(manifest, { show: query.get('deck'), slide: query.get('slide') });
-    /** Each visited slide's clock. The current one was last read at `since`.
-     * @type {{clocks: Record<string, Clock>, since: number, began: number | null}} */
-    this.timers = history.state?.timers ?? { clocks: {}, since: Date.now(), began: null };
+    const { clocks = {}, since = Date.now(), began = null } = history.state?.timers ?? {};
+    /** Each visited slide's clock, and when each show left its first slide. The current clock was last read at `since`.
+     * Release 0.12.0 stored only the current show's start.
+     * @type {{clocks: Record<string, Clock>, since: number, began: Record<string, number>}} */
+    this.timers = {
+      clocks,
+      since,
+      began: typeof began === 'number' ? { [this.position.show.name]: began } : { ...began },
+    };
   }
 
   get projectorUrl() {
     return `?${new URLSearchParams({ deck: this.position.show.name, slide: this.position.slide.id, view: 'projector' })}`;
   }
 
-  /** Brings the current slide's clock up to date. The first slide's waits, because it is up while people arrive. */
+  /** Brings the current slide's clock up to date. The first slide's waits, because it is up while people arrive.
+   * @returns {Clock | undefined} */
   clock() {
     const {
       timers,
       position: { slide, index },
     } = this;
     const stored = timers.clocks[slide.id];
-    timers.clocks[slide.id] = stored
-      ? advance(stored, Date.now() - timers.since)
-      : { left: slide.minutes * MINUTE, running: index > 0 };
+    if (stored) timers.clocks[slide.id] = advance(stored, Date.now() - timers.since);
+    else if (slide.minutes) timers.clocks[slide.id] = { left: slide.minutes * MINUTE, running: index > 0 };
     timers.since = Date.now();
     return timers.clocks[slide.id];
   }
 
   publish() {
     const { show, slide } = this.position;
+    const clock = this.clock();
     const state = {
       show: show.name,
       slide: slide.id,
-      clock: slide.minutes ? { ...this.clock() } : null,
-      began: this.timers.began,
+      clock: clock ? { ...clock } : null,
+      began: this.timers.began[show.name] ?? null,
     };
     for (const listener of this.listeners) listener(state);
     const url = new URL(location.href);
@@ -62,33 +70,38 @@ export class LocalDriver {
 
   /** @param {string} show @param {string} slide */
   go(show, slide) {
+    const target = locate(this.manifest, { show, slide });
+    if (target.show === this.position.show && target.index === this.position.index) return this.publish();
     this.clock();
-    if (show !== this.position.show.name) this.timers.began = null;
-    this.position = locate(this.manifest, { show, slide });
+    this.position = target;
     const {
       index,
-      show: { starts },
-    } = this.position;
-    // Returning to the first slide, as after testing the clicker, means that the show hasn't begun.
-    if (index === 0) this.timers.began = null;
-    else this.timers.began ??= Date.now() - (starts[index] - starts[1]) * MINUTE;
-    this.publish();
+      show: { name, starts },
+    } = target;
+    const { began } = this.timers;
+    // Returning to the first slide, as after testing the clicker, undoes the start.
+    if (index === 0) delete began[name];
+    // Agendas share slides, such as the welcome, and each needs the full time for them.
+    if (began[name] === undefined) this.timers.clocks = {};
+    if (index > 0) began[name] ??= Date.now() - (starts[index] - starts[1]) * MINUTE;
+    this.setRunning(index > 0);
   }
 
   /** @param {boolean} running */
   setRunning(running) {
-    this.clock().running = running;
+    const clock = this.clock();
+    if (clock) clock.running = running;
     this.publish();
   }
 
   addMinute() {
-    const clock = this.clock();
-    clock.left = Math.max(0, clock.left) + MINUTE;
+    const { left = 0, running = true } = this.clock() ?? {};
+    this.timers.clocks[this.position.slide.id] = { left: Math.max(0, left) + MINUTE, running };
     this.publish();
   }
 
   reset() {
-    this.timers = { clocks: {}, since: Date.now(), began: null };
+    this.timers = { clocks: {}, since: Date.now(), began: {} };
     this.position = locate(this.manifest, { show: this.position.show.name, slide: null });
     this.publish();
   }

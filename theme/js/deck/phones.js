@@ -1,7 +1,7 @@
 // Adds what the phones have sent to a slide, and summarises it for the speaker.
 /** @import { Interval, Manifest, Question, Room, Slide } from './types.js' */
 import { count, make } from '../common/make.js';
-import { byMidpoint, drawIntervals } from './intervals.js';
+import { byMidpoint, drawIntervals, isNearMiss } from './intervals.js';
 import { addStepAddress, part } from './slide.js';
 
 /** @param {Manifest} manifest @param {Slide} slide */
@@ -9,8 +9,8 @@ export const questionOf = (manifest, slide) =>
   manifest.designs[slide.design ?? '']?.questions.find(({ id }) => id === slide.question);
 
 /** @param {Slide} slide @param {Room} room */
-function turnout(slide, { answered = 0, people = 0, expected = people }) {
-  if (slide.kind === 'predict') return `${answered} of ${expected} answered`;
+function turnout(slide, { answered = 0, people = 0, expected = people, closed }) {
+  if (slide.kind === 'predict') return `${closed ? 'Closed · ' : ''}${answered} of ${expected} answered`;
   if (slide.phase === 'vote' || slide.phase === 'revote') return `${answered} of ${expected} voted`;
   return slide.kind === 'join' ? `${people} joined` : '';
 }
@@ -18,7 +18,9 @@ function turnout(slide, { answered = 0, people = 0, expected = people }) {
 /** @param {Element} body @param {Interval[]} intervals @param {Question} question @param {boolean} revealed */
 function addIntervals(body, intervals, question, revealed) {
   const all = count(intervals.length, 'interval');
-  const caption = revealed ? `${intervals.filter(({ hit }) => hit).length} of ${all} hit` : `${all} (${question.unit})`;
+  const near = intervals.filter(interval => isNearMiss(interval, question)).length;
+  const marked = `${intervals.filter(({ hit }) => hit).length} of ${all} hit${near ? `, ${near} just outside` : ''}`;
+  const caption = revealed ? marked : `${all} (${question.unit})`;
   // There is space for one more column, and the last is the chart if there is one.
   const beside = (revealed && body.querySelector('.slide-columns > :last-child')) || '';
   const chart = part('figure slide-class', part('caption', caption), drawIntervals(intervals, question, revealed));
@@ -76,9 +78,11 @@ export function summarisePhones(slide, room, question) {
   const sorted = byMidpoint(room.intervals ?? []);
   if (!question || !sorted.length) return lines;
   if (slide.kind === 'result') {
-    const misses = sorted.filter(({ hit }) => !hit);
+    const hits = sorted.filter(({ hit }) => hit).length;
+    const misses = sorted.filter(interval => !interval.hit && !isNearMiss(interval, question));
     const low = misses.filter(({ high }) => high < question.value).length;
-    lines.push(`${low} low, ${count(sorted.length - misses.length, 'hit')}, ${misses.length - low} high`);
+    const near = sorted.length - hits - misses.length;
+    lines.push(`${low} low, ${count(hits, 'hit')}, ${near ? `${near} just outside, ` : ''}${misses.length - low} high`);
   }
   return [...lines, `Lowest: ${describe(sorted[0])}`, `Highest: ${describe(sorted[sorted.length - 1])}`];
 }

@@ -1,5 +1,6 @@
 // A presentation as one window sees it: the latest state, and the commands that change it.
 /** @import { Driver, LabChanges, Manifest, State } from './types.js' */
+import { detourSlide } from './detour.js';
 import { locate, neighbour } from './position.js';
 import { advance, untilTimetable } from './timing.js';
 
@@ -25,7 +26,8 @@ export class Session {
   }
 
   get position() {
-    return locate(this.manifest, this.state);
+    const position = locate(this.manifest, this.state);
+    return this.state.detour ? { ...position, slide: detourSlide(this.manifest, this.state.detour) } : position;
   }
 
   get clock() {

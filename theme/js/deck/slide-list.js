@@ -23,16 +23,19 @@ export class SlideList {
   sections = make('div', { className: 'speaker-list' });
   dialog = makeDialog('Slides', this.contents);
 
-  /** @param {Session} session */
-  constructor(session) {
-    const { manifest, driver } = session;
+  /** @param {Session} session @param {() => void} startAgain */
+  constructor(session, startAgain) {
+    const { manifest } = session;
     this.session = session;
     this.chooser = make(
       'select',
       { onchange: () => this.list(manifest.shows[this.chooser.selectedIndex]) },
       ...manifest.shows.map(({ name, title }) => make('option', { value: name }, title)),
     );
-    const reset = driver.reset ? button('Start again', () => this.choose(() => driver.reset?.())) : '';
+    const reset = button('Start again', () => {
+      this.dialog.close();
+      startAgain();
+    });
     this.contents.append(
       make('div', { className: 'speaker-row' }, make('label', {}, 'Agenda or session ', this.chooser), reset),
       this.sections,
@@ -72,7 +75,7 @@ export class SlideList {
       make('small', { innerHTML: slide.kicker }),
       make('span', {}, slide.title),
     );
-    if (slide === this.session.position.slide) row.setAttribute('aria-current', 'step');
+    if (slide.id === this.session.state.slide) row.setAttribute('aria-current', 'step');
     return row;
   }
 }

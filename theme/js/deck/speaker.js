@@ -2,6 +2,7 @@
 /** @import { Session } from './session.js' */
 import { button, make } from '../common/make.js';
 import { keepAwake } from './awake.js';
+import { FreshStart } from './fresh-start.js';
 import { listenForKeys } from './keys.js';
 import { labForm } from './lab.js';
 import { questionOf, summarisePhones } from './phones.js';
@@ -32,6 +33,7 @@ export class SpeakerView {
   constructor(root, session, isLive) {
     this.session = session;
     this.projector = new ProjectorLink(session, isLive);
+    this.freshStart = new FreshStart(session);
     this.current = new SlideScreen(session.manifest);
     this.next = new SlideScreen(session.manifest);
     this.next.element.inert = true;
@@ -50,7 +52,16 @@ export class SpeakerView {
     root.append(
       box('head', this.where, this.timer, this.pace),
       box('slides', this.current.element, box('next', this.nextLabel, this.next.element), this.phones),
-      box('side', this.tools(), this.note, keepAwake(), this.projectorStatus, this.problem, controls),
+      box(
+        'side',
+        this.tools(),
+        this.freshStart.notice,
+        this.note,
+        keepAwake(),
+        this.projectorStatus,
+        this.problem,
+        controls,
+      ),
     );
     session.watch(
       () => this.draw(),
@@ -65,12 +76,13 @@ export class SpeakerView {
 
   tools() {
     const { driver } = this.session;
-    const list = new SlideList(this.session);
+    const list = new SlideList(this.session, () => this.freshStart.startAgain());
     const tools = box(
       'tools',
       button('Open projector', () => this.openProjector()),
       button('Slides', () => list.open()),
       list.dialog,
+      this.freshStart.dialog,
     );
     if (driver.mountControls) {
       const controls = make('div');
@@ -137,6 +149,7 @@ export class SpeakerView {
       state: { began },
     } = this.session;
     const [left, now] = [clock?.left ?? 0, Date.now()];
+    this.freshStart.update();
     if (clock) this.current.showTime(left);
     const label = clock?.running ? 'Pause' : 'Start';
     if (this.pause.textContent !== label) this.pause.textContent = label;

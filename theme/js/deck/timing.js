@@ -6,6 +6,9 @@ export const MINUTE = 60_000;
 /** An agenda that starts within this long of its planned time follows the wall clock. */
 const ON_SCHEDULE = 25 * MINUTE;
 
+/** Nobody teaches this many minutes behind, so the timers must be from a rehearsal or an earlier class. */
+const STALE_MINUTES = 120;
+
 const twoDigits = (/** @type {number} */ n) => String(n).padStart(2, '0');
 
 /** @param {Clock} clock @param {number} elapsed @returns {Clock} */
@@ -52,6 +55,9 @@ export function minutesBehind({ show, index, slide }, { began, left, now }) {
   const plannedEnd = show.starts[index] + (slide.optional ? 0 : slide.minutes);
   return Math.round((now + Math.max(0, left) - start) / MINUTE) - plannedEnd;
 }
+
+/** @param {Position} position @param {number} began @param {number} now */
+export const isStale = (position, began, now) => minutesBehind(position, { began, left: 0, now }) >= STALE_MINUTES;
 
 /** @param {number} behind @param {number} spare The section's planned spare minutes. */
 export function describePace(behind, spare) {

@@ -3,7 +3,7 @@
 export interface Manifest {
   shows: Show[];
   slides: Record<string, Slide>;
-  designs: Record<string, { questions: Question[] }>;
+  designs: Record<string, { title: string; questions: Question[] }>;
 }
 
 /** An agenda or a single deck. Times are in minutes. */
@@ -95,6 +95,11 @@ export interface Room {
   people?: number;
   answered?: number;
   expected?: number;
+  /** Whether a new answer to this slide's question would be late. */
+  closed?: boolean;
+  /** For the speaker: this question's late answers that don't count, and this show's closed questions. */
+  late?: number;
+  reopenable?: number;
   intervals?: Interval[];
   /** Votes by round, then by side. */
   totals?: number[][];
@@ -102,9 +107,14 @@ export interface Room {
   score?: { hits: number; answers: number };
 }
 
+/** A slide that the room generated, for a question or lab that the deck leaves out. */
+export type Detour = Pick<Slide, 'id' | 'kind' | 'title' | 'minutes' | 'design' | 'question'>;
+
 export interface State {
   show: string | null;
   slide: string | null;
+  /** Shown instead of `slide`. */
+  detour?: Detour;
   clock: Clock | null;
   /** When the show left its first slide, in epoch milliseconds. */
   began: number | null;
@@ -119,7 +129,9 @@ export interface Driver {
   setRunning(running: boolean): unknown;
   addMinute(): unknown;
   closeInvitation?(): unknown;
-  reset?(): unknown;
+  reset(): unknown;
+  reopen?(question: string): unknown;
+  reopenAll?(): unknown;
   mountControls?(element: HTMLElement): void;
   projectorUrl: string;
 }

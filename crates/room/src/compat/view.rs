@@ -6,13 +6,21 @@ use crate::store::Commit;
 use crate::views::qr_code;
 use judge::worksheet::{Item, Scale};
 use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+/// Discussion prompts' numbers, by design number and question ID.
+static PROMPTS: LazyLock<BTreeMap<String, BTreeMap<String, usize>>> =
+    LazyLock::new(|| toml::from_str(include_str!("prompts.toml")).expect("a test reads the table"));
 
 impl Room {
     /// The compact view, plus the fields that programs written for earlier releases expect.
     pub(crate) fn view(&self, role: Role) -> Value {
-        let (stage, design) = (&self.store.stage, self.current_design());
-        let (mut view, step) = (self.compact_view(role), Step::at(&stage.position, &self.deck));
+        let (stage, design) = (&self.store.stage, self.nearest_design());
+        let (mut view, step) = (self.compact_view(role), Step::at(stage, &self.deck));
         view["at"] = json!(step);
+        // Those releases were always in a design, even during a break.
+        view["design"] = self.design_view(design);
         if let Ok(entry) = self.entry(design) {
             view["design"]["step"] = json!(entry.manifest.day_step);
         }
@@ -25,7 +33,7 @@ impl Room {
     }
 
     fn extend_phone(&self, phone: &mut Value, commit: Option<&Commit>) {
-        let design = self.current_design();
+        let design = self.nearest_design();
         let question = |item: &Item| {
             let answer = commit.and_then(|commit| commit.answer(&item.id));
             let answer = answer
@@ -62,12 +70,14 @@ impl Room {
     }
 
     fn extend_instructor(&self, lead: &mut Value) {
-        let (stage, design) = (&self.store.stage, self.current_design());
+        let (stage, design) = (&self.store.stage, self.nearest_design());
+        let prompts = self.entry(design).ok().and_then(|entry| PROMPTS.get(&entry.number()));
         let question = |(id, differ): (&str, String)| {
             let question = self.deck.question(design, id)?;
             let is_revealed = stage.shown(design, id).result;
             let truth = is_revealed.then(|| question.with_unit(&question.result.text));
-            Some(json!({ "id": id, "text": question.text, "differ": differ, "truth": truth, "prompt": null }))
+            let prompt = prompts.and_then(|prompts| prompts.get(id));
+            Some(json!({ "id": id, "text": question.text, "differ": differ, "truth": truth, "prompt": prompt }))
         };
         lead["questions"] = match self.board(design, stage.groups) {
             Ok(board) => board.order().into_iter().filter_map(question).collect(),
@@ -80,5 +90,27 @@ impl Room {
         lead["count"] = self.count();
         let is_late = |commit: &&Commit| commit.answers.iter().any(|answer| answer.late);
         lead["late"]["sheets"] = json!(self.round(design, stage.groups).filter(is_late).count());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::PROMPTS;
+    use judge::worksheet::ever;
+    use workbook::steps::Catalogue;
+
+    #[test]
+    fn the_prompts_and_their_questions_exist() {
+        let root = workbook::workspace::source_root();
+        let catalogue = Catalogue::all_in(&root).unwrap();
+        for (number, prompts) in PROMPTS.iter() {
+            let entry = &catalogue.entries[catalogue.design(number).unwrap()];
+            let discuss = root.join("src/designs").join(&entry.folder).join("discuss.md");
+            let page = std::fs::read_to_string(discuss).unwrap();
+            for (id, prompt) in prompts {
+                assert!(ever(&entry.manifest.questions).any(|q| q.id == *id), "{number}: {id}");
+                assert!(page.contains(&format!("\n## {prompt}. ")), "{number}: prompt {prompt}");
+            }
+        }
     }
 }

@@ -18,7 +18,7 @@ fn result(question: &Question, side: Side) -> Value {
     };
     let result = question.with_unit(&question.result.text);
     let words = format!("The result is {result}, which is {place} your interval.");
-    json!({ "hit": side == Side::Inside, "words": words })
+    json!({ "hit": side == Side::Inside, "words": words, "value": question.result.value })
 }
 
 impl Room {
@@ -35,6 +35,7 @@ impl Room {
             "id": answer.id,
             "text": question.text,
             "interval": answer.display(question),
+            "bounds": [answer.low, answer.high],
             "reason": answer.reason,
             "late": !self.counts(answer),
             "result": self.mark(design, answer).map(|side| result(question, side)),
@@ -62,6 +63,7 @@ impl Room {
             "id": question.id,
             "text": question.text,
             "notes": question.notes,
+            "short": question.short,
             "unit": question.unit,
             "percentage": question.scale == Scale::Share,
             "closed": self.is_question_closed(),

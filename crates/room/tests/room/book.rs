@@ -50,6 +50,26 @@ pub(crate) fn write(folder: &Path) {
             .unwrap()
             .push(json!({ "name": number, "slides": ids }));
     }
+    add_agenda(&mut manifest);
+    write_manifest(folder, &manifest);
+}
+
+/// The agenda `day` has a slide on either side of design 10, and one after that design's optional prediction.
+fn add_agenda(manifest: &mut Value) {
+    let optional = ["10/predict-anybody", "10/intervals-anybody", "10/result-anybody"];
+    for id in optional {
+        manifest["slides"][id]["optional"] = true.into();
+    }
+    manifest["slides"]["welcome"] = json!({ "kind": "join" });
+    manifest["slides"]["10/ending"] = json!({ "design": super::DESIGN });
+    manifest["slides"]["closing"] = json!({ "kind": "score" });
+    let before = ["welcome", "10/predict-both", "10/intervals-both", "10/result-both"];
+    let ids = [&before[..], &optional, &["10/ending", "closing"]].concat();
+    let shows = manifest["shows"].as_array_mut().unwrap();
+    shows.push(json!({ "name": "day", "slides": ids }));
+}
+
+pub(crate) fn write_manifest(folder: &Path, manifest: &Value) {
     std::fs::create_dir_all(folder.join("instructor")).unwrap();
     let page = format!("<head></head><script id=\"deck-manifest\">{manifest}</script>");
     std::fs::write(folder.join("instructor/slides.html"), page).unwrap();

@@ -31,11 +31,66 @@ fn views_keep_their_released_fields() {
     room.order(json!({ "reveal": "doubled" }));
     assert_eq!(room.phone(&phone)["questions"][0]["result"]["holds"], true);
     assert_eq!(view("instructor")["lead"]["questions"][0]["truth"], "18.6 records");
+    assert_eq!(view("instructor")["lead"]["questions"][0]["prompt"], 5);
     let board = view("projector")["wall"]["board"].to_string();
     assert!(board.contains("The simulated result is") && board.contains("&lt;script"));
     assert!(room.projector().get("board").is_none());
     room.commit(&latecomer, sheet("1", "2", "", false));
     assert_eq!(view("instructor")["lead"]["late"]["sheets"], 1);
+}
+
+#[test]
+fn go_reaches_a_question_or_lab_that_has_no_slide() {
+    const FAILOVER: &str = "08-coast-to-coast-failover";
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.order(json!({ "design": FAILOVER }));
+    let position = room.instructor()["position"].take();
+    let answers = json!({ "page_all": { "low": "10", "high": "20" } });
+    room.commit(
+        &phone,
+        json!({ "design": FAILOVER, "groups": false, "answers": answers }),
+    );
+    for step in [
+        json!({ "step": "lab" }),
+        json!({ "step": "intervals", "question": "page_all" }),
+    ] {
+        room.order(json!({ "go": step }));
+        let view = room.instructor();
+        assert_eq!([&view["at"], &view["position"]], [&step, &position]);
+        assert!(!room.request_ok(&phone, "view", None).to_string().contains("18.6"));
+    }
+    drop(room);
+
+    let room = Room::resume(folder.path(), &[]);
+    assert_eq!(room.projector()["intervals"][0]["high"], 20.0);
+    assert!(room.request_ok(room.key("projector"), "view", None)["wall"]["board"].is_string());
+    room.order(json!({ "reveal": "page_all" }));
+    assert_eq!(room.projector()["intervals"][0]["hit"], true);
+    room.order(json!({ "hide": "page_all" }));
+    assert_eq!(room.phone(&phone)["question"]["closed"], false);
+    room.order(json!({ "slide": position }));
+    assert_eq!(room.instructor()["at"]["step"], "commit");
+    let unknown = json!({ "go": { "step": "intervals", "question": "both" } });
+    assert_eq!(room.request(room.key("instructor"), "order", Some(unknown)).0, 422);
+}
+
+#[test]
+fn there_is_a_design_before_the_first_and_after_the_last() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    for slide in ["welcome", "closing"] {
+        room.go_in_agenda(slide);
+        let view = room.request_ok(&phone, "view", None);
+        assert!(view["design"]["folder"] == DESIGN && view["design"]["step"].is_string());
+        assert_eq!(view["phone"]["questions"].as_array().unwrap().len(), QUESTIONS.len());
+        assert!(room.request_ok(&phone, "view?compact=true", None)["design"].is_null());
+        room.request_ok(room.key("instructor"), "board", None);
+        room.order(json!({ "go": { "step": "commit" } }));
+        assert_eq!(room.instructor()["position"]["slide"], "10/predict-both");
+    }
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod instructor;
 #[cfg(target_os = "linux")]
 mod network;
 mod predictions;
+mod reopening;
 mod storage;
 
 use serde_json::{Value, json};
@@ -24,7 +25,9 @@ struct Room {
 }
 
 fn command(folder: &Path, args: &[&str]) -> Command {
-    book::write(folder);
+    if !folder.join("instructor").exists() {
+        book::write(folder);
+    }
     let mut command = Command::new(env!("CARGO_BIN_EXE_room"));
     command
         .args(["--lazy", "--port", "0", "--book"])
@@ -105,6 +108,14 @@ impl Room {
         self.order(json!({ "slide": { "show": "10", "slide": format!("10/{slide}") } }));
     }
 
+    fn go_in_agenda(&self, slide: &str) {
+        self.order(json!({ "slide": { "show": "day", "slide": slide } }));
+    }
+
+    fn instructor(&self) -> Value {
+        self.request_ok(self.key("instructor"), "view", None)
+    }
+
     fn phone(&self, key: &str) -> Value {
         self.request_ok(key, "view", None)["phone"].take()
     }
@@ -143,6 +154,10 @@ impl Drop for Room {
 fn sheet(low: &str, high: &str, reason: &str, groups: bool) -> Value {
     let answers = QUESTIONS.map(|id| (id.to_owned(), json!({ "low": low, "high": high, "reason": reason })));
     json!({ "design": DESIGN, "groups": groups, "answers": serde_json::Map::from_iter(answers) })
+}
+
+fn answer(id: &str, low: &str, high: &str, groups: bool) -> Value {
+    json!({ "design": DESIGN, "groups": groups, "answers": { id: { "low": low, "high": high } } })
 }
 
 #[test]

@@ -2,10 +2,6 @@
 
 use super::*;
 
-fn answer(id: &str, low: &str, high: &str, groups: bool) -> Value {
-    json!({ "design": DESIGN, "groups": groups, "answers": { id: { "low": low, "high": high } } })
-}
-
 fn labels(room: &Room) -> Vec<Value> {
     let intervals = room.projector()["intervals"].take();
     intervals
@@ -159,4 +155,20 @@ fn switching_to_groups_on_the_intervals_slide_leaves_their_question_open() {
     let view = room.request_ok(&phone, "view", None);
     assert_eq!(view["position"]["slide"], "10/predict-both");
     assert_eq!(view["phone"]["question"]["closed"], false);
+}
+
+#[test]
+fn a_skipped_optional_question_stays_open_and_unscored() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.commit(&phone, sheet("10", "20", "", false));
+    room.go_in_agenda("10/result-both");
+    room.go_in_agenda("10/ending");
+    assert_eq!(room.instructor()["at"]["question"], "both");
+    room.go_in_agenda("closing");
+    assert_eq!(room.projector()["score"], json!({ "hits": 1, "answers": 1 }));
+    assert_eq!(room.instructor()["lead"]["reopenable"], 1);
+    room.go_in_agenda("10/predict-anybody");
+    assert_eq!(room.phone(&phone)["question"]["closed"], false);
 }

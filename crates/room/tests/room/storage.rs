@@ -95,6 +95,44 @@ fn a_file_from_release_0_11_0_keeps_its_answers_lateness_and_votes() {
     }
 }
 
+/// Release 0.12.0's server wrote the fixture. Phone 1 answered `both`, and phone 2 did after its intervals appeared.
+/// Phone 1 also answered `burns`, whose result was shown. The room stopped on `both`'s intervals, with its timer paused.
+#[test]
+fn a_file_from_release_0_12_0_resumes_and_its_question_can_be_reopened() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = include_bytes!("../fixtures/room-0.12.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
+    let room = Room::resume(folder.path(), &[]);
+    let view = room.instructor();
+    assert_eq!(view["position"], json!({ "show": "10", "slide": "10/intervals-both" }));
+    assert!(view["clock"]["runs"] == false && view["began"].is_number());
+    assert_eq!(view["lead"]["late"]["answers"], 1);
+    assert_eq!(view["wall"]["intervals"][0]["reason"], "written by 0.12.0");
+    assert_eq!(
+        room.phone(&format!("{:032}", 1))["score"],
+        json!({ "hits": 1, "answers": 1 })
+    );
+    room.order(json!({ "hide": "both" }));
+    assert_eq!(room.projector()["count"]["answered"], 2);
+}
+
+#[test]
+fn a_book_from_release_0_12_0_can_be_presented() {
+    let released = include_str!("../../../slide-manifest/src/released-0.12.0.json");
+    let mut manifest: Value = serde_json::from_str(released).unwrap();
+    // The excerpt has only these slides.
+    manifest["shows"][0]["slides"] = json!(["04/lab-short-queue", "04/debate-vote"]);
+    let folder = tempfile::tempdir().unwrap();
+    book::write_manifest(folder.path(), &manifest);
+    let room = Room::resume(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.order(json!({ "go": { "step": "debate", "phase": "vote" } }));
+    assert_eq!(room.instructor()["debate"]["open"], "first");
+    room.order(json!({ "go": { "step": "intervals", "question": "wait_after" } }));
+    let question = room.phone(&phone)["question"].take();
+    assert!(question["short"].is_null() && question["notes"][0].is_string());
+}
+
 #[test]
 fn deleting_the_file_leaves_no_data_behind() {
     let folder = tempfile::tempdir().unwrap();

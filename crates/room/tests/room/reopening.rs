@@ -1,0 +1,68 @@
+//! Reopening one question after pressing Next too soon, or all of them after a rehearsal.
+
+use super::*;
+
+fn answered(room: &Room) -> Value {
+    room.projector()["count"]["answered"].take()
+}
+
+#[test]
+fn reopening_before_the_result_counts_that_questions_late_answers() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let [quick, slow, last] = [1, 2, 3].map(|number| room.join(number, ""));
+    room.commit(&quick, answer("both", "10", "20", false));
+    room.go("intervals-hangs");
+    room.go("intervals-both");
+    room.commit(&slow, sheet("10", "20", "", false));
+    assert_eq!(answered(&room), 1);
+    room.order(json!({ "hide": "both" }));
+    room.commit(&last, answer("both", "10", "20", false));
+    drop(room);
+
+    let room = Room::resume(folder.path(), &[]);
+    assert_eq!(answered(&room), 3);
+    room.go("intervals-hangs");
+    assert_eq!(answered(&room), 0);
+}
+
+#[test]
+fn reopening_after_the_result_leaves_answers_late() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let [slow, informed] = [1, 2].map(|number| room.join(number, ""));
+    room.go("intervals-both");
+    room.commit(&slow, answer("both", "10", "20", false));
+    room.go("result-both");
+    room.commit(&informed, answer("both", "18", "19", false));
+    room.order(json!({ "hide": "both" }));
+    assert_eq!(answered(&room), 0);
+
+    // The stage no longer records that the result was shown.
+    room.go("intervals-both");
+    room.order(json!({ "hide": "both" }));
+    assert_eq!(room.phone(&informed)["question"]["answer"]["late"], true);
+}
+
+#[test]
+fn reset_leaves_questions_closed_and_reopen_affects_only_this_show() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    let other_show = |slide| room.order(json!({ "slide": { "show": "09", "slide": slide } }));
+    other_show("09/result-crash");
+    room.commit(&phone, answer("doubled", "10", "20", false));
+    room.go("result-doubled");
+    room.go("intervals-both");
+    room.order(json!("reset"));
+    assert_eq!(room.projector()["closed"], true);
+    assert_eq!(room.instructor()["lead"]["reopenable"], 2);
+
+    room.order(json!("reopen"));
+    assert_eq!(room.projector()["closed"], false);
+    assert_eq!(room.instructor()["lead"]["reopenable"], 0);
+    let kept = room.phone(&phone)["question"]["answer"].take();
+    assert!(kept["interval"] == "10 to 20 records" && kept["result"].is_null());
+    other_show("09/predict-crash");
+    assert_eq!(room.projector()["closed"], true);
+}

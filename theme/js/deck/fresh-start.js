@@ -1,0 +1,86 @@
+// Helps the speaker to undo a rehearsal: "Start again", and notices about stale timers and closed questions.
+/** @import { Session } from './session.js' */
+import { button, count, make } from '../common/make.js';
+import { makeDialog } from './slide-list.js';
+import { isStale } from './timing.js';
+
+/** @param {...HTMLElement} buttons */
+const actions = (...buttons) => make('div', { className: 'speaker-tools' }, ...buttons);
+
+export class FreshStart {
+  notice = make('div', { className: 'speaker-notice', role: 'status' });
+  question = make('div');
+  dialog = makeDialog('Start again', this.question);
+  /** The notice's text. Redrawing it unchanged would take the focus from its buttons. */
+  drawn = '';
+
+  /** @param {Session} session */
+  constructor(session) {
+    this.session = session;
+  }
+
+  /** Asks first if the room has closed questions, because reopening them also hides their results. */
+  startAgain() {
+    const { driver, state } = this.session;
+    const reset = () => {
+      this.dialog.close();
+      this.session.attempt(() => driver.reset());
+    };
+    const resetAndReopen = () => {
+      reset();
+      this.session.attempt(() => driver.reopenAll?.());
+    };
+    const closed = state.room?.reopenable;
+    if (!closed) return reset();
+    this.question.replaceChildren(
+      make('p', {}, `These slides have ${count(closed, 'closed question')}. A closed question marks new answers late.`),
+      make(
+        'p',
+        {},
+        'Reopening hides the results again. No answers are deleted, so remove any test phone under “Room”.',
+      ),
+      actions(button('Start again and reopen', resetAndReopen, 'btn'), button('Only reset the timers', reset)),
+    );
+    this.dialog.showModal();
+  }
+
+  /** Times the show as if it had reached this slide on schedule. */
+  continueHere() {
+    const { driver, position } = this.session;
+    this.session.attempt(async () => {
+      await driver.reset();
+      await driver.go(position.show.name, position.show.slides[position.index]);
+    });
+  }
+
+  reopenQuestion() {
+    const { driver, position } = this.session;
+    this.session.attempt(() => driver.reopen?.(position.slide.question ?? ''));
+  }
+
+  update() {
+    const { position, state } = this.session;
+    const { kind } = position.slide;
+    const { closed, late } = state.room ?? {};
+    if (state.began && isStale(position, state.began, Date.now())) {
+      this.draw(
+        'These timers are left over from an earlier session.',
+        button('Start again', () => this.startAgain()),
+        button('Continue from here', () => this.continueHere()),
+      );
+    } else if (closed && (kind === 'predict' || (kind === 'intervals' && late))) {
+      const uncounted = late ? ` ${count(late, 'late answer is', 'late answers are')} not counted.` : '';
+      this.draw(
+        `This question is closed.${uncounted}`,
+        button('Reopen', () => this.reopenQuestion()),
+      );
+    } else this.draw('');
+  }
+
+  /** @param {string} text @param {...HTMLElement} buttons */
+  draw(text, ...buttons) {
+    if (text === this.drawn) return;
+    this.drawn = text;
+    this.notice.replaceChildren(...(text ? [make('p', {}, text), actions(...buttons)] : []));
+  }
+}
