@@ -141,7 +141,10 @@ class Lab extends HTMLElement {
       else if (this.goal && !this.goal.el.isConnected && location.hash === `#${this.id}`) this.openGoal();
     });
     new ResizeObserver(seen => this.resized(seen.at(-1).contentRect.width)).observe(this.front.view);
-    near(this, () => (this.goal?.el.isConnected ? this.goal : this).run());
+    near(this, () => {
+      if (this.goal?.el.isConnected) this.goal.run();
+      else if (!this.token) this.run();
+    });
     if (focus) this.takeFocus();
   }
 

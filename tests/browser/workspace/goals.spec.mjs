@@ -153,7 +153,7 @@ test('a link opens its run in the full lab, and its settings stay out of the goa
   await expect(values(page)).toHaveText(START);
 
   await learner.press('Show a solution');
-  await learner.press('Open this run in the full lab', 'link');
+  await learner.press('Open these settings in the full lab', 'link');
   await expect(page.locator('.lab-facts [data-key=served_chosen]')).toHaveText('94.9%');
   await page.goBack();
   await expect(values(page).first()).toHaveText('94.9%');

@@ -13,7 +13,7 @@ const MAX_ENTRIES = 10_000;
 const ANSWER_PATH = new RegExp(
   '^(?<root>(?:[^/]+/)*?)(?<path>\\.learn/(?:progress\\.toml|kept/history\\.txt|disputes/.+)' +
     '|exercises/drills/(?:review-)?\\d\\d\\.toml' +
-    '|exercises/[^/]+/(?:worksheet\\.toml|claims\\.toml|debate\\.toml|DECISIONS\\.md|(?:src|kept)/.+))$',
+    '|exercises/[^/]+/(?:worksheet\\.toml|claims\\.toml|debate\\.toml|lab-goal\\.toml|DECISIONS\\.md|(?:src|kept)/.+))$',
 );
 const SYSTEM_FILE = /(^|\/)(__MACOSX\/.*|\.[^/]*|Thumbs\.db|desktop\.ini)$/;
 

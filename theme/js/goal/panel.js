@@ -180,7 +180,7 @@ export class GoalPanel {
     ];
     return [
       make('p', {}, make('b', {}, isOwn ? 'Goal reached. ' : 'This is one solution. '), prose(goal.explanation)),
-      make('p', {}, prose(feedback), ' ', make('a', { href }, 'Open this run in the full lab')),
+      make('p', {}, prose(feedback), ' ', make('a', { href }, 'Open these settings in the full lab')),
       ...notes.flatMap(note => (note ? make('p', { className: 'goal-note' }, note) : [])),
     ];
   }
