@@ -11,3 +11,4 @@ import '../book.js';
 import '../code.js';
 import '../terms.js';
 import '../search.js';
+import '../slider-touch.js';
