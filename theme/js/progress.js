@@ -101,15 +101,9 @@ function showMap() {
     return { row, words: words.filter(Boolean).map(part => part.replaceAll(' ', '\u00a0')).join(' · ') };
   });
   if (!rows.some(({ words }) => words)) return;
-  const head = main.querySelector('.map thead tr');
-  if (head) {
-    const th = make('th', 'so-far', 'Progress');
-    th.scope = 'col';
-    head.append(th);
-  }
   for (const { row, words } of rows) {
-    if (row.localName === 'tr') row.append(make('td', 'so-far', words));
-    else if (words) row.append(make('span', 'so-far', words));
+    // The map has no room for another column, so progress goes under the design's name.
+    if (words) (row.querySelector('th') ?? row).append(make('span', 'so-far', words));
   }
   const tools = make('a', '', 'import, export or delete it');
   tools.href = root + 'how-to-use.html#what-is-recorded';
