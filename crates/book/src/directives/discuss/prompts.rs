@@ -3,7 +3,7 @@
 //! A prompt is a `## N. Title` heading with text, a question and a tension. `## Change one thing` lists variations.
 
 use super::outline::{Block, Change, Kind, apply, blocks, insert, opens, replace};
-use super::{Cx, Page, VARIATIONS};
+use super::{Cx, Page, Tab, VARIATIONS};
 use crate::support::finding::Finding;
 use crate::support::html::escape;
 use crate::support::markdown;
@@ -185,16 +185,25 @@ fn variations(text: &str, title: &str, blocks: &[Block], end: usize) -> Vec<Chan
 /// Minutes that a group has for one prompt.
 pub(in crate::directives) const PROMPT_MINUTES: u32 = 5;
 
-/// The line above the prompts, which points instructors to their notes.
+/// The lines above the prompts, which tell a lone reader that they are optional and point instructors to their notes.
 fn introduction(cx: &Cx<'_>, page: &Page) -> String {
     let design = cx.site.pages[page.index()].design.as_ref();
-    let Some(notes) = design.and_then(|(folder, _)| cx.site.page(&format!("designs/{folder}/facilitate.md"))) else {
-        return String::new();
+    let href = |tab: Tab| {
+        let (folder, _) = design?;
+        let target = cx.site.page(&format!("designs/{folder}/{}", tab.file()))?;
+        Some(escape(&page.href(target)))
     };
+    let skip = href(Tab::Debrief).map_or_else(String::new, |debrief| {
+        format!(" Pick any that interest you, or go on to the <a href=\"{debrief}\">debrief</a>.")
+    });
+    let for_groups = href(Tab::Facilitate).map_or_else(String::new, |notes| {
+        format!(
+            "<p class=\"room\">In a group, allow {PROMPT_MINUTES} min for each. \
+             Instructors will find the slides and all the answers in the <a href=\"{notes}\">teaching notes</a>.</p>\n\n"
+        )
+    });
     format!(
-        "<p class=\"room\">More prompts follow. In a group, allow {PROMPT_MINUTES} min for each. \
-         Instructors will find the slides and all the answers in the <a href=\"{}\">teaching notes</a>.</p>\n\n",
-        escape(&page.href(notes)),
+        "<p class=\"prompts-optional\"><strong>The remaining prompts are optional if you are reading alone.</strong>{skip}</p>\n\n{for_groups}"
     )
 }
 
@@ -235,7 +244,7 @@ mod tests {
     #[test]
     fn the_introduction_links_to_the_teaching_notes() {
         let out = book(&[(DISCUSS, TEXT), NOTES]).unwrap();
-        let data = "<p class=\"room\">More prompts follow.";
+        let data = "<p class=\"room\">In a group";
         let room = out.find(data).unwrap_or_else(|| panic!("{out}"));
         assert!(
             room < out.find("Prompt 1 of 2").unwrap() && room > out.find("For groups").unwrap(),
@@ -243,6 +252,17 @@ mod tests {
         );
         assert!(out.contains("<a href=\"facilitate.html\">"), "{out}");
         assert!(!book(&[(DISCUSS, TEXT)]).unwrap().contains("class=\"room\""));
+    }
+
+    #[test]
+    fn a_lone_reader_is_told_that_the_prompts_are_optional() {
+        let debrief = ("designs/02-fixture-search/debrief.md", "# D\n");
+        let out = book(&[(DISCUSS, TEXT), debrief]).unwrap();
+        let (_, introduction) = out.split_once("For groups").unwrap();
+        let (introduction, _) = introduction.split_once("Prompt 1 of 2").unwrap();
+        for part in ["optional if you are reading alone", "<a href=\"debrief.html\">"] {
+            assert!(introduction.contains(part), "{part}\n{out}");
+        }
     }
 
     #[test]
