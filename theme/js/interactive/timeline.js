@@ -1,4 +1,4 @@
-// Steps through a timeline. It opens on the last step, and the switch keeps the current one.
+// Steps through a timeline. It opens on the first step, and the switch keeps the current one.
 import { all, one } from './dom.js';
 
 /** @param {HTMLElement} panel */
@@ -7,7 +7,8 @@ export function enhanceTimeline(panel) {
   const [counter, back, next] = all(panel, '.figure-stepper > *');
   const [off, on] = all(panel, '[data-variant]').map(variant => all(variant, '.figure-step > span'));
   const last = off.length - 1;
-  let current = last;
+  const outcomes = all(panel, '.figure-readouts > div');
+  let current = 0;
 
   /** @param {number} step */
   function show(step) {
@@ -18,6 +19,9 @@ export function enhanceTimeline(panel) {
       group.classList.toggle('is-current', index === step);
       group.classList.toggle('is-future', index > step);
     }
+    // An outcome stays known, so that the reader can compare the two after flipping the switch.
+    if (step === last) outcomes[Number(toggle.checked)].classList.add('is-known');
+    panel.classList.toggle('is-at-end', step === last);
     counter.textContent = `Step ${step + 1} of ${last + 1}`;
     // A disabled button would lose the keyboard's focus.
     back.setAttribute('aria-disabled', String(step === 0));
@@ -29,5 +33,5 @@ export function enhanceTimeline(panel) {
   back.addEventListener('click', () => show(Math.max(0, current - 1)));
   next.addEventListener('click', () => show(current === last ? 0 : current + 1));
   for (const stop of all(panel, '[data-stop]')) stop.addEventListener('click', () => show(Number(stop.dataset.stop)));
-  show(last);
+  show(0);
 }

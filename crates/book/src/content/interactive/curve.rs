@@ -51,6 +51,8 @@ struct Line {
     output: String,
     #[serde(default)]
     label: String,
+    /// Names the line's column in the table, when the y axis has more than one quantity.
+    heading: Option<String>,
     /// These override the curve's inputs and the slider.
     #[serde(default)]
     inputs: Inputs,
@@ -162,10 +164,10 @@ impl Sampled<'_> {
     pub(crate) fn headings(&self) -> Vec<(String, String)> {
         let Curve { x, y, lines, .. } = self.curve;
         let lines = lines.iter().zip(1..).map(|(line, number)| {
-            let heading = if line.label.is_empty() {
-                y.label.clone()
-            } else {
-                format!("{} ({})", y.label, line.label)
+            let heading = match &line.heading {
+                Some(heading) => heading.clone(),
+                None if line.label.is_empty() => y.label.clone(),
+                None => format!("{} ({})", y.label, line.label),
             };
             (heading, format!("{number}.{}", line.output))
         });

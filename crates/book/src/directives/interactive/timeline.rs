@@ -18,7 +18,7 @@ pub(in crate::directives) fn render(cx: &Cx<'_>, name: &str) -> Result<String, S
         let body = format!(
             "<div class=\"figure-controls needs-script\"><label><input type=\"checkbox\" role=\"switch\" autocomplete=\"off\"> {}</label> \
              <div class=\"figure-stepper\"><span></span> <button type=\"button\" class=\"btn quiet\">Back</button> \
-             <button type=\"button\" class=\"btn\">Replay</button></div></div> {variants}\
+             <button type=\"button\" class=\"btn\">Next</button></div></div> {variants}\
              <p class=\"figure-sentence needs-script\" aria-live=\"polite\" aria-atomic=\"true\"></p><dl class=\"figure-readouts\">{outcomes}</dl>{}",
             escape(&timeline.switch),
             table(timeline)
