@@ -2,6 +2,7 @@
 
 pub use crate::wrap::{bind_units, display_width};
 
+use crate::capture;
 use crate::wrap::chunks;
 use anstyle::{AnsiColor, Style};
 use std::env;
@@ -264,6 +265,9 @@ pub fn reserve_stdout() {
 
 /// Prints a message to stdout, or to stderr if stdout is reserved.
 pub fn say(text: &str) {
+    if capture::write(text) {
+        return;
+    }
     if STDOUT_RESERVED.load(Ordering::Relaxed) {
         write_to(io::stderr().lock(), text);
     } else {
@@ -273,7 +277,16 @@ pub fn say(text: &str) {
 
 /// Prints a warning or error to stderr.
 pub fn warn(text: &str) {
-    write_to(io::stderr().lock(), &Term::detect_stderr().message(text));
+    if !capture::write(&Term::PLAIN.message(text)) {
+        write_to(io::stderr().lock(), &Term::detect_stderr().message(text));
+    }
+}
+
+/// Prints another program's diagnostics to stderr, unchanged.
+pub fn relay(text: &str) {
+    if !capture::write(text) {
+        write_to(io::stderr().lock(), text);
+    }
 }
 
 /// Prints machine-readable output to stdout.

@@ -67,10 +67,15 @@ pub(crate) fn committed(session: &Session, at: StepId) -> Result<Option<Committe
     Ok(claims.get(session.catalogue.kind(at)).cloned())
 }
 
+/// Whether the step is solved and its claim is still to be committed.
+pub(crate) fn is_due(session: &Session, at: StepId) -> Result<bool> {
+    let record = session.store.read()?.step(&session.catalogue.key(at));
+    Ok(status(session, at, &record)? == Some(Status::Due))
+}
+
 /// The line that follows a pass while the step's claim is due.
 pub(crate) fn invitation(session: &Session, at: StepId) -> Result<String> {
-    let record = session.store.read()?.step(&session.catalogue.key(at));
-    if status(session, at, &record)? != Some(Status::Due) {
+    if !is_due(session, at)? {
         return Ok(String::new());
     }
     let text = "Now or later, predict how your answer does in one new scenario:";
@@ -95,11 +100,7 @@ pub(crate) fn claim(session: &Session, target: Option<Target>, args: &Args) -> R
         return Ok(Outcome::Failed);
     }
     let rivals = scorecard::rivals(session, at)?;
-    let given = rivals
-        .iter()
-        .find(|rival| rival.name == claim.against)
-        .with_context(|| format!("the comparisons for {short} do not include {:?}", claim.against))?;
-    let stage = Stage { session, at, claim, rivals: &rivals, given };
+    let stage = Stage::new(session, at, claim, &rivals)?;
     match (first, args.low.as_deref().zip(args.high.as_deref())) {
         (Some(first), typed) => {
             if typed.is_some() {
@@ -112,9 +113,28 @@ pub(crate) fn claim(session: &Session, target: Option<Target>, args: &Args) -> R
         (None, Some(_)) if !matches!(target, Some(Target::Step(_))) => {
             bail!("a commit is final, so name the step in full, as in: cargo learn claim {short} LOW HIGH")
         }
-        (None, Some((low, high))) => return stage.commit(low, high),
+        (None, Some((low, high))) => match stage.commit(low, high)? {
+            Some(result) => say(&result),
+            None => return Ok(Outcome::Failed),
+        },
     }
     Ok(Outcome::Done)
+}
+
+/// The question and terms of a claim that is due.
+pub(crate) fn question(session: &Session, at: StepId) -> Result<String> {
+    with_stage(session, at, |stage| Ok(stage.question() + &stage.terms()))
+}
+
+/// Commits a claim that is due, and returns the result as text. If it cannot, it prints why and returns `None`.
+pub(crate) fn commit(session: &Session, at: StepId, low: &str, high: &str) -> Result<Option<String>> {
+    with_stage(session, at, |stage| stage.commit(low, high))
+}
+
+fn with_stage<T>(session: &Session, at: StepId, action: impl FnOnce(&Stage) -> Result<T>) -> Result<T> {
+    let claim = session.catalogue.step(at).claim.as_ref();
+    let claim = claim.context("this step has no claim")?;
+    action(&Stage::new(session, at, claim, &scorecard::rivals(session, at)?)?)
 }
 
 /// The named step, or else the first one whose claim is due.
@@ -149,7 +169,16 @@ struct Stage<'a> {
     given: &'a Compared,
 }
 
-impl Stage<'_> {
+impl<'a> Stage<'a> {
+    fn new(session: &'a Session, at: StepId, claim: &'a Claim, rivals: &'a [Compared]) -> Result<Self> {
+        let short = session.catalogue.short(at);
+        let given = rivals
+            .iter()
+            .find(|rival| rival.name == claim.against)
+            .with_context(|| format!("the comparisons for {short} do not include {:?}", claim.against))?;
+        Ok(Stage { session, at, claim, rivals, given })
+    }
+
     fn question(&self) -> String {
         let term = &self.session.term;
         let title = format!("{}  claim", self.session.catalogue.short(self.at));
@@ -158,24 +187,27 @@ impl Stage<'_> {
         format!("{}\n\n{}\n", term.tone(Tone::Strong, &title), term.hang("", 2, &text))
     }
 
-    fn instructions(&self) -> String {
-        let term = &self.session.term;
+    fn terms(&self) -> String {
         let text = format!(
             "Commit a 90% interval{}. It earns {} points, right or wrong, and can't be changed.",
             in_unit(&self.given.claim.unit),
             Claim::MINUTES
         );
-        let command = format!("cargo learn claim {} LOW HIGH", self.session.catalogue.short(self.at));
-        term.hang("", 2, &text) + &term.command("", 4, &command)
+        self.session.term.hang("", 2, &text)
     }
 
-    fn commit(&self, low: &str, high: &str) -> Result<Outcome> {
+    fn instructions(&self) -> String {
+        let command = format!("cargo learn claim {} LOW HIGH", self.session.catalogue.short(self.at));
+        self.terms() + &self.session.term.command("", 4, &command)
+    }
+
+    fn commit(&self, low: &str, high: &str) -> Result<Option<String>> {
         let (session, at) = (self.session, self.at);
         let unit = &self.given.claim.unit;
         let interval =
             parse_interval(low, high, unit, self.claim.scale).map_err(|why| anyhow!("nothing was committed: {why}"))?;
         let Some(measured) = self.measure()? else {
-            return Ok(Outcome::Failed);
+            return Ok(None);
         };
         let claim = Committed {
             interval: [interval.low, interval.high],
@@ -186,8 +218,7 @@ impl Stage<'_> {
         };
         let exercise = session.workspace.exercise(&session.catalogue.entry(at).folder);
         let first = Claims::commit(&exercise, &session.workspace.records, session.catalogue.kind(at), claim)?;
-        say(&self.result(&first));
-        Ok(Outcome::Done)
+        Ok(Some(self.result(&first)))
     }
 
     /// Measures the current answer, which must still pass. Otherwise says why, and returns `None`.

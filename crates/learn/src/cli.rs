@@ -4,7 +4,7 @@ mod args;
 
 use crate::check::{self, Session};
 use crate::{board, calibration, claim, dispute, export, replay, report, solution};
-use crate::{doctor, drill, lab, list, reset, show, watch, worksheet};
+use crate::{doctor, drill, hint, lab, list, reset, show, watch, worksheet};
 use anyhow::{Result, bail};
 use args::{Cli, Command};
 use clap::error::{ContextKind, ErrorKind};
@@ -34,17 +34,21 @@ pub(crate) fn run() -> Result<Outcome> {
         Command::Grade(args) => delegate::grader(&args.arguments),
         Command::Verify(args) => delegate::xtask("verify", &args.arguments),
         Command::NewDesign(args) => delegate::xtask("new-design", &args.arguments),
-        Command::List { format, out } => match (out, format) {
-            (Some(file), _) => list::file(&session?, &file),
-            (None, list::Format::Json) => list::json(&session?),
-            (None, list::Format::Human) => show::list(&session?),
-        },
+        Command::List { target, format, out } => {
+            let session = session?;
+            let design = resolve(&session, target)?.map(Target::design);
+            match (out, format) {
+                (Some(file), _) => list::file(&session, design, &file),
+                (None, list::Format::Json) => list::json(&session, design),
+                (None, list::Format::Human) => list::human(&session, design),
+            }
+        }
         Command::Next => show::next(&session?),
         Command::Check { target, all, format } => {
             session.and_then(|s| check::check(&s, resolve(&s, target)?, all, format))
         }
         Command::Claim(args) => session.and_then(|s| claim::claim(&s, resolve(&s, args.target.clone())?, &args)),
-        Command::Hint { target } => session.and_then(|s| show::hint(&s, resolve(&s, target)?)),
+        Command::Hint { target } => session.and_then(|s| hint::hint(&s, resolve(&s, target)?)),
         Command::Watch { target } => session.and_then(|s| watch::watch(&s, resolve(&s, target)?)),
         Command::Drill { command } => drill::run(&session?, command.unwrap_or_default()),
         Command::Lab(args) if args.parameters => lab::knobs(&session?, &args.target),

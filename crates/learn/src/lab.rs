@@ -9,6 +9,7 @@ use design_schema::lab::{Lab, Override, Run};
 use design_schema::page::LabScenario;
 use workbook::simulator::Simulator;
 use workbook::steps::Entry;
+use workbook::verdict::Failure;
 use workbook::worksheet::WorksheetFile;
 
 /// The seed used by the book's labs and debriefs.
@@ -105,7 +106,7 @@ pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
             entry.number(),
             scenario.knobs.join(" ")
         );
-        out += &session.term.hang("", 2, &text);
+        out += &(session.term.hang("", 2, &text) + &condition(session, entry));
     }
     say(&out);
     Ok(Outcome::Done)
@@ -188,10 +189,7 @@ pub(crate) fn address(session: &Session, entry: &Entry, knobs: &[String], seed: 
 
 /// Asks for confirmation, once, before showing results to a learner who has not committed.
 pub(crate) fn confirm_spoiler(session: &Session, entry: &Entry, anyway: bool) -> Result<bool> {
-    let record = session.store.read()?.design(&entry.folder);
-    // An unreadable worksheet counts as uncommitted; `check` explains the error.
-    let committed = || WorksheetFile::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
-    if anyway || record.shown_anyway || record.committed.is_some() || committed() {
+    if may_show_results(session, entry)? || anyway {
         return Ok(true);
     }
     let number = entry.number();
@@ -212,6 +210,38 @@ pub(crate) fn confirm_spoiler(session: &Session, entry: &Entry, anyway: bool) ->
         .store
         .update(|p| p.design_mut(&entry.folder).shown_anyway = true)?;
     Ok(true)
+}
+
+/// Whether the design's predictions are committed, or the learner has chosen to see results without them.
+fn may_show_results(session: &Session, entry: &Entry) -> Result<bool> {
+    let record = session.store.read()?.design(&entry.folder);
+    // An unreadable worksheet counts as uncommitted; `check` explains the error.
+    let committed = || WorksheetFile::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
+    Ok(record.shown_anyway || record.committed.is_some() || committed())
+}
+
+/// The line to print below a suggested `lab` or `replay` command. Empty if the command works as it is.
+pub(crate) fn condition(session: &Session, entry: &Entry) -> String {
+    if may_show_results(session, entry).unwrap_or(false) {
+        return String::new();
+    }
+    let text = format!(
+        "That command shows results, so commit {}/predict first, or add --anyway.",
+        entry.number()
+    );
+    session
+        .term
+        .tone(Tone::Faint, session.term.hang("", 2, &text).trim_end())
+        + "\n"
+}
+
+/// The [`condition`] of the command in a verdict's `replay` line, if it has one.
+pub(crate) fn replay_condition(session: &Session, entry: &Entry, failure: &Failure) -> String {
+    if failure.verdict.replay.starts_with("cargo learn ") {
+        condition(session, entry)
+    } else {
+        String::new()
+    }
 }
 
 fn report(term: &Term, lab: &Lab, overrides: &[Override], seed: u64, run: &Run) -> String {

@@ -1,9 +1,13 @@
-//! `cargo learn list --format json` and `--out FILE`: progress in machine-readable form.
+//! `cargo learn list`: progress as text or, with `--format json` and `--out FILE`, in machine-readable form.
 //!
 //! The document has `schema` (1; incremented when a field is removed or changes meaning) and `steps`. Each step has
 //! `design`, `step` (its command-line name), `kind`, `minutes`, `day_step` (part of the taught day), `state` (`open`,
 //! `begun` or `solved`), `solved` (a timestamp or `null`), `tries`, `hints` and `current` (where `cargo learn`
 //! resumes).
+
+mod text;
+
+pub(crate) use text::{overview, solved_count};
 
 use crate::check::Session;
 use anyhow::{Context, Result};
@@ -45,16 +49,27 @@ struct Row<'a> {
     current: bool,
 }
 
+/// Prints one design's steps, or else a list that fits a screen. Scripts get every step.
+pub(crate) fn human(session: &Session, design: Option<usize>) -> Result<Outcome> {
+    let current = session.current(None)?;
+    term::say(&match design {
+        Some(design) => text::in_full(session, design..design + 1, current)?,
+        None if session.term.terminal => overview(session, current)?,
+        None => text::in_full(session, 0..session.catalogue.entries.len(), current)?,
+    });
+    Ok(Outcome::Done)
+}
+
 /// Prints the list as JSON.
-pub(crate) fn json(session: &Session) -> Result<Outcome> {
+pub(crate) fn json(session: &Session, design: Option<usize>) -> Result<Outcome> {
     term::reserve_stdout();
-    term::print_document(&document(session)?);
+    term::print_document(&document(session, design)?);
     Ok(Outcome::Done)
 }
 
 /// Writes the JSON to a file for the book to import. Redirecting in Windows PowerShell would produce UTF-16.
-pub(crate) fn file(session: &Session, path: &Path) -> Result<Outcome> {
-    files::write_atomically(path, &document(session)?)?;
+pub(crate) fn file(session: &Session, design: Option<usize>, path: &Path) -> Result<Outcome> {
+    files::write_atomically(path, &document(session, design)?)?;
     term::say(&format!(
         "{}  saved your progress as JSON; import it in the book, under “What is recorded” on the “How to use this workbook” page\n",
         path.display()
@@ -62,12 +77,13 @@ pub(crate) fn file(session: &Session, path: &Path) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-fn document(session: &Session) -> Result<String> {
+fn document(session: &Session, design: Option<usize>) -> Result<String> {
     let progress = session.store.read()?;
     let current = session.current(None)?;
     let catalogue = &session.catalogue;
     let steps = catalogue
         .all()
+        .filter(|at| design.is_none_or(|design| design == at.design))
         .map(|at| {
             let record = progress.step(&catalogue.key(at));
             let step = catalogue.step(at);

@@ -7,7 +7,7 @@ use std::fs;
 use std::io::{Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::time::Duration;
-use workbook::steps::StepId;
+use workbook::steps::{Entry, StepId};
 use workbook::workspace::Workspace;
 
 /// The default address of `cargo book`.
@@ -54,6 +54,27 @@ pub(crate) fn address(session: &Session, page: &str) -> Option<String> {
     let built = ["target/book", "book"].map(|folder| session.workspace.root.join(folder).join(page));
     let file = built.iter().find(|file| file.is_file())?;
     Some(cli_support::term::file_url(file))
+}
+
+/// The path of a design's debrief in the book.
+pub(crate) fn debrief(entry: &Entry) -> String {
+    format!("designs/{}/debrief.html", entry.folder)
+}
+
+/// Says how to open a page, whether or not the book is being served.
+pub(crate) fn directions(session: &Session, page: &str) -> String {
+    let prebuilt = session.workspace.root.join("book").join(page);
+    let (text, address) = if session.workspace.is_dsr_folder() && prebuilt.is_file() {
+        ("To read it, open:", cli_support::term::file_url(&prebuilt))
+    } else {
+        let text = "To read it, run `cargo book` in another terminal, then open:";
+        (text, format!("http://{DEFAULT_ADDRESS}/{page}"))
+    };
+    format!(
+        "{}    {}\n",
+        session.term.hang("", 2, text),
+        session.term.link(&address, &address)
+    )
 }
 
 /// Prints the URL of a step's exercise page and opens it in the browser.

@@ -1,56 +1,17 @@
-//! Formats the step list, tasks, hints and next-step messages.
+//! Formats tasks, the state of a step and next-step messages.
 
 use crate::check::Session;
-use crate::claim::{self, Status};
+use crate::{lab, solution};
 use anyhow::Result;
 use cli_support::Outcome;
 use cli_support::files;
-use cli_support::term::{Tone, display_width, say};
+use cli_support::term::{Tone, say};
 use design_schema::manifest::StepKind;
 use std::path::PathBuf;
 use workbook::progress::StepRecord;
-use workbook::steps::{StepId, Target};
+use workbook::steps::StepId;
 use workbook::verdict::Failure;
 use workbook::worksheet::WorksheetFile;
-
-/// `cargo learn list`.
-pub(crate) fn list(session: &Session) -> Result<Outcome> {
-    let progress = session.store.read()?;
-    let current = session.current(None)?;
-    let mut out = String::new();
-    for (design, entry) in session.catalogue.entries.iter().enumerate() {
-        let m = &entry.manifest;
-        let minutes: u32 = m.steps.iter().map(|s| s.minutes).sum();
-        out += &format!(
-            "{}  {}\n",
-            session
-                .term
-                .tone(Tone::Strong, &format!("{}  {}", entry.number(), m.title)),
-            session.term.tone(Tone::Faint, &format!("{minutes} min"))
-        );
-        for at in session.catalogue.of_design(design) {
-            let record = progress.step(&session.catalogue.key(at));
-            let step = session.catalogue.step(at);
-            let is_claim_due =
-                record.solved.is_some() && matches!(claim::status(session, at, &record), Ok(Some(Status::Due)));
-            let state = state(&record, is_claim_due);
-            let mark = mark(session, &record, current == Some(at));
-            let day = if step.kind == m.day_step { "in class" } else { "" };
-            let head = format!(
-                "  {mark} {:<14} {:>3} min  {day:<9} ",
-                session.catalogue.short(at),
-                step.minutes
-            );
-            out += &if session.term.fits(display_width(&head) + display_width(&state)) {
-                format!("{head}{state}\n")
-            } else {
-                format!("{}\n{}", head.trim_end(), session.term.hang("", 6, &state))
-            };
-        }
-    }
-    say(&out);
-    Ok(Outcome::Done)
-}
 
 /// Describes the progress on a step or drill.
 pub(crate) fn state(record: &StepRecord, is_claim_due: bool) -> String {
@@ -105,6 +66,12 @@ pub(crate) fn how_to_continue(session: &Session, at: StepId) -> String {
 
 /// A step's task, file and check command.
 pub(crate) fn task(session: &Session, at: StepId) -> Result<String> {
+    let short = session.catalogue.short(at);
+    Ok(assignment(session, at)? + &format!("  check  cargo learn check {short}\n"))
+}
+
+/// A step's task and the files that it needs.
+pub(crate) fn assignment(session: &Session, at: StepId) -> Result<String> {
     let entry = session.catalogue.entry(at);
     let step = session.catalogue.step(at);
     let short = session.catalogue.short(at);
@@ -123,16 +90,22 @@ pub(crate) fn task(session: &Session, at: StepId) -> Result<String> {
     for line in step.task.trim().lines() {
         out += &session.term.hang("", 2, line);
     }
+    out.push('\n');
+    if step.kind == StepKind::Predict {
+        let text = "First read the “Brief” in the README, which describes the system. Commit your predictions before you run `cargo test`, because it reveals which intervals miss.";
+        out += &(session.term.hang("", 2, text) + "\n");
+        let readme = session.workspace.exercise(&entry.folder).join("README.md");
+        let shown = session.workspace.display_path(&readme);
+        out += &session.term.labelled("  brief  ", &session.term.file(&readme, &shown));
+    }
     let (file, line) = open_at(session, at)?;
     let shown = format!("{}:{line}", session.workspace.display_path(&file));
-    out.push('\n');
     out += &session.term.labelled("  open   ", &session.term.file(&file, &shown));
     if step.kind.has_scorecard() {
         let tests = session.workspace.exercise(&entry.folder).join(entry.tests(at.step));
         let shown = session.workspace.display_path(&tests);
         out += &session.term.labelled("  limits ", &session.term.file(&tests, &shown));
     }
-    out += &format!("  check  cargo learn check {short}\n");
     Ok(out)
 }
 
@@ -171,12 +144,20 @@ fn todos(text: &str) -> Vec<(usize, String)> {
         .collect()
 }
 
-/// Lists the remaining `todo!`s of an unwritten step.
+/// The headline for a step whose answer is still the starter.
+pub(crate) fn not_started(session: &Session, at: StepId) -> String {
+    let notice = "not started: this is how the starter behaves, and it doesn't count as an attempt";
+    let head = format!("○ {}  ", session.catalogue.short(at));
+    session.term.hang(&head, 2, notice)
+}
+
+/// The verdict on a step that still has a `todo!`.
 pub(crate) fn not_written(session: &Session, at: StepId, failure: &Failure) -> Result<String> {
-    let entry = session.catalogue.entry(at);
-    let path = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
-    let shown = session.workspace.display_path(&path);
-    let text = files::read_if_exists(&path)?.unwrap_or_default();
+    Ok(not_written_headline(session, at, failure) + "\n" + &still_to_do(session, at, failure)?)
+}
+
+/// The first line of [`not_written`].
+pub(crate) fn not_written_headline(session: &Session, at: StepId, failure: &Failure) -> String {
     let state = if failure.passing > 0 {
         format!(
             "partly written ({} of {} tests pass); still to do:",
@@ -185,10 +166,16 @@ pub(crate) fn not_written(session: &Session, at: StepId, failure: &Failure) -> R
     } else {
         "not written yet".to_owned()
     };
-    let mut out = format!(
-        "○ {}  {state}\n\n",
-        session.term.tone(Tone::Strong, &session.catalogue.short(at))
-    );
+    let short = session.term.tone(Tone::Strong, &session.catalogue.short(at));
+    format!("○ {short}  {state}\n")
+}
+
+/// Lists the remaining `todo!`s of an unwritten step.
+pub(crate) fn still_to_do(session: &Session, at: StepId, failure: &Failure) -> Result<String> {
+    let path = session.answer_path(at);
+    let shown = session.workspace.display_path(&path);
+    let text = files::read_if_exists(&path)?.unwrap_or_default();
+    let mut out = String::new();
     let places = todos(&String::from_utf8_lossy(&text));
     for (line, what) in &places {
         let place = session.term.file(&path, &format!("{shown}:{line}"));
@@ -202,50 +189,12 @@ pub(crate) fn not_written(session: &Session, at: StepId, failure: &Failure) -> R
     Ok(out)
 }
 
-/// `cargo learn hint`: the next hint of a step, below those shown before.
-pub(crate) fn hint(session: &Session, target: Option<Target>) -> Result<Outcome> {
-    let at = match target {
-        Some(Target::Step(at)) => Some(at),
-        Some(Target::Design(design)) => session.current(Some(design))?,
-        None => session.current(None)?,
-    };
-    let Some(at) = at else {
-        let text = "Every step is solved; to see a step's hints, name it, for example `cargo learn hint 02/operate`.";
-        say(&session.term.hang("", 0, text));
-        return Ok(Outcome::Done);
-    };
-    let hints = &session.catalogue.step(at).hints;
-    let most = u32::try_from(hints.len()).unwrap_or(u32::MAX);
-    let key = session.catalogue.key(at);
-    let (before, level) = session.store.update(|p| {
-        let step = p.step_mut(&key);
-        let before = step.hints.min(most);
-        step.hints = (before + 1).min(most);
-        (before, step.hints)
-    })?;
-    let mut out = format!(
-        "{}  hint {level} of {most}\n\n",
-        session.term.tone(Tone::Strong, &session.catalogue.short(at))
-    );
-    for (n, text) in (1..=level).zip(hints) {
-        for (i, line) in text.trim().lines().enumerate() {
-            let head = if i == 0 { format!("  {n}.") } else { String::new() };
-            let line = session.term.hang(&head, 5, line);
-            out += &if n <= before && level > before {
-                session.term.tone(Tone::Faint, &line)
-            } else {
-                line
-            };
-        }
-    }
-    if before == most {
-        out.push('\n');
-        let text =
-            "That was the last hint. Try reading the test: it describes what is checked and links to the code it uses.";
-        out += &session.term.hang("", 2, text);
-    }
-    say(&out);
-    Ok(Outcome::Done)
+/// Suggests the chart that goes with the scorecard of a passing answer.
+pub(crate) fn chart_invitation(session: &Session, at: StepId) -> String {
+    let command = format!("cargo learn replay {} --open", session.catalogue.short(at));
+    session.term.hang("", 2, "See the trade-off as a chart:")
+        + &session.term.command("", 4, &command)
+        + &lab::condition(session, session.catalogue.entry(at))
 }
 
 /// Suggests further reading for a newly solved step.
@@ -259,6 +208,7 @@ pub(crate) fn just_solved(session: &Session, at: StepId) -> String {
             entry.folder,
             entry.number()
         ),
+        _ if !solution::is_available(session, at) => return String::new(),
         _ => format!("Compare your answer with our solution and its reasoning: cargo learn solution {short}"),
     };
     session.term.hang("  ", 2, &line)
@@ -295,7 +245,7 @@ pub(crate) fn design_solved(session: &Session, design: usize) -> String {
 pub(crate) fn all_solved(session: &Session) -> String {
     let steps = session.catalogue.all().count();
     let text = format!(
-        "Every step is solved ({steps} of {steps}). Use `cargo learn check 02` to recheck a design, or `cargo book` to read the debriefs."
+        "Every step is solved ({steps} of {steps}). Use `cargo learn check NN` to recheck design NN, or `cargo book` to read the debriefs."
     );
     session.term.hang("", 0, &text)
 }

@@ -72,6 +72,15 @@ pub(crate) fn solution(session: &Session, at: StepId, anyway: bool) -> Result<Ou
     Ok(Outcome::Done)
 }
 
+/// Whether this copy has the step's solution. A course may have removed it.
+pub(crate) fn is_available(session: &Session, at: StepId) -> bool {
+    let entry = session.catalogue.entry(at);
+    let folder = session.workspace.root.join("solutions").join(&entry.folder);
+    let path = folder.join(entry.file(at.step));
+    session.catalogue.kind(at) != StepKind::Predict
+        && (path.is_file() || packed::of_step(&session.workspace, entry, at.step).is_ok_and(|p| p.contains_key(&path)))
+}
+
 /// Asks for confirmation, once, before showing the solution to an unsolved step.
 fn confirm_spoiler(session: &Session, at: StepId, anyway: bool) -> Result<bool> {
     let key = session.catalogue.key(at);

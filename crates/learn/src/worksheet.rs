@@ -1,11 +1,12 @@
 //! `cargo learn worksheet`: shows a worksheet's status, or imports one saved from the book or the room.
 
 use crate::check::Session;
-use crate::reset;
+use crate::{reset, reveal};
 use anyhow::{Context, Result, anyhow};
 use cli_support::Outcome;
 use cli_support::files;
 use cli_support::term::{Tone, say};
+use design_schema::manifest::StepKind;
 use judge::text::plain_blanks;
 use judge::worksheet::{Interval, Sheet};
 use std::path::Path;
@@ -18,12 +19,13 @@ pub(crate) fn worksheet(session: &Session, design: usize, import: Option<&Path>)
     let entry = &session.catalogue.entries[design];
     match import {
         Some(file) => import_file(session, entry, file),
-        None => state(session, entry),
+        None => state(session, design),
     }
 }
 
-/// Shows which questions are answered and committed, without revealing results.
-fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
+/// Shows which questions are answered and committed. The results follow only once every miss is explained.
+fn state(session: &Session, design: usize) -> Result<Outcome> {
+    let entry = &session.catalogue.entries[design];
     let disk = WorksheetFile::read(&session.workspace, entry)?;
     let questions = disk.sheet.asked(&entry.manifest.questions);
     let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
@@ -93,10 +95,16 @@ fn state(session: &Session, entry: &Entry) -> Result<Outcome> {
         out += &session.term.tone(Tone::Faint, &session.term.hang("", 2, &unsaid));
     }
     say(&out);
+    let (catalogue, progress) = (&session.catalogue, session.store.read()?);
+    let is_explained = |at| catalogue.kind(at) == StepKind::Predict && !progress.step(&catalogue.key(at)).is_open();
+    if disk.committed() && catalogue.of_design(design).any(is_explained) {
+        say(&reveal::section(session, entry, &|| false));
+    }
     Ok(Outcome::Done)
 }
 
-fn with_unit(interval: Interval, unit: &str) -> String {
+/// Formats an interval as it is written in a worksheet.
+pub(crate) fn with_unit(interval: Interval, unit: &str) -> String {
     format!("[{}, {}] {unit}", interval.low, interval.high)
 }
 

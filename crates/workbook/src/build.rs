@@ -188,6 +188,7 @@ impl<'a> Build<'a> {
     fn cargo(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(cargo());
         command.args(arguments).current_dir(self.root).stdin(Stdio::null());
+        command.stderr(cli_support::capture::child_stderr());
         command.envs(self.target_dir.map(|folder| ("CARGO_TARGET_DIR", folder)));
         command
     }

@@ -13,6 +13,17 @@ use std::time::{Duration, Instant};
 ///
 /// `flags` are further arguments for `cargo build`.
 pub fn compile(workspace: &Workspace, package: &str, flags: &[&str], description: &str) -> Result<Executable> {
+    compile_until(workspace, package, flags, description, &|| false)
+}
+
+/// Like [`compile`], but fails once `stop` returns true.
+pub(crate) fn compile_until(
+    workspace: &Workspace,
+    package: &str,
+    flags: &[&str],
+    description: &str,
+    stop: &dyn Fn() -> bool,
+) -> Result<Executable> {
     let selection = [&["--package", package], flags].concat();
     let arguments = [
         &["build", "--message-format=json-render-diagnostics", "--quiet"],
@@ -31,8 +42,8 @@ pub fn compile(workspace: &Workspace, package: &str, flags: &[&str], description
         }
     };
     let output = Build::new(&workspace.root, &[package], &arguments)
-        .run(&progress, &|| false)?
-        .unwrap_or_default();
+        .run(&progress, stop)?
+        .with_context(|| format!("the build of {description} was interrupted"))?;
     let reproduce = format!("To reproduce: cargo build {}", selection.join(" "));
     match output.executable(package) {
         Some(executable) if output.success => Ok(executable),

@@ -25,11 +25,20 @@ pub struct Simulator {
 impl Simulator {
     /// Builds a simulator that contains only these designs.
     pub fn ready<'e>(workspace: &Workspace, designs: impl IntoIterator<Item = &'e Entry>) -> Result<Simulator> {
+        Simulator::ready_until(workspace, designs, &|| false)
+    }
+
+    /// Like [`Simulator::ready`], but fails once `stop` returns true.
+    pub fn ready_until<'e>(
+        workspace: &Workspace,
+        designs: impl IntoIterator<Item = &'e Entry>,
+        stop: &dyn Fn() -> bool,
+    ) -> Result<Simulator> {
         let feature = |entry: &Entry| format!("--features=designs/{}", entry.manifest.slug);
         let features: Vec<String> = designs.into_iter().map(feature).collect();
         let mut flags = vec!["--no-default-features"];
         flags.extend(features.iter().map(String::as_str));
-        let program = delegate::compile(workspace, NAME, &flags, "the simulator")?;
+        let program = delegate::compile_until(workspace, NAME, &flags, "the simulator", stop)?;
         Ok(Simulator { program, root: workspace.root.clone() })
     }
 
@@ -56,7 +65,7 @@ impl Simulator {
             .args(knobs)
             .current_dir(&self.root)
             .stdin(Stdio::null())
-            .stderr(Stdio::inherit())
+            .stderr(cli_support::capture::child_stderr())
             .output()
             .with_context(|| format!("cannot start {}", self.program.path().display()))?;
         if !done.status.success() {

@@ -28,7 +28,7 @@ pub enum Finding {
 }
 
 /// The failing test to report.
-#[derive(Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Failure {
     /// The judge's verdict, with its data.
     pub verdict: Report,
@@ -291,21 +291,30 @@ pub fn headline(term: &Term, short: &str, failure: &Failure) -> String {
     out + "\n\n"
 }
 
-/// What was observed, its likely cause and what to do next.
+/// The [`diagnosis`], followed by the failing test's [`objectives`].
 pub fn explanation(term: &Term, failure: &Failure) -> String {
+    diagnosis(term, failure) + &objectives(term, failure)
+}
+
+/// What was observed, its likely cause and what to do next.
+pub fn diagnosis(term: &Term, failure: &Failure) -> String {
     let v = &failure.verdict;
     let mut out = String::new();
     for (head, text) in v.lines() {
         out += &line_of(term, head, text);
     }
-    if v.unmet().is_some_and(|unmet| !unmet.is_rule()) {
-        out += "\n";
-        out += &line_of(term, "objectives", &v.objective_list());
-    }
     if let (Kind::Crash | Kind::Timeout, Some(place)) = (v.kind, &failure.place) {
         out += &line_of(term, "where", place);
     }
     out
+}
+
+/// Each objective of the failing test with its uncertainty, after a blank line. Empty if none was measured.
+pub fn objectives(term: &Term, failure: &Failure) -> String {
+    match failure.verdict.objective_list().as_str() {
+        "" => String::new(),
+        list => format!("\n{}", line_of(term, "objectives", list)),
+    }
 }
 
 /// One real case of the failure, after a blank line.

@@ -23,7 +23,7 @@ impl<'a> Bar<'a> {
     /// Shows a bar labelled `what`, such as "compiling".
     pub(super) fn new(term: &'a Term, what: &'static str, total: usize) -> Bar<'a> {
         let bar = Bar::hidden(term, what, total);
-        if term.escapes {
+        if bar.redraws() {
             bar.update(0);
         } else {
             let many = if total == 1 { "" } else { "s" };
@@ -41,7 +41,7 @@ impl<'a> Bar<'a> {
     /// Updates the number of completed items. Cheap to call repeatedly.
     pub(super) fn update(&self, done: usize) {
         let seconds = self.begun.elapsed().as_secs();
-        if self.term.escapes {
+        if self.redraws() {
             if self.drawn.replace(Some((done, seconds))) != Some((done, seconds)) {
                 say(&format!(
                     "\r{}\x1b[K",
@@ -56,9 +56,14 @@ impl<'a> Bar<'a> {
 
     /// Clears the line to make way for other output.
     pub(super) fn clear(&self) {
-        if self.term.escapes && self.drawn.take().is_some() {
+        if self.redraws() && self.drawn.take().is_some() {
             say("\r\x1b[K");
         }
+    }
+
+    /// Captured output keeps its links, but cannot be overwritten.
+    fn redraws(&self) -> bool {
+        self.term.terminal && self.term.escapes
     }
 
     fn line(&self, done: usize, seconds: u64) -> String {

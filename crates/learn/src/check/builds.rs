@@ -123,7 +123,7 @@ impl DiagnosticPrinter {
         for text in messages.iter().filter_map(|m| m.message.as_ref()?.rendered.as_ref()) {
             if self.printed.borrow_mut().insert(text.clone()) {
                 clear_line();
-                eprint!("{text}");
+                cli_support::term::relay(text);
             }
         }
     }

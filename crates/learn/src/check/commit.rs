@@ -2,83 +2,143 @@
 
 use super::Session;
 use super::record::{record_commit, record_partial_commit};
+use crate::worksheet::with_unit;
 use anyhow::{Context, Result};
 use cli_support::term::{Tone, say};
+use design_schema::manifest::StepKind;
 use judge::worksheet::Interval;
 use workbook::steps::StepId;
 use workbook::worksheet::{self, WorksheetFile};
 
-/// Commits a complete, valid worksheet. Otherwise prints what is missing and returns a one-line summary.
-pub(super) fn commit(session: &Session, at: StepId) -> Result<Option<String>> {
-    let entry = session.catalogue.entry(at);
-    let questions = &entry.manifest.questions;
-    let mut disk = WorksheetFile::read(&session.workspace, entry)?;
-    let short = session.catalogue.short(at);
-    let shown = session.workspace.display_path(&disk.path);
-    let remembered = session.store.read()?.design(&entry.folder);
-
-    let back = disk.restore_first_commits(entry, &remembered)?;
-    if !back.is_empty() {
-        say(&worksheet::restored_message(&session.term, &short, &shown, &back));
+/// Commits a predict step's worksheet if it is complete. Otherwise prints what is missing and returns a summary.
+pub(super) fn prepare(session: &Session, at: StepId) -> Result<Option<String>> {
+    let Some(draft) = Draft::read(session, at)? else {
+        return Ok(None);
+    };
+    if !draft.is_complete() {
+        say(&format!("{}\n{}", draft.headline(session), draft.details(session)));
+        return Ok(Some(draft.answered(session)));
     }
+    draft.commit(session).map(|()| None)
+}
 
-    let refusals = disk.sheet.refusals_in(&disk.text, questions);
-    if !refusals.is_empty() {
-        // Invalid answers count as unanswered.
-        let answered = questions.len() - refusals.len();
-        let mut out = format!(
-            "○ {}  not committed: {answered} of {} questions answered\n\n",
-            session.term.tone(Tone::Strong, &short),
-            questions.len()
-        );
-        let parts: Vec<(&str, &str)> = refusals.iter().map(|r| r.split_once(": ").unwrap_or((r, ""))).collect();
-        let column_width = parts.iter().map(|(id, _)| id.chars().count()).max().unwrap_or(0);
-        let lines: Vec<(&str, usize, String)> = parts
-            .into_iter()
-            .map(|(id, why)| ("", disk.line_of(id), format!("{id:<column_width$}  {why}")))
-            .collect();
-        out += &session.term.diagnostics(&disk.path, &shown, &lines);
-        out.push('\n');
-        let text = match record_partial_commit(session, entry, &disk.sheet)?.join(", ").as_str() {
-            "" => "Nothing is committed until you have answered every question with an interval, [low, high].".into(),
-            ids => format!("Already committed: {ids}. To commit the rest, answer each with an interval, [low, high]."),
-        };
-        out += &session.term.hang("", 2, &text);
-        say(&out);
-        return Ok(Some(format!("{answered} of {} questions answered", questions.len())));
-    }
+/// A worksheet as it was last saved.
+pub(crate) struct Draft {
+    at: StepId,
+    disk: WorksheetFile,
+    /// Why each blank or invalid answer cannot be committed, as `id: reason`.
+    refusals: Vec<String>,
+    /// The questions of an incomplete worksheet that the page has already committed.
+    partly_committed: Vec<String>,
+}
 
-    let missing: Vec<(String, Interval)> = disk
-        .sheet
-        .answers
-        .iter()
-        .filter(|a| a.first.is_none())
-        .filter_map(|a| a.answer.map(|i| (a.id.clone(), i)))
-        .collect();
-    if !missing.is_empty() {
-        disk.write_first(entry, &missing)?;
-        let text = format!(
-            "committed: your {} answers are saved as `first` in {shown} (reload the file in your editor)",
-            questions.len()
-        );
-        say(&session.term.hang(&format!("· {short}  "), 2, &text));
-        if let Some(unsaid) = worksheet::blank_fields_note(&disk.sheet) {
-            let line = session.term.hang(&format!("· {short}  "), 2, &unsaid);
-            say(&session.term.tone(Tone::Faint, &line));
+impl Draft {
+    /// Reads a predict step's worksheet, restoring any first commit that it has lost. `None` for other steps.
+    pub(crate) fn read(session: &Session, at: StepId) -> Result<Option<Draft>> {
+        if session.catalogue.kind(at) != StepKind::Predict {
+            return Ok(None);
         }
+        let entry = session.catalogue.entry(at);
+        let mut disk = WorksheetFile::read(&session.workspace, entry)?;
+        let remembered = session.store.read()?.design(&entry.folder);
+        let back = disk.restore_first_commits(entry, &remembered)?;
+        if !back.is_empty() {
+            let (short, shown) = (session.catalogue.short(at), session.workspace.display_path(&disk.path));
+            say(&worksheet::restored_message(&session.term, &short, &shown, &back));
+        }
+        let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
+        let partly_committed = if refusals.is_empty() {
+            Vec::new()
+        } else {
+            record_partial_commit(session, entry, &disk.sheet)?
+        };
+        Ok(Some(Draft { at, disk, refusals, partly_committed }))
     }
-    session
-        .store
-        .update(|p| record_commit(p, &entry.folder, &disk.sheet))
-        .context("your answers are committed in worksheet.toml, but the date could not be recorded")?;
-    if disk
-        .sheet
-        .answers
-        .iter()
-        .any(|a| a.answer.is_some() && a.answer != a.first)
-    {
-        let text = "checking your first commit; later changes to your answers are kept but not scored";
-        say(&session.term.hang(&format!("· {short}  "), 2, text));
+
+    /// Whether every question has a valid answer.
+    pub(crate) fn is_complete(&self) -> bool {
+        self.refusals.is_empty()
     }
-    Ok(None)
+
+    /// Whether [`Draft::commit`] would freeze nothing new.
+    pub(crate) fn is_committed(&self) -> bool {
+        self.is_complete() && self.uncommitted().is_empty()
+    }
+
+    /// The intervals that a commit would freeze, by question.
+    pub(crate) fn uncommitted(&self) -> Vec<(String, Interval)> {
+        let open = self.disk.sheet.answers.iter().filter(|a| a.first.is_none());
+        open.filter_map(|a| Some((a.id.clone(), a.answer?))).collect()
+    }
+
+    /// The headline for a worksheet that is not committed.
+    pub(crate) fn headline(&self, session: &Session) -> String {
+        let short = session.term.tone(Tone::Strong, &session.catalogue.short(self.at));
+        format!("○ {short}  not committed: {}\n", self.answered(session))
+    }
+
+    /// Invalid answers count as unanswered.
+    fn answered(&self, session: &Session) -> String {
+        let questions = session.catalogue.entry(self.at).manifest.questions.len();
+        format!("{} of {questions} questions answered", questions - self.refusals.len())
+    }
+
+    /// Lists what is missing or, if nothing is, what a commit would freeze.
+    pub(crate) fn details(&self, session: &Session) -> String {
+        let (rows, note): (Vec<(&str, String)>, _) = if self.is_complete() {
+            let sheet = &self.disk.sheet;
+            let questions = sheet.asked(&session.catalogue.entry(self.at).manifest.questions);
+            let answers = sheet.answers.iter().zip(questions);
+            let rows = answers.filter_map(|(a, q)| Some((a.id.as_str(), with_unit(a.judged()?, &q.unit))));
+            (rows.collect(), worksheet::blank_fields_note(sheet))
+        } else {
+            let parts = self.refusals.iter().map(|r| r.split_once(": ").unwrap_or((r, "")));
+            let note = match self.partly_committed.join(", ").as_str() {
+                "" => {
+                    "Nothing is committed until you have answered every question with an interval, [low, high].".into()
+                }
+                ids => {
+                    format!("Already committed: {ids}. To commit the rest, answer each with an interval, [low, high].")
+                }
+            };
+            (parts.map(|(id, why)| (id, why.to_owned())).collect(), Some(note))
+        };
+        let column_width = rows.iter().map(|(id, _)| id.chars().count()).max().unwrap_or(0);
+        let lines: Vec<(&str, usize, String)> = rows
+            .into_iter()
+            .map(|(id, text)| ("", self.disk.line_of(id), format!("{id:<column_width$}  {text}")))
+            .collect();
+        let shown = session.workspace.display_path(&self.disk.path);
+        let note = note.map(|note| format!("\n{}", session.term.hang("", 2, &note)));
+        session.term.diagnostics(&self.disk.path, &shown, &lines) + &note.unwrap_or_default()
+    }
+
+    /// Commits a complete worksheet, unless that has been done, and records it.
+    pub(crate) fn commit(mut self, session: &Session) -> Result<()> {
+        let entry = session.catalogue.entry(self.at);
+        let head = format!("· {}  ", session.catalogue.short(self.at));
+        let uncommitted = self.uncommitted();
+        if !uncommitted.is_empty() {
+            self.disk.write_first(entry, &uncommitted)?;
+            let text = format!(
+                "committed: your {} answers are saved as `first` in {} (reload the file in your editor)",
+                entry.manifest.questions.len(),
+                session.workspace.display_path(&self.disk.path)
+            );
+            say(&session.term.hang(&head, 2, &text));
+            if let Some(unsaid) = worksheet::blank_fields_note(&self.disk.sheet) {
+                say(&session.term.tone(Tone::Faint, &session.term.hang(&head, 2, &unsaid)));
+            }
+        }
+        let sheet = &self.disk.sheet;
+        session
+            .store
+            .update(|p| record_commit(p, &entry.folder, sheet))
+            .context("your answers are committed in worksheet.toml, but the date could not be recorded")?;
+        if sheet.answers.iter().any(|a| a.answer.is_some() && a.answer != a.first) {
+            let text = "checking your first commit; later changes to your answers are kept but not scored";
+            say(&session.term.hang(&head, 2, text));
+        }
+        Ok(())
+    }
 }

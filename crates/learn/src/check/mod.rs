@@ -10,25 +10,26 @@ mod junit;
 mod lines;
 mod record;
 mod result;
+mod run;
 
 pub(crate) use all::judge_until;
 pub(crate) use builds::Compiled;
+pub(crate) use commit::Draft;
 pub(crate) use result::StepResult;
+pub(crate) use run::Run;
 
-use crate::{claim, scorecard, show};
+use crate::{claim, lab, reveal, show};
 use anyhow::{Context, Result};
 use cli_support::Outcome;
 use cli_support::term::{self, Term, Tone, say};
-use commit::commit;
 use design_schema::manifest::StepKind;
 use record::record;
 use result::State;
 use std::cell::Cell;
-use std::collections::BTreeMap;
 use std::path::PathBuf;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
-use workbook::progress::{Best, Store};
-use workbook::runner;
+use workbook::progress::Store;
 use workbook::steps::{Catalogue, StepId, Target};
 use workbook::verdict;
 use workbook::workspace::Workspace;
@@ -45,7 +46,7 @@ pub(crate) enum Format {
 /// The context shared by all subcommands.
 pub(crate) struct Session {
     pub(crate) workspace: Workspace,
-    pub(crate) catalogue: Catalogue,
+    pub(crate) catalogue: Arc<Catalogue>,
     /// Saved progress.
     pub(crate) store: Store,
     pub(crate) term: Term,
@@ -73,8 +74,14 @@ impl Session {
     pub(crate) fn open() -> Result<Session> {
         let workspace = Workspace::find()?;
         let store = Store::new(&workspace.records);
-        let catalogue = Catalogue::load(&workspace.root)?;
+        let catalogue = Arc::new(Catalogue::load(&workspace.root)?);
         Ok(Session { workspace, catalogue, store, term: Term::detect() })
+    }
+
+    /// The same session, formatting its text for another terminal.
+    pub(crate) fn with_term(&self, term: Term) -> Session {
+        let (workspace, catalogue) = (self.workspace.clone(), Arc::clone(&self.catalogue));
+        Session { store: Store::new(&workspace.records), workspace, catalogue, term }
     }
 
     /// The first unsolved step of `design`. Without one, prefers the step last worked on, then its design, then any.
@@ -145,7 +152,10 @@ fn in_order(session: &Session, target: Option<Target>, format: Format) -> Result
     };
     let mut all = Vec::new();
     for at in &steps {
-        let judged = judge_step(session, *at, format, &never)?.expect("nobody stops it");
+        let judged = match commit::prepare(session, *at)? {
+            Some(why) => unjudged(session, *at, State::NotCommitted, why)?,
+            None => judge_step(session, *at, format, &never)?.expect("nobody stops it"),
+        };
         let holds = judged.state == State::Passes;
         all.push(judged);
         if !holds {
@@ -158,7 +168,7 @@ fn in_order(session: &Session, target: Option<Target>, format: Format) -> Result
     Ok(all)
 }
 
-/// Checks one step and shows the verdict. What comes after a pass is left to the caller.
+/// Checks one step and shows the verdict. Committing a worksheet, and what comes after a pass, are left to the caller.
 pub(crate) fn check_step(session: &Session, at: StepId, stop: &dyn Fn() -> bool) -> Result<Checked> {
     Ok(match judge_step(session, at, Format::Human, stop)? {
         None => Checked::Stopped,
@@ -170,7 +180,6 @@ pub(crate) fn check_step(session: &Session, at: StepId, stop: &dyn Fn() -> bool)
 /// Compiles a step's tests, reporting progress and compile errors.
 pub(crate) fn compile(session: &Session, at: StepId, stop: &dyn Fn() -> bool) -> Result<Compiled> {
     let short = session.catalogue.short(at);
-    let entry = session.catalogue.entry(at);
     let (started, next_notice) = (Instant::now(), Cell::new(Duration::from_secs(5)));
     let progress = || {
         let elapsed = started.elapsed();
@@ -185,31 +194,30 @@ pub(crate) fn compile(session: &Session, at: StepId, stop: &dyn Fn() -> bool) ->
         let line = session.term.hang(&format!("· {short}  "), 2, &text);
         say(&session.term.tone(Tone::Faint, &line));
     };
-    let built = builds::build_one(
-        &session.workspace,
-        &entry.manifest.slug,
-        &all::name(session, at),
-        &progress,
-        stop,
-    )?;
+    let built = build(session, at, &progress, stop)?;
     if let Compiled::Failed(places) = &built {
-        let state = State::DoesNotCompile;
-        let head = format!(
-            "{} {}  ",
-            state.mark(&session.term),
-            session.term.tone(Tone::Strong, &short)
-        );
-        let mut text = lines::describe(&StepResult::not_run(
-            at,
-            state,
-            compile_error::note(session, at, places),
-        ));
-        if let Some(why) = compile_error::why_blocked(session, at, places) {
-            text += &format!("; {why}");
-        }
-        say(&session.term.hang(&head, 2, &text));
+        say(&does_not_compile(session, at, places));
     }
     Ok(built)
+}
+
+/// Compiles a step's tests, printing only the compiler's diagnostics.
+pub(crate) fn build(session: &Session, at: StepId, progress: &dyn Fn(), stop: &dyn Fn() -> bool) -> Result<Compiled> {
+    let package = &session.catalogue.entry(at).manifest.slug;
+    builds::build_one(&session.workspace, package, &all::name(session, at), progress, stop)
+}
+
+/// The headline for a step with compile errors at `places`.
+pub(crate) fn does_not_compile(session: &Session, at: StepId, places: &[String]) -> String {
+    let state = State::DoesNotCompile;
+    let short = session.term.tone(Tone::Strong, &session.catalogue.short(at));
+    let head = format!("{} {short}  ", state.mark(&session.term));
+    let note = compile_error::note(session, at, places);
+    let mut text = lines::describe(&StepResult::not_run(at, state, note));
+    if let Some(why) = compile_error::why_blocked(session, at, places) {
+        text += &format!("; {why}");
+    }
+    session.term.hang(&head, 2, &text)
 }
 
 /// Checks one step and shows the verdict; `None` when it was stopped.
@@ -217,11 +225,6 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
     let folder = session.workspace.exercise(&entry.folder);
-    if session.catalogue.kind(at) == StepKind::Predict
-        && let Some(why) = commit(session, at)?
-    {
-        return Ok(Some(unjudged(session, at, State::NotCommitted, why)?));
-    }
     // Acknowledge the command before cargo starts.
     say(&session
         .term
@@ -234,24 +237,17 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
         }
         Compiled::Stopped => return Ok(None),
     };
-    let begun = Instant::now();
-    let ran = runner::run_without_diagnosis(program.path(), &folder, stop)?;
-    if ran.stopped {
+    let Some(run) = Run::of(session, at, &program, stop)? else {
         return Ok(None);
-    }
-    let mut judged = StepResult::of_run(session, at, &ran, begun.elapsed())?;
-    // If the progress cannot be read, `record` reports that after the verdict.
-    let progress = session.store.read().unwrap_or_default();
-    let earlier_best = progress.step(&session.catalogue.key(at)).best;
-    let recorded = record(session, std::slice::from_mut(&mut judged), &BTreeMap::new());
-    let scorecard = scorecard_text(session, &judged, &earlier_best);
+    };
+    let scorecard = run.scorecard(session);
+    let Run { result: mut judged, recorded, .. } = run;
     if let Some(failure) = &mut judged.failure {
         if failure.verdict.kind == judge::Kind::Todo {
             say(&show::not_written(session, at, failure)?);
         } else {
             if failure.verdict.is_starter {
-                let notice = "not started: this is how the starter behaves, and it doesn't count as an attempt";
-                say(&(session.term.hang(&format!("○ {short}  "), 2, notice) + "\n"));
+                say(&(show::not_started(session, at) + "\n"));
             }
             say(&(verdict::headline(&session.term, &short, failure) + &scorecard));
             if failure.verdict.diagnosis_pending {
@@ -264,7 +260,9 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
                     return Ok(None);
                 }
             }
-            say(&verdict::explanation(&session.term, failure));
+            say(&verdict::diagnosis(&session.term, failure));
+            say(&lab::replay_condition(session, entry, failure));
+            say(&verdict::objectives(&session.term, failure));
             // It takes another run, so it comes last. The other formats have no place for it.
             if format == Format::Human
                 && let Some(example) = verdict::find_example(failure, program.path(), &folder, stop)
@@ -279,16 +277,16 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
             say(&format!("\n{}", session.term.tone(Tone::Faint, &line)));
         }
     } else {
-        say(&passed_line(session, &short, &judged));
+        say(&passed_line(session, &judged));
         for line in &judged.observed {
             say(&session.term.hang("", 2, line));
         }
         if !scorecard.is_empty() {
             say(&format!("\n{scorecard}"));
-            say(&session.term.hang("", 2, "See the trade-off as a chart:"));
-            say(&session
-                .term
-                .command("", 4, &format!("cargo learn replay {short} --open")));
+            say(&show::chart_invitation(session, at));
+        }
+        if format == Format::Human && session.catalogue.kind(at) == StepKind::Predict {
+            say(&reveal::section(session, entry, stop));
         }
         if judged.just_solved {
             say(&show::just_solved(session, at));
@@ -299,25 +297,8 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
     Ok(Some(judged))
 }
 
-/// The step's scorecard, if it has one. Other answers appear only after a pass, since they hint at the solution.
-fn scorecard_text(session: &Session, judged: &StepResult, earlier_best: &BTreeMap<String, Best>) -> String {
-    let Some(declared) = &session.catalogue.step(judged.at).scorecard else {
-        return String::new();
-    };
-    let render = |rivals: &[_], best: &BTreeMap<String, Best>| {
-        scorecard::render(&session.term, declared, &judged.reports, rivals, best)
-    };
-    if judged.state != State::Passes {
-        return render(&[], &BTreeMap::new());
-    }
-    match scorecard::rivals(session, judged.at) {
-        Ok(rivals) => render(&rivals, earlier_best),
-        Err(error) => render(&[], earlier_best) + &note(session, &error),
-    }
-}
-
 /// Formats a problem that does not affect the verdict.
-fn note(session: &Session, error: &anyhow::Error) -> String {
+pub(crate) fn note(session: &Session, error: &anyhow::Error) -> String {
     session.term.message(&format!("note: {error:#}"))
 }
 
@@ -327,7 +308,8 @@ fn unjudged(session: &Session, at: StepId, state: State, note: String) -> Result
     Ok(StepResult { tries, ..StepResult::not_run(at, state, note) })
 }
 
-fn passed_line(session: &Session, short: &str, judged: &StepResult) -> String {
+/// The headline for a step that passes.
+pub(crate) fn passed_line(session: &Session, judged: &StepResult) -> String {
     let count = match judged.tests {
         1 => "the test passes".to_owned(),
         n => format!("all {n} tests pass"),
@@ -340,6 +322,6 @@ fn passed_line(session: &Session, short: &str, judged: &StepResult) -> String {
     format!(
         "{} {}  {count}{tries}\n",
         session.term.tone(Tone::Good, "✓"),
-        session.term.tone(Tone::Strong, short)
+        session.term.tone(Tone::Strong, &session.catalogue.short(judged.at))
     )
 }

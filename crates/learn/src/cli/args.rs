@@ -29,11 +29,15 @@ pub(super) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
-    /// List all designs and steps, with time estimates and your progress
+    /// List the designs and their steps, with time estimates and your progress
     #[command(after_help = "Examples:
   cargo learn list
+  cargo learn list 06
   cargo learn list --out progress.json")]
     List {
+        /// List only this design's steps
+        #[arg(value_name = "NN")]
+        target: Option<String>,
         /// Output format
         #[arg(long, value_enum, default_value_t)]
         format: list::Format,
@@ -81,13 +85,13 @@ pub(super) enum Command {
         target: Option<String>,
     },
 
-    /// Check on every save, and move to the next step when this one passes
+    /// Check a step on every save, and show its verdict on one screen
     #[command(after_help = "Examples:
   cargo learn watch
   cargo learn watch 02/operate
 
-Keys: h hint, n next, t task, l list, a all steps of the design, o open the page, q quit; Enter checks again.
-Without a terminal, press Enter after each key.")]
+Press ? for the keys, or q to quit. Saving a worksheet never commits it: press c.
+Without a terminal, verdicts are printed one after another, and each key needs Enter.")]
     Watch {
         /// A design, or one of its steps (default: the next step)
         #[arg(value_name = "NN[/step]")]

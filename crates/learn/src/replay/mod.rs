@@ -42,7 +42,7 @@ pub(crate) fn replay(session: &Session, at: StepId, args: &Args) -> Result<Outco
     let entry = session.catalogue.entry(at);
     match session.catalogue.kind(at) {
         StepKind::Predict => bail!(
-            "{short} has no run to replay, because predictions are compared with the lab's runs; see one with `cargo learn lab {}`",
+            "{short} has no run to replay, because predictions are compared with the lab's runs; once yours are committed, see one with `cargo learn lab {}`",
             entry.number()
         ),
         StepKind::Calculate => bail!(

@@ -167,6 +167,7 @@ fn one_verdict_is_shown_and_remembered() {
             "  what happened instead   every leaf was slow",
             "  ask yourself            what then?",
             "  replay                  cargo learn replay 02/operate --test t --seed 1",
+            "  That command shows results, so commit 02/predict first, or add --anyway.",
         ],
         "{}",
         result.out

@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::{LazyLock, OnceLock};
+use std::time::UNIX_EPOCH;
 use tempfile::TempDir;
 
 pub(crate) const DESIGN: &str = "02-fan-out-search";
@@ -135,6 +136,21 @@ impl Fixture {
         }
     }
 
+    /// Replaces the simulator with one that gives this value for each of [`DESIGN`]'s questions at once.
+    pub(crate) fn stub_truths(&self, value: f64) {
+        let truth = |item: &judge::worksheet::Item| design_schema::lab::Truth {
+            id: item.question.id.clone(),
+            value: value.to_string(),
+        };
+        let truths: Vec<_> = Original::of(DESIGN).manifest.questions.iter().map(truth).collect();
+        let truths = serde_json::to_string(&truths).unwrap();
+        self.script("fake/truths", &format!("#!/bin/sh\necho '{truths}'\n"));
+        let artifact = serde_json::json!({
+            "reason": "compiler-artifact", "target": {"name": "lab-runner"}, "executable": self.path("fake/truths"),
+        });
+        fs::write(self.path("fake/simulator"), format!("{artifact}\n")).unwrap();
+    }
+
     /// How often cargo was called for an exercise.
     pub(crate) fn calls(&self) -> usize {
         fs::read_to_string(self.path("fake/log")).map_or(0, |t| t.lines().count())
@@ -222,14 +238,17 @@ fn simulator() -> &'static str {
         };
         // Keep a link, because any build with fewer designs replaces cargo's file.
         let built = messages.lines().find_map(executable).unwrap();
-        let kept = format!("{built}-all-designs");
-        let _ = fs::remove_file(&kept);
+        // Under nextest every test is a process, so each needs a folder of its own.
+        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap().keep();
+        let (kept, wrapper) = (folder.join("all-designs"), folder.join("lab-runner"));
         fs::hard_link(&built, &kept).unwrap();
-        let wrapper = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR"))
-            .unwrap()
-            .keep()
-            .join("lab-runner");
-        write_script(&wrapper, &format!("#!/bin/sh\nreal=\"{kept}\"{CACHED_TRUTHS}"));
+        // They do share the results, for as long as the simulator is not rebuilt.
+        let built_at = fs::metadata(&kept).unwrap().modified().unwrap();
+        let version = built_at.duration_since(UNIX_EPOCH).unwrap().as_nanos();
+        let cache = folder.with_file_name(format!("truths-{version}"));
+        let (real, cache) = (kept.display(), cache.display());
+        let script = format!("#!/bin/sh\nreal=\"{real}\"\ncache=\"{cache}\"{CACHED_TRUTHS}");
+        write_script(&wrapper, &script);
         messages.replace(&built, wrapper.to_str().unwrap())
     })
 }
@@ -243,8 +262,8 @@ fn write_script(path: &Path, text: &str) {
 /// Many tests need a worksheet's true values, which take about a second to simulate.
 const CACHED_TRUTHS: &str = r#"
 [ "$1" = truths ] || exec "$real" "$@"
-[ -f "$0.$2" ] || { "$real" "$@" > "$0.$2.$$" && mv "$0.$2.$$" "$0.$2"; } || exit
-cat "$0.$2"
+[ -f "$cache.$2" ] || { "$real" "$@" > "$cache.$2.$$" && mv "$cache.$2.$$" "$cache.$2"; } || exit
+cat "$cache.$2"
 "#;
 
 const FAKE_CARGO: &str = r#"#!/bin/sh

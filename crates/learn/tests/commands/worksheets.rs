@@ -1,6 +1,6 @@
 //! Tests of worksheet status and import.
 
-use crate::fixture::{DESIGN, Fixture, results};
+use crate::fixture::{DESIGN, Fixture, Original, results};
 use std::fs;
 
 #[test]
@@ -51,6 +51,48 @@ fn status_reveals_no_results() {
         !out.contains("no answer") && !out.contains("questions answered"),
         "{out}"
     );
+}
+
+#[test]
+fn the_simulated_values_appear_only_once_every_miss_is_explained() {
+    let fixture = Fixture::new();
+    fixture.answer("[10, 20]");
+    let commands = [&["check", "02/predict"][..], &["worksheet", "02"]];
+    fixture.stub_tests("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
+    for command in commands {
+        let out = fixture.learn(command).out;
+        assert!(!out.contains("your interval") && !out.contains("debrief.html"), "{out}");
+    }
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    let design = Original::of(DESIGN);
+    for command in commands {
+        let out = fixture.learn(command).out;
+        for (item, truth) in design.manifest.questions.iter().zip(design.truths()) {
+            let start = format!("  {} ", item.question.id);
+            let row = out.lines().find(|line| line.starts_with(&start)).expect(&out);
+            let cells: Vec<&str> = row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect();
+            let number = cells[2]
+                .split(|c: char| !c.is_ascii_digit() && !".,".contains(c))
+                .next();
+            let value: f64 = number.unwrap().replace(',', "").parse().unwrap();
+            assert!(
+                cells[1].starts_with("[10, 20]") && (value / truth - 1.0).abs() < 0.01,
+                "{row}"
+            );
+            assert_eq!(cells[3] == "inside", (10.0..=20.0).contains(truth), "{row}");
+        }
+        assert!(
+            out.contains("run `cargo book`") && out.contains("debrief.html"),
+            "{out}"
+        );
+    }
+    // A folder from `dsr new` has the book on disk.
+    let pages = fixture.path("book/designs").join(DESIGN);
+    fs::create_dir_all(&pages).unwrap();
+    fs::create_dir(fixture.path(".dsr")).unwrap();
+    fs::write(pages.join("debrief.html"), "").unwrap();
+    let out = fixture.learn(commands[1]).out;
+    assert!(out.contains("    file:///") && !out.contains("cargo book"), "{out}");
 }
 
 #[test]

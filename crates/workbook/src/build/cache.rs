@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
 use std::time::{Duration, SystemTime};
 use tempfile::TempDir;
 
@@ -77,7 +76,7 @@ pub(super) struct Cache<'a> {
 impl<'a> Cache<'a> {
     pub(super) fn open(build: &'a Build<'a>) -> Result<Self> {
         let mut command = build.cargo(&["metadata", "--quiet", "--no-deps", "--format-version=1"]);
-        let output = command.stderr(Stdio::inherit()).output().with_context(cannot_start)?;
+        let output = command.output().with_context(cannot_start)?;
         ensure!(
             output.status.success(),
             "cargo could not read the workspace; see its output above"

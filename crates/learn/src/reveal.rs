@@ -1,0 +1,147 @@
+//! Shows each committed interval beside its simulated value, once the predict step passes.
+
+use crate::check::{self, Session};
+use crate::page;
+use crate::worksheet::with_unit;
+use anyhow::{Context, Result};
+use cli_support::term::{Term, Tone, display_width};
+use judge::worksheet::{Interval, Side};
+use workbook::simulator::Simulator;
+use workbook::steps::Entry;
+use workbook::worksheet::WorksheetFile;
+
+/// One question's first commit and result.
+#[derive(Clone, Debug)]
+pub(crate) struct Row {
+    id: String,
+    unit: String,
+    interval: Interval,
+    simulated: f64,
+}
+
+/// Simulates and formats the results. A problem becomes a note, because the verdict stands without them.
+pub(crate) fn section(session: &Session, entry: &Entry, stop: &dyn Fn() -> bool) -> String {
+    match simulate(session, entry, stop) {
+        Ok(rows) => format!("\n{}\n{}", table(&session.term, &rows), debrief(session, entry)),
+        Err(_) if stop() => String::new(),
+        Err(error) => check::note(session, &error),
+    }
+}
+
+/// Runs the simulator for each committed question.
+pub(crate) fn simulate(session: &Session, entry: &Entry, stop: &dyn Fn() -> bool) -> Result<Vec<Row>> {
+    let sheet = WorksheetFile::read(&session.workspace, entry)?.sheet;
+    let questions = sheet.asked(&entry.manifest.questions);
+    let truths = Simulator::ready_until(&session.workspace, [entry], stop)
+        .and_then(|simulator| simulator.truths(entry, questions.iter().copied()))
+        .context("the simulated values cannot be shown")?;
+    let rows = questions.iter().zip(truths).filter_map(|(question, simulated)| {
+        let interval = sheet.answer(&question.id)?.first?;
+        Some(Row { id: question.id.clone(), unit: question.unit.clone(), interval, simulated })
+    });
+    Ok(rows.collect())
+}
+
+/// Says what the debrief is for, and how to open it.
+pub(crate) fn debrief(session: &Session, entry: &Entry) -> String {
+    let text = "The debrief explains these values. It also gives away the later steps, so solve those first.";
+    session.term.hang("", 2, text) + &page::directions(session, &page::debrief(entry))
+}
+
+/// One line per question, or a short paragraph if the lines would not fit.
+pub(crate) fn table(term: &Term, rows: &[Row]) -> String {
+    let header = ["question", "your interval", "simulated", "the value is"].map(String::from);
+    let cells: Vec<[String; 4]> = rows.iter().map(|row| row.cells(term)).collect();
+    let all = || std::iter::once(&header).chain(&cells);
+    let widths = [0, 1, 2, 3].map(|column| all().map(|line| display_width(&line[column])).max().unwrap_or(0));
+    if !term.fits(widths.iter().map(|width| 2 + width).sum()) {
+        let paragraph = |[id, interval, value, side]: &[String; 4]| {
+            format!("  {id}\n{}", term.hang("", 4, &format!("{value} is {side} {interval}")))
+        };
+        return cells.iter().map(paragraph).collect();
+    }
+    let line = |cells: &[String; 4]| {
+        let pad = |(cell, width): (&String, usize)| format!("  {cell}{}", " ".repeat(width - display_width(cell)));
+        cells
+            .iter()
+            .zip(widths)
+            .map(pad)
+            .collect::<String>()
+            .trim_end()
+            .to_owned()
+    };
+    let body: String = cells.iter().map(|cells| line(cells) + "\n").collect();
+    format!("{}\n{body}", term.tone(Tone::Faint, &line(&header)))
+}
+
+impl Row {
+    fn cells(&self, term: &Term) -> [String; 4] {
+        let side = match self.interval.side(self.simulated) {
+            Side::Inside => term.tone(Tone::Good, "inside"),
+            Side::Below => term.tone(Tone::Bad, "below"),
+            Side::Above => term.tone(Tone::Bad, "above"),
+        };
+        [
+            self.id.clone(),
+            with_unit(self.interval, &self.unit),
+            self.value(),
+            side,
+        ]
+    }
+
+    /// The value to three significant digits, or more if rounding would move it across a bound.
+    fn value(&self) -> String {
+        let value = self.simulated;
+        if !value.is_finite() {
+            return "no finite value".to_owned();
+        }
+        let least = (0..6).find(|digits| value == 0.0 || value.abs() * 10f64.powi(*digits) >= 99.95);
+        let least = least.map_or(6, i32::unsigned_abs) as usize;
+        let keeps_side = |digits: &usize| {
+            let rounded = format!("{value:.digits$}").parse().unwrap_or(value);
+            self.interval.side(rounded) == self.interval.side(value)
+        };
+        figures::number(value, (least..9).find(keeps_side).unwrap_or(9), &self.unit)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn row(simulated: f64) -> Row {
+        Row {
+            id: "p99".into(),
+            unit: "ms".into(),
+            interval: Interval { low: 50.0, high: 100.0 },
+            simulated,
+        }
+    }
+
+    fn plain_spaces(text: &str) -> String {
+        text.replace(['\u{a0}', '\u{202f}'], " ")
+    }
+
+    #[test]
+    fn rounding_never_moves_a_value_across_a_bound() {
+        for (value, shown) in [
+            (1_310.4, "1,310 ms"),
+            (7.254, "7.25 ms"),
+            (0.0, "0 ms"),
+            (100.04, "100.04 ms"),
+            (49.99, "49.99 ms"),
+        ] {
+            assert_eq!(plain_spaces(&row(value).value()), shown);
+        }
+    }
+
+    #[test]
+    fn a_narrow_table_becomes_sentences() {
+        let at = |width| plain_spaces(&table(&Term { terminal: true, width, ..Term::PLAIN }, &[row(120.0)]));
+        assert_eq!(
+            at(60),
+            "  question  your interval  simulated  the value is\n  p99       [50, 100] ms   120 ms     above\n"
+        );
+        assert_eq!(at(40), "  p99\n    120 ms is above [50, 100] ms\n");
+    }
+}

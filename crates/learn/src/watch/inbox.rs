@@ -1,0 +1,87 @@
+//! One queue for everything that can wake watch mode: file notifications, keys and Ctrl-C.
+
+use super::keys::{self, Key};
+use anyhow::{Context, Result};
+use notify::{RecommendedWatcher, RecursiveMode, Watcher};
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::path::Path;
+use std::sync::mpsc::{self, Receiver, Sender};
+use std::thread;
+use std::time::Duration;
+
+#[derive(Debug, PartialEq)]
+pub(super) enum Event {
+    /// A file may have changed.
+    Changed,
+    Key(Key),
+}
+
+/// Unprocessed events.
+pub(super) struct Inbox {
+    sender: Sender<Event>,
+    events: Receiver<Event>,
+    /// Events that arrived during a check.
+    waiting: RefCell<VecDeque<Event>>,
+    /// `None` if notifications are unavailable, which leaves only polling.
+    notifier: Option<RecommendedWatcher>,
+}
+
+impl Inbox {
+    /// Starts listening for Ctrl-C, and for changes under `folder`.
+    pub(super) fn open(folder: &Path) -> Result<Inbox> {
+        let (sender, events) = mpsc::channel();
+        let (interrupts, changes) = (sender.clone(), sender.clone());
+        ctrlc::set_handler(move || drop(interrupts.send(Event::Key(Key::Quit))))
+            .context("cannot install the Ctrl-C handler")?;
+        let notifier = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
+            if event.is_ok_and(|e| !matches!(e.kind, notify::EventKind::Access(_))) {
+                let _ = changes.send(Event::Changed);
+            }
+        })
+        .and_then(|mut notifier| notifier.watch(folder, RecursiveMode::Recursive).map(|()| notifier));
+        Ok(Inbox { sender, events, waiting: RefCell::default(), notifier: notifier.ok() })
+    }
+
+    pub(super) fn listen_for_keys(&self, single_keys: bool) {
+        let sender = self.sender.clone();
+        thread::spawn(move || keys::listen(single_keys, |key| sender.send(Event::Key(key)).is_ok()));
+    }
+
+    /// A function that another thread can call to have the screen drawn again.
+    pub(super) fn redrawer(&self) -> impl Fn() + Send + 'static {
+        let sender = self.sender.clone();
+        move || drop(sender.send(Event::Key(Key::Redraw)))
+    }
+
+    pub(super) fn has_notifications(&self) -> bool {
+        self.notifier.is_some()
+    }
+
+    /// Whether the user asked to quit. Every event stays queued.
+    pub(super) fn should_quit(&self) -> bool {
+        let mut waiting = self.waiting.borrow_mut();
+        waiting.extend(self.events.try_iter());
+        waiting.contains(&Event::Key(Key::Quit))
+    }
+
+    /// Removes the first queued key, if `can_handle` accepts it. Later keys wait, so that keys take effect in order.
+    pub(super) fn take_key(&self, can_handle: impl Fn(&Key) -> bool) -> Option<Key> {
+        let mut waiting = self.waiting.borrow_mut();
+        waiting.extend(self.events.try_iter());
+        let (index, key) = waiting.iter().enumerate().find_map(|(index, event)| match event {
+            Event::Key(key) => Some((index, key.clone())),
+            Event::Changed => None,
+        })?;
+        can_handle(&key).then(|| {
+            waiting.remove(index);
+            key
+        })
+    }
+
+    /// The next event, or `None` on timeout.
+    pub(super) fn next(&self, timeout: Duration) -> Option<Event> {
+        let queued = self.waiting.borrow_mut().pop_front();
+        queued.or_else(|| self.events.recv_timeout(timeout).ok())
+    }
+}

@@ -1,0 +1,73 @@
+//! `cargo learn watch`: checks the current step on every save.
+//!
+//! On a terminal, [`screen`] redraws one screen. Elsewhere, [`transcript`] prints one verdict after another. Neither
+//! commits a worksheet without a key, because editors save drafts on their own.
+
+mod hashes;
+mod inbox;
+mod keys;
+mod layout;
+mod screen;
+mod terminal;
+mod transcript;
+mod view;
+mod watcher;
+
+use crate::check::{self, Session};
+use crate::show;
+use anyhow::Result;
+use cli_support::Outcome;
+use cli_support::term::{self, say};
+use inbox::Inbox;
+use terminal::Terminal;
+use watcher::Watcher;
+use workbook::steps::{StepId, Target};
+
+/// Plain `cargo learn`: shows the next task and, on a terminal, starts watching.
+pub(crate) fn resume(session: &Session, once: bool) -> Result<Outcome> {
+    let Some(at) = session.current(None)? else {
+        say(&show::all_solved(session));
+        return Ok(Outcome::Done);
+    };
+    if once {
+        say(&show::task(session, at)?);
+        say("\n");
+        return check::check(session, Some(Target::Step(at)), false, check::Format::Human);
+    }
+    if session.term.escapes && term::is_interactive() {
+        return watch(session, None);
+    }
+    say(&show::task(session, at)?);
+    say(&show::how_to_continue(session, at));
+    Ok(Outcome::Done)
+}
+
+/// `cargo learn watch`.
+pub(crate) fn watch(session: &Session, target: Option<Target>) -> Result<Outcome> {
+    let Some(at) = first(session, target)? else {
+        say(&show::all_solved(session));
+        return Ok(Outcome::Done);
+    };
+    let inbox = Inbox::open(&session.workspace.root.join("exercises"))?;
+    let terminal = Terminal::take_over(session.term.escapes, inbox.redrawer());
+    let single_keys = terminal.is_some();
+    inbox.listen_for_keys(single_keys);
+    let watcher = Watcher::new(session, &inbox, at);
+    match terminal {
+        Some(terminal) if session.term.escapes => screen::run(session, &inbox, watcher, terminal)?,
+        _ => transcript::run(session, &inbox, watcher, target, single_keys)?,
+    }
+    say("\nYour progress is saved. Run `cargo learn` to continue from here.\n");
+    Ok(Outcome::Done)
+}
+
+/// The step to begin with.
+fn first(session: &Session, target: Option<Target>) -> Result<Option<StepId>> {
+    Ok(match target {
+        Some(Target::Step(at)) => Some(at),
+        Some(Target::Design(design)) => session
+            .current(Some(design))?
+            .or(session.catalogue.of_design(design).next()),
+        None => session.current(None)?,
+    })
+}

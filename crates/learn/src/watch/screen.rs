@@ -1,0 +1,294 @@
+//! Watch mode on a terminal: handles keys and saves, and keeps one screen up to date.
+
+mod work;
+
+use super::inbox::Inbox;
+use super::keys::Key;
+use super::layout::{Frame, Scroll, Size};
+use super::terminal::Terminal;
+use super::view::{Pane, View};
+use super::watcher::{Wake, Watcher};
+use crate::check::Session;
+use crate::hint::Hints;
+use crate::{page, solution};
+use anyhow::{Context, Result};
+use cli_support::capture::Capture;
+use cli_support::term::{Term, say};
+use design_schema::manifest::StepKind;
+use std::cell::{Cell, RefCell};
+use std::time::{Duration, Instant};
+use workbook::steps::StepId;
+
+/// How often to redraw during a check, to show the time that it has taken.
+const BUSY_REDRAW_INTERVAL: Duration = Duration::from_millis(250);
+/// The most characters that a claim's interval can have.
+const MAX_CLAIM_LENGTH: usize = 40;
+
+/// Watches until the user quits, then restores the terminal and prints the last verdict there.
+pub(super) fn run(session: &Session, inbox: &Inbox, mut watcher: Watcher, terminal: Terminal) -> Result<()> {
+    let capture = Capture::start()
+        .context("cannot create a temporary file; check that the temporary folder (TMPDIR) has free space")?;
+    let screen = Screen {
+        session: session.with_term(Term { terminal: false, ..session.term }),
+        term: session.term,
+        inbox,
+        terminal,
+        capture,
+        view: RefCell::new(View::new(session, watcher.at())),
+        offset: Cell::new(0),
+        drawn: RefCell::new(None),
+    };
+    screen.watch(&mut watcher);
+    let parting_text = screen
+        .view
+        .borrow()
+        .parting_text(&screen.fitted(screen.terminal.size()));
+    drop(screen);
+    say(&parting_text);
+    Ok(())
+}
+
+/// A check calls back to handle keys while it runs, so the state is shared through cells.
+struct Screen<'a> {
+    /// For commands whose output is captured. It leaves their lines unbroken, so that they can be folded to any width.
+    session: Session,
+    term: Term,
+    inbox: &'a Inbox,
+    terminal: Terminal,
+    capture: Capture,
+    view: RefCell<View>,
+    /// How far the body is scrolled.
+    offset: Cell<usize>,
+    drawn: RefCell<Option<Drawn>>,
+}
+
+/// What is on the terminal.
+struct Drawn {
+    frame: Frame,
+    size: Size,
+    when: Instant,
+}
+
+impl Screen<'_> {
+    fn watch(&self, watcher: &mut Watcher) {
+        self.check(watcher, None);
+        self.draw();
+        while !self.inbox.should_quit() {
+            match watcher.wait() {
+                Wake::Key(Key::Quit) => return,
+                Wake::Key(key) => self.respond(|| self.press(&key, watcher)),
+                Wake::Saved => self.check(watcher, None),
+                Wake::Switched => {
+                    self.show_step(watcher.at());
+                    self.check(watcher, None);
+                }
+                // A Windows console does not always report a resize.
+                Wake::Idle if self.is_drawn_at(self.terminal.size()) => continue,
+                Wake::Idle => {}
+            }
+            self.draw();
+        }
+    }
+
+    fn is_drawn_at(&self, size: Size) -> bool {
+        self.drawn.borrow().as_ref().is_some_and(|drawn| drawn.size == size)
+    }
+
+    /// The session that formats text for a window of this size.
+    fn fitted(&self, size: Size) -> Session {
+        self.session.with_term(Term { width: size.width, ..self.term })
+    }
+
+    fn draw(&self) {
+        let size = self.terminal.size();
+        let page = self.view.borrow().page(&self.fitted(size));
+        let frame = Frame::new(&page, size, self.offset.get());
+        self.offset.set(frame.offset);
+        let previous = self.drawn.take().filter(|drawn| drawn.size == size);
+        let previous = previous.map(|drawn| drawn.frame.rows).unwrap_or_default();
+        // After a failure, the next call draws every row.
+        if self.terminal.draw(&frame.rows, &previous).is_ok() {
+            self.drawn.replace(Some(Drawn { frame, size, when: Instant::now() }));
+        }
+    }
+
+    /// Keeps the screen responsive while something runs. Keys that start other work wait until it ends.
+    fn tick(&self) {
+        while let Some(key) = self.inbox.take_key(only_browses) {
+            self.respond(|| self.browse(&key));
+            self.draw();
+        }
+        let is_fresh = |drawn: &Drawn| drawn.when.elapsed() < BUSY_REDRAW_INTERVAL;
+        if !self.drawn.borrow().as_ref().is_some_and(is_fresh) {
+            self.draw();
+        }
+    }
+
+    /// Handles a key, and shows any error instead of ending watch mode.
+    fn respond(&self, handle: impl FnOnce() -> Result<()>) {
+        self.notify("");
+        if let Err(error) = handle() {
+            self.open(Pane::Output(format!("{}error: {error:#}", self.capture.take())));
+        }
+    }
+
+    fn notify(&self, text: &str) {
+        text.clone_into(&mut self.view.borrow_mut().notice);
+    }
+
+    fn open(&self, pane: Pane) {
+        self.view.borrow_mut().pane = pane;
+        self.offset.set(0);
+    }
+
+    /// Opens a pane, or closes it if it is open.
+    fn toggle(&self, pane: Pane) {
+        let is_open = self.view.borrow().pane == pane;
+        self.open(if is_open { Pane::Verdict } else { pane });
+    }
+
+    /// Opens a pane with what a command has just printed.
+    fn open_output(&self) {
+        self.open(Pane::Output(self.capture.take()));
+    }
+
+    fn show_step(&self, at: StepId) {
+        self.view.replace(View::new(&self.session, at));
+        self.offset.set(0);
+    }
+
+    fn press(&self, key: &Key, watcher: &mut Watcher) -> Result<()> {
+        let pane = self.view.borrow().pane.clone();
+        match (pane, key) {
+            (_, Key::Redraw | Key::Scroll(_) | Key::Escape) => self.browse(key)?,
+            (Pane::Confirm, Key::Text(text)) if text == "y" => {
+                let confirmed = self.view.borrow().complete_draft().map(|draft| draft.uncommitted());
+                self.check(watcher, confirmed);
+            }
+            (Pane::Confirm, _) => {
+                self.open(Pane::Verdict);
+                self.notify("Nothing was committed.");
+            }
+            (Pane::Claim(typed), _) => self.edit_claim(typed, key)?,
+            (_, Key::Enter) => self.check(watcher, None),
+            (_, Key::Text(text)) if !only_browses(key) => self.command(text, watcher)?,
+            _ => self.browse(key)?,
+        }
+        Ok(())
+    }
+
+    /// Handles a key that only changes what is shown.
+    fn browse(&self, key: &Key) -> Result<()> {
+        match key {
+            Key::Redraw => drop(self.drawn.take()),
+            Key::Escape => self.open(Pane::Verdict),
+            Key::Scroll(scroll) => self.scroll(*scroll),
+            Key::Text(text) => match text.as_str() {
+                "j" => self.scroll(Scroll::LineDown),
+                "k" => self.scroll(Scroll::LineUp),
+                " " => self.scroll(Scroll::PageDown),
+                "t" => self.toggle(Pane::Task),
+                "l" => self.toggle(Pane::List),
+                "?" => self.toggle(Pane::Help),
+                "h" => self.show_hints()?,
+                "s" if self.view.borrow().has_scorecard(&self.session) => self.toggle(Pane::Scorecard),
+                "s" => self.notify("There is no scorecard until a choose or operate step has run."),
+                _ => self.notify("That key does nothing here. Press ? for the keys."),
+            },
+            Key::Enter | Key::Backspace | Key::Quit => {}
+        }
+        Ok(())
+    }
+
+    fn scroll(&self, scroll: Scroll) {
+        if let Some(drawn) = &*self.drawn.borrow() {
+            self.offset.set(drawn.frame.scrolled(scroll));
+        }
+    }
+
+    /// Returning to the hints reveals no new one.
+    fn show_hints(&self) -> Result<()> {
+        let at = self.view.borrow().at;
+        let is_open = matches!(self.view.borrow().pane, Pane::Hints(_));
+        if is_open {
+            self.open(Pane::Hints(Hints::reveal_next(&self.session, at)?));
+            self.scroll(Scroll::Bottom);
+        } else {
+            self.open(Pane::Hints(Hints::so_far(&self.session, at)?));
+        }
+        Ok(())
+    }
+
+    /// Handles a key that starts work, or depends on the finished verdict.
+    fn command(&self, key: &str, watcher: &mut Watcher) -> Result<()> {
+        let (session, at) = (&self.session, watcher.at());
+        match key {
+            "n" => self.go_to_next(watcher)?,
+            "a" => self.check_design(watcher)?,
+            "c" if self.view.borrow().complete_draft().is_some() => self.open(Pane::Confirm),
+            "c" if self.view.borrow().offers_claim(session) => self.open(Pane::Claim(String::new())),
+            "c" => self.notify("Nothing is ready to commit."),
+            "v" if self.view.borrow().offers_solution() => {
+                solution::solution(session, at, false)?;
+                self.open_output();
+            }
+            "v" if self.view.borrow().has_solution => self.notify("The solution opens once this step passes."),
+            "v" => self.notify("This step has no solution to show."),
+            "d" if self.view.borrow().offers_debrief(session) => {
+                page::open_page(session, &page::debrief(session.catalogue.entry(at)));
+                self.open_output();
+            }
+            "d" => self.notify("The debrief opens once the design is solved."),
+            "o" => {
+                page::open(session, at);
+                self.open_output();
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn go_to_next(&self, watcher: &mut Watcher) -> Result<()> {
+        let (session, from) = (&self.session, watcher.at());
+        let (next, passes) = (self.view.borrow().next(session)?, self.view.borrow().passes());
+        let Some(next) = next else {
+            self.notify("There are no other unsolved steps.");
+            return Ok(());
+        };
+        let saved = watcher.skip_to(next);
+        self.show_step(next);
+        if !passes {
+            self.notify(&format!("Skipped {}.", session.catalogue.short(from)));
+        }
+        // Other steps wait for a save, because their results could give away a prediction that was skipped.
+        if session.catalogue.kind(next) == StepKind::Predict {
+            self.check(watcher, None);
+        }
+        saved
+    }
+
+    fn edit_claim(&self, mut typed: String, key: &Key) -> Result<()> {
+        match key {
+            Key::Enter => match typed.split_whitespace().collect::<Vec<_>>()[..] {
+                [low, high] => return self.commit_claim(low.trim_end_matches(','), high),
+                _ => self.notify("Type two numbers with a space between them, such as 40 80."),
+            },
+            Key::Backspace => drop(typed.pop()),
+            Key::Text(text) if typed.len() < MAX_CLAIM_LENGTH && "0123456789.,- ".contains(text.as_str()) => {
+                typed += text;
+            }
+            _ => {}
+        }
+        self.view.borrow_mut().pane = Pane::Claim(typed);
+        Ok(())
+    }
+}
+
+/// Whether a key can be handled during a check. The others are [`Screen::command`]'s, or end or repeat the check.
+fn only_browses(key: &Key) -> bool {
+    match key {
+        Key::Enter | Key::Quit => false,
+        Key::Text(text) => !["n", "a", "c", "v", "d", "o"].contains(&text.as_str()),
+        _ => true,
+    }
+}

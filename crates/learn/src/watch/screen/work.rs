@@ -1,0 +1,207 @@
+//! The slow things that the screen starts. Each shows its progress, and keeps handling keys.
+
+use super::Screen;
+use crate::check::{self, Checked, Compiled, Draft, Run};
+use crate::watch::view::{Activity, Pane, Verdict};
+use crate::watch::watcher::Watcher;
+use crate::{claim, reveal};
+use anyhow::Result;
+use design_schema::manifest::StepKind;
+use judge::worksheet::Interval;
+use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::thread;
+use std::time::{Duration, Instant};
+use workbook::steps::{StepId, Target};
+use workbook::verdict::{self, Failure};
+
+/// How often to look for keys while another thread works.
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
+
+/// The predictions that the learner has seen and agreed to commit.
+type Confirmed = Option<Vec<(String, Interval)>>;
+
+impl Screen<'_> {
+    /// Checks the watched step. A worksheet is committed only if it still has the `confirmed` predictions.
+    pub(super) fn check(&self, watcher: &mut Watcher, confirmed: Confirmed) {
+        let at = watcher.at();
+        // An open verdict keeps its scroll position until it is replaced.
+        if !matches!(self.view.borrow().pane, Pane::Verdict) {
+            self.open(Pane::Verdict);
+        }
+        watcher.check(|stop| {
+            let stop = || {
+                self.tick();
+                stop()
+            };
+            // Errors such as a malformed worksheet are routine, so show them and keep watching.
+            self.check_once(at, &confirmed, &stop).unwrap_or_else(|error| {
+                self.show(Verdict::Error(format!("error: {error:#}")));
+                Checked::NotYet
+            })
+        });
+        self.view.borrow_mut().activity = None;
+    }
+
+    fn check_once(&self, at: StepId, confirmed: &Confirmed, stop: &dyn Fn() -> bool) -> Result<Checked> {
+        let session = &self.session;
+        self.view.borrow_mut().notes.clear();
+        let uncommitted = match Draft::read(session, at)? {
+            Some(draft) if draft.is_committed() || (draft.is_complete() && *confirmed == Some(draft.uncommitted())) => {
+                draft.commit(session)?;
+                let mut view = self.view.borrow_mut();
+                // Stop offering the commit while the check runs.
+                if matches!(view.verdict, Verdict::Draft(_)) {
+                    view.verdict = Verdict::Unchecked;
+                }
+                None
+            }
+            draft => draft,
+        };
+        self.view.borrow_mut().notes = self.capture.take();
+        if let Some(draft) = uncommitted {
+            if confirmed.is_some() {
+                self.notify("Nothing was committed, because the worksheet has changed.");
+            }
+            self.show(Verdict::Draft(Box::new(draft)));
+            return Ok(Checked::NotYet);
+        }
+
+        self.begin(Activity::Compiling);
+        let program = match check::build(session, at, &|| {}, stop)? {
+            Compiled::Built(program) => program,
+            Compiled::Failed(places) => {
+                self.show(Verdict::DoesNotCompile(places));
+                return Ok(Checked::NotYet);
+            }
+            Compiled::Stopped => return Ok(self.abandon()),
+        };
+        self.begin(Activity::Checking);
+        let Some(run) = Run::of(session, at, &program, stop)? else {
+            return Ok(self.abandon());
+        };
+        let failure = run.result.failure.clone();
+        self.show(Verdict::Judged(Box::new(run)));
+        let checked = match failure {
+            Some(failure) => {
+                self.investigate(at, *failure, program.path(), stop)?;
+                Checked::NotYet
+            }
+            None => {
+                if session.catalogue.kind(at) == StepKind::Predict {
+                    self.reveal(at, stop);
+                }
+                Checked::Passes
+            }
+        };
+        Ok(if stop() { Checked::Stopped } else { checked })
+    }
+
+    /// Discards the compiler's output for a version of the answer that no longer exists.
+    fn abandon(&self) -> Checked {
+        self.capture.take();
+        Checked::Stopped
+    }
+
+    /// Replaces the verdict, and shows it from the top.
+    fn show(&self, verdict: Verdict) {
+        let mut view = self.view.borrow_mut();
+        (view.verdict, view.output, view.activity) = (verdict, self.capture.take(), None);
+        view.revealed.clear();
+        if view.pane == Pane::Scorecard && !view.has_scorecard(&self.session) {
+            view.pane = Pane::Verdict;
+        }
+        if view.pane == Pane::Verdict {
+            self.offset.set(0);
+        }
+    }
+
+    fn begin(&self, activity: Activity) {
+        self.view.borrow_mut().activity = Some((activity, Instant::now()));
+        self.draw();
+    }
+
+    /// Adds the cause of a failure and an example to the verdict. Each takes another run.
+    fn investigate(&self, at: StepId, mut failure: Failure, program: &Path, stop: &dyn Fn() -> bool) -> Result<()> {
+        let folder = self
+            .session
+            .workspace
+            .exercise(&self.session.catalogue.entry(at).folder);
+        let update = |failure: &Failure| {
+            if let Verdict::Judged(run) = &mut self.view.borrow_mut().verdict {
+                run.result.failure = Some(Box::new(failure.clone()));
+            }
+        };
+        if failure.verdict.diagnosis_pending {
+            self.begin(Activity::Diagnosing);
+            verdict::diagnose(&mut failure, program, &folder, stop)?;
+            update(&failure);
+        }
+        if failure.verdict.example_pending && !stop() {
+            self.begin(Activity::FindingExample);
+            failure.verdict.example = verdict::find_example(&failure, program, &folder, stop);
+            update(&failure);
+        }
+        Ok(())
+    }
+
+    /// Adds the simulated values to a worksheet that passes.
+    fn reveal(&self, at: StepId, stop: &dyn Fn() -> bool) {
+        let session = &self.session;
+        let rows = self.in_background(Activity::Simulating, stop, |stop| {
+            reveal::simulate(session, session.catalogue.entry(at), stop)
+        });
+        let output = self.capture.take();
+        let mut view = self.view.borrow_mut();
+        match rows {
+            Ok(rows) => view.revealed = rows,
+            Err(error) => view.output += &(output + &check::note(session, &error)),
+        }
+    }
+
+    pub(super) fn check_design(&self, watcher: &mut Watcher) -> Result<()> {
+        let (session, design) = (&self.session, Target::Design(watcher.at().design));
+        let judged = self.in_background(Activity::CheckingDesign, &|| self.tick_until_quit(), |stop| {
+            check::judge_until(session, Some(design), false, stop)
+        });
+        watcher.accept_answers();
+        judged.map(|_| self.open_output())
+    }
+
+    pub(super) fn commit_claim(&self, low: &str, high: &str) -> Result<()> {
+        let (session, at) = (&self.session, self.view.borrow().at);
+        self.open(Pane::Verdict);
+        let result = self.in_background(Activity::MeasuringClaim, &|| self.tick_until_quit(), |_| {
+            claim::commit(session, at, low, high)
+        })?;
+        let messages = self.capture.take();
+        self.open(Pane::Output(result.unwrap_or(messages)));
+        Ok(())
+    }
+
+    fn tick_until_quit(&self) -> bool {
+        self.tick();
+        self.inbox.should_quit()
+    }
+
+    /// Runs work that may block on another thread, while this one calls `stop` and passes on its result.
+    fn in_background<T: Send>(
+        &self,
+        activity: Activity,
+        stop: &dyn Fn() -> bool,
+        work: impl FnOnce(&dyn Fn() -> bool) -> T + Send,
+    ) -> T {
+        self.begin(activity);
+        let is_stopped = AtomicBool::new(false);
+        let result = thread::scope(|scope| {
+            let worker = scope.spawn(|| work(&|| is_stopped.load(Ordering::SeqCst)));
+            while !worker.is_finished() {
+                is_stopped.fetch_or(stop(), Ordering::SeqCst);
+                thread::sleep(POLL_INTERVAL);
+            }
+            worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+        });
+        self.view.borrow_mut().activity = None;
+        result
+    }
+}

@@ -1,0 +1,226 @@
+//! Tests of watch mode's screen, on a pseudoterminal.
+
+use crate::fixture::{DESIGN, Fixture, OPERATE, results, tests_of, verdict};
+use crate::pty::Terminal;
+use rustix::process::{Signal, WaitOptions, waitpid};
+use std::fs;
+
+const PASS: &str = "test a ... ok\ntest result: ok\n";
+const UNANSWERED: &str = "0 of 6 questions answered";
+const PAGE_DOWN: &str = "\x1b[6~";
+
+fn watch(fixture: &Fixture, arguments: &[&str]) -> Terminal {
+    Terminal::start(fixture, (100, 35), arguments, &[])
+}
+
+fn save(fixture: &Fixture, file: &str, text: &str) {
+    fs::write(fixture.exercise(file), text).unwrap();
+}
+
+/// Makes one test of a step fail with this observation.
+fn fail(fixture: &Fixture, step: &str, test: usize, observed: &str) {
+    let tests = tests_of(fixture, step);
+    let (name, text) = verdict(step, &tests[test], observed);
+    fixture.stub_tests(&results(&tests, &[&tests[test]]), 101, &[(&name, text)]);
+}
+
+#[test]
+fn an_autosaved_draft_waits_for_a_key_and_so_does_a_pass() {
+    let fixture = Fixture::new();
+    fixture.stub_tests(PASS, 0, &[]);
+    fixture.stub_truths(42.5);
+    let mut t = watch(&fixture, &[]);
+    t.until(&[UNANSWERED, "README.md", "] 0/", "q quit"]);
+    let draft = fixture.answer("[10, 20]");
+    t.until(&["not committed: 6 of 6", "[10, 20]", "c commit"]);
+    // Neither Enter nor a command typed into the wrong window commits.
+    t.press("\rca");
+    t.until(&["Nothing was committed"]);
+    assert_eq!((fixture.sheet(), fixture.calls()), (draft.clone(), 0));
+
+    // A save withdraws the question, so `y` cannot commit intervals that were not on the screen.
+    t.press("c");
+    t.until(&["for good? [y/N]"]);
+    let revised = draft.replace("[10, 20]", "[10, 30]");
+    save(&fixture, "worksheet.toml", &revised);
+    t.press("y");
+    t.until(&["[10, 30]", "c commit"]);
+    assert_eq!(fixture.sheet(), revised);
+
+    t.press("cy");
+    t.until(&["✓ 02/predict", "42.5", "above", "debrief.html", "] 1/", "n next"]);
+    assert_eq!(fixture.sheet().matches("first = [10, 30]").count(), 6);
+    t.press("n");
+    t.until(&["○ 02/calculate", "step 2 of 5", "n skip"]);
+    t.press("n");
+    t.until(&["○ 02/choose", "Skipped 02/calculate."]);
+    t.press("q");
+    assert_eq!((t.wait_for_exit(), fixture.calls()), (0, 1));
+    assert!(fixture.learn(&["next"]).out.contains("02/choose"), "it resumes there");
+}
+
+#[test]
+fn a_resize_reflows_the_verdict_and_keeps_the_headline() {
+    let fixture = Fixture::new();
+    let observed: Vec<String> = (1..=12).map(|n| format!("observation {n}.")).collect();
+    fail(&fixture, "step4_operate", 0, &observed.join("\n"));
+    let mut t = watch(&fixture, &["watch", "02/operate"]);
+    t.until(&[
+        "what happened instead   every leaf was slow",
+        "observation 1.",
+        "q quit",
+    ]);
+
+    t.resize(60, 15);
+    t.wait_for("small screen", |t| {
+        t.rows()[13].contains('↓') && t.rows()[14].ends_with("q quit")
+    });
+    assert!(!t.text().contains("every leaf was slow"), "{}", t.text());
+    t.press(PAGE_DOWN);
+    t.until(&["  what happened instead\n    every leaf was slow", "↑"]);
+    assert!(t.rows()[0].starts_with("✗ 02/operate"), "{}", t.text());
+
+    t.resize(100, 35);
+    t.wait_for("large screen", |t| t.rows()[34].ends_with("q quit"));
+    t.until(&["observation 1.", "what happened instead   every leaf was slow"]);
+    t.press("q");
+    assert_eq!(t.wait_for_exit(), 0);
+    t.until(&["✗ 02/operate", "cargo learn replay", "Your progress is saved"]);
+}
+
+#[test]
+fn compiler_and_cargo_errors_appear_in_the_body_until_the_next_save() {
+    let fixture = Fixture::new();
+    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    let mut t = watch(&fixture, &["watch", "02/operate"]);
+    t.until(&["does not compile", "q quit"]);
+    assert_eq!(t.rows()[2], "error[E0425]: no such name");
+
+    fs::rename(fixture.path("fake/refuses"), fixture.path("fake/lost")).unwrap();
+    t.press("\r");
+    t.until(&["cannot be checked", "error: no such package", "To reproduce"]);
+
+    fs::remove_file(fixture.path("fake/lost")).unwrap();
+    fail(&fixture, "step4_operate", 0, "too slow");
+    save(&fixture, OPERATE, "// fixed");
+    t.wait_for("verdict alone", |t| {
+        t.text().contains("too slow") && !t.text().contains("error")
+    });
+}
+
+#[test]
+fn hints_start_at_the_failing_function_and_returning_to_them_reveals_no_more() {
+    let fixture = Fixture::new();
+    fail(&fixture, "step2_calculate", 3, "too many workers");
+    let mut t = watch(&fixture, &["watch", "02/calculate"]);
+    t.until(&["too many workers"]);
+    t.press("h");
+    t.until(&["✗ 02/calculate", "hint 1 of 3", "Start with `busy_slots`"]);
+    t.press("l");
+    t.until(&["→ 02/calculate", "1 hint"]);
+    t.press("h");
+    t.until(&["hint 1 of 3"]);
+    t.press("hh");
+    t.until(&["hint 3 of 3", "3. busy_slots: "]);
+    assert!(!t.text().contains("leaf_share"), "{}", t.text());
+    t.press("\x1b");
+    t.until(&["too many workers"]);
+}
+
+#[test]
+fn a_pass_offers_the_solution_and_the_claim() {
+    let fixture = Fixture::with_solution();
+    fail(&fixture, "step4_operate", 0, "too slow");
+    let mut t = watch(&fixture, &["watch", "02/operate"]);
+    t.until(&["too slow"]);
+    t.press("v");
+    t.until(&["The solution opens once this step passes."]);
+    fixture.stub_tests(PASS, 0, &[]);
+    save(&fixture, OPERATE, "// solved");
+    t.until(&["✓ 02/operate", "v solution", "c claim"]);
+    t.press("v");
+    t.until(&["✓ 02/operate", "reference solution"]);
+    t.press("c40\r");
+    t.until(&["Commit a 90% interval", "Type two numbers"]);
+    let measured = serde_json::json!({
+        "design": DESIGN, "step": "step4_operate", "test": "claim", "passed": true, "kind": "pass", "belief": null,
+        "observed": "", "assumes": "", "instead": "", "ask": "", "replay": "",
+        "measurement": {"name": "p99", "value": 61.0, "unit": "ms", "text": "61 ms"},
+    });
+    fixture.stub_tests(PASS, 0, &[("claim.json", measured.to_string())]);
+    t.press(" 89\x7f0\r");
+    t.until(&["Your answer gets 61 ms, which is inside your interval of 40 to 80"]);
+}
+
+#[test]
+fn keys_work_during_a_slow_check_and_q_cancels_it() {
+    let fixture = Fixture::new();
+    fixture.script("fake/cargo", "#!/bin/sh\nexec sleep 600\n");
+    let mut t = watch(&fixture, &["watch", "02/operate"]);
+    t.until(&["compiling and checking"]);
+    t.press("h\x1b");
+    t.wait_for("hint", |_| fixture.progress().contains("hints = 1"));
+    t.press("?");
+    t.until(&["compiling and checking", "go back to the verdict"]);
+    t.press("q");
+    assert_eq!(t.wait_for_exit(), 0);
+}
+
+#[test]
+fn the_terminal_is_restored_however_watch_mode_ends() {
+    let fixture = Fixture::new();
+    for (signal, code) in [(None, 0), (Some(Signal::INT), 0), (Some(Signal::TERM), -1)] {
+        let mut t = watch(&fixture, &[]);
+        t.until(&[UNANSWERED]);
+        assert_eq!(t.shell_modes(), [false; 4]);
+        match signal {
+            Some(signal) => t.signal(signal),
+            None => t.press("q"),
+        }
+        assert_eq!((t.wait_for_exit(), t.shell_modes()), (code, [true; 4]), "{signal:?}");
+    }
+    let mut t = Terminal::start(
+        &fixture,
+        (200, 35),
+        &[],
+        &[("TMPDIR", fixture.path("none").to_str().unwrap())],
+    );
+    assert_eq!((t.wait_for_exit(), t.shell_modes()), (2, [true; 4]));
+    t.until(&["error: cannot create a temporary file"]);
+}
+
+#[test]
+fn the_screen_returns_after_ctrl_z_and_fg() {
+    let fixture = Fixture::new();
+    let mut t = watch(&fixture, &[]);
+    t.until(&[UNANSWERED]);
+    t.signal(Signal::TSTP);
+    assert!(
+        waitpid(Some(t.pid()), WaitOptions::UNTRACED)
+            .unwrap()
+            .unwrap()
+            .1
+            .stopped()
+    );
+    t.wait_for("shell", |t| t.shell_modes() == [true; 4]);
+    t.signal(Signal::CONT);
+    t.until(&[UNANSWERED, "q quit"]);
+    assert_eq!(t.shell_modes(), [false; 4]);
+    t.press("h");
+    t.until(&["hint 1 of 3"]);
+}
+
+#[test]
+fn the_page_url_can_be_followed_in_a_narrow_window() {
+    let fixture = Fixture::new();
+    let mut t = Terminal::start(&fixture, (60, 15), &[], &[]);
+    t.until(&[UNANSWERED]);
+    t.press("o");
+    t.until(&["http://"]);
+    t.press("q");
+    let output = t.output();
+    assert!(
+        output.contains(&format!("/designs/{DESIGN}/exercise.html\x1b\\")),
+        "{output:?}"
+    );
+}
