@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { BOOK, expect, test } from './fixtures.mjs';
+import { BOOK, CALCULATE, expect, formulasWith, test } from './fixtures.mjs';
 
 const url = pathToFileURL(resolve(BOOK, 'instructor/booklet.html')).href;
 
@@ -22,6 +22,32 @@ test('the first day prints on 11 sheets, with the feedback form alone on the las
   await expect(page.locator('.booklet-part').last()).toContainText('This form is anonymous');
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(21);
+});
+
+test("the first day's booklet has no winning plan or takeaway, and the takeaways fit one page", async ({
+  page,
+  browserName,
+}) => {
+  const booklet = page.locator('main');
+  await page.goto(`${url}?deck=whole`);
+  for (const needed of ['with_majority', 'Rust crib', '60% of calls failed'])
+    await expect(booklet).toContainText(needed);
+  await expect(booklet).not.toContainText(
+    /Read-gated|Freeze and promote|1,350 million|10% retry budget|Waiting is not/,
+  );
+  await page.getByRole('link', { name: 'Takeaway sheet' }).click();
+  await expect(page.locator('.booklet-takeaway')).toHaveCount(4);
+  await expect(booklet).toContainText(/Time to drain a backlog.*Waiting is not testing/s);
+  test.skip(browserName !== 'chromium', 'Only Chromium prints to PDF.');
+  const pdf = await page.pdf({ preferCSSPageSize: true });
+  expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
+});
+
+test('the interpreter accepts the Rust crib', async ({ learner, page }) => {
+  await page.goto(`${url}?deck=01`);
+  const crib = await page.locator('.booklet-exercise pre').innerText();
+  await learner.open(CALCULATE);
+  expect(await learner.run(`${formulasWith('assert_eq!(example(10, 20.0), 90.0);')}\n${crib}`)).toBe('passes');
 });
 
 test('only a class without laptops gets the starter code', async ({ page }) => {
@@ -46,7 +72,7 @@ test('no brief or page of predictions states an answer', () => {
   for (const result of results) {
     const contents = booklets.find(booklet => slides[booklet.contents[0]]?.design === result.design)?.contents ?? [];
     const shown = contents
-      .slice(0, contents.findIndex(id => slides[id].kind === 'predict') + 1)
+      .slice(0, contents.findIndex(id => id.includes('/predict-')) + 1)
       .flatMap(id => parts[id].map(({ html }) => html))
       .join(' ')
       .replaceAll(/<[^>]*>/g, ' ')

@@ -2,7 +2,7 @@
 import { button, make } from '../common/make.js';
 
 /** @typedef {{ header: string, html: string, paper: boolean }} Part */
-/** @typedef {{ name: string, title: string, laptops: boolean, contents: string[] }} Booklet */
+/** @typedef {{ name: string, title: string, laptops: boolean, contents: string[], takeaways: string }} Booklet */
 
 const query = new URLSearchParams(location.search);
 
@@ -14,22 +14,43 @@ function drawPart({ header, html, paper }) {
   return section;
 }
 
-/** @param {Booklet} booklet */
-function drawTools({ title, laptops }) {
-  const paper = make('input', { type: 'checkbox', id: 'with-starters', checked: !laptops || query.has('paper') });
+/** @param {string} text @param {string} href */
+const link = (text, href) => make('a', { className: 'btn quiet', href }, text);
+
+/** @param {string} title @param {Node | string} other A link to the other thing to print. @param {...(Node | string)} advice */
+function drawTools(title, other, ...advice) {
+  const actions = [button('Print', () => print(), 'btn'), other, link('All booklets', location.pathname)];
   return make(
     'div',
     { className: 'booklet-tools' },
     make('h1', {}, title),
-    make('p', {}, 'Print on A4, double-sided, and staple one corner, so that people see one page at a time.'),
-    make('label', {}, paper, ' Include the starter code, for a class without laptops'),
-    make(
-      'p',
-      { className: 'cta' },
-      button('Print', () => print(), 'btn'),
-      make('a', { className: 'btn quiet', href: location.pathname }, 'All booklets'),
-    ),
+    ...advice,
+    make('p', { className: 'cta' }, ...actions),
   );
+}
+
+/** @param {Booklet} booklet @param {Record<string, Part[]>} parts */
+function drawBooklet({ name, title, laptops, contents, takeaways }, parts) {
+  const paper = make('input', { type: 'checkbox', id: 'with-starters', checked: !laptops || query.has('paper') });
+  const tools = drawTools(
+    title,
+    takeaways && link('Takeaway sheet', `?${new URLSearchParams({ deck: name })}&takeaways`),
+    make('p', {}, 'Print on A4 or Letter, double-sided, and staple one corner, so that people see one page at a time.'),
+    takeaways && make('p', {}, 'Print the takeaway sheet too, and keep it until the end.'),
+    make('label', {}, paper, ' Include the starter code, for a class without laptops'),
+  );
+  return [tools, ...contents.flatMap(id => parts[id]).map(drawPart)];
+}
+
+/** @param {Booklet} booklet */
+function drawTakeaways({ name, title, takeaways }) {
+  const tools = drawTools(
+    title,
+    link('Booklet', `?${new URLSearchParams({ deck: name })}`),
+    make('p', {}, 'Don’t staple this to the booklet. It gives away the answers, so hand it out at the end.'),
+  );
+  const html = `<h2>Takeaways</h2>${takeaways || '<p>This session has no takeaway slide.</p>'}`;
+  return [tools, drawPart({ header: title, html, paper: false })];
 }
 
 /** @param {HTMLElement} data */
@@ -42,9 +63,10 @@ function start(data) {
     data.parentElement?.prepend(make('p', { role: 'alert' }, make('b', {}, message)));
     return;
   }
-  document.title = `Booklet: ${booklet.title}`;
-  const sections = booklet.contents.flatMap(id => parts[id]).map(drawPart);
-  document.body.replaceChildren(make('main', { className: 'booklet' }, drawTools(booklet), ...sections));
+  const isSheet = query.has('takeaways');
+  document.title = `${isSheet ? 'Takeaways' : 'Booklet'}: ${booklet.title}`;
+  const contents = isSheet ? drawTakeaways(booklet) : drawBooklet(booklet, parts);
+  document.body.replaceChildren(make('main', { className: 'booklet' }, ...contents));
 }
 
 const data = document.getElementById('booklets');

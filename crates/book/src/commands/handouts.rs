@@ -1,4 +1,4 @@
-//! `cargo book handouts`: lists each agenda's booklet and slides, and prints them to PDF if Chromium is available.
+//! `cargo book handouts`: lists what each agenda needs on paper, and prints it to PDF if Chromium is available.
 
 mod pdf;
 
@@ -7,6 +7,7 @@ use crate::content::days::Days;
 use crate::site::build;
 use crate::support::html::escape;
 use anyhow::{Context, Result, bail};
+use cli_support::text::plural;
 use std::fs;
 use std::path::Path;
 
@@ -35,6 +36,7 @@ struct Handout {
 fn all(days: &Days) -> Vec<Handout> {
     let jobs = [
         ("booklet", "Booklet", BOOKLET, ""),
+        ("takeaways", "Takeaway sheet", BOOKLET, "&takeaways"),
         ("slides", "Slides with notes", SLIDES, "&view=print"),
     ];
     let agendas = days.iter().filter(|day| day.begins.is_some());
@@ -104,7 +106,8 @@ fn page(list: &[Handout]) -> String {
         for Handout { title, page, query, file, pages, .. } in jobs {
             agendas += &format!("<li><a href=\"{page}{}\">{title}</a>", escape(query));
             if let Some(pages) = pages {
-                agendas += &format!(" (<a href=\"{}\">PDF</a>, {} sheets)", escape(file), pages.div_ceil(2));
+                let sheets = plural(pages.div_ceil(2) as usize, "sheet");
+                agendas += &format!(" (<a href=\"{}\">PDF</a>, {sheets})", escape(file));
             }
             agendas += "</li>";
         }
@@ -123,10 +126,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_agenda_has_two_print_jobs() {
+    fn each_agenda_has_three_print_jobs() {
         let days = "day = [{ name = 'x', title = 'A & B', begins = '09:00' }, { name = 'weekly', title = 'W' }]";
         let mut list = all(&Days::parse(days).unwrap());
-        assert_eq!(list.len(), 2);
+        assert_eq!(list.len(), 3);
         list[0].pages = Some(21);
         let html = page(&list);
         for part in [

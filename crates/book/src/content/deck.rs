@@ -71,6 +71,8 @@ pub(crate) struct Spec {
     pub note: String,
     /// Pages of the book to print in the booklet, relative to `src/`.
     pub handouts: Vec<String>,
+    /// A takeaway's formulas, for the sheet that the class takes home.
+    pub formulas: Vec<String>,
     pub question: Option<String>,
     /// A lab slide's knob settings.
     pub run: String,

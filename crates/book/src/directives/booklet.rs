@@ -1,6 +1,7 @@
 //! `{{booklets}}`: a menu of the participants' booklets, and the pages that its script assembles them from.
 
 mod design;
+mod exercise;
 #[cfg(test)]
 mod tests;
 
@@ -31,12 +32,14 @@ struct Booklet {
     laptops: bool,
     /// Keys into the parts, which booklets share.
     contents: Vec<String>,
+    /// A separate sheet to hand out at the end, as HTML. It gives away the answers.
+    takeaways: String,
 }
 
 struct Builder<'a> {
     cx: &'a Cx<'a>,
     page: &'a mut Page,
-    /// The parts that each slide needs, by the slide's full id.
+    /// The parts that each slide needs, by its full id. A page of predictions lists all its slides' ids.
     parts: BTreeMap<String, Vec<Part>>,
 }
 
@@ -44,10 +47,10 @@ pub(super) fn embed(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
     let mut builder = Builder { cx, page, parts: BTreeMap::new() };
     let mut sessions = Vec::new();
     for (name, deck) in cx.catalogue.decks() {
-        builder.add_deck(&name, &deck.slides)?;
+        let contents = builder.add_deck(&name, &[])?;
         if deck.slides.iter().any(|spec| spec.kind == Kind::Brief) {
-            let (title, contents) = (cx.catalogue.deck_title(&name), builder.contents(&name, &[]));
-            sessions.push(Booklet { name, title, laptops: true, contents });
+            let (title, takeaways) = (cx.catalogue.deck_title(&name), builder.takeaway(&name, &[])?);
+            sessions.push(Booklet { name, title, laptops: true, contents, takeaways });
         }
     }
     let mut booklets = Vec::new();
@@ -78,37 +81,59 @@ fn ruled(prompt: &str, lines: usize) -> String {
     )
 }
 
-impl Builder<'_> {
-    fn add_deck(&mut self, name: &str, slides: &[Spec]) -> Result<(), String> {
-        let mut seen = Vec::new();
-        for spec in slides.iter().filter(|spec| !spec.optional) {
-            let in_slide = |what| format!("deck {name}, slide “{}”: {what}", spec.id());
-            let mut parts = Vec::new();
-            if !seen.contains(&spec.kind) {
-                seen.push(spec.kind);
-                parts = self.generated(name, spec.kind).map_err(in_slide)?;
-            }
-            for source in &spec.handouts {
-                parts.push(Part { html: self.handout(source).map_err(in_slide)?, ..Part::default() });
-            }
-            for part in &mut parts {
-                part.header = self.cx.catalogue.deck_title(name);
-            }
-            if !parts.is_empty() {
-                self.parts.insert(format!("{name}/{}", spec.id()), parts);
-            }
-        }
-        Ok(())
+fn predictions<'a>(slides: &[&'a Spec]) -> impl Iterator<Item = &'a Spec> {
+    slides.iter().copied().filter(|spec| spec.kind == Kind::Predict)
+}
+
+impl<'a> Builder<'a> {
+    /// A deck's slides, without those that an agenda skips.
+    fn slides(&self, name: &str, skip: &[String]) -> Vec<&'a Spec> {
+        let slides = self.cx.catalogue.deck(name).into_iter().flat_map(|deck| &deck.slides);
+        slides.filter(|spec| !skip.contains(&spec.id())).collect()
     }
 
-    /// The parts that go with a deck's first slide of this kind.
-    fn generated(&mut self, name: &str, kind: Kind) -> Result<Vec<Part>, String> {
+    /// Generates the parts that a deck needs, and returns their keys.
+    fn add_deck(&mut self, name: &str, skip: &[String]) -> Result<Vec<String>, String> {
+        let slides = self.slides(name, skip);
+        let (mut seen, mut keys) = (Vec::new(), Vec::new());
+        for spec in slides.iter().filter(|spec| !spec.optional) {
+            let is_first = !seen.contains(&spec.kind);
+            seen.push(spec.kind);
+            let ids = match spec.kind {
+                Kind::Predict if is_first => predictions(&slides).map(Spec::id).collect(),
+                _ => vec![spec.id()],
+            };
+            let key = format!("{name}/{}", ids.join("+"));
+            if !self.parts.contains_key(&key) {
+                let in_slide = |what| format!("deck {name}, slide “{}”: {what}", spec.id());
+                let mut parts = Vec::new();
+                if is_first {
+                    parts = self.generated(name, spec, &slides).map_err(in_slide)?;
+                }
+                for source in &spec.handouts {
+                    parts.push(Part { html: self.handout(source).map_err(in_slide)?, ..Part::default() });
+                }
+                if parts.is_empty() {
+                    continue;
+                }
+                for part in &mut parts {
+                    part.header = self.cx.catalogue.deck_title(name);
+                }
+                self.parts.insert(key.clone(), parts);
+            }
+            keys.push(key);
+        }
+        Ok(keys)
+    }
+
+    /// The parts that go with a deck's first slide of its kind.
+    fn generated(&mut self, name: &str, spec: &Spec, slides: &[&Spec]) -> Result<Vec<Part>, String> {
         let catalogue = self.cx.catalogue;
         if let Ok(design) = catalogue.design(name) {
-            return self.design_parts(design, kind);
+            return self.design_parts(design, spec, slides);
         }
         match catalogue.reviews.iter().find(|review| review.deck_name() == name) {
-            Some(review) if kind == Kind::Brief => {
+            Some(review) if spec.kind == Kind::Brief => {
                 let proposal = reviews::without_key(self.cx, self.page, &review.number)?;
                 let html = format!("<h2>{}</h2>{proposal}", escape(&review.key.title));
                 Ok(vec![Part { html, ..Part::default() }])
@@ -117,22 +142,33 @@ impl Builder<'_> {
         }
     }
 
-    fn contents(&self, name: &str, skip: &[String]) -> Vec<String> {
-        let slides = self.cx.catalogue.deck(name).into_iter().flat_map(|deck| &deck.slides);
-        let shown = slides.map(Spec::id).filter(|id| !skip.contains(id));
-        shown
-            .map(|id| format!("{name}/{id}"))
-            .filter(|id| self.parts.contains_key(id))
-            .collect()
+    /// A design's lesson and formulas, if the class gets to its takeaway.
+    fn takeaway(&mut self, name: &str, skip: &[String]) -> Result<String, String> {
+        let catalogue = self.cx.catalogue;
+        let spec = self
+            .slides(name, skip)
+            .into_iter()
+            .find(|spec| spec.kind == Kind::Takeaway);
+        let (Some(spec), Ok(design)) = (spec, catalogue.design(name)) else {
+            return Ok(String::new());
+        };
+        let formulas: Vec<_> = spec.formulas.iter().map(|formula| format!("- {formula}")).collect();
+        Ok(format!(
+            "<div class=\"booklet-takeaway\"><h3>{}</h3>{}</div>",
+            escape(&catalogue.deck_title(name)),
+            self.markdown(&format!("{}\n\n{}", design.manifest.moral, formulas.join("\n")))?
+        ))
     }
 
     fn agenda(&mut self, day: &Day) -> Result<Booklet, String> {
         let cover = format!("{}/cover", day.name);
-        let (mut contents, mut timetable) = (vec![cover.clone()], String::new());
+        let mut contents = vec![cover.clone()];
+        let (mut timetable, mut takeaways) = (String::new(), String::new());
         for block in day.schedule(self.cx.catalogue)? {
             let title = match &block.what {
                 Activity::Deck { name, skip } => {
-                    contents.extend(self.contents(name, skip));
+                    contents.extend(self.add_deck(name, skip)?);
+                    takeaways += &self.takeaway(name, skip)?;
                     escape(&self.cx.catalogue.deck_title(name))
                 }
                 Activity::Break(title) | Activity::Other(title) => render(self.cx, self.page, title, false)?,
@@ -148,7 +184,13 @@ impl Builder<'_> {
         );
         self.parts
             .insert(cover, vec![Part { header: day.title.clone(), html, paper: false }]);
-        Ok(Booklet { name: day.name.clone(), title: day.title.clone(), laptops: day.laptops, contents })
+        Ok(Booklet {
+            name: day.name.clone(),
+            title: day.title.clone(),
+            laptops: day.laptops,
+            contents,
+            takeaways,
+        })
     }
 
     /// The Markdown of a page that participants may see.

@@ -1,26 +1,34 @@
 //! A design's pages in a booklet. Each activity has its own, because later ones hint at earlier answers.
 
-use super::{Builder, Part, ruled};
+use super::{Builder, Part, exercise, predictions, ruled};
 use crate::content::catalogue::Entry;
-use crate::content::deck::Kind;
+use crate::content::deck::{Kind, Spec};
 use crate::directives::discuss::excerpts;
 use crate::directives::site::Tab;
 use crate::directives::slides::render;
 use crate::directives::worksheet::VERDICT;
-use crate::simulation::exercises::checks;
 use crate::support::html::escape;
 use crate::support::markdown;
+use regex::Regex;
+use std::sync::LazyLock;
+
+/// Replaces the words that an author has marked as giving away an answer, and drops any list item left empty.
+fn withhold(text: &str, replacement: &str) -> String {
+    static MARKED: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r#"(?s)<span class="not-in-booklet">.*?</span>"#).expect("the pattern is valid"));
+    MARKED.replace_all(text, replacement).replace("\n- \n", "\n")
+}
 
 impl Builder<'_> {
-    pub(super) fn design_parts(&mut self, design: &Entry, kind: Kind) -> Result<Vec<Part>, String> {
-        let html = match kind {
+    pub(super) fn design_parts(&mut self, design: &Entry, spec: &Spec, slides: &[&Spec]) -> Result<Vec<Part>, String> {
+        let html = match spec.kind {
             Kind::Brief => self.brief(design)?,
             Kind::Predict if design.predictions.assessed => {
-                let pages = [self.predictions(design)?, self.verdict(design)?];
+                let pages = [self.predictions(design, slides)?, self.verdict(design)?];
                 return Ok(pages.map(|html| Part { html, ..Part::default() }).into());
             }
-            Kind::Predict => self.predictions(design)?,
-            Kind::Debate => self.debate(design)?,
+            Kind::Predict => self.predictions(design, slides)?,
+            Kind::Debate => self.debate(design, spec)?,
             Kind::Exercise => return self.exercise(design),
             _ => return Ok(Vec::new()),
         };
@@ -36,17 +44,21 @@ impl Builder<'_> {
         let (start, _) =
             markdown::section(&source, "the-brief").ok_or("add “## The brief” to the design's README.md")?;
         let (_, rest) = source[start..].split_once('\n').unwrap_or_default();
-        let brief = self.markdown(rest.split("\n## ").next().unwrap_or_default())?;
+        let brief = self.markdown(&withhold(rest.split("\n## ").next().unwrap_or_default(), ""))?;
         Ok(format!("<h2>The brief</h2><div class=\"booklet-brief\">{brief}</div>"))
     }
 
     /// Uses the worksheet's wording, because a slide may quote the previous question's result.
-    fn predictions(&mut self, design: &Entry) -> Result<String, String> {
+    fn predictions(&mut self, design: &Entry, slides: &[&Spec]) -> Result<String, String> {
         let mut html = String::from(
             "<h2>Predictions</h2><p>Work alone, one question at a time. Be 90% sure of your interval. \
              The high bound can be at most 10× the low one, or 40 points above it for a percentage.</p>",
         );
-        for (id, number) in design.deck.questions().into_iter().zip(1..) {
+        let in_deck = design.deck.questions();
+        for spec in predictions(slides).filter(|spec| !spec.optional) {
+            let id = spec.question.as_deref().unwrap_or_default();
+            // The slides keep their numbers when one is skipped.
+            let number = in_deck.iter().take_while(|other| **other != id).count() + 1;
             let question = design.manifest.questions.iter().find(|question| question.id == id);
             let question = question.ok_or_else(|| format!("design.toml has no question “{id}”; correct its id"))?;
             let notes: Vec<_> = design
@@ -65,6 +77,11 @@ impl Builder<'_> {
                 escape(&question.text),
                 self.markdown(&notes.join("\n"))?
             );
+        }
+        // An optional question's wording stays on its slide, because a later question can hint at an earlier answer.
+        for _ in predictions(slides).filter(|spec| spec.optional) {
+            html += "<p class=\"booklet-blanks booklet-extra\"><span>If there is time for another: from ________ to ________</span> \
+                     <span>Result ________ &emsp; ☐ Hit</span></p>";
         }
         Ok(html)
     }
@@ -85,17 +102,15 @@ impl Builder<'_> {
         let step = manifest.step_name(kind).unwrap_or_default();
         let file = format!("exercises/{}/.starter/src/{step}.rs", manifest.folder());
         let starter = workbook::read_text(&self.cx.root.join(file)).map_err(|error| format!("{error:#}"))?;
-        let (comment, code) = workbook::task::split(&starter);
-        let mut task = format!("## Exercise\n\n### {comment}\n\n");
-        if kind.has_scorecard() {
-            task += &checks::table(&checks::of_step(self.cx.root, design, kind).map_err(|error| format!("{error:#}"))?);
-        }
-        // In a Rust comment, a dollar sign is money and not the start of a formula.
-        let task = self.markdown(&task.replace('$', "\\$"))? + &ruled("Our approach", 3);
-        let code: Vec<_> = code.filter(|line| !line.is_empty()).collect();
+        let starter = starter.replace("\r\n", "\n");
+        let task = self.markdown(&exercise::page(&starter, kind))?;
+        let task = format!(
+            "<div class=\"booklet-exercise\">{task}</div>{}",
+            ruled("Our approach", 3)
+        );
         let starter = format!(
             "<h2>The starter</h2><pre><code>{}</code></pre>{}",
-            escape(&code.join("\n")),
+            escape(&exercise::code(&starter)),
             ruled(
                 "Our answer, in words or formulas. Give every limit as a number with a unit.",
                 5
@@ -107,14 +122,21 @@ impl Builder<'_> {
         ])
     }
 
-    /// The situation stays on the slide, because it often assumes the exercise's solution.
-    fn debate(&mut self, design: &Entry) -> Result<String, String> {
+    /// Has the situation's numbers. The evidence stays on the slides, which show it after the first vote.
+    fn debate(&mut self, design: &Entry, spec: &Spec) -> Result<String, String> {
         let debate =
             excerpts::debate(&self.tab(design, Tab::Discuss)?).ok_or("add a debate to the design's discuss.md")?;
+        let situation = if spec.text.is_empty() {
+            &debate.situation
+        } else {
+            &spec.text
+        };
+        let blank = "<span class=\"booklet-gap\">(copy from the slide)</span>";
         let [a, b] = debate.sides.each_ref().map(|side| escape(side));
         let vote = |round| format!("<p class=\"booklet-blanks\">{round} vote: &emsp; ☐ {a} &emsp; ☐ {b}</p>");
         Ok([
             format!("<h2>Debate</h2><h3>{}</h3>", escape(&debate.question)),
+            self.markdown(&withhold(situation, blank))?,
             vote("First"),
             ruled("Our pair's best argument, with a number", 4),
             ruled("The other side's best argument", 3),
