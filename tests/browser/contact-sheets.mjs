@@ -1,7 +1,8 @@
 // @ts-check
-// node contact-sheets.mjs BOOK OUT DECK…: draws each deck as OUT/DECK.png, and lists the slides that overflow.
+// node contact-sheets.mjs BOOK OUT DECK…: draws each deck as OUT/DECK.png. Lists the slides that overflow, and each
+// figure's smallest label.
 import { chromium } from '@playwright/test';
-import { openEverySlide, overflowing } from './workspace/slides.mjs';
+import { LABEL_SIZE, figuresWithAndWithoutPhones, openEverySlide, overflowing } from './workspace/slides.mjs';
 import config from './workspace/playwright.config.mjs';
 
 const [book, out, ...decks] = process.argv.slice(2);
@@ -14,14 +15,20 @@ const GRID = `
 
 const browser = await chromium.launch(config.use?.launchOptions);
 try {
-  const page = await browser.newPage({ viewport: { width: 1960, height: 280 } });
   for (const deck of decks) {
+    const page = await browser.newPage({ viewport: { width: 1960, height: 280 } });
     await openEverySlide(page, book, deck);
     const ids = await overflowing(page);
     console.log(`${deck}: ${ids.length ? `shorten ${ids.join(', ')}` : 'every slide fits'}`);
     if (ids.length) process.exitCode = 1;
     await page.addStyleTag({ content: GRID });
     await page.screenshot({ path: `${out}/${deck}.png`, fullPage: true });
+    for (const { id, size, collisions } of await figuresWithAndWithoutPhones(page)) {
+      console.log(`  ${size} px  ${id}${size < LABEL_SIZE ? ' (too small)' : ''}`);
+      for (const labels of collisions) console.log(`         ${labels} overlap`);
+      if (collisions.length) process.exitCode = 1;
+    }
+    await page.close();
   }
 } finally {
   await browser.close();

@@ -25,6 +25,8 @@ pub struct Diagram {
     pub policies: BTreeMap<String, String>,
     wide: Layout,
     narrow: Layout,
+    /// Replaces the wide layout on a slide, if that has too many columns to be enlarged.
+    slide: Option<Layout>,
 }
 
 /// The text of the numbered steps on a diagram's arrows.
@@ -37,27 +39,29 @@ pub struct RequestPath {
     pub steps: Vec<String>,
 }
 
-/// Selects one of a diagram's two layouts.
+/// Selects one of a diagram's layouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Screen {
     /// A desktop or a printed page.
     Wide,
     /// A phone.
     Narrow,
+    /// A slide, with the width in CSS pixels before it is enlarged.
+    Slide(u16),
 }
 
 impl Screen {
     /// The width of a plot or timeline, in CSS pixels.
     pub(crate) fn panel_width(self) -> f64 {
         match self {
-            Self::Wide => 620.0,
+            Self::Wide | Self::Slide(_) => 620.0,
             Self::Narrow => 320.0,
         }
     }
 
     /// The axis along which the layout reads.
     pub(crate) fn flow(self) -> usize {
-        if self == Screen::Wide { X } else { Y }
+        if self == Screen::Narrow { Y } else { X }
     }
 
     /// The width in CSS pixels. The narrow layout fits a 320 px screen without scrolling.
@@ -65,6 +69,7 @@ impl Screen {
         match self {
             Screen::Wide => 720.0,
             Screen::Narrow => 304.0,
+            Screen::Slide(width) => f64::from(width),
         }
     }
 }
@@ -188,6 +193,7 @@ impl Diagram {
     pub(crate) fn layout(&self, screen: Screen) -> &Layout {
         match screen {
             Screen::Wide => &self.wide,
+            Screen::Slide(_) => self.slide.as_ref().unwrap_or(&self.wide),
             Screen::Narrow => &self.narrow,
         }
     }

@@ -9,6 +9,9 @@ use crate::scene::Scene;
 use crate::shape::{self, Shape, behind, path};
 use figures::{About, Anchor, Canvas, Svg, px};
 
+/// The widths to try for a slide. The first is the page's, so a diagram that fits the page also fits a slide.
+const SLIDE_WIDTHS: [u16; 8] = [720, 690, 660, 630, 600, 580, 560, 540];
+
 impl Diagram {
     /// Draws the figure with its legend.
     ///
@@ -20,6 +23,22 @@ impl Diagram {
         paint(&mut canvas, self, &scene);
         let bottom = legend::draw(&mut canvas, self, scene.bounds.size(Y) + 8.0);
         canvas.set_height(bottom);
+        Ok(canvas.finish())
+    }
+
+    /// Draws the figure without its legend, at the width that can be enlarged most within `space`.
+    ///
+    /// # Errors
+    /// Fails as [`Self::draw`] does.
+    pub fn draw_for_slide(&self, about: &About, space: [f64; 2]) -> Result<Svg, String> {
+        let arrange = |width| Scene::new(self, Screen::Slide(width), Content::Figure).map(|scene| (width, scene));
+        let scale = |(width, scene): &(u16, Scene)| (space[X] / f64::from(*width)).min(space[Y] / scene.bounds.size(Y));
+        let [widest, narrower @ ..] = SLIDE_WIDTHS;
+        // A tie goes to the narrower one, which gains more if the slide has height to spare.
+        let larger = |best, next| if scale(&next) >= scale(&best) { next } else { best };
+        let (width, scene) = narrower.into_iter().flat_map(arrange).fold(arrange(widest)?, larger);
+        let mut canvas = Canvas::new(about, f64::from(width), scene.bounds.size(Y));
+        paint(&mut canvas, self, &scene);
         Ok(canvas.finish())
     }
 }

@@ -23,7 +23,11 @@ pub(crate) struct Scene {
 impl Scene {
     pub(crate) fn new(diagram: &Diagram, screen: Screen, content: Content<'_>) -> Result<Scene, String> {
         diagram.validate()?;
-        let name = if screen == Screen::Wide { "wide" } else { "narrow" };
+        let name = match screen {
+            Screen::Wide => "wide",
+            Screen::Narrow => "narrow",
+            Screen::Slide(_) => "slide",
+        };
         Scene::arrange(diagram, screen, content).map_err(|problem| format!("in the {name} layout, {problem}"))
     }
 

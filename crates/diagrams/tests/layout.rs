@@ -54,6 +54,23 @@ fn a_figure_has_its_text_steps_and_only_the_symbols_it_uses() {
 }
 
 #[test]
+fn a_slide_gets_a_narrower_drawing_without_the_legend() {
+    let for_slide = |text: &str| parse(text).draw_for_slide(&about(), [1200.0, 400.0]);
+    let svg = for_slide(SHOP).unwrap().0;
+    assert!(
+        svg.contains("viewBox=\"0 0 540 ") && svg.contains(">stateless<"),
+        "{svg}"
+    );
+    assert!(!svg.contains(">several<"));
+    let crowded = SHOP.replace("stateless", &"x".repeat(120));
+    assert!(for_slide(&crowded).unwrap_err().contains("the text needs a width"));
+
+    let with_layout = format!("{SHOP}slide.grid = 'db web users'");
+    assert_ne!(for_slide(&with_layout).unwrap().0, svg);
+    assert_eq!(draw(&with_layout), draw(SHOP));
+}
+
+#[test]
 fn every_class_is_styled() {
     let styles = format!("{}{}", figures::CSS, include_str!("../../../theme/css/diagrams.css"));
     let svg = draw(SHOP).unwrap() + &parse(SHOP).miniature().unwrap().0;

@@ -2,7 +2,14 @@
 // Presents the slides without a room, and checks every deck's layout.
 import { readFileSync, readdirSync } from 'node:fs';
 import { BOOK, expect, test } from './fixtures.mjs';
-import { openEverySlide, overflowing, slidesUrl } from './slides.mjs';
+import {
+  LABEL_SIZE,
+  figureLabels,
+  figuresWithAndWithoutPhones,
+  openEverySlide,
+  overflowing,
+  slidesUrl,
+} from './slides.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -200,6 +207,7 @@ test('the speaker reruns a lab on the projector, and the clicker still works', a
   await page.keyboard.press('Enter');
   await expect(projector.locator('.slide-kicker')).toHaveText('Lab · your run');
   expect(await successRate()).toBeLessThan(1);
+  expect((await figureLabels(projector))[0].size).toBeGreaterThanOrEqual(LABEL_SIZE);
   await page.keyboard.press('ArrowDown');
   await expectSlide(projector, '04/debate-vote');
 });
@@ -243,6 +251,13 @@ test('a slide on which participants speak has at least two minutes', () => {
   const speaking = Object.values(manifest.slides).filter(({ note, phase }) => phase || invitesSpeech.test(note));
   expect(speaking.filter(({ kind }) => kind === 'intervals').length).toBeGreaterThan(50);
   expect(speaking.filter(({ minutes }) => minutes < 2).map(({ id }) => id)).toEqual([]);
+});
+
+test("the first day's figures have large labels that don't overlap", async ({ page }) => {
+  await openEverySlide(page, BOOK, 'whole');
+  const figures = await figuresWithAndWithoutPhones(page);
+  expect(figures.map(({ id }) => id)).toContain('04/result-recovery_none with phones');
+  expect(figures.filter(({ size, collisions }) => size < LABEL_SIZE || collisions.length)).toEqual([]);
 });
 
 test('no slide states an answer before its result', () => {

@@ -10,6 +10,17 @@ export const WIDTH = 1280;
 /** Body text sizes in pixels. Anything smaller can't be read from the back of a room. */
 const TEXT_SIZES = [38, 36, 34, 32, 30, 28, 26];
 
+/** The size in pixels that a figure's labels should reach. */
+const LABEL_SIZE = 24;
+
+/** @param {string} arrangement Where the text goes; see slides.css. @param {number} largest */
+const layoutsOf = (arrangement, largest) =>
+  TEXT_SIZES.filter(size => size <= largest).map(size => ({ size, arrangement }));
+
+/** Both lists are in order of preference, and end with the layout that has most room for text. */
+const TEXT_LAYOUTS = layoutsOf('equal', 38);
+const FIGURE_LAYOUTS = [...layoutsOf('beside', 30), ...layoutsOf('below', 32), ...layoutsOf('equal', 30)];
+
 /** A longer title is set smaller. */
 const SHORT_TITLE_CHARS = 40;
 const MEDIUM_TITLE_CHARS = 100;
@@ -85,11 +96,48 @@ export function drawSlide(manifest, position) {
   return element;
 }
 
-/** Uses the largest text that fits. The slide must be in the document. @param {HTMLElement} element */
-export function fit(element) {
+/** @param {HTMLElement} element */
+function textFits(element) {
   const boxes = [...element.querySelectorAll('.slide-body, .slide-text, pre > code')];
-  for (const size of TEXT_SIZES) {
-    element.style.setProperty('--text', `${size}px`);
-    if (boxes.every(box => box.scrollHeight <= box.clientHeight + 2 && box.scrollWidth <= box.clientWidth + 2)) return;
+  return boxes.every(box => box.scrollHeight <= box.clientHeight + 2 && box.scrollWidth <= box.clientWidth + 2);
+}
+
+/** @param {HTMLElement} element @param {{size: number, arrangement: string}} layout */
+function arrange(element, { size, arrangement }) {
+  element.style.setProperty('--text', `${size}px`);
+  element.dataset.arrangement = arrangement;
+}
+
+/**
+ * Shows the widest drawing whose labels are large enough, or else the one with the largest labels.
+ * @param {Element} box @returns {number} The size of its labels in pixels, up to `LABEL_SIZE`.
+ */
+function chooseDrawing(box) {
+  const drawings = [...box.querySelectorAll('svg')];
+  const sizes = drawings.map(svg => {
+    const { width, height } = svg.viewBox.baseVal;
+    const scale = Math.min(box.clientWidth / width, box.clientHeight / height);
+    return Math.min(LABEL_SIZE, scale * parseFloat(getComputedStyle(svg).fontSize));
+  });
+  const size = Math.max(...sizes);
+  drawings.forEach((svg, i) => svg.classList.toggle('unused', i !== sizes.indexOf(size)));
+  return size;
+}
+
+/** Uses the largest text that leaves the figures legible. The slide must be in the document. @param {HTMLElement} element */
+export function fit(element) {
+  const boxes = [...element.querySelectorAll('.slide-drawing')];
+  element.classList.toggle('illustrated', boxes.length > 0);
+  const chooseDrawings = () => Math.min(LABEL_SIZE, ...boxes.map(chooseDrawing));
+  const layouts = boxes.length ? FIGURE_LAYOUTS : TEXT_LAYOUTS;
+  let best = { layout: layouts[layouts.length - 1], labelSize: 0 };
+  for (const layout of layouts) {
+    arrange(element, layout);
+    if (!textFits(element)) continue;
+    const labelSize = chooseDrawings();
+    if (labelSize === LABEL_SIZE) return;
+    if (labelSize > best.labelSize) best = { layout, labelSize };
   }
+  arrange(element, best.layout);
+  chooseDrawings();
 }

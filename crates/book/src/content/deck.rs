@@ -62,6 +62,10 @@ pub(crate) struct Spec {
     /// A name in `pictures.toml`.
     pub figure: Option<String>,
     pub charts: Vec<Chart>,
+    /// Events to mark on the slide's line charts.
+    pub marks: Vec<Mark>,
+    /// New wording for labels in the slide's figures. An empty one removes the label.
+    pub relabel: BTreeMap<String, String>,
     /// Times and their labels.
     pub timeline: Vec<[String; 2]>,
     /// Large values and their labels. On a lab slide, a value is the key of a result.
@@ -82,6 +86,15 @@ pub(crate) struct Spec {
     pub cases: Option<[String; 2]>,
     pub evidence: String,
     pub outcome: String,
+}
+
+/// A labelled vertical line.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Mark {
+    /// In the unit of the chart's horizontal axis.
+    pub at: f64,
+    pub label: String,
 }
 
 impl Spec {

@@ -175,6 +175,13 @@ impl Pictures {
         Ok(Some(svg.0))
     }
 
+    /// Draws a diagram to be enlarged within `space`, or returns `None` if no diagram has this name.
+    pub(crate) fn slide_diagram(&self, name: &str, id: &str, space: [f64; 2]) -> Option<Result<String, String>> {
+        let (picture, diagram) = self.0.get(name).zip(self.diagram(name))?;
+        let drawn = diagram.draw_for_slide(&picture.about(id), space);
+        Some(drawn.map(|svg| svg.0).map_err(|e| format!("{FILE}, “{name}”: {e}")))
+    }
+
     /// Draws both layouts of a diagram that belongs to no design.
     pub(crate) fn draw_diagram(&self, name: &str, id: &str) -> Result<[Figure; 2], String> {
         let found = self.0.get(name).zip(self.diagram(name));

@@ -1,5 +1,6 @@
 //! Generates slides from decks. `{{slides}}` embeds them all in one page, and `{{notes 04}}` lists one deck's notes.
 
+mod annotations;
 mod debate;
 mod lab;
 mod layout;

@@ -1,10 +1,10 @@
 //! A lab slide: one precomputed run, and what the page needs to rerun it with other settings.
 
-use super::layout::{div, figure};
+use super::layout::{SlideFigure, div, figures, run_drawings};
 use super::{Builder, Slide};
 use crate::content::deck::Spec;
 use crate::content::knobs;
-use crate::content::pictures::{self, Lab};
+use crate::content::pictures::Lab;
 use crate::directives::results::WIDTHS;
 use crate::directives::site::Tab;
 use crate::simulation::facts;
@@ -35,13 +35,14 @@ impl Builder<'_> {
             numbers.push([escape(&facts::pick(&results, key, "the lab")?.text), label.clone()]);
         }
         let name = spec.figure.as_ref().unwrap_or(&form.result[1]);
-        let [drawn, _] = (simulator, design).figure(name, WIDTHS, &spec.run)?;
-        let id = format!("slide-{}-{}", self.name, spec.id());
-        let svg = pictures::named(&drawn.svg, (&id, "The simulated run", None), WIDTHS[0]);
+        let drawn = (simulator, design).figure(name, WIDTHS, &spec.run)?;
+        let drawings = run_drawings(&drawn, &format!("slide-{}-{}", self.name, spec.id()), None);
+        let figure = figures(spec, vec![SlideFigure { caption: String::new(), drawings }])?;
         let summary = self.block(&spec.text)? + &div("numbers", &self.labelled(&numbers)?);
 
-        let mut slide = self.slide(&Spec { figure: None, ..spec.clone() }, "Lab")?;
-        slide.body = div("columns", &(div("text", &summary) + &figure("", &svg)));
+        let frame = Spec { figure: None, marks: Vec::new(), relabel: BTreeMap::new(), ..spec.clone() };
+        let mut slide = self.slide(&frame, "Lab")?;
+        slide.body = div("columns", &(div("text", &summary) + &figure));
         let knobs = spec.knobs.iter().map(|name| knobs::find(&form, name).cloned());
         slide.lab = Some(slide_manifest::Lab {
             number: self.name.into(),

@@ -1,16 +1,24 @@
 //! Lays out a slide's body: text, figures, a timeline and large numbers.
 
 use super::Builder;
+use super::annotations::annotate;
 use crate::content::deck::Spec;
 use crate::content::pictures::{self, Lab};
 use crate::content::predictions::Chart;
-use crate::directives::blocks::{NARROW, WIDE};
 use crate::directives::results::WIDTHS;
 use crate::directives::reviews;
-use crate::support::html::{Token, one_line, tokens};
+use crate::support::html::one_line;
+use design_schema::page::Figure;
 
-/// A figure at least this many times wider than it is tall goes above the text instead of beside it.
-const BANNER_RATIO: f64 = 2.8;
+/// The pixels that a slide has for a diagram, above two lines of text.
+const DIAGRAM_SPACE: [f64; 2] = [1164.0, 400.0];
+
+/// A figure is drawn small and scaled up, so that its labels are large.
+pub(super) struct SlideFigure {
+    pub caption: String,
+    /// SVGs of the same figure, widest first. The page shows the one that suits the space.
+    pub drawings: Vec<String>,
+}
 
 pub(super) fn div(class: &str, html: &str) -> String {
     if html.is_empty() {
@@ -19,38 +27,36 @@ pub(super) fn div(class: &str, html: &str) -> String {
     format!("<div class=\"slide-{class}\">{html}</div>")
 }
 
-pub(super) fn figure(caption: &str, svg: &str) -> String {
-    div("figure", &(div("caption", caption) + &div("drawing", &one_line(svg))))
+/// Renders figures with the slide's marks and labels.
+pub(super) fn figures(spec: &Spec, mut figures: Vec<SlideFigure>) -> Result<String, String> {
+    annotate(spec, &mut figures)?;
+    let html = figures.iter().map(|SlideFigure { caption, drawings }| {
+        let drawing = div("drawing", &one_line(&drawings.concat()));
+        div("figure", &(div("caption", caption) + &drawing))
+    });
+    Ok(html.collect())
 }
 
-fn aspect_ratio(svg: &str) -> Option<f64> {
-    let Token::Open(tag) = tokens(svg).into_iter().next()? else {
-        return None;
-    };
-    let mut size = tag.attr("viewBox")?.split(' ').skip(2).flat_map(str::parse::<f64>);
-    Some(size.next()? / size.next()?)
+/// Gives a lab's drawings an id of their own, because the printed deck can show several runs of one figure.
+pub(super) fn run_drawings(drawn: &[Figure; 2], id: &str, alt_text: Option<&str>) -> Vec<String> {
+    let named =
+        |(figure, width): (&Figure, f64)| pictures::named(&figure.svg, (id, "The simulated run", alt_text), width);
+    drawn.iter().zip(WIDTHS).map(named).collect()
 }
 
 impl Builder<'_> {
     pub(super) fn body(&mut self, spec: &Spec) -> Result<String, String> {
-        let mut columns = div("text", &self.block(&spec.text)?) + &div("text", &self.block(&spec.aside)?);
+        let text = div("text", &self.block(&spec.text)?) + &div("text", &self.block(&spec.aside)?);
+        let mut drawn = Vec::new();
         for (index, chart) in spec.charts.iter().enumerate() {
-            let svg = self.chart(&format!("{}-{index}", spec.id()), chart)?;
-            columns += &figure(&self.inline(&chart.caption)?, &svg);
+            drawn.push(self.chart(&format!("{}-{index}", spec.id()), chart)?);
         }
-        let mut banner = String::new();
         if let Some(name) = spec.figure.as_deref().filter(|name| !name.is_empty()) {
-            let svg = self.picture(name, if columns.is_empty() { [WIDE, NARROW] } else { WIDTHS })?;
-            if aspect_ratio(&svg).is_some_and(|ratio| ratio >= BANNER_RATIO) {
-                banner = figure("", &svg);
-            } else {
-                columns += &figure("", &svg);
-            }
+            drawn.push(SlideFigure { caption: String::new(), drawings: self.picture(name)? });
         }
         let (timeline, numbers) = (self.labelled(&spec.timeline)?, self.labelled(&spec.numbers)?);
         Ok([
-            banner,
-            div("columns", &columns),
+            div("columns", &(text + &figures(spec, drawn)?)),
             div("timeline", &timeline),
             div("numbers", &numbers),
         ]
@@ -69,28 +75,35 @@ impl Builder<'_> {
         Ok(html)
     }
 
-    /// Draws one of the lab's figures. It is drawn small and scaled up, so that its labels are large.
-    fn chart(&self, id: &str, chart: &Chart) -> Result<String, String> {
+    fn chart(&mut self, id: &str, chart: &Chart) -> Result<SlideFigure, String> {
         let knobs = format!("{}{}", chart.run.as_deref().unwrap_or_default(), chart.crop_options());
-        let [_, drawn] = (self.cx.simulator, self.design()?).figure(&chart.figure, WIDTHS, &knobs)?;
-        let id = format!("slide-{}-{id}", self.name);
-        Ok(pictures::named(
-            &drawn.svg,
-            (&id, "The simulated run", Some(&chart.caption)),
-            WIDTHS[1],
-        ))
+        let drawn = (self.cx.simulator, self.design()?).figure(&chart.figure, WIDTHS, &knobs)?;
+        let alt_text = Some(chart.caption.as_str()).filter(|caption| !caption.is_empty());
+        let drawings = run_drawings(&drawn, &format!("slide-{}-{id}", self.name), alt_text);
+        Ok(SlideFigure { caption: self.inline(&chart.caption)?, drawings })
     }
 
-    fn picture(&self, name: &str, widths: [f64; 2]) -> Result<String, String> {
-        let [drawn, _] = if let Some(key) = name.strip_prefix("blocks.") {
-            self.cx.catalogue.block_pictures.draw_for_block(key, widths)?
+    fn picture(&self, name: &str) -> Result<Vec<String>, String> {
+        let block = name.strip_prefix("blocks.");
+        let pictures = match (block, self.review()) {
+            (Some(_), _) => &self.cx.catalogue.block_pictures,
+            (None, Some(review)) => &review.pictures,
+            (None, None) => &self.design()?.pictures,
+        };
+        let id = format!("slide-{}-{name}", self.name).to_lowercase();
+        let id = id.replace(|c: char| !c.is_ascii_alphanumeric(), "-");
+        if let Some(diagram) = pictures.slide_diagram(block.unwrap_or(name), &id, DIAGRAM_SPACE) {
+            return Ok(vec![diagram?]);
+        }
+        let drawn = if let Some(key) = block {
+            pictures.draw_for_block(key, WIDTHS)?
         } else if let Some(review) = self.review() {
             reviews::draw(self.cx, review, name)?
         } else {
             let (simulator, design) = (self.cx.simulator, self.design()?);
-            let drawn = design.pictures.draw(&(simulator, design), self.name, name, widths);
-            drawn.unwrap_or_else(|| simulator.figure(design, name, widths))?
+            let drawn = pictures.draw(&(simulator, design), self.name, name, WIDTHS);
+            drawn.unwrap_or_else(|| simulator.figure(design, name, WIDTHS))?
         };
-        Ok(drawn.svg)
+        Ok(drawn.map(|figure| figure.svg).into())
     }
 }
