@@ -24,3 +24,15 @@ test('what could be a decimal comma or point is never taken for a thousands sepa
   assert.deepEqual(read('en', '0,125', '1,125'), [0.125, [1125, 1.125]]);
   assert.deepEqual(read('en', '99,125', '100', true), [99.125, 100]);
 });
+
+test('an English phone may have a German keypad, so only round numbers are taken as grouped', () => {
+  assert.deepEqual(read('en', '1,500', '15,000'), [1500, 15_000]);
+  assert.deepEqual(read('en', '1,125', '2'), [[1125, 1.125], 2]);
+  assert.deepEqual(read('en', '1,125', ''), [[1125, 1.125], undefined]);
+  assert.deepEqual(read('en', '1,500', '2,375'), [
+    [1500, 1.5],
+    [2375, 2.375],
+  ]);
+  // A bound with two commas isn't ambiguous, so it needn't be round.
+  assert.deepEqual(read('en', '500,000', '1,234,567'), [500_000, 1_234_567]);
+});
