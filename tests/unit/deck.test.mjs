@@ -1,9 +1,10 @@
 // @ts-check
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { closedNotice } from '../../theme/js/deck/fresh-start.js';
 import { axisFor } from '../../theme/js/deck/intervals.js';
 import { locate, neighbour, numberOf } from '../../theme/js/deck/position.js';
-import { MINUTE, describePace, isStale, minutesBehind, untilTimetable } from '../../theme/js/deck/timing.js';
+import { MINUTE, describePace, isStale, minutesBehind, timerCaption } from '../../theme/js/deck/timing.js';
 
 /** @type {any} */
 const manifest = {
@@ -42,14 +43,26 @@ test('Next skips the optional slides of a debate, unless the speaker has jumped 
   assert.equal(after('cases'), slides.model);
 });
 
-test('a break ends at its printed time, unless the class is late or started at another time of day', () => {
-  const position = { ...at('b'), slide: { ...at('b').slide, kind: /** @type {const} */ ('break') } };
-  const minutesLeft = (/** @type {string} */ began, /** @type {string} */ now) =>
-    untilTimetable({ left: 6 * MINUTE, running: true }, position, { began: time(began), now: time(now) }).left / MINUTE;
-  assert.equal(minutesLeft('09:00', '09:01'), 9);
-  assert.equal(minutesLeft('09:04', '09:04'), 6);
-  assert.equal(minutesLeft('09:04', '09:08'), 6);
-  assert.equal(minutesLeft('07:04', '07:04'), 6);
+test('the timer never has more left than the length beside it', () => {
+  const talk = { kind: 'talk', minutes: 4 };
+  assert.deepEqual(
+    [-1, 4, 5].map(left => timerCaption(left * MINUTE, talk)),
+    ['over', 'left of 4:00', 'left'],
+  );
+  assert.equal(timerCaption(14 * MINUTE, { kind: 'break', minutes: 15 }), 'left');
+});
+
+test('Reopen is offered only until the result has been shown', () => {
+  assert.deepEqual(closedNotice('predict', { closed: true, late: 0 }), {
+    text: 'This question is closed.',
+    offersReopen: true,
+  });
+  assert.deepEqual(closedNotice('intervals', { closed: true, late: 2, revealed: true }), {
+    text: 'This question is closed. Its result has been shown. 2 late answers are not counted.',
+    offersReopen: false,
+  });
+  assert.equal(closedNotice('predict', { closed: true, revealed: true })?.offersReopen, false);
+  assert.equal(closedNotice('intervals', { closed: true, late: 0 }), null);
 });
 
 test('an overrun uses up the spare time', () => {

@@ -107,6 +107,11 @@ export function roomControls(element, key, order) {
   });
   const [answers, worksheets, people, boards, rejections] = Array.from({ length: 5 }, () => make('ul'));
   const [lateCount, actions] = [make('span'), make('p', { className: 'room-actions' })];
+  const reopenWarning = make(
+    'p',
+    {},
+    'If you reopen this question, anyone who saw its result can answer it and be scored.',
+  );
   element.append(
     make(
       'div',
@@ -117,6 +122,7 @@ export function roomControls(element, key, order) {
       make('label', {}, names, 'Show names on the projector'),
       make('label', {}, late, 'Include late answers', lateCount),
       actions,
+      reopenWarning,
       fold('Answers and reasons on this slide', answers),
       fold(
         'Worksheets for this design',
@@ -139,8 +145,9 @@ export function roomControls(element, key, order) {
     [groups.checked, names.checked, late.checked] = [view.groups, lead.names, lead.late.counted];
     invite.checked = wall.inviting;
     lateCount.textContent = lead.late.answers ? `(${lead.late.answers} to this question)` : '';
-    fill(actions, [slide.question, lead.closed, Boolean(view.clock)], () => [
-      button('Reopen this question', () => order({ hide: slide.question }), { disabled: !lead.closed }),
+    reopenWarning.hidden = !lead.revealed;
+    fill(actions, [slide.question, wall.closed, Boolean(view.clock)], () => [
+      button('Reopen this question', () => order({ hide: slide.question }), { disabled: !wall.closed }),
       button('Restart the timer', () => order('restart'), { disabled: !view.clock }),
       wall.count.seats ? button('Print seat codes', () => printSlips(key)) : '',
     ]);

@@ -43,7 +43,11 @@ function roomState({ wall, lead, debate, slide }) {
     inviting: wall.inviting,
     people: count.joined,
     ...(slide.question && { answered: count.answered, expected: count.of, closed: wall.closed }),
-    ...(lead && { late: lead.late.counted ? 0 : lead.late.answers, reopenable: lead.reopenable }),
+    ...(lead && {
+      late: lead.late.counted ? 0 : lead.late.answers,
+      revealed: lead.revealed,
+      reopenable: lead.reopenable,
+    }),
     ...(debate?.open && { answered: debate.voted, expected: count.joined }),
     intervals: wall.intervals ?? undefined,
     totals: debate?.totals,
@@ -99,6 +103,8 @@ const driver = {
   /** @param {boolean} runs */
   setRunning: runs => order({ runs }),
   addMinute: () => order('more'),
+  /** @param {number} left */
+  setLeft: left => order({ left }),
   closeInvitation: () => order({ invite: false }),
   reset: () => order('reset'),
   /** @param {string} question */

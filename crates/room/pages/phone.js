@@ -36,9 +36,7 @@ function instruction({ phone, slide, debate }) {
   if (slide.kind === 'join') return 'You have joined. Keep this page open: it follows the slides.';
   if (['takeaway', 'score'].includes(slide.kind) && phone.home.length)
     return 'Save your answers below, to finish the worksheet at home.';
-  // The slides lengthen a break that began early, which the room's timer doesn't know.
-  if (slide.kind === 'break') return 'The projector shows when to come back.';
-  return slide.phone?.html || slide.phone?.link ? '' : 'Follow along on the projector.';
+  return slide.phone?.html || slide.phone?.link || slide.kind === 'break' ? '' : 'Follow along on the projector.';
 }
 
 /** @param {View} view */
@@ -95,7 +93,8 @@ function worksheetItem({ design, title, groups, answers }) {
 
 /** Phones show the timer only while the participant has something to finish. */
 function clockText() {
-  if (!latest?.clock || !(latest.debate?.open || ['predict', 'exercise'].includes(latest.slide.kind))) return '';
+  if (!latest?.clock || !(latest.debate?.open || ['predict', 'exercise', 'break'].includes(latest.slide.kind)))
+    return '';
   const seconds = Math.ceil(timeLeft(latest.clock, receivedAt) / 1000);
   if (seconds <= 0) return 'Time is up';
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}${latest.clock.runs ? '' : ' paused'}`;

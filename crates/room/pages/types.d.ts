@@ -109,6 +109,8 @@ export interface View {
     names: boolean;
     late: { answers: number; counted: boolean };
     closed: boolean;
+    /** Whether the result of this slide's question has been shown. */
+    revealed: boolean;
     /** How many of this show's questions are closed. */
     reopenable: number;
     wall: string;

@@ -55,7 +55,7 @@ impl RawAnswer {
             high,
             reason: self.reason.trim().into(),
             late: shown.is_closed(groups),
-            after_result: shown.result,
+            stays_late: false,
         })
     }
 }
@@ -140,19 +140,22 @@ impl Room {
         commit.answers.iter().any(|answer| self.counts(answer))
     }
 
-    /// Clears the lateness of answers to the questions that `next` reopens before their results were shown.
-    pub(crate) fn clear_lateness(&mut self, next: &Stage) -> anyhow::Result<()> {
+    /// Updates the late answers to the questions that `next` reopens. They become on time, unless the result was shown.
+    pub(crate) fn settle_lateness(&mut self, next: &Stage) -> anyhow::Result<()> {
         for index in 0..self.store.commits.len() {
             let commit = &self.store.commits[index];
-            let is_cleared = |answer: &Answer| {
-                let [before, after] = [&self.store.stage, next].map(|stage| stage.shown(&commit.design, &answer.id));
-                let is_reopened = before.is_closed(commit.group.is_some()) && !after.is_closed(commit.group.is_some());
-                answer.late && is_reopened && !before.result && !answer.after_result
+            let groups = commit.group.is_some();
+            let shown = |stage: &Stage, answer: &Answer| stage.shown(&commit.design, &answer.id);
+            let needs_settling = |answer: &Answer| {
+                let [was_closed, is_closed] = [&self.store.stage, next].map(|s| shown(s, answer).is_closed(groups));
+                answer.late && !answer.stays_late && was_closed && !is_closed
             };
-            if commit.answers.iter().any(is_cleared) {
+            if commit.answers.iter().any(needs_settling) {
                 let mut commit = commit.clone();
-                for answer in &mut commit.answers {
-                    answer.late &= !is_cleared(answer);
+                for answer in commit.answers.iter_mut().filter(|answer| needs_settling(answer)) {
+                    // The stage is about to forget the result, so the answer has to remember it.
+                    answer.stays_late = shown(&self.store.stage, answer).result;
+                    answer.late = answer.stays_late;
                 }
                 self.store.save_commit(index, commit)?;
             }

@@ -117,7 +117,7 @@ pub(crate) fn migrate(file: &Connection, deck: &Deck) -> Result<()> {
     for (index, CommitV1 { late, mut commit }) in load_all(file, "commit")?.into_iter().enumerate() {
         for answer in &mut commit.answers {
             // In schema 1, only a result made a worksheet late.
-            (answer.late, answer.after_result) = (late, late);
+            (answer.late, answer.stays_late) = (late, late);
         }
         put(file, "commit", index, &commit)?;
     }

@@ -189,13 +189,9 @@ impl Deck {
     /// Finds a design's first matching slide in the `preferred` show, or else in the design's own.
     pub(crate) fn find(&self, preferred: &str, design: &str, matches: impl Fn(&Slide) -> bool) -> Option<Position> {
         let own = self.designs.get(design)?.number.as_deref();
-        let is_match = |id: &&String| {
-            let slide = &self.slides[*id];
-            slide.design.as_deref() == Some(design) && matches(slide)
-        };
         std::iter::once(preferred).chain(own).find_map(|name| {
-            let slide = self.show(name)?.slides.iter().find(is_match)?;
-            Some(Position { show: name.into(), slide: slide.clone() })
+            let slide = self.first_match(&self.show(name)?.slides, design, &matches)?;
+            Some(Position { show: name.into(), slide })
         })
     }
 
@@ -204,11 +200,13 @@ impl Deck {
         if let Some(position) = self.find(preferred, design, &matches) {
             return Some(Target::InShow(position));
         }
-        let is_match = |id: &&String| {
-            let slide = &self.slides[*id];
-            slide.design.as_deref() == Some(design) && matches(slide)
-        };
-        self.detours.iter().find(is_match).cloned().map(Target::Detour)
+        self.first_match(&self.detours, design, matches).map(Target::Detour)
+    }
+
+    /// The first of `ids` that is one of the design's slides and matches.
+    fn first_match(&self, ids: &[String], design: &str, matches: impl Fn(&Slide) -> bool) -> Option<String> {
+        let is_match = |slide: &Slide| slide.design.as_deref() == Some(design) && matches(slide);
+        ids.iter().find(|id| is_match(&self.slides[*id])).cloned()
     }
 
     /// The folder of the design at a position, or else the show's next, its last or the book's first.

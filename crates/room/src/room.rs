@@ -314,7 +314,7 @@ impl Room {
         if self.store.joined() > 0 {
             stage.record_shown(&self.deck);
         }
-        self.clear_lateness(&stage)?;
+        self.settle_lateness(&stage)?;
         self.store.save_stage(stage)
     }
 

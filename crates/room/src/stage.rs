@@ -75,6 +75,8 @@ pub(crate) enum Command {
     Runs(bool),
     /// Adds a minute to the timer.
     More,
+    /// Sets the timer to this many milliseconds. The slides use it to lengthen a break that began early.
+    Left(u32),
     /// Resets the timer to the slide's full time.
     Restart,
     /// Returns to the first slide and resets every timer. Answers and closed questions stay as they are.
@@ -266,6 +268,7 @@ impl Stage {
                 let (left, runs) = self.clock().map_or((0, true), |clock| (clock.left(now), clock.runs()));
                 self.set_clock(Clock::new(left.max(0) + MINUTE_MS, runs, now));
             }
+            Command::Left(left) => self.set_clock(Clock::new(left.into(), self.clock().is_none_or(Clock::runs), now)),
         }
         Ok(self)
     }

@@ -77,9 +77,9 @@ pub(crate) struct Answer {
     /// Whether it arrived after the question's intervals or result had appeared.
     #[serde(default)]
     pub(crate) late: bool,
-    /// Whether it arrived after the result, in which case reopening the question leaves it late.
+    /// Whether it was late when its question's result was hidden again, after which no reopening clears that.
     #[serde(default)]
-    pub(crate) after_result: bool,
+    pub(crate) stays_late: bool,
 }
 
 /// A participant's or group's worksheet, which grows by one answer at a time.

@@ -5,6 +5,7 @@ mod phone;
 use crate::clock::now;
 use crate::deck::Kind;
 use crate::room::{Role, Room};
+use crate::stage::Shown;
 use crate::store::{Answer, Commit, Person};
 use board::live::letters;
 use judge::worksheet::Side;
@@ -45,12 +46,12 @@ impl Room {
         format!(
             "{changes}-{answers}-{}-{}-{}",
             store.joined(),
-            self.group_count(),
+            self.group_count(self.current_design()),
             self.turnout()
         )
     }
 
-    pub(crate) fn design_view(&self, folder: &str) -> Value {
+    fn design_view(&self, folder: &str) -> Value {
         self.deck.designs.get(folder).map_or(Value::Null, |design| {
             json!({ "folder": folder, "number": design.number, "title": design.title, "debate": design.debate })
         })
@@ -58,6 +59,11 @@ impl Room {
 
     /// What the room's own pages read.
     pub(crate) fn compact_view(&self, role: Role) -> Value {
+        self.view_in(self.current_design(), role)
+    }
+
+    /// The view with `design`'s worksheets and counts. If the slide has a design, it must be that one.
+    pub(crate) fn view_in(&self, design: &str, role: Role) -> Value {
         let stage = &self.store.stage;
         let clock = stage.clock().map(|clock| {
             let left = clock.left(now());
@@ -68,16 +74,16 @@ impl Room {
             "position": stage.position,
             "detour": stage.detour,
             "slide": self.slide(),
-            "design": self.design_view(self.current_design()),
+            "design": self.design_view(design),
             "groups": stage.groups,
             "debate": self.debate_view(role),
             "clock": clock,
             "began": stage.began.get(&stage.position.show),
         });
         match role {
-            Role::Phone(me) => view["phone"] = self.phone(me),
-            Role::Projector => view["wall"] = self.class(role),
-            Role::Instructor => (view["wall"], view["lead"]) = (self.class(role), self.controls()),
+            Role::Phone(me) => view["phone"] = self.phone(design, me),
+            Role::Projector => view["wall"] = self.class(design, role),
+            Role::Instructor => (view["wall"], view["lead"]) = (self.class(design, role), self.controls(design)),
         }
         view
     }
@@ -92,11 +98,9 @@ impl Room {
     }
 
     /// The groups that have members, or have answered in this design.
-    fn group_count(&self) -> usize {
+    fn group_count(&self, design: &str) -> usize {
         let members = self.store.people.iter().filter(|person| !person.removed);
-        let answered = self
-            .round(self.current_design(), true)
-            .filter_map(|commit| commit.group);
+        let answered = self.round(design, true).filter_map(|commit| commit.group);
         members
             .filter_map(|person| person.group)
             .chain(answered)
@@ -105,10 +109,10 @@ impl Room {
     }
 
     /// How many phones, seats or groups have answered the slide's question, or else its design, and out of how many.
-    pub(crate) fn count(&self) -> Value {
+    pub(crate) fn count(&self, design: &str) -> Value {
         let store = &self.store;
         let (of, what) = match store.seats() {
-            _ if store.stage.groups => (self.group_count(), "groups"),
+            _ if store.stage.groups => (self.group_count(design), "groups"),
             0 => (store.joined(), "phones"),
             _ => (store.joined(), "seats"),
         };
@@ -117,7 +121,7 @@ impl Room {
                 .filter(|(.., answer)| self.counts(answer))
                 .count()
         } else {
-            let round = self.round(self.current_design(), store.stage.groups);
+            let round = self.round(design, store.stage.groups);
             round.filter(|commit| self.has_counted_answer(commit)).count()
         };
         json!({ "answered": answered, "of": of, "what": what, "joined": store.joined(), "seats": store.seats() })
@@ -142,10 +146,10 @@ impl Room {
     }
 
     /// What the slide shows about the class.
-    fn class(&self, role: Role) -> Value {
+    fn class(&self, design: &str, role: Role) -> Value {
         let (kind, inviting) = (self.slide().kind, self.store.stage.inviting);
         json!({
-            "count": self.count(),
+            "count": self.count(design),
             "address": self.address,
             "code": (self.store.seats() == 0).then_some(&self.store.keys.room),
             "inviting": inviting,
@@ -156,12 +160,17 @@ impl Room {
         })
     }
 
-    fn is_question_closed(&self) -> bool {
-        let (stage, question) = (&self.store.stage, self.slide().question.as_ref());
-        question.is_some_and(|id| stage.shown(self.current_design(), id).is_closed(stage.groups))
+    /// What the class has been shown of the slide's question, if it has one.
+    fn question_shown(&self) -> Shown {
+        let question = self.slide().question.as_ref();
+        question.map_or_else(Shown::default, |id| self.store.stage.shown(self.current_design(), id))
     }
 
-    fn controls(&self) -> Value {
+    fn is_question_closed(&self) -> bool {
+        self.question_shown().is_closed(self.store.stage.groups)
+    }
+
+    fn controls(&self, design: &str) -> Value {
         let rounds: BTreeSet<_> = self.worksheets().map(|c| (&c.design, c.group.is_some())).collect();
         let boards = rounds
             .into_iter()
@@ -171,10 +180,11 @@ impl Room {
             "names": self.store.stage.names,
             "late": { "answers": late, "counted": self.store.stage.late },
             "closed": self.is_question_closed(),
+            "revealed": self.question_shown().result,
             "reopenable": self.store.stage.closed_count(&self.deck),
             "wall": self.store.keys.projector,
             "people": self.people_list(),
-            "worksheets": self.worksheet_list(),
+            "worksheets": self.worksheet_list(design),
             "boards": boards.collect::<Value>(),
         })
     }
@@ -197,13 +207,13 @@ impl Room {
             .collect()
     }
 
-    /// Whether a worksheet, removed or not, is for the current design and mode.
-    fn is_current(&self, commit: &Commit) -> bool {
-        commit.design == self.current_design() && commit.group.is_some() == self.store.stage.groups
+    /// Whether a worksheet, removed or not, is for this design and the current mode.
+    fn is_in_round(&self, design: &str, commit: &Commit) -> bool {
+        commit.design == design && commit.group.is_some() == self.store.stage.groups
     }
 
     /// Lists this round's worksheets, each with its letter and first answer so that the instructor can identify it.
-    fn worksheet_list(&self) -> Value {
+    fn worksheet_list(&self, design: &str) -> Value {
         let mut labels = (0..).map(letters);
         let row = |(id, commit): (usize, &Commit)| {
             let label = if commit.removed { None } else { labels.next() };
@@ -212,7 +222,7 @@ impl Room {
             json!({ "id": id, "name": self.owner(commit), "label": label, "first": first, "removed": commit.removed })
         };
         let all = self.store.commits.iter().enumerate();
-        all.filter(|(_, commit)| self.is_current(commit) && self.has_present_owner(commit))
+        all.filter(|(_, commit)| self.is_in_round(design, commit) && self.has_present_owner(commit))
             .map(row)
             .collect()
     }

@@ -281,6 +281,11 @@ test('after a rehearsal, the speaker sees closed questions and can reopen them',
   await press(speaker, 'Reopen');
   await shows(speaker, '.speaker-phones', '1 of 1 answered');
 
+  await room.request('order', { reveal: 'stall_tries' });
+  await room.ask(DESIGN);
+  await shows(speaker, '.speaker-notice', 'Its result has been shown.');
+  await expect(speaker.locator('.speaker-notice button')).toHaveCount(0);
+
   for (const [choice, turnout] of [
     ['Only reset the timers', /Closed · 1 of 1/],
     ['Start again and reopen', /Phones1 of 1/],

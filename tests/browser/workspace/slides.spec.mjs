@@ -238,12 +238,15 @@ test('a class that skips an optional prediction sees no trace of it', async ({ p
   await expect(page.locator('.booklet-question')).toHaveCount(2);
 });
 
-test('an early break ends when the booklet says', async ({ page }) => {
+test('an early break ends when the booklet says, until a minute is added', async ({ page }) => {
   await page.clock.setFixedTime('2026-03-02T10:25:00');
   await page.goto('instructor/slides.html?deck=whole&slide=01/ending');
   await press(page, 'Next');
   await press(page, 'Next');
   await expect(page.locator('.slide-return').first()).toHaveText('Back at 10:50');
+  await expect(page.locator('.speaker-timer')).toHaveText('25:00 left');
+  await press(page, '+1 min');
+  await expect(page.locator('.slide-return').first()).toHaveText('Back at 10:51');
 });
 
 test('a slide on which participants speak has at least two minutes', () => {

@@ -1,11 +1,24 @@
 // Helps the speaker to undo a rehearsal: "Start again", and notices about stale timers and closed questions.
 /** @import { Session } from './session.js' */
+/** @import { Room } from './types.js' */
 import { button, count, make } from '../common/make.js';
 import { makeDialog } from './slide-list.js';
 import { isStale } from './timing.js';
 
 /** @param {...HTMLElement} buttons */
 const actions = (...buttons) => make('div', { className: 'speaker-tools' }, ...buttons);
+
+/** What to tell the speaker about a closed question, if anything. @param {string} kind The slide's. @param {Room} [room] */
+export function closedNotice(kind, { closed, late, revealed } = {}) {
+  if (!closed || !(kind === 'predict' || (kind === 'intervals' && late))) return null;
+  const sentences = [
+    'This question is closed.',
+    revealed && 'Its result has been shown.',
+    late && `${count(late, 'late answer is', 'late answers are')} not counted.`,
+  ];
+  // Reopening after the result would score answers from people who have seen it.
+  return { text: sentences.filter(Boolean).join(' '), offersReopen: !revealed };
+}
 
 export class FreshStart {
   notice = make('div', { className: 'speaker-notice', role: 'status' });
@@ -37,9 +50,9 @@ export class FreshStart {
       make(
         'p',
         {},
-        'Reopening hides the results again. No answers are deleted, so remove any test phone under “Room”.',
+        'Reopening hides the results again, and anyone who saw a result can then answer that question and be scored. No answers are deleted, so remove any test phone under “Room”.',
       ),
-      actions(button('Start again and reopen', resetAndReopen, 'btn'), button('Only reset the timers', reset)),
+      actions(button('Only reset the timers', reset, 'btn'), button('Start again and reopen', resetAndReopen)),
     );
     this.dialog.showModal();
   }
@@ -49,7 +62,7 @@ export class FreshStart {
     const { driver, position } = this.session;
     this.session.attempt(async () => {
       await driver.reset();
-      await driver.go(position.show.name, position.show.slides[position.index]);
+      await this.session.go(position.show.name, position.show.slides[position.index]);
     });
   }
 
@@ -60,27 +73,27 @@ export class FreshStart {
 
   update() {
     const { position, state } = this.session;
-    const { kind } = position.slide;
-    const { closed, late } = state.room ?? {};
+    const closed = closedNotice(position.slide.kind, state.room);
     if (state.began && isStale(position, state.began, Date.now())) {
       this.draw(
         'These timers are left over from an earlier session.',
         button('Start again', () => this.startAgain()),
         button('Continue from here', () => this.continueHere()),
       );
-    } else if (closed && (kind === 'predict' || (kind === 'intervals' && late))) {
-      const uncounted = late ? ` ${count(late, 'late answer is', 'late answers are')} not counted.` : '';
+    } else if (closed?.offersReopen) {
       this.draw(
-        `This question is closed.${uncounted}`,
+        closed.text,
         button('Reopen', () => this.reopenQuestion()),
       );
-    } else this.draw('');
+    } else this.draw(closed?.text ?? '');
   }
 
   /** @param {string} text @param {...HTMLElement} buttons */
   draw(text, ...buttons) {
     if (text === this.drawn) return;
     this.drawn = text;
-    this.notice.replaceChildren(...(text ? [make('p', {}, text), actions(...buttons)] : []));
+    this.notice.replaceChildren();
+    if (text) this.notice.append(make('p', {}, text));
+    if (buttons.length) this.notice.append(actions(...buttons));
   }
 }

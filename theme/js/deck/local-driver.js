@@ -95,8 +95,12 @@ export class LocalDriver {
   }
 
   addMinute() {
-    const { left = 0, running = true } = this.clock() ?? {};
-    this.timers.clocks[this.position.slide.id] = { left: Math.max(0, left) + MINUTE, running };
+    this.setLeft(Math.max(0, this.clock()?.left ?? 0) + MINUTE);
+  }
+
+  /** @param {number} left */
+  setLeft(left) {
+    this.timers.clocks[this.position.slide.id] = { left, running: this.clock()?.running ?? true };
     this.publish();
   }
 

@@ -2,7 +2,7 @@
 /** @import { Driver, LabChanges, Manifest, State } from './types.js' */
 import { detourSlide } from './detour.js';
 import { locate, neighbour } from './position.js';
-import { advance, untilTimetable } from './timing.js';
+import { advance, printedEnd } from './timing.js';
 
 const TICK_MS = 250;
 
@@ -31,8 +31,7 @@ export class Session {
   }
 
   get clock() {
-    const [{ clock, began }, now] = [this.state, Date.now()];
-    return clock && untilTimetable(advance(clock, now - this.receivedAt), this.position, { began, now });
+    return this.state.clock && advance(this.state.clock, Date.now() - this.receivedAt);
   }
 
   /** @param {() => void} draw @param {() => void} drawTime */
@@ -71,6 +70,17 @@ export class Session {
     });
   }
 
+  /** Goes to a slide. A break that begins early is lengthened, so that it ends when the printed timetable says.
+   * @param {string} show @param {string} slide */
+  async go(show, slide) {
+    await this.driver.go(show, slide);
+    const { position, clock, state } = this;
+    const end = position.slide.kind === 'break' && state.began && printedEnd(position, state.began);
+    if (!end || !clock) return;
+    const left = end - Date.now();
+    if (left > clock.left) await this.driver.setLeft(left);
+  }
+
   /** @param {string} action */
   act(action) {
     this.attempt(() => {
@@ -81,7 +91,7 @@ export class Session {
       if (action === 'extend') return this.driver.addMinute();
       if (action === 'next' && this.state.room?.inviting) return this.driver.closeInvitation?.();
       const target = neighbour(this.manifest, this.position, action === 'back' ? -1 : 1);
-      return target && this.driver.go(target.show.name, target.slide.id);
+      return target && this.go(target.show.name, target.slide.id);
     });
   }
 }

@@ -69,7 +69,7 @@ export class SlideList {
 
   /** @param {Position} position */
   row({ show, index, slide }) {
-    const row = button('', () => this.choose(() => this.session.driver.go(show.name, slide.id)), '');
+    const row = button('', () => this.choose(() => this.session.go(show.name, slide.id)), '');
     row.append(
       make('small', {}, slide.optional ? 'Optional' : dueAt(show, index)),
       make('small', { innerHTML: slide.kicker }),

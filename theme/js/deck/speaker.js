@@ -11,7 +11,7 @@ import { ProjectorLink } from './projector-link.js';
 import { SlideScreen } from './screen.js';
 import { SlideList, makeDialog } from './slide-list.js';
 import { htmlPart } from './slide.js';
-import { describePace, formatTimer, minutesBehind, timeOfDay } from './timing.js';
+import { describePace, formatTimer, minutesBehind, timeOfDay, timerCaption } from './timing.js';
 
 /** @param {string} name @param {...(Node | string)} children @returns {HTMLElement} */
 const box = (name, ...children) => make('div', { className: `speaker-${name}` }, ...children);
@@ -153,10 +153,7 @@ export class SpeakerView {
     if (clock) this.current.showTime(left);
     const label = clock?.running ? 'Pause' : 'Start';
     if (this.pause.textContent !== label) this.pause.textContent = label;
-    this.timer.replaceChildren(
-      make('b', {}, formatTimer(left)),
-      left < 0 ? ' over' : ` left of ${position.slide.minutes}:00`,
-    );
+    this.timer.replaceChildren(make('b', {}, formatTimer(left)), ` ${timerCaption(left, position.slide)}`);
     this.timer.style.visibility = clock ? '' : 'hidden';
     this.timer.classList.toggle('late', left < 0);
     const { spare } = sectionOf(position);

@@ -1,5 +1,5 @@
 // Timers, and how far a show is from its schedule.
-/** @import { Clock, Position, Show } from './types.js' */
+/** @import { Clock, Position, Show, Slide } from './types.js' */
 
 export const MINUTE = 60_000;
 
@@ -18,6 +18,13 @@ export const advance = ({ left, running }, elapsed) => ({ left: running ? left -
 export function formatTimer(ms) {
   const seconds = Math.abs(Math.ceil(ms / 1000));
   return `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`;
+}
+
+/** The words after the speaker's timer. The planned length is left out where the timer may exceed it.
+ * @param {number} left @param {Pick<Slide, 'kind' | 'minutes'>} slide */
+export function timerCaption(left, { kind, minutes }) {
+  if (left < 0) return 'over';
+  return kind === 'break' || left > minutes * MINUTE ? 'left' : `left of ${minutes}:00`;
 }
 
 /** @param {number} epochMs */
@@ -39,13 +46,11 @@ function startOf({ begins, starts }, began) {
   return { start: isPrinted ? planned : actual, isPrinted };
 }
 
-/** Lengthens a break that began early, so that it ends when the printed timetable says.
- * @param {Clock} clock @param {Position} position @param {{began: number | null, now: number}} times @returns {Clock} */
-export function untilTimetable(clock, { show, index, slide }, { began, now }) {
-  if (slide.kind !== 'break' || !began) return clock;
+/** When the printed timetable ends this slide, or null if the show isn't following the timetable.
+ * @param {Position} position @param {number} began */
+export function printedEnd({ show, index, slide }, began) {
   const { start, isPrinted } = startOf(show, began);
-  const end = start + (show.starts[index] + slide.minutes) * MINUTE;
-  return isPrinted ? { ...clock, left: Math.max(clock.left, end - now) } : clock;
+  return isPrinted ? start + (show.starts[index] + slide.minutes) * MINUTE : null;
 }
 
 /** How late this slide will end if its timer runs out, in minutes. Negative means early.

@@ -97,6 +97,8 @@ export interface Room {
   expected?: number;
   /** Whether a new answer to this slide's question would be late. */
   closed?: boolean;
+  /** For the speaker: whether this question's result has been shown. */
+  revealed?: boolean;
   /** For the speaker: this question's late answers that don't count, and this show's closed questions. */
   late?: number;
   reopenable?: number;
@@ -128,6 +130,8 @@ export interface Driver {
   go(show: string, slide: string): unknown;
   setRunning(running: boolean): unknown;
   addMinute(): unknown;
+  /** Sets the timer, in milliseconds, and leaves it running or paused. */
+  setLeft(left: number): unknown;
   closeInvitation?(): unknown;
   reset(): unknown;
   reopen?(question: string): unknown;

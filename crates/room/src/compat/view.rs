@@ -16,11 +16,10 @@ static PROMPTS: LazyLock<BTreeMap<String, BTreeMap<String, usize>>> =
 impl Room {
     /// The compact view, plus the fields that programs written for earlier releases expect.
     pub(crate) fn view(&self, role: Role) -> Value {
-        let (stage, design) = (&self.store.stage, self.nearest_design());
-        let (mut view, step) = (self.compact_view(role), Step::at(stage, &self.deck));
-        view["at"] = json!(step);
         // Those releases were always in a design, even during a break.
-        view["design"] = self.design_view(design);
+        let (stage, design) = (&self.store.stage, self.nearest_design());
+        let (mut view, step) = (self.view_in(design, role), Step::at(stage, &self.deck));
+        view["at"] = json!(step);
         if let Ok(entry) = self.entry(design) {
             view["design"]["step"] = json!(entry.manifest.day_step);
         }
@@ -87,7 +86,7 @@ impl Room {
         lead["designs"] = entries
             .map(|e| json!({ "folder": e.folder, "title": format!("{} {}", e.number(), e.manifest.title) }))
             .collect();
-        lead["count"] = self.count();
+        lead["count"] = self.count(design);
         let is_late = |commit: &&Commit| commit.answers.iter().any(|answer| answer.late);
         lead["late"]["sheets"] = json!(self.round(design, stage.groups).filter(is_late).count());
     }

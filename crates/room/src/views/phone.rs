@@ -82,12 +82,12 @@ impl Room {
         Some(view)
     }
 
-    pub(super) fn phone(&self, me: usize) -> Value {
-        let (stage, person, design) = (&self.store.stage, &self.store.people[me], self.current_design());
+    pub(super) fn phone(&self, design: &str, me: usize) -> Value {
+        let (stage, person) = (&self.store.stage, &self.store.people[me]);
         let commit = self.commit_of(me, design, stage.groups);
         let place = commit.and_then(|own| self.round(design, stage.groups).position(|c| std::ptr::eq(c, own)));
         let group = |group: usize| json!({ "of": self.name(group), "code": self.store.people[group].own_group });
-        let was_removed = |c: &Commit| c.removed && self.is_current(c) && c.owners.contains(&me);
+        let was_removed = |c: &Commit| c.removed && self.is_in_round(design, c) && c.owners.contains(&me);
         json!({
             "name": self.name(me),
             "code": display_code(person),

@@ -94,6 +94,26 @@ fn there_is_a_design_before_the_first_and_after_the_last() {
 }
 
 #[test]
+fn between_designs_the_whole_view_is_of_the_nearest_one() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.commit(&phone, sheet("10", "20", "", false));
+    room.go_in_agenda("closing");
+    let own = room.phone(&phone);
+    assert_eq!(own["questions"][0]["interval"], "10 to 20 records");
+    assert_eq!(
+        json!([own["committed"], own["line"], own["letter"]]),
+        json!([true, 1, "A"])
+    );
+    let view = room.instructor();
+    assert_eq!(view["lead"]["count"]["answered"], 1);
+    assert_eq!(view["wall"]["count"], view["lead"]["count"]);
+    assert_eq!(view["lead"]["worksheets"][0]["label"], "A");
+    assert_eq!(room.projector()["count"]["answered"], 0);
+}
+
+#[test]
 fn a_large_room_projects_a_sample_that_includes_both_extremes() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);

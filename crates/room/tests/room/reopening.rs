@@ -41,7 +41,44 @@ fn reopening_after_the_result_leaves_answers_late() {
     // The stage no longer records that the result was shown.
     room.go("intervals-both");
     room.order(json!({ "hide": "both" }));
-    assert_eq!(room.phone(&informed)["question"]["answer"]["late"], true);
+    for phone in [slow, informed] {
+        assert_eq!(room.phone(&phone)["question"]["answer"]["late"], true);
+    }
+}
+
+#[test]
+fn the_instructor_is_told_whether_a_closed_questions_result_was_shown() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    room.join(1, "");
+    for (furthest, revealed) in [("intervals-both", false), ("result-both", true)] {
+        room.go(furthest);
+        room.go("predict-both");
+        let lead = room.instructor()["lead"].take();
+        assert_eq!([&lead["closed"], &lead["revealed"]], [true, revealed]);
+    }
+    room.go("predict-hangs");
+    assert_eq!(room.instructor()["lead"]["revealed"], false);
+}
+
+#[test]
+fn a_rehearsals_result_does_not_keep_the_real_class_late() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let [tester, quick, slow] = [1, 2, 3].map(|number| room.join(number, ""));
+    room.go("result-both");
+    room.commit(&tester, answer("both", "18", "19", false));
+    room.order(json!("reset"));
+    room.order(json!("reopen"));
+
+    room.go("predict-both");
+    room.commit(&quick, answer("both", "10", "20", false));
+    room.go("intervals-both");
+    room.commit(&slow, answer("both", "10", "20", false));
+    assert_eq!(answered(&room), 1);
+    room.order(json!({ "hide": "both" }));
+    assert_eq!(answered(&room), 2);
+    assert_eq!(room.phone(&tester)["question"]["answer"]["late"], true);
 }
 
 #[test]

@@ -117,6 +117,19 @@ fn a_file_from_release_0_12_0_resumes_and_its_question_can_be_reopened() {
 }
 
 #[test]
+fn a_late_answer_from_release_0_12_0_stays_late_once_its_result_is_shown() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = include_bytes!("../fixtures/room-0.12.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
+    let room = Room::resume(folder.path(), &[]);
+    for slide in ["result-both", "intervals-both"] {
+        room.go(slide);
+        room.order(json!({ "hide": "both" }));
+        assert_eq!(room.projector()["count"]["answered"], 1);
+    }
+}
+
+#[test]
 fn a_book_from_release_0_12_0_can_be_presented() {
     let released = include_str!("../../../slide-manifest/src/released-0.12.0.json");
     let mut manifest: Value = serde_json::from_str(released).unwrap();
