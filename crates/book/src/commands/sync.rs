@@ -1,9 +1,10 @@
 //! `cargo book sync`: updates the files that repeat the book's text for people who read them outside the book.
 //!
-//! It neither builds the book nor runs the simulator, so it takes seconds even if the cached results are stale.
+//! It doesn't build the book, and it trusts the cached results even if they are stale, so it takes seconds.
 
 mod deck;
 mod questions;
+mod readmes;
 #[cfg(test)]
 mod tests;
 
@@ -29,9 +30,11 @@ impl Plan {
     pub(super) fn new(root: &Path) -> Result<Self> {
         let mut plan = Self::default();
         let mut errors = Findings::default();
-        for design in &Catalogue::load(root)?.designs {
+        let catalogue = Catalogue::load(root)?;
+        for design in &catalogue.designs {
             questions::plan(root, &design.manifest, &mut plan, &mut errors)?;
         }
+        readmes::plan(root, &catalogue, &mut plan, &mut errors)?;
         errors.into_result()?;
         Ok(plan)
     }

@@ -193,6 +193,10 @@ impl Pictures {
         Some(&self.0.get(name)?.title)
     }
 
+    pub(crate) fn alt_text(&self, name: &str) -> Option<&str> {
+        self.0.get(name)?.alt_text.as_deref()
+    }
+
     /// The numbered steps that go with a diagram, if it has any.
     pub(crate) fn path(&self, name: &str) -> Option<&RequestPath> {
         self.diagram(name)?.path.as_ref()

@@ -19,7 +19,7 @@ pub(super) fn figure(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String,
         let pictures = &cx.catalogue.block_pictures;
         (pictures.draw_for_block(key, widths)?, pictures.path(key), None)
     } else {
-        let (design, key) = inline::dotted(cx, name)?;
+        let (design, key) = inline::dotted(cx.catalogue, name)?;
         let (pictures, number) = (&design.pictures, design.number());
         let drawn = pictures.draw(&(cx.simulator, design), &number, key, widths);
         let drawn = drawn.unwrap_or_else(|| cx.simulator.figure(design, key, widths))?;

@@ -33,7 +33,7 @@ fn card(cx: &Cx<'_>, page: &Page, design: &Entry) -> Result<String, String> {
 }
 
 /// Formats minutes as `1 h 30 min`, `2 h` or `45 min`.
-fn duration(minutes: u32) -> String {
+pub(crate) fn duration(minutes: u32) -> String {
     match (minutes / 60, minutes % 60) {
         (0, minutes) => format!("{minutes} min"),
         (hours, 0) => format!("{hours} h"),

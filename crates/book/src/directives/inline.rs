@@ -2,7 +2,9 @@
 
 use super::scan::{Found, Kind};
 use super::{Cx, Page};
+use crate::content::catalogue::{Catalogue, Entry};
 use crate::simulation::facts::{self, Range};
+use crate::simulation::simulator::Simulator;
 use crate::support::html::escape;
 use cli_support::suggest;
 use design_schema::manifest::{Given, ever};
@@ -132,17 +134,18 @@ pub(super) fn fact(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Strin
     Ok(link_to_run(cx, page, &design.number(), &run, &title, data))
 }
 
+/// The text that [`fact`] shows, without its markup.
+pub(super) fn fact_text(catalogue: &Catalogue, simulator: &Simulator, args: &str) -> Result<String, String> {
+    let FactArgs { design, run, key, range, words } = FactArgs::parse(args)?;
+    let fact = facts::get(simulator, catalogue.design(design)?, run.as_deref(), key, &range)?;
+    Ok(words.map_or_else(|| facts::rounded(&fact, &range), String::from))
+}
+
 /// `{{given 02.leaves}}`.
 pub(super) fn given(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
-    let (design, key) = dotted(cx, args)?;
+    let (design, key) = dotted(cx.catalogue, args)?;
     let number = design.number();
-    let given = design.manifest.given.iter().find(|g| g.key == key).ok_or_else(|| {
-        let keys = design.manifest.given.iter().map(|g| g.key.as_str());
-        format!(
-            "design {number} has no assumption “{key}”; {}",
-            suggest::available(key, keys)
-        )
-    })?;
+    let given = find_given(design, key)?;
     let list = cx.site.givens(&number).ok_or_else(|| {
         format!("no page lists the assumptions of design {number}; add {{{{givens {number}}}}} to a page")
     })?;
@@ -157,6 +160,17 @@ pub(super) fn given(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
         escape(given.what.trim()),
         escape(&given_text(given)),
     ))
+}
+
+pub(super) fn find_given<'a>(design: &'a Entry, key: &str) -> Result<&'a Given, String> {
+    let givens = &design.manifest.given;
+    givens.iter().find(|g| g.key == key).ok_or_else(|| {
+        format!(
+            "design {} has no assumption “{key}”; {}",
+            design.number(),
+            suggest::available(key, givens.iter().map(|g| g.key.as_str()))
+        )
+    })
 }
 
 /// Finds sentences and table rows with both a given and a citation, where an assumption could be mistaken for a sourced
@@ -220,14 +234,11 @@ pub(super) fn citation(cx: &Cx<'_>, page: &mut Page, cites: &[(String, String)])
 }
 
 /// `02.key`: the design and the key.
-pub(super) fn dotted<'a, 'b>(
-    cx: &'a Cx<'_>,
-    name: &'b str,
-) -> Result<(&'a crate::content::catalogue::Entry, &'b str), String> {
+pub(super) fn dotted<'a, 'b>(catalogue: &'a Catalogue, name: &'b str) -> Result<(&'a Entry, &'b str), String> {
     let (number, key) = name
         .split_once('.')
         .ok_or_else(|| format!("“{name}” must have the form NN.key, for example 02.leaves"))?;
-    Ok((cx.catalogue.design(number)?, key))
+    Ok((catalogue.design(number)?, key))
 }
 
 #[cfg(test)]

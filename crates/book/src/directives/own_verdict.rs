@@ -15,7 +15,7 @@ const FIELDS: [(&str, &str); 5] = [
 
 /// The field's label, and an element that `own-verdict.js` fills with the reader's text.
 pub(super) fn field(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
-    let (design, key) = inline::dotted(cx, args)?;
+    let (design, key) = inline::dotted(cx.catalogue, args)?;
     if !cx.site.pages[page.index()].is_debrief() {
         return Err("{{own}} goes beside a model answer, so use it only in a debrief".into());
     }

@@ -30,7 +30,7 @@ pub(super) fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<Strin
 
 /// `{{explanation 04.stall_tries}}`: the explanation that the Evaluate page gives for a result.
 pub(super) fn explanation(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
-    let (design, id) = inline::dotted(cx, args)?;
+    let (design, id) = inline::dotted(cx.catalogue, args)?;
     if !page.allows_spoilers(cx) {
         return Err(format!(
             "the explanation of {args} would give the answer away here; move it to the debrief"

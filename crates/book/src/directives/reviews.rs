@@ -39,7 +39,7 @@ pub(super) fn draw(cx: &Cx<'_>, review: &Review, name: &str) -> Result<[Figure; 
     if name == ARCHITECTURE {
         return review.pictures.draw_diagram(name, &format!("review-{}", review.number));
     }
-    let (design, name) = inline::dotted(cx, name)?;
+    let (design, name) = inline::dotted(cx.catalogue, name)?;
     let drawn = review
         .pictures
         .draw(&(cx.simulator, design), &design.number(), name, [WIDE, NARROW]);
@@ -141,7 +141,10 @@ impl Renderer<'_> {
         }
         let mut reply = self.paragraphs(&concern.reply)?;
         if let Some(chart) = &concern.chart {
-            reply += &self.figure(inline::dotted(self.cx, chart)?.1, &draw(self.cx, review, chart)?);
+            reply += &self.figure(
+                inline::dotted(self.cx.catalogue, chart)?.1,
+                &draw(self.cx, review, chart)?,
+            );
         }
         Ok(format!(
             "<div class=\"review-concern\" data-concern=\"{}\" data-verdict=\"{verdict}\" data-goal=\"{}\" data-offered-at=\"{}\">\

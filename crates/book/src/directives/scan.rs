@@ -81,7 +81,7 @@ impl Found {
 }
 
 /// An offset and an error message.
-pub(super) type LocatedError = (usize, String);
+pub(crate) type LocatedError = (usize, String);
 
 /// Returns the matches in order, and any syntax errors.
 pub(super) fn scan(text: &str) -> (Vec<Found>, Vec<LocatedError>) {

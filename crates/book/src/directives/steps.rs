@@ -7,7 +7,7 @@ use design_schema::manifest::{Manifest, Step, StepKind};
 
 /// The facts that open a step's section: its time, its file and its commands.
 pub(super) fn step(cx: &Cx<'_>, args: &str) -> Result<String, String> {
-    let (design, word) = inline::dotted(cx, args)?;
+    let (design, word) = inline::dotted(cx.catalogue, args)?;
     let (manifest, number) = (&design.manifest, design.number());
     let Some(index) = manifest.steps.iter().position(|step| step.kind.word() == word) else {
         let words: Vec<&str> = manifest.steps.iter().map(|step| step.kind.word()).collect();
@@ -35,7 +35,7 @@ pub(super) fn step(cx: &Cx<'_>, args: &str) -> Result<String, String> {
 
 /// A coding step's task, followed by its scenarios and limits if it has a scorecard.
 pub(super) fn task(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
-    let (design, word) = inline::dotted(cx, args)?;
+    let (design, word) = inline::dotted(cx.catalogue, args)?;
     let manifest = &design.manifest;
     let mut kinds = manifest.steps.iter().map(|step| step.kind);
     let kind = kinds

@@ -11,7 +11,13 @@ pub(super) fn check(sh: &Shell) -> Result<()> {
     let mut broken = Vec::new();
     for file in repo::tracked_files(
         sh,
-        &[":(glob)*.md", "docs/*.md", "crates/README.md", "crates/learn/README.md"],
+        &[
+            ":(glob)*.md",
+            "docs/*.md",
+            "exercises/*.md",
+            "crates/README.md",
+            "crates/learn/README.md",
+        ],
     )? {
         for link in relative_links(&sh.read_file(&file)?)? {
             let (path, anchor) = link.split_once('#').unwrap_or((&link, ""));

@@ -72,6 +72,67 @@ fn the_solutions_are_optional_but_a_damaged_worksheet_is_named() {
     );
 }
 
+const PAGE: &str = "src/designs/02-fixture-search/README.md";
+const README: &str = "exercises/02-fixture-search/README.md";
+
+/// A workspace whose brief has this text, and whose READMEs have nothing generated yet.
+fn with_brief(brief: &str) -> Workspace {
+    let workspace = after_the_edit("How busy is a leaf?");
+    workspace.write(
+        PAGE,
+        &format!("# Search\n\n## The brief\n\n{brief}\n\n## The dossier\n\nDetail.\n"),
+    );
+    workspace.write(README, "# Exercise 02\n");
+    workspace.write("exercises/README.md", "# Exercises\n");
+    workspace
+}
+
+#[test]
+fn a_readme_keeps_its_opening_and_gets_the_current_brief() {
+    let workspace = with_brief("Asks {{given 02.leaves}} [leaves](../x.md) for \\$5 within {{given 02.deadline}}.");
+    sync(&workspace);
+    let readme = workspace.read(README);
+    assert!(readme.starts_with("# Exercise 02\n\n<!--"), "{readme}");
+    assert!(
+        readme.contains("\nAsks 1,000 leaves for $5 within 0.5 s.\n"),
+        "{readme}"
+    );
+    assert!(!readme.contains("Detail"), "{readme}");
+
+    workspace.write(DESIGN, &MANIFEST.replace("value = 1000", "value = 20"));
+    sync(&workspace);
+    assert_eq!(workspace.read(README), readme.replace("1,000", "20"));
+}
+
+#[test]
+fn the_index_lists_packages_steps_and_times() {
+    let workspace = with_brief("Text.");
+    sync(&workspace);
+    let index = workspace.read("exercises/README.md");
+    let row = "| [02 Fixture search](02-fixture-search/README.md) | `fixture-search` | predict, ";
+    assert!(index.contains(row) && index.contains("| 1 h 30 min |"), "{index}");
+}
+
+#[test]
+fn windows_line_endings_are_not_a_change() {
+    let workspace = with_brief("One.\n\nTwo.");
+    sync(&workspace);
+    for file in [PAGE, README] {
+        workspace.write(file, &workspace.read(file).replace('\n', "\r\n"));
+    }
+    assert_eq!(sync(&workspace).updates, []);
+}
+
+#[test]
+fn an_error_in_the_brief_names_its_line() {
+    let workspace = with_brief("One.\n\n{{given 02.leafs}}");
+    let error = Plan::new(workspace.root()).unwrap_err().to_string();
+    assert!(
+        error.starts_with(&format!("{PAGE}:7: design 02 has no assumption")),
+        "{error}"
+    );
+}
+
 #[test]
 fn the_repository_is_in_sync() {
     let plan = Plan::new(&workbook::workspace::source_root()).unwrap();
