@@ -28,8 +28,9 @@ function holdBack(event) {
 /** @param {TouchEvent} event */
 function classify({ changedTouches: [touch] }) {
   if (!gesture || gesture.isScroll) return;
-  const across = Math.abs(touch.clientX - gesture.start.clientX);
-  const down = Math.abs(touch.clientY - gesture.start.clientY);
+  // Client coordinates barely change while a zoomed-in page pans.
+  const across = Math.abs(touch.screenX - gesture.start.screenX);
+  const down = Math.abs(touch.screenY - gesture.start.screenY);
   if (Math.max(across, down) < SLOP) return;
   if (across > down) gesture = undefined;
   else gesture.isScroll = true;
