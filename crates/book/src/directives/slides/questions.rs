@@ -64,7 +64,7 @@ impl Builder<'_> {
             .map(|note| format!("- {note}"))
             .collect();
         Ok(Asked {
-            kicker: kicker,
+            kicker,
             text: question.text.clone(),
             unit: question.unit.clone(),
             notes: notes.join("\n"),
