@@ -174,6 +174,7 @@ class Lab extends HTMLElement {
     this.watch.el.open = false;
     // The goal's chart has the same IDs as these figures, and as any that are still on their way.
     this.token += 1;
+    this.engine.tell({ kind: 'close', lab: this.number });
     for (const el of [this.front.view, this.view]) el.replaceChildren();
     this.prepend(this.goal.el);
     this.goal.run();

@@ -140,7 +140,12 @@ export class GoalPanel {
   /** @param {string} message */
   #showError(message) {
     const text = `The simulation could not run: ${message}. `;
-    const retry = button('Try again', () => this.run(), 'link');
+    const tryAgain = () => {
+      // Running removes the button.
+      this.heading.focus({ preventScroll: true });
+      this.run();
+    };
+    const retry = button('Try again', tryAgain, 'link');
     const command = make('code', {}, `cargo learn lab ${this.#number}`);
     this.#setStatus('error', make('p', {}, text, retry, ', or use the full lab in a terminal: ', command));
     this.#announce(text);
@@ -174,13 +179,15 @@ export class GoalPanel {
     if (isOwn) Goals.reach(number, settings);
     const pairs = Object.entries({ lab: number, seed: SEED, ...runsOf(goal, settings)[0] });
     const href = `#${pairs.map(pair => pair.join('=')).join('&')}`;
+    // Back then returns to the goal, whatever the address was.
+    const onclick = () => history.replaceState(history.state, '', `#lab-${number}`);
     const notes = [
       !isOwn && !Goals.read(number) && 'To reach the goal yourself, find different settings that meet every target.',
       Goals.isUnsaved(number) && `${store.trouble()}, so your result will be lost when you leave this page.`,
     ];
     return [
       make('p', {}, make('b', {}, isOwn ? 'Goal reached. ' : 'This is one solution. '), prose(goal.explanation)),
-      make('p', {}, prose(feedback), ' ', make('a', { href }, 'Open these settings in the full lab')),
+      make('p', {}, prose(feedback), ' ', make('a', { href, onclick }, 'Open these settings in the full lab')),
       ...notes.flatMap(note => (note ? make('p', { className: 'goal-note' }, note) : [])),
     ];
   }

@@ -30,7 +30,8 @@ function setUp() {
       (tab === 'discuss' && !Votes.read(design)?.second);
     const onclick = () => {
       // A step can end above the foot of its page, which is what usually marks a page as read.
-      if (stop.endsBefore && !document.querySelector('.gate:not([open])')) progress.change('dsr.read', [here]);
+      const isLocked = document.querySelector('.gate:not([open])') || (tab === 'evaluate' && !isCommitted(design));
+      if (stop.endsBefore && !isLocked) progress.change('dsr.read', [here]);
       if (!next) Paths.leave();
     };
     return make(
