@@ -113,7 +113,7 @@ pub(crate) fn claim(session: &Session, target: Option<Target>, args: &Args) -> R
         (None, Some(_)) if !matches!(target, Some(Target::Step(_))) => {
             bail!("a commit is final, so name the step in full, as in: cargo learn claim {short} LOW HIGH")
         }
-        (None, Some((low, high))) => match stage.commit(low, high)? {
+        (None, Some((low, high))) => match stage.commit(low, high, &|| false)? {
             Some(result) => say(&result),
             None => return Ok(Outcome::Failed),
         },
@@ -127,8 +127,16 @@ pub(crate) fn question(session: &Session, at: StepId) -> Result<String> {
 }
 
 /// Commits a claim that is due, and returns the result as text. If it cannot, it prints why and returns `None`.
-pub(crate) fn commit(session: &Session, at: StepId, low: &str, high: &str) -> Result<Option<String>> {
-    with_stage(session, at, |stage| stage.commit(low, high))
+///
+/// Once `stop` returns true, it commits nothing and returns `None`.
+pub(crate) fn commit(
+    session: &Session,
+    at: StepId,
+    low: &str,
+    high: &str,
+    stop: &dyn Fn() -> bool,
+) -> Result<Option<String>> {
+    with_stage(session, at, |stage| stage.commit(low, high, stop))
 }
 
 fn with_stage<T>(session: &Session, at: StepId, action: impl FnOnce(&Stage) -> Result<T>) -> Result<T> {
@@ -201,12 +209,12 @@ impl<'a> Stage<'a> {
         self.terms() + &self.session.term.command("", 4, &command)
     }
 
-    fn commit(&self, low: &str, high: &str) -> Result<Option<String>> {
+    fn commit(&self, low: &str, high: &str, stop: &dyn Fn() -> bool) -> Result<Option<String>> {
         let (session, at) = (self.session, self.at);
         let unit = &self.given.claim.unit;
         let interval =
             parse_interval(low, high, unit, self.claim.scale).map_err(|why| anyhow!("nothing was committed: {why}"))?;
-        let Some(measured) = self.measure()? else {
+        let Some(measured) = self.measure(stop)? else {
             return Ok(None);
         };
         let claim = Committed {
@@ -221,22 +229,29 @@ impl<'a> Stage<'a> {
         Ok(Some(self.result(&first)))
     }
 
-    /// Measures the current answer, which must still pass. Otherwise says why, and returns `None`.
-    fn measure(&self) -> Result<Option<Measurement>> {
+    /// Measures the current answer, which must still pass. Otherwise says why, unless stopped, and returns `None`.
+    fn measure(&self, stop: &dyn Fn() -> bool) -> Result<Option<Measurement>> {
         let (session, at) = (self.session, self.at);
         let (entry, short) = (session.catalogue.entry(at), session.catalogue.short(at));
         let notice = format!("· {short}  compiling and measuring …\n");
         say(&session.term.tone(Tone::Faint, &notice));
-        let Compiled::Built(program) = check::compile(session, at, &|| false)? else {
+        let Compiled::Built(program) = check::compile(session, at, stop)? else {
             return Ok(None);
         };
         let folder = session.workspace.exercise(&entry.folder);
-        if !runner::run_without_diagnosis(program.path(), &folder, &|| false)?.passed {
+        let passed = runner::run_without_diagnosis(program.path(), &folder, stop)?.passed;
+        if stop() {
+            return Ok(None);
+        }
+        if !passed {
             say(&not_passing(session, at));
             return Ok(None);
         }
         let arguments = [CLAIM_TEST, "--exact", "--ignored"];
-        let ran = runner::run(program.path(), &folder, &arguments, &[], runner::TIMEOUT, &|| false)?;
+        let ran = runner::run(program.path(), &folder, &arguments, &[], runner::TIMEOUT, stop)?;
+        if stop() {
+            return Ok(None);
+        }
         let finding = verdict::find_among(&ran, &entry.folder, &entry.test(at.step), &[CLAIM_TEST.into()]);
         if let Finding::Fails(failure) = finding {
             say(&verdict::render(&session.term, &short, &failure));

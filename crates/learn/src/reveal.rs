@@ -20,7 +20,12 @@ pub(crate) struct Row {
 }
 
 /// Simulates and formats the results. A problem becomes a note, because the verdict stands without them.
+///
+/// Empty if the output is redirected, so that scripts don't wait for the simulator to build.
 pub(crate) fn section(session: &Session, entry: &Entry, stop: &dyn Fn() -> bool) -> String {
+    if !session.term.terminal {
+        return String::new();
+    }
     match simulate(session, entry, stop) {
         Ok(rows) => format!("\n{}\n{}", table(&session.term, &rows), debrief(session, entry)),
         Err(_) if stop() => String::new(),

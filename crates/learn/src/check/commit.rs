@@ -22,6 +22,9 @@ pub(super) fn prepare(session: &Session, at: StepId) -> Result<Option<String>> {
     draft.commit(session).map(|()| None)
 }
 
+/// Intervals, by question.
+pub(crate) type Predictions = Vec<(String, Interval)>;
+
 /// A worksheet as it was last saved.
 pub(crate) struct Draft {
     at: StepId,
@@ -65,8 +68,13 @@ impl Draft {
         self.is_complete() && self.uncommitted().is_empty()
     }
 
-    /// The intervals that a commit would freeze, by question.
-    pub(crate) fn uncommitted(&self) -> Vec<(String, Interval)> {
+    /// Whether [`Draft::commit`] would freeze nothing new, or exactly what the learner has seen and `confirmed`.
+    pub(crate) fn may_commit(&self, confirmed: Option<&Predictions>) -> bool {
+        self.is_committed() || (self.is_complete() && confirmed == Some(&self.uncommitted()))
+    }
+
+    /// The intervals that a commit would freeze.
+    pub(crate) fn uncommitted(&self) -> Predictions {
         let open = self.disk.sheet.answers.iter().filter(|a| a.first.is_none());
         open.filter_map(|a| Some((a.id.clone(), a.answer?))).collect()
     }

@@ -14,7 +14,7 @@ mod run;
 
 pub(crate) use all::judge_until;
 pub(crate) use builds::Compiled;
-pub(crate) use commit::Draft;
+pub(crate) use commit::{Draft, Predictions};
 pub(crate) use result::StepResult;
 pub(crate) use run::Run;
 

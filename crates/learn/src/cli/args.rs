@@ -90,8 +90,9 @@ pub(super) enum Command {
   cargo learn watch
   cargo learn watch 02/operate
 
-Press ? for the keys, or q to quit. Saving a worksheet never commits it: press c.
-Without a terminal, verdicts are printed one after another, and each key needs Enter.")]
+Press ? for the keys, or q to quit. To commit a worksheet, press c.
+If the output is redirected, verdicts are printed one after another.
+If the input is redirected, each key also needs Enter, and saving a complete worksheet commits it.")]
     Watch {
         /// A design, or one of its steps (default: the next step)
         #[arg(value_name = "NN[/step]")]

@@ -60,9 +60,14 @@ impl Inbox {
 
     /// Whether the user asked to quit. Every event stays queued.
     pub(super) fn should_quit(&self) -> bool {
+        self.has_key(&Key::Quit)
+    }
+
+    /// Whether `key` is waiting to be handled.
+    pub(super) fn has_key(&self, key: &Key) -> bool {
         let mut waiting = self.waiting.borrow_mut();
         waiting.extend(self.events.try_iter());
-        waiting.contains(&Event::Key(Key::Quit))
+        waiting.contains(&Event::Key(key.clone()))
     }
 
     /// Removes the first queued key, if `can_handle` accepts it. Later keys wait, so that keys take effect in order.

@@ -1,7 +1,7 @@
 //! `cargo learn watch`: checks the current step on every save.
 //!
-//! On a terminal, [`screen`] redraws one screen. Elsewhere, [`transcript`] prints one verdict after another. Neither
-//! commits a worksheet without a key, because editors save drafts on their own.
+//! On a terminal, [`screen`] redraws one screen. Elsewhere, [`transcript`] prints one verdict after another. Editors
+//! save drafts on their own, so both ask before they commit a worksheet, unless there is no keyboard to answer with.
 
 mod hashes;
 mod inbox;

@@ -270,13 +270,11 @@ impl Screen<'_> {
     fn edit_claim(&self, mut typed: String, key: &Key) -> Result<()> {
         match key {
             Key::Enter => match typed.split_whitespace().collect::<Vec<_>>()[..] {
-                [low, high] => return self.commit_claim(low.trim_end_matches(','), high),
+                [low, high] => return self.commit_claim(low, high),
                 _ => self.notify("Type two numbers with a space between them, such as 40 80."),
             },
             Key::Backspace => drop(typed.pop()),
-            Key::Text(text) if typed.len() < MAX_CLAIM_LENGTH && "0123456789.,- ".contains(text.as_str()) => {
-                typed += text;
-            }
+            Key::Text(text) if typed.chars().count() < MAX_CLAIM_LENGTH => typed += text,
             _ => {}
         }
         self.view.borrow_mut().pane = Pane::Claim(typed);

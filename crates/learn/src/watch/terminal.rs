@@ -9,9 +9,12 @@ use crossterm::terminal::{
 use crossterm::{execute, queue};
 use std::io::{self, Write};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread;
 
 /// For a terminal that does not report its size.
 const DEFAULT_SIZE: Size = Size { width: 80, height: 24 };
+/// What Rust exits with after a panic on the main thread.
+const PANIC_EXIT_CODE: i32 = 101;
 
 /// What has to be undone. It is global, because the panic hook and the signal thread need it.
 static TAKEN: Mutex<Option<Modes>> = Mutex::new(None);
@@ -24,10 +27,14 @@ impl Terminal {
     pub(super) fn take_over(full_screen: bool, on_resume: impl Fn() + Send + 'static) -> Option<Terminal> {
         let mut modes = Modes { keyboard: platform::Keyboard::open(on_resume)?, full_screen, is_active: false };
         // A panic's message would disappear with the alternate screen, so leave that first.
-        let report = std::panic::take_hook();
+        let (report, owner) = (std::panic::take_hook(), thread::current().id());
         std::panic::set_hook(Box::new(move |info| {
             give_back();
             report(info);
+            // Only that thread would end, and watch mode would keep running with nothing on the screen.
+            if thread::current().id() != owner {
+                std::process::exit(PANIC_EXIT_CODE);
+            }
         }));
         let mut taken = taken();
         modes.enter();
@@ -85,6 +92,9 @@ struct Modes {
 
 impl Modes {
     fn enter(&mut self) {
+        if platform::is_in_background() {
+            return;
+        }
         self.keyboard.set_single_keys(true);
         if !std::mem::replace(&mut self.is_active, true) && self.full_screen {
             let _ = execute!(io::stdout(), EnterAlternateScreen, DisableLineWrap, Hide);
@@ -95,17 +105,25 @@ impl Modes {
         if std::mem::replace(&mut self.is_active, false) && self.full_screen {
             let _ = execute!(io::stdout(), Show, EnableLineWrap, LeaveAlternateScreen);
         }
-        self.keyboard.set_single_keys(false);
+        // Changing the settings from the background raises SIGTTOU, which would stop us instead of letting us exit.
+        if !platform::is_in_background() {
+            self.keyboard.set_single_keys(false);
+        }
     }
 }
 
 #[cfg(unix)]
 mod platform {
     use super::{Modes, taken};
-    use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcgetwinsize, tcsetattr};
+    use rustix::process::getpgrp;
+    use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcgetpgrp, tcgetwinsize, tcsetattr};
     use signal_hook::consts::{SIGCONT, SIGHUP, SIGQUIT, SIGTERM, SIGTSTP};
     use signal_hook::iterator::Signals;
-    use std::io;
+    use std::time::Duration;
+    use std::{io, thread};
+
+    /// A shell sends no signal when it brings a running job to the foreground, so we have to poll.
+    const FOREGROUND_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
     /// Switches to cbreak mode: no line buffering and no echo.
     ///
@@ -118,14 +136,27 @@ mod platform {
         pub(super) fn open(on_resume: impl Fn() + Send + 'static) -> Option<Keyboard> {
             let original = tcgetattr(io::stdin()).ok()?;
             let mut signals = Signals::new([SIGTSTP, SIGCONT, SIGTERM, SIGHUP, SIGQUIT]).ok()?;
-            std::thread::spawn(move || {
-                for signal in &mut signals {
-                    if signal == SIGCONT {
+            let mut awaits_foreground = is_in_background();
+            thread::spawn(move || {
+                loop {
+                    let received = if awaits_foreground {
+                        thread::sleep(FOREGROUND_POLL_INTERVAL);
+                        signals.pending()
+                    } else {
+                        signals.wait()
+                    };
+                    for signal in received {
+                        if signal == SIGCONT {
+                            awaits_foreground = true;
+                        } else {
+                            taken().iter_mut().for_each(Modes::leave);
+                            let _ = signal_hook::low_level::emulate_default_handler(signal);
+                        }
+                    }
+                    if awaits_foreground && !is_in_background() {
+                        awaits_foreground = false;
                         taken().iter_mut().for_each(Modes::enter);
                         on_resume();
-                    } else {
-                        taken().iter_mut().for_each(Modes::leave);
-                        let _ = signal_hook::low_level::emulate_default_handler(signal);
                     }
                 }
             });
@@ -139,6 +170,11 @@ mod platform {
             }
             let _ = tcsetattr(io::stdin(), OptionalActions::Now, &settings);
         }
+    }
+
+    /// Whether another job has the terminal. Only a controlling terminal has jobs.
+    pub(super) fn is_in_background() -> bool {
+        tcgetpgrp(io::stdin()).is_ok_and(|foreground| foreground != getpgrp())
     }
 
     /// Crossterm measures the controlling terminal, which need not be the one that we draw on.
@@ -161,6 +197,10 @@ mod platform {
         }
 
         pub(super) fn set_single_keys(&self, _enabled: bool) {}
+    }
+
+    pub(super) fn is_in_background() -> bool {
+        false
     }
 
     pub(super) fn size() -> Option<(u16, u16)> {

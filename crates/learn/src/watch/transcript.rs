@@ -3,7 +3,7 @@
 use super::inbox::Inbox;
 use super::keys::{self, Key};
 use super::watcher::{Wake, Watcher};
-use crate::check::{self, Checked, Draft, Session};
+use crate::check::{self, Checked, Draft, Predictions, Session};
 use crate::{hint, list, page, show};
 use anyhow::Result;
 use cli_support::term::{Tone, say};
@@ -27,20 +27,22 @@ pub(super) fn run<'a>(
     target: Option<Target>,
     single_keys: bool,
 ) -> Result<()> {
-    let mut transcript = Transcript { session, inbox, watcher, target, single_keys };
+    let mut transcript = Transcript { session, inbox, watcher, target, single_keys, asked: None };
     transcript.show_task()?;
-    transcript.check(false)?;
+    transcript.check(None)?;
     loop {
         match transcript.watcher.wait() {
             Wake::Key(Key::Quit) => return Ok(()),
-            Wake::Saved | Wake::Key(Key::Enter) => transcript.check(false)?,
+            Wake::Key(Key::Redraw) | Wake::Idle => {}
+            Wake::Key(key) if transcript.asked.is_some() => transcript.answer(&key)?,
+            Wake::Saved | Wake::Key(Key::Enter) => transcript.check(None)?,
             Wake::Switched => {
                 say("\n");
                 transcript.show_task()?;
-                transcript.check(false)?;
+                transcript.check(None)?;
             }
             Wake::Key(Key::Text(command)) => transcript.obey(&command)?,
-            Wake::Key(_) | Wake::Idle => {}
+            Wake::Key(_) => {}
         }
     }
 }
@@ -50,8 +52,10 @@ struct Transcript<'a> {
     inbox: &'a Inbox,
     watcher: Watcher<'a>,
     target: Option<Target>,
-    /// Keys need no Enter.
+    /// Standard input is a terminal, so keys need no Enter, and somebody can confirm a commit.
     single_keys: bool,
+    /// The predictions that are waiting for a yes or no.
+    asked: Option<Predictions>,
 }
 
 impl Transcript<'_> {
@@ -85,8 +89,11 @@ impl Transcript<'_> {
     }
 
     /// Checks the step and, if it passes, moves to the next unsolved one within the requested design.
-    fn check(&mut self, may_commit: bool) -> Result<()> {
-        let (session, at) = (self.session, self.watcher.at());
+    fn check(&mut self, confirmed: Option<&Predictions>) -> Result<()> {
+        let (session, at, must_confirm) = (self.session, self.watcher.at(), self.single_keys);
+        if self.asked.take().is_some() {
+            say("Nothing was committed, because a file was saved.\n");
+        }
         say("\n");
         let mut is_restart = false;
         let checked = self.watcher.check(|stop| {
@@ -94,7 +101,7 @@ impl Transcript<'_> {
                 say(&session.term.tone(Tone::Faint, "· saved again; restarting the check\n"));
             }
             // Errors such as a malformed worksheet are routine, so report them and keep watching.
-            check_once(session, at, may_commit, stop).unwrap_or_else(|error| {
+            check_once(session, at, must_confirm, confirmed, stop).unwrap_or_else(|error| {
                 say(&session.term.message(&format!("error: {error:#}")));
                 Checked::NotYet
             })
@@ -117,16 +124,42 @@ impl Transcript<'_> {
         self.show_task()
     }
 
+    /// Shows what a commit would freeze, and asks for confirmation.
+    fn ask(&mut self) {
+        let session = self.session;
+        match Draft::read(session, self.watcher.at()) {
+            Ok(Some(draft)) if draft.is_complete() && !draft.is_committed() => {
+                say(&format!(
+                    "{}\nCommit these predictions for good? [y/N]\n",
+                    draft.details(session)
+                ));
+                self.asked = Some(draft.uncommitted());
+            }
+            Ok(_) => say("Nothing is ready to commit.\n"),
+            Err(error) => say(&session.term.message(&format!("error: {error:#}"))),
+        }
+    }
+
+    /// Takes `key` as the answer to [`Transcript::ask`].
+    fn answer(&mut self, key: &Key) -> Result<()> {
+        let asked = self.asked.take();
+        if matches!(key, Key::Text(text) if text == "y") {
+            return self.check(asked.as_ref());
+        }
+        say("Nothing was committed.\n");
+        Ok(())
+    }
+
     /// Carries out a command, given as a letter or a word.
     fn obey(&mut self, command: &str) -> Result<()> {
         let (session, at) = (self.session, self.watcher.at());
-        match command {
-            " " => return self.check(false),
-            "c" | "commit" => return self.check(true),
-            // Separate the output from the previous verdict.
-            _ => say("\n"),
+        if command == " " {
+            return self.check(None);
         }
+        // Separate the output from the previous verdict.
+        say("\n");
         match command {
+            "c" if self.single_keys => self.ask(),
             "h" | "hint" => hint::hint(session, Some(Target::Step(at))).map(drop)?,
             "t" | "task" => self.show_task()?,
             "l" | "list" => list::human(session, None).map(drop)?,
@@ -155,14 +188,26 @@ impl Transcript<'_> {
     }
 }
 
-fn check_once(session: &Session, at: StepId, may_commit: bool, stop: &dyn Fn() -> bool) -> Result<Checked> {
+fn check_once(
+    session: &Session,
+    at: StepId,
+    must_confirm: bool,
+    confirmed: Option<&Predictions>,
+    stop: &dyn Fn() -> bool,
+) -> Result<Checked> {
     match Draft::read(session, at)? {
-        Some(draft) if draft.is_committed() || (may_commit && draft.is_complete()) => draft.commit(session)?,
+        Some(draft) if draft.may_commit(confirmed) || (draft.is_complete() && !must_confirm) => {
+            draft.commit(session)?;
+        }
         Some(draft) => {
+            if confirmed.is_some() {
+                say("Nothing was committed, because the worksheet has changed.\n");
+            }
             say(&format!("{}\n{}", draft.headline(session), draft.details(session)));
             if draft.is_complete() {
                 let short = session.catalogue.short(at);
-                let text = format!("To commit these predictions for good, type c, or run `cargo learn check {short}`.");
+                let text =
+                    format!("To commit these predictions for good, press c, or run `cargo learn check {short}`.");
                 say(&session.term.hang("", 2, &text));
             }
             return Ok(Checked::NotYet);

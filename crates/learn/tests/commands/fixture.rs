@@ -151,6 +151,16 @@ impl Fixture {
         fs::write(self.path("fake/simulator"), format!("{artifact}\n")).unwrap();
     }
 
+    /// Makes cargo hang whenever its arguments contain `text`.
+    pub(crate) fn hang_builds_of(&self, text: &str) {
+        fs::write(self.path("fake/hangs"), text).unwrap();
+    }
+
+    /// How often cargo was asked for the simulator.
+    pub(crate) fn simulator_builds(&self) -> usize {
+        fs::read_to_string(self.path("fake/simulated")).map_or(0, |t| t.lines().count())
+    }
+
     /// How often cargo was called for an exercise.
     pub(crate) fn calls(&self) -> usize {
         fs::read_to_string(self.path("fake/log")).map_or(0, |t| t.lines().count())
@@ -267,6 +277,7 @@ cat "$cache.$2"
 "#;
 
 const FAKE_CARGO: &str = r#"#!/bin/sh
+if [ -f "$FAKE/hangs" ]; then case "$*" in *"$(cat "$FAKE/hangs")"*) exec sleep 600 ;; esac; fi
 case "$*" in *"--package lab-runner"*) echo "$@" >> "$FAKE/simulated"; cat "$FAKE/simulator"; exit ;; esac
 case "$*" in *"--package xtask")
   echo "{\"reason\":\"compiler-artifact\",\"target\":{\"name\":\"xtask\"},\"executable\":\"$FAKE/authors\"}"

@@ -16,7 +16,6 @@ fn moments(n: u64, longest: Duration) -> impl Iterator<Item = Duration> {
 #[ignore = "slow: kills the program repeatedly"]
 fn killed_at_200_moments_no_answer_is_lost_and_no_record_is_damaged() {
     let fixture = Fixture::new();
-    fixture.stub_truths(15.0);
     let answered = fixture.answer("[10, 20.5]");
     fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
     let work: [&[&str]; 4] = [

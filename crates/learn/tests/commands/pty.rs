@@ -35,7 +35,10 @@ impl Terminal {
         settings: &[(&str, &str)],
     ) -> Terminal {
         let mut command = fixture.command(fixture.folder.path(), arguments);
-        command.env_remove("NO_COLOR").envs(settings.iter().copied());
+        command
+            .env_remove("NO_COLOR")
+            .env("TERM", "xterm-256color")
+            .envs(settings.iter().copied());
         let (columns, rows) = size;
         let outer = openpt(OpenptFlags::RDWR | OpenptFlags::NOCTTY).unwrap();
         grantpt(&outer).unwrap();
@@ -45,7 +48,6 @@ impl Terminal {
         tcsetwinsize(&outer, window(columns, rows)).unwrap();
         let side = || inner.try_clone().unwrap();
         let child = command
-            .env("TERM", "xterm-256color")
             .env_remove("COLUMNS")
             .stdin(side())
             .stdout(side())

@@ -60,6 +60,63 @@ fn an_autosaved_draft_waits_for_a_key_and_so_does_a_pass() {
 }
 
 #[test]
+fn the_simulated_values_are_kept_while_the_step_passes() {
+    let fixture = Fixture::new();
+    fixture.stub_tests(PASS, 0, &[]);
+    fixture.stub_truths(42.5);
+    fixture.answer("[10, 20]");
+    let mut t = watch(&fixture, &[]);
+    t.until(&["c commit"]);
+    t.press("cy");
+    t.until(&["42.5"]);
+    // `v` waits for the check to end.
+    t.press("\rv");
+    t.until(&["42.5", "no solution to show"]);
+    assert_eq!((fixture.calls(), fixture.simulator_builds()), (2, 1));
+}
+
+#[test]
+fn n_does_not_wait_for_the_simulator_to_build() {
+    let fixture = Fixture::new();
+    fixture.stub_tests(PASS, 0, &[]);
+    fixture.hang_builds_of("lab-runner");
+    fixture.answer("[10, 20]");
+    let mut t = watch(&fixture, &[]);
+    t.until(&["c commit"]);
+    t.press("cy");
+    t.until(&["getting the simulated values", "n next"]);
+    t.press("n");
+    t.until(&["○ 02/calculate"]);
+    t.press("q");
+    assert!(!t.output().contains("interrupted"));
+}
+
+#[test]
+fn with_a_keyboard_but_no_screen_a_commit_needs_confirmation() {
+    let fixture = Fixture::new();
+    fixture.stub_tests(PASS, 0, &[]);
+    fixture.stub_truths(42.5);
+    let draft = fixture.answer("[10, 20]");
+    let mut t = Terminal::start(&fixture, (120, 200), &["watch"], &[("TERM", "dumb")]);
+    t.until(&["press c"]);
+    t.press("cc");
+    t.until(&["[y/N]\nNothing was committed."]);
+    assert_eq!(fixture.sheet(), draft);
+
+    t.press("c");
+    t.wait_for("second question", |t| t.text().matches("[y/N]").count() == 2);
+    let revised = draft.replace("[10, 20]", "[10, 30]");
+    save(&fixture, "worksheet.toml", &revised);
+    t.press("y");
+    t.until(&["Nothing was committed, because", "[10, 30]"]);
+    assert_eq!(fixture.sheet(), revised);
+
+    t.press("cy");
+    t.until(&["✓ 02/predict", "next: 02/calculate"]);
+    assert_eq!(fixture.sheet().matches("first = [10, 30]").count(), 6);
+}
+
+#[test]
 fn a_resize_reflows_the_verdict_and_keeps_the_headline() {
     let fixture = Fixture::new();
     let observed: Vec<String> = (1..=12).map(|n| format!("observation {n}.")).collect();
@@ -73,12 +130,11 @@ fn a_resize_reflows_the_verdict_and_keeps_the_headline() {
 
     t.resize(60, 15);
     t.wait_for("small screen", |t| {
-        t.rows()[13].contains('↓') && t.rows()[14].ends_with("q quit")
+        t.rows()[13].contains('↓') && t.rows()[14].ends_with("q quit") && !t.text().contains("every leaf was slow")
     });
-    assert!(!t.text().contains("every leaf was slow"), "{}", t.text());
     t.press(PAGE_DOWN);
     t.until(&["  what happened instead\n    every leaf was slow", "↑"]);
-    assert!(t.rows()[0].starts_with("✗ 02/operate"), "{}", t.text());
+    t.wait_for("headline", |t| t.rows()[0].starts_with("✗ 02/operate"));
 
     t.resize(100, 35);
     t.wait_for("large screen", |t| t.rows()[34].ends_with("q quit"));
@@ -94,7 +150,7 @@ fn compiler_and_cargo_errors_appear_in_the_body_until_the_next_save() {
     fs::write(fixture.path("fake/refuses"), "").unwrap();
     let mut t = watch(&fixture, &["watch", "02/operate"]);
     t.until(&["does not compile", "q quit"]);
-    assert_eq!(t.rows()[2], "error[E0425]: no such name");
+    t.wait_for("compiler error", |t| t.rows()[2] == "error[E0425]: no such name");
 
     fs::rename(fixture.path("fake/refuses"), fixture.path("fake/lost")).unwrap();
     t.press("\r");
@@ -122,6 +178,9 @@ fn hints_start_at_the_failing_function_and_returning_to_them_reveals_no_more() {
     t.until(&["hint 1 of 3"]);
     t.press("hh");
     t.until(&["hint 3 of 3", "3. busy_slots: "]);
+    // The notice is at the bottom, so every hint has been drawn before it.
+    t.press("x");
+    t.until(&["hint 3 of 3", "That key does nothing here"]);
     assert!(!t.text().contains("leaf_share"), "{}", t.text());
     t.press("\x1b");
     t.until(&["too many workers"]);
@@ -148,8 +207,24 @@ fn a_pass_offers_the_solution_and_the_claim() {
         "measurement": {"name": "p99", "value": 61.0, "unit": "ms", "text": "61 ms"},
     });
     fixture.stub_tests(PASS, 0, &[("claim.json", measured.to_string())]);
-    t.press(" 89\x7f0\r");
-    t.until(&["Your answer gets 61 ms, which is inside your interval of 40 to 80"]);
+    t.press("x 80\r");
+    t.until(&["error: nothing was committed"]);
+    t.press("c60ms 0.59\x7fs\r");
+    t.until(&["Your answer gets 61 ms, which is inside your interval of 60 to 500"]);
+}
+
+#[test]
+fn q_cancels_a_claim_that_is_waiting_for_a_build() {
+    let fixture = Fixture::new();
+    fixture.stub_tests(PASS, 0, &[]);
+    let mut t = watch(&fixture, &["watch", "02/operate"]);
+    t.until(&["✓ 02/operate", "c claim"]);
+    fixture.hang_builds_of("step4_operate");
+    t.press("c40 80\r");
+    t.until(&["measuring your answer"]);
+    t.press("q");
+    assert_eq!(t.wait_for_exit(), 0);
+    assert!(!fixture.exercise("claims.toml").exists());
 }
 
 #[test]

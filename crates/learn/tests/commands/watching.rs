@@ -80,15 +80,11 @@ impl Drop for Watcher {
 #[test]
 fn a_watcher_checks_each_save_once() {
     let fixture = Fixture::new();
-    fixture.stub_truths(15.0);
     fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
     let mut watcher = Watcher::start(&fixture, &["watch"]);
     watcher.until("Nothing is committed");
     assert_eq!(fixture.calls(), 0);
     fixture.answer("[10, 20]");
-    watcher.until("To commit these predictions for good, type c");
-    assert!(!fixture.sheet().contains("first = [10"), "a save never commits");
-    watcher.type_line("c");
     watcher.until("committed: your");
     watcher.until("next: 02/calculate");
     watcher.until("cargo learn check 02/calculate");
@@ -284,11 +280,9 @@ fn announces_a_completed_design() {
 #[test]
 fn advances_from_a_named_step() {
     let fixture = Fixture::new();
-    fixture.stub_truths(15.0);
     fixture.answer("[10, 20]");
     fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
     let mut watcher = Watcher::start(&fixture, &["watch", "02/predict"]);
-    watcher.type_line("c");
     watcher.until("✓ 02/predict");
     watcher.until("next: 02/calculate");
     watcher.type_line("q");

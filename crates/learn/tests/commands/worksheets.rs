@@ -1,6 +1,7 @@
 //! Tests of worksheet status and import.
 
 use crate::fixture::{DESIGN, Fixture, Original, results};
+use crate::pty::Terminal;
 use std::fs;
 
 #[test]
@@ -54,19 +55,29 @@ fn status_reveals_no_results() {
 }
 
 #[test]
-fn the_simulated_values_appear_only_once_every_miss_is_explained() {
+fn the_simulated_values_appear_only_on_a_terminal_once_every_miss_is_explained() {
     let fixture = Fixture::new();
     fixture.answer("[10, 20]");
     let commands = [&["check", "02/predict"][..], &["worksheet", "02"]];
+    let on_terminal = |command: &[&str]| {
+        let mut t = Terminal::start(&fixture, (200, 60), command, &[]);
+        t.wait_for_exit();
+        t.text()
+    };
     fixture.stub_tests("test a ... FAILED\ntest result: FAILED\n", 101, &[]);
     for command in commands {
-        let out = fixture.learn(command).out;
+        let out = on_terminal(command);
         assert!(!out.contains("your interval") && !out.contains("debrief.html"), "{out}");
     }
     fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    for command in commands {
+        let result = fixture.learn(command);
+        assert_eq!((result.code, fixture.simulator_builds()), (0, 0), "{}", result.err);
+        assert!(!result.out.contains("your interval"), "{}", result.out);
+    }
     let design = Original::of(DESIGN);
     for command in commands {
-        let out = fixture.learn(command).out;
+        let out = on_terminal(command);
         for (item, truth) in design.manifest.questions.iter().zip(design.truths()) {
             let start = format!("  {} ", item.question.id);
             let row = out.lines().find(|line| line.starts_with(&start)).expect(&out);
@@ -91,7 +102,7 @@ fn the_simulated_values_appear_only_once_every_miss_is_explained() {
     fs::create_dir_all(&pages).unwrap();
     fs::create_dir(fixture.path(".dsr")).unwrap();
     fs::write(pages.join("debrief.html"), "").unwrap();
-    let out = fixture.learn(commands[1]).out;
+    let out = on_terminal(commands[1]);
     assert!(out.contains("    file:///") && !out.contains("cargo book"), "{out}");
 }
 

@@ -1,13 +1,13 @@
 //! The slow things that the screen starts. Each shows its progress, and keeps handling keys.
 
 use super::Screen;
-use crate::check::{self, Checked, Compiled, Draft, Run};
+use crate::check::{self, Checked, Compiled, Draft, Predictions, Run};
+use crate::watch::keys::Key;
 use crate::watch::view::{Activity, Pane, Verdict};
 use crate::watch::watcher::Watcher;
 use crate::{claim, reveal};
 use anyhow::Result;
 use design_schema::manifest::StepKind;
-use judge::worksheet::Interval;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
@@ -18,12 +18,9 @@ use workbook::verdict::{self, Failure};
 /// How often to look for keys while another thread works.
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// The predictions that the learner has seen and agreed to commit.
-type Confirmed = Option<Vec<(String, Interval)>>;
-
 impl Screen<'_> {
     /// Checks the watched step. A worksheet is committed only if it still has the `confirmed` predictions.
-    pub(super) fn check(&self, watcher: &mut Watcher, confirmed: Confirmed) {
+    pub(super) fn check(&self, watcher: &mut Watcher, confirmed: Option<Predictions>) {
         let at = watcher.at();
         // An open verdict keeps its scroll position until it is replaced.
         if !matches!(self.view.borrow().pane, Pane::Verdict) {
@@ -35,7 +32,7 @@ impl Screen<'_> {
                 stop()
             };
             // Errors such as a malformed worksheet are routine, so show them and keep watching.
-            self.check_once(at, &confirmed, &stop).unwrap_or_else(|error| {
+            self.check_once(at, confirmed.as_ref(), &stop).unwrap_or_else(|error| {
                 self.show(Verdict::Error(format!("error: {error:#}")));
                 Checked::NotYet
             })
@@ -43,11 +40,11 @@ impl Screen<'_> {
         self.view.borrow_mut().activity = None;
     }
 
-    fn check_once(&self, at: StepId, confirmed: &Confirmed, stop: &dyn Fn() -> bool) -> Result<Checked> {
+    fn check_once(&self, at: StepId, confirmed: Option<&Predictions>, stop: &dyn Fn() -> bool) -> Result<Checked> {
         let session = &self.session;
         self.view.borrow_mut().notes.clear();
         let uncommitted = match Draft::read(session, at)? {
-            Some(draft) if draft.is_committed() || (draft.is_complete() && *confirmed == Some(draft.uncommitted())) => {
+            Some(draft) if draft.may_commit(confirmed) => {
                 draft.commit(session)?;
                 let mut view = self.view.borrow_mut();
                 // Stop offering the commit while the check runs.
@@ -88,7 +85,7 @@ impl Screen<'_> {
                 Checked::NotYet
             }
             None => {
-                if session.catalogue.kind(at) == StepKind::Predict {
+                if session.catalogue.kind(at) == StepKind::Predict && self.view.borrow().revealed.is_empty() {
                     self.reveal(at, stop);
                 }
                 Checked::Passes
@@ -107,7 +104,9 @@ impl Screen<'_> {
     fn show(&self, verdict: Verdict) {
         let mut view = self.view.borrow_mut();
         (view.verdict, view.output, view.activity) = (verdict, self.capture.take(), None);
-        view.revealed.clear();
+        if !view.passes() {
+            view.revealed.clear();
+        }
         if view.pane == Pane::Scorecard && !view.has_scorecard(&self.session) {
             view.pane = Pane::Verdict;
         }
@@ -145,17 +144,19 @@ impl Screen<'_> {
         Ok(())
     }
 
-    /// Adds the simulated values to a worksheet that passes.
+    /// Adds the simulated values to a worksheet that passes, unless the learner moves on first.
     fn reveal(&self, at: StepId, stop: &dyn Fn() -> bool) {
         let session = &self.session;
-        let rows = self.in_background(Activity::Simulating, stop, |stop| {
+        let has_next = matches!(self.view.borrow().next(session), Ok(Some(_)));
+        let stop = || stop() || (has_next && self.inbox.has_key(&Key::Text("n".into())));
+        let rows = self.in_background(Activity::Simulating, &stop, |stop| {
             reveal::simulate(session, session.catalogue.entry(at), stop)
         });
         let output = self.capture.take();
-        let mut view = self.view.borrow_mut();
         match rows {
-            Ok(rows) => view.revealed = rows,
-            Err(error) => view.output += &(output + &check::note(session, &error)),
+            Ok(rows) => self.view.borrow_mut().revealed = rows,
+            Err(_) if stop() => {}
+            Err(error) => self.view.borrow_mut().output += &(output + &check::note(session, &error)),
         }
     }
 
@@ -171,8 +172,8 @@ impl Screen<'_> {
     pub(super) fn commit_claim(&self, low: &str, high: &str) -> Result<()> {
         let (session, at) = (&self.session, self.view.borrow().at);
         self.open(Pane::Verdict);
-        let result = self.in_background(Activity::MeasuringClaim, &|| self.tick_until_quit(), |_| {
-            claim::commit(session, at, low, high)
+        let result = self.in_background(Activity::MeasuringClaim, &|| self.tick_until_quit(), |stop| {
+            claim::commit(session, at, low, high, stop)
         })?;
         let messages = self.capture.take();
         self.open(Pane::Output(result.unwrap_or(messages)));
