@@ -1,6 +1,6 @@
 //! `{{booklets}}`: a menu of the participants' booklets, and the pages that its script assembles them from.
 
-mod design;
+pub(super) mod design;
 mod exercise;
 #[cfg(test)]
 mod tests;
@@ -103,7 +103,8 @@ impl<'a> Builder<'a> {
                 Kind::Predict if is_first => predictions(&slides).map(Spec::id).collect(),
                 _ => vec![spec.id()],
             };
-            let key = format!("{name}/{}", ids.join("+"));
+            // Another agenda may skip the slides before this one, and so give it different parts.
+            let key = format!("{name}/{}{}", ids.join("+"), if is_first { "" } else { "/handouts" });
             if !self.parts.contains_key(&key) {
                 let in_slide = |what| format!("deck {name}, slide “{}”: {what}", spec.id());
                 let mut parts = Vec::new();

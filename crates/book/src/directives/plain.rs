@@ -1,5 +1,6 @@
 //! Turns the book's Markdown into Markdown that stands alone, for reading in an editor or on GitHub.
 
+use super::booklet::design::MARKED;
 use super::inline;
 use super::scan::{self, Kind, LocatedError};
 use crate::content::catalogue::Catalogue;
@@ -26,6 +27,7 @@ pub(crate) fn expand(catalogue: &Catalogue, simulator: &Simulator, text: &str) -
         at = item.range.end;
     }
     out += &text[at..];
+    let out = MARKED.replace_all(&out, "$1");
     // The book escapes dollar signs only because of its formulas.
     Ok(LOCAL_LINK.replace_all(&out, "$1").replace("\\$", "$"))
 }

@@ -14,6 +14,8 @@ const NOT_CHECKS: &[&str] = &[
     "contact-sheets",
     "drill-times",
     "figures",
+    "goal-sweep",
+    "goals",
     "lab-times",
     "profile",
     "room-server",

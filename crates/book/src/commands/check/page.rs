@@ -183,8 +183,12 @@ fn find_unexpanded(text: &str) -> Vec<(String, &'static str)> {
     out
 }
 
-/// A design's takeaway may appear only in its debrief, its facilitation notes and the slides.
+/// A design's takeaway may appear only in its debrief, its facilitation notes, the slides and the separate sheet that
+/// follows a booklet.
 fn takeaway_spoilers(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {
+    /// The sheet's field in the booklets' JSON.
+    static SHEET: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r#""takeaways":"(?:[^"\\]|\\.)*""#).expect("the pattern is valid"));
     let plain = |text: &str| -> String {
         let words = text.replace(['*', '_', '`', '’', '\''], "");
         words.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -204,12 +208,11 @@ fn takeaway_spoilers(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogu
             continue;
         }
         let text = text.get_or_insert_with(|| {
-            plain(
-                &tokens
-                    .iter()
-                    .filter_map(|t| if let Token::Text(t) = t { Some(*t) } else { None })
-                    .collect::<String>(),
-            )
+            let text: String = tokens
+                .iter()
+                .filter_map(|t| if let Token::Text(t) = t { Some(*t) } else { None })
+                .collect();
+            plain(&SHEET.replace_all(&text, ""))
         });
         if text.contains(&start) {
             all.push(page.finding(

@@ -89,7 +89,9 @@ fn with_brief(brief: &str) -> Workspace {
 
 #[test]
 fn a_readme_keeps_its_opening_and_gets_the_current_brief() {
-    let workspace = with_brief("Asks {{given 02.leaves}} [leaves](../x.md) for \\$5 within {{given 02.deadline}}.");
+    let workspace = with_brief(
+        "<span class=\"not-in-booklet\">Asks</span> {{given 02.leaves}} [leaves](../x.md) for \\$5 within {{given 02.deadline}}.",
+    );
     sync(&workspace);
     let readme = workspace.read(README);
     assert!(readme.starts_with("# Exercise 02\n\n<!--"), "{readme}");

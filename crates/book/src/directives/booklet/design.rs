@@ -12,10 +12,12 @@ use crate::support::markdown;
 use regex::Regex;
 use std::sync::LazyLock;
 
-/// Replaces the words that an author has marked as giving away an answer, and drops any list item left empty.
+/// Words that an author has marked as giving away an answer to a class.
+pub(in crate::directives) static MARKED: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"(?s)<span class="not-in-booklet">(.*?)</span>"#).expect("the pattern is valid"));
+
+/// Replaces the marked words, and drops any list item left empty.
 fn withhold(text: &str, replacement: &str) -> String {
-    static MARKED: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r#"(?s)<span class="not-in-booklet">.*?</span>"#).expect("the pattern is valid"));
     MARKED.replace_all(text, replacement).replace("\n- \n", "\n")
 }
 

@@ -13,7 +13,7 @@ const DURATIONS: [&str; 5] = ["ms", "secs", "mins", "minutes", "hours"];
 pub(super) fn page(starter: &str, kind: StepKind) -> String {
     let (task, _) = workbook::task::split(starter);
     // In a Rust comment, a dollar sign is money and not the start of a formula.
-    let text = format!("## Exercise\n\n### {task}\n\n{}", functions(starter)).replace('$', "\\$");
+    let text = format!("## Exercise\n\n### {task}\n\n{}", documented_items(starter)).replace('$', "\\$");
     format!("{text}### Rust crib\n\n{}", crib(starter, kind))
 }
 
@@ -24,12 +24,14 @@ pub(super) fn code(starter: &str) -> String {
     lines.join("\n")
 }
 
-/// Each function's signature and doc comment, which lists its inputs and what it can return.
-fn functions(starter: &str) -> String {
-    static FUNCTION: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"(?m)((?:^ *///.*\n)+) *(?:pub )?fn ([^{]+)\{").expect("the pattern is valid"));
+/// Each function's or struct's name and doc comment, which says what it receives, returns or can keep.
+fn documented_items(starter: &str) -> String {
+    static ITEM: LazyLock<Regex> = LazyLock::new(|| {
+        Regex::new(r"(?m)((?:^ *///.*\n)+)(?:#\[.*\n)* *(?:pub )?(?:fn )?(struct \w+|\w+\([^{]+)")
+            .expect("the pattern is valid")
+    });
     let mut text = String::new();
-    for (_, [comment, signature]) in FUNCTION.captures_iter(starter).map(|found| found.extract()) {
+    for (_, [comment, signature]) in ITEM.captures_iter(starter).map(|found| found.extract()) {
         let signature = signature.split_whitespace().collect::<Vec<_>>().join(" ");
         // This one only hands the policy to the checker.
         if signature.ends_with("-> Answer") {

@@ -114,6 +114,12 @@ fn a_page_of_predictions_has_only_those_that_the_class_will_make() {
         let all = booklets_for(deck, &days).unwrap();
         all["parts"][all["booklets"][0]["contents"][2].as_str().unwrap()].to_string()
     };
+    // The agenda's page without the first question must not turn up in the deck's own booklet, which is built later.
+    let days = DAYS.replace("'debate'", "'debate', 'predict-busy'");
+    assert_eq!(
+        booklets_for(&deck, &days).unwrap()["booklets"][1]["contents"],
+        json!(["02/brief", "02/predict-busy+predict-again", "02/debate"])
+    );
     let without_first = page(&deck, "busy");
     assert!(
         without_first.contains("<h3>2. ") && !without_first.contains("<h3>1. "),
@@ -135,6 +141,7 @@ fn a_page_of_predictions_has_only_those_that_the_class_will_make() {
 #[test]
 fn an_exercise_lists_its_inputs_and_the_units_that_it_imports() {
     let starter = "//! Step 3 · operate: spend $5.\n\nuse designs::a::{Answer, Next, secs};\n\n\
+        /// Keeps `self.count`.\n#[derive(Default)]\npub struct A {}\n\n\
         impl Policy for A {\n    /// `seen` has:\n    ///\n    /// - `tries`: so far.\n    \
         fn next(&mut self, seen: &Seen) -> Next {\n        Next::Retry(secs(1));\n        Next::GiveUp\n    }\n}\n\n\
         /// Creates the policy.\npub fn answer() -> Answer {\n    Box::new(A)\n}\n";
@@ -142,6 +149,7 @@ fn an_exercise_lists_its_inputs_and_the_units_that_it_imports() {
     for shown in [
         "spend \\$5.",
         "#### `next(seen: &Seen) -> Next`\n\n`seen` has:\n\n- `tries`: so far.\n",
+        "#### `struct A`\n\nKeeps `self.count`.\n",
         "as in `Next::GiveUp`",
         "as `secs(7)`, with",
     ] {
