@@ -5,7 +5,9 @@ use crate::content::catalogue::Catalogue;
 use crate::directives::site::{Site, Tab};
 use crate::support::finding::Findings;
 use crate::support::html::{Tag, Token, element_end};
+use regex::Regex;
 use std::collections::HashSet;
+use std::sync::LazyLock;
 
 /// Checks a page.
 pub(super) fn check(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogue, site: &Site, all: &mut Findings) {

@@ -244,6 +244,11 @@ fn a_takeaway_outside_its_debrief_is_reported() {
         p.one("The slowest of *many*\ndecides."),
         "src/one.md: gives away the takeaway of design 02; move it to the debrief"
     );
+    let booklet = |field: &str| {
+        format!("<script type='application/json'>{{\"{field}\":\"The slowest of many decides.\"}}</script>")
+    };
+    assert_eq!(p.one(&booklet("takeaways")), "");
+    assert!(p.one(&booklet("html")).contains("gives away the takeaway"));
 }
 
 #[test]
