@@ -5,6 +5,7 @@
 //! `"-Infinity"` and `"NaN"`.
 
 pub(crate) mod float;
+mod footer;
 mod text;
 
 #[cfg(test)]
@@ -296,7 +297,7 @@ impl Report {
                 let _ = writeln!(std::io::stderr(), "warning: {warning}");
             }
         }
-        assert!(self.passed, "{self}");
+        assert!(self.passed, "{self}{}", footer::once(&self));
     }
 }
 

@@ -243,19 +243,18 @@ impl Verdict {
             write_labelled(f, "example", &example.heading())?;
             example.write_events(f)?;
         }
-        for (head, text) in explanation.into_iter().chain([("objectives", objectives)]) {
+        for (head, text) in explanation {
             write_labelled(f, head, text)?;
         }
-        if std::env::var_os("DSR_VERDICTS").is_none() {
-            writeln!(
-                f,
-                "\n(`cargo test` does not record results. Use `cargo learn` to track your progress.)"
-            )?;
+        if !self.replay.is_empty() {
+            write_labelled(f, "", REPLAY_CONDITION)?;
         }
-        Ok(())
+        write_labelled(f, "objectives", objectives)
     }
 }
 
+/// `cargo learn replay` and `cargo learn lab` show results, which would spoil the worksheet.
+const REPLAY_CONDITION: &str = "(commit your predictions first, or add --anyway)";
 /// The width of a verdict printed by `cargo test`.
 const LINE_WIDTH: usize = 100;
 /// The width of the label column.
@@ -338,8 +337,9 @@ mod tests {
         assert!(at("you seem to assume") < at("what happened instead"));
         assert!(at("what happened instead") < at("ask yourself"));
         assert!(at("ask yourself") < at("replay  "));
-        v.kind = Kind::Trade;
-        assert!(v.to_string().contains("you traded"));
+        assert!(at("cargo learn replay") < at("--anyway"));
+        (v.kind, v.replay) = (Kind::Trade, String::new());
+        assert!(v.to_string().contains("you traded") && !v.to_string().contains("--anyway"));
     }
 
     #[test]
