@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
 use crate::policy::Answer;
-use crate::rules::{Breaker, NeverRetry, Opens, RetryUpTo};
+use crate::rules::{Breaker, BudgetAndBreaker, NeverRetry, Opens, RetryUpTo};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, KnobValues, NumberKnob, SwitchKnob};
 use judge::percent;
 use sim::Time;
@@ -15,6 +15,7 @@ pub(crate) enum BuiltInPolicy {
     Budget,
     CountBreaker,
     RateBreaker,
+    BudgetAndBreaker,
 }
 
 impl BuiltInPolicy {
@@ -22,16 +23,20 @@ impl BuiltInPolicy {
     pub(crate) fn build(self, values: &KnobValues) -> Answer {
         let tries = values.get(&MAX_ATTEMPTS) as u32;
         let immediate = RetryUpTo::at_once(tries);
-        let breaker = |opens| Box::new(Breaker { tries, opens });
+        let budget = RetryUpTo { budget: percent(values.get(&RETRY_BUDGET)), ..immediate };
+        let rate_breaker = Breaker { tries, opens: Opens::AtShare(percent(values.get(&BREAKER_RATE))) };
         match self {
             Self::NoRetries => Box::new(NeverRetry),
             Self::Immediate => Box::new(immediate),
             Self::Backoff => {
                 Box::new(RetryUpTo { pause: Time::from_ms_f64(values.get(&INITIAL_BACKOFF)), ..immediate })
             }
-            Self::Budget => Box::new(RetryUpTo { budget: percent(values.get(&RETRY_BUDGET)), ..immediate }),
-            Self::CountBreaker => breaker(Opens::AtFailures(values.get(&BREAKER_COUNT) as u32)),
-            Self::RateBreaker => breaker(Opens::AtShare(percent(values.get(&BREAKER_RATE)))),
+            Self::Budget => Box::new(budget),
+            Self::CountBreaker => {
+                Box::new(Breaker { tries, opens: Opens::AtFailures(values.get(&BREAKER_COUNT) as u32) })
+            }
+            Self::RateBreaker => Box::new(rate_breaker),
+            Self::BudgetAndBreaker => Box::new(BudgetAndBreaker { budget, breaker: rate_breaker }),
         }
     }
 }
@@ -43,6 +48,11 @@ const POLICIES: &[ChoiceOption<BuiltInPolicy>] = &[
     ChoiceOption { value: BuiltInPolicy::Budget, word: "limit", label: "retry budget" },
     ChoiceOption { value: BuiltInPolicy::CountBreaker, word: "breaker-count", label: "count-based breaker" },
     ChoiceOption { value: BuiltInPolicy::RateBreaker, word: "breaker-share", label: "rate-based breaker" },
+    ChoiceOption {
+        value: BuiltInPolicy::BudgetAndBreaker,
+        word: "budget-breaker",
+        label: "budget and breaker",
+    },
 ];
 
 /// The value of [`QUEUE_SIZE`] that selects an unbounded queue.
@@ -56,7 +66,8 @@ pub(crate) const POLICY: ChoiceKnob<BuiltInPolicy> = ChoiceKnob {
     default: BuiltInPolicy::Immediate,
     help: "What a process does when an attempt fails. It can give up, retry immediately, retry with exponential \
            backoff and jitter, or retry immediately within a budget. The two circuit breakers also retry immediately, \
-           but open at a given failure count or failure rate.",
+           but open at a given failure count or failure rate. “Budget and breaker” adds the rate-based breaker to the \
+           retry budget.",
     phrase: "there are no retries",
     special_phrases: &[
         (BuiltInPolicy::Immediate, "processes retry immediately"),
@@ -64,6 +75,10 @@ pub(crate) const POLICY: ChoiceKnob<BuiltInPolicy> = ChoiceKnob {
         (BuiltInPolicy::Budget, "processes have a retry budget"),
         (BuiltInPolicy::CountBreaker, "processes have a count-based breaker"),
         (BuiltInPolicy::RateBreaker, "processes have a rate-based breaker"),
+        (
+            BuiltInPolicy::BudgetAndBreaker,
+            "processes have a retry budget and a breaker",
+        ),
     ],
 };
 
@@ -87,6 +102,10 @@ pub(crate) const COMPARED_WITH: ChoiceKnob<BuiltInPolicy> = ChoiceKnob {
             "the other policy has a count-based breaker",
         ),
         (BuiltInPolicy::RateBreaker, "the other policy has a rate-based breaker"),
+        (
+            BuiltInPolicy::BudgetAndBreaker,
+            "the other policy has a retry budget and a breaker",
+        ),
     ],
 };
 
@@ -110,8 +129,8 @@ pub(crate) const RETRY_BUDGET: NumberKnob = NumberKnob {
     step: 1.0,
     default: 10.0,
     words: &[(100.0, "no limit")],
-    help: "Applies to “retry budget”. In any 10 s, a process may retry this percentage of its first attempts, rounded \
-           up, plus one.",
+    help: "Applies to “retry budget” and “budget and breaker”. In any 10 s, a process may retry this percentage of \
+           its first attempts, rounded up, plus one.",
     phrase: "the retry budget is {}",
     special_phrases: &[(100.0, "the retry budget is unlimited")],
     ..NumberKnob::SETTING
@@ -243,8 +262,8 @@ pub(crate) const BREAKER_RATE: NumberKnob = NumberKnob {
     range: 1.0..=100.0,
     step: 1.0,
     default: 50.0,
-    help: "Applies to “rate-based breaker”. It opens when this percentage of a process's attempts in the last 10 s \
-           have failed, provided that there were at least 20 attempts.",
+    help: "Applies to “rate-based breaker” and “budget and breaker”. The breaker opens when this percentage of a \
+           process's attempts in the last 10 s have failed, provided that there were at least 20 attempts.",
     phrase: "the breaker opens when {} of attempts fail",
     ..NumberKnob::SETTING
 };

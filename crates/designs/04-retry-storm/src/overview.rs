@@ -93,15 +93,22 @@ fn summary(run: &RunResults<'_>) -> String {
 
 fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
     let policies = [run.knobs.get(&knobs::POLICY), run.knobs.get(&knobs::COMPARED_WITH)];
+    let combined = policies.contains(&BuiltInPolicy::BudgetAndBreaker);
     vec![
         (knobs::MAX_ATTEMPTS.name, policies != [BuiltInPolicy::NoRetries; 2]),
         (knobs::INITIAL_BACKOFF.name, policies.contains(&BuiltInPolicy::Backoff)),
-        (knobs::RETRY_BUDGET.name, policies.contains(&BuiltInPolicy::Budget)),
+        (
+            knobs::RETRY_BUDGET.name,
+            combined || policies.contains(&BuiltInPolicy::Budget),
+        ),
         (
             knobs::BREAKER_COUNT.name,
             policies.contains(&BuiltInPolicy::CountBreaker),
         ),
-        (knobs::BREAKER_RATE.name, policies.contains(&BuiltInPolicy::RateBreaker)),
+        (
+            knobs::BREAKER_RATE.name,
+            combined || policies.contains(&BuiltInPolicy::RateBreaker),
+        ),
         (knobs::CAPACITY_LEFT.name, run.knobs.get(&knobs::FAULT_DURATION) > 0.0),
     ]
 }

@@ -95,6 +95,25 @@ impl Policy for Breaker {
     }
 }
 
+/// A circuit breaker in front of a retry budget.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct BudgetAndBreaker {
+    /// Decides whether to retry.
+    pub(crate) budget: RetryUpTo,
+    /// Decides whether to send an attempt.
+    pub(crate) breaker: Breaker,
+}
+
+impl Policy for BudgetAndBreaker {
+    fn may_send(&mut self, observation: &Observation) -> Gate {
+        self.breaker.may_send(observation)
+    }
+
+    fn on_failure(&mut self, observation: &Observation) -> Next {
+        self.budget.on_failure(observation)
+    }
+}
+
 /// The settings for one service. The queue belongs to the dependency, and the other settings to its callers.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Settings {
