@@ -92,7 +92,7 @@ pub(crate) fn assignment(session: &Session, at: StepId) -> Result<String> {
     }
     out.push('\n');
     if step.kind == StepKind::Predict {
-        let text = "First read the “Brief” in the README, which describes the system. Commit your predictions before you run `cargo test`, because it reveals which intervals miss.";
+        let text = "First read the “Brief” in the README, which describes the system, and the notes below it. Commit your predictions before you run `cargo test`, because it reveals which intervals miss.";
         out += &(session.term.hang("", 2, text) + "\n");
         let readme = session.workspace.exercise(&entry.folder).join("README.md");
         let shown = session.workspace.display_path(&readme);
