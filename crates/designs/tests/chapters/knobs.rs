@@ -69,7 +69,7 @@ fn grids_have_round_values() {
     assert_eq!(grid("02", "leaves", 6), [1.0, 3.0, 10.0, 30.0, 100.0]);
     assert_eq!(grid("02", "slots", 7), [1.0, 2.0, 4.0, 8.0, 16.0, 32.0]);
     assert_eq!(grid("02", "shared_cause", 7), [0.0, 20.0, 40.0, 60.0, 80.0, 100.0]);
-    assert_eq!(grid("04", "policy", 6), [0.0, 1.0, 2.0, 3.0, 4.0, 5.0]);
+    assert_eq!(grid("04", "policy", 7), [0.0, 1.0, 2.0, 3.0, 4.0, 5.0, 6.0]);
     assert_eq!(grid("04", "budget", 7), [1.0, 3.0, 10.0, 30.0, 100.0]);
     assert_eq!(grid("08", "promote_after", 7), [0.0, 1.0, 3.0, 10.0, 30.0, 100.0]);
     assert_eq!(grid("15", "bake", 7), [0.0, 0.25, 1.0, 4.0, 16.0]);
