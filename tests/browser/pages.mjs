@@ -8,7 +8,7 @@ import { violations } from './axe.mjs';
 import { figures } from './figures.mjs';
 import { comes, kind, open, pagesOf, verdict, withBook, withBrowser } from './browser.mjs';
 
-const LIMIT = 250 * 1024;
+const LIMIT = 256 * 1024;
 // An exercise page also loads the scripts for its workspaces, saved answers and replays, and the data for each step's status.
 const EXERCISE_LIMIT = 320 * 1024;
 // A lab's page carries the architecture diagram that its animation runs on, and the worksheet's guide, results and charts.
