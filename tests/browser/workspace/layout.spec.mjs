@@ -139,6 +139,11 @@ test('a step can be solved from disk', async ({ learner }) => {
 });
 
 test('the Evaluate page explains a 90% interval above the inputs', { tag: '@nightly' }, async ({ page }) => {
-  await page.goto(`designs/${PHOTOS}/evaluate.html`);
-  await expect(page.locator('design-worksheet :is(.worksheet-note, input):visible').first()).toContainText('90% sure');
+  for (const [view, explanation] of [
+    ['', '.q-rule'],
+    ['?class', '.worksheet-note'],
+  ]) {
+    await page.goto(`designs/${PHOTOS}/evaluate.html${view}`);
+    await expect(page.locator(`design-worksheet :is(${explanation}, input):visible`).first()).toContainText('90% sure');
+  }
 });
