@@ -164,7 +164,8 @@ jobs:
       fail-fast: false
       matrix:
         design: ${{ fromJSON(needs.designs.outputs.numbers) }}
-        check: [verify --pools 50, mutants]
+        # In one job, the seed sets of design 02 would come close to the time limit.
+        check: [verify --pools 50 --shard 1/2, verify --pools 50 --shard 2/2, mutants]
     runs-on: ubuntu-latest
     timeout-minutes: 300
     steps:
