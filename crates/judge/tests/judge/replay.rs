@@ -42,13 +42,14 @@ static SPENT: Objective = Objective { key: "spent", axis: Axis::Cost, name: "wor
 static GOOD: Objective =
     Objective { key: "good", axis: Axis::Performance, name: "good", success_share: true, ask: "?" };
 
+pub(super) fn overspent_trial() -> Trial<impl Evidence> {
+    trial("unmet", 9.0).look(&SPENT, at_most(8.0), |e| e.0, |v| v, |v| v.to_string(), "spent")
+}
+
 #[test]
 #[should_panic(expected = "✗ work: 9 (required: at most 8)")]
 fn an_unmet_objective_fails_its_test() {
-    let trial = trial("unmet", 9.0);
-    trial
-        .look(&SPENT, at_most(8.0), |e| e.0, |v| v, |v| v.to_string(), "spent")
-        .assert_passes();
+    overspent_trial().assert_passes();
 }
 
 #[test]

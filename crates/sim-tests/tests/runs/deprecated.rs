@@ -38,6 +38,7 @@ fn former_types_and_methods_still_work() {
     let fault = Fault { who: One(0), what: Down, from: ms(2), lasting: ms(5) };
     sim.faults(Schedule(vec![fault.clone()]));
     sim.trace(true);
+    assert!(!sim.is_still(0));
     sim.run_until(ms(3));
 
     assert!(sim.is_still(0));
