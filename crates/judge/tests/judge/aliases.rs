@@ -1,11 +1,12 @@
 //! Names from earlier releases must behave like their replacements.
 #![expect(deprecated)]
 
+use super::edges::place;
 use super::replay::overspent_trial;
 use judge::claim::{Judged, Width, expectation};
 use judge::formula::Formula;
 use judge::patience::Patience;
-use judge::verdict::{Kind, TestId, Verdict};
+use judge::verdict::{Kind, Verdict};
 use judge::{scatter, stats};
 use std::time::Duration;
 
@@ -36,14 +37,10 @@ fn patience_is_over_only_at_its_limit() {
     }
 }
 
-fn test_id() -> TestId {
-    TestId { step: "step4_operate".into(), test: "alias".into() }
-}
-
 #[test]
 #[should_panic(expected = "too slow")]
 fn or_explain_rejects_a_failed_verdict() {
-    let mut verdict = Verdict::fail("99-x", &test_id(), Kind::Trade);
+    let mut verdict = Verdict::fail("99-x", &place("alias"), Kind::Trade);
     verdict.observed = "too slow".into();
     verdict.or_explain();
 }
@@ -59,7 +56,7 @@ fn or_explain_rejects_a_wrong_formula() {
 #[test]
 #[should_panic(expected = "your claim")]
 fn or_explain_rejects_a_wrong_claim() {
-    Judged::by("99-x", 6, test_id(), || {
+    Judged::by("99-x", 6, place("alias"), || {
         expectation("p99", 1.0, 2.0, Width::Factor, 3.0)
     })
     .or_explain();

@@ -8,7 +8,7 @@ use judge::{calibration, guard, predict};
 use std::hint::black_box;
 use std::time::Duration;
 
-fn place(test: &str) -> TestId {
+pub(super) fn place(test: &str) -> TestId {
     TestId { step: "step4_operate".into(), test: test.into() }
 }
 
