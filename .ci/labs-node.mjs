@@ -76,7 +76,7 @@ function judged(ask) {
 async function linesOf(name, ask) {
   if (process.env.DSR_SEEDS) return name === 'system' ? [] : lines(ask);
   const read = path => readFileSync(new URL(`../${path}`, import.meta.url));
-  const { calibration, drill: number, answer, traces } = JSON.parse(read('crates/labs/examples/inputs.json'));
+  const { calibration, drill: number, answer, traces } = JSON.parse(read('crates/browser/labs/examples/inputs.json'));
   if (name === 'calculators') return [...(await lines(ask)), `calculators calibration ${hash(ask(calibration))}`];
   if (name !== 'system') return lines(ask);
 
@@ -125,7 +125,7 @@ export function moduleOf(file) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const folder = process.argv[2] || process.env.DSR_LABS_DIR || fileURLToPath(new URL('../crates/labs/prebuilt', import.meta.url));
+  const folder = process.argv[2] || process.env.DSR_LABS_DIR || fileURLToPath(new URL('../crates/browser/labs/prebuilt', import.meta.url));
   for (const file of modulesIn(folder)) {
     const name = basename(file, '.wasm');
     // A stale module may reject today's requests. Reporting that as its result lets the comparison name it.

@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { withLaunched } from '../../crates/book/export/launch.mjs';
+import { withLaunched } from '../../crates/site/book/export/launch.mjs';
 import { serve } from './serve.mjs';
 
 /** A name for this machine that, unlike 127.0.0.1, browsers do not treat as a secure origin. */

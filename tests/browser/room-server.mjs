@@ -21,7 +21,10 @@ export class RoomServer {
 
   /** Starts from a file that an earlier release wrote. @param {string} release */
   startFrom(release) {
-    copyFileSync(new URL(`../../crates/room/tests/fixtures/room-${release}.sqlite`, import.meta.url), this.file);
+    copyFileSync(
+      new URL(`../../crates/classroom/room/tests/fixtures/room-${release}.sqlite`, import.meta.url),
+      this.file,
+    );
     return this.start();
   }
 

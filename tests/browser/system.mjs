@@ -10,7 +10,7 @@ import { open, verdict, withBook, withBrowser } from './browser.mjs';
 
 const { check, eventually, done } = verdict('system');
 const folder = mkdtempSync(join(tmpdir(), 'own-system-'));
-const source = path => readFileSync(new URL(`../../crates/system-analyser/${path}`, import.meta.url), 'utf8');
+const source = path => readFileSync(new URL(`../../crates/analyser/system-analyser/${path}`, import.meta.url), 'utf8');
 const CHECKOUT = source('src/examples/checkout.toml');
 const ODD = '<img src=x onerror=alert(1)> "倉庫" & \'x\'';
 

@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { PDFDict, PDFDocument, PDFName } from 'pdf-lib';
 import { onDisk, verdict, withBrowser } from '../browser/browser.mjs';
-import { selects } from '../../crates/book/export/contents.mjs';
-import { anchor } from '../../crates/book/export/page/links.js';
-import { linksIn, pageNumbers } from '../../crates/book/export/pdf-objects.mjs';
+import { selects } from '../../crates/site/book/export/contents.mjs';
+import { anchor } from '../../crates/site/book/export/page/links.js';
+import { linksIn, pageNumbers } from '../../crates/site/book/export/pdf-objects.mjs';
 
 /** A small e-reader's text width, in CSS pixels. */
 const READER_WIDTH = 420;

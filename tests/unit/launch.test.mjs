@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 import puppeteer from 'puppeteer-core';
-import { withLaunched } from '../../crates/book/export/launch.mjs';
+import { withLaunched } from '../../crates/site/book/export/launch.mjs';
 
 test('a browser that never closes is killed and its pipes are released, whether or not the work succeeds', async t => {
   const pipe = new PassThrough();

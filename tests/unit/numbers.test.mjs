@@ -5,7 +5,9 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { bare, quantity, read, said } from '../../theme/js/common/typed.js';
 
-const cases = JSON.parse(readFileSync(new URL('../../crates/quantity/tests/cases.json', import.meta.url), 'utf8'));
+const cases = JSON.parse(
+  readFileSync(new URL('../../crates/support/quantity/tests/cases.json', import.meta.url), 'utf8'),
+);
 
 test('a field reads numbers as the table says', () => {
   for (const { text, unit, max, converted, value = converted, readings, invalid } of cases) {

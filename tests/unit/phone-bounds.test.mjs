@@ -1,7 +1,7 @@
 // @ts-check
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readBounds } from '../../crates/room/pages/bounds.js';
+import { readBounds } from '../../crates/classroom/room/pages/bounds.js';
 
 /** A bound's value, or both readings of an ambiguous one. @param {string} locale @param {string} low @param {string} high */
 const read = (locale, low, high, percentage = false) =>

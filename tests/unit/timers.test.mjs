@@ -7,7 +7,7 @@ import { Session } from '../../theme/js/deck/session.js';
 import { MINUTE } from '../../theme/js/deck/timing.js';
 
 const { manifest, cases } = JSON.parse(
-  readFileSync(new URL('../../crates/room/tests/timer-cases.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../crates/classroom/room/tests/timer-cases.json', import.meta.url), 'utf8'),
 );
 
 /** Opens the slides, and returns their driver and a function that reads its timers in minutes. */

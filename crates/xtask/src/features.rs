@@ -77,7 +77,7 @@ fn check_target(sh: &Shell, target: &str) -> Result<()> {
     }
     ensure!(
         consistent,
-        "add the missing features for {target} to crates/workspace-hack/Cargo.toml"
+        "add the missing features for {target} to crates/support/workspace-hack/Cargo.toml"
     );
     println!(
         "{target}: {} dependencies have consistent features across {} commands",

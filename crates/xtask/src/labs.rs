@@ -15,7 +15,7 @@ use std::process::{Command, Stdio};
 use std::{env, fs, panic, thread};
 use workbook::steps::Catalogue;
 
-pub(crate) const PREBUILT: &str = "crates/labs/prebuilt";
+pub(crate) const PREBUILT: &str = "crates/browser/labs/prebuilt";
 /// Records which sources each module in a folder was built from, in the format of `cargo book labs-hash`.
 const FINGERPRINTS: &str = "fingerprint.txt";
 /// Has cached results, but no module.
@@ -23,13 +23,13 @@ const LEDGER: &str = "ledger";
 
 #[derive(Debug, Default, clap::Args)]
 pub(crate) struct Args {
-    /// Write the modules to this folder, for use with DSR_LABS_DIR [default: crates/labs/prebuilt]
+    /// Write the modules to this folder, for use with DSR_LABS_DIR [default: crates/browser/labs/prebuilt]
     #[arg(long, value_name = "DIR")]
     pub(crate) out: Option<PathBuf>,
     /// Build only this module: a design's two-digit number, `calculators`, `steps` or `system`
     #[arg(long, value_name = "NAME", requires = "out")]
     pub(crate) only: Option<String>,
-    /// Take the modules that aren't stale from crates/labs/prebuilt or DIR instead of building them, or only the one named
+    /// Take the modules that aren't stale from crates/browser/labs/prebuilt or DIR instead of building them, or only the one named
     #[arg(long, value_name = "NAME", requires = "out", conflicts_with = "only")]
     pub(crate) reuse: Option<Option<String>>,
 }
@@ -59,7 +59,7 @@ pub(crate) fn regenerate(root: &Path, all: bool) -> Result<()> {
     }
     build(root, &modules, &folder)?;
     compute_results(root, (!all).then_some("--stale-only"))?;
-    println!("{PREBUILT} and crates/book/cache are up to date.");
+    println!("{PREBUILT} and crates/site/book/cache are up to date.");
     Ok(())
 }
 

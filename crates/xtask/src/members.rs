@@ -63,6 +63,13 @@ pub(crate) fn list(manifest: &DocumentMut, key: &str) -> Result<Vec<String>> {
         .collect())
 }
 
+/// The folder of the member under `crates/` whose package is `name`. It doesn't find designs, whose folders are
+/// numbered.
+pub(crate) fn crate_folder<'a>(members: &'a [String], name: &str) -> Option<&'a str> {
+    let mut folders = members.iter().map(String::as_str);
+    folders.find(|folder| folder.starts_with("crates/") && folder.rsplit('/').next() == Some(name))
+}
+
 /// Replaces a list, and drops the comment that described the old one.
 pub(crate) fn replace(manifest: &mut DocumentMut, key: &str, members: Vec<String>) -> Result<()> {
     let mut list = Array::from_iter(members);
@@ -95,7 +102,9 @@ fn one_per_line(list: &mut Array) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use cli_support::files::with_slashes;
     use std::fs;
+    use walkdir::WalkDir;
 
     fn list(manifest: &str, key: &str) -> Vec<String> {
         super::list(&manifest.parse().unwrap(), key).unwrap()
@@ -132,12 +141,12 @@ mod tests {
     fn cargo_test_covers_every_crate_and_solution() {
         let root = cli_support::root::find().unwrap();
         let mut expected = Vec::new();
-        for entry in fs::read_dir(root.join("crates")).unwrap().flatten() {
-            let name = entry.file_name().into_string().unwrap();
+        for entry in WalkDir::new(root.join("crates")).max_depth(2).into_iter().flatten() {
+            let name = entry.file_name().to_string_lossy();
             // A stray copy of a crate has a folder name that differs from its package name.
             let manifest = fs::read_to_string(entry.path().join("Cargo.toml")).unwrap_or_default();
             if manifest.contains(&format!("name = \"{name}\"")) {
-                expected.push(format!("crates/{name}"));
+                expected.push(with_slashes(entry.path().strip_prefix(&root).unwrap()));
             }
         }
         for design in workbook::steps::Catalogue::load(&root).unwrap().entries {

@@ -151,7 +151,7 @@ interface StepData {
   formerStarters?: string[];
 }
 
-/** What `crates/book/src/simulation/exercises.rs` writes. */
+/** What `crates/site/book/src/simulation/exercises.rs` writes. */
 interface ExerciseData {
   folder: string;
   title: string;

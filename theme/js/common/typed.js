@@ -103,7 +103,7 @@ function scaleOf(words, unit) {
 /**
  * Parses a field's text, which may repeat the field's unit. Returns the value, or the reason why there is none.
  * `max` rules out one reading of an ambiguous number. This mirrors `quantity::number::parse_field`, and both must
- * pass crates/quantity/tests/cases.json. The page also converts the cases marked `converted`, such as 1.8k.
+ * pass crates/support/quantity/tests/cases.json. The page also converts the cases marked `converted`, such as 1.8k.
  * @param {string} text
  * @param {string} [unit]
  * @param {number} [max]

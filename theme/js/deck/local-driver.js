@@ -1,5 +1,5 @@
 // Holds the position and timers when there is no room. They live in the tab's history entry, and so survive a reload.
-// The timers must pass crates/room/tests/timer-cases.json, as must the room's.
+// The timers must pass crates/classroom/room/tests/timer-cases.json, as must the room's.
 /** @import { Clock, Manifest, State } from './types.js' */
 import { locate } from './position.js';
 import { MINUTE, advance } from './timing.js';

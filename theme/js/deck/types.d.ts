@@ -1,4 +1,4 @@
-// The manifest that crates/slide-manifest defines, and the driver that holds a presentation's state.
+// The manifest that crates/site/slide-manifest defines, and the driver that holds a presentation's state.
 
 export interface Manifest {
   shows: Show[];

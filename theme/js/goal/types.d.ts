@@ -1,4 +1,4 @@
-// A lab's goal, as `crates/book/src/content/goal/page_data.rs` writes it. Its prose is HTML, and its labels are text.
+// A lab's goal, as `crates/site/book/src/content/goal/page_data.rs` writes it. Its prose is HTML, and its labels are text.
 
 /** Values by knob name. */
 type GoalSettings = Record<string, number>;

@@ -1,5 +1,5 @@
 // Animates one side of a run on its design's architecture diagram, with machines inside the parts and messages on the
-// arrows. crates/diagrams/src/stage.rs lays out the diagram, and stage.js draws each machine and message.
+// arrows. crates/site/diagrams/src/stage.rs lays out the diagram, and stage.js draws each machine and message.
 import { make } from '../common/make.js';
 import { Stage } from '../player/stage.js';
 

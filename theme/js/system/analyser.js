@@ -56,7 +56,7 @@ export async function evaluate(request, options) {
 }
 
 /**
- * The workers divide each batch, then all receive its results. See crates/system-analyser/src/executor.rs.
+ * The workers divide each batch, then all receive its results. See crates/analyser/system-analyser/src/executor.rs.
  * @param {WasmEngine[]} engines
  * @param {SystemEvaluationRequest} request
  * @param {SystemEvaluationOptions} options

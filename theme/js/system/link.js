@@ -1,5 +1,5 @@
 // Links that carry a system description in their fragment: "#system=1." and the text, compressed with zlib and
-// encoded as base64url. crates/system-analyser/src/cli/link.rs writes the same format.
+// encoded as base64url. crates/analyser/system-analyser/src/cli/link.rs writes the same format.
 
 const PREFIX = '#system=';
 const VERSION = '1';

@@ -1,4 +1,4 @@
-// The analyser's JSON API, which crates/system-analyser/src/page.rs documents, and the editor's callbacks.
+// The analyser's JSON API, which crates/analyser/system-analyser/src/page.rs documents, and the editor's callbacks.
 
 /** A drawing, and the same data as a table whose first row is the header. */
 interface SystemFigure {

@@ -36,7 +36,7 @@ pub(super) fn modules(sh: &Shell) -> Result<()> {
 pub(super) fn results(sh: &Shell) -> Result<()> {
     let sandbox = Sandbox::with_working_tree(sh)?;
     cmd!(sandbox.sh, "cargo book compute").run()?;
-    for file in repo::tracked_files(sh, &["crates/book/cache/*.tsv"])? {
+    for file in repo::tracked_files(sh, &["crates/site/book/cache/*.tsv"])? {
         let (old, new) = (sh.read_file(&file)?, sandbox.sh.read_file(&file)?);
         // The first line is the fingerprint.
         if old.lines().next() != new.lines().next() {

@@ -19,7 +19,7 @@ pub(super) fn check(sh: &Shell) -> Result<()> {
             "docs/*.md",
             "exercises/*.md",
             "crates/README.md",
-            "crates/learn/README.md",
+            "crates/terminal/learn/README.md",
         ],
     )? {
         for link in relative_links(&sh.read_file(&file)?)? {

@@ -9,7 +9,7 @@ use xshell::{Shell, cmd};
 const CARGO_DENY_VERSION: &str = "0.19.0";
 /// The WebAssembly ABI, a test's counting allocator, and a check that has the keyword in its test data.
 const UNSAFE_ALLOWED: [&str; 3] = [
-    "crates/labs/src/abi.rs",
+    "crates/browser/labs/src/abi.rs",
     "crates/sim/tests/allocations.rs",
     "crates/xtask/src/verify/rust_level.rs",
 ];

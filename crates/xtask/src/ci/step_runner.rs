@@ -26,7 +26,7 @@ pub(super) fn check_module(sh: &Shell, module: &Path) -> Result<()> {
     let native = repo::target_dir(sh).join("debug/examples/respond");
     Ok(cmd!(
         sh,
-        "node crates/step-runner/tests/wasm.mjs {module} {native} {comparisons}"
+        "node crates/browser/step-runner/tests/wasm.mjs {module} {native} {comparisons}"
     )
     .run()?)
 }

@@ -13,7 +13,7 @@ pub(super) fn import_from_sdk(sh: &Shell) -> Result<()> {
 
 /// Runs reality check R7, which finds gunicorn on the `PATH`.
 pub(super) fn predict_imported_shop(sh: &Shell) -> Result<()> {
-    let venv = virtual_environment(sh, "crates/reality/src/checks/imported_shop/requirements.txt")?;
+    let venv = virtual_environment(sh, "crates/evidence/reality/src/checks/imported_shop/requirements.txt")?;
     let _path = sh.push_env("PATH", format!("{}/bin:{}", venv.path().display(), sh.var("PATH")?));
     reality::check(sh, "R7")
 }

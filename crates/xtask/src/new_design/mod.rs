@@ -9,6 +9,7 @@ mod template;
 use crate::Outcome;
 use crate::Session;
 use crate::files;
+use crate::members;
 use crate::runner;
 use crate::steps::Catalogue;
 use crate::term::say;
@@ -196,7 +197,11 @@ fn ensure_available(workspace: &Workspace, catalogue: &Catalogue, names: &Names)
         "core", "crate", "self", "std", "super", "test", "type", "use", "loop", "match", "move", "static", "lab",
         "main", "playback", "replay", "slices", "units",
     ];
-    if RESERVED.contains(&names.name.as_str()) || workspace.root.join("crates").join(&names.slug).exists() {
+    let members = members::list(
+        &workbook::read_text(&workspace.root.join("Cargo.toml"))?.parse()?,
+        "members",
+    )?;
+    if RESERVED.contains(&names.name.as_str()) || members::crate_folder(&members, &names.slug).is_some() {
         bail!(
             "{:?} clashes with an existing crate, module or Rust keyword; choose another slug",
             names.slug

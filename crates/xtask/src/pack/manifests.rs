@@ -2,21 +2,26 @@
 
 use super::OVERLAY;
 use crate::{members, repo};
-use anyhow::Result;
+use anyhow::{Context, Result};
 use std::collections::{BTreeMap, BTreeSet};
 use toml_edit::{DocumentMut, Item};
 use xshell::Shell;
 
-/// Manifests by the crate's folder, relative to `crates/`.
+/// Manifests by the crate's folder, relative to the root.
 type Crates = BTreeMap<String, DocumentMut>;
 
 /// The `programs` and every workspace crate they depend on, without tests, benchmarks or examples.
 pub(super) fn required_crates(sh: &Shell, programs: &[&str]) -> Result<Crates> {
+    let members = members::list(&sh.read_file("Cargo.toml")?.parse()?, "members")?;
+    let folder_of = |name: &str| members::crate_folder(&members, name).map(String::from);
     let mut crates = Crates::new();
-    let mut pending: Vec<String> = programs.iter().map(|&name| name.into()).collect();
-    while let Some(name) = pending.pop() {
-        let path = format!("crates/{name}/Cargo.toml");
-        if crates.contains_key(&name) {
+    let mut pending = programs
+        .iter()
+        .map(|name| folder_of(name).with_context(|| format!("Cargo.toml has no member called {name}")))
+        .collect::<Result<Vec<_>>>()?;
+    while let Some(folder) = pending.pop() {
+        let path = format!("{folder}/Cargo.toml");
+        if crates.contains_key(&folder) {
             continue;
         }
         let overlay = format!("{OVERLAY}{path}.in");
@@ -29,16 +34,12 @@ pub(super) fn required_crates(sh: &Shell, programs: &[&str]) -> Result<Crates> {
                 retain(target, |key| key != "dev-dependencies");
             }
         }
-        pending.extend(
-            dependencies(&manifest)
-                .filter(|name| is_workspace_crate(sh, name))
-                .map(String::from),
-        );
-        if name == "designs" {
-            let folders = repo::design_folders(sh, &[])?;
-            pending.extend(folders.iter().map(|folder| format!("designs/{folder}")));
+        pending.extend(dependencies(&manifest).filter_map(folder_of));
+        if folder == "crates/designs" {
+            let designs = repo::design_folders(sh, &[])?;
+            pending.extend(designs.iter().map(|design| format!("{folder}/{design}")));
         }
-        crates.insert(name, manifest);
+        crates.insert(folder, manifest);
     }
     Ok(crates)
 }
@@ -48,10 +49,7 @@ pub(super) fn workspace(sh: &Shell, crates: &Crates) -> Result<String> {
     let mut manifest: DocumentMut = sh.read_file("Cargo.toml")?.parse()?;
     let mut exercises = members::list(&manifest, "members")?;
     exercises.retain(|member| member.starts_with("exercises/"));
-    let all = crates
-        .keys()
-        .map(|name| format!("crates/{name}"))
-        .chain(exercises.clone());
+    let all = crates.keys().cloned().chain(exercises.clone());
     members::replace(&mut manifest, "members", all.collect())?;
     members::replace(&mut manifest, "default-members", exercises)?;
 
@@ -76,10 +74,6 @@ pub(super) fn cargo_config(sh: &Shell) -> Result<String> {
     let mut config: DocumentMut = sh.read_file(".cargo/config.toml")?.parse()?;
     retain(&mut config["alias"], |name| name != "xtask");
     Ok(config.to_string())
-}
-
-fn is_workspace_crate(sh: &Shell, name: &str) -> bool {
-    repo::package_name(sh, &format!("crates/{name}")).is_ok_and(|package| package == name)
 }
 
 /// The names of a crate's normal and build dependencies on any platform.
@@ -121,10 +115,10 @@ mod tests {
         let crates = required_crates(&sh, crate::pack::PROGRAMS).unwrap();
         let text = workspace(&sh, &crates).unwrap() + &cargo_config(&sh).unwrap();
         for present in [
-            "crates/room",
-            "crates/board",
+            "crates/classroom/room",
+            "crates/terminal/board",
             "crates/dsr",
-            "crates/design-kit",
+            "crates/kit/design-kit",
             "crates/designs/01-photo-store",
             "exercises/01-photo-store",
             "\nroom = \"run",
@@ -137,7 +131,7 @@ mod tests {
             "solutions/",
             "test-support",
             "mdbook",
-            "crates/ledger",
+            "crates/evidence/ledger",
             "profile.wasm",
         ] {
             assert!(!text.contains(absent), "{absent} is in:\n{text}");

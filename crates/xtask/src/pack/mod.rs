@@ -132,19 +132,19 @@ fn source_files(sh: &Shell) -> Result<Files> {
     let mut files = read_tracked(sh, COPIED_UNCHANGED)?;
     files.extend(without_answers(read_tracked(sh, &["exercises"])?));
     let crates = manifests::required_crates(sh, PROGRAMS)?;
-    for (name, manifest) in &crates {
-        files.insert(format!("crates/{name}/Cargo.toml"), manifest.to_string().into());
-        files.extend(match name.as_str() {
+    for (folder, manifest) in &crates {
+        files.insert(format!("{folder}/Cargo.toml"), manifest.to_string().into());
+        files.extend(match folder.as_str() {
             // The book is prebuilt, so `cargo book` is only dsr's server.
-            "book" => [(
-                "crates/book/src/main.rs".into(),
+            "crates/site/book" => [(
+                "crates/site/book/src/main.rs".into(),
                 sh.read_binary_file("crates/dsr/examples/book.rs")?,
             )]
             .into(),
-            "dsr" => read_tracked(sh, &["crates/dsr/src", ":!crates/dsr/src/bin"])?,
+            "crates/dsr" => read_tracked(sh, &["crates/dsr/src", ":!crates/dsr/src/bin"])?,
             _ => {
-                let paths = ["src", "build.rs", "pictures.toml", "comparisons.toml"]
-                    .map(|path| format!("crates/{name}/{path}"));
+                let paths =
+                    ["src", "build.rs", "pictures.toml", "comparisons.toml"].map(|path| format!("{folder}/{path}"));
                 read_tracked(sh, &paths.each_ref().map(String::as_str))?
             }
         });
@@ -280,7 +280,7 @@ mod tests {
     fn a_folder_has_what_drills_need_and_no_loose_spoilers() {
         let files = source_files(&repo::shell(&cli_support::root::find().unwrap()).unwrap()).unwrap();
         for name in [
-            "crates/drills/Cargo.toml",
+            "crates/analyser/drills/Cargo.toml",
             "data/drills/01/results.json",
             "exercises/drills/.starter/01.toml",
         ] {
@@ -296,9 +296,9 @@ mod tests {
 
     #[test]
     fn included_paths_are_relative_to_the_source_file() {
-        let source = r#"include_str!("../pages/a.js"); include_bytes!( "../../../theme/b.css")"#;
-        let included = included_files(&files(&[("crates/room/src/lib.rs", source)])).unwrap();
-        assert_eq!(included, ["crates/room/pages/a.js", "theme/b.css"]);
+        let source = r#"include_str!("../pages/a.js"); include_bytes!( "../../../../theme/b.css")"#;
+        let included = included_files(&files(&[("crates/classroom/room/src/lib.rs", source)])).unwrap();
+        assert_eq!(included, ["crates/classroom/room/pages/a.js", "theme/b.css"]);
         assert!(included_files(&files(&[("src/lib.rs", source)])).is_err());
     }
 }

@@ -2,7 +2,7 @@
 
 #![cfg(unix)]
 
-#[path = "../../../learn/tests/commands/fixture.rs"]
+#[path = "../../../terminal/learn/tests/commands/fixture.rs"]
 #[allow(dead_code, reason = "the learner's tests use the rest of it")]
 mod fixture;
 mod new_design;

@@ -1,0 +1,34 @@
+//! Tests of `drills` and `drill-kit`.
+
+mod answers;
+mod catalogue;
+mod command;
+mod numbers;
+mod released;
+mod repairs;
+mod scenarios;
+
+use drills::{Drill, Files};
+use std::path::{Path, PathBuf};
+
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
+}
+
+fn files(number: &str) -> Files {
+    Files::read(&root(), number).unwrap()
+}
+
+/// The solution's diagnosis, with these changes.
+fn answer(drill: &Drill, changes: &[&str]) -> String {
+    let drills::Diagnosis { cause, evidence, .. } = &drill.spec.diagnosis;
+    format!(
+        "cause = {cause:?}\nevidence = {:?}\nchanges = {}",
+        evidence[0],
+        serde_json::json!(changes)
+    )
+}
+
+fn drill(number: &str) -> Drill {
+    Drill::parse(&files(number)).unwrap()
+}

@@ -1,0 +1,123 @@
+//! `scripts/grade` and `scripts/grades` keep their arguments, columns and exit codes, also at their paths in `.ci`.
+
+use crate::fixture::*;
+use std::os::unix::fs::PermissionsExt;
+use std::process::Command;
+use std::{env, fs};
+
+/// Stands in for `cargo run -p learn --`, which would build the grader again.
+const CARGO: &str = "#!/bin/sh\nwhile [ \"$1\" != -- ]; do shift; done\nshift\nexec \"$GRADER\" \"$@\"\n";
+const COLUMNS: &str = "design,step,kind,state,when,tries,hints,solution_first,points,of\r\n";
+
+fn class_with_scripts(submissions: &[File]) -> Class {
+    let scripts = [
+        file("bin/cargo", CARGO),
+        file("clone/scripts/grade", include_str!("../../../../../scripts/grade")),
+        file("clone/scripts/grades", include_str!("../../../../../scripts/grades")),
+        file("clone/.ci/grade", include_str!("../../../../../.ci/grade")),
+        file("clone/.ci/grades", include_str!("../../../../../.ci/grades")),
+    ];
+    let class = Class::with_whole_clone(&[&scripts, submissions].concat());
+    fs::set_permissions(class.path("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
+    class
+}
+
+/// The compiler is slow to prepare.
+fn skip_compiler(class: &Class) {
+    let without_compile = r#"for word; do shift; [ "$word" = --compile ] || set -- "$@" "$word"; done; exec"#;
+    fs::write(class.path("bin/cargo"), CARGO.replace("exec", without_compile)).unwrap();
+}
+
+fn script_command(class: &Class, script: &str, arguments: &[&str]) -> Command {
+    let mut command = Command::new("bash");
+    command
+        .arg(format!("clone/.ci/{script}"))
+        .args(arguments)
+        .env(
+            "PATH",
+            format!("{}:{}", class.path("bin").display(), env::var("PATH").unwrap()),
+        )
+        .env("CARGO", env!("CARGO"))
+        .env("GRADER", env!("CARGO_BIN_EXE_grader"))
+        .env_remove("DSR_DESIGNS");
+    command
+}
+
+fn run_script(class: &Class, script: &str, arguments: &[&str], code: i32) -> String {
+    class.run(script_command(class, script, arguments).env("DSR_DESIGNS", "01"), code)
+}
+
+#[test]
+fn the_scripts_keep_their_total_and_say_how_to_add_later_designs() {
+    let class = class_with_scripts(&inside("ann", &[claim()]));
+    skip_compiler(&class);
+    for (script, arguments) in [("grade", ["ann", "grade.csv"]), ("grades", ["grades.csv", "ann"])] {
+        let printed = class.run(&mut script_command(&class, script, &arguments), 0);
+        assert_has(&printed, &["not counted by default", "DSR_DESIGNS=01,02,"]);
+        let total = format!("all designs,,total,,,,,,3,{DEFAULT_TOTAL}\r\n");
+        assert_has(&class.read(&format!("{script}.csv")), &[&total]);
+    }
+}
+
+#[test]
+fn the_scripts_can_ignore_attachments() {
+    let class = class_with_scripts(&inside("Ann Lee", &[claim(), log_quoting(CHOOSE)]));
+    skip_compiler(&class);
+    let option = "--ignore-attachments";
+    assert_has(&run_script(&class, "grade", &["Ann Lee"], 2), &[option]);
+    assert_has(&run_script(&class, "grades", &["all.csv", "Ann Lee"], 2), &[option]);
+    for (script, arguments, sheet) in [
+        ("grade", ["Ann Lee", "ann.csv", option], "ann.csv"),
+        ("grades", [option, "all.csv", "Ann Lee"], "all.csv"),
+    ] {
+        assert_has(
+            &run_script(&class, script, &arguments, 0),
+            &["DECISIONS.md was not judged"],
+        );
+        assert_has(&class.read(sheet), &["all designs,,total,,,,,,3,88"]);
+    }
+}
+
+#[test]
+#[ignore = "slow: compiles answers"]
+fn the_scripts_grade_compile_and_merge() {
+    let mut files = vec![
+        file("in/bo.zip", zip(&[wrong("a_reserve_is_added")])),
+        file("in/nothing/notes.txt", ""),
+        file("in/zoe.csv", "mine\n"),
+    ];
+    files.extend(inside("in/Lee, Ann", &[outside_the_subset(), missing_comma()]));
+    let class = class_with_scripts(&files);
+    let run = |script: &str, arguments: &[&str], code| run_script(&class, script, arguments, code);
+
+    assert_has(&run("grades", &["all.csv", "in"], 1), &["2 graded, 1 not graded"]);
+    assert!(class.read("all.csv").starts_with(&format!("learner,{COLUMNS}")));
+    assert_has(
+        &class.read("all.csv"),
+        &[
+            "\"in/Lee, Ann\",01-photo-store,01/calculate,calculate,solved,",
+            "\"in/Lee, Ann\",01-photo-store,01/attack,attack,does-not-compile,",
+            "\"in/bo\",01-photo-store,01/calculate,calculate,begun,",
+            "\"in/bo\",01-photo-store,01/attack,attack,open,",
+            "\"in/nothing\",all designs,,total,not graded,,,,,,\r\n",
+        ],
+    );
+
+    run("grade", &["in/Lee, Ann", "ann.csv"], 0);
+    assert!(class.read("ann.csv").starts_with(COLUMNS));
+    assert_has(
+        &class.read("clone/target/grade/result.xml"),
+        &["<error type=\"does-not-compile\""],
+    );
+    run("grades", &["merged.csv", "ann.csv"], 0);
+    assert_has(
+        &class.read("merged.csv"),
+        &["\"ann\",all designs,,total,,,,,,15,88\r\n"],
+    );
+    assert_has(
+        &run("grades", &["merged.csv", "ann.csv", "missing.csv", "in/zoe.csv"], 1),
+        &["1 graded, 2 not graded"],
+    );
+    run("grade", &["in/nothing"], 2);
+    run("grades", &["none.csv", "in/nothing"], 2);
+}

@@ -1,0 +1,160 @@
+//! The room file: compatibility with older releases, and what it leaves on disk.
+
+use super::*;
+
+/// The fixture was written by release 0.3.0's server.
+#[test]
+fn a_file_from_release_0_3_0_opens_intact() {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(
+        folder.path().join("room.sqlite"),
+        include_bytes!("../fixtures/room-0.3.0.sqlite"),
+    )
+    .unwrap();
+    let room = Room::resume(folder.path(), &[]);
+    assert!(room.output.contains("3 participants and 2 worksheets"));
+    assert_eq!(room.key("phones"), "E54K2U");
+    let key = format!("{:032}", 1);
+    let view = room.request_ok(&key, "view", None);
+    assert_eq!(view["position"]["slide"], "10/predict-doubled");
+    assert_eq!(view["clock"]["runs"], false);
+    assert_eq!(view["phone"]["group"]["of"], "première");
+    for (groups, first, reason) in [
+        (false, "[2.5, 20]", "written by 0.3.0"),
+        (true, "[3, 9]", "group answer"),
+    ] {
+        let text = room
+            .request_ok(&key, &format!("worksheet?design={DESIGN}&groups={groups}"), None)
+            .to_string();
+        for expected in [&format!("first = {first}"), reason] {
+            assert_eq!(text.matches(expected).count(), QUESTIONS.len(), "{text}");
+        }
+    }
+}
+
+/// The questions of release 0.11.0, in its order. Some have since been replaced or moved.
+const RELEASED_QUESTIONS: [(&str, [&str; 6]); 2] = [
+    (
+        "08-coast-to-coast-failover",
+        [
+            "repair_per_second",
+            "repair_after_loss",
+            "page_all",
+            "freeze_lead",
+            "comes_and_goes",
+            "down_factor",
+        ],
+    ),
+    (
+        "13-llm-serving",
+        [
+            "cost",
+            "larger_fleet",
+            "token_time",
+            "more_traffic",
+            "hot_tenant",
+            "crash",
+        ],
+    ),
+];
+
+/// Release 0.11.0's server wrote the fixture. In each design, phone 1 answered question N with N to 2N, giving its ID
+/// as the reason. Phone 2 committed after the third result was revealed. Both then voted twice.
+/// Only the two revealed values were inserted directly, from that release's book.
+#[test]
+fn a_file_from_release_0_11_0_keeps_its_answers_lateness_and_votes() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = include_bytes!("../fixtures/room-0.11.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
+    let [on_time, late] = [1, 2].map(|number| format!("{number:032}"));
+    // The first start migrates the file, and the second reads what it wrote.
+    for _ in 0..2 {
+        let room = Room::resume(folder.path(), &[]);
+        let view = room.request_ok(room.key("projector"), "view", None);
+        assert_eq!(view["position"]["slide"], "13/debate-result");
+        assert_eq!(view["debate"], json!({ "totals": [[2, 0], [1, 1]], "gained": [0, 1] }));
+        assert_eq!(
+            [&on_time, &late].map(|key| room.phone(key)["score"]["answers"].take()),
+            [2, 0]
+        );
+        for (index, (design, ids)) in RELEASED_QUESTIONS.into_iter().enumerate() {
+            let shown = room.phone(&on_time)["home"][index]["answers"].take();
+            let sheet = room.download(&on_time, design, false);
+            assert_eq!(sheet, room.download(&late, design, false));
+            let board = room
+                .request_ok(room.key("instructor"), &format!("board?design={design}"), None)
+                .to_string();
+            for (place, id) in ids.into_iter().enumerate() {
+                let answer = sheet.answer(id).unwrap();
+                assert_eq!((answer.first.unwrap().low, &*answer.reason), (place as f64 + 1.0, id));
+                assert_eq!(shown[place]["reason"], id);
+                assert_eq!(shown[place]["result"].is_object(), place == 2);
+                assert!(board.contains(&format!("Intervals for {id}")), "{id}");
+            }
+        }
+    }
+}
+
+/// Release 0.12.0's server wrote the fixture. Phone 1 answered `both`, and phone 2 did after its intervals appeared.
+/// Phone 1 also answered `burns`, whose result was shown. The room stopped on `both`'s intervals, with its timer paused.
+#[test]
+fn a_file_from_release_0_12_0_resumes_and_its_question_can_be_reopened() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = include_bytes!("../fixtures/room-0.12.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
+    let room = Room::resume(folder.path(), &[]);
+    let view = room.instructor();
+    assert_eq!(view["position"], json!({ "show": "10", "slide": "10/intervals-both" }));
+    assert!(view["clock"]["runs"] == false && view["began"].is_number());
+    assert_eq!(view["lead"]["late"]["answers"], 1);
+    assert_eq!(view["wall"]["intervals"][0]["reason"], "written by 0.12.0");
+    assert_eq!(
+        room.phone(&format!("{:032}", 1))["score"],
+        json!({ "hits": 1, "answers": 1 })
+    );
+    room.order(json!({ "hide": "both" }));
+    assert_eq!(room.projector()["count"]["answered"], 2);
+}
+
+#[test]
+fn a_late_answer_from_release_0_12_0_stays_late_once_its_result_is_shown() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = include_bytes!("../fixtures/room-0.12.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
+    let room = Room::resume(folder.path(), &[]);
+    for slide in ["result-both", "intervals-both"] {
+        room.go(slide);
+        room.order(json!({ "hide": "both" }));
+        assert_eq!(room.projector()["count"]["answered"], 1);
+    }
+}
+
+#[test]
+fn a_book_from_release_0_12_0_can_be_presented() {
+    let released = include_str!("../../../../site/slide-manifest/src/released-0.12.0.json");
+    let mut manifest: Value = serde_json::from_str(released).unwrap();
+    // The excerpt has only these slides.
+    manifest["shows"][0]["slides"] = json!(["04/lab-short-queue", "04/debate-vote"]);
+    let folder = tempfile::tempdir().unwrap();
+    book::write_manifest(folder.path(), &manifest);
+    let room = Room::resume(folder.path(), &[]);
+    let phone = room.join(1, "");
+    room.order(json!({ "go": { "step": "debate", "phase": "vote" } }));
+    assert_eq!(room.instructor()["debate"]["open"], "first");
+    room.order(json!({ "go": { "step": "intervals", "question": "wait_after" } }));
+    let question = room.phone(&phone)["question"].take();
+    assert!(question["short"].is_null() && question["notes"][0].is_string());
+}
+
+#[test]
+fn deleting_the_file_leaves_no_data_behind() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    room.commit(&room.join(1, "a name"), sheet("1", "2", "", false));
+    drop(room);
+    std::fs::remove_dir_all(folder.path().join("instructor")).unwrap();
+    std::fs::remove_file(folder.path().join("room.sqlite")).unwrap();
+    for file in folder.path().read_dir().unwrap().map(Result::unwrap) {
+        assert_eq!(std::fs::read(file.path()).unwrap().len(), 0, "{file:?}");
+    }
+}

@@ -1,0 +1,211 @@
+//! Hashes the workspace's crates, and follows the path dependencies between them.
+//!
+//! Optional dependencies, such as the designs, are not followed: the caller names those that a build enables. Nor are
+//! target-specific ones, which only serve command-line front ends, because simulated code is the same on every platform.
+
+use super::lock_file::LockFile;
+use super::{DESIGNS, normalise};
+use anyhow::{Context, Result};
+use cli_support::hash::fnv64;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+use toml::{Table, Value};
+
+/// Computes no results, and following it would make the ledger stale after any edit to `dsr`.
+const CLI_SUPPORT: &str = "crates/support/cli-support";
+
+/// The crates that have been read so far. Each is identified by its folder, relative to the workspace root.
+pub(super) struct Crates<'a> {
+    root: &'a Path,
+    workspace: Table,
+    lock_file: LockFile,
+    loaded: BTreeMap<String, Crate>,
+}
+
+struct Crate {
+    package: String,
+    /// Covers the sources, the parts of the manifest that affect the code, and the versions of `third_party`.
+    hash: String,
+    /// The folders of its required path dependencies.
+    dependencies: Vec<String>,
+    /// The names of the third-party packages that it uses, directly or not.
+    third_party: Vec<String>,
+}
+
+/// A design that is registered in the `designs` crate.
+pub(super) struct Design {
+    pub(super) folder: String,
+    pub(super) number: String,
+    slug: String,
+}
+
+impl<'a> Crates<'a> {
+    pub(super) fn new(root: &'a Path) -> Result<Self> {
+        Ok(Self {
+            root,
+            workspace: read_manifest(root)?,
+            lock_file: LockFile::read(root)?,
+            loaded: BTreeMap::new(),
+        })
+    }
+
+    /// The fingerprint of the crates in `folders`, everything they depend on, and their settings in a cargo `profile`.
+    pub(super) fn fingerprint<'f>(
+        &mut self,
+        folders: impl IntoIterator<Item = &'f str>,
+        profile: Option<&str>,
+    ) -> Result<String> {
+        let closure = self.closure(folders)?;
+        let mut inputs: String = closure.iter().map(|folder| &*self.loaded[folder].hash).collect();
+        inputs.extend(profile.map(|profile| self.profile_settings(profile, &closure)));
+        Ok(fnv64(inputs.as_bytes()))
+    }
+
+    /// The settings of `profile` and its ancestors that apply to the crates in `closure`.
+    fn profile_settings(&self, profile: &str, closure: &BTreeSet<String>) -> String {
+        let mut inputs = String::new();
+        let is_used = |name: &str| {
+            let mut crates = closure.iter().map(|folder| &self.loaded[folder]);
+            crates.any(|used| used.package == name || used.third_party.iter().any(|other| other == name))
+        };
+        let profiles = self.workspace.get("profile").and_then(Value::as_table);
+        let mut profiles = profiles.cloned().unwrap_or_default();
+        let mut next = profiles.remove(profile);
+        while let Some(mut settings) = next {
+            if let Some(overrides) = settings.get_mut("package").and_then(Value::as_table_mut) {
+                overrides.retain(|name, _| name == "*" || is_used(name));
+            }
+            inputs += &settings.to_string();
+            next = settings
+                .get("inherits")
+                .and_then(|parent| profiles.remove(parent.as_str()?));
+        }
+        inputs
+    }
+
+    /// The fingerprint of the crate in `folder` with just one design enabled, by design number.
+    pub(super) fn fingerprint_with_each_design(
+        &mut self,
+        folder: &str,
+        profile: Option<&str>,
+    ) -> Result<BTreeMap<String, String>> {
+        let designs = self.designs()?.into_iter();
+        designs
+            .map(|design| Ok((design.number, self.fingerprint([folder, &design.folder], profile)?)))
+            .collect()
+    }
+
+    /// `folders` and the folders of everything they depend on.
+    pub(super) fn closure<'f>(&mut self, folders: impl IntoIterator<Item = &'f str>) -> Result<BTreeSet<String>> {
+        let mut closure = BTreeSet::new();
+        let mut pending: Vec<String> = folders.into_iter().map(String::from).collect();
+        while let Some(folder) = pending.pop() {
+            if folder == CLI_SUPPORT || !closure.insert(folder.clone()) {
+                continue;
+            }
+            if !self.loaded.contains_key(&folder) {
+                self.loaded.insert(folder.clone(), self.load(&folder)?);
+            }
+            pending.extend_from_slice(&self.loaded[&folder].dependencies);
+        }
+        Ok(closure)
+    }
+
+    /// Every design: the optional dependencies of `designs`, each in a folder called `NN-slug`.
+    pub(super) fn designs(&self) -> Result<Vec<Design>> {
+        let manifest = read_manifest(&self.root.join(DESIGNS))?;
+        let optional = dependencies(&manifest).filter(|(_, entry)| is_optional(entry));
+        let design = |(name, entry): (&String, &Value)| {
+            let path = entry.get("path").and_then(Value::as_str).unwrap_or_default();
+            let (number, slug) = path
+                .split_once('-')
+                .with_context(|| format!("in {DESIGNS}/Cargo.toml, the path of {name} must have the form NN-slug"))?;
+            Ok(Design { folder: join(DESIGNS, path), number: number.into(), slug: slug.into() })
+        };
+        optional.map(design).collect()
+    }
+
+    /// The designs that the crate in `folder` enables through its dependency on `designs`.
+    pub(super) fn designs_enabled_by(&self, folder: &str) -> Result<Vec<Design>> {
+        let manifest = read_manifest(&self.root.join(folder))?;
+        let setting = |key| manifest.get("dependencies")?.get("designs")?.get(key);
+        let mut designs = self.designs()?;
+        if setting("default-features").and_then(Value::as_bool) == Some(false) {
+            let features = setting("features").and_then(Value::as_array);
+            designs.retain(|design| features.is_some_and(|list| list.contains(&design.slug.as_str().into())));
+        }
+        Ok(designs)
+    }
+
+    fn load(&self, folder: &str) -> Result<Crate> {
+        let manifest = read_manifest(&self.root.join(folder))?;
+        let package = manifest.get("package").and_then(|table| table.get("name")?.as_str());
+        let package = package.with_context(|| format!("{folder}/Cargo.toml has no package name"))?;
+        // The features and optional dependencies of `designs` only register designs, which affects no other design.
+        let is_registry = folder == DESIGNS;
+        let mut inputs = vec![
+            folder.to_owned(),
+            normalise::hash_folder(self.root, &format!("{folder}/src"))?,
+        ];
+        inputs.extend(manifest.get("features").filter(|_| !is_registry).map(Value::to_string));
+        let design_manifest = format!("{folder}/design.toml");
+        if self.root.join(&design_manifest).is_file() {
+            inputs.push(normalise::hash_file(self.root, &design_manifest)?);
+        }
+
+        let (mut required, mut direct) = (Vec::new(), Vec::new());
+        for (name, own) in dependencies(&manifest).filter(|(_, own)| !(is_registry && is_optional(own))) {
+            let inherited = own
+                .get("workspace")
+                .and_then(|_| self.workspace.get("workspace")?.get("dependencies")?.get(name));
+            let (base, source) = inherited.map_or((folder, own), |source| ("", source));
+            let path = source.get("path").and_then(Value::as_str).filter(|_| !is_optional(own));
+            required.extend(path.map(|path| join(base, path)));
+            direct.push(source.get("package").and_then(Value::as_str).unwrap_or(name));
+            inputs.push(format!("{name} {own} {source}"));
+        }
+        let locked = self.lock_file.third_party(package, &direct);
+        inputs.extend(locked.iter().map(|package| package.join(" ")));
+        let third_party = locked.iter().map(|&[name, ..]| name.into()).collect();
+        Ok(Crate {
+            package: package.into(),
+            hash: fnv64(inputs.join("\n").as_bytes()),
+            dependencies: required,
+            third_party,
+        })
+    }
+}
+
+fn read_manifest(folder: &Path) -> Result<Table> {
+    let file = folder.join("Cargo.toml");
+    let text = fs::read_to_string(&file).with_context(|| format!("cannot read {}", file.display()))?;
+    text.parse().with_context(|| format!("cannot parse {}", file.display()))
+}
+
+fn dependencies(manifest: &Table) -> impl Iterator<Item = (&String, &Value)> {
+    manifest
+        .get("dependencies")
+        .and_then(Value::as_table)
+        .into_iter()
+        .flatten()
+}
+
+fn is_optional(dependency: &Value) -> bool {
+    dependency.get("optional").and_then(Value::as_bool) == Some(true)
+}
+
+/// Joins two relative paths and resolves `..`, so that a crate has one name however it is reached.
+fn join(base: &str, path: &str) -> String {
+    let mut parts = Vec::new();
+    for part in base.split('/').chain(path.split('/')) {
+        match part {
+            "" | "." => {}
+            ".." if parts.last().is_some_and(|last| *last != "..") => {
+                parts.pop();
+            }
+            _ => parts.push(part),
+        }
+    }
+    parts.join("/")
+}
