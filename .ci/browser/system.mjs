@@ -1,2 +1,0 @@
-// The path that earlier releases documented.
-import '../../tests/browser/system.mjs';
