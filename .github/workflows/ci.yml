@@ -6,21 +6,21 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 3 * * *"
   workflow_dispatch:
+  # From nightly.yml, which has the schedule.
+  workflow_call:
     inputs:
-      nightly:
-        description: Also run the nightly jobs
+      beta:
+        description: Also test with the next Rust release
         type: boolean
-        default: true
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
   # A push cancels the previous push's run, but not the nightly run on the same branch.
-  group: ci-${{ github.event_name }}-${{ github.ref }}
+  group: ci-${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 env:
@@ -37,7 +37,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [lint, test, exercises, labs, book, browser, folder, reality]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
@@ -49,7 +49,7 @@ jobs:
           rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
           rustup default "$PINNED_RUST"
       - name: The next Rust release, for test/newer-rust
-        if: matrix.part == 'test' && (github.event_name == 'schedule' || inputs.nightly)
+        if: matrix.part == 'test' && inputs.beta
         run: rustup toolchain install beta --profile minimal
       - uses: Swatinem/rust-cache@v2
         with:
@@ -74,7 +74,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     defaults:
@@ -105,6 +105,15 @@ jobs:
           cd "$RUNNER_TEMP/my Übungen 練習"
           cargo book --help
           cargo learn check 01/predict
+      - name: Cargo prints no warnings in a clone or in the next release's folder
+        if: runner.os == 'Linux'
+        run: |
+          cargo xtask pack "$RUNNER_TEMP/next.zip.xz"
+          dsr new "$RUNNER_TEMP/next" --from "$RUNNER_TEMP/next.zip.xz"
+          for folder in . "$RUNNER_TEMP/next"; do (cd "$folder" && cargo learn list); done 2>&1 | tee "$RUNNER_TEMP/output"
+          if grep '^warning' "$RUNNER_TEMP/output"; then exit 1; fi
+        env:
+          DSR_TRUST_CACHE: 1
       - name: Check each worksheet, empty and filled in
         run: |
           for exercise in exercises/[0-9]*/; do
@@ -123,10 +132,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-latest, windows-latest]
         rust: [stable]
         include:
-          - os: ubuntu-latest
+          - os: ubuntu-24.04
             rust: minimum
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
@@ -146,85 +155,10 @@ jobs:
       - run: cargo test --locked --no-fail-fast
       - run: cargo check --locked --all-targets
 
-  designs:
-    name: List the designs
-    if: vars.UPSTREAM == 'true' && (github.event_name == 'schedule' || inputs.nightly)
-    runs-on: ubuntu-latest
-    outputs:
-      numbers: ${{ steps.list.outputs.numbers }}
-    steps:
-      - uses: actions/checkout@v7
-      - id: list
-        run: echo "numbers=$(basename --multiple exercises/[0-9]* | sed 's/-.*//' | jq --raw-input . | jq --slurp --compact-output .)" >> "$GITHUB_OUTPUT"
-
-  nightly-designs:
-    name: Design ${{ matrix.design }}, ${{ matrix.check }}
-    needs: designs
-    strategy:
-      fail-fast: false
-      matrix:
-        design: ${{ fromJSON(needs.designs.outputs.numbers) }}
-        # In one job, the seed sets of design 02 would come close to the time limit.
-        check: [verify --pools 50 --shard 1/2, verify --pools 50 --shard 2/2, mutants]
-    runs-on: ubuntu-latest
-    timeout-minutes: 300
-    steps:
-      - uses: actions/checkout@v7
-      - name: Rust
-        run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-      - run: cargo xtask ${{ matrix.check }} ${{ matrix.design }}
-
-  nightly:
-    name: Nightly ${{ matrix.parts }}
-    if: vars.UPSTREAM == 'true' && (github.event_name == 'schedule' || inputs.nightly)
-    strategy:
-      fail-fast: false
-      matrix:
-        # Separate jobs keep a long sweep from using up the other steps' time.
-        parts:
-          - book browser
-          - labs generated install
-          - exercises differential shuffled template platforms
-          - assets speed traces reality room
-          - interpreter drills
-          - analyser
-          - seeds
-          - mutants
-    runs-on: ubuntu-latest
-    timeout-minutes: 300
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          # The released answers come from the history.
-          fetch-depth: 0
-      - name: Rust, with the cross-compilation targets
-        run: |
-          rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt \
-            --target wasm32-unknown-unknown,x86_64-pc-windows-gnu,aarch64-apple-darwin
-          rustup default "$PINNED_RUST"
-      # `.ci/prerequisites` uses it to install RabbitMQ.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - name: NATS
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq nats-server
-      # Testing all of the engine's mutants takes too long for one night, so each run takes one shard.
-      - run: DSR_SHARD=$((GITHUB_RUN_NUMBER % 20))/20 .ci/nightly ${{ matrix.parts }}
-        env:
-          DSR_REQUIRE_SERVERS: 1
-          TMPDIR: ${{ runner.temp }}
-      - uses: actions/upload-artifact@v7
-        if: failure()
-        with:
-          name: nightly-logs-${{ strategy.job-index }}
-          path: target/ci/logs
-
   advisories:
     name: Security advisories
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # A new advisory should not block an unrelated pull request.
     continue-on-error: ${{ github.event_name == 'pull_request' }}
     steps:

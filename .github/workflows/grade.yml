@@ -41,7 +41,7 @@ permissions:
 jobs:
   list:
     name: List the repositories
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     outputs:
       names: ${{ steps.list.outputs.names }}
     steps:
@@ -65,7 +65,7 @@ jobs:
       fail-fast: false
       matrix:
         repository: ${{ fromJSON(needs.list.outputs.names) }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     # No cache: submissions are untrusted code, and must not affect the next learner's run.
     steps:
@@ -106,7 +106,7 @@ jobs:
     name: Collect the grades
     needs: [list, grade]
     if: ${{ !cancelled() && needs.list.result == 'success' }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
         with:

@@ -17,7 +17,7 @@ jobs:
   answers:
     name: Check the started steps
     if: vars.UPSTREAM != 'true'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7

@@ -18,7 +18,7 @@ concurrency:
 jobs:
   build:
     if: vars.UPSTREAM == 'true' || github.event_name == 'workflow_dispatch'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # One dependency update can make every lab and result stale, and recomputing them takes about an hour of CPU.
     timeout-minutes: 180
     permissions:
@@ -69,7 +69,7 @@ jobs:
 
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
       pages: write

@@ -260,7 +260,7 @@ mod tests {
 
     #[test]
     fn the_github_workflow_runs_every_nightly_step() {
-        let workflow = shell().read_file(".github/workflows/ci.yml").unwrap();
+        let workflow = shell().read_file(".github/workflows/nightly.yml").unwrap();
         let matrix = workflow.lines().map(str::trim).skip_while(|line| *line != "parts:");
         let jobs = matrix.skip(1).map_while(|line| line.strip_prefix("- "));
         let parts: Vec<String> = jobs.flat_map(str::split_whitespace).map(String::from).collect();
