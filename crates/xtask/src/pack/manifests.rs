@@ -34,7 +34,7 @@ pub(super) fn required_crates(sh: &Shell, programs: &[&str]) -> Result<Crates> {
                 retain(target, |key| key != "dev-dependencies");
             }
         }
-        pending.extend(dependencies(&manifest).filter_map(folder_of));
+        pending.extend(dependencies(&manifest).filter_map(|(name, _)| folder_of(name)));
         if folder == "crates/designs" {
             let designs = repo::design_folders(sh, &[])?;
             pending.extend(designs.iter().map(|design| format!("{folder}/{design}")));
@@ -53,7 +53,8 @@ pub(super) fn workspace(sh: &Shell, crates: &Crates) -> Result<String> {
     members::replace(&mut manifest, "members", all.collect())?;
     members::replace(&mut manifest, "default-members", exercises)?;
 
-    let used: BTreeSet<&str> = crates.values().flat_map(dependencies).collect();
+    // Cargo warns about an entry that no member inherits. The exercises inherit only `judge`, as `learn` does.
+    let used = inherited(crates.values());
     retain(&mut manifest["workspace"]["dependencies"], |name| used.contains(name));
     retain(&mut manifest["profile"], |name| {
         !["bench", "steps", "wasm"].contains(&name)
@@ -76,13 +77,21 @@ pub(super) fn cargo_config(sh: &Shell) -> Result<String> {
     Ok(config.to_string())
 }
 
-/// The names of a crate's normal and build dependencies on any platform.
-fn dependencies(manifest: &DocumentMut) -> impl Iterator<Item = &str> {
+/// The names of the dependencies that say `workspace = true`.
+fn inherited<'a>(manifests: impl Iterator<Item = &'a DocumentMut>) -> BTreeSet<&'a str> {
+    manifests
+        .flat_map(dependencies)
+        .filter(|(_, entry)| entry.get("workspace").is_some())
+        .map(|(name, _)| name)
+        .collect()
+}
+
+/// A crate's normal and build dependencies on any platform.
+fn dependencies(manifest: &DocumentMut) -> impl Iterator<Item = (&str, &Item)> {
     let targets = entries(manifest.get("target")).map(|(_, target)| target);
     targets
         .chain([manifest.as_item()])
         .flat_map(|scope| entries(scope.get("dependencies")).chain(entries(scope.get("build-dependencies"))))
-        .map(|(name, _)| name)
 }
 
 fn entries(table: Option<&Item>) -> impl Iterator<Item = (&str, &Item)> {
@@ -106,6 +115,35 @@ mod tests {
         assert_eq!(
             prune_overrides(&manifest, "[[package]]\nname = \"sim\"\n").unwrap(),
             kept
+        );
+    }
+
+    #[test]
+    fn a_folder_keeps_only_the_workspace_dependencies_that_it_inherits() {
+        let sh = repo::shell(&cli_support::root::find().unwrap()).unwrap();
+        let manifest = "[dependencies]\nsim.workspace = true\ndesigns = { path = '../designs' }\n\
+                        [target.'cfg(unix)'.dependencies]\nclap = { workspace = true, optional = true }";
+        let crates = Crates::from([("crates/a".into(), manifest.parse().unwrap())]);
+        let root: DocumentMut = workspace(&sh, &crates).unwrap().parse().unwrap();
+        let kept = entries(root["workspace"].get("dependencies")).map(|(name, _)| name);
+        assert_eq!(kept.collect::<Vec<_>>(), ["sim", "clap"]);
+    }
+
+    /// Recent Cargo warns about a member without one, before every command.
+    #[test]
+    fn every_member_of_a_clone_or_folder_has_a_lints_table() {
+        let sh = repo::shell(&cli_support::root::find().unwrap()).unwrap();
+        let pathspecs = [
+            "crates/*/Cargo.toml*",
+            "exercises/*/Cargo.toml",
+            "solutions/*/Cargo.toml",
+        ];
+        let mut manifests = repo::tracked_files(&sh, &pathspecs).unwrap();
+        assert!(manifests.iter().any(|path| path.starts_with(OVERLAY)));
+        manifests.retain(|path| !sh.read_file(path).unwrap().contains("\n[lints"));
+        assert!(
+            manifests.is_empty(),
+            "add a [lints] table, which may be empty, to {manifests:?}"
         );
     }
 
