@@ -9,6 +9,7 @@ use std::env;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
+use terminal_size::{Height, Width, terminal_size_of};
 
 /// Set when stdout is reserved for machine-readable output, so messages go to stderr.
 static STDOUT_RESERVED: AtomicBool = AtomicBool::new(false);
@@ -42,21 +43,22 @@ pub struct Term {
 impl Term {
     /// Detects the capabilities of stdout. A non-empty `NO_COLOR` turns colour off.
     pub fn detect() -> Term {
-        Term::of(io::stdout().is_terminal(), columns(Stream::Output))
+        Term::of(io::stdout().is_terminal(), terminal_size_of(io::stdout()))
     }
 
     /// Detects the capabilities of stderr.
     fn detect_stderr() -> Term {
-        Term::of(io::stderr().is_terminal(), columns(Stream::Errors))
+        Term::of(io::stderr().is_terminal(), terminal_size_of(io::stderr()))
     }
 
-    fn of(is_terminal: bool, columns: Option<usize>) -> Term {
+    fn of(is_terminal: bool, size: Option<(Width, Height)>) -> Term {
         let set = |name: &str| env::var_os(name).is_some_and(|v| !v.is_empty());
         // The classic Windows console only interprets escape sequences on request.
         let escapes = is_terminal
             && anstyle_query::windows::enable_ansi_colors() != Some(false)
             && env::var_os("TERM").is_none_or(|t| t != "dumb");
         let configured = env::var("COLUMNS").ok().and_then(|c| c.parse().ok());
+        let columns = size.map(|(Width(columns), _)| usize::from(columns));
         let width = configured.or(columns).unwrap_or(100);
         Term {
             colour: escapes && !set("NO_COLOR"),
@@ -220,29 +222,6 @@ impl Term {
         out.push('\n');
         out
     }
-}
-
-/// An output stream.
-#[derive(Clone, Copy)]
-enum Stream {
-    Output,
-    Errors,
-}
-
-/// The width of the terminal attached to a stream.
-#[cfg(unix)]
-fn columns(of: Stream) -> Option<usize> {
-    let size = match of {
-        Stream::Output => rustix::termios::tcgetwinsize(io::stdout()),
-        Stream::Errors => rustix::termios::tcgetwinsize(io::stderr()),
-    };
-    size.ok().map(|s| usize::from(s.ws_col)).filter(|columns| *columns > 0)
-}
-
-/// The width is not detected on other platforms.
-#[cfg(not(unix))]
-fn columns(_of: Stream) -> Option<usize> {
-    None
 }
 
 /// The `file://` URL of a path.
