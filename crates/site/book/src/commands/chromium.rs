@@ -18,12 +18,26 @@ pub(crate) fn find_chromium() -> Option<PathBuf> {
     if let Some(named) = std::env::var_os("CHROMIUM") {
         return Some(named.into());
     }
-    let path = std::env::var_os("PATH").unwrap_or_default();
     ["chromium", "google-chrome", "chromium-browser", "chrome.exe"]
         .iter()
-        .flat_map(|name| std::env::split_paths(&path).map(move |folder| folder.join(name)))
+        .flat_map(on_path)
         .chain(STANDARD_LOCATIONS.map(PathBuf::from))
         .find(|program| program.is_file())
+}
+
+/// Whether `program` exists, as a path or on the `PATH`. This doesn't run it, because on Windows even `--version`
+/// opens a window and waits for it to close.
+pub(crate) fn is_installed(program: &Path) -> bool {
+    let with_extension = program.with_added_extension(std::env::consts::EXE_EXTENSION);
+    [program, &with_extension]
+        .iter()
+        .any(|name| name.is_file() || on_path(name).any(|path| path.is_file()))
+}
+
+/// The places where `name` could be on the `PATH`.
+fn on_path(name: impl AsRef<Path>) -> impl Iterator<Item = PathBuf> {
+    let folders: Vec<_> = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect();
+    folders.into_iter().map(move |folder| folder.join(&name))
 }
 
 /// The timeout for rendering one page, which may hold a whole day's slides.
@@ -111,6 +125,16 @@ pub(crate) fn render(chromium: &Path, page: &Path, part: &str, format: Format, o
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_browser_is_found_without_running_it() {
+        let folder = tempfile::tempdir().unwrap();
+        let program = folder.path().join("chrome.exe");
+        assert!(!is_installed(&program));
+        fs::write(&program, "not executable").unwrap();
+        assert!(is_installed(&program));
+        assert!(is_installed(Path::new("cargo")));
+    }
 
     #[test]
     fn a_windows_path_keeps_its_drive() {
