@@ -72,6 +72,15 @@ fn every_exercise_comes_before_its_discussion() {
     }
 }
 
+/// Otherwise plain `mdbook build` succeeds without the preprocessors when cargo fails.
+#[test]
+fn the_preprocessors_name_their_renderer() {
+    let config: toml::Table = include_str!("../../../../../book.toml").parse().unwrap();
+    for (name, table) in config["preprocessor"].as_table().unwrap() {
+        assert_eq!(table.get("renderers"), Some(&vec!["html"].into()), "{name}");
+    }
+}
+
 #[test]
 fn crate_dependencies_match_the_architecture_doc() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
