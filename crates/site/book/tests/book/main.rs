@@ -1,6 +1,7 @@
 //! Integration tests for `cargo book` and the repository's conventions.
 
 mod command;
+mod dependencies;
 mod layers;
 mod publishing;
 mod repository;

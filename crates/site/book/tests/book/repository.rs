@@ -1,30 +1,9 @@
-//! Enforces repository-wide conventions: dependencies match docs/architecture.md, every test runs, and files stay short.
+//! Enforces repository-wide conventions, such as that every test runs and files stay short.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-type Dependencies = BTreeMap<String, BTreeSet<String>>;
-
-/// Parses the `| crate | uses |` table.
-fn documented(page: &str) -> Dependencies {
-    let rows = page.lines().skip_while(|l| !l.starts_with("| crate | uses |")).skip(2);
-    let names = |cell: &str| {
-        cell.split('`')
-            .skip(1)
-            .step_by(2)
-            .map(str::to_owned)
-            .collect::<Vec<_>>()
-    };
-    rows.map_while(|l| l.strip_prefix("| ")?.split_once(" | "))
-        .flat_map(|(crates, uses)| {
-            let uses: BTreeSet<String> = names(uses).into_iter().collect();
-            names(crates).into_iter().map(move |crates| (crates, uses.clone()))
-        })
-        .collect()
-}
-
-fn metadata(root: &Path) -> serde_json::Value {
+pub(crate) fn metadata(root: &Path) -> serde_json::Value {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".into());
     let out = Command::new(cargo)
         .args(["metadata", "--no-deps", "--offline", "--format-version", "1"])
@@ -32,32 +11,6 @@ fn metadata(root: &Path) -> serde_json::Value {
         .output()
         .unwrap();
     serde_json::from_slice(&out.stdout).unwrap()
-}
-
-/// Reads the normal dependencies from `cargo metadata`. Designs, exercises and solutions each form one group.
-fn declared(root: &Path) -> Dependencies {
-    let all = metadata(root);
-    let packages = all["packages"].as_array().unwrap();
-    let mut groups = BTreeMap::new();
-    for package in packages {
-        let name = package["name"].as_str().unwrap();
-        let manifest = package["manifest_path"].as_str().unwrap().replace('\\', "/");
-        let group = match manifest.rsplit('/').nth(2).unwrap() {
-            "designs" => "<slug>-design",
-            parent @ ("exercises" | "solutions") => parent,
-            _ => name,
-        };
-        groups.insert(name, group.to_owned());
-    }
-    let mut dependencies = Dependencies::new();
-    for package in packages {
-        let uses = package["dependencies"].as_array().unwrap().iter();
-        let uses = uses.filter(|d| d["kind"].is_null()).filter_map(|d| d["name"].as_str());
-        let to = dependencies.entry(groups[package["name"].as_str().unwrap()].clone());
-        to.or_default()
-            .extend(uses.filter_map(|name| groups.get(name).cloned()));
-    }
-    dependencies
 }
 
 /// A Discuss page gives away the exercise's answers.
@@ -79,20 +32,6 @@ fn the_preprocessors_name_their_renderer() {
     for (name, table) in config["preprocessor"].as_table().unwrap() {
         assert_eq!(table.get("renderers"), Some(&vec!["html"].into()), "{name}");
     }
-}
-
-#[test]
-fn crate_dependencies_match_the_architecture_doc() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..");
-    let page = std::fs::read_to_string(root.join("docs/architecture.md")).unwrap();
-    let mut expected = documented(&page);
-    // A course copy has no solutions.
-    expected.retain(|name, _| name != "solutions" || root.join(name).exists());
-    assert_eq!(
-        declared(&root),
-        expected,
-        "left: the manifests, right: the table in docs/architecture.md. Update the table, or remove the dependency"
-    );
 }
 
 /// Empty test targets are turned off to save time, and cargo would not mention a test that is added to one.
