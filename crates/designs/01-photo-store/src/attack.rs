@@ -58,7 +58,7 @@ impl Deref for Judged {
 
 /// The results of both designs, with the 4 GB design first.
 #[derive(Clone)]
-struct Outcome {
+pub(crate) struct Outcome {
     attack: Attack,
     /// At the attack's load, with the brief's image size.
     baseline: [Totals; 2],
@@ -172,7 +172,7 @@ impl AttackOutcome for Outcome {
 }
 
 /// The workload under an attack: the same total size, in images of a different size.
-fn world(attack: &Attack) -> World {
+pub(crate) fn world(attack: &Attack) -> World {
     let brief = World::default();
     let stored = brief.images * brief.image;
     World {
@@ -195,7 +195,7 @@ fn measure(attack: &Attack) -> [Totals; 2] {
     pods(attack).map(|pod| pooled(&pod, Outcome::RUNS))
 }
 
-fn lab_settings(attack: &Attack) -> Lab {
+pub(crate) fn lab_settings(attack: &Attack) -> Lab {
     let [lean, _] = designs();
     settings_for(&lean)
         .set(&MACHINES_DOWN, 1.0)
@@ -211,7 +211,7 @@ const LEAN: SideNames = SideNames { key: "lean", legend: "4 GB", label: "with 4 
 const ROOMY: SideNames =
     SideNames { key: "roomy", legend: "32 GB", label: "with 32 GB", subject: "needles with 32 GB" };
 
-fn replay(attack: &Attack, seed: u64) -> Replay {
+pub(crate) fn replay(attack: &Attack, seed: u64) -> Replay {
     let reported = ReportedPhase {
         phase: 1,
         when: "Under your attack".into(),
@@ -332,20 +332,3 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
         },
     },
 ];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::LAB;
-    use design_kit::testing;
-    use design_kit::units::tb;
-
-    #[test]
-    fn an_attack_can_be_replayed_and_opened_in_the_lab() {
-        let attack = Attack { image: kb(8), requests_per_second: 15_000.0, edge_hits: percent(80) };
-        testing::assert_replay_is_complete(&replay(&attack, 2));
-        testing::assert_lab_accepts(&LAB, &lab_settings(&attack));
-        assert_eq!(world(&attack).images * attack.image, tb(36));
-        assert!(Outcome::validate(&Attack { edge_hits: percent(50), ..attack }).is_err());
-    }
-}

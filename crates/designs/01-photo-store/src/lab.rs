@@ -56,7 +56,7 @@ const NEEDLES: SideNames =
     SideNames { key: "needles", legend: "needles", label: "needles", subject: "the needles layout" };
 
 /// The pod that the knobs describe.
-fn pod(values: &KnobValues, layout: Layout) -> Pod {
+pub(crate) fn pod(values: &KnobValues, layout: Layout) -> Pod {
     let mean = values.get(&knobs::OPERATION_TIME);
     let world = World {
         images: values.get(&knobs::IMAGES) * 1e6,
@@ -173,17 +173,4 @@ fn view(pair: &Pair) -> View {
     view.facts
         .push(fact.in_table(Axis::Failure, label, 0).short("Growth in read rate"));
     view
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::sizing::on_the_table;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        let pod = pod(&KNOBS.defaults(), Layout::Files);
-        assert_eq!(pod.world, World::default());
-        assert_eq!(pod.choice, on_the_table()[0]);
-    }
 }

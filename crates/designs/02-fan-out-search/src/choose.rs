@@ -86,10 +86,5 @@ pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasur
     .measure(&P99_LATENCY)
 }
 
-#[cfg(test)]
-pub(crate) fn all_scenarios() -> [design_kit::trial::Scenario<Configuration, Measured>; 4] {
-    [web_search(), web_search_in_a_storm(), suggestions(), archive()].map(|choice| choice.scenario)
-}
-
 /// The p99 latency SLO of web search, which decides whether hedging is worthwhile.
 pub(crate) const P99_SLO: Time = ms(90);

@@ -114,17 +114,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
     .run(answer)
     .measure(&MEDIAN_LATENCY)
 }
-
-#[cfg(test)]
-pub(crate) fn all_scenarios() -> Vec<Scenario> {
-    vec![
-        steady_state(),
-        one_machine_slow(),
-        every_leaf_slow(),
-        every_leaf_a_little_slower(),
-        after_the_storm(),
-        one_machine_down(),
-        worsening_slowdown(),
-        storm_at_low_load(),
-    ]
-}

@@ -7,7 +7,8 @@ use design_kit::trial::Setting;
 use judge::{Percent, percent};
 use sim::{Time, ms};
 
-pub(crate) fn candidate(settings: Settings, reused: bool) -> Candidate {
+/// The policy that the settings describe.
+pub fn candidate(settings: Settings, reused: bool) -> Candidate {
     (settings.policy(), Some(Chosen { settings, reused }))
 }
 

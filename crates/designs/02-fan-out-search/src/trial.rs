@@ -1,7 +1,7 @@
 //! Runs and measures a learner's answer, and defines the objectives that tests can set limits on.
 
 mod behaviour;
-mod example;
+pub(crate) mod example;
 mod feedback;
 
 use crate::FOLDER;
@@ -375,68 +375,5 @@ impl Deref for Trial {
 
     fn deref(&self) -> &Self::Target {
         &self.0
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Action, Observation};
-    use crate::rules::HedgeAfter;
-    use crate::{DESIGN, choose, operate, settings};
-    use design_kit::testing::assert_scenarios_replay;
-    use judge::percent;
-
-    fn hedge() -> Box<dyn Policy> {
-        Box::new(HedgeAfter { after: ms(18), budget: percent(6) })
-    }
-
-    #[test]
-    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-        let operated = assert_scenarios_replay(operate::all_scenarios(), DESIGN.lab, &|| (hedge(), None));
-        let hedge = Hedge::After { delay: ms(18), budget: Percent(7.4) };
-        let settings = || settings::candidate(Settings { hedge, deadline: ms(555) }, false);
-        let chosen = assert_scenarios_replay(choose::all_scenarios(), DESIGN.lab, &settings);
-        for (scenario, replay) in operated.into_iter().chain(chosen) {
-            let summary = replay.summary;
-            assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
-        }
-    }
-
-    #[test]
-    fn the_budget_is_probed_at_the_scenarios_load() {
-        struct ByLoad;
-        impl Policy for ByLoad {
-            fn decide(&mut self, observation: &Observation) -> Action {
-                let allowed = if observation.requests_last_second < 15_000 {
-                    9
-                } else {
-                    5
-                };
-                match observation.waited {
-                    Time::ZERO => Action::AskAgain(ms(20)),
-                    _ if 100 * observation.hedges_last_second < allowed * observation.requests_last_second => {
-                        Action::Hedge
-                    }
-                    _ => Action::Wait,
-                }
-            }
-        }
-        let probes = |rate| Probes::of(&Cell { rate, ..Cell::default() }, &|| Box::new(ByLoad));
-        assert_eq!(
-            [100.0, 200.0].map(|rate| probes(rate).budget_percent),
-            [Some(9.0), Some(5.0)]
-        );
-        assert!(probes(200.0).waits_at_budget);
-    }
-
-    #[test]
-    fn the_seed_decides_which_machine_fails_and_when_a_storm_starts() {
-        let setup = operate::every_leaf_slow().spec.system;
-        let [a, others @ ..] = [1, 2, 3, 4].map(|seed| setup.cell_for(seed));
-        assert!(others.iter().any(|b| a.faulty_machine != b.faulty_machine));
-        assert!(others.iter().any(|b| a.storm != b.storm));
-        let storm = a.storm.unwrap();
-        assert_eq!(a.phases[1..], [storm.from, storm.from + storm.lasting]);
     }
 }

@@ -9,7 +9,7 @@ use design_kit::lab::{Fact, SEED, worksheet_answers};
 const MINUTES: u64 = 12;
 
 /// The p99 latency with random selection at 90% load: for all runs pooled, and for the best and the worst run.
-fn random_p99() -> [Fact; 3] {
+pub(crate) fn random_p99() -> [Fact; 3] {
     let (mut all, mut least, mut most) = (Totals::default(), f64::INFINITY, 0.0_f64);
     let system = system_with("run_lasts=60 fault=none load=90");
     let p99 = |minutes: &Totals| minutes.users.quantile(0.99).as_ms();
@@ -41,37 +41,4 @@ pub fn answers() -> Vec<Fact> {
     let mut out = worksheet_answers(&LAB);
     out.extend(random_p99());
     out
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// The fraction of successful requests that take longer than `than` seconds, in an M/M/8 queue at 90% load with a 1
-    /// s timeout.
-    ///
-    /// Source: Erlang C for the wait, and an exponential service after it (Harchol-Balter 2013, chapter 14).
-    fn slower_than(than: f64) -> f64 {
-        let (slots, offered, work) = (8.0_f64, 7.2, 0.1);
-        let waits = models::queueing::erlang_c(8, offered).unwrap();
-        let spare = slots - 1.0 - offered;
-        let round_trip = 0.001;
-        let slower_than = |t: f64| {
-            let t = (t - round_trip) / work;
-            libm::exp(-t) * (1.0 + waits * (1.0 - libm::exp(-t * spare)) / spare)
-        };
-        (slower_than(than) - slower_than(1.0)) / (1.0 - slower_than(1.0))
-    }
-
-    #[test]
-    fn random_selection_matches_independent_queues() {
-        let [all, ..] = random_p99();
-        // A 5% error in the latency changes this fraction by about a third.
-        let slower_than = slower_than(all.value / 1e3);
-        assert!(
-            (0.0075..0.0135).contains(&slower_than),
-            "{} ms: {slower_than}",
-            all.value
-        );
-    }
 }

@@ -11,6 +11,7 @@
 //! | [`facts`] | The numbers in the text |
 //! | [`experiments`] | Published results, reproduced for the ledger |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -18,6 +19,8 @@ mod comparison;
 mod compat;
 pub mod experiments;
 pub mod facts;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

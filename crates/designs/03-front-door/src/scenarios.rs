@@ -16,7 +16,7 @@ pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
 const FAULT_START: Time = ms(5_300);
 
 /// The system for lab settings, measured from the second `from` to the end.
-pub(crate) fn system(knobs: &str, from: u64) -> System {
+pub fn system(knobs: &str, from: u64) -> System {
     let mut system = system_with(knobs);
     system.judged.0 = secs(from);
     system.faults.iter_mut().for_each(|fault| fault.from = FAULT_START);
@@ -119,21 +119,4 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
     scenario("partial", description, "fails=40 run_lasts=50", 20, |_| ())
         .run(answer)
         .measure(&ERROR_RATE)
-}
-
-#[cfg(test)]
-pub(crate) fn all_scenarios() -> Vec<Scenario> {
-    vec![
-        steady_state(),
-        one_fails_fast(),
-        one_hangs(),
-        one_slows_down(),
-        three_fail(),
-        nine_fail(),
-        eight_are_slow(),
-        half_of_them_fail(),
-        fault_spreads(),
-        all_share_a_fault(),
-        rolling_restart(),
-    ]
 }

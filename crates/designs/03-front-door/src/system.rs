@@ -54,7 +54,7 @@ impl Fault {
     };
 
     /// Whether the fault affects a server at a given time.
-    fn affects(&self, server: u32, now: Time) -> bool {
+    pub(crate) fn affects(&self, server: u32, now: Time) -> bool {
         (self.first..self.first + self.servers).contains(&server)
             && (self.from..self.from + self.lasting).contains(&now)
     }
@@ -180,18 +180,5 @@ impl SystemRun {
             .each::<Server>()
             .for_each(|server| totals.worked += server.worked);
         totals
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_fault_affects_only_its_servers_and_period() {
-        let f = Fault { first: 3, servers: 2, from: secs(2), lasting: secs(3), ..Fault::FAST };
-        assert!(f.affects(3, secs(2)) && f.affects(4, ms(4_999)));
-        assert!(!f.affects(2, secs(3)) && !f.affects(5, secs(3)));
-        assert!(!f.affects(3, ms(1_999)) && !f.affects(3, secs(5)));
     }
 }

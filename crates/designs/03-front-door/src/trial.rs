@@ -1,7 +1,7 @@
 //! Runs and measures a learner's weights, and defines the objectives that tests can set limits on.
 
 mod behaviour;
-mod example;
+pub(crate) mod example;
 pub(crate) mod summary;
 
 use crate::FOLDER;
@@ -370,61 +370,5 @@ impl Deref for Trial {
 
     fn deref(&self) -> &Self::Target {
         &self.0
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::{DESIGN, operate};
-    use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
-
-    fn equal_weights() -> Answer {
-        Box::new(AllAlike)
-    }
-
-    #[test]
-    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-        for (scenario, replay) in assert_scenarios_replay(crate::scenarios::all_scenarios(), DESIGN.lab, &equal_weights)
-        {
-            let measured = Measured::run(&scenario.system, &equal_weights, REPLAY_SEED);
-            let row = replay.table.rows.iter().find(|r| r[0] == "success rate").unwrap();
-            assert_eq!(row[1], figures::number(measured.totals.served() * 100.0, 2, "%"));
-        }
-    }
-
-    /// Weights that ignore the fleet's statistics.
-    struct By(fn(&Server) -> f64);
-
-    impl Weights for By {
-        fn weight(&mut self, server: &Server, _: &Fleet) -> f64 {
-            (self.0)(server)
-        }
-    }
-
-    #[test]
-    fn an_invalid_weight_is_reported_with_its_server_and_time() {
-        // The first gives 0 ÷ 0 before any response. The second is negative for a failing server.
-        let success_ratio = || -> Answer { Box::new(By(|s| s.answers / (s.answers + s.errors))) };
-        let below = || -> Answer { Box::new(By(|s| if s.errors > s.answers { -1.0 } else { 1.0 })) };
-        let faulty = Variation::of(&operate::one_fails_fast().spec.system, 1).system.faults[0].first;
-        for (verdict, server, given) in [
-            (operate::steady_state().run(success_ratio).verdict(), 0, "NaN at 0 s "),
-            (operate::one_fails_fast().run(below).verdict(), faulty, "-1 at "),
-        ] {
-            assert!(!verdict.passed && verdict.belief.is_none());
-            let observed = format!("your weight for server {server} was {given}");
-            assert!(verdict.observed.starts_with(&observed), "{}", verdict.observed);
-            assert_eq!(verdict.ask.contains("subtract"), given.starts_with('-'));
-        }
-        assert!(operate::steady_state().run(below).verdict().passed);
-    }
-
-    #[test]
-    fn equal_weights_are_equal_in_every_probe() {
-        let Probes { failing, red, one_error, half_fail, most_fail, slow, unheard, idle } =
-            probe_weights(&equal_weights);
-        let all = [failing, red, one_error, half_fail, most_fail, slow, unheard, idle];
-        assert_eq!(all, [1.0; 8]);
     }
 }

@@ -10,8 +10,9 @@ const STREAM: u64 = 1 << 31;
 const MAX_DELAY: u64 = 10;
 
 /// One seed's version of a scenario.
-pub(crate) struct Variation {
-    pub(crate) system: System,
+pub struct Variation {
+    /// The scenario with this seed's faults.
+    pub system: System,
     /// The server that plays the part of each of the scenario's servers.
     placement: Vec<u32>,
     /// By how many seconds the faults and the measurement period were postponed.
@@ -19,7 +20,8 @@ pub(crate) struct Variation {
 }
 
 impl Variation {
-    pub(crate) fn of(scenario: &System, seed: u64) -> Variation {
+    /// Varies a scenario for one seed.
+    pub fn of(scenario: &System, seed: u64) -> Variation {
         let mut random = Stream::new(seed, STREAM);
         let mut placement: Vec<u32> = (0..scenario.servers).collect();
         for i in (1..placement.len()).rev() {
@@ -45,44 +47,12 @@ impl Variation {
     }
 
     /// Runs a policy. The results use the scenario's own timeline and server numbers, so that runs can be pooled.
-    pub(crate) fn run(&self, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> Totals {
+    pub fn run(&self, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> Totals {
         let mut totals = SystemRun::new(&self.system, policy, seed).finish().totals();
         totals.slices.drain(..self.delay as usize);
         for counts in [&mut totals.sent, &mut totals.lost] {
             *counts = self.placement.iter().map(|&server| counts[server as usize]).collect();
         }
         totals
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::InTurn;
-    use crate::scenarios::system;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn any_server_can_fail_at_many_times() {
-        let scenario = system("run_lasts=10", 5);
-        let faults: Vec<Fault> = (1..=200)
-            .map(|seed| Variation::of(&scenario, seed).system.faults[0])
-            .collect();
-        assert_eq!(
-            faults.iter().map(|fault| fault.first).collect::<BTreeSet<_>>().len(),
-            20
-        );
-        assert!(faults.iter().map(|fault| fault.from).collect::<BTreeSet<_>>().len() > 150);
-    }
-
-    #[test]
-    fn results_line_up_with_the_scenario() {
-        let scenario = system("broken=4 run_lasts=10", 6);
-        for seed in 1..=3 {
-            let totals = Variation::of(&scenario, seed).run(&mut || Box::new(InTurn::default()), seed);
-            assert_eq!(totals.lost[..4], totals.sent[..4]);
-            assert!(totals.served_between(Time::ZERO, secs(4)) > 0.99);
-            assert!((totals.served_between(secs(6), secs(10)) - 0.8).abs() < 0.01);
-        }
     }
 }

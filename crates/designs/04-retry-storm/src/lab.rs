@@ -44,7 +44,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     Pair::new(sides, system, period).into_lab_run()
 }
 
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     let seconds = |value: f64| Time::from_ms_f64(value * 1_000.0);
     let (lasting, speed) = (
         seconds(values.get(&knobs::FAULT_DURATION)),
@@ -78,14 +78,4 @@ fn system(values: &KnobValues) -> System {
 /// Scenarios use it so that the lab can reproduce them.
 pub(crate) fn system_with(settings: &str, (from, to): (u64, u64)) -> System {
     System { judged: (secs(from), secs(to)), end: secs(to), ..system(&KNOBS.parse(settings)) }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_default_system_matches_the_lab_with_no_fault() {
-        assert_eq!(system(&KNOBS.parse("stall_lasts=0 run_lasts=30")), System::default());
-    }
 }

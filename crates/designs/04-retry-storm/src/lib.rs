@@ -11,6 +11,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -20,6 +21,8 @@ mod compat;
 pub mod contention;
 pub mod experiments;
 pub mod facts;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

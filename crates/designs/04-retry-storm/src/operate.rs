@@ -105,19 +105,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
     .run(answer)
     .measure(&SUCCESS_RATE)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::RetryUpTo;
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let answer = || Candidate { policy: Box::new(RetryUpTo::at_once(4)), chosen: None };
-        for scenario in [some_attempts_lost(), stall_off_peak()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &answer);
-        }
-    }
-}

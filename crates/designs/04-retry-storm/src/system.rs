@@ -46,7 +46,7 @@ impl Trouble {
     }
 
     /// When work that starts now completes.
-    fn completion_time(&self, now: Time, work: Time) -> Time {
+    pub(crate) fn completion_time(&self, now: Time, work: Time) -> Time {
         let before = self.from - now;
         if work <= before || now >= self.end() {
             return now + work;
@@ -243,27 +243,5 @@ impl SystemRun {
             }
         }
         totals
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn work_stops_during_a_stall_and_resumes_afterwards() {
-        let stall = Trouble { from: ms(100), lasting: ms(50), speed: 0.0 };
-        assert_eq!(stall.completion_time(ms(0), ms(100)), ms(100));
-        assert_eq!(stall.completion_time(ms(0), ms(101)), ms(151));
-        assert_eq!(stall.completion_time(ms(120), ms(10)), ms(160));
-        assert_eq!(stall.completion_time(ms(150), ms(10)), ms(160));
-    }
-
-    #[test]
-    fn work_takes_longer_during_a_slowdown() {
-        let slow = Trouble { from: ms(100), lasting: ms(100), speed: 0.5 };
-        assert_eq!(slow.completion_time(ms(100), ms(20)), ms(140));
-        assert_eq!(slow.completion_time(ms(90), ms(20)), ms(120));
-        assert_eq!(slow.completion_time(ms(190), ms(20)), ms(215));
     }
 }

@@ -10,14 +10,16 @@ const STREAM: u64 = 1 << 31;
 const MAX_DELAY: u64 = 30;
 
 /// One seed's version of a scenario.
-pub(crate) struct Variation {
-    pub(crate) system: System,
+pub struct Variation {
+    /// The scenario with this seed's faults.
+    pub system: System,
     /// By how many seconds the fault and the measurement period were postponed.
     delay: u64,
 }
 
 impl Variation {
-    pub(crate) fn of(scenario: &System, seed: u64) -> Variation {
+    /// Varies a scenario for one seed.
+    pub fn of(scenario: &System, seed: u64) -> Variation {
         let mut random = Stream::new(seed, STREAM);
         let dead_shard_number = random.below(0, scenario.shards.into()) as u32;
         let delay = scenario.fault_end().map_or(0, |_| random.below(0, MAX_DELAY + 1));
@@ -36,41 +38,9 @@ impl Variation {
     }
 
     /// Runs a policy. The results are on the scenario's own timeline, so that runs can be pooled second by second.
-    pub(crate) fn run(&self, policy: &dyn Fn() -> Answer, seed: u64) -> Totals {
+    pub fn run(&self, policy: &dyn Fn() -> Answer, seed: u64) -> Totals {
         let mut totals = SystemRun::new(&self.system, &mut || policy(), seed).finish().totals();
         totals.slices.drain(..self.delay as usize);
         totals
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::system_with;
-    use crate::rules::NeverRetry;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn any_shard_can_be_down() {
-        let shard = |seed| Variation::of(&System::default(), seed).system.dead_shard_number;
-        assert_eq!((1..=100).map(shard).collect::<BTreeSet<_>>().len(), 10);
-    }
-
-    #[test]
-    fn faults_start_at_different_times_but_line_up_in_the_results() {
-        let scenario = System {
-            failing: 1.0,
-            error_burst: Some((secs(10), secs(15))),
-            ..system_with("stall_lasts=0", (10, 20))
-        };
-        let mut starts = BTreeSet::new();
-        for seed in 1..=4 {
-            let variation = Variation::of(&scenario, seed);
-            starts.insert(variation.system.error_burst);
-            let totals = variation.run(&|| Box::new(NeverRetry), seed);
-            assert_eq!(totals.success(secs(10), secs(15)), 0.0);
-            assert!(totals.success(secs(5), secs(10)) > 0.99 && totals.success(secs(15), secs(20)) > 0.99);
-        }
-        assert!(starts.len() > 1);
     }
 }

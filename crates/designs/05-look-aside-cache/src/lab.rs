@@ -35,7 +35,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     Pair::new(sides, system).into_lab_run()
 }
 
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     let end = secs(values.get(&knobs::RUN_LENGTH) as u64);
     System {
         rate: values.get(&knobs::REQUEST_RATE),
@@ -57,14 +57,4 @@ fn system(values: &KnobValues) -> System {
 /// The system for lab settings such as `emptied=0`. Scenarios use it so that the lab can reproduce them.
 pub(crate) fn system_with(settings: &str) -> System {
     system(&KNOBS.parse(settings))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_default_system_matches_the_lab_with_no_fault() {
-        assert_eq!(system(&KNOBS.parse("emptied=0")), System::default());
-    }
 }

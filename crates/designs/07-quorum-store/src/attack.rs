@@ -162,7 +162,7 @@ impl AttackOutcome for Outcome {
     }
 }
 
-fn run_both(attack: &Attack) -> [History; 2] {
+pub(crate) fn run_both(attack: &Attack) -> [History; 2] {
     [Mending::Afterwards, Mending::First].map(|repair| timeline::run(attack, repair))
 }
 
@@ -302,7 +302,7 @@ fn describe_obstacle(history: &History) -> &'static str {
 }
 
 /// Describes how far the write and the first read's repairs had spread when the second read arrived.
-fn describe_spread(history: &History, second_read_arrival: Time) -> String {
+pub(crate) fn describe_spread(history: &History, second_read_arrival: Time) -> String {
     let write = format!(
         "when the second read arrived, the write had reached {} of the 3 replicas",
         history.stored_by(second_read_arrival)
@@ -356,7 +356,7 @@ pub(crate) fn diagram(id: &str, history: &History, store_name: &str) -> SpaceTim
 }
 
 /// Builds the replay of the attack against both stores.
-fn build_replay(attack: &Attack) -> Replay {
+pub(crate) fn build_replay(attack: &Attack) -> Replay {
     let histories = run_both(attack);
     let mut facts = Vec::new();
     for (side, t) in histories.iter().enumerate() {
@@ -406,34 +406,4 @@ fn build_replay(attack: &Attack) -> Replay {
         },
     };
     replay::from_view(&view, NAMES, NAMES)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use design_kit::testing;
-
-    #[test]
-    fn a_verdict_counts_the_repaired_replicas() {
-        let a = timeline::after(ms(2));
-        let attack = |pause| Attack {
-            write: [timeline::after(ms(5)), LOST, LOST],
-            first: [a; 3],
-            pause,
-            second: [a; 3],
-            clock_behind: Time::ZERO,
-        };
-        testing::assert_replay_is_complete(&build_replay(&attack(ms(1))));
-        let instead = |attack: &Attack| {
-            let [background, _] = run_both(attack);
-            describe_spread(&background, background.reads[1].asked())
-        };
-        // The replies arrive after 10 + 1 + 2 ms, and the repairs 1 ms later.
-        let late = instead(&attack(ms(20)));
-        assert!(late.ends_with("reached 1 of the 3 replicas, and the first read's repairs had reached 2 more"));
-        let simultaneous = instead(&attack(ms(0)));
-        assert!(simultaneous.ends_with("and the first read's repairs had reached 2 more"));
-        let reply_lost = instead(&Attack { first: [a, a, LOST], ..attack(ms(20)) });
-        assert!(reply_lost.ends_with("and the first read's repairs had reached no others"));
-    }
 }

@@ -266,19 +266,3 @@ pub fn zones_to_lose(f: ZonesToLose) -> Formula {
     let ask = "if you keep removing the fullest zone, how many can you remove and still have enough replicas?";
     Formula::new(FOLDER, "", ask).cases(cases)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_ambiguous_mistake_names_no_misconception() {
-        // Correct except for the last of three replies, where two known mistakes give the same value.
-        let last: MeanOfKth = |n, k, mean| {
-            let right = mean.scale(quorum::mean_of_kth(n, k));
-            if (n, k) == (3, 3) { mean } else { right }
-        };
-        let v = mean_of_kth(last).verdict();
-        assert!(!v.passed && v.belief.is_none(), "{v}");
-    }
-}

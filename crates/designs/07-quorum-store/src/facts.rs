@@ -9,14 +9,14 @@ use design_kit::lab::{Fact, SEED, worksheet_answers};
 use sim::Time;
 
 /// A number from the brief, as `design.toml` declares it.
-fn given(key: &str) -> f64 {
+pub(crate) fn given(key: &str) -> f64 {
     let manifest = DESIGN.manifest().expect("the manifest is read in a test");
     let found = manifest.given.iter().find(|g| g.key == key);
     found.unwrap_or_else(|| panic!("design.toml gives no {key}")).value
 }
 
 /// The monthly cost of storage and of traffic between zones, at the brief's prices.
-fn bill() -> [Fact; 3] {
+pub(crate) fn bill() -> [Fact; 3] {
     // Each operation transfers a basket to or from every replica outside the coordinator's zone.
     let crossing = given("copies") - given("copies") / given("zones");
     let operations = given("writes") + given("reads");
@@ -49,7 +49,7 @@ fn run_partition(merge: Merge) -> Merged {
 }
 
 /// Runs the same baskets with no fault, and with R and W both set to `quorum`.
-fn run_healthy(quorum: u32, merge: Merge) -> Merged {
+pub(crate) fn run_healthy(quorum: u32, merge: Merge) -> Merged {
     let mut setup = baskets(Vec::new());
     setup.settings.read = quorum;
     setup.settings.write = quorum;
@@ -116,45 +116,4 @@ pub fn all() -> Vec<Fact> {
         1,
     ));
     out
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::compat::claims::PAGE_DELAY_MS;
-    use crate::system::{Baskets, HINTS_EVERY, Pairs, TIME_OUT, ZONES};
-
-    #[test]
-    fn the_simulation_matches_the_brief() {
-        let baskets = Baskets::default();
-        for (key, run) in [
-            ("copies", f64::from(Setup::default().settings.copies)),
-            ("zones", f64::from(ZONES)),
-            ("writes", 1.0 / Pairs::default().every.as_secs()),
-            ("time_out", TIME_OUT.as_ms()),
-            ("page", PAGE_DELAY_MS),
-            ("patience", baskets.patience.as_ms()),
-            ("hints_every", HINTS_EVERY.as_secs()),
-            ("cut_lasts", FAULT_DURATION.as_secs()),
-        ] {
-            let given = given(key);
-            assert!((given - run).abs() < 1e-9, "{key}: {given} is given, {run} is run");
-        }
-    }
-
-    #[test]
-    fn overlapping_quorums_lose_updates_unless_versions_are_merged() {
-        let last_write_wins = run_healthy(2, Merge::ByClock);
-        assert!(last_write_wins.lost() > 0.002, "{last_write_wins:?}");
-        assert_eq!(run_healthy(2, Merge::ByHistory).lost, 0);
-    }
-
-    #[test]
-    fn the_bill_can_be_checked_by_hand() {
-        let bill = bill();
-        let of = |key: &str| bill.iter().find(|f| f.key == key).expect("a line of the bill").text();
-        // 4,000 baskets/s of 5 kB to or from two replicas, for 730 h.
-        assert_eq!(of("bill_sent"), "$2,102");
-        assert_eq!(of("bill_stored"), "$15");
-    }
 }

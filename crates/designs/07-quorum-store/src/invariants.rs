@@ -22,7 +22,7 @@ const OLD_AGES: [Time; 4] = [secs(20), secs(120), HOUR, DAY];
 const CHANCES: u32 = 300;
 
 /// Returns the first rule that the policy breaks, if there is one.
-pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Violation> {
+pub fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Violation> {
     order_dependence(answer)
         .or_else(|| lost_item(answer()))
         .or_else(|| abandoned_repair(answer()))
@@ -102,51 +102,4 @@ fn repairs_any(policy: &mut Answer, now: &mut Time, age: Time) -> bool {
         repaired |= policy.repair(&Observation { lacking: 1 + chance % 3, copies: 3, age });
     }
     repaired
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Keep, Policy};
-
-    /// Takes the union unless `discards` applies. `repairs` is given the number of calls so far and the write's age.
-    struct Scripted {
-        discards: fn(&Version, &Version) -> bool,
-        repairs: fn(u32, Time) -> bool,
-        calls: u32,
-    }
-
-    impl Policy for Scripted {
-        fn merge(&mut self, first: &Version, second: &Version) -> Keep {
-            if (self.discards)(first, second) {
-                Keep::First
-            } else if (self.discards)(second, first) {
-                Keep::Second
-            } else {
-                Keep::Both
-            }
-        }
-
-        fn repair(&mut self, observation: &Observation) -> bool {
-            self.calls += 1;
-            (self.repairs)(self.calls, observation.age)
-        }
-    }
-
-    fn violation(discards: fn(&Version, &Version) -> bool, repairs: fn(u32, Time) -> bool) -> Option<String> {
-        first_violation(&|| Box::new(Scripted { discards, repairs, calls: 0 })).map(|violation| violation.observed)
-    }
-
-    #[test]
-    fn discarding_ancestors_and_sampling_repairs_are_allowed() {
-        assert_eq!(violation(Version::has_seen, |calls, _| calls % 50 == 0), None);
-    }
-
-    #[test]
-    fn a_violation_names_its_input() {
-        let lost = violation(|a, b| a.clock > b.clock + secs(60), |_, _| true);
-        assert!(lost.unwrap().contains("120 s apart"));
-        let abandoned = violation(Version::has_seen, |_, age| age < secs(60));
-        assert!(abandoned.unwrap().contains("120 s old"));
-    }
 }

@@ -35,15 +35,3 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     )
     .into_lab_run()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::system::Setup;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        let quorums = Parameters::parse("read=2 write=2");
-        assert_eq!(quorums.setup(), Setup::default());
-    }
-}

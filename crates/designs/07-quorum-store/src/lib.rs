@@ -11,6 +11,7 @@
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`figure`], [`experiments`] | The numbers and figures in the text, and the ledger's simulations |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -21,6 +22,8 @@ pub mod experiments;
 pub mod facts;
 pub mod figure;
 mod format;
+#[doc(hidden)]
+pub mod internal;
 mod invariants;
 mod knobs;
 pub mod lab;

@@ -69,20 +69,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
         .run(answer)
         .measure(&OUT_OF_DATE)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::{Merge, Rule};
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-    use sim::ms;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let rule = || -> Answer { Box::new(Rule { merge: Merge::ByClock, repair_after: ms(0) }) };
-        for scenario in [partition(), clock_skew()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &rule);
-        }
-    }
-}

@@ -79,20 +79,3 @@ pub trait Policy {
 
 /// A learner's policy.
 pub type Answer = Box<dyn Policy>;
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_version_has_seen_its_ancestors() {
-        let first = Version::of(0b1, 0b1, Time::ZERO);
-        let second = Version::of(0b11, 0b10, Time::ZERO);
-        let concurrent = Version::of(0b101, 0b101, Time::ZERO);
-        assert!(second.has_seen(&first) && !first.has_seen(&second) && first.has_seen(&first));
-        assert!(!second.has_seen(&concurrent) && !concurrent.has_seen(&second));
-        let both = second.merged(&concurrent, Keep::Both);
-        assert!(both.has_seen(&second) && both.has_seen(&concurrent));
-        assert_eq!((both.items(), second.merged(&concurrent, Keep::First).items()), (3, 1));
-    }
-}

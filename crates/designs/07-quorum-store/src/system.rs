@@ -5,7 +5,7 @@
 //! Bounded Staleness*, 2012. Every operation goes to all replicas, and the settings say how many responses it waits
 //! for.
 
-mod baskets;
+pub(crate) mod baskets;
 mod faults;
 pub(crate) mod journal;
 mod measure;

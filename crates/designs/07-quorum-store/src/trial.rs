@@ -3,7 +3,7 @@
 //! The choose and operate steps have different workloads, so each has its own measurements.
 
 mod behaviour;
-mod example;
+pub(crate) mod example;
 pub mod merging;
 mod probes;
 pub mod quorums;

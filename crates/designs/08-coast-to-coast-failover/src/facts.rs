@@ -25,7 +25,7 @@ fn total_downtime(knobs: &str, first_seed: u64) -> f64 {
 
 /// The mean number of writes that fail with a flapping link, and its ratio to that of one partition of the same total
 /// length.
-fn flapping_failures(first_seed: u64) -> (f64, f64) {
+pub(crate) fn flapping_failures(first_seed: u64) -> (f64, f64) {
     let downtime = total_downtime("flaps=5", first_seed);
     let failures = downtime / FLAPPING_RUNS as f64 * WRITE_RATE.default;
     (failures.round(), downtime / total_downtime("cut=70", first_seed))
@@ -34,7 +34,7 @@ fn flapping_failures(first_seed: u64) -> (f64, f64) {
 /// How many seconds shorter the freeze timeout must be than the promotion timeout to avoid a split brain in 99% of
 /// partitions. This equals the p99 overlap with equal timeouts, because an earlier freeze shortens the overlap by the
 /// same amount.
-fn freeze_lead(first_seed: u64) -> f64 {
+pub(crate) fn freeze_lead(first_seed: u64) -> f64 {
     let wait = secs(10);
     let rule = Timed { promote_after: wait, freeze_after: wait, max_lag: secs(5) };
     let cut = Trouble { what: Wrong::Cut(Way::Both), from: secs(2), lasting: secs(13) };
@@ -77,24 +77,4 @@ pub fn all() -> Vec<Fact> {
         Fact::new("catch_up_hours", "Time to catch up", catch_up, "h", 2),
     ]);
     out
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow: repeats long simulations"]
-    fn sampled_answers_do_not_depend_on_the_seeds() {
-        for (name, answer) in [
-            ("freeze_lead", freeze_lead as fn(u64) -> f64),
-            ("flapping_failures", |seed| flapping_failures(seed).0),
-            ("comes_and_goes", |seed| flapping_failures(seed).1),
-        ] {
-            let found: Vec<f64> = (0..10).map(|pool| answer(SEED + 1_000 * pool)).collect();
-            let mean = found.iter().sum::<f64>() / found.len() as f64;
-            let outliers = found.iter().filter(|v| (*v / mean - 1.0).abs() > 0.1);
-            assert_eq!(outliers.count(), 0, "{name}: {found:?}");
-        }
-    }
 }

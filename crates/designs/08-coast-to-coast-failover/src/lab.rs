@@ -29,16 +29,3 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     let policy = parameters.policy();
     Pair::beside_waiting(&parameters.setup(seed), "your timeouts", &|| Box::new(policy), seed).into_lab_run()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::system::{BEGIN, Setup, Trouble, Way, Wrong};
-    use sim::secs;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        let brief = Setup::with(Trouble { what: Wrong::Cut(Way::Both), from: BEGIN, lasting: secs(43) });
-        assert_eq!(Parameters::default().setup(7), brief);
-    }
-}

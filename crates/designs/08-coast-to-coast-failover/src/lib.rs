@@ -13,6 +13,7 @@
 //! | [`facts`], [`experiments`] | The numbers in the text, and the ledger's simulations |
 //! | [`format`](mod@format) | Formats numbers for verdicts and figures |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -22,6 +23,8 @@ mod compat;
 pub mod experiments;
 pub mod facts;
 pub mod format;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

@@ -103,19 +103,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
         .run(answer)
         .measure(&DOWNTIME)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::Timed;
-    use crate::system::journal::Entry;
-    use design_kit::testing;
-    use sim::secs;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let settings = Timed { promote_after: secs(12), freeze_after: secs(8), max_lag: secs(5) };
-        let answer = || Candidate { policy: Box::new(settings), chosen: None };
-        testing::assert_recording_changes_nothing::<Entry, _, _>(partition(), &answer);
-    }
-}

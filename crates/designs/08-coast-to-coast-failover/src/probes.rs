@@ -127,37 +127,3 @@ pub(crate) const HEALTHY: Observation = Observation {
     since_promotion: Time::MAX,
     now: PAST,
 };
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Forgets to check whether it has a majority.
-    struct Frozen;
-
-    impl Policy for Frozen {
-        fn tick(&mut self, observation: &Observation) -> Action {
-            if observation.majority_for.max(observation.primary_silent) >= secs(8) {
-                Action::Freeze
-            } else {
-                Action::Wait
-            }
-        }
-    }
-
-    #[test]
-    fn probes_identify_a_policy() {
-        let probes = |max_lag| {
-            let rule = Timed { promote_after: secs(12), freeze_after: secs(8), max_lag };
-            Probes::of(&|| Box::new(rule))
-        };
-        let (promotes_after, freezes_after) = (Some(secs(12)), Some(secs(8)));
-        let timed =
-            Probes { promotes_after, freezes_after, ever_promotes: true, max_lag: secs(5), ..Probes::default() };
-        assert_eq!(probes(secs(5)), timed);
-        let no_lag = probes(Time::ZERO);
-        assert!(no_lag.refuses_any_lag && no_lag.ever_promotes && no_lag.promotes_after.is_none());
-        let always = Probes::of(&|| Box::new(Frozen));
-        assert!(always.freezes_when_healthy && always.freezes_remotely && !always.ever_promotes);
-    }
-}

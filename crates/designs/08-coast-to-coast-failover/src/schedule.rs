@@ -11,7 +11,7 @@ const AFTERMATH: Time = secs(150);
 
 /// How a scenario's faults differ from the lab's. All but the first start at a random time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Schedule {
+pub enum Schedule {
     /// Exactly as in the lab.
     Lab,
     /// Only the start differs.
@@ -64,36 +64,5 @@ impl Schedule {
             Self::RandomLength => Some("The lab's partition has a fixed length, and its run ends sooner."),
             Self::Repeated => Some("The lab shows only one of the three partitions."),
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::system::Wrong;
-
-    #[test]
-    fn the_start_depends_on_the_seed_and_not_on_the_scenario() {
-        let start = |knobs, seed| Schedule::RandomStart.setup(Parameters::parse(knobs), seed).troubles[0].from;
-        assert_ne!(start("cut=90", 1), start("cut=90", 2));
-        assert_eq!(start("cut=90", 1), start("cut=90 lag=40000", 1));
-    }
-
-    #[test]
-    fn a_one_way_partition_alternates_its_direction() {
-        let fault = |seed| {
-            Schedule::EitherDirection
-                .setup(Parameters::parse("cut=90"), seed)
-                .troubles[0]
-                .what
-        };
-        assert_eq!([1, 2].map(fault), [Way::FromEast, Way::ToEast].map(Wrong::Cut));
-    }
-
-    #[test]
-    fn repeated_faults_do_not_overlap_and_end_before_the_run() {
-        let setup = Schedule::Repeated.setup(Parameters::parse("cut=5"), 1);
-        assert!(setup.troubles.windows(2).all(|w| w[0].end() + secs(20) <= w[1].from));
-        assert_eq!(setup.end, setup.troubles[2].end() + secs(30));
     }
 }

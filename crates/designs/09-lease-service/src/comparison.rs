@@ -13,7 +13,7 @@ use sim::{Time, secs};
 const LANES: [&str; 4] = ["first worker", "lock service", "second worker", "store"];
 
 /// Two policies, run on the same incidents.
-pub(crate) struct Pair {
+pub struct Pair {
     sides: [Side<SystemRun>; 2],
 }
 
@@ -81,7 +81,8 @@ impl Comparison for Pair {
 }
 
 impl Pair {
-    pub(crate) fn new(sides: [Side<SystemRun>; 2]) -> Pair {
+    /// Pairs two runs.
+    pub fn new(sides: [Side<SystemRun>; 2]) -> Pair {
         Pair { sides }
     }
 

@@ -37,7 +37,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     Pair::new(sides).into_lab_run()
 }
 
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     let fault_start = values.get(&knobs::FAULT_START);
     System {
         term: seconds(values.get(&knobs::LEASE_DURATION)),
@@ -64,14 +64,4 @@ pub(crate) fn system_with(settings: &str) -> System {
 /// Converts seconds to a time, rounded to the millisecond.
 pub(crate) fn seconds(value: f64) -> Time {
     Time::from_ms_f64((1e3 * value).round())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        assert_eq!(system(&KNOBS.defaults()), System::default());
-    }
 }

@@ -86,19 +86,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
     .run(answer)
     .measure(&INCIDENTS_WITH_ORDERS)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Fence, Rule};
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-    use sim::secs;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        for scenario in [delayed_messages(), an_election()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Rule::new(secs(4), Fence::Writes).boxed());
-        }
-    }
-}

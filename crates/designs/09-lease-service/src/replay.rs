@@ -11,7 +11,7 @@ use sim::{Time, secs};
 const MARGIN: Time = secs(2);
 
 /// Runs a pair to find its race, and a second, identical pair to record it.
-pub(crate) fn replay(new_pair: impl Fn() -> Pair) -> Replay {
+pub fn replay(new_pair: impl Fn() -> Pair) -> Replay {
     let pair = new_pair().finish();
     let race = pair.example_incident().map(race);
     if let Some((_, end)) = race {
@@ -54,33 +54,5 @@ impl Playable for Clip<'_> {
 
     fn length(&self) -> Length {
         self.run.length()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Fence, Rule};
-    use crate::system::{System, SystemRun};
-    use design_kit::comparison::Side;
-    use design_kit::replay::with_animation;
-
-    #[test]
-    fn the_animation_shows_one_race_that_only_the_unsafe_policy_loses() {
-        let system = System { incidents: 200, ..System::default() };
-        let side =
-            |fence| Side { name: "policy", run: SystemRun::new(&system, &|| Rule::new(secs(10), fence).boxed(), 1) };
-        for fences in [[Fence::First, Fence::None], [Fence::None, Fence::First]] {
-            let watched = with_animation(|| replay(|| Pair::new(fences.map(side)))).watched;
-            assert_eq!(watched.len(), 2);
-            for (clip, fence) in watched.iter().zip(fences) {
-                assert!(clip.until - clip.from < 30.0 && clip.each == 1);
-                let mut store = clip
-                    .changes
-                    .iter()
-                    .filter(|change| clip.places[change.1].kind == "store");
-                assert_eq!(store.any(|change| change.2.busy > 0), fence == Fence::None);
-            }
-        }
     }
 }

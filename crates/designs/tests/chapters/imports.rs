@@ -1,4 +1,6 @@
-//! The modules within each design have no import cycles, and current code does not depend on `compat`.
+//! The modules within each design have no import cycles, and current code does not depend on `compat` or `internal`.
+//!
+//! `internal` may refer to `compat`, so that the tests can reach it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -90,9 +92,20 @@ fn only_re_exports_refer_to_compat() {
         for (module, imports) in import_graph(&src) {
             let used: Vec<_> = imports.intersection(&retired).collect();
             assert!(
-                module == "compat" || used.is_empty(),
+                ["compat", "internal"].contains(&module.as_str()) || used.is_empty(),
                 "{folder}: `{module}` imports {used:?}; move what it needs out of `compat`"
             );
+        }
+    }
+}
+
+#[test]
+fn only_tests_use_internal() {
+    for design in designs::DESIGNS {
+        let folder = design.manifest().unwrap().folder();
+        let src = Path::new(env!("CARGO_MANIFEST_DIR")).join(&folder).join("src");
+        for (module, imports) in import_graph(&src) {
+            assert!(!imports.contains("internal"), "{folder}: `{module}` imports `internal`");
         }
     }
 }

@@ -35,7 +35,7 @@ pub fn claim_of(answer: fn() -> Answer, claim: fn() -> Claim) -> Judged {
 }
 
 /// The exercise test whose replay shows a claim's cell.
-fn replay_test(cell: &Cell) -> &'static str {
+pub(crate) fn replay_test(cell: &Cell) -> &'static str {
     match cell.storm {
         Some(_) => "keeps_extra_work_within_the_limit_in_a_storm",
         None => "cuts_tail_latency_in_steady_state",
@@ -55,19 +55,5 @@ fn prefer_in_storm(limited: &Totals, unlimited: &Totals) -> Preference {
         Preference::new("your policy", why)
     } else {
         Preference::new("unlimited hedging", why)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_replay_test_exists_in_the_exercise() {
-        let source = include_str!("../../../../../exercises/02-fan-out-search/tests/step4_operate.rs");
-        for cell in [Cell::default(), claims::storm()] {
-            let name = replay_test(&cell);
-            assert!(source.contains(&format!("fn {name}(")), "{name}");
-        }
     }
 }

@@ -3,19 +3,24 @@
 use crate::policy::{Action, Observation};
 use sim::Time;
 
+/// An entry in the journal.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Entry {
+pub enum Entry {
     /// Something happened to one leaf request of the query that arrived at `began`.
     Request {
+        /// Identifies the query.
         began: Time,
+        /// The shard that the request is for.
         shard: u16,
+        /// What happened.
         step: Step,
     },
+    /// A query ended.
     Finished(Response),
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Step {
+pub enum Step {
     /// The policy was called. `machine` is the leaf machine that got the original request.
     Decided {
         observation: Observation,
@@ -33,11 +38,15 @@ pub(crate) enum Step {
 
 /// How a query ended.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Response {
-    pub(crate) began: Time,
-    pub(crate) latency: Time,
-    pub(crate) is_complete: bool,
-    pub(crate) hedges: usize,
+pub struct Response {
+    /// When it arrived.
+    pub began: Time,
+    /// How long it took.
+    pub latency: Time,
+    /// Whether every shard responded.
+    pub is_complete: bool,
+    /// The number of hedged requests.
+    pub hedges: usize,
     /// The processing time of its slowest shard, if each had used its faster replica. No policy can beat this.
-    pub(crate) least_work: Time,
+    pub least_work: Time,
 }

@@ -169,7 +169,7 @@ impl Run<'_> {
 }
 
 /// The query over the limit whose latency is nearest to `p99`, unless both replicas of one of its shards were slow.
-fn slow_query(responses: impl Iterator<Item = Response>, limit: Time, p99: Time) -> Option<Response> {
+pub fn slow_query(responses: impl Iterator<Item = Response>, limit: Time, p99: Time) -> Option<Response> {
     responses
         .filter(|response| response.latency > limit && response.least_work <= limit / 2)
         .min_by_key(|response| distance(response.latency, p99))
@@ -177,33 +177,4 @@ fn slow_query(responses: impl Iterator<Item = Response>, limit: Time, p99: Time)
 
 fn distance(a: Time, b: Time) -> Time {
     a.max(b) - a.min(b)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::operate;
-    use crate::rules::HedgeAfter;
-    use crate::trial::Candidate;
-    use design_kit::testing::assert_recording_changes_nothing;
-    use judge::percent;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let answer = || -> Candidate { (Box::new(HedgeAfter { after: ms(18), budget: percent(6) }), None) };
-        assert_recording_changes_nothing::<Entry, _, _>(operate::every_leaf_a_little_slower(), &answer);
-    }
-
-    #[test]
-    fn a_query_that_no_policy_could_speed_up_is_not_shown() {
-        let responses = [(80, 15), (300, 290), (200, 15), (900, 15)].map(|(latency, least_work)| Response {
-            began: Time::ZERO,
-            latency: ms(latency),
-            is_complete: true,
-            hedges: 0,
-            least_work: ms(least_work),
-        });
-        let shown = slow_query(responses.into_iter(), ms(90), ms(300));
-        assert_eq!(shown.map(|response| response.latency), Some(ms(200)));
-    }
 }

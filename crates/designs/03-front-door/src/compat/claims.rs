@@ -162,7 +162,7 @@ fn run(system: &System, runs: u64, answer: fn() -> Answer) -> Totals {
 }
 
 /// The exercise tests whose replays show a claim's scenarios.
-const REPLAY_TESTS: &ReplayTests = &[
+pub(crate) const REPLAY_TESTS: &ReplayTests = &[
     ("fast", "starves_a_server_that_fails_fast"),
     ("silent", "avoids_a_hung_server"),
     ("slow", "handles_eight_slow_servers"),
@@ -235,17 +235,4 @@ fn reversal(claim: &Claim) -> Result<(), Miss> {
             )
         }
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_replay_test_exists_in_the_exercise() {
-        let source = include_str!("../../../../../exercises/03-front-door/tests/step3_operate.rs");
-        for (_, test) in REPLAY_TESTS {
-            assert!(source.contains(&format!("fn {test}(")), "{test}");
-        }
-    }
 }

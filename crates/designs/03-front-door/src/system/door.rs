@@ -221,7 +221,7 @@ impl Node for Door {
 
 /// How a request ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub enum Outcome {
     Answered,
     Failed,
     TimedOut,

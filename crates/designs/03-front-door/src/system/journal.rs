@@ -4,20 +4,26 @@ use super::Outcome;
 use crate::policy::{Fleet, Server};
 use sim::Time;
 
-pub(crate) enum Entry {
+/// An entry in the journal.
+pub enum Entry {
+    /// The policy was asked for a weight.
     Weighed(Weighed),
     /// A request was sent to no server.
     Rejected,
+    /// A request that was sent to a server ended.
     Completed {
+        /// When it arrived.
         began: Time,
+        /// The server that it was sent to.
         server: usize,
+        /// How it ended.
         outcome: Outcome,
     },
 }
 
 /// A call for a weight, and its result.
 #[derive(Clone, Copy)]
-pub(crate) struct Weighed {
+pub struct Weighed {
     pub(crate) server: Server,
     pub(crate) fleet: Fleet,
     pub(crate) weight: f64,

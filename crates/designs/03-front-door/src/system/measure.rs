@@ -96,17 +96,3 @@ impl Totals {
         ratio(sum.answered, sum.requests)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn shares_add_up_over_runs() {
-        let one = Totals { sent: vec![1, 3], answered: 3, errors: 1, requests: 4, ..Totals::default() };
-        let mut sum = one.clone();
-        sum.merge(&Totals { sent: vec![4], answered: 4, requests: 4, ..Totals::default() });
-        assert_eq!((sum.share(0), sum.share(1), sum.share(9)), (0.625, 0.375, 0.0));
-        assert_eq!((sum.failed(), sum.served()), (0.125, 0.875));
-    }
-}

@@ -1,7 +1,7 @@
 //! Illustrates a failure with a chart of the run, and one update of the weights.
 
 mod cause;
-mod moments;
+pub(crate) mod moments;
 mod seconds;
 
 use crate::system::{System, ratio};
@@ -132,18 +132,5 @@ impl Run {
         } else {
             chart
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::operate;
-    use crate::rules::AllAlike;
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        assert_recording_changes_nothing::<Entry, _, _>(operate::fault_spreads(), &|| Box::new(AllAlike));
     }
 }

@@ -21,7 +21,7 @@ const ACCEPTABLE_RECOVERY: Time = secs(60);
 const SHORT_STALL_RUN: ClaimScenario = ClaimScenario { knobs: "", period: (10, 90) };
 
 /// The lab can't run a learner's policy, so a miss points to the replay of one of these tests.
-const REPLAY_TESTS: &ReplayTests = &[
+pub(crate) const REPLAY_TESTS: &ReplayTests = &[
     (LOST.knobs, "masks_lost_attempts"),
     (ERRORS.knobs, "helps_while_errors_persist"),
     (STALLED.knobs, "recovers_from_a_stall"),
@@ -60,17 +60,4 @@ pub fn claim_of(answer: fn() -> Answer, claim: fn() -> Claim) -> Judged {
             }
         })
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_replay_test_exists() {
-        let source = include_str!("../../../../../exercises/04-retry-storm/tests/step4_operate.rs");
-        for (_, test) in REPLAY_TESTS {
-            assert!(source.contains(&format!("fn {test}()")), "{test}");
-        }
-    }
 }

@@ -2,17 +2,19 @@
 
 use crate::policy::{Next, Observation};
 
+/// An entry in the journal.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Entry {
+pub enum Entry {
     /// An attempt joined the dependency's queue.
     Queued,
+    /// An attempt left the queue.
     Dequeued,
     /// Something happened to the request with this number.
     Request(u64, Step),
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Step {
+pub enum Step {
     Arrived {
         shard: u32,
         is_shard_healthy: bool,

@@ -129,30 +129,3 @@ impl Totals {
 fn windows(from: Time, to: Time) -> impl Iterator<Item = (Time, Time)> {
     timeline::windows(from, to, SLICE * WINDOW as u64, SLICE)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn seconds(succeeded: &[u64]) -> Totals {
-        let slice = |&succeeded| Slice { requests: 100, succeeded, ..Slice::default() };
-        Totals { runs: 1, slices: succeeded.iter().map(slice).collect(), ..Totals::default() }
-    }
-
-    #[test]
-    fn recovery_starts_with_the_first_window_after_the_last_unhealthy_one() {
-        let t = seconds(&[100, 100, 0, 0, 100, 100, 100, 100, 100, 100, 100]);
-        assert_eq!(t.well_after(secs(2), secs(11)), Some(secs(2)));
-        assert_eq!(t.well_after(secs(4), secs(11)), Some(Time::ZERO));
-        let relapse = seconds(&[100, 100, 100, 100, 100, 100, 90, 100, 100, 100, 100, 100]);
-        assert_eq!(relapse.well_after(secs(0), secs(12)), Some(secs(7)));
-        assert_eq!(relapse.well_after(secs(0), secs(11)), None);
-    }
-
-    #[test]
-    fn the_worst_window_is_not_diluted_by_the_rest_of_the_run() {
-        let t = seconds(&[100, 100, 100, 100, 100, 100, 90, 100, 100, 100, 100, 100]);
-        assert_eq!(t.worst_success(secs(0), secs(12)), 0.98);
-        assert_eq!(t.worst_success(secs(7), secs(12)), 1.0);
-    }
-}

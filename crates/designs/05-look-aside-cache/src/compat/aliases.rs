@@ -83,26 +83,3 @@ impl Judged {
         self.assert_passes();
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::{OnError, OnMiss};
-
-    #[test]
-    fn a_glob_import_provides_the_old_miss_variants() {
-        use OnMiss::*;
-        assert_eq!(
-            [Old, Refuse, Fetch, Wait].map(OnMiss::canonical),
-            [ServeStale, Reject, Fetch, Wait]
-        );
-    }
-
-    #[test]
-    fn a_glob_import_provides_the_old_error_variants() {
-        use OnError::*;
-        assert_eq!(
-            [Old, FetchAgain, GiveUp, Delete].map(OnError::canonical),
-            [ServeStale, Retry, GiveUp, Delete]
-        );
-    }
-}

@@ -3,8 +3,9 @@
 use crate::policy::{Observation, OnError, OnMiss};
 use sim::Time;
 
+/// Something that happened to one key.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     /// The key's index, in order of popularity.
     pub(crate) key: usize,
     pub(crate) step: Step,

@@ -1,7 +1,7 @@
 //! Illustrates a failure with a chart of the run, and the misses on one key.
 
 mod cause;
-mod misses;
+pub(crate) mod misses;
 mod moments;
 
 use crate::system::{SLICE, Slice, System, ratio};
@@ -16,8 +16,10 @@ use sim::Time;
 
 /// The harm to look for among the misses.
 #[derive(Clone, Copy, PartialEq)]
-enum Symptom {
+pub enum Symptom {
+    /// Requests failed.
     Failures,
+    /// Responses were too stale.
     Staleness,
     /// Queries were sent while another for the same key was in flight.
     Duplicates,
@@ -127,21 +129,6 @@ impl Run<'_> {
             chart.mark(start.as_secs(), "measured from here")
         } else {
             chart
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::operate;
-    use crate::rules::OneForAll;
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        for scenario in [operate::hot_keys_change(), operate::combined_faults()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(OneForAll::LEASE));
         }
     }
 }

@@ -3,8 +3,9 @@
 use super::Message;
 use crate::policy::{Next, Observation};
 
+/// Something that happened to one message.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     pub(crate) message: Message,
     pub(crate) step: Step,
 }

@@ -163,18 +163,3 @@ impl Run<'_> {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::operate;
-    use crate::rules::InOrder;
-    use design_kit::testing::assert_recording_changes_nothing;
-    use sim::secs;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let policy = InOrder { newest: true, spare: Some(secs(2)) };
-        assert_recording_changes_nothing::<Entry, _, _>(operate::combined_faults(), &|| Box::new(policy));
-    }
-}

@@ -140,8 +140,8 @@ fn update_baskets(setup: &mut Setup, change: impl FnOnce(&mut Baskets)) {
 }
 
 /// The exercise tests whose replays show a claim's scenarios. The lab does not simulate these baskets.
-const PARTITION_TEST: &str = "keeps_items_through_a_partition";
-const ZONE_OUTAGE_TEST: &str = "repairs_replicas_after_a_zone_outage";
+pub(crate) const PARTITION_TEST: &str = "keeps_items_through_a_partition";
+pub(crate) const ZONE_OUTAGE_TEST: &str = "repairs_replicas_after_a_zone_outage";
 
 /// Checks each part of a claim in turn.
 pub(crate) fn check(claim: &MergeClaim, answer: fn() -> Answer) -> Result<(), Miss> {
@@ -189,18 +189,5 @@ fn better(yours: &Merged, lww: &Merged, weight: f64) -> Preference {
             "last write wins",
             "its weighted count of wrong items is no higher than yours",
         )
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn replays_refer_to_tests_that_exist() {
-        let tests = include_str!("../../../../../exercises/07-quorum-store/tests/step4_operate.rs");
-        for test in [PARTITION_TEST, ZONE_OUTAGE_TEST] {
-            assert!(tests.contains(&format!("fn {test}()")), "{test}");
-        }
     }
 }

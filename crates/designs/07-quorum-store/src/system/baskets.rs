@@ -40,11 +40,11 @@ impl Default for Baskets {
 }
 
 /// The number of update IDs that each coordinator has for one basket.
-const IDS_PER_COORDINATOR: u32 = 128 / ZONES;
+pub const IDS_PER_COORDINATOR: u32 = 128 / ZONES;
 
 /// The effect of a write on a basket.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Change {
+pub struct Change {
     /// The item that was added or removed.
     pub(super) item: u128,
     pub(super) removes: bool,
@@ -52,12 +52,7 @@ pub(super) struct Change {
 
 /// Adds an item to a version, or removes the one that the random number `removal` selects. `made` counts this
 /// coordinator's updates to the basket. Returns `None` once it has run out of IDs.
-pub(super) fn change(
-    made: &mut u32,
-    coordinator: u32,
-    read: Version,
-    removal: Option<u64>,
-) -> Option<(Version, Change)> {
+pub fn change(made: &mut u32, coordinator: u32, read: Version, removal: Option<u64>) -> Option<(Version, Change)> {
     if *made >= IDS_PER_COORDINATOR {
         return None;
     }
@@ -76,7 +71,7 @@ pub(super) fn change(
 }
 
 /// Selects an item with a random 32-bit number.
-fn nth_item(items: u128, random: u64) -> Option<u128> {
+pub fn nth_item(items: u128, random: u64) -> Option<u128> {
     let count = u64::from(items.count_ones());
     let mut skip = (random * count) >> 32;
     let mut rest = items;
@@ -89,35 +84,4 @@ fn nth_item(items: u128, random: u64) -> Option<u128> {
         rest &= !lowest;
     }
     None
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn any_item_can_be_selected_and_an_empty_basket_has_none() {
-        let items = 0b1010_0001_u128;
-        for (share, item) in [(0.1, 0b1_u128), (0.5, 0b10_0000), (0.9, 0b1000_0000)] {
-            let random = (share * (1_u64 << 32) as f64) as u64;
-            assert_eq!(nth_item(items, random), Some(item));
-        }
-        assert_eq!(nth_item(0, 5), None);
-    }
-
-    #[test]
-    fn update_ids_are_unique_across_coordinators() {
-        let mut changes = 0_u128;
-        for coordinator in 0..ZONES {
-            let mut made = 0;
-            let mut next = || change(&mut made, coordinator, Version::default(), None);
-            for _ in 0..IDS_PER_COORDINATOR {
-                let (version, _) = next().unwrap();
-                assert_eq!(changes & version.changes, 0);
-                changes |= version.changes;
-            }
-            assert!(next().is_none());
-        }
-        assert_eq!(changes.count_ones(), IDS_PER_COORDINATOR * ZONES);
-    }
 }

@@ -3,8 +3,9 @@
 use crate::policy::{Keep, Observation, Version};
 use sim::{Id, Time};
 
+/// Something that happened to one basket.
 #[derive(Clone, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     pub(crate) key: u32,
     pub(crate) step: Step,
 }
@@ -19,16 +20,21 @@ pub(crate) enum Step {
     Ended(Ending),
 }
 
+/// An update to a basket.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Write {
-    pub(crate) coordinator: u32,
-    pub(crate) version: Version,
+pub struct Write {
+    /// The coordinator that made it.
+    pub coordinator: u32,
+    /// The version that it wrote.
+    pub version: Version,
     /// The bit of the item that it added or removed.
-    pub(crate) item: u128,
-    pub(crate) removes: bool,
-    pub(crate) succeeded: bool,
+    pub item: u128,
+    /// Whether it removed the item.
+    pub removes: bool,
+    /// Whether the client was told that it succeeded.
+    pub succeeded: bool,
     /// One bit for each replica that acknowledged it.
-    pub(crate) acks: u32,
+    pub acks: u32,
 }
 
 /// A version reached a replica.
@@ -41,12 +47,15 @@ pub(crate) struct Arrival {
 
 /// A call to `Policy::merge`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Merge {
+pub struct Merge {
     /// `None` for the final merge, which decides what the basket contains at the end.
-    pub(crate) coordinator: Option<u32>,
-    pub(crate) first: Version,
-    pub(crate) second: Version,
-    pub(crate) keep: Keep,
+    pub coordinator: Option<u32>,
+    /// The first argument.
+    pub first: Version,
+    /// The second argument.
+    pub second: Version,
+    /// The policy's decision.
+    pub keep: Keep,
 }
 
 /// A call to `Policy::repair`.

@@ -1,7 +1,7 @@
 //! Chooses the basket that illustrates a failure.
 
 mod basket;
-mod items;
+pub(crate) mod items;
 mod repairs;
 
 use crate::system::journal::Entry;

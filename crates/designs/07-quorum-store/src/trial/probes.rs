@@ -102,7 +102,7 @@ impl Probes {
 
     /// Describes the responses that could explain a failure. Missed repairs matter only after a fault, and needless
     /// ones are limited only without one.
-    pub(super) fn hypotheticals(&self, has_fault: bool) -> Vec<String> {
+    pub(crate) fn hypotheticals(&self, has_fault: bool) -> Vec<String> {
         let mut findings = Vec::new();
         if self.discards_concurrent {
             findings.push("given two concurrent versions, your policy could discard one of them".into());
@@ -126,30 +126,5 @@ impl Probes {
             ));
         }
         findings
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::{Merge, Rule};
-
-    #[test]
-    fn probes_identify_the_built_in_policies() {
-        let probes = |merge, repair_after| Probes::of(&|| Box::new(Rule { merge, repair_after }));
-        let clock = probes(Merge::ByClock, Time::ZERO);
-        assert!(
-            clock.last_write_wins
-                && clock.repairs_recent_writes
-                && clock.repairs_old_writes
-                && !clock.unions_with_ancestor
-        );
-        let all = probes(Merge::All, Time::MAX);
-        assert!(all.unions_with_ancestor && !all.repairs_old_writes && !all.last_write_wins);
-        let history = probes(Merge::ByHistory, ms(200));
-        assert!(history.hypotheticals(true).is_empty() && history.hypotheticals(false).is_empty());
-        assert!(all.hypotheticals(true).concat().contains("would not repair"));
-        assert_eq!(clock.keeps_ancestor, Some("an ancestor with a later timestamp"));
-        assert_eq!(history, Probes { repairs_old_writes: true, ..Probes::default() });
     }
 }

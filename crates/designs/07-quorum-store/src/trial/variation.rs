@@ -12,7 +12,7 @@ const EPOCH_MS: (u64, u64) = (0, 86_400_000);
 
 /// What differs between seeds, apart from the traffic and the message delays.
 #[derive(Debug)]
-pub(crate) struct Variation {
+pub struct Variation {
     /// The zone that fails, or whose clock is behind.
     pub(crate) zone: u32,
     fault_start: Time,
@@ -21,7 +21,8 @@ pub(crate) struct Variation {
 }
 
 impl Variation {
-    pub(crate) fn of(seed: u64) -> Variation {
+    /// The variation for one seed.
+    pub fn of(seed: u64) -> Variation {
         let mut rng = Stream::new(seed, STREAM);
         let zone = rng.below(0, ZONES.into()) as u32;
         let [fault_start, epoch] = [FAULT_START_MS, EPOCH_MS].map(|(low, high)| ms(rng.below(low, high)));
@@ -29,7 +30,7 @@ impl Variation {
     }
 
     /// Moves the fault. The end of the traffic moves with it, so there is always the same time left for repairs.
-    pub(crate) fn apply(&self, setup: &Setup) -> Setup {
+    pub fn apply(&self, setup: &Setup) -> Setup {
         let mut setup = setup.clone();
         if let ([fault], Work::Baskets(baskets)) = (&mut setup.troubles[..], &mut setup.work) {
             baskets.until = baskets.until - fault.from + self.fault_start;
@@ -57,29 +58,4 @@ pub(super) fn run(setup: &Setup, policy: PolicyOf<'_>, seed: u64) -> Merged {
         run.set_clock(zone, variation.epoch + ahead);
     }
     run.finish().merged()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::trial::merging::{FAULT_DURATION, baskets, first_zone_partitioned};
-    use sim::secs;
-
-    #[test]
-    fn any_zone_can_fail_and_the_time_left_for_repairs_is_constant() {
-        let partition = baskets(vec![first_zone_partitioned(FAULT_DURATION)]);
-        let varied: Vec<Setup> = (1..=16).map(|seed| Variation::of(seed).apply(&partition)).collect();
-        for zone in 0..ZONES {
-            assert!(
-                varied
-                    .iter()
-                    .any(|setup| setup.troubles[0].what == Wrong::ZonePartitioned(zone))
-            );
-        }
-        assert_ne!(varied[0].troubles[0].from, varied[1].troubles[0].from);
-        for Setup { work, troubles, .. } in varied {
-            let healed = troubles[0].from + troubles[0].lasting;
-            assert!(matches!(work, Work::Baskets(baskets) if baskets.until == healed + secs(10)));
-        }
-    }
 }

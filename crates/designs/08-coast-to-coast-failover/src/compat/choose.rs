@@ -36,7 +36,7 @@ impl From<Plan> for Configuration {
 pub type Trying = Scenario;
 
 /// The exercise tests that replay a claim's scenarios. None covers a plain 43 s partition.
-const REPLAY_TESTS: &ReplayTests = &[
+pub(crate) const REPLAY_TESTS: &ReplayTests = &[
     (claims::LONG_PARTITION, "the_chat_limits_stranded_writes"),
     (claims::LOSS, "the_chat_recovers_from_a_database_loss"),
 ];
@@ -56,17 +56,4 @@ pub fn claim_of(plan: fn() -> Plan) -> Judged {
             REPLAY_TESTS,
         )
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn replays_refer_to_tests_that_exist() {
-        let tests = include_str!("../../../../../exercises/08-coast-to-coast-failover/tests/step3_choose.rs");
-        for (_, test) in REPLAY_TESTS {
-            assert!(tests.contains(&format!("fn {test}()")), "{test}");
-        }
-    }
 }

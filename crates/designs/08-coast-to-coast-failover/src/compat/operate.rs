@@ -11,7 +11,7 @@ use std::panic::Location;
 pub use crate::operate::{long_partition as long_cut, partition as cut, short_partition as short_cut};
 
 /// The exercise tests that replay a claim's scenarios.
-const REPLAY_TESTS: &ReplayTests = &[
+pub(crate) const REPLAY_TESTS: &ReplayTests = &[
     (claims::PARTITION, "limits_stranded_writes"),
     (claims::LONG_PARTITION, "keeps_one_writer_in_a_long_partition"),
     (claims::LOSS, "recovers_from_a_database_loss"),
@@ -25,17 +25,4 @@ pub fn claim_of(answer: fn() -> Answer, claim: fn() -> Claim) -> Judged {
         // The bottleneck is measured by the repair time after the East's databases are lost.
         claims::check(&claim(), &answer, claims::LOSS, |o| o.repair(), REPLAY_TESTS)
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn replays_refer_to_tests_that_exist() {
-        let tests = include_str!("../../../../../exercises/08-coast-to-coast-failover/tests/step4_operate.rs");
-        for (_, test) in REPLAY_TESTS {
-            assert!(tests.contains(&format!("fn {test}()")), "{test}");
-        }
-    }
 }

@@ -87,16 +87,3 @@ pub fn flapping(seed: u64, cuts: u32) -> Vec<Trouble> {
         })
         .collect()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_flapping_link_is_determined_by_its_seed() {
-        assert_eq!(flapping(4, 5), flapping(4, 5));
-        assert_ne!(flapping(4, 5), flapping(5, 5));
-        let troubles = flapping(4, 5);
-        assert!(troubles.windows(2).all(|w| w[0].end() + secs(10) <= w[1].from));
-    }
-}

@@ -4,8 +4,9 @@ use super::{CLOUD_ORCHESTRATOR, Span, WEST_ORCHESTRATOR, WEST_STORE};
 use crate::policy::{Action, Observation, Site};
 use sim::{Id, Time};
 
+/// Something that happened at one site.
 #[derive(Clone, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     /// Where the orchestrator or database runs.
     pub(crate) site: Site,
     pub(crate) step: Step,

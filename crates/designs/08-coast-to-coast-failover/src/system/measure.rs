@@ -141,17 +141,3 @@ pub const ONE_AT_A_TIME: &str = "only one coast accepts writes at a time";
 pub const TAKEN_AGAIN: &str = "writes are accepted again";
 /// `sometimes`: there is a promotion.
 pub const PROMOTED: &str = "a coast is promoted";
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use sim::secs;
-
-    #[test]
-    fn overlap_sums_the_common_intervals() {
-        let span = |from, until| Span { from: secs(from), until: secs(until) };
-        let (sum, first) = overlap(&[span(0, 10), span(20, 30)], &[span(5, 22), span(29, 40)]);
-        assert_eq!((sum, first), (secs(5) + secs(2) + secs(1), Some(secs(5))));
-        assert_eq!(overlap(&[span(0, 10)], &[span(10, 20)]), (Time::ZERO, None));
-    }
-}

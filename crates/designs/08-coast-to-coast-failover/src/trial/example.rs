@@ -142,7 +142,7 @@ fn split_brain(history: &History, outcome: &Outcome) -> Option<Harm> {
 
 /// The coast whose stop ended the last period in which both accepted writes, and when it stopped. If neither stopped
 /// before the run ended, the choice is arbitrary.
-fn last_overlap(east: &[Span], west: &[Span]) -> Option<(Site, Time)> {
+pub fn last_overlap(east: &[Span], west: &[Span]) -> Option<(Site, Time)> {
     let pairs = east.iter().flat_map(|east| west.iter().map(move |west| (east, west)));
     let overlapping = pairs.filter(|(east, west)| east.from.max(west.from) < east.until.min(west.until));
     let ends = overlapping.map(|(east, west)| match east.until <= west.until {
@@ -210,19 +210,5 @@ fn page_latency(history: &History, outcome: &Outcome) -> Harm {
         at,
         text,
         focus: Focus::Promotions,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_split_brain_ends_when_the_first_coast_stops() {
-        let span = |from, until| Span { from: secs(from), until: secs(until) };
-        let east = [span(0, 10), span(50, 60)];
-        assert_eq!(last_overlap(&east, &[span(5, 90)]), Some((Site::East, secs(60))));
-        assert_eq!(last_overlap(&east, &[span(20, 55)]), Some((Site::West, secs(55))));
-        assert_eq!(last_overlap(&east, &[span(10, 50)]), None);
     }
 }

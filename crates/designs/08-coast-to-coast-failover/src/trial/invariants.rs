@@ -15,7 +15,8 @@ const SITES: [Site; 3] = [Site::West, Site::Cloud, Site::East];
 
 type Factory<'a> = &'a dyn Fn() -> Box<dyn Policy>;
 
-pub(crate) fn first_violation(policy: Factory<'_>) -> Option<Violation> {
+/// Returns the first rule that the policy breaks, if there is one.
+pub fn first_violation(policy: Factory<'_>) -> Option<Violation> {
     promotes_stale_replica(policy)
         .or_else(|| lifts_freeze(policy))
         .or_else(|| fails_back(policy))
@@ -146,46 +147,4 @@ fn fails_back(policy: Factory<'_>) -> Option<Violation> {
         wanted: "the East must not be promoted while it is not replicating from the West",
         ask: "which writes would the East be missing, and does time alone change that?",
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::{NeverPromote, Timed};
-
-    const SAFE: Timed = Timed { promote_after: secs(12), freeze_after: secs(8), max_lag: secs(5) };
-
-    /// A safe policy, except that it takes one action under one condition.
-    #[derive(Clone, Copy)]
-    struct Except(fn(&Observation) -> bool, Action);
-
-    impl Policy for Except {
-        fn tick(&mut self, seen: &Observation) -> Action {
-            if self.0(seen) { self.1 } else { { SAFE }.tick(seen) }
-        }
-    }
-
-    #[test]
-    fn safe_policies_break_no_rule() {
-        assert!(first_violation(&|| Box::new(SAFE)).is_none());
-        assert!(first_violation(&|| Box::new(NeverPromote)).is_none());
-    }
-
-    #[test]
-    fn a_violation_reports_when_it_starts() {
-        let gives_up = Except(|s| s.primary_silent >= HOUR, Action::Promote(Site::West));
-        let thaws = Except(|s| !s.with_majority && s.majority_for >= HOUR, Action::Wait);
-        let returns = Except(
-            |s| s.primary == Site::West && s.since_promotion >= HOUR,
-            Action::Promote(Site::East),
-        );
-        for (policy, expected) in [
-            (gives_up, "unresponsive for 3600 s"),
-            (thaws, "still partitioned after 3600 s"),
-            (returns, "3600 s after the failover"),
-        ] {
-            let observed = first_violation(&|| Box::new(policy)).unwrap().observed;
-            assert!(observed.contains(expected), "{observed}");
-        }
-    }
 }

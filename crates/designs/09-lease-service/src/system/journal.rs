@@ -5,8 +5,9 @@ use super::nodes::FIRST;
 use crate::policy::{Observation, Request};
 use sim::{Id, Time};
 
+/// An entry in the journal.
 #[derive(Clone, Debug)]
-pub(crate) enum Entry {
+pub enum Entry {
     /// A step by a worker, or on its behalf.
     Step(Who, Step),
     /// The incident that the preceding steps belong to has ended.
@@ -14,14 +15,14 @@ pub(crate) enum Entry {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Who {
+pub enum Who {
     First,
     Second,
 }
 
 /// `is_holder` says whether the worker had the newest token at the time.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Step {
+pub enum Step {
     /// The lock service granted or renewed the lease.
     Leased { token: u64 },
     /// The worker decided whether to run a round.

@@ -47,23 +47,25 @@ impl Moment {
 }
 
 /// One incident, and everything that led up to its end.
-struct Case<'a> {
+pub struct Case<'a> {
     /// Counts from 1.
-    number: usize,
+    pub number: usize,
     incident: &'a Incident,
     steps: &'a [Moment],
     /// The steps of earlier incidents, which a policy may remember.
     earlier: &'a [Moment],
 }
 
+/// A run's steps, grouped by incident.
 #[derive(Default)]
-struct History {
+pub struct History {
     steps: Vec<Moment>,
     incidents: Vec<(Incident, Range<usize>)>,
 }
 
 impl History {
-    fn read(&mut self, at: Time, entry: &Entry) {
+    /// Adds an entry from the journal.
+    pub fn read(&mut self, at: Time, entry: &Entry) {
         match entry {
             &Entry::Step(who, step) => self.steps.push(Moment { at, who, step }),
             Entry::Ended(incident) => {
@@ -73,7 +75,8 @@ impl History {
         }
     }
 
-    fn cases(&self, is_victim: impl Fn(&Incident) -> bool) -> Vec<Case<'_>> {
+    /// The incidents that `is_victim` selects.
+    pub fn cases(&self, is_victim: impl Fn(&Incident) -> bool) -> Vec<Case<'_>> {
         let cases = self.incidents.iter().zip(1..).map(|((incident, steps), number)| Case {
             number,
             incident,
@@ -142,30 +145,10 @@ fn downtime(history: &History, system: &System, limit: f64) -> Option<Draft> {
 
 /// The median incident by how long the policy held up the lease holder. A slow handover can exceed the limit under any
 /// policy, so an incident in which the policy held up nobody is never chosen.
-fn typical_downtime<'a>(victims: &'a [Case<'a>], system: &System) -> Option<&'a Case<'a>> {
+pub fn typical_downtime<'a>(victims: &'a [Case<'a>], system: &System) -> Option<&'a Case<'a>> {
     // After a rejection, a worker does nothing until its next renewal.
     let held_up = |case: &&Case<'_>| ROUND * case.incident.skipped + system.asks * case.incident.rejected;
     let mut avoidable: Vec<_> = victims.iter().filter(|case| held_up(case) > Time::ZERO).collect();
     avoidable.sort_by_key(held_up);
     avoidable.get(avoidable.len() / 2).copied()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn downtime_is_illustrated_by_an_incident_in_which_the_policy_held_up_the_holder() {
-        let chosen = |skipped: &[u64]| {
-            let mut history = History::default();
-            for &skipped in skipped {
-                let mut incident = Incident::default();
-                incident.skipped = skipped;
-                history.read(Time::ZERO, &Entry::Ended(Box::new(incident)));
-            }
-            typical_downtime(&history.cases(|_| true), &System::default()).map(|case| case.number)
-        };
-        assert_eq!(chosen(&[0, 0, 0, 600, 20, 40, 0]), Some(6));
-        assert_eq!(chosen(&[0, 0]), None);
-    }
 }

@@ -21,7 +21,8 @@ struct LateWrite {
     successor_wrote: bool,
 }
 
-pub(crate) fn first_violation(policy: Factory<'_>) -> Option<Violation> {
+/// Returns the first rule that the policy breaks, if there is one.
+pub fn first_violation(policy: Factory<'_>) -> Option<Violation> {
     let term = system_with("").term;
     Some(Violation {
         observed: late_writes().find(|write| write.is_accepted(policy, term))?.describe(),
@@ -78,22 +79,5 @@ impl LateWrite {
                 ", and before its first write"
             }
         )
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Fence, Rule};
-
-    #[test]
-    fn only_a_store_that_ignores_reads_accepts_a_write_before_the_successors_first() {
-        let violation = |fence| first_violation(&|| Rule::new(secs(10), fence).boxed());
-        assert!(violation(Fence::First).is_none());
-        let observed = violation(Fence::Writes).unwrap().observed;
-        assert!(
-            observed.contains("token 2 had read the list, and before its first write"),
-            "{observed}"
-        );
     }
 }

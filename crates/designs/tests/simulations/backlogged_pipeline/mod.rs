@@ -5,7 +5,9 @@ mod verdicts;
 
 mod lab {
     use design_kit::testing;
+    use designs::backlogged_pipeline::internal::lab_system;
     use designs::backlogged_pipeline::lab::LAB;
+    use designs::backlogged_pipeline::system::System;
 
     #[test]
     fn batching_changes_nothing() {
@@ -16,11 +18,17 @@ mod lab {
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("run_lasts", "40")]);
     }
+
+    #[test]
+    fn the_default_system_matches_the_lab_with_no_fault() {
+        assert_eq!(lab_system("outage=0"), System::default());
+    }
 }
 
 mod operate {
     use design_kit::experiment::Experiment;
-    use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
+    use design_kit::testing::{REPLAY_SEED, assert_recording_changes_nothing, assert_scenarios_replay};
+    use designs::backlogged_pipeline::internal::Entry;
     use designs::backlogged_pipeline::lab::LAB;
     use designs::backlogged_pipeline::operate::{
         combined_faults, customers_retry, steady_state, traffic_spike, worker_outage,
@@ -29,6 +37,7 @@ mod operate {
     use designs::backlogged_pipeline::rules::InOrder;
     use designs::backlogged_pipeline::system::ratio;
     use designs::backlogged_pipeline::trial::Measured;
+    use sim::secs;
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
@@ -50,5 +59,11 @@ mod operate {
                 figures::number(100.0 * ratio(counts.in_time, counts.notices), 1, "%")
             );
         }
+    }
+
+    #[test]
+    fn recording_changes_no_measurement() {
+        let policy = InOrder { newest: true, spare: Some(secs(2)) };
+        assert_recording_changes_nothing::<Entry, _, _>(combined_faults(), &|| Box::new(policy));
     }
 }

@@ -1,7 +1,11 @@
 //! Design 08: Coast-to-coast failover.
 
 mod chapter;
+mod compat;
+mod examples;
 mod feedback;
+mod model;
+mod trial;
 mod verdicts;
 
 mod choose {
@@ -53,7 +57,10 @@ mod experiments {
 mod lab {
     use design_kit::lab::{Lab, SEED, read_knobs};
     use design_kit::testing;
+    use designs::coast_to_coast_failover::internal::default_setup;
     use designs::coast_to_coast_failover::lab::LAB;
+    use designs::coast_to_coast_failover::system::{BEGIN, Setup, Trouble, Way, Wrong};
+    use sim::secs;
 
     #[test]
     fn only_the_coast_with_stranded_writes_is_hatched() {
@@ -74,6 +81,12 @@ mod lab {
     #[test]
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[]);
+    }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        let brief = Setup::with(Trouble { what: Wrong::Cut(Way::Both), from: BEGIN, lasting: secs(43) });
+        assert_eq!(default_setup(7), brief);
     }
 }
 

@@ -1,7 +1,12 @@
 //! Design 03: Front door.
 
 mod chapter;
+mod compat;
+mod examples;
 mod feedback;
+mod model;
+mod rules;
+mod trial;
 
 mod lab {
     use design_kit::testing;

@@ -1,5 +1,6 @@
 //! Design 09: Coordination service and leases.
 
+mod examples;
 mod feedback;
 
 mod attack {
@@ -25,7 +26,9 @@ mod attack {
 
 mod lab {
     use design_kit::testing;
+    use designs::lease_service::internal::default_system;
     use designs::lease_service::lab::LAB;
+    use designs::lease_service::system::System;
 
     #[test]
     fn batching_changes_nothing() {
@@ -36,11 +39,17 @@ mod lab {
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("incidents", "20")]);
     }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        assert_eq!(default_system(), System::default());
+    }
 }
 
 mod operate {
     use design_kit::experiment::Experiment;
     use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
+    use designs::lease_service::internal::first_violation;
     use designs::lease_service::lab::LAB;
     use designs::lease_service::operate::*;
     use designs::lease_service::policy::{Answer, Fence, Observation, Policy, Request, Rule};
@@ -114,6 +123,17 @@ mod operate {
             let measured = Measured::run(&scenario.system, &answer, REPLAY_SEED);
             assert_eq!(row.unwrap()[1], measured.totals.spoilt.to_string());
         }
+    }
+
+    #[test]
+    fn only_a_store_that_ignores_reads_accepts_a_write_before_the_successors_first() {
+        let violation = |fence| first_violation(&|| Rule::new(secs(10), fence).boxed());
+        assert!(violation(Fence::First).is_none());
+        let observed = violation(Fence::Writes).unwrap().observed;
+        assert!(
+            observed.contains("token 2 had read the list, and before its first write"),
+            "{observed}"
+        );
     }
 }
 

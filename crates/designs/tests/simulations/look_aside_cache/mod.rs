@@ -1,11 +1,15 @@
 //! Design 05: Look-aside cache.
 
 mod chapter;
+mod compat;
+mod examples;
 mod feedback;
 
 mod lab {
     use design_kit::testing;
+    use designs::look_aside_cache::internal::lab_system;
     use designs::look_aside_cache::lab::LAB;
+    use designs::look_aside_cache::system::System;
 
     #[test]
     fn batching_changes_nothing() {
@@ -15,6 +19,11 @@ mod lab {
     #[test]
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("run_lasts", "20")]);
+    }
+
+    #[test]
+    fn the_default_system_matches_the_lab_with_no_fault() {
+        assert_eq!(lab_system("emptied=0"), System::default());
     }
 }
 

@@ -1,6 +1,9 @@
 //! Design 01: Photo store.
 
 mod chapter;
+mod compat;
+mod model;
+mod steps;
 
 mod choose {
     use design_kit::experiment::Experiment;
@@ -64,7 +67,9 @@ mod choose {
 
 mod lab {
     use design_kit::testing;
+    use designs::photo_store::internal::default_pod;
     use designs::photo_store::lab::LAB;
+    use designs::photo_store::sizing::{Layout, World, on_the_table};
 
     #[test]
     fn batching_changes_nothing() {
@@ -74,6 +79,13 @@ mod lab {
     #[test]
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("requests", "1000"), ("machines", "2")]);
+    }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        let pod = default_pod(Layout::Files);
+        assert_eq!(pod.world, World::default());
+        assert_eq!(pod.choice, on_the_table()[0]);
     }
 }
 

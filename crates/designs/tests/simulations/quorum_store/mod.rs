@@ -1,7 +1,12 @@
 //! Design 07: Shopping-basket store.
 
 mod chapter;
+mod compat;
+mod examples;
 mod feedback;
+mod model;
+mod steps;
+mod trial;
 
 mod choose {
     use design_kit::experiment::Chosen;
@@ -69,7 +74,9 @@ mod choose {
 mod lab {
     use design_kit::lab::facts_of;
     use design_kit::testing;
+    use designs::quorum_store::internal::lab_setup;
     use designs::quorum_store::lab::LAB;
+    use designs::quorum_store::system::Setup;
 
     #[test]
     fn batching_changes_nothing() {
@@ -86,6 +93,11 @@ mod lab {
         let knobs = [("copies", "2"), ("lost", "1"), ("back", "1"), ("pairs", "2000")];
         assert!(!facts_of(&LAB, &knobs).contains_key("visible_chosen"));
         assert!(facts_of(&LAB, &knobs[3..]).contains_key("visible_chosen"));
+    }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        assert_eq!(lab_setup("read=2 write=2"), Setup::default());
     }
 }
 
@@ -106,8 +118,11 @@ mod operate {
 }
 
 mod tail {
-    use designs::quorum_store::system::Delays;
-    use designs::quorum_store::tail::visible_after;
+    use designs::quorum_store::Repair;
+    use designs::quorum_store::rules::{Merge, Rule};
+    use designs::quorum_store::system::{Delays, Pairs, Settings, Setup, StoreRun, Work};
+    use designs::quorum_store::tail::{alone, visible_after};
+    use sim::Time;
 
     #[test]
     fn the_p999_does_not_depend_on_the_seed() {
@@ -115,6 +130,42 @@ mod tail {
         let (one, others) = (tail(7), (8..12).map(tail));
         for other in others {
             assert!((other / one - 1.0).abs() < 0.005, "{other} {one}");
+        }
+    }
+
+    /// Measures the same value in a full simulation.
+    fn counted(write: u32, share: f64) -> f64 {
+        let work = Work::Pairs(Pairs { pairs: 60_000, ..Pairs::default() });
+        let settings = Settings { copies: 3, read: 1, write, repair: Repair::Never };
+        let setup = Setup { settings, work, ..Setup::default() };
+        let always_repair = Rule { merge: Merge::ByHistory, repair_after: Time::ZERO };
+        let waits = StoreRun::new(&setup, &|| Box::new(always_repair), 7)
+            .finish()
+            .visible_after();
+        waits[(waits.len() as f64 * share) as usize]
+    }
+
+    #[test]
+    fn the_tail_agrees_with_a_full_simulation() {
+        // Use quantiles with enough samples beyond them: 600 and 3,000 of 60,000 reads.
+        for (write, share) in [(1, 0.99), (1, 0.95), (2, 0.99), (2, 0.95)] {
+            let (computed, measured) = (
+                visible_after(&Delays::disk(), 3, write, share, 7),
+                counted(write, share),
+            );
+            assert!(
+                (computed / measured - 1.0).abs() < 0.06,
+                "W = {write}, {share}: {computed} {measured}"
+            );
+        }
+    }
+
+    #[test]
+    fn single_replica_latency_matches_the_brief() {
+        let disk = Delays::disk();
+        for (share, given) in [(0.5, 2.8), (0.9, 11.0), (0.99, 25.0)] {
+            let computed = alone(&disk, share, 7);
+            assert!((computed / given - 1.0).abs() < 0.04, "{share}: {computed}");
         }
     }
 }

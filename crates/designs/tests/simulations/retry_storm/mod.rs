@@ -1,7 +1,9 @@
 //! Design 04: Retries to a slow dependency.
 
 mod chapter;
+mod compat;
 mod feedback;
+mod model;
 mod verdicts;
 
 mod choose {
@@ -44,7 +46,9 @@ mod contention {
 
 mod lab {
     use design_kit::testing;
+    use designs::retry_storm::internal::lab_system;
     use designs::retry_storm::lab::LAB;
+    use designs::retry_storm::system::System;
 
     #[test]
     fn batching_changes_nothing() {
@@ -55,11 +59,17 @@ mod lab {
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("requests_per_second", "20")]);
     }
+
+    #[test]
+    fn the_default_system_matches_the_lab_with_no_fault() {
+        assert_eq!(lab_system("stall_lasts=0 run_lasts=30"), System::default());
+    }
 }
 
 mod operate {
     use design_kit::experiment::Experiment;
-    use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
+    use design_kit::testing::{REPLAY_SEED, assert_recording_changes_nothing, assert_scenarios_replay};
+    use designs::retry_storm::internal::Entry;
     use designs::retry_storm::lab::LAB;
     use designs::retry_storm::operate::*;
     use designs::retry_storm::rules::RetryUpTo;
@@ -86,6 +96,14 @@ mod operate {
             let (from, to) = system.judged;
             let row = replay.table.rows.iter().find(|row| row[0] == "success rate").unwrap();
             assert_eq!(row[1], figures::number(totals.success(from, to) * 100.0, 1, "%"));
+        }
+    }
+
+    #[test]
+    fn recording_changes_no_measurement() {
+        let answer = || Candidate { policy: Box::new(RetryUpTo::at_once(4)), chosen: None };
+        for scenario in [some_attempts_lost(), stall_off_peak()] {
+            assert_recording_changes_nothing::<Entry, _, _>(scenario, &answer);
         }
     }
 }

@@ -77,7 +77,7 @@ fn main_harm(run: &Run) -> Harm {
 }
 
 /// The second by which half of the harm had been done.
-fn typical_second(mut seconds: Range<usize>, harm: &dyn Fn(usize) -> u64) -> Option<usize> {
+pub fn typical_second(mut seconds: Range<usize>, harm: &dyn Fn(usize) -> u64) -> Option<usize> {
     let total: u64 = seconds.clone().map(harm).sum();
     let mut so_far = 0;
     seconds.find(|&second| {
@@ -259,16 +259,4 @@ fn decision(run: &Run, second: usize, server_number: usize) -> Event {
         "server {}, which is {health}, has {share} of the total weight",
         server.number
     ))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_typical_second_is_the_median_of_the_harm() {
-        let harm = [90, 50, 0, 40, 30, 0];
-        assert_eq!(typical_second(1..6, &|second| harm[second]), Some(3));
-        assert_eq!(typical_second(5..6, &|second| harm[second]), None);
-    }
 }

@@ -8,23 +8,28 @@ use design_kit::timeline::sum_between;
 use sim::Time;
 use sim::parts::slice_at;
 
+/// A cache miss, and how it ended.
 #[derive(Clone, Copy)]
-pub(super) struct Miss {
-    pub(super) at: Time,
-    pub(super) key: usize,
-    pub(super) action: OnMiss,
+pub struct Miss {
+    /// When it happened.
+    pub at: Time,
+    /// The key's index.
+    pub key: usize,
+    /// The policy's decision.
+    pub action: OnMiss,
     /// The other queries for its key that were in flight.
-    pub(super) in_flight: u32,
+    pub in_flight: u32,
     /// Whether the latest query for its key was unanswered.
-    is_repeat: bool,
+    pub is_repeat: bool,
     /// How stale its response was, or `None` if it failed.
-    pub(super) stale_for: Option<Time>,
+    pub stale_for: Option<Time>,
 }
 
+/// What the journal says about the misses.
 #[derive(Default)]
-pub(super) struct Log {
+pub struct Log {
     /// The misses in the period, in order of arrival.
-    misses: Vec<Miss>,
+    pub misses: Vec<Miss>,
     /// The results that were stored in each second.
     fills: Vec<u64>,
     /// The last miss that sent a query.
@@ -72,7 +77,7 @@ impl Log {
     }
 
     /// The middle one of the misses that show the symptom and got the most common decision.
-    pub(super) fn victim(&self, symptom: Symptom, misconception: Option<&str>) -> Option<Miss> {
+    pub fn victim(&self, symptom: Symptom, misconception: Option<&str>) -> Option<Miss> {
         let shows_symptom = |miss: &&Miss| match symptom {
             Symptom::Failures => miss.stale_for.is_none(),
             Symptom::Staleness => miss.stale_for > Some(STALE_THRESHOLD),
@@ -106,25 +111,5 @@ impl Log {
             .max_by_key(|action| with(*action).count())?,
         };
         with(action).nth(with(action).count() / 2).copied()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use sim::secs;
-
-    #[test]
-    fn the_victim_failed_and_got_the_most_common_decision() {
-        let miss =
-            |key, action, stale_for| Miss { at: secs(1), key, action, in_flight: 0, is_repeat: false, stale_for };
-        let mut misses = vec![miss(0, OnMiss::ServeStale, Some(secs(1))); 5];
-        misses.push(miss(1, OnMiss::Fetch, None));
-        misses.extend((2..5).map(|key| miss(key, OnMiss::Wait, None)));
-        let log = Log { misses, ..Log::default() };
-        let key = |symptom, misconception| log.victim(symptom, misconception).map(|miss| miss.key);
-        assert_eq!(key(Symptom::Failures, None), Some(3));
-        assert_eq!(key(Symptom::Failures, Some("an_error_is_honest")), Some(1));
-        assert_eq!(key(Symptom::Staleness, None), None);
     }
 }

@@ -35,7 +35,7 @@ fn undoes(version: &Version, update: &Write) -> bool {
 ///
 /// No policy can tell a removal from a concurrent addition, so a resurrection counts only if one version descends
 /// from the other.
-fn is_cause(Merge { first, second, keep, .. }: &Merge, update: &Write) -> bool {
+pub fn is_cause(Merge { first, second, keep, .. }: &Merge, update: &Write) -> bool {
     let is_avoidable = !update.removes || first.has_seen(second) || second.has_seen(first);
     is_avoidable && undoes(&first.merged(second, *keep), update) && !undoes(first, update) && !undoes(second, update)
 }
@@ -168,35 +168,4 @@ fn replacement(basket: &Basket, sent: Time, version: &Version, common: u128) -> 
         replicas(reached)
     );
     Some(Event::new(last?, text).on(REPLICAS))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::Keep;
-
-    fn version(changes: u128, items: u128) -> Version {
-        Version::of(changes, items, Time::ZERO)
-    }
-
-    fn causes(update: Version, removes: bool, [first, second]: [Version; 2], keep: Keep) -> bool {
-        let update = Write { coordinator: 0, version: update, item: 0b1, removes, succeeded: true, acks: 0b111 };
-        is_cause(&Merge { coordinator: None, first, second, keep }, &update)
-    }
-
-    #[test]
-    fn only_the_merge_that_first_drops_an_item_causes_its_loss() {
-        let add = version(0b1, 0b1);
-        let concurrent = version(0b10, 0b10);
-        assert!(causes(add, false, [add, concurrent], Keep::Second));
-        assert!(!causes(add, false, [add, concurrent], Keep::Both));
-        assert!(!causes(add, false, [add, version(0b11, 0b10)], Keep::Second));
-    }
-
-    #[test]
-    fn a_resurrection_by_a_concurrent_version_is_not_an_example() {
-        let removal = version(0b11, 0);
-        assert!(causes(removal, true, [removal, version(0b1, 0b1)], Keep::Both));
-        assert!(!causes(removal, true, [removal, version(0b101, 0b101)], Keep::Both));
-    }
 }

@@ -1,0 +1,29 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::compat::operate;
+use crate::knobs::KNOBS;
+use crate::lab;
+use crate::system::{System, Trouble};
+use design_kit::claim::ReplayTests;
+use sim::Time;
+
+pub use crate::system::journal::Entry;
+pub use crate::variation::Variation;
+
+/// The exercise tests whose replays show a claim's scenarios.
+pub const REPLAY_TESTS: &ReplayTests = operate::REPLAY_TESTS;
+
+/// The system for lab settings such as `failing=20`.
+pub fn lab_system(settings: &str) -> System {
+    lab::system(&KNOBS.parse(settings))
+}
+
+/// The system for lab settings, measured over a period in seconds that ends with the run.
+pub fn system_with(settings: &str, period: (u64, u64)) -> System {
+    lab::system_with(settings, period)
+}
+
+/// When work that starts now completes, given a fault.
+pub fn completion_time(fault: &Trouble, now: Time, work: Time) -> Time {
+    fault.completion_time(now, work)
+}

@@ -1,0 +1,12 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::knobs::KNOBS;
+use crate::lab;
+use crate::system::System;
+
+pub use crate::system::journal::Entry;
+
+/// The system for lab settings such as `outage=0`.
+pub fn lab_system(settings: &str) -> System {
+    lab::system(&KNOBS.parse(settings))
+}

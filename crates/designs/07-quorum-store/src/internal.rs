@@ -1,0 +1,82 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::compat::{claims, merge_claims};
+use crate::parameters::Parameters;
+use crate::policy::Version;
+use crate::system::{Merged, Setup, Trouble};
+use crate::timeline::{Attack, History};
+use crate::trial::merging::{self, Probes};
+use crate::{attack, facts, rules};
+use design_kit::lab::Fact;
+use design_kit::replay::Replay;
+use sim::Time;
+
+pub use crate::invariants::first_violation;
+pub use crate::system::baskets::{IDS_PER_COORDINATOR, change, nth_item};
+pub use crate::system::journal::{Entry, Merge, Write};
+pub use crate::trial::example::items::is_cause;
+pub use crate::trial::variation::Variation;
+
+/// The duration of a partition or a zone outage.
+pub const FAULT_DURATION: Time = merging::FAULT_DURATION;
+
+/// Milliseconds from a successful update until a page reads the basket.
+pub const PAGE_DELAY_MS: f64 = claims::PAGE_DELAY_MS;
+
+/// The exercise tests whose replays show a claim's scenarios.
+pub const REPLAY_TESTS: [&str; 2] = [merge_claims::PARTITION_TEST, merge_claims::ZONE_OUTAGE_TEST];
+
+/// The setup for lab settings such as `read=2 write=2`.
+pub fn lab_setup(settings: &str) -> Setup {
+    Parameters::parse(settings).setup()
+}
+
+/// The basket workload with these faults.
+pub fn baskets(troubles: Vec<Trouble>) -> Setup {
+    merging::baskets(troubles)
+}
+
+/// Partitions the first zone from the others.
+pub fn first_zone_partitioned(lasting: Time) -> Trouble {
+    merging::first_zone_partitioned(lasting)
+}
+
+/// One bit for each update that a version descends from, including its own.
+pub fn update_ids(version: &Version) -> u128 {
+    version.changes
+}
+
+/// Describes the responses to probes that could explain a failure.
+pub fn hypotheticals(probes: &Probes, has_fault: bool) -> Vec<String> {
+    probes.hypotheticals(has_fault)
+}
+
+/// A number from the brief.
+pub fn given(key: &str) -> f64 {
+    facts::given(key)
+}
+
+/// The facts about the monthly cost, without computing the others.
+pub fn bill() -> [Fact; 3] {
+    facts::bill()
+}
+
+/// Runs the basket workload with no fault, and with R and W both set to `quorum`.
+pub fn run_healthy(quorum: u32, merge: rules::Merge) -> Merged {
+    facts::run_healthy(quorum, merge)
+}
+
+/// Runs an attack against both stores.
+pub fn run_both(attack: &Attack) -> [History; 2] {
+    attack::run_both(attack)
+}
+
+/// Describes how far the write and the first read's repairs had spread when the second read arrived.
+pub fn describe_spread(history: &History, second_read_arrival: Time) -> String {
+    attack::describe_spread(history, second_read_arrival)
+}
+
+/// The replay of an attack against both stores.
+pub fn build_replay(attack: &Attack) -> Replay {
+    attack::build_replay(attack)
+}

@@ -1,0 +1,38 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::compat::{choose, operate};
+use crate::facts;
+use crate::parameters::Parameters;
+use crate::system::Setup;
+use design_kit::claim::ReplayTests;
+
+pub use crate::schedule::Schedule;
+pub use crate::system::journal::Entry;
+pub use crate::trial::example::last_overlap;
+pub use crate::trial::invariants::first_violation;
+
+/// The choose step's tests whose replays show a claim's scenarios.
+pub const CHOOSE_REPLAY_TESTS: &ReplayTests = choose::REPLAY_TESTS;
+
+/// The operate step's tests whose replays show a claim's scenarios.
+pub const OPERATE_REPLAY_TESTS: &ReplayTests = operate::REPLAY_TESTS;
+
+/// The setup that the lab starts with.
+pub fn default_setup(seed: u64) -> Setup {
+    Parameters::default().setup(seed)
+}
+
+/// The setup of one run of a schedule, for lab settings such as `cut=43`.
+pub fn scheduled_setup(schedule: Schedule, settings: &str, seed: u64) -> Setup {
+    schedule.setup(Parameters::parse(settings), seed)
+}
+
+/// The mean number of writes that fail with a flapping link, and its ratio to that of one partition.
+pub fn flapping_failures(first_seed: u64) -> (f64, f64) {
+    facts::flapping_failures(first_seed)
+}
+
+/// How many seconds shorter the freeze timeout must be than the promotion timeout.
+pub fn freeze_lead(first_seed: u64) -> f64 {
+    facts::freeze_lead(first_seed)
+}

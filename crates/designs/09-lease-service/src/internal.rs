@@ -1,0 +1,23 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::knobs::KNOBS;
+use crate::lab;
+use crate::system::{Incident, System};
+
+pub use crate::comparison::Pair;
+pub use crate::replay::replay;
+pub use crate::system::journal::Entry;
+pub use crate::trial::example::{History, typical_downtime};
+pub use crate::trial::invariants::first_violation;
+
+/// The system that the lab starts with.
+pub fn default_system() -> System {
+    lab::system(&KNOBS.defaults())
+}
+
+/// An incident in which nothing happened except that the lease holder skipped some rounds.
+pub fn incident_with_skips(skipped: u64) -> Incident {
+    let mut incident = Incident::default();
+    incident.skipped = skipped;
+    incident
+}
