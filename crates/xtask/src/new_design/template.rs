@@ -25,6 +25,7 @@ pub(super) const FILES: &[(&str, &str)] = files! {
     "design/src/calculate.rs"
     "design/src/comparison.rs"
     "design/src/facts.rs"
+    "design/src/internal.rs"
     "design/src/knobs.rs"
     "design/src/lab.rs"
     "design/src/lib.rs"
@@ -35,6 +36,7 @@ pub(super) const FILES: &[(&str, &str)] = files! {
     "design/src/predict.rs"
     "design/src/rules.rs"
     "design/src/system.rs"
+    "design/src/system/journal.rs"
     "design/src/trial.rs"
     "design/src/trial/example.rs"
     "exercise/Cargo.toml"
@@ -57,4 +59,5 @@ pub(super) const FILES: &[(&str, &str)] = files! {
     "solution/styles/step3_operate/expected_wait.rs"
     "solution/worksheet.toml"
     "tests/mod.rs"
+    "tests/model.rs"
 };
