@@ -112,17 +112,3 @@ pub fn claim(answer: fn() -> Configuration) -> ClaimMeasurement {
         .run(answer)
         .measure(&LOST)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_former_name_of_unclean_election_can_be_glob_imported() {
-        use crate::Election::*;
-        let [former, current] = [Anybody, Unclean].map(|election| Settings { election, ..Settings::RECOMMENDED });
-        assert_eq!(former.normalised(), current);
-        let mixed = Configuration { audit: former, clicks: current, ticker: former };
-        assert!(clicks(mixed).reused && ticker(mixed).reused);
-    }
-}

@@ -67,13 +67,3 @@ pub(crate) fn lab_arguments(settings: Settings) -> String {
         .switch(&knobs::IDEMPOTENT, settings.idempotent)
         .arguments
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        assert_eq!(system_with("schedule=none"), System::default());
-    }
-}

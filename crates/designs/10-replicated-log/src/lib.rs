@@ -10,6 +10,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod choose;
@@ -17,6 +18,8 @@ mod comparison;
 mod compat;
 mod decisions;
 pub mod facts;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

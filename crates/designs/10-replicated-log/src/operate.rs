@@ -68,33 +68,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
         .run(answer)
         .measure(&TIMED_OUT)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Elect, Policy, Replica};
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        for scenario in [the_last_broker_loses_power(), staggered_crashes()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Log::ruled(Box::new(Slow(10))));
-        }
-    }
-
-    /// Elects a replica only after this many more calls.
-    struct Slow(u32);
-
-    impl Policy for Slow {
-        fn accepts(&mut self, in_sync: u32) -> bool {
-            in_sync >= 2
-        }
-
-        fn elect(&mut self, replicas: &[Replica]) -> Elect {
-            self.0 = self.0.saturating_sub(1);
-            let longest = replicas.iter().max_by_key(|r| r.records).filter(|_| self.0 == 0);
-            longest.map_or(Elect::Nobody, |r| Elect::Broker(r.number))
-        }
-    }
-}

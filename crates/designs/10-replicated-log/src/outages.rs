@@ -165,30 +165,3 @@ fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Violation> {
 pub fn repeated_long_outages(answer: fn() -> Answer) -> Report {
     Invariants { folder: FOLDER, description: "in made-up outages", first_violation }.run(answer)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Election, Settings};
-
-    const SAFE: Settings = Settings { election: Election::Eligible, ..Settings::RECOMMENDED };
-
-    #[test]
-    fn eligible_leader_replicas_pass() {
-        assert!(first_violation(&|| Box::new(SAFE)).is_none());
-    }
-
-    #[test]
-    fn each_kind_of_mistake_is_named() {
-        let says = |answer: fn() -> Answer, expected| {
-            let what = first_violation(&answer).unwrap().observed;
-            assert!(what.contains(expected), "{what}");
-        };
-        says(
-            || Box::new(Settings { election: Election::Unclean, ..SAFE }),
-            "immediately, this policy elected",
-        );
-        says(|| Box::new(Settings::RECOMMENDED), "elected no leader");
-        says(|| Box::new(Settings { min_in_sync: 1, ..SAFE }), "only the leader");
-    }
-}

@@ -147,36 +147,3 @@ impl SystemRun {
         totals
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::schedules::OPTIONS;
-    use super::*;
-    use crate::policy::Election;
-
-    /// The schedules that lose acknowledged records.
-    fn losing(settings: Settings) -> Vec<&'static str> {
-        let loses = |blows: &[Blow]| {
-            let system = System { settings, blows: blows.into(), rate: 10.0, ..System::default() };
-            SystemRun::new(&system, None, 1).finish().totals().each(Fate::Lost) > 0.0
-        };
-        let losing = OPTIONS.iter().filter(|option| loses(option.value.faults()));
-        losing.map(|option| option.word).collect()
-    }
-
-    #[test]
-    fn each_setting_prevents_a_different_kind_of_loss() {
-        let recommended = Settings::RECOMMENDED;
-        assert_eq!(
-            losing(Settings { min_in_sync: 1, ..recommended }),
-            ["last-burns", "last-power", "two-burn", "power"]
-        );
-        assert_eq!(losing(recommended), ["last-power", "two-burn", "power"]);
-        assert_eq!(
-            losing(Settings { election: Election::Eligible, ..recommended }),
-            ["two-burn", "power"]
-        );
-        assert_eq!(losing(Settings { flush: true, ..recommended }), ["two-burn"]);
-        assert_eq!(losing(Settings { flush: true, min_in_sync: 3, ..recommended }), [""; 0]);
-    }
-}

@@ -70,29 +70,3 @@ pub(crate) fn settings_for(scenario: &str, Choice { key, watch, at }: Choice) ->
     }
     settings.argument("at=never")
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::growth::{Key, Watch};
-    use design_kit::testing;
-
-    #[test]
-    fn verdicts_give_choices_by_name() {
-        for (key, watch, at, expected) in [
-            (Key::Range, Watch::Mean, 90.0, "rule=ranges-mean at=90"),
-            (Key::Range, Watch::Fullest, 120.0, "rule=ranges-fullest at=120"),
-            (Key::Hash, Watch::Mean, 300.0, "rule=hash-mean at=never"),
-            (Key::Hash, Watch::Fullest, f64::NAN, "rule=hash-fullest at=never"),
-        ] {
-            let settings = settings_for("", Choice { key, watch, at: Percent(at) });
-            assert_eq!(settings.arguments, expected);
-            testing::assert_lab_accepts(&LAB, &settings.into_replay_lab(""));
-        }
-    }
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        assert_eq!(service(&KNOBS.defaults()), Service::default());
-    }
-}

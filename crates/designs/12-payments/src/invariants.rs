@@ -102,20 +102,3 @@ fn harm(policy: &mut Answer, initial: Payment, charge_age: Option<Time>, retenti
     };
     Some(format!("{history}{lag}. Your policy {mistake}"))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::CheckFirst;
-
-    #[test]
-    fn a_policy_must_not_overestimate_the_retention() {
-        let assuming = |retention| first_violation(&|| Box::new(CheckFirst { retention }), hours(24));
-        assert!(assuming(hours(24)).is_none());
-        let violation = assuming(hours(26)).unwrap().observed;
-        assert!(
-            violation.contains("24 h 1 min") && violation.contains("an expired key"),
-            "{violation}"
-        );
-    }
-}

@@ -9,6 +9,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The worksheet's answers, and the published numbers that the ledger recomputes |
 //! | `compat` | Names from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -16,6 +17,8 @@ mod comparison;
 mod compat;
 mod duration;
 pub mod facts;
+#[doc(hidden)]
+pub mod internal;
 mod invariants;
 mod knobs;
 pub mod lab;

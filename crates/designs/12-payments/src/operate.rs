@@ -73,18 +73,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
     scenario.spec.system.varies = false;
     scenario.run(answer).measure(&DOUBLE_CHARGED)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::AlwaysRetry;
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        for scenario in [brownout(), outage(), worker_down_for_a_day()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(AlwaysRetry));
-        }
-    }
-}

@@ -114,7 +114,7 @@ pub fn replica_seconds(f: ReplicaSeconds) -> Formula {
 }
 
 /// The requests/s that the brief's fleet can serve with full batches.
-fn fleet_capacity(f: ReplicaSeconds, prefill_tokens: f64, batch: f64) -> f64 {
+pub(crate) fn fleet_capacity(f: ReplicaSeconds, prefill_tokens: f64, batch: f64) -> f64 {
     /// A whole prompt and half of a response.
     const MEAN_CONTEXT: f64 = 7_700.0;
     let setup = Setup::default();
@@ -154,23 +154,4 @@ pub fn cost_per_million(f: CostPerMillion) -> Formula {
                  as headroom."
         )
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::facts::capacity;
-    use crate::rules::Routing;
-
-    #[test]
-    fn the_formula_predicts_the_simulated_capacity() {
-        let formula: ReplicaSeconds = |prefill, tokens, step, batch| prefill + tokens * step / batch;
-        for (routing, prefill, batch) in [
-            (Routing::LEAST_CONNECTIONS, 5_700.0, 40.0),
-            (Routing::CACHE_AWARE, 1_200.0, 87.0),
-        ] {
-            let ratio = capacity(routing) / fleet_capacity(formula, prefill, batch);
-            assert!((0.85..1.05).contains(&ratio), "{routing:?}: {ratio}");
-        }
-    }
 }

@@ -10,7 +10,7 @@ const BASE_RATE: f64 = 12.0;
 
 /// One change to the exercise's fleet or workload.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum Incident {
+pub enum Incident {
     /// This many replicas crash.
     Crash(usize),
     /// One tenant takes over this share of the traffic.
@@ -33,7 +33,7 @@ pub enum Capacity {
 }
 
 /// Mild incidents follow overloads, so that a policy also has to recover from each of them.
-pub(crate) const INCIDENTS: [(Incident, Capacity); 18] = [
+pub const INCIDENTS: [(Incident, Capacity); 18] = [
     (Incident::Crash(2), Capacity::Overloaded),
     (Incident::HotTenant(0.2), Capacity::Enough),
     (Incident::Tenants(1_000), Capacity::Overloaded),
@@ -55,7 +55,8 @@ pub(crate) const INCIDENTS: [(Incident, Capacity); 18] = [
 ];
 
 impl Incident {
-    pub(crate) fn setup(self) -> Setup {
+    /// The fleet and workload during this incident.
+    pub fn setup(self) -> Setup {
         let base = Setup { rate: BASE_RATE, window: secs(120), ..Setup::default() };
         match self {
             Incident::Crash(crashed) => Setup { crashed, ..base },
@@ -67,7 +68,7 @@ impl Incident {
     }
 
     /// A phrase that can follow a measurement.
-    pub(crate) fn describe(self) -> String {
+    pub fn describe(self) -> String {
         match self {
             Incident::Crash(1) => "with 1 replica down".into(),
             Incident::Crash(crashed) => format!("with {crashed} replicas down"),
@@ -81,7 +82,7 @@ impl Incident {
     }
 
     /// The lab settings for this incident, unless it is outside the lab's range.
-    pub(crate) fn knobs(self) -> Option<String> {
+    pub fn knobs(self) -> Option<String> {
         let change = match self {
             Incident::Crash(crashed) if !knobs::CRASHED.range.contains(&(crashed as f64)) => return None,
             Incident::Crash(crashed) => format!("crashed={crashed}"),
@@ -91,35 +92,5 @@ impl Incident {
             Incident::Load(rate) => return Some(format!("rate={rate}")),
         };
         Some(format!("rate={BASE_RATE} {change}"))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::knobs::KNOBS;
-    use crate::rules::Routing;
-    use crate::system::simulate;
-    use design_kit::experiment::pool_runs;
-
-    #[test]
-    fn the_lab_settings_describe_the_same_fleet() {
-        for (incident, _) in INCIDENTS {
-            let Some(settings) = incident.knobs() else {
-                assert!(matches!(incident, Incident::Crash(6 | 7)), "{incident:?}");
-                continue;
-            };
-            let in_lab = knobs::setup(&KNOBS.parse(&settings));
-            assert_eq!(Setup { window: secs(120), ..in_lab }, incident.setup());
-        }
-    }
-
-    #[test]
-    fn the_reference_policy_confirms_which_incidents_are_overloads() {
-        for (incident, capacity) in INCIDENTS {
-            let totals = pool_runs(4, |seed| simulate(&incident.setup(), Routing::WITH_QUEUE_LIMIT, seed));
-            let on_time = totals.outcomes.on_time_share();
-            assert_eq!(on_time > 0.96, capacity == Capacity::Enough, "{incident:?}: {on_time}");
-        }
     }
 }

@@ -204,7 +204,7 @@ pub(crate) static KNOBS: KnobSet = KnobSet::new(&[
 ]);
 
 /// The fleet that the knobs describe.
-pub(crate) fn setup(values: &KnobValues) -> Setup {
+pub fn setup(values: &KnobValues) -> Setup {
     Setup {
         replicas: values.get(&REPLICAS) as usize,
         kv_tokens: values.get(&KV_CACHE) as u64,

@@ -32,36 +32,3 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     });
     Pair::new(policies, setup, seed).into_lab_run()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::setup::{self, Setup};
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        let fleet = Setup::default();
-        assert_eq!(knobs::setup(&KNOBS.defaults()), fleet);
-        for given in crate::DESIGN.manifest().unwrap().given {
-            let simulated = match given.key.as_str() {
-                "replicas" => fleet.replicas as f64,
-                "price" => setup::REPLICA_PRICE,
-                "kv_cache" => fleet.kv_tokens as f64,
-                "prefill" => fleet.prefill_rate,
-                "weights" => setup::WEIGHTS_READ.as_ms(),
-                "context" => setup::CONTEXT_READ.as_ns() as f64,
-                "rate" => fleet.rate,
-                "tenants" => fleet.tenants as f64,
-                "prefix" => fleet.prefix_tokens as f64,
-                "question" => setup::QUESTION_TOKENS as f64,
-                "output" => setup::OUTPUT_TOKENS as f64,
-                "imbalance" => crate::rules::ALLOWED_IMBALANCE.into(),
-                "ttft" => setup::TTFT_LIMIT.as_secs(),
-                "slo" => 100.0 * setup::SLO,
-                "cold_start" => fleet.cold_start.as_secs(),
-                key => panic!("{key} is not simulated"),
-            };
-            assert_eq!(given.value, simulated, "{}", given.key);
-        }
-    }
-}

@@ -10,6 +10,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `experiments` | The numbers in the text and in the ledger |
 //! | `compat` | Names from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -18,6 +19,8 @@ mod compat;
 mod experiments;
 pub mod facts;
 mod incident;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

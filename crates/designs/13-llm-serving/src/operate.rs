@@ -74,32 +74,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
         .run(answer)
         .measure(&ON_TIME)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::incident::INCIDENTS;
-    use crate::rules::Routing;
-    use judge::{at_least, at_most, percent};
-
-    #[test]
-    fn a_soak_replay_shows_the_kind_of_incident_that_missed_its_objective() {
-        let trial = || soak_test().run(|| Box::new(Routing::LEAST_CONNECTIONS));
-        let shown = |trial: soak::Trial| {
-            let replay = trial.replay(1);
-            let named = INCIDENTS
-                .iter()
-                .find(|(incident, _)| replay.summary.contains(&incident.describe()));
-            (named.expect("the replay names its incident").1, replay.sides[1].clone())
-        };
-        // Least connections misses both objectives, so the one that the test requires decides.
-        assert_eq!(
-            shown(trial().on_time_within_capacity(at_least(percent(90)))),
-            (Capacity::Enough, "least connections".into())
-        );
-        assert_eq!(
-            shown(trial().overload_shortfall(at_most(12.0))),
-            (Capacity::Overloaded, "the reference policy".into())
-        );
-    }
-}

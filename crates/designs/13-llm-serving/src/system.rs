@@ -1,8 +1,8 @@
 //! The simulated fleet: a router in front of replicas that batch requests and cache prefixes.
 
-mod engine;
+pub(crate) mod engine;
 pub(crate) mod journal;
-mod kv_cache;
+pub(crate) mod kv_cache;
 mod measure;
 mod nodes;
 

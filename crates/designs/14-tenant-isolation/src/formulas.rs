@@ -39,21 +39,3 @@ pub(crate) fn covered(workers: u32, size: u32, tenants: u32) -> f64 {
     }
     uncovered[0]
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn coverage_matches_the_kubernetes_table() {
-        for (tenants, published) in [(1, 2.259_292e-10), (4, 4.886_697e-4), (16, 0.359_351_1)] {
-            assert!((covered(64, 8, tenants) / published - 1.0).abs() < 1e-6);
-        }
-    }
-
-    #[test]
-    fn pairs_of_eight_saturate_at_seven_ninths() {
-        assert_eq!([combinations(8, 2), combinations(1, 2)], [28.0, 0.0]);
-        assert!((max_utilisation(8, 2, 2) - 7.0 / 9.0).abs() < 1e-12);
-    }
-}

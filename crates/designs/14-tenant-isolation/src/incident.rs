@@ -29,17 +29,19 @@ const FAULTS: [(&str, u64); 12] = [
 
 /// One fault at one utilisation, or the steady state that follows the last one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Incident {
-    fault: &'static str,
-    utilisation: u64,
+pub struct Incident {
+    /// The fault, as lab settings.
+    pub fault: &'static str,
+    /// The utilisation, in percent.
+    pub utilisation: u64,
 }
 
 impl Incident {
     /// Ends every run, and shows whether the tenants that caused incidents are served normally again.
-    pub(crate) const STEADY_STATE: Incident = Incident { fault: "fault=none", utilisation: 85 };
+    pub const STEADY_STATE: Incident = Incident { fault: "fault=none", utilisation: 85 };
 
     /// The incidents of one run. Three consecutive seeds cover each fault at each utilisation up to its highest.
-    pub(crate) fn series(seed: u64) -> impl Iterator<Item = Incident> {
+    pub fn series(seed: u64) -> impl Iterator<Item = Incident> {
         // A step of 5 is coprime with the number of faults, so each of them gets to be first.
         let first = (5 * (seed % FAULTS.len() as u64)) as usize;
         let incidents = FAULTS
@@ -100,7 +102,7 @@ impl Incident {
     }
 
     /// The fraction of regular requests that have a healthy worker in their shard, and fit the remaining capacity.
-    pub(crate) fn achievable_success_rate(self) -> f64 {
+    pub fn achievable_success_rate(self) -> f64 {
         let crashed = self.unavoidable_crashes();
         let without_a_worker = overlap(WORKERS as u32, 2, crashed, 2);
         (1.0 - without_a_worker).min(1.0 / self.survivor_load())
@@ -109,28 +111,5 @@ impl Incident {
     /// Whether every regular tenant keeps a worker, and the survivors have headroom.
     pub(crate) fn is_within_capacity(self) -> bool {
         self.unavoidable_crashes() < 2 && self.survivor_load() <= MAX_SURVIVOR_UTILISATION
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn three_consecutive_seeds_cover_every_incident() {
-        for first in [1, 5, 10_001] {
-            let incidents: BTreeSet<_> = (first..first + 3).flat_map(Incident::series).collect();
-            // Two faults are left out at the peak, and the steady state is added.
-            assert_eq!(incidents.len(), 12 * 3 - 2 + 1);
-        }
-    }
-
-    #[test]
-    fn the_achievable_success_rate_is_limited_by_lost_shards_or_by_capacity() {
-        let three_failures = |utilisation| Incident { fault: "fault=hardware count=3", utilisation };
-        assert!((three_failures(40).achievable_success_rate() - 25.0 / 28.0).abs() < 1e-12);
-        assert!((three_failures(85).achievable_success_rate() - 500.0 / 680.0).abs() < 1e-12);
-        assert_eq!(Incident::STEADY_STATE.achievable_success_rate(), 1.0);
     }
 }

@@ -45,31 +45,3 @@ fn is_served_in_shard(policy: &mut Answer, request: &Request) -> bool {
         Route::Elsewhere | Route::Reject => false,
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::Policy;
-    use crate::rules::{Admission, Rules};
-
-    struct RejectsIf(fn(&Request) -> bool);
-
-    impl Policy for RejectsIf {
-        fn route(&mut self, request: &Request) -> Route {
-            if self.0(request) { Route::Reject } else { Route::First }
-        }
-    }
-
-    fn violation(rejects: fn(&Request) -> bool) -> Option<String> {
-        first_violation(&|| Box::new(RejectsIf(rejects))).map(|violation| violation.observed)
-    }
-
-    #[test]
-    fn token_buckets_and_random_shedding_are_allowed() {
-        let rate_limit = Rules { admission: Admission::RateLimit, ..Rules::BRIEF };
-        assert_eq!(first_violation(&|| rate_limit.build()).map(|v| v.observed), None);
-        let at_random =
-            |r: &Request| u64::from(r.first.in_flight) > Stream::new(r.now.as_ns(), r.tenant as u64).below(10, 80);
-        assert_eq!(violation(at_random), None);
-    }
-}

@@ -12,6 +12,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`formulas`], [`facts`] | Closed forms, and the numbers in the text |
 //! | `compat` | Names from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -20,6 +21,8 @@ mod compat;
 pub mod facts;
 pub mod formulas;
 mod incident;
+#[doc(hidden)]
+pub mod internal;
 mod invariants;
 mod knobs;
 pub mod lab;

@@ -14,7 +14,7 @@ pub(crate) enum Admission {
 
 /// The settings of a built-in policy.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Rules {
+pub struct Rules {
     pub(crate) admission: Admission,
     /// Requests/s per tenant, with a burst of one second's worth.
     pub(crate) rate_limit: u64,
@@ -29,7 +29,7 @@ pub(crate) struct Rules {
 
 impl Rules {
     /// The brief's router, which enforces none of the limits.
-    pub(crate) const BRIEF: Rules = Rules {
+    pub const BRIEF: Rules = Rules {
         admission: Admission::All,
         rate_limit: 20,
         queue_limit: 50,
@@ -38,7 +38,8 @@ impl Rules {
         reassign: false,
     };
 
-    pub(crate) fn build(self) -> Answer {
+    /// Creates a policy with these settings.
+    pub fn build(self) -> Answer {
         Box::new(BuiltIn { rules: self, bucket_full_at: vec![Time::ZERO; TENANT_IDS] })
     }
 }

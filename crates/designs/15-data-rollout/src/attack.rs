@@ -44,13 +44,13 @@ pub struct Attack {
 }
 
 /// A plan lets a fault through if it causes at least this much harm, in fleet-minutes.
-const MIN_HARM: f64 = 3.0;
+pub(crate) const MIN_HARM: f64 = 3.0;
 /// A plan stops a fault if it causes at most this much harm.
-const MAX_HARM: f64 = 1.0;
+pub(crate) const MAX_HARM: f64 = 1.0;
 /// The number of runs that are pooled. It is high because the reads that both plans wait for sometimes come late.
-const RUNS: u64 = 24;
+pub(crate) const RUNS: u64 = 24;
 /// The length of a run.
-const END: Time = hours(96);
+pub(crate) const END: Time = hours(96);
 
 /// The results of both plans. The plan with equal stages comes first, then the one with a long first stage.
 #[derive(Clone)]
@@ -86,7 +86,7 @@ const LONG_FIRST: LongFirst = LongFirst { first: hours(10), then: Staged { bake:
 /// A plan, with its name in figures.
 type Plan = (&'static str, fn() -> Answer);
 
-const PLANS: [Plan; 2] = [
+pub(crate) const PLANS: [Plan; 2] = [
     ("equal stages", || Box::new(EQUAL)),
     ("long first stage", || Box::new(LONG_FIRST)),
 ];
@@ -418,23 +418,3 @@ static DIAGNOSES: &[Diagnosis<AttackResult>] = &[
         ask: |_| "how much does your fault raise the error rates that this plan monitors during its first stage?",
     },
 ];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Step 3 must not give away step 4, so none of its faults may be a successful attack.
-    #[test]
-    #[ignore = "slow: repeats long simulations"]
-    fn no_operate_scenario_is_a_successful_attack() {
-        for scenario in crate::scenarios::all_scenarios() {
-            let system = System { end: END, sample: ALL, ..scenario.spec.system };
-            let [equal, long] = PLANS.map(|(_, plan)| pooled(&system, RUNS, &plan).harm());
-            assert!(
-                equal < 0.8 * MIN_HARM || long > 1.25 * MAX_HARM,
-                "{}: {equal} and {long}",
-                scenario.spec.key
-            );
-        }
-    }
-}

@@ -20,7 +20,7 @@ struct RestartOnAlert {
 }
 
 /// The bake time of each stage.
-const BAKE: Time = hours(4);
+pub(crate) const BAKE: Time = hours(4);
 
 impl Policy for RestartOnAlert {
     fn next(&mut self, observation: &Observation) -> Next {
@@ -37,12 +37,12 @@ impl Policy for RestartOnAlert {
 
 /// The percentage of good changes that are stopped by a policy that stops for any spike. Spikes are a Poisson process,
 /// and each lasts for two checks, so none is missed.
-fn stopped_by_spikes(every: Time) -> f64 {
+pub(crate) fn stopped_by_spikes(every: Time) -> f64 {
     100.0 * models::change::at_least_once((BAKE * 3).as_secs() / every.as_secs())
 }
 
 /// The rollout time of a good change in each run, when errors spike at a mean interval of `every`.
-fn with_spikes(every: Time, end: Time) -> Vec<Option<Time>> {
+pub(crate) fn with_spikes(every: Time, end: Time) -> Vec<Option<Time>> {
     let system = System { spikes: every, end, ..System::default() };
     let run = |seed| SystemRun::new(&system, Box::new(RestartOnAlert::default()), seed).finish();
     (1..=RUNS).map(|seed| run(seed).outcome().done).collect()
@@ -112,20 +112,4 @@ fn herd() -> TimeSeries {
     figure
         .across("time since the kill switch was activated (min)")
         .range(0.0, 110.0)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn runs_match_the_formula_for_changes_stopped_by_spikes() {
-        let runs = with_spikes(hours(12), hours(13));
-        // A rollout that saw no spike completes as soon as its stages are over.
-        let stopped = runs.iter().filter(|done| **done != Some(BAKE * 3)).count() as f64;
-        let share = 100.0 * stopped / RUNS as f64;
-        // Allow for sampling noise in a share of about 63%.
-        let formula = stopped_by_spikes(hours(12));
-        assert!((share - formula).abs() < 3.5, "{share} and {formula}");
-    }
 }

@@ -10,12 +10,15 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
 mod compat;
 pub mod facts;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

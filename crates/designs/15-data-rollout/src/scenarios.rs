@@ -100,16 +100,3 @@ pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
         .run(answer)
         .measure(&HARM)
 }
-
-#[cfg(test)]
-pub(crate) fn all_scenarios() -> Vec<Scenario> {
-    vec![
-        good_change(),
-        good_change_on_a_noisy_day(),
-        crash_loop(),
-        slow_leak(),
-        dormant_rows(),
-        regional_fault(),
-        bad_change_on_a_noisy_day(),
-    ]
-}

@@ -7,7 +7,7 @@
 mod fleet;
 pub(crate) mod journal;
 mod measure;
-mod sampling;
+pub(crate) mod sampling;
 mod store;
 
 pub use fleet::Fleet;
@@ -137,7 +137,7 @@ impl System {
     }
 
     /// The region of a machine.
-    fn region(machine: usize) -> usize {
+    pub(crate) fn region(machine: usize) -> usize {
         usize::from(PATTERN[machine % PATTERN.len()])
     }
 

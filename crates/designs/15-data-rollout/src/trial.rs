@@ -1,7 +1,7 @@
 //! Runs and measures a learner's policy, and defines the objectives that tests can set limits on.
 
 mod behaviour;
-mod example;
+pub(crate) mod example;
 mod feedback;
 pub(crate) mod invariants;
 
@@ -424,30 +424,5 @@ impl Deref for Trial {
 
     fn deref(&self) -> &Self::Target {
         &self.0
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::DESIGN;
-    use crate::rules::Staged;
-    use crate::scenarios::{bad_change_on_a_noisy_day, good_change};
-    use crate::system::hours;
-    use crate::system::journal::Entry;
-    use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
-    use judge::percent;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let staged = Staged { bake: hours(4), margin: percent(3), by_region: true, reads: 20 };
-        for scenario in [good_change(), bad_change_on_a_noisy_day()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(staged));
-        }
-    }
-
-    #[test]
-    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-        let staged = Staged { bake: hours(4), margin: percent(3), by_region: true, reads: 20 };
-        assert_scenarios_replay(crate::scenarios::all_scenarios(), DESIGN.lab, &|| Box::new(staged));
     }
 }

@@ -54,13 +54,3 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     });
     Pair::new(sides).into_lab_run()
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        assert_eq!(system_with(""), System::default());
-    }
-}

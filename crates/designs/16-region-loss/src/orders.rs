@@ -26,7 +26,7 @@ impl Policy for Recorder {
 }
 
 /// Describes the first order of each unusual kind. With `show_start`, it also describes how the run began.
-pub(crate) fn describe(log: &[(Observation, Order)], show_start: bool) -> Vec<String> {
+pub fn describe(log: &[(Observation, Order)], show_start: bool) -> Vec<String> {
     let Some((start, first)) = log.first() else {
         return Vec::new();
     };
@@ -66,28 +66,4 @@ pub(crate) fn describe(log: &[(Observation, Order)], show_start: bool) -> Vec<St
         ));
     }
     parts
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::mins;
-
-    fn entry(minute: u64, from: u32, to: u32, machines: u32) -> (Observation, Order) {
-        let [moved, busy, usual] = [from, 80, 66].map(|share| Percent(f64::from(share)));
-        let seen = Observation { since: mins(minute), moved, busy, usual, machines: percent(0) };
-        (
-            seen,
-            Order { moved: Percent(f64::from(to)), machines: Percent(f64::from(machines)) },
-        )
-    }
-
-    #[test]
-    fn only_unusual_orders_are_described() {
-        let after = |second| describe(&[entry(5, 0, 20, 30), second], false).concat();
-        assert_eq!(after(entry(6, 20, 30, 30)), "");
-        assert!(after(entry(6, 20, 30, 0)).contains("minute 6 your policy lowered `machines`"));
-        assert!(after(entry(6, 20, 0, 30)).contains("from 20.0% to 0.0%"));
-        assert!(after(entry(6, 20, 90, 30)).contains("from 20.0% to 90.0%"));
-    }
 }

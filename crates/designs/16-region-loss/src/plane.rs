@@ -113,33 +113,3 @@ impl Plane {
         Some(last_down.map_or(0, |minute| minute + 1)).filter(|minute| *minute < MINUTES)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_long_dns_outage_triggers_the_cycle_and_a_break_glass_key_breaks_it() {
-        for (stops, minutes) in SERVICES
-            .into_iter()
-            .flat_map(|s| (0..=60).map(move |minutes| (s, minutes)))
-        {
-            let back = |spare_key| {
-                SERVICES
-                    .iter()
-                    .all(|s| Plane { stops, minutes, spare_key }.back(*s).is_some())
-            };
-            assert_eq!(
-                (back(false), back(true)),
-                (stops != Names || minutes < 20, true),
-                "{stops:?} {minutes}"
-            );
-        }
-    }
-
-    #[test]
-    fn services_restart_in_dependency_order() {
-        let plane = Plane { minutes: 12, ..Plane::WELL };
-        assert_eq!(SERVICES.map(|s| plane.back(s).unwrap()), [15, 18, 21, 0, 0, 21]);
-    }
-}

@@ -95,18 +95,3 @@ pub(crate) fn with_two_regions() -> Scenario {
         "regions=2 stops_for=30",
     )
 }
-
-#[cfg(test)]
-pub(crate) fn all_scenarios() -> Vec<Scenario> {
-    vec![
-        without_machines(),
-        with_low_headroom(),
-        with_high_headroom(),
-        with_very_cold_caches(),
-        with_growing_traffic(),
-        with_low_headroom_and_no_machines(),
-        with_high_headroom_and_very_cold_caches(),
-        with_a_traffic_surge(),
-        with_any_headroom(),
-    ]
-}

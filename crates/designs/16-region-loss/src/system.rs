@@ -406,17 +406,3 @@ impl SystemRun {
         totals
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn extra_traffic_varies_by_seed_only_if_it_has_a_spread() {
-        let fixed = System { growth: 0.2, surge: 0.2, ..System::default() };
-        assert_eq!(fixed.drawn(1), fixed);
-        let varied = System { spread: 0.25, ..fixed };
-        assert_ne!(varied.drawn(1).growth, varied.drawn(2).growth);
-        assert!((0..100).all(|seed| (0.15..=0.25).contains(&varied.drawn(seed).surge)));
-    }
-}

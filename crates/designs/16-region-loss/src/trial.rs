@@ -1,7 +1,7 @@
 //! Runs and measures a learner's policy, and defines the objectives that tests can set limits on.
 
 mod behaviour;
-mod example;
+pub(crate) mod example;
 
 use crate::comparison::Pair;
 use crate::knobs::{BuiltInPolicy, POLICY};
@@ -331,37 +331,5 @@ impl Deref for Trial {
 
     fn deref(&self) -> &Self::Target {
         &self.0
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::DESIGN;
-    use crate::policy::Rule;
-    use crate::scenarios::{with_growing_traffic, with_low_headroom};
-    use crate::system::journal::Decision;
-    use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
-    use judge::percent;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        for scenario in [with_low_headroom(), with_growing_traffic()] {
-            assert_recording_changes_nothing::<Decision, _, _>(scenario, &|| Box::new(Rule::ByRoom(percent(30), 0.5)));
-        }
-    }
-
-    #[test]
-    fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-        for (_, replay) in
-            assert_scenarios_replay(crate::scenarios::all_scenarios(), DESIGN.lab, &|| Box::new(Rule::Wait))
-        {
-            assert!(
-                replay
-                    .table
-                    .rows
-                    .iter()
-                    .all(|row| row[1] == figures::number(67.0, 0, "%"))
-            );
-        }
     }
 }

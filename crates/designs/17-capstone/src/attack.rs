@@ -59,17 +59,17 @@ const RUN_ON: Time = secs(80);
 
 /// One proposal's results under a card at one load.
 #[derive(Clone, Copy, Debug)]
-struct Results {
+pub(crate) struct Results {
     /// The read success rate in the worst window, from 0 to 1.
-    read_success: f64,
+    pub(crate) read_success: f64,
     /// The fraction of scans acknowledged in the worst window.
     acknowledged: f64,
     /// Seconds from the end of the fault until the views catch up, up to [`RUN_ON`].
-    catch_up: f64,
+    pub(crate) catch_up: f64,
 }
 
 impl Results {
-    fn meets_slo(&self) -> bool {
+    pub(crate) fn meets_slo(&self) -> bool {
         self.violations().is_empty()
     }
 
@@ -248,7 +248,7 @@ impl AttackOutcome for Outcome {
     }
 }
 
-fn validate(card: &Card) -> Result<(), String> {
+pub(crate) fn validate(card: &Card) -> Result<(), String> {
     check_range("seconds", card.seconds, 120..=180, "it must be from 120 to 180")?;
     check_range(
         "load",
@@ -259,12 +259,12 @@ fn validate(card: &Card) -> Result<(), String> {
 }
 
 /// The card with its load multiplied by `factor`.
-fn scaled(card: &Card, factor: f64) -> Card {
+pub(crate) fn scaled(card: &Card, factor: f64) -> Card {
     Card { load: percent(card.load.0 * factor), ..*card }
 }
 
 /// Both proposals under a card.
-fn scenarios(card: &Card) -> [Scenario; 2] {
+pub(crate) fn scenarios(card: &Card) -> [Scenario; 2] {
     on_the_table().map(|choice| {
         let s = Scenario::new(choice, card.fault, card.seconds);
         Scenario { load: card.load.fraction(), end: s.until + RUN_ON, ..s }
@@ -272,7 +272,7 @@ fn scenarios(card: &Card) -> [Scenario; 2] {
 }
 
 /// Runs both proposals under a card, pooling several seeds.
-fn measure(card: &Card) -> [Results; 2] {
+pub(crate) fn measure(card: &Card) -> [Results; 2] {
     scenarios(card).map(|s| {
         let second = |at: Time| at.as_secs() as usize;
         let run = |seed| PartitionRun::new(&s, seed).finish().slices().to_vec();
@@ -291,7 +291,7 @@ fn measure(card: &Card) -> [Results; 2] {
 }
 
 /// One run of both proposals under a card, without an animation.
-fn replay(card: &Card, seed: u64) -> Replay {
+pub(crate) fn replay(card: &Card, seed: u64) -> Replay {
     let when = format!("During your fault, at {} of peak load", card.load);
     let reported =
         ReportedPhase { phase: DURING, when, caption: "Reads and scans that arrived during your fault".into() };
@@ -349,79 +349,5 @@ impl Outcome {
             }
         });
         format!("at {}× your load, A {a}; B {b}", PLAYED[self.reported_load()])
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::LAB;
-    use crate::sizing::World;
-    use design_kit::testing;
-
-    #[test]
-    fn a_card_can_be_replayed_and_opened_in_the_lab() {
-        let card = Card { fault: Fault::NetworkPartition, seconds: 130, load: percent(50) };
-        testing::assert_replay_is_complete(&replay(&card, 2));
-        // If the run ends before the views catch up, the replay says so.
-        let late = replay(&Card { load: percent(89), seconds: 180, ..card }, 1).facts.rows;
-        let old = late
-            .iter()
-            .find(|row| row[0] == "Time views stay stale after the fault")
-            .unwrap();
-        assert_eq!(old[1..], ["0\u{202f}s", "at least 80\u{202f}s"]);
-        testing::assert_lab_accepts(&LAB, &trial::lab(&scenarios(&card)[0]));
-        assert!(validate(&Card { seconds: 90, ..card }).is_err());
-        assert!(validate(&Card { load: percent(120), ..card }).is_err());
-    }
-
-    #[test]
-    fn both_proposals_meet_the_slo_at_the_highest_load_without_a_fault() {
-        let steady = Card { fault: Fault::Nothing, seconds: 180, load: percent(125) };
-        assert!(measure(&steady).iter().all(Results::meets_slo));
-    }
-
-    /// A zone outage of any length overloads B's first region at a lower load than it overloads A.
-    #[test]
-    fn a_zone_outage_breaks_b_before_a() {
-        for seconds in [120, 180] {
-            let [a, b] = measure(&Card { fault: Fault::Zone, seconds, load: percent(55) });
-            assert!(a.meets_slo() && !b.meets_slo(), "{seconds} s: {a:?} {b:?}");
-        }
-    }
-
-    /// The load at which B starts to miss the SLO can be calculated. At 0.85× and 1.25× that load, the results are at
-    /// least 20% away from the limits.
-    #[test]
-    fn b_fails_at_the_calculated_load() {
-        let world = World::default();
-        let [_, b] = on_the_table();
-        let region = 1.0 / world.busy(&b, Fault::Region);
-        let limit = CURRENT_AFTER.as_secs();
-        let partition = |seconds: u64| world.apply * limit / (world.scans * (seconds as f64 / 2.0 + limit));
-        for (fault, seconds, load) in [
-            (Fault::Region, 120, region),
-            (Fault::Region, 180, region),
-            (Fault::NetworkPartition, 120, partition(120)),
-            (Fault::NetworkPartition, 180, partition(180)),
-        ] {
-            let card = Card { fault, seconds, load: percent(load * 100.0) };
-            let [low, high] = PLAYED.map(|factor| measure(&scaled(&card, factor)));
-            // The fraction of each limit that is used.
-            let used = |results: &Results| {
-                [
-                    (1.0 - results.read_success) / (1.0 - PROMISED),
-                    results.catch_up / limit,
-                ]
-            };
-            assert!(used(&low[1]).iter().all(|u| *u < 0.8), "{card:?} {low:?}");
-            assert!(used(&high[1]).iter().any(|u| *u > 1.2), "{card:?} {high:?}");
-            let a = if fault == Fault::NetworkPartition {
-                &high[0]
-            } else {
-                &low[0]
-            };
-            assert_eq!(a.meets_slo(), fault == Fault::NetworkPartition, "{card:?} {a:?}");
-        }
     }
 }

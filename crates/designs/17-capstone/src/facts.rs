@@ -33,7 +33,7 @@ pub fn answers() -> Vec<Fact> {
 /// A single outage's count depends on when the log was last shipped, so each run samples [`MOMENTS`] times. They fall
 /// in different seconds and cover the poll interval evenly. A partition gets about 21 scans in half a second, so one
 /// sample is off by about 5, and the mean by about 1%.
-fn stranded() -> f64 {
+pub(crate) fn stranded() -> f64 {
     let steady = Scenario::new(on_the_table()[1], Fault::Nothing, 60);
     let interval = steady.world.poll + steady.world.poll.scale(1.0 / MOMENTS as f64);
     let mut sum = 0.0;
@@ -194,21 +194,4 @@ pub fn all() -> Vec<Fact> {
         ),
     ]);
     all
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Little's law: the arrival rate times the mean wait until the log is shipped, which is half the poll interval.
-    #[test]
-    fn stranded_scans_match_littles_law() {
-        let world = World::default();
-        let expected = world.scans / 2.0 * world.poll.as_secs() / 2.0;
-        let measured = stranded();
-        assert!(
-            (measured / expected - 1.0).abs() < 0.03,
-            "{measured} against {expected}"
-        );
-    }
 }

@@ -3,7 +3,8 @@
 use crate::sizing::Fault;
 use design_kit::lab::{AnyKnob, ChoiceKnob, ChoiceOption, Knob, KnobKind, KnobSet, NumberKnob};
 
-pub(crate) const FAULT: ChoiceKnob<Fault> = ChoiceKnob {
+/// The fault that both proposals face.
+pub const FAULT: ChoiceKnob<Fault> = ChoiceKnob {
     name: "fault",
     label: "Fault",
     kind: KnobKind::Setting,

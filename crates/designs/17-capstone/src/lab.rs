@@ -46,7 +46,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
 }
 
 /// The scenario that the knobs describe.
-fn scenario(values: &KnobValues, proposal: Proposal) -> Scenario {
+pub(crate) fn scenario(values: &KnobValues, proposal: Proposal) -> Scenario {
     let fault = values.get(&knobs::FAULT);
     let world = World {
         reads: values.get(&knobs::READ_RATE),
@@ -87,38 +87,4 @@ pub(crate) fn settings_for(fault: Fault, others: &[(&NumberKnob, f64)], choice: 
     settings
         .set(&knobs::PARTITIONS, f64::from(choice.partitions))
         .set(&knobs::CACHE_REPLICAS, f64::from(choice.cache_copies))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::sizing::on_the_table;
-    use design_kit::lab::read_knobs;
-
-    #[test]
-    fn the_defaults_match_the_brief() {
-        let values = KNOBS.defaults();
-        for (proposal, on_the_table) in Proposal::BOTH.into_iter().zip(on_the_table()) {
-            let s = scenario(&values, proposal);
-            assert_eq!((s.world, s.choice), (World::default(), on_the_table));
-        }
-    }
-
-    #[test]
-    fn a_fault_is_printed_by_name_and_its_former_spellings_still_work() {
-        for (fault, name, former, index) in [
-            (Fault::Nothing, "none", "none", "0"),
-            (Fault::Zone, "zone", "zone away", "1"),
-            (Fault::Region, "region", "region away", "2"),
-            (Fault::NetworkPartition, "partition", "regions cut", "3"),
-            (Fault::ColdCaches, "cold-caches", "caches empty", "4"),
-            (Fault::Login, "login", "no identity", "5"),
-        ] {
-            let arguments = settings_for(fault, &[], &on_the_table()[0]).arguments;
-            assert!(arguments.starts_with(&format!("fault={name} ")), "{arguments}");
-            assert_eq!(KNOBS.parse(&arguments).get(&knobs::FAULT), fault);
-            let read = |word| read_knobs(&LAB, [("fault", word)]).unwrap();
-            assert_eq!([read(former), read(index)], [read(name), read(name)]);
-        }
-    }
 }

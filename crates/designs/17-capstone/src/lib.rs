@@ -11,6 +11,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`figure`] | The numbers and figures in the text |
 //! | `compat` | Names and three-part claims from earlier releases |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
@@ -19,6 +20,8 @@ mod comparison;
 mod compat;
 pub mod facts;
 pub mod figure;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

@@ -48,16 +48,3 @@ pub fn out_to_the_internet(gb: f64) -> Dollars {
     }
     sum
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn egress_is_charged_tier_by_tier() {
-        // 0.125 GB/s × 2.628 million s = 328,500 GB: 891 + 3,400 + 7,000 + 8,925.
-        assert!((out_to_the_internet(328_500.0).0 - 20_216.0).abs() < 1.0);
-        assert_eq!(out_to_the_internet(50.0), Dollars(0.0));
-        assert!((out_to_the_internet(1_100.0).0 - 90.0).abs() < 1e-9);
-    }
-}

@@ -121,36 +121,3 @@ fn check(test: &TestId, plan: &Plan) -> Verdict {
     );
     v
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn check(depots: u32, customs: u32) -> Verdict {
-        let choice = |proposal, partitions| Choice { proposal, partitions, cache_copies: 2 };
-        let test = TestId { step: "step3_choose".into(), test: "t".into() };
-        let plan = Plan { depots: choice(Proposal::Regions, depots), customs: choice(Proposal::Zones, customs) };
-        super::check(&test, &plan)
-    }
-
-    #[test]
-    fn the_proposals_meet_the_limit_with_no_partition_to_spare() {
-        assert!(check(70, 70).passed);
-        assert!(!check(70, 69).passed && !check(69, 70).passed);
-        assert!(!check(0, 70).passed, "zero partitions have no capacity");
-    }
-
-    #[test]
-    fn only_sizing_for_steady_state_shows_the_misconception() {
-        let v = check(46, 70);
-        assert_eq!(v.belief.as_deref(), Some("the_rule_is_for_ordinary_days"));
-        assert!(v.observed.contains("91.3%"), "{}", v.observed);
-        let knobs = "fault=region seconds=120 partitions=46 cache_copies=2";
-        assert!(v.replay.contains(knobs), "{}", v.replay);
-        // A choice of 60 may come from counting each scan once instead of on both machines.
-        for partitions in [30, 60, 65] {
-            let v = check(partitions, 70);
-            assert_eq!((v.kind, v.belief), (Kind::Trade, None), "{partitions}");
-        }
-    }
-}

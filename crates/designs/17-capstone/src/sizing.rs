@@ -338,30 +338,3 @@ impl World {
         [operations, bytes, bits / (CARD * BUSY)].map(|n| n.min(self.machines(c) * 1e3))
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_proposals_meet_the_utilisation_limit_with_warm_caches() {
-        let w = World::default();
-        for c in on_the_table() {
-            let suited = w.suited(c.proposal);
-            assert_eq!(suited.partitions, c.partitions);
-            assert!((w.busy(&suited, c.proposal.bought_for()) - BUSY).abs() < 0.01);
-            let [operations, bytes, bits] = w.currencies(&c);
-            assert!(operations > 2.0 * bytes && operations > 2.0 * bits);
-        }
-        assert!(w.busy(&on_the_table()[0], Fault::Zone) > 1.5);
-    }
-
-    #[test]
-    fn history_and_traffic_match_a_manual_calculation() {
-        let w = World::default();
-        // 199 million scans a day of 500 bytes are 0.1 TB; 30 days are 3 TB.
-        assert!((w.history(30.0).as_tb() - 2.99).abs() < 0.01);
-        // 10 billion responses of 2 KB per day, for 30.4 days.
-        assert!((w.answers_of_a_month() - 606_461.0).abs() < 1.0);
-    }
-}

@@ -5,7 +5,7 @@
 //! streams, so both proposals get the same scans.
 
 mod machines;
-mod measure;
+pub(crate) mod measure;
 mod reads;
 mod scans;
 

@@ -14,7 +14,7 @@ use figures::{About, TimeSeries};
 const MAX_POINTS: usize = 250;
 
 /// The two runs being compared.
-pub(crate) struct Pair {
+pub struct Pair {
     sides: [Side<SystemRun>; 2],
     system: System,
 }
@@ -74,7 +74,7 @@ impl Comparison for Pair {
 
 impl Pair {
     /// Starts two controllers, each with the name that readers see.
-    pub(crate) fn new(sides: [(&'static str, Answer); 2], system: &System, seed: u64) -> Pair {
+    pub fn new(sides: [(&'static str, Answer); 2], system: &System, seed: u64) -> Pair {
         let sides = sides.map(|(name, policy)| Side { name, run: SystemRun::new(system, policy, seed) });
         Pair { sides, system: system.clone() }
     }
@@ -183,38 +183,4 @@ fn describe(Side { name, run }: &Side<SystemRun>) -> String {
         ),
     };
     format!("With “{name}”, the fleet had {replaced}, lost {lost} and had {down} down at the peak.{shortage}")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::Rules;
-    use crate::system::{hours, minutes};
-    use sim::Time;
-
-    /// The note on the recovery time, if the lab shows one.
-    fn recovery_note(incident: Option<Fault>) -> Option<&'static str> {
-        let system = System {
-            incident,
-            nodes: 5,
-            racks: 0,
-            spread_over: Time::ZERO,
-            partition_lasts: Time::ZERO,
-            works_for: minutes(10),
-            shards: 0,
-            transients: 0,
-            length: hours(1),
-        };
-        let mut pair = Pair::new(["a", "b"].map(|name| (name, Rules::UNGUARDED.controller())), &system, 7);
-        while pair.advance(1_000) {}
-        let recovery = pair.facts(0).into_iter().find(|fact| fact.key == "recovery_chosen")?;
-        Some(recovery.place?.note)
-    }
-
-    #[test]
-    fn only_a_lasting_recovery_from_an_incident_is_reported() {
-        assert_eq!(recovery_note(Some(Fault::Hung)), Some(""));
-        assert_eq!(recovery_note(Some(Fault::BadUpdate)), Some("not within"));
-        assert_eq!(recovery_note(None), None);
-    }
 }

@@ -8,11 +8,14 @@
 //! | [`trial`], `misconceptions` | How the operate step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
+//! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
 pub mod facts;
+#[doc(hidden)]
+pub mod internal;
 mod knobs;
 pub mod lab;
 mod misconceptions;

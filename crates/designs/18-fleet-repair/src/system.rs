@@ -7,7 +7,7 @@ mod faults;
 mod fleet;
 pub(crate) mod journal;
 mod measure;
-mod shards;
+pub(crate) mod shards;
 
 pub use measure::{Minute, Outcome};
 

@@ -53,7 +53,7 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
 
 /// A lost record that survived the faults on some broker, or else one that the leader acknowledged alone. Every policy
 /// loses the others, such as those that no broker had flushed before a power cut.
-fn avoidable_loss(journal: &Journal, lost: &[(u32, Time)], prefers_alone: bool) -> Option<u32> {
+pub fn avoidable_loss(journal: &Journal, lost: &[(u32, Time)], prefers_alone: bool) -> Option<u32> {
     let mut replicas = vec![0; lost.last()?.0 as usize + 1];
     let mut erasures = replicas.clone();
     let mut isr_size = 0;
@@ -89,7 +89,7 @@ fn avoidable_loss(journal: &Journal, lost: &[(u32, Time)], prefers_alone: bool) 
 }
 
 /// The first record that spent the longest waiting for something that a policy could have avoided.
-fn avoidable_timeout(journal: &Journal, timed_out: &[(u32, Time)], system: &System) -> Option<(u32, Time)> {
+pub fn avoidable_timeout(journal: &Journal, timed_out: &[(u32, Time)], system: &System) -> Option<(u32, Time)> {
     let tick = |at: Time| at.as_ns() / TICK.as_ns();
     let needless = journal.iter().filter(|(_, entry)| is_needless_wait(entry));
     let ticks = Vec::from_iter(needless.map(|(at, _)| tick(*at)).collect::<BTreeSet<u64>>());
@@ -110,45 +110,5 @@ fn is_needless_wait(entry: &Entry) -> bool {
             has_complete || awaits_lone_leader || replicas.iter().all(|r| r.up)
         }
         _ => false,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::system::schedules::{Blow, What};
-    use sim::secs;
-
-    #[test]
-    fn a_record_that_a_power_cut_erased_everywhere_is_no_example() {
-        let power_cut = |broker, erased: &[u32]| Entry::Failed {
-            fault: Blow { broker, what: What::LosesPower, from: secs(35), until: secs(50) },
-            erased: erased.into(),
-        };
-        let journal = [
-            Entry::Members { leader: Some(0), isr: vec![0, 1] },
-            Entry::Acknowledged { record: 0 },
-            Entry::Acknowledged { record: 1 },
-            power_cut(0, &[0, 1]),
-            power_cut(1, &[1]),
-        ]
-        .map(|entry| (Time::ZERO, entry));
-        assert_eq!(
-            avoidable_loss(&journal, &[(0, Time::ZERO), (1, Time::ZERO)], false),
-            Some(0)
-        );
-        assert_eq!(avoidable_loss(&journal, &[(1, Time::ZERO)], false), None);
-    }
-
-    #[test]
-    fn a_write_that_a_lone_leader_rejected_is_no_example() {
-        let rejection = |at, isr_size| (secs(at), Entry::Accepts { isr_size, accepted: false });
-        let journal = [rejection(1, 1), rejection(2, 1), rejection(31, 2)];
-        let records = [(0, secs(0)), (1, secs(30))];
-        assert_eq!(
-            avoidable_timeout(&journal, &records, &System::default()),
-            Some(records[1])
-        );
-        assert_eq!(avoidable_timeout(&journal, &records[..1], &System::default()), None);
     }
 }

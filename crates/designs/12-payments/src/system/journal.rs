@@ -5,8 +5,9 @@ use super::records::Causes;
 use crate::policy::{Action, Payment};
 use sim::Time;
 
+/// One step in the life of an order.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     pub(crate) order: usize,
     pub(crate) step: Step,
 }

@@ -9,11 +9,15 @@ use std::collections::VecDeque;
 /// Steps with an unchanged batch are simulated as one event. This limit keeps their duration nearly constant.
 const MAX_MERGED_STEPS: u64 = 64;
 
+/// A request that has been routed to this engine.
 #[derive(Clone, Copy)]
-pub(super) struct Request {
-    pub(super) arrived: Time,
-    pub(super) tenant: usize,
-    pub(super) output_tokens: u64,
+pub struct Request {
+    /// When it reached the router.
+    pub arrived: Time,
+    /// The tenant that sent it.
+    pub tenant: usize,
+    /// The length of its response.
+    pub output_tokens: u64,
 }
 
 impl Request {
@@ -23,34 +27,37 @@ impl Request {
 }
 
 /// A request in the batch.
-pub(super) struct Running {
+pub struct Running {
     pub(super) request: Request,
     pub(super) hit: bool,
-    pub(super) first_token: Time,
+    pub first_token: Time,
     last_step: u64,
 }
 
 /// Consecutive steps of equal duration.
 #[derive(Clone, Copy)]
-pub(super) struct Steps {
-    pub(super) count: u64,
-    pub(super) each: Time,
+pub struct Steps {
+    pub count: u64,
+    pub each: Time,
 }
 
-pub(super) struct Engine {
+/// One replica's queue, batch and KV cache.
+pub struct Engine {
     setup: Setup,
     min_step: Time,
     cache: KvCache,
-    pub(super) queue: VecDeque<Request>,
+    /// The requests that are waiting to join the batch.
+    pub queue: VecDeque<Request>,
     /// Sorted so that the next request to finish is last.
     pub(super) batch: Vec<Running>,
     /// The tokens that one step reads. A shared prefix is stored once, but read once per request.
-    context_tokens: u64,
+    pub context_tokens: u64,
     steps_done: u64,
 }
 
 impl Engine {
-    pub(super) fn new(setup: Setup, min_step: Time) -> Engine {
+    /// An idle engine, whose steps take at least `min_step`.
+    pub fn new(setup: Setup, min_step: Time) -> Engine {
         let cache = KvCache::new(setup.kv_tokens, setup.prefix_tokens, setup.tenants);
         Engine {
             setup,
@@ -74,7 +81,7 @@ impl Engine {
     }
 
     /// Starts a step that prefills the next request if it fits, or else decodes until a request finishes.
-    pub(super) fn begin(&mut self, now: Time) -> Option<Steps> {
+    pub fn begin(&mut self, now: Time) -> Option<Steps> {
         self.admit(now).or_else(|| {
             let remaining = self.batch.last()?.last_step - self.steps_done;
             Some(Steps { count: remaining.min(MAX_MERGED_STEPS), each: self.step_time(0) })
@@ -82,7 +89,7 @@ impl Engine {
     }
 
     /// Adds `steps` tokens to every response, and returns the requests that have finished.
-    pub(super) fn advance(&mut self, steps: u64) -> Vec<Running> {
+    pub fn advance(&mut self, steps: u64) -> Vec<Running> {
         self.steps_done += steps;
         self.context_tokens += steps * self.batch.len() as u64;
         let unfinished = self
@@ -118,31 +125,5 @@ impl Engine {
         let new_tokens = prefill_tokens + self.batch.len() as u64;
         let compute = Time::from_ms_f64(1e3 * new_tokens as f64 / self.setup.prefill_rate);
         compute.max(self.min_step) + CONTEXT_READ * self.context_tokens
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::setup::WEIGHTS_READ;
-    use sim::ms;
-
-    #[test]
-    fn a_hit_shortens_prefill_but_not_decode() {
-        let mut engine = Engine::new(Setup::default(), WEIGHTS_READ);
-        for prefill in [ms(450), ms(75)] {
-            engine
-                .queue
-                .push_back(Request { arrived: Time::ZERO, tenant: 0, output_tokens: 1_000 });
-            let (mut now, mut finished) = (Time::ZERO, Vec::new());
-            while let Some(steps) = engine.begin(now) {
-                now += steps.each * steps.count;
-                finished.extend(engine.advance(steps.count));
-            }
-            assert_eq!(finished[0].first_token, prefill);
-            let decode_ms = 999.0 * (9.8 + 39e-6 * 7_700.0);
-            assert!(((now - prefill).as_ms() - decode_ms).abs() < 2.0, "{now}");
-            assert_eq!(engine.context_tokens, 0);
-        }
     }
 }

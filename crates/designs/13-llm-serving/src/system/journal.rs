@@ -3,18 +3,26 @@
 use crate::policy::{Action, Replica};
 use sim::Time;
 
-pub(crate) enum Entry {
+/// One event in a recorded run.
+pub enum Entry {
     /// The soak test's incident with this index begins, or with `None`, ends.
     Incident(Option<usize>),
     /// A request arrived, and the policy was called.
     Routed {
+        /// The tenant that sent it.
         tenant: usize,
+        /// What the policy saw.
         replicas: Vec<Replica>,
+        /// What it returned.
         action: Action,
     },
+    /// A request got its whole response.
     Completed {
+        /// When it reached the router.
         arrived: Time,
+        /// Its time to first token.
         ttft: Time,
+        /// Whether its prefix was cached.
         is_hit: bool,
     },
 }

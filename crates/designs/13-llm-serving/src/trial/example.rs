@@ -124,18 +124,3 @@ impl Run {
         requests::busiest_tenant(self.measured(), |_| true).filter(|_| self.setup.hot_share > 0.0)
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::operate;
-    use crate::rules::Routing;
-    use crate::system::journal::Entry;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_no_measurement() {
-        let answer = || -> crate::Answer { Box::new(Routing::WITH_QUEUE_LIMIT) };
-        assert_recording_changes_nothing::<Entry, _, _>(operate::replicas_crash(), &answer);
-        assert_recording_changes_nothing::<Entry, _, _>(operate::soak_test(), &answer);
-    }
-}

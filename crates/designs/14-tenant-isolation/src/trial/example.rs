@@ -4,7 +4,7 @@ mod chart;
 mod load;
 mod moments;
 mod story;
-mod tally;
+pub(crate) mod tally;
 
 use crate::incident::Incident;
 use crate::system::journal::{Entry, Routing};

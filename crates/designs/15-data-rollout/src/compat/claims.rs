@@ -143,7 +143,7 @@ fn from_hours(hours: f64) -> Time {
 }
 
 /// The exercise tests whose replays show a claim's scenarios.
-const REPLAY_TESTS: &ReplayTests = &[
+pub(crate) const REPLAY_TESTS: &ReplayTests = &[
     ("crash", "contains_a_crash_loop"),
     ("leak", "contains_a_slow_leak"),
     ("good", "lets_a_good_change_through"),
@@ -193,17 +193,4 @@ fn reversal(claim: &Claim, policy: fn() -> Answer) -> Result<(), Miss> {
         }
     })
     .map_err(Miss::shown_nowhere)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_replay_test_exists_in_the_exercise() {
-        let source = include_str!("../../../../../exercises/15-data-rollout/tests/step3_operate.rs");
-        for (_, test) in REPLAY_TESTS {
-            assert!(source.contains(&format!("fn {test}(")), "{test}");
-        }
-    }
 }

@@ -118,7 +118,7 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    pub(super) fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> Fleet {
+    pub(crate) fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> Fleet {
         let mut random = Stream::new(seed, MACHINE_STREAM);
         let machine = |_| Machine {
             state: State::Up,
@@ -165,7 +165,7 @@ impl Fleet {
     }
 
     /// The stage that a machine belongs to.
-    fn stage_of(&self, machine: usize) -> usize {
+    pub(crate) fn stage_of(&self, machine: usize) -> usize {
         let stages = self.system.stages.len();
         (0..stages).find(|s| machine < self.system.reach(*s)).unwrap_or(stages)
     }
@@ -447,32 +447,5 @@ impl Node for Fleet {
         };
         let members = self.machines.iter().enumerate().map(member).collect();
         NodeView { kind: "machine", doing: "with the change", members, ..NodeView::of::<Fleet>() }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::AlwaysOn;
-    use crate::system::REGIONS;
-
-    #[test]
-    fn every_stage_has_its_share_of_every_region() {
-        let system = System::default();
-        for (stage, share) in [(0, 1), (1, 10), (2, 50), (3, 100)] {
-            let mut machines = [0; 5];
-            for m in 0..system.reach(stage) {
-                machines[System::region(m)] += 1;
-            }
-            let expected = REGIONS.map(|r| r * share);
-            assert_eq!(machines, expected, "stage {stage}");
-        }
-    }
-
-    #[test]
-    fn a_machine_belongs_to_the_first_stage_that_reaches_it() {
-        let fleet = Fleet::new(&System::default(), Box::new(AlwaysOn), 1);
-        let stages = [0, 19, 20, 199, 200, 999, 1_000, 1_999].map(|m| fleet.stage_of(m));
-        assert_eq!(stages, [0, 0, 1, 1, 2, 2, 3, 3]);
     }
 }

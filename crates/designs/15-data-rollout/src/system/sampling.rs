@@ -4,7 +4,7 @@ use judge::Percent;
 use sim::Stream;
 
 /// The observed error rate when `sample` requests are taken from each of `machines`, whose true mean rate is `failing`.
-pub(super) fn errors(stream: &mut Stream, sample: f64, machines: u32, failing: f64) -> Percent {
+pub fn errors(stream: &mut Stream, sample: f64, machines: u32, failing: f64) -> Percent {
     if machines == 0 {
         return Percent(0.0);
     }
@@ -17,7 +17,7 @@ pub(super) fn errors(stream: &mut Stream, sample: f64, machines: u32, failing: f
 }
 
 /// Samples a Poisson distribution.
-pub(super) fn poisson(stream: &mut Stream, mean: f64) -> f64 {
+pub fn poisson(stream: &mut Stream, mean: f64) -> f64 {
     if mean > 60.0 {
         // The sum of 12 uniform variables approximates a normal variable with variance 1.
         let normal = (0..12).map(|_| stream.unit()).sum::<f64>() - 6.0;
@@ -29,29 +29,4 @@ pub(super) fn poisson(stream: &mut Stream, mean: f64) -> f64 {
         count += 1.0;
     }
     count
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::system::ALL;
-
-    #[test]
-    fn poisson_samples_have_the_right_mean_and_variance() {
-        for mean in [0.3, 3.0, 40.0, 300.0] {
-            let mut stream = Stream::new(1, 1 << 40);
-            let counts: Vec<f64> = (0..20_000).map(|_| poisson(&mut stream, mean)).collect();
-            let average = counts.iter().sum::<f64>() / counts.len() as f64;
-            let variance = counts.iter().map(|c| (c - average) * (c - average)).sum::<f64>() / counts.len() as f64;
-            assert!((average / mean - 1.0).abs() < 0.05, "{mean}: {average}");
-            assert!((variance / mean - 1.0).abs() < 0.05, "{mean}: {variance}");
-        }
-    }
-
-    #[test]
-    fn sampling_every_request_gives_the_exact_rate() {
-        let mut stream = Stream::new(1, 1 << 40);
-        let [more, usual] = [0.005 + 0.03, 0.005].map(|failing| errors(&mut stream, ALL, 1, failing));
-        assert_eq!(more, usual + Percent(3.0));
-    }
 }

@@ -1,6 +1,6 @@
 //! Illustrates a failure with the story of one rollout.
 
-mod story;
+pub(crate) mod story;
 
 use crate::policy::{Next, Observation};
 use crate::system::journal::Entry;

@@ -102,26 +102,3 @@ impl Rollout {
         }
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::Staged;
-
-    const SAFE: Staged = Staged { bake: hours(4), margin: judge::Percent(3.0), by_region: true, reads: 20 };
-
-    fn first_observed(plan: Staged) -> Option<String> {
-        violations(&|| Box::new(plan))
-            .next()
-            .map(|violation| violation.observed)
-    }
-
-    #[test]
-    fn each_missing_check_is_reported() {
-        assert_eq!(first_observed(SAFE), None);
-        let unread = first_observed(Staged { reads: 0, ..SAFE }).unwrap();
-        assert!(unread.contains("never read"), "{unread}");
-        let regional = first_observed(Staged { by_region: false, ..SAFE }).unwrap();
-        assert!(regional.contains("seen.regions[4]"), "{regional}");
-    }
-}

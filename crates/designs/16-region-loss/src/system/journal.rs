@@ -4,7 +4,9 @@ use crate::policy::{Observation, Order};
 
 /// One call to the policy. The order has not been clamped.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Decision {
-    pub(crate) seen: Observation,
-    pub(crate) order: Order,
+pub struct Decision {
+    /// What the policy saw.
+    pub seen: Observation,
+    /// What it returned.
+    pub order: Order,
 }

@@ -1,6 +1,6 @@
 //! Illustrates a failure with a chart of the run, and the orders that shaped it.
 
-mod moments;
+pub(crate) mod moments;
 
 use crate::system::journal::Decision;
 use crate::system::{Minute, System};

@@ -74,15 +74,3 @@ impl Judged {
         self.assert_passes();
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use crate::Fault::*;
-    use crate::sizing::on_the_table;
-    use crate::system::Scenario;
-
-    #[test]
-    fn the_former_name_of_a_network_partition_can_be_glob_imported() {
-        assert_eq!(Scenario::new(on_the_table()[1], Cut, 120).fault, NetworkPartition);
-    }
-}

@@ -9,7 +9,7 @@ pub(super) const SLICE: Time = secs(1);
 /// The read success rate at which a slice counts as healthy.
 pub const WELL: f64 = 0.99;
 /// A view is stale if its visibility lag exceeds this.
-const CURRENT: Time = secs(5);
+pub const CURRENT: Time = secs(5);
 
 /// The measurements of the reads and scans that arrived in one phase.
 #[derive(Clone, Debug, Default)]
@@ -150,35 +150,4 @@ pub fn until_well(slices: &[Slice], since: f64, is_unhealthy: impl Fn(&Slice) ->
 /// Whether any of the last ten slices is unhealthy, in which case the recovery time is only a lower bound.
 pub fn still(slices: &[Slice], is_unhealthy: impl Fn(&Slice) -> bool) -> bool {
     slices.iter().rev().take(10).any(is_unhealthy)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_overall_p99_is_the_p90_of_the_misses_at_a_90_percent_hit_rate() {
-        let mut t = Totals { hits: 900.0, ..Totals::default() };
-        for i in 1..=100 {
-            t.misses.record(ms(10 + i));
-        }
-        assert!((t.reads_within(0.99).as_ms() - 100.0).abs() < 0.2);
-        assert_eq!(t.reads_within(0.5), HIT);
-        assert_eq!(t.hit_share(), 0.9);
-    }
-
-    #[test]
-    fn recovery_ends_with_the_last_unhealthy_slice() {
-        let stale = Slice { age: secs(6), ..Slice::default() };
-        let slices = [
-            Slice::default(),
-            stale,
-            Slice::default(),
-            stale,
-            Slice { age: CURRENT, ..stale },
-        ];
-        assert_eq!(until_well(&slices, 1.0, not_current), 3.0);
-        assert_eq!(until_well(&slices, 9.0, not_current), 0.0);
-        assert_eq!(until_well(&slices[..1], 0.0, not_current), 0.0);
-    }
 }

@@ -10,7 +10,8 @@ struct Replica {
     on_disk: bool,
 }
 
-pub(super) struct Shards {
+/// The replicas of every shard in the fleet.
+pub struct Shards {
     replicas: Vec<[Replica; REPLICAS]>,
     /// For each node, the shards that belong on it.
     assigned: Vec<Vec<usize>>,
@@ -20,7 +21,7 @@ pub(super) struct Shards {
 
 impl Shards {
     /// Puts each shard on a random node in each of three random racks.
-    pub(super) fn place(count: usize, mut rng: Stream) -> Shards {
+    pub fn place(count: usize, mut rng: Stream) -> Shards {
         let mut assigned = vec![Vec::new(); NODES];
         let place = |shard| {
             let racks = sample(NODES / RACK_SIZE, REPLICAS, &mut rng);
@@ -34,7 +35,7 @@ impl Shards {
     }
 
     /// The shards that are on a node's disk.
-    pub(super) fn on_disk(&self, node: usize) -> Vec<usize> {
+    pub fn on_disk(&self, node: usize) -> Vec<usize> {
         self.assigned[node]
             .iter()
             .copied()
@@ -43,7 +44,7 @@ impl Shards {
     }
 
     /// Erases a node's disk, and returns the shards whose last replica was on it.
-    pub(super) fn erase(&mut self, node: usize) -> Vec<usize> {
+    pub fn erase(&mut self, node: usize) -> Vec<usize> {
         let mut lost = Vec::new();
         for &shard in &self.assigned[node] {
             let replicas = &mut self.replicas[shard];
@@ -60,7 +61,7 @@ impl Shards {
     }
 
     /// Each serving node copies its missing shards, if another serving node has them.
-    pub(super) fn rebuild(&mut self, is_serving: impl Fn(usize) -> bool) {
+    pub fn rebuild(&mut self, is_serving: impl Fn(usize) -> bool) {
         for (node, missing) in self.missing.iter_mut().enumerate() {
             if missing.is_empty() || !is_serving(node) {
                 continue;
@@ -77,7 +78,7 @@ impl Shards {
     }
 
     /// For each node, the fewest replicas that any of its shards has on other, healthy nodes.
-    pub(super) fn other_replicas(&self, is_healthy: impl Fn(usize) -> bool) -> [u32; NODES] {
+    pub fn other_replicas(&self, is_healthy: impl Fn(usize) -> bool) -> [u32; NODES] {
         let mut fewest = [REPLICAS as u32 - 1; NODES];
         // Only a shard with an unhealthy or missing replica can lower a count, and most minutes have few of those.
         let degraded = |node| {
@@ -95,33 +96,5 @@ impl Shards {
             }
         }
         fewest
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn one_shard() -> (Shards, [usize; REPLICAS]) {
-        let shards = Shards::place(1, Stream::new(1, 1));
-        let nodes = shards.replicas[0].each_ref().map(|replica| replica.node);
-        (shards, nodes)
-    }
-
-    #[test]
-    fn a_shard_is_lost_once_with_its_last_replica() {
-        let (mut shards, [a, b, c]) = one_shard();
-        assert_eq!([a, b, c, c].map(|node| shards.erase(node).len()), [0, 0, 1, 0]);
-    }
-
-    #[test]
-    fn a_new_node_has_no_replica_until_a_source_is_serving() {
-        let (mut shards, [a, b, c]) = one_shard();
-        shards.erase(a);
-        shards.rebuild(|node| node == a);
-        assert_eq!(shards.other_replicas(|node| node == a)[c], 0);
-        shards.rebuild(|node| node == a || node == b);
-        assert_eq!(shards.other_replicas(|node| node == a)[c], 1);
-        assert_eq!(shards.other_replicas(|_| true)[c], 2);
     }
 }

@@ -50,16 +50,3 @@ fn quote(at: Time, Decision { node, action, .. }: &Decision) -> Event {
         .input("other_replicas", node.other_replicas);
     Event::decision(at, call.returns(format!("{action:?}")))
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lab::policy_with;
-    use crate::operate::hung_nodes;
-    use design_kit::testing::assert_recording_changes_nothing;
-
-    #[test]
-    fn recording_changes_nothing() {
-        assert_recording_changes_nothing::<Entry, _, _>(hung_nodes(), &|| policy_with(""));
-    }
-}

@@ -1,6 +1,10 @@
 //! Design 17: Two complete proposals for one brief.
 
+mod cards;
 mod chapter;
+mod compat;
+mod measurements;
+mod sizing;
 
 mod choose {
     use design_kit::replay::sentence;
@@ -31,7 +35,9 @@ mod choose {
 mod lab {
     use design_kit::lab::{Lab, read_knobs};
     use design_kit::testing;
+    use designs::capstone::internal::{FAULT, lab_scenario, settings_for};
     use designs::capstone::lab::LAB;
+    use designs::capstone::sizing::{Fault, Proposal, World, on_the_table};
 
     #[test]
     fn batching_changes_nothing() {
@@ -54,5 +60,32 @@ mod lab {
     #[test]
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("load", "20")]);
+    }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        let values = LAB.knobs.defaults();
+        for (proposal, on_the_table) in Proposal::BOTH.into_iter().zip(on_the_table()) {
+            let s = lab_scenario(&values, proposal);
+            assert_eq!((s.world, s.choice), (World::default(), on_the_table));
+        }
+    }
+
+    #[test]
+    fn a_fault_is_printed_by_name_and_its_former_spellings_still_work() {
+        for (fault, name, former, index) in [
+            (Fault::Nothing, "none", "none", "0"),
+            (Fault::Zone, "zone", "zone away", "1"),
+            (Fault::Region, "region", "region away", "2"),
+            (Fault::NetworkPartition, "partition", "regions cut", "3"),
+            (Fault::ColdCaches, "cold-caches", "caches empty", "4"),
+            (Fault::Login, "login", "no identity", "5"),
+        ] {
+            let arguments = settings_for(fault, &on_the_table()[0]).arguments;
+            assert!(arguments.starts_with(&format!("fault={name} ")), "{arguments}");
+            assert_eq!(LAB.knobs.parse(&arguments).get(&FAULT), fault);
+            let read = |word| read_knobs(&LAB, [("fault", word)]).unwrap();
+            assert_eq!([read(former), read(index)], [read(name), read(name)]);
+        }
     }
 }

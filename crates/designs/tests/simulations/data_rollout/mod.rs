@@ -2,6 +2,8 @@
 
 mod chapter;
 mod feedback;
+mod model;
+mod operate;
 
 mod lab {
     use design_kit::testing;

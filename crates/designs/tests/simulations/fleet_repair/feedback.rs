@@ -1,7 +1,8 @@
 //! The operate step's verdicts, examples and replays say only what the runs show.
 
 use crate::reports::{assert_opens_with, assert_shows, failure, quoted_call};
-use design_kit::testing::assert_scenarios_replay;
+use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
+use designs::fleet_repair::internal::Entry;
 use designs::fleet_repair::lab::{LAB, policy_with};
 use designs::fleet_repair::{Action, Answer, Node, Policy, Time, at_most, hours, minutes, operate};
 use judge::example::Mark;
@@ -192,4 +193,9 @@ fn many_dead_racks_reject_a_deadlock_at_any_safe_budget_but_not_a_slow_policy() 
         assert!(quoted_call(&example).text.contains("reboots: 1"), "{report}");
     }
     trial(|| policy_with("policy=budget budget=7")).assert_passes();
+}
+
+#[test]
+fn recording_changes_nothing() {
+    assert_recording_changes_nothing::<Entry, _, _>(operate::hung_nodes(), &|| policy_with(""));
 }

@@ -1,5 +1,7 @@
 //! Design 18: A fleet that repairs itself.
 
 mod feedback;
+mod lab;
 mod model;
+mod shards;
 mod steps;

@@ -1,6 +1,10 @@
 //! Design 13: Serving a language model.
 
+mod engine;
 mod feedback;
+mod model;
+mod routing;
+mod soak;
 
 mod lab {
     use design_kit::lab::{final_picture, read_knobs};
@@ -30,16 +34,17 @@ mod lab {
 }
 
 mod operate {
-    use design_kit::testing::assert_scenarios_replay;
+    use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
+    use designs::llm_serving::internal::Entry;
     use designs::llm_serving::lab::LAB;
     use designs::llm_serving::operate::*;
-    use designs::llm_serving::policy::{Action, Policy, Replica};
+    use designs::llm_serving::policy::{Action, Answer, Policy, Replica};
     use designs::llm_serving::rules::{Placement, Routing};
     use judge::{at_least, percent};
 
     #[test]
     fn the_routers_that_win_the_lab_goal_do_not_pass() {
-        fn router<const IMBALANCE: u32>() -> designs::llm_serving::Answer {
+        fn router<const IMBALANCE: u32>() -> Answer {
             Box::new(Routing { placement: Placement::CacheAware(IMBALANCE), queue_limit: None })
         }
         for answer in [router::<8>, router::<16>] {
@@ -80,6 +85,13 @@ mod operate {
             .on_time(at_least(percent(0)))
             .verdict();
         assert!(!verdict.passed && verdict.observed.contains("was down"), "{verdict}");
+    }
+
+    #[test]
+    fn recording_changes_no_measurement() {
+        let answer = || -> Answer { Box::new(Routing::WITH_QUEUE_LIMIT) };
+        assert_recording_changes_nothing::<Entry, _, _>(replicas_crash(), &answer);
+        assert_recording_changes_nothing::<Entry, _, _>(soak_test(), &answer);
     }
 }
 

@@ -1,5 +1,6 @@
 //! Design 12: Taking a payment.
 
+mod feedback;
 mod model;
 
 mod lab {
@@ -18,7 +19,8 @@ mod lab {
 }
 
 mod operate {
-    use design_kit::testing::assert_scenarios_replay;
+    use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
+    use designs::payments::internal::Entry;
     use designs::payments::lab::LAB;
     use designs::payments::operate::{
         brownout, lost_messages, outage, worker_down_for_a_day, worker_down_for_a_weekend,
@@ -35,5 +37,12 @@ mod operate {
             worker_down_for_a_weekend(),
         ];
         assert_scenarios_replay(scenarios, &LAB, &|| Box::new(AlwaysRetry));
+    }
+
+    #[test]
+    fn recording_changes_no_measurement() {
+        for scenario in [brownout(), outage(), worker_down_for_a_day()] {
+            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(AlwaysRetry));
+        }
     }
 }

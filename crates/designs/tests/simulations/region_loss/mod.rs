@@ -1,5 +1,8 @@
 //! Design 16: Losing a region.
 
+mod feedback;
+mod model;
+mod operate;
 mod shortcuts;
 
 mod attack {

@@ -1,5 +1,9 @@
 //! Design 10: Replicated log.
 
+mod examples;
+mod outages;
+mod settings;
+
 mod choose {
     use design_kit::experiment::Experiment;
     use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
@@ -78,7 +82,8 @@ mod lab {
 
 mod operate {
     use design_kit::experiment::Experiment;
-    use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
+    use design_kit::testing::{REPLAY_SEED, assert_recording_changes_nothing, assert_scenarios_replay};
+    use designs::replicated_log::internal::Entry;
     use designs::replicated_log::lab::LAB;
     use designs::replicated_log::operate::*;
     use designs::replicated_log::policy::{Elect, Policy, Replica, Settings};
@@ -126,6 +131,13 @@ mod operate {
             let measured = Measured::run(&scenario.system, &|| Log::ruled(Box::new(settings)), REPLAY_SEED);
             let lost = measured.totals.each(Fate::Lost);
             assert_eq!(replay.table.rows[1][..2], ["lost".into(), number(lost, 0, "")]);
+        }
+    }
+
+    #[test]
+    fn recording_changes_no_measurement() {
+        for scenario in [the_last_broker_loses_power(), staggered_crashes()] {
+            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Log::ruled(Box::new(Slow(10))));
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Design 11: Check-ins on two shards.
 
+mod growth;
+
 mod choose {
     use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
     use designs::sharded_check_ins::choose::{
@@ -44,7 +46,10 @@ mod choose {
 
 mod lab {
     use design_kit::testing;
+    use designs::sharded_check_ins::growth::{Choice, Key, Service, Watch};
+    use designs::sharded_check_ins::internal::{service_with, settings_for};
     use designs::sharded_check_ins::lab::LAB;
+    use judge::Percent;
 
     #[test]
     fn batching_changes_nothing() {
@@ -54,5 +59,24 @@ mod lab {
     #[test]
     fn extreme_knobs_draw() {
         testing::assert_extreme_knobs_draw(&LAB, &[("run_lasts", "20")]);
+    }
+
+    #[test]
+    fn verdicts_give_choices_by_name() {
+        for (key, watch, at, expected) in [
+            (Key::Range, Watch::Mean, 90.0, "rule=ranges-mean at=90"),
+            (Key::Range, Watch::Fullest, 120.0, "rule=ranges-fullest at=120"),
+            (Key::Hash, Watch::Mean, 300.0, "rule=hash-mean at=never"),
+            (Key::Hash, Watch::Fullest, f64::NAN, "rule=hash-fullest at=never"),
+        ] {
+            let settings = settings_for("", Choice { key, watch, at: Percent(at) });
+            assert_eq!(settings.arguments, expected);
+            testing::assert_lab_accepts(&LAB, &settings.into_replay_lab(""));
+        }
+    }
+
+    #[test]
+    fn the_defaults_match_the_brief() {
+        assert_eq!(service_with(""), Service::default());
     }
 }

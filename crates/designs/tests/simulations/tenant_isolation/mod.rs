@@ -1,6 +1,9 @@
 //! Design 14: One bad tenant.
 
+mod examples;
 mod feedback;
+mod model;
+mod operate;
 
 mod lab {
     use design_kit::testing;

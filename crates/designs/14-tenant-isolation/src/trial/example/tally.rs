@@ -26,7 +26,7 @@ pub(super) enum Fate {
 
 /// A number of requests for each [`Fate`].
 #[derive(Clone, Copy, Default)]
-pub(super) struct Counts([u64; 6]);
+pub struct Counts(pub [u64; 6]);
 
 impl Counts {
     pub(super) fn sum(all: impl Iterator<Item = Counts>) -> Counts {
@@ -61,22 +61,24 @@ pub(super) struct Arrival {
 }
 
 #[derive(Default)]
-pub(super) struct Tenant {
+pub struct Tenant {
     /// By the second in which the requests arrived.
     pub(super) timeline: Vec<Counts>,
     /// The measured period's requests.
-    pub(super) measured: Counts,
+    pub measured: Counts,
     /// One of those for each fate, with the time at which it met that fate.
     pub(super) samples: [Option<(Arrival, Time)>; 6],
 }
 
+/// What became of the requests of one run.
 #[derive(Default)]
-pub(super) struct Tally {
+pub struct Tally {
     /// The plans of the earlier runs that the same policy handled.
-    pub(super) earlier: Vec<Start>,
+    pub earlier: Vec<Start>,
     pub(super) start: Start,
     pub(super) uptime: Time,
-    pub(super) tenants: Vec<Tenant>,
+    /// Each tenant's requests, by its index.
+    pub tenants: Vec<Tenant>,
     pub(super) crashes: Vec<(Time, usize)>,
     /// The first request from a new tenant that reached each worker, in order of time.
     pub(super) first_contacts: Vec<Routing>,
@@ -92,7 +94,7 @@ pub(super) struct Tally {
 
 impl Tally {
     /// Reads one entry. Only the run with index `wanted` is followed, and its successes are slow beyond `slow`.
-    pub(super) fn read(&mut self, at: Time, entry: &Entry, wanted: usize, slow: Time) {
+    pub fn read(&mut self, at: Time, entry: &Entry, wanted: usize, slow: Time) {
         self.runs += usize::from(matches!(entry, Entry::Aged { .. }));
         match *entry {
             Entry::Started(ref start) if self.runs <= wanted => self.earlier.push(start.clone()),
@@ -142,7 +144,7 @@ impl Tally {
     }
 
     /// Counts the requests that were still queued at the end.
-    pub(super) fn finish(mut self) -> Tally {
+    pub fn finish(mut self) -> Tally {
         for arrival in std::mem::take(&mut self.queues).into_iter().flatten() {
             self.time_out(arrival);
         }
@@ -203,45 +205,4 @@ pub(super) fn shortest_queue(Routing { request, .. }: &Routing) -> Option<u32> {
         .filter(|worker| worker.up)
         .map(|worker| worker.in_flight)
         .min()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Request, Worker};
-    use sim::ms;
-
-    #[test]
-    fn requests_meet_their_fates_in_fifo_order_and_only_in_the_wanted_run() {
-        let idle = Worker { up: true, in_flight: 0, tenant_in_flight: 0 };
-        let request = Request { tenant: 7, now: Time::ZERO, first: idle, second: idle };
-        let routed = |target| {
-            Entry::Routed(Routing {
-                tenant: 0,
-                shard: [0, 1],
-                request,
-                route: Route::First,
-                target,
-                new_in_flight: [0; 2],
-            })
-        };
-        let run = [
-            (0, Entry::Aged { uptime: Time::ZERO }),
-            (0, Entry::Started(Start { shards: vec![[0, 1]], ..Start::default() })),
-            (0, routed(Some(0))),
-            (0, routed(Some(0))),
-            (0, routed(Some(0))),
-            (0, routed(Some(1))),
-            (0, routed(None)),
-            (10, Entry::Responded { worker: 0 }),
-            (600, Entry::Responded { worker: 0 }),
-            (700, Entry::Crashed { worker: 1 }),
-        ];
-        let mut tally = Tally::default();
-        for (at, entry) in run.iter().cycle().take(3 * run.len()) {
-            tally.read(ms(*at), entry, 1, ms(500));
-        }
-        assert_eq!(tally.earlier.len(), 1);
-        assert_eq!(tally.finish().tenants[0].measured.0, [1, 1, 1, 0, 1, 1]);
-    }
 }

@@ -33,7 +33,7 @@ impl Fleet {
     }
 
     /// The time until the next restart of a machine that has been in a crash loop since `since`.
-    fn until_next_start(&mut self, since: Time, now: Time) -> Time {
+    pub(crate) fn until_next_start(&mut self, since: Time, now: Time) -> Time {
         let period = self.system.period;
         let elapsed = Time::ZERO + (now - since);
         let left = period * elapsed.as_ns().div_ceil(period.as_ns().max(1)).max(1) - elapsed;
@@ -145,20 +145,5 @@ impl Fleet {
         let rest = self.system.period - self.system.patience;
         let wait = self.with_jitter(rest);
         cx.set_timer(wait, tag(START, machine, 0));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rules::AlwaysOn;
-    use crate::system::{System, minutes};
-
-    #[test]
-    fn crash_looping_machines_restart_in_lockstep() {
-        let mut fleet = Fleet::new(&System::default(), Box::new(AlwaysOn), 1);
-        assert_eq!(fleet.until_next_start(minutes(1), minutes(6)), minutes(3));
-        assert_eq!(fleet.until_next_start(minutes(1), minutes(1)), minutes(4));
-        assert_eq!(fleet.until_next_start(minutes(1), minutes(5)), minutes(0));
     }
 }

@@ -55,7 +55,7 @@ pub(super) fn tell(rollout: &Rollout, outcome: &Outcome, system: &System, failur
 
 /// The indices of the calls to show: all but `Hold`, the first after the fault's onset, and the last. A rollout that
 /// only ever holds also shows its first.
-fn shown_checks(checks: &[(Observation, Next)], onset: Option<Time>) -> Vec<usize> {
+pub fn shown_checks(checks: &[(Observation, Next)], onset: Option<Time>) -> Vec<usize> {
     let first_after = onset.and_then(|onset| checks.iter().position(|(seen, _)| seen.since_start > onset));
     let only_holds = checks.iter().all(|(_, next)| *next == Next::Hold);
     let anchor = first_after.or(only_holds.then_some(0));
@@ -184,20 +184,4 @@ fn recovery(outcome: &Outcome, system: &System) -> Vec<(Time, Event)> {
         events.push((frozen, event));
     }
     events
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::system::minutes;
-
-    #[test]
-    fn a_hold_is_shown_only_if_it_is_the_first_to_see_the_fault_or_the_last() {
-        use Next::{Advance, Hold};
-        let at = |check: u64| Observation { since_start: minutes(5 * check), ..Observation::default() };
-        let checks = Vec::from_iter((1..).map(at).zip([Hold, Advance, Hold, Hold, Hold, Hold]));
-        assert_eq!(shown_checks(&checks, None), [1, 5]);
-        assert_eq!(shown_checks(&checks, Some(minutes(15))), [1, 3, 5]);
-        assert_eq!(shown_checks(&checks[2..], None), [0, 3]);
-    }
 }

@@ -138,7 +138,7 @@ fn evacuate(Decision { seen, order }: &Decision) -> Call {
 }
 
 /// Describes the calls that are not shown. Their results vary too much for a story to fold them as repeats.
-fn summarise(skipped: &[Decision]) -> String {
+pub fn summarise(skipped: &[Decision]) -> String {
     let range = |field: fn(&Decision) -> Percent| {
         let values = || skipped.iter().map(|decision| field(decision).0);
         let ends = [values().fold(f64::NAN, f64::min), values().fold(f64::NAN, f64::max)];
@@ -158,26 +158,4 @@ fn summarise(skipped: &[Decision]) -> String {
         range(|each| each.order.moved),
         range(|each| each.order.machines)
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::policy::{Observation, Order};
-    use judge::percent;
-
-    #[test]
-    fn skipped_calls_are_summarised_by_the_range_of_their_results() {
-        let zero = percent(0);
-        let seen = Observation { since: mins(5), moved: zero, busy: zero, usual: zero, machines: zero };
-        let calls = [40, 60, 20].map(|moved| Decision { seen, order: Order { moved: percent(moved), machines: zero } });
-        assert_eq!(
-            summarise(&calls),
-            "the next 3 calls return moved: 20.0% to 60.0%, machines: 0.0%"
-        );
-        assert_eq!(
-            summarise(&calls[..1]),
-            "the next call returns moved: 40.0%, machines: 0.0%"
-        );
-    }
 }

@@ -1,0 +1,32 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::policy::Settings;
+use crate::system::System;
+use crate::system::schedules::{Blow, OPTIONS};
+use crate::trial::Log;
+
+pub use crate::system::journal::Entry;
+pub use crate::trial::example::{avoidable_loss, avoidable_timeout};
+
+/// The system for lab settings such as `schedule=power`.
+pub fn system_with(settings: &str) -> System {
+    crate::lab::system_with(settings)
+}
+
+/// Each of the lab's schedules, with its word on the command line.
+pub fn schedules() -> Vec<(&'static str, &'static [Blow])> {
+    OPTIONS
+        .iter()
+        .map(|option| (option.word, option.value.faults()))
+        .collect()
+}
+
+/// The settings, with any former name replaced by the current one.
+pub fn normalised(settings: Settings) -> Settings {
+    settings.normalised()
+}
+
+/// Whether a log reuses the audit log's settings.
+pub fn is_reused(log: &Log) -> bool {
+    log.reused
+}

@@ -1,0 +1,40 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::knobs::KNOBS;
+use crate::system::{Outcomes, System, Totals};
+use sim::Time;
+
+pub use crate::incident::Incident;
+pub use crate::rules::Rules;
+pub use crate::system::journal::{Entry, Routing, Start};
+pub use crate::trial::example::tally::Tally;
+
+/// The system for lab settings such as `fault=flood count=3`.
+pub fn system_with(settings: &str) -> System {
+    crate::lab::system_with(settings)
+}
+
+/// The built-in policy for lab settings such as `admission=rate`.
+pub fn rules_with(settings: &str) -> Rules {
+    crate::lab::rules(&KNOBS.parse(settings))
+}
+
+/// The mean of the latencies that [`Totals::p99`] is taken from.
+pub fn mean_latency(totals: &Totals) -> Time {
+    totals.latencies.mean()
+}
+
+/// The number of requests that arrived.
+pub fn arrived(outcomes: &Outcomes) -> u64 {
+    outcomes.arrived
+}
+
+/// The utilisation at which losing `down` workers saturates the rest.
+pub fn max_utilisation(workers: u32, size: u32, down: u32) -> f64 {
+    crate::formulas::max_utilisation(workers, size, down)
+}
+
+/// The probability that `tenants` random shards together cover every worker of another shard.
+pub fn covered(workers: u32, size: u32, tenants: u32) -> f64 {
+    crate::formulas::covered(workers, size, tenants)
+}

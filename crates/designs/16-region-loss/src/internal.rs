@@ -1,0 +1,17 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::system::System;
+
+pub use crate::orders::describe;
+pub use crate::system::journal::Decision;
+pub use crate::trial::example::moments::summarise;
+
+/// The system for lab settings such as `usual=80`.
+pub fn system_with(settings: &str) -> System {
+    crate::lab::system_with(settings)
+}
+
+/// The system for one run, with its own utilisation and amount of extra traffic.
+pub fn drawn(system: &System, seed: u64) -> System {
+    system.drawn(seed)
+}

@@ -1,0 +1,88 @@
+//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+
+use crate::attack::{self, Card};
+use crate::compat::claims::{self, Claim};
+use crate::sizing::{Choice, Fault, Proposal};
+use crate::system::Scenario;
+use design_kit::lab::{KnobValues, LabSettings};
+use design_kit::replay::Replay;
+use judge::claim::Miss;
+
+pub use crate::knobs::FAULT;
+pub use crate::system::measure::CURRENT;
+
+/// The scenario that the lab's knobs describe.
+pub fn lab_scenario(values: &KnobValues, proposal: Proposal) -> Scenario {
+    crate::lab::scenario(values, proposal)
+}
+
+/// The lab settings for a fault and a choice.
+pub fn settings_for(fault: Fault, choice: &Choice) -> LabSettings {
+    crate::lab::settings_for(fault, &[], choice)
+}
+
+/// The simulated mean number of scans that a region outage strands.
+pub fn stranded() -> f64 {
+    crate::facts::stranded()
+}
+
+/// One proposal's results under a card.
+#[derive(Clone, Copy, Debug)]
+pub struct Results(attack::Results);
+
+impl Results {
+    /// Whether the proposal met every part of the SLO.
+    pub fn meets_slo(&self) -> bool {
+        self.0.meets_slo()
+    }
+
+    /// The read success rate in the worst window, from 0 to 1.
+    pub fn read_success(&self) -> f64 {
+        self.0.read_success
+    }
+
+    /// Seconds from the end of the fault until the views catch up.
+    pub fn catch_up(&self) -> f64 {
+        self.0.catch_up
+    }
+}
+
+/// Runs both proposals under a card, pooling several seeds.
+pub fn measure(card: &Card) -> [Results; 2] {
+    attack::measure(card).map(Results)
+}
+
+/// The card with its load multiplied by `factor`.
+pub fn scaled(card: &Card, factor: f64) -> Card {
+    attack::scaled(card, factor)
+}
+
+/// Both proposals under a card.
+pub fn scenarios(card: &Card) -> [Scenario; 2] {
+    attack::scenarios(card)
+}
+
+/// One run of both proposals under a card.
+pub fn replay(card: &Card, seed: u64) -> Replay {
+    attack::replay(card, seed)
+}
+
+/// Checks that a card is within the attack step's bounds.
+pub fn validate(card: &Card) -> Result<(), String> {
+    attack::validate(card)
+}
+
+/// Checks a three-part claim's predictions.
+pub fn check_predictions(claim: &Claim, choice: &Choice) -> Result<(), Miss> {
+    claims::check_predictions(claim, choice)
+}
+
+/// Checks a three-part claim's bottleneck.
+pub fn check_bottleneck(claim: &Claim, choice: &Choice) -> Result<(), Miss> {
+    claims::check_bottleneck(claim, choice)
+}
+
+/// Checks a three-part claim's crossover point.
+pub fn check_crossover(claim: &Claim) -> Result<(), Miss> {
+    claims::check_crossover(claim)
+}

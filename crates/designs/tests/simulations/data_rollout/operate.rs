@@ -1,0 +1,82 @@
+//! The operate step's scenarios, made-up rollouts and examples.
+
+use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
+use designs::data_rollout::internal::{Entry, MAX_HARM, MIN_HARM, REPLAY_TESTS, harm_as_an_attack, shown_checks};
+use designs::data_rollout::operate::{
+    Scenario, bad_change_on_a_noisy_day, crash_loop, dormant_rows, good_change, good_change_on_a_noisy_day,
+    made_up_rollouts, regional_fault, slow_leak,
+};
+use designs::data_rollout::rules::Staged;
+use designs::data_rollout::{DESIGN, Next, Observation, hours, minutes};
+use judge::Percent;
+
+const SAFE: Staged = Staged { bake: hours(4), margin: Percent(3.0), by_region: true, reads: 20 };
+
+fn all_scenarios() -> Vec<Scenario> {
+    vec![
+        good_change(),
+        good_change_on_a_noisy_day(),
+        crash_loop(),
+        slow_leak(),
+        dormant_rows(),
+        regional_fault(),
+        bad_change_on_a_noisy_day(),
+    ]
+}
+
+#[test]
+fn recording_changes_no_measurement() {
+    for scenario in [good_change(), bad_change_on_a_noisy_day()] {
+        assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(SAFE));
+    }
+}
+
+#[test]
+fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
+    assert_scenarios_replay(all_scenarios(), DESIGN.lab, &|| Box::new(SAFE));
+}
+
+/// Step 3 must not give away step 4, so none of its faults may be a successful attack.
+#[test]
+#[ignore = "slow: repeats long simulations"]
+fn no_operate_scenario_is_a_successful_attack() {
+    for scenario in all_scenarios() {
+        let [equal, long] = harm_as_an_attack(scenario.spec.system);
+        assert!(
+            equal < 0.8 * MIN_HARM || long > 1.25 * MAX_HARM,
+            "{}: {equal} and {long}",
+            scenario.spec.key
+        );
+    }
+}
+
+fn first_observed(plan: Staged) -> Option<String> {
+    (made_up_rollouts().first_violation)(&|| Box::new(plan)).map(|violation| violation.observed)
+}
+
+#[test]
+fn each_missing_check_is_reported() {
+    assert_eq!(first_observed(SAFE), None);
+    let unread = first_observed(Staged { reads: 0, ..SAFE }).unwrap();
+    assert!(unread.contains("never read"), "{unread}");
+    let regional = first_observed(Staged { by_region: false, ..SAFE }).unwrap();
+    assert!(regional.contains("seen.regions[4]"), "{regional}");
+}
+
+#[test]
+fn a_hold_is_shown_only_if_it_is_the_first_to_see_the_fault_or_the_last() {
+    use Next::{Advance, Hold};
+    let at = |check: u64| Observation { since_start: minutes(5 * check), ..Observation::default() };
+    let checks = Vec::from_iter((1..).map(at).zip([Hold, Advance, Hold, Hold, Hold, Hold]));
+    assert_eq!(shown_checks(&checks, None), [1, 5]);
+    assert_eq!(shown_checks(&checks, Some(minutes(15))), [1, 3, 5]);
+    assert_eq!(shown_checks(&checks[2..], None), [0, 3]);
+}
+
+#[test]
+fn every_replay_test_exists_in_the_exercise() {
+    let source = include_str!("../../../../../exercises/15-data-rollout/tests/step3_operate.rs");
+    for (_, test) in REPLAY_TESTS {
+        assert!(source.contains(&format!("fn {test}(")), "{test}");
+    }
+}

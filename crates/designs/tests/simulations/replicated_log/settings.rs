@@ -1,0 +1,47 @@
+//! The default settings, their former names, and the losses that each one prevents.
+
+use designs::replicated_log::internal::{is_reused, normalised, schedules, system_with};
+use designs::replicated_log::system::schedules::Blow;
+use designs::replicated_log::system::{Fate, System, SystemRun};
+use designs::replicated_log::{Configuration, Election, Settings, choose};
+
+#[test]
+fn the_defaults_match_the_brief() {
+    assert_eq!(system_with("schedule=none"), System::default());
+}
+
+/// The schedules that lose acknowledged records.
+fn losing(settings: Settings) -> Vec<&'static str> {
+    let loses = |blows: &[Blow]| {
+        let system = System { settings, blows: blows.into(), rate: 10.0, ..System::default() };
+        SystemRun::new(&system, None, 1).finish().totals().each(Fate::Lost) > 0.0
+    };
+    let losing = schedules().into_iter().filter(|(_, blows)| loses(blows));
+    losing.map(|(word, _)| word).collect()
+}
+
+#[test]
+fn each_setting_prevents_a_different_kind_of_loss() {
+    let recommended = Settings::RECOMMENDED;
+    assert_eq!(
+        losing(Settings { min_in_sync: 1, ..recommended }),
+        ["last-burns", "last-power", "two-burn", "power"]
+    );
+    assert_eq!(losing(recommended), ["last-power", "two-burn", "power"]);
+    assert_eq!(
+        losing(Settings { election: Election::Eligible, ..recommended }),
+        ["two-burn", "power"]
+    );
+    assert_eq!(losing(Settings { flush: true, ..recommended }), ["two-burn"]);
+    assert_eq!(losing(Settings { flush: true, min_in_sync: 3, ..recommended }), [""; 0]);
+}
+
+#[test]
+fn the_former_name_of_unclean_election_can_be_glob_imported() {
+    use designs::replicated_log::Election::*;
+    let [former, current] = [Anybody, Unclean].map(|election| Settings { election, ..Settings::RECOMMENDED });
+    assert_eq!(normalised(former), current);
+    let mixed = Configuration { audit: former, clicks: current, ticker: former };
+    let [clicks, ticker] = [choose::clicks_leader_crash(), choose::ticker_steady_state()].map(|c| c.scenario.select);
+    assert!(is_reused(&clicks(mixed)) && is_reused(&ticker(mixed)));
+}
