@@ -1,4 +1,4 @@
-//! Each design's tests that run whole simulations through its public items.
+//! Each design's own tests, which reach private items through its `internal` module.
 //!
 //! They are here because this package is not optimised. As unit tests, they would compile the design a second time.
 

@@ -49,11 +49,7 @@ pub(super) fn check(source: &Shell) -> Result<()> {
     )
     .run()?;
     exercises::starter_fails(sh, "99-example")?;
-    cmd!(
-        sh,
-        "cargo test --quiet --package example-design --package example-solution"
-    )
-    .run()?;
+    cmd!(sh, "cargo test --quiet --package example-solution").run()?;
     cmd!(
         sh,
         "cargo test --quiet --package designs --test chapters --test simulations -- manifests:: maps:: example::"
