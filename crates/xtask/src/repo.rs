@@ -27,6 +27,7 @@ pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.11.0", commit: "c547ac14", has_archive: true },
     Release { version: "0.12.0", commit: "2e2bb907", has_archive: true },
     Release { version: "0.13.0", commit: "bba108fc", has_archive: true },
+    Release { version: "0.14.0", commit: "60c00863", has_archive: true },
 ];
 
 impl Release {
@@ -118,4 +119,40 @@ pub(crate) fn cargo_plugin(sh: &Shell, name: &str, version: &str) -> Result<Path
     .env_remove("CARGO_TARGET_DIR")
     .run()?;
     Ok(root.join("bin").join(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The changelog's versions that `RELEASES` lacks. The top section is exempt: it is either unreleased, or this
+    /// commit may be its release, which can't contain its own hash.
+    fn unregistered(changelog: &str) -> Vec<&str> {
+        let headings = changelog.lines().filter_map(|line| line.strip_prefix("## "));
+        headings
+            .skip(1)
+            .filter(|version| RELEASES.iter().all(|release| release.version != *version))
+            .collect()
+    }
+
+    #[test]
+    fn every_earlier_release_is_registered() {
+        let root = cli_support::root::find().unwrap();
+        let changelog = std::fs::read_to_string(root.join("CHANGELOG.md")).unwrap();
+        let missing = unregistered(&changelog);
+        assert!(
+            missing.is_empty(),
+            "CI doesn't check compatibility with {missing:?} from CHANGELOG.md; add each release's commit to \
+             `RELEASES` in crates/xtask/src/repo.rs, as step 7 of “Making a release” in docs/releasing.md describes"
+        );
+    }
+
+    #[test]
+    fn a_version_must_be_registered_once_a_section_is_above_it() {
+        let changelog = "## 99.0.0\n### Upgrading\n## 0.1.0\n";
+        assert!(unregistered(changelog).is_empty());
+        for above in ["Unreleased", "99.1.0"] {
+            assert_eq!(unregistered(&format!("## {above}\n{changelog}")), ["99.0.0"]);
+        }
+    }
 }
