@@ -53,6 +53,43 @@ fn conflicting_files_are_backed_up() {
 }
 
 #[test]
+fn a_moved_crate_leaves_only_the_files_that_the_learner_added() {
+    let fixture = Fixture::new();
+    for (n, parent) in [(1, "crates"), (2, "crates/group")] {
+        let mut files = release(n);
+        for name in ["a/Cargo.toml", "a/src/deep/mod.rs", "a/src/lib.rs", "b/src/lib.rs"] {
+            files.insert(format!("{parent}/{name}"), name.into());
+        }
+        fixture.zip(&format!("{n}.zip"), &files);
+    }
+    fixture.succeeds(&["new", LEARNER_DIR, "--from", "1.zip"]);
+    fs::remove_file(fixture.learner_path("crates/a/Cargo.toml")).unwrap();
+    for name in [
+        "a/.DS_Store",
+        "a/src/deep/.DS_Store",
+        "a/src/deep/Thumbs.db",
+        "a/src/lib.rs",
+        "b/.DS_Store",
+        "b/notes.md",
+    ] {
+        fixture.write(&format!("crates/{name}"), "mine");
+    }
+    fixture.update(2);
+    for gone in ["crates/a", "crates/b/src"] {
+        assert!(!fixture.learner_path(gone).exists(), "{gone}");
+    }
+    let files = fixture.files();
+    assert_eq!(files["crates/group/a/src/lib.rs"], "a/src/lib.rs");
+    for kept in [
+        "kept/before-0.2.0/crates/a/src/lib.rs",
+        "crates/b/.DS_Store",
+        "crates/b/notes.md",
+    ] {
+        assert_eq!(files[kept], "mine");
+    }
+}
+
+#[test]
 fn orphaned_answers_and_an_unchanged_manifest_are_preserved() {
     let (fixture, mut own) = Fixture::with_edits();
     own.insert("Cargo.toml".into(), "with a library of mine".into());

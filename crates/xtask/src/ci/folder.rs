@@ -37,6 +37,7 @@ pub(super) fn pack(sh: &Shell) -> Result<()> {
 }
 
 /// After an update, a folder from any release must equal a new folder, and still contain the learner's answer.
+/// `diff` also reports a directory that is left over from a moved crate, even an empty one.
 pub(super) fn update(repo: &Shell) -> Result<()> {
     let (dsr, archive) = artifacts(repo);
     let sandbox = Sandbox::new()?;
@@ -50,8 +51,11 @@ pub(super) fn update(repo: &Shell) -> Result<()> {
         cmd!(sh, "{dsr} new {version} --from {EMBEDDED_ARCHIVE}").run()?;
         let _directory = sh.push_dir(version);
         sh.write_file(format!("{EXERCISE}/{ANSWER}"), &answer)?;
+        for folder in sh.read_dir("crates")?.iter().filter(|path| path.is_dir()) {
+            sh.write_file(folder.join(".DS_Store"), "")?;
+        }
         cmd!(sh, "{dsr} update --from {archive}").run()?;
-        cmd!(sh, "diff --recursive --brief . ../expected")
+        cmd!(sh, "diff --recursive --brief --exclude=.DS_Store . ../expected")
             .run()
             .with_context(|| format!("{version} did not update cleanly"))?;
     }

@@ -23,6 +23,8 @@ const GUARD: &str = ".dsr/next/guard";
 const RESERVE: &str = ".dsr/next/room";
 /// The name used to probe whether a folder is writable.
 pub(crate) const PROBE: &str = ".dsr-room.tmp";
+/// What Finder and Windows Explorer leave in the directories that they show.
+const FILE_MANAGER_METADATA: [&str; 2] = [".DS_Store", "Thumbs.db"];
 
 /// Deliberately invalid TOML, so cargo prints this line instead of compiling a half-updated folder.
 const GUARD_TEXT: &str = "An update was interrupted. Nothing is lost: run `dsr update` to finish it.\n";
@@ -187,9 +189,8 @@ fn apply(folder: &Folder, change: &Change, name: &str, new: &Path) -> Result<()>
         if action == Action::Replace {
             fs::remove_file(&path).map_err(|e| write_error(&path, &e))?;
         }
-        // This removes only empty directories.
         let above = path.ancestors().skip(1).take_while(|f| *f != folder.0);
-        above.for_each(|f| drop(fs::remove_dir(f)));
+        above.for_each(|f| drop(remove_if_empty(f)));
     } else if action != Action::Keep {
         // Cargo compares modification times, and may have run since this file was staged.
         let _ = File::options()
@@ -199,6 +200,20 @@ fn apply(folder: &Folder, change: &Change, name: &str, new: &Path) -> Result<()>
         rename(new, &path).map_err(|e| write_error(&path, &e))?;
     }
     Ok(())
+}
+
+/// Removes a directory that is empty apart from a file manager's metadata.
+fn remove_if_empty(directory: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(directory)? {
+        let name = entry?.file_name();
+        if !FILE_MANAGER_METADATA.iter().any(|metadata| name == *metadata) {
+            return Ok(());
+        }
+    }
+    for name in FILE_MANAGER_METADATA {
+        let _ = fs::remove_file(directory.join(name));
+    }
+    fs::remove_dir(directory)
 }
 
 /// Moves the learner's version at `path` into the backup folder.
