@@ -1,9 +1,13 @@
-//! Upgrades a learner's clone to the current commit, with the commands that the book gives.
+//! Upgrades learners' and authors' clones to the current commit, with the commands that the book gives.
+
+mod own_design;
 
 use super::sandbox::Sandbox;
 use crate::repo::{self, RELEASES, Release};
-use anyhow::{Context, Result, ensure};
-use std::collections::BTreeMap;
+use anyhow::{Context, Result, anyhow, ensure};
+use cli_support::files::with_slashes;
+use std::collections::{BTreeMap, BTreeSet};
+use walkdir::WalkDir;
 use xshell::{Shell, cmd};
 
 const PAGE: &str = "src/how-to-use.md";
@@ -14,13 +18,12 @@ const ANSWERS: [&str; 3] = [
     ":(glob)exercises/drills/[0-9]*.toml",
 ];
 
+/// The contents of files, by path.
+type Files = BTreeMap<String, String>;
+
 pub(super) fn check(repo: &Shell) -> Result<()> {
     let page = repo.read_file(PAGE)?;
-    let commands = page
-        .split_once("### Upgrading a clone")
-        .and_then(|(_, section)| section.split("```").nth(1)?.strip_prefix("console"))
-        .with_context(|| format!("{PAGE} has no commands under “Upgrading a clone”"))?
-        .replace("\n$ ", "\n");
+    let [recipe, clean] = &commands(&page, "Upgrading a clone")?;
     let sandbox = Sandbox::new()?;
     let (sh, root) = (&sandbox.sh, repo.current_dir());
     for role in ["AUTHOR", "COMMITTER"] {
@@ -30,16 +33,57 @@ pub(super) fn check(repo: &Shell) -> Result<()> {
     cmd!(sh, "git clone --quiet --shared --bare {root} upstream").run()?;
     cmd!(sh, "git -C upstream update-ref refs/heads/main HEAD").run()?;
     for release in RELEASES.iter().skip_while(|release| release.version != OLDEST) {
-        upgrade(sh, release, &commands).with_context(|| format!("{} did not upgrade cleanly", release.version))?;
+        upgrade(sh, release, recipe, clean).with_context(|| format!("{} did not upgrade cleanly", release.version))?;
     }
+    own_design::check(sh, &page, recipe)
+}
+
+/// Each `console` block under a heading, as a script.
+fn commands<const N: usize>(page: &str, heading: &str) -> Result<[String; N]> {
+    let (_, rest) = page
+        .split_once(&format!("\n### {heading}\n"))
+        .with_context(|| format!("{PAGE} has no section “{heading}”"))?;
+    let section = rest.split_once("\n##").map_or(rest, |(section, _)| section);
+    let blocks = section.split("```").filter_map(|block| block.strip_prefix("console"));
+    let scripts: Vec<String> = blocks.map(|block| block.replace("\n$ ", "\n")).collect();
+    scripts
+        .try_into()
+        .map_err(|_| anyhow!("{PAGE} should have {N} blocks of commands under “{heading}”"))
+}
+
+fn run(sh: &Shell, script: &str) -> Result<()> {
+    Ok(cmd!(sh, "sh -ec {script}").ignore_stdout().run()?)
+}
+
+fn upgrade(sh: &Shell, Release { version, commit, .. }: &Release, recipe: &str, clean: &str) -> Result<()> {
+    let sh = &clone(sh, version, commit)?;
+    let answers = write_answers(sh)?;
+    // Cargo rewrites this file when a learner adds a dependency.
+    append(sh, "Cargo.lock", "\n")?;
+    run(sh, recipe)?;
+    expect_upgraded(sh, &answers, |_| false)?;
+    sh.write_file("crates/learn/src/.DS_Store", "")?;
+    run(sh, clean)?;
+    expect_upgraded(sh, &answers, |_| false)?;
+    println!("{version}: kept {} answers and updated everything else", answers.len());
     Ok(())
 }
 
-fn upgrade(sh: &Shell, Release { version, commit, .. }: &Release, commands: &str) -> Result<()> {
-    cmd!(sh, "git clone --quiet --shared --no-checkout upstream {version}").run()?;
-    let _directory = sh.push_dir(version);
+/// Clones `upstream` into `directory`, and returns a shell there, on a branch that starts at `commit`.
+fn clone(sh: &Shell, directory: &str, commit: &str) -> Result<Shell> {
+    cmd!(sh, "git clone --quiet --shared --no-checkout upstream {directory}").run()?;
+    let sh = sh.clone();
+    sh.change_dir(directory);
     cmd!(sh, "git checkout --quiet -b my-answers {commit}").run()?;
-    let mut answers = BTreeMap::new();
+    Ok(sh)
+}
+
+fn append(sh: &Shell, file: &str, text: &str) -> Result<()> {
+    Ok(sh.write_file(file, sh.read_file(file)? + text)?)
+}
+
+fn write_answers(sh: &Shell) -> Result<Files> {
+    let mut answers = Files::new();
     for (index, file) in repo::tracked_files(sh, &ANSWERS)?.into_iter().enumerate() {
         // By default, a solution tends to conflict with a new starter, and a small edit is merged with it silently.
         let answer = match index % 3 {
@@ -50,13 +94,33 @@ fn upgrade(sh: &Shell, Release { version, commit, .. }: &Release, commands: &str
         sh.write_file(&file, &answer)?;
         answers.insert(file, answer);
     }
-    cmd!(sh, "sh -ec {commands}").ignore_stdout().run()?;
-    for (file, answer) in &answers {
-        ensure!(sh.read_file(file)? == *answer, "the answer in {file} changed");
+    Ok(answers)
+}
+
+/// Checks that the `own` files are unchanged, and that every other file and every directory under `crates/` is the
+/// release's. The caller checks the files that are `merged` from both.
+fn expect_upgraded(sh: &Shell, own: &Files, merged: impl Fn(&str) -> bool) -> Result<()> {
+    cmd!(sh, "git merge-base --is-ancestor origin/main HEAD")
+        .quiet()
+        .run()?;
+    let status = cmd!(sh, "git status --porcelain").read()?;
+    ensure!(status.is_empty(), "these files are not committed:\n{status}");
+    for (file, text) in own {
+        ensure!(sh.read_file(file)? == *text, "{file} changed");
     }
-    for file in cmd!(sh, "git diff --name-only origin/main").read()?.lines() {
-        ensure!(answers.contains_key(file), "{file} was not updated");
+    let changed = cmd!(sh, "git diff --name-only --no-renames origin/main").read()?;
+    for file in changed.lines() {
+        ensure!(own.contains_key(file) || merged(file), "{file} was not updated");
     }
-    println!("{version}: kept {} answers and updated everything else", answers.len());
+    // Git's status omits a directory that is empty or has only ignored files.
+    let tracked = cmd!(sh, "git ls-tree -r -d --name-only HEAD crates").read()?;
+    let (tracked, root): (BTreeSet<&str>, _) = (tracked.lines().collect(), sh.current_dir());
+    for entry in WalkDir::new(root.join("crates"))
+        .into_iter()
+        .filter_entry(|entry| entry.file_type().is_dir())
+    {
+        let directory = with_slashes(entry?.path().strip_prefix(&root)?);
+        ensure!(tracked.contains(directory.as_str()), "{directory} was left behind");
+    }
     Ok(())
 }
