@@ -28,7 +28,8 @@ pub(crate) fn find(workspace: &Workspace) -> Option<Conflicts> {
     let exists = |name| ask(&["rev-parse", "--verify", "--quiet", name]).is_some();
     let start_again = |operation| {
         format!(
-            "copy any edits that you made after the {operation} began, run `git {operation} --abort`, then upgrade with `{UPGRADE}`"
+            "copy any edits that you made after the {operation} began, run `git {operation} --abort`, then upgrade with `{UPGRADE}`. \
+             If you have changed more than your answers, follow “Upgrading a modified clone” in the book instead"
         )
     };
     let advice = if exists("MERGE_HEAD") {
