@@ -50,7 +50,11 @@ fn import_graph(src: &Path) -> Graph {
         let relative = path.strip_prefix(src).unwrap().with_extension("");
         let module = relative.iter().next().unwrap().to_str().unwrap();
         let text = fs::read_to_string(&path).unwrap();
-        let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+        // A design that was created from an earlier release's template has unit tests, which may import anything.
+        let without_tests = text.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
+        let code = without_tests
+            .lines()
+            .filter(|line| !line.trim_start().starts_with("//"));
         let code = without_compat_exports(&code.collect::<Vec<_>>().join("\n"));
         let others = crate_references(&code).into_iter().filter(|name| *name != module);
         graph.entry(module.into()).or_default().extend(others.map(String::from));
