@@ -53,7 +53,7 @@ fn a_file_that_cannot_be_searched_is_named_beside_an_export_and_withholds_nothin
     assert_has(&to_check(&class), &["Check 6 grades", "pictures.zip/3 and 2 more"]);
     for (id, uploads) in (10..).zip(&students) {
         let path = format!("s_{id}_assignsubmission_file/{}", uploads[0].0);
-        let note = format!("01/choose, 01/attack, drills/01: no points, but any answer in {path}");
+        let note = format!("01/choose, 01/attack, drills/06: no points, but any answer in {path}");
         assert_has(&to_check(&class), &[&format!("s-{id}.html"), &note]);
         assert_has(&class.read("grades/gradebook.csv"), &[&note]);
         assert_has(&class.read("grades/moodle.csv"), &[&format!("Participant {id},s,3,")]);

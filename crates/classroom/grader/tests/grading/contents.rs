@@ -54,7 +54,7 @@ fn text_that_looks_like_an_unearned_answer_withholds_the_grade() {
         ),
         ("01/calculate", file("local.diff", local_patch)),
         ("01/choose", file("notepad.txt", utf16(&lone_function()))),
-        ("drills/01", file("wordpad.txt", utf16("cause = “db/slow”"))),
+        ("drills/06", file("wordpad.txt", utf16("cause = “detector/cost”"))),
         (
             "01/attack",
             file(
@@ -63,7 +63,10 @@ fn text_that_looks_like_an_unearned_answer_withholds_the_grade() {
             ),
         ),
         ("01/predict", file("sheet.html", pasted(&solution(WORKSHEET)))),
-        ("drills/01", file("drill.md", "# Drill answers\n\ncause = “db/slow”\n")),
+        (
+            "drills/06",
+            file("drill.md", "# Drill answers\n\ncause = “detector/cost”\n"),
+        ),
     ];
     let students = cases.each_ref().map(|(_, text)| vec![small_export(), text.clone()]);
     let (class, _) = grade_uploads("moodle", &students);
@@ -107,7 +110,7 @@ fn each_lms_text_box_is_searched() {
 
 #[test]
 fn text_is_harmless_if_its_step_passed_or_it_is_no_answer() {
-    let drill = include_str!("../../../../../exercises/drills/.starter/01.toml");
+    let drill = include_str!("../../../../../exercises/drills/.starter/06.toml");
     let starters = [WORKSHEET, CALCULATE, CHOOSE, ATTACK].map(starter_text).concat() + drill;
     let readme = fs::read(source_root().join("exercises/01-photo-store/README.md")).unwrap();
     let files = [
@@ -127,7 +130,7 @@ fn text_is_harmless_if_its_step_passed_or_it_is_no_answer() {
         ),
     ];
     let class = Class::new(&inside("in", &files));
-    class.grade(&["in", "--drills=01"], 0);
+    class.grade(&["in", "--drills=06"], 0);
     assert_eq!(class.totals(), ["ann,1,15", "bo,2,3"]);
 }
 
@@ -135,7 +138,7 @@ fn text_is_harmless_if_its_step_passed_or_it_is_no_answer() {
 fn words_in_an_assignments_title_mean_nothing() {
     let titles = [
         "Worksheet and debate",
-        "review-01.toml",
+        "review-06.toml",
         "Upload my-answers.zip",
         ".NET step3_choose claims",
     ];
@@ -197,7 +200,7 @@ fn a_mistyped_loose_answer_gets_the_same_explanation_as_in_an_export() {
         let text = starter_text(WORKSHEET).replace("\nanswer = []", &format!("\nanswer = {value}"));
         answer(WORKSHEET, &text)
     };
-    let drill = file("exercises/drills/01.toml", "schema = 1\ncause = db/slow\n");
+    let drill = file("exercises/drills/06.toml", "schema = 1\ncause = detector/cost\n");
     let mut students = Vec::new();
     for (path, text) in [sheet(r#"["2", "4"]"#), sheet("'2 to 4'"), sheet("[.2, .4]"), drill] {
         students.push(vec![small_export(), file(path.rsplit('/').next().unwrap(), &*text)]);
@@ -247,15 +250,15 @@ fn untidy_submissions_are_graded_or_withheld_by_name() {
 
 #[test]
 fn a_pdf_does_not_withhold_full_marks() {
-    let drill = drills::Drill::load(&source_root(), "01").unwrap().solution();
-    let export = zip(&[file("exercises/drills/01.toml", drill)]);
+    let drill = drills::Drill::load(&source_root(), "06").unwrap().solution();
+    let export = zip(&[file("exercises/drills/06.toml", drill)]);
     let class = Class::new(&[
         file("in/ann_1_101_a.zip", export),
         file("in/ann_1_102_report.pdf", "%PDF"),
     ]);
     let mut grader = Command::new(env!("CARGO_BIN_EXE_grader"));
     assert_has(
-        &class.run(grader.args(["grade", "in", "--drills=01", "--lms=canvas"]), 0),
+        &class.run(grader.args(["grade", "in", "--drills=06", "--lms=canvas"]), 0),
         &["ann: 15 of 15", "ignored ann_1_102_report.pdf: it can't be searched"],
     );
 }
@@ -276,7 +279,7 @@ fn an_answer_in_another_encoding_is_not_a_zero() {
 
 #[test]
 fn our_solutions_earn_nothing_outside_a_clone() {
-    let ours = ["drills/Cargo.toml", "drills/01.toml"]
+    let ours = ["drills/Cargo.toml", "drills/06.toml"]
         .map(|name| file(name, fs::read(source_root().join("solutions").join(name)).unwrap()));
     let upload = |files: &[File]| vec![small_export(), file("solutions.zip", zip(files))];
     let (_, points) = grade_uploads("moodle", &[upload(&ours), upload(&ours[1..])]);
@@ -301,12 +304,12 @@ fn a_backup_earns_what_the_same_browsers_export_does() {
 fn a_backup_adds_to_an_export_or_says_why_it_cannot() {
     let record = |key: &str, value: Value| backup(&json!({ key: value.to_string() }));
     let draft = |key, text: String| record(key, json!({ "schema": 1, "text": text }));
-    let drill = drills::Drill::load(&source_root(), "01").unwrap().solution();
+    let drill = drills::Drill::load(&source_root(), "06").unwrap().solution();
     let (name, whole) = draft("dsr.draft.01.calculate", solution(CALCULATE));
     let typed = json!({ "schema": 1, "answers": { "growth": { "low": "1,5", "high": "3", "first": [] } } });
     let cases = [
         (file(&name, &*whole), "18"),
-        (draft("dsr.draft.drills.01", drill), "18"),
+        (draft("dsr.draft.drills.06", drill), "18"),
         (
             draft("dsr.version.01.calculate.0123456789abcdef", solution(CALCULATE)),
             "3",

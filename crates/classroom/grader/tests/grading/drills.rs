@@ -6,7 +6,7 @@ use std::process::Command;
 use workbook::workspace::source_root;
 
 fn class() -> Class {
-    let drill = Drill::load(&source_root(), "01").unwrap();
+    let drill = Drill::load(&source_root(), "06").unwrap();
     let solution = drill.solution();
     let without_repair = solution.replace("\nchanges =", "\nchanges = [] #");
     let answers = [
@@ -15,7 +15,7 @@ fn class() -> Class {
         ("in/cat.zip", "schema = 1\ncause = oops\n".into()),
         ("in/dan.zip", drill.starter()),
     ];
-    Class::new(&answers.map(|(name, answer)| file(name, zip(&[file("exercises/drills/01.toml", answer)]))))
+    Class::new(&answers.map(|(name, answer)| file(name, zip(&[file("exercises/drills/06.toml", answer)]))))
 }
 
 #[test]
@@ -26,23 +26,23 @@ fn drills_do_not_count_by_default() {
 #[test]
 fn an_included_drill_counts_once_and_needs_its_repair() {
     let class = class();
-    let printed = class.grade(&["in", "--drills", "01", "--drills", "1"], 0);
-    assert_has(&printed, &["Design 01 and drill 01, 103 points"]);
+    let printed = class.grade(&["in", "--drills", "06", "--drills", "6"], 0);
+    assert_has(&printed, &["Design 01 and drill 06, 103 points"]);
     assert_eq!(class.totals(), ["ann,,15", "bob,,0", "cat,,0", "dan,,0"]);
     let steps = class.read("grades/steps.csv");
     let states = steps
         .lines()
-        .filter_map(|row| row.split_once(",drills,drills/01,drill,")?.1.split(',').next());
+        .filter_map(|row| row.split_once(",drills,drills/06,drill,")?.1.split(',').next());
     assert_eq!(states.collect::<Vec<_>>(), ["solved", "begun", "unreadable", "open"]);
 }
 
 #[test]
 fn a_design_review_is_not_an_answer() {
     let export = zip(&[file(
-        "exercises/drills/review-01.toml",
+        "exercises/drills/review-06.toml",
         "schema = 1\ndecision = 'approve'\n",
     )]);
-    let printed = Class::new(&[file("in/ann.zip", export)]).grade(&["in", "--drills", "01"], 0);
+    let printed = Class::new(&[file("in/ann.zip", export)]).grade(&["in", "--drills", "06"], 0);
     assert_has(&printed, &["ann: 0 of 103 points", "no answers for this assignment"]);
 }
 
@@ -50,7 +50,7 @@ fn a_design_review_is_not_an_answer() {
 fn an_assignment_can_have_only_drills() {
     let class = class();
     let mut command = Command::new(env!("CARGO_BIN_EXE_grader"));
-    command.args(["grade", "in/dan.zip", "--drills=01", "--drills=02"]);
-    assert_has(&class.run(&mut command, 0), &["Drills 01, 02, 30 points"]);
+    command.args(["grade", "in/dan.zip", "--drills=06", "--drills=02"]);
+    assert_has(&class.run(&mut command, 0), &["Drills 02, 06, 30 points"]);
     assert_has(&class.run(command.arg("--drills=99"), 2), &["there is no drill \"99\""]);
 }

@@ -122,7 +122,7 @@ pub(crate) fn assert_has(text: &str, parts: &[&str]) {
     }
 }
 
-/// The parts of this clone that grade design 01 and drills 01 and 02. Design 02 is there for `--designs` to exclude.
+/// The parts of this clone that grade designs 01 and 02, and three drills. Drill 06 is the quickest to simulate.
 static SMALL_CLONE: LazyLock<Vec<File>> = LazyLock::new(|| {
     let root = source_root();
     let parts = [
@@ -131,7 +131,9 @@ static SMALL_CLONE: LazyLock<Vec<File>> = LazyLock::new(|| {
         "crates/designs/02-fan-out-search/design.toml",
         "data/drills/01",
         "data/drills/02",
+        "data/drills/06",
         "exercises/01-photo-store/.starter",
+        "exercises/02-fan-out-search/.starter",
         "exercises/02-fan-out-search/Cargo.toml",
         "exercises/drills/.starter",
     ];
@@ -238,7 +240,7 @@ pub(crate) fn grade_uploads_with(options: &[&str], lms: &str, students: &[Vec<Fi
     let class = Class::new(&files);
     let mut command = Command::new(env!("CARGO_BIN_EXE_grader"));
     command
-        .args(["grade", "in", "--designs=01", "--drills=01", "--lms", lms])
+        .args(["grade", "in", "--designs=01", "--drills=06", "--lms", lms])
         .args(options);
     let status = command.current_dir(class.path("")).output().unwrap().status;
     let points = class.points();

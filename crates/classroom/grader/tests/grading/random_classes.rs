@@ -45,7 +45,7 @@ struct Student {
 }
 
 fn student() -> impl Strategy<Value = Student> {
-    let attempts = vec(select(&[None, Some(0), Some(3), Some(15), Some(18)][..]), 1..4);
+    let attempts = vec(select(&[None, Some(0), Some(3), Some(6), Some(9)][..]), 1..4);
     (select(NAMES), select(TITLES), any::<[bool; 2]>(), attempts).prop_map(
         |(name, title, [has_folder, has_attachment], attempts)| Student {
             name,
@@ -57,12 +57,20 @@ fn student() -> impl Strategy<Value = Student> {
     )
 }
 
+/// Both of design 02's claims, worth 6 points.
+fn two_claims() -> File {
+    let choose = String::from_utf8(claim().1).unwrap();
+    let operate = choose.replace("schema = 1\n[claims.choose]", "[claims.operate]");
+    file("exercises/02-fan-out-search/claims.toml", choose + &operate)
+}
+
+/// The points come from claims, which need neither the interpreter nor a simulation.
 fn export(points: Option<u32>, day: usize, has_folder: bool) -> Vec<u8> {
     let files = match points {
-        Some(0) => vec![missing_comma()],
+        Some(0) => vec![answer("claims.toml", "[[")],
         Some(3) => vec![claim()],
-        Some(15) => vec![solved(CALCULATE)],
-        _ => vec![claim(), solved(CALCULATE)],
+        Some(6) => vec![two_claims()],
+        _ => vec![claim(), two_claims()],
     };
     let bytes = zip_on_day(
         &if has_folder {
@@ -101,8 +109,8 @@ impl Student {
             // A damaged upload may hold the steps that the others lack.
             _ if self.attempts.contains(&None) => None,
             _ => {
-                let is_earned = |step: &u32| self.attempts.contains(&Some(*step)) || self.attempts.contains(&Some(18));
-                Some([3, 15].into_iter().filter(is_earned).sum())
+                let is_earned = |step: &u32| self.attempts.contains(&Some(*step)) || self.attempts.contains(&Some(9));
+                Some([3, 6].into_iter().filter(is_earned).sum())
             }
         };
         points.map_or("not graded".into(), |points| points.to_string())
@@ -137,7 +145,7 @@ fn check(layout: Layout, students: &[Student], wrapper: &str, is_zipped: bool) {
         files.clone()
     });
     class.grade(
-        &["in"],
+        &["in", "--designs=02"],
         expected.iter().any(|(.., points)| points == "not graded").into(),
     );
 

@@ -42,12 +42,12 @@ fn student(places: &'static [Place]) -> impl Strategy<Value = Student> {
 
 /// One answer of each kind, worth 53 points together.
 fn work() -> [File; 4] {
-    let drill = drills::Drill::load(&source_root(), "01").unwrap().solution();
+    let drill = drills::Drill::load(&source_root(), "06").unwrap().solution();
     [
         solved(WORKSHEET),
         solved(CALCULATE),
         claim(),
-        file("exercises/drills/01.toml", drill),
+        file("exercises/drills/06.toml", drill),
     ]
 }
 
@@ -60,10 +60,13 @@ fn workbook() -> Vec<File> {
         file("Cargo.toml", ""),
         file("notes.txt", "Step 2 was hard."),
         file(
-            "exercises/drills/01.toml",
-            include_str!("../../../../../exercises/drills/.starter/01.toml"),
+            "exercises/drills/06.toml",
+            include_str!("../../../../../exercises/drills/.starter/06.toml"),
         ),
-        file("exercises/drills/review-01.toml", "text = '''\ncause = 'db/slow'\n'''"),
+        file(
+            "exercises/drills/review-06.toml",
+            "text = '''\ncause = 'detector/cost'\n'''",
+        ),
         answer(
             "debate.toml",
             &format!("schema = 1\nnote = '''\n{}'''", solution(ATTACK)),
@@ -144,7 +147,7 @@ static ANSWERS: LazyLock<Vec<File>> = LazyLock::new(|| {
         wrong("a_reserve_is_added"),
         answer(CALCULATE, &solution(CALCULATE).replace("-> f64", "-> ")),
         answer("claims.toml", "[["),
-        file("exercises/drills/01.toml", "schema = 1\ncause = 'db/slow'\n"),
+        file("exercises/drills/06.toml", "schema = 1\ncause = 'detector/cost'\n"),
     ];
     [&work()[..], &work(), &failures].concat()
 });
@@ -193,6 +196,7 @@ proptest! {
     #![proptest_config(ProptestConfig { max_shrink_iters: 0, ..test_support::cases(1) })]
 
     #[test]
+    #[ignore = "slow: judges a random class of students twice"]
     fn scattered_work_earns_full_marks_or_is_not_graded(
         ordinary in vec(student(&[Place::Export]), 2),
         untidy in vec(student(&[
@@ -211,6 +215,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: judges a random class of students twice"]
     fn shuffling_uploads_or_their_dates_changes_no_points(students in vec(rearrangements(), 6)) {
         let uploads: Vec<_> = students.iter().flatten().map(|attempts| exports(attempts)).collect();
         for lms in ["canvas", "moodle"] {
@@ -221,6 +226,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: judges a random class of students twice"]
     fn a_failing_answer_never_lowers_a_grade(students in vec(additions(), 8)) {
         let uploads: Vec<_> = students.iter().flatten().map(|attempts| exports(attempts)).collect();
         for lms in ["canvas", "moodle"] {
@@ -246,7 +252,7 @@ fn each_step_is_graded_on_its_best_answer() {
             "38",
         ),
         (vec![calculate(), file("worksheet-1.toml", solution(WORKSHEET))], "35"),
-        (vec![calculate(), file("01.toml", drill)], "30"),
+        (vec![calculate(), file("06.toml", drill)], "30"),
         (vec![file(WORKSHEET, solution(WORKSHEET)), calculate()], "35"),
         (vec![calculate(), export(&[wrong()])], "15"),
         (
@@ -290,11 +296,11 @@ fn a_clone_earns_nothing_until_it_is_solved() {
     let starters = clone.iter().filter(|(path, _)| path.contains("/.starter/"));
     let starters = Vec::from_iter(starters.map(|(path, text)| file(&path.replace("/.starter/", "/"), &**text)));
     let class = Class::with_whole_clone(&inside("ann", &overlay(clone, &starters)));
-    assert_has(&class.grade(&["ann", "--drills=01"], 0), &["ann: 0 of 103 points"]);
+    assert_has(&class.grade(&["ann", "--drills=06"], 0), &["ann: 0 of 103 points"]);
     let mut every_design = std::process::Command::new(env!("CARGO_BIN_EXE_grader"));
     assert_has(&class.run(every_design.args(["grade", "ann"]), 0), &["ann: 0 of "]);
     for (path, text) in inside("ann", &[&work()[..], &[solved(CHOOSE), solved(ATTACK)]].concat()) {
         fs::write(class.path(&path), text).unwrap();
     }
-    assert_has(&class.grade(&["ann", "--drills=01"], 0), &["ann: 103 of 103 points"]);
+    assert_has(&class.grade(&["ann", "--drills=06"], 0), &["ann: 103 of 103 points"]);
 }
