@@ -30,6 +30,11 @@ pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.14.0", commit: "60c00863", has_archive: true },
 ];
 
+pub(crate) fn release(version: &str) -> Result<&'static Release> {
+    let found = RELEASES.iter().find(|release| release.version == version);
+    found.with_context(|| format!("{version} is not in RELEASES"))
+}
+
 impl Release {
     /// Extracts `paths` from the release's commit into `destination`.
     pub(crate) fn extract(&self, sh: &Shell, paths: &[&str], destination: &Path) -> Result<()> {

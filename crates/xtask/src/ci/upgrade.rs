@@ -2,6 +2,7 @@
 
 mod own_design;
 
+use super::expect;
 use super::sandbox::Sandbox;
 use crate::repo::{self, RELEASES, Release};
 use anyhow::{Context, Result, anyhow, ensure};
@@ -35,7 +36,18 @@ pub(super) fn check(repo: &Shell) -> Result<()> {
     for release in RELEASES.iter().skip_while(|release| release.version != OLDEST) {
         upgrade(sh, release, recipe, clean).with_context(|| format!("{} did not upgrade cleanly", release.version))?;
     }
+    merge_into_oldest(sh, &page).context("the steps for a modified clone don't work in the oldest release")?;
     own_design::check(sh, &page, recipe)
+}
+
+/// The oldest clones have no `.gitattributes` entries to protect their answers from an ordinary merge.
+fn merge_into_oldest(sh: &Shell, page: &str) -> Result<()> {
+    let [start, finish] = &commands(page, "Upgrading a modified clone")?;
+    let sh = &clone(sh, "merged", repo::release(OLDEST)?.commit)?;
+    let answers = write_answers(sh)?;
+    expect::failure(cmd!(sh, "sh -ec {start}"), "Merge conflict in exercises/")?;
+    run(sh, finish)?;
+    expect_upgraded(sh, &answers, |_| false)
 }
 
 /// Each `console` block under a heading, as a script.

@@ -4,7 +4,7 @@ use super::{Files, append, clone, commands, expect_upgraded, run, write_answers}
 use crate::ci::expect;
 use crate::ci::sandbox::commit_all;
 use crate::members::{self, DESIGN_PROFILES};
-use crate::repo::{self, RELEASES};
+use crate::repo;
 use crate::{Session, new_design};
 use anyhow::{Context, Result, ensure};
 use regex::{Captures, Regex};
@@ -63,8 +63,7 @@ fn add_design(sh: &Shell, folder: &str) -> Result<()> {
 fn upgrade(sh: &Shell, name: &str, earlier: Earlier, page: &str, recipe: &str) -> Result<()> {
     let [start, finish] = &commands(page, "Upgrading a modified clone")?;
     let [abort, find_merge, remove_merge] = &commands(page, "Undoing an upgrade")?;
-    let release = RELEASES.iter().find(|release| release.version == RELEASE);
-    let commit = release.context("the release is not registered")?.commit;
+    let commit = repo::release(RELEASE)?.commit;
     let sh = &clone(sh, name, commit)?;
     let mut own = write_answers(sh)?;
     add_design(sh, DESIGN)?;
