@@ -20,7 +20,8 @@ env:
   PINNED_RUST: "1.95.0"
 
 jobs:
-  # New Rust releases and advisories can fail CI without a commit.
+  # New Rust releases and advisories can fail CI without a commit. The other jobs start after it, whatever its result,
+  # because a free account runs only 20 at a time.
   ci:
     name: CI
     if: vars.UPSTREAM == 'true'
@@ -30,7 +31,8 @@ jobs:
 
   designs:
     name: List the designs
-    if: vars.UPSTREAM == 'true'
+    needs: ci
+    if: ${{ !cancelled() && vars.UPSTREAM == 'true' }}
     runs-on: ubuntu-24.04
     outputs:
       numbers: ${{ steps.list.outputs.numbers }}
@@ -42,9 +44,10 @@ jobs:
   nightly-designs:
     name: Design ${{ matrix.design }}, ${{ matrix.check }}
     needs: designs
+    if: ${{ !cancelled() && needs.designs.result == 'success' }}
     strategy:
       fail-fast: false
-      # A free account runs 20 jobs at a time. Leave some for pushes and releases.
+      # With the eight jobs below, this leaves six runners for pushes and releases.
       max-parallel: 6
       matrix:
         design: ${{ fromJSON(needs.designs.outputs.numbers) }}
@@ -62,7 +65,8 @@ jobs:
 
   nightly:
     name: Nightly ${{ matrix.parts }}
-    if: vars.UPSTREAM == 'true'
+    needs: ci
+    if: ${{ !cancelled() && vars.UPSTREAM == 'true' }}
     strategy:
       fail-fast: false
       matrix:
