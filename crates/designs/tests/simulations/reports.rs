@@ -12,6 +12,16 @@ pub(crate) fn with_example(test: impl FnOnce()) -> Report {
     serde_json::from_str(&capture::run(id, options, test).verdict.unwrap()).unwrap()
 }
 
+/// Runs `judge_it` without searching for the cause of a configuration's failure, which takes many more trials.
+pub(crate) fn without_diagnosis<T>(judge_it: impl FnOnce() -> T) -> T {
+    let mut options = capture::Options::default();
+    options.skip_diagnosis = true;
+    let id = TestId { step: "step3_choose".into(), test: "it".into() };
+    let mut result = None;
+    capture::run(id, options, || result = Some(judge_it()));
+    result.unwrap()
+}
+
 /// The report and example of a test that must fail.
 pub(crate) fn failure(test: impl FnOnce()) -> (Report, Example) {
     let report = with_example(test);

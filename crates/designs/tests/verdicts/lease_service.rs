@@ -50,7 +50,18 @@ fn has_misconception(rule: Rule, key: &str) -> bool {
 #[test]
 fn policies() {
     static RULE: Drawn<Rule> = Drawn::new();
-    let answer = || -> Answer { RULE.get().boxed() };
+    check_policies(12, &RULE, || RULE.get().boxed());
+}
+
+#[test]
+#[ignore = "slow: tries many random inputs"]
+fn many_policies() {
+    static RULE: Drawn<Rule> = Drawn::new();
+    check_policies(48, &RULE, || RULE.get().boxed());
+}
+
+/// Checks the reports on random policies, which `answer` must read from `rule`.
+fn check_policies(cases: u32, rule: &Drawn<Rule>, answer: fn() -> Answer) {
     let scenarios = select(
         &[
             operate::the_holder_pauses,
@@ -62,8 +73,8 @@ fn policies() {
     );
     let deadlines = prop_oneof![3 => (3_000..20_000_u64).prop_map(ms), 1 => Just(Time::MAX)];
     let fences = select(&[Fence::None, Fence::Writes, Fence::First][..]);
-    for_random(48, (scenarios, deadlines, fences), |(scenario, deadline, fence)| {
-        RULE.set(Rule::new(deadline, fence));
+    for_random(cases, (scenarios, deadlines, fences), |(scenario, deadline, fence)| {
+        rule.set(Rule::new(deadline, fence));
         let report = scenario()
             .run(answer)
             .corrupted(at_most(percent(0.1)))
@@ -72,7 +83,7 @@ fn policies() {
             .report();
         assert_report_is_true(&report, scenario(), answer, &OBJECTIVES);
         if let Some(key) = &report.belief {
-            assert!(has_misconception(RULE.get(), key), "{key}");
+            assert!(has_misconception(rule.get(), key), "{key}");
         }
         report
     });

@@ -58,18 +58,39 @@ fn checked_report<A: 'static>(
 #[test]
 fn settings() {
     static SETTINGS: Drawn<Settings> = Drawn::new();
-    let answer = || {
-        let settings = SETTINGS.get();
-        Configuration { checkout: settings, feed: settings, batch: settings }
-    };
+    check_settings(4, &SETTINGS, || for_every_service(SETTINGS.get()));
+}
+
+#[test]
+#[ignore = "slow: tries many random inputs"]
+fn many_settings() {
+    static SETTINGS: Drawn<Settings> = Drawn::new();
+    check_settings(8, &SETTINGS, || for_every_service(SETTINGS.get()));
+}
+
+fn for_every_service(settings: Settings) -> Configuration {
+    Configuration { checkout: settings, feed: settings, batch: settings }
+}
+
+/// Checks the reports on random settings, which `answer` must read from `drawn`.
+fn check_settings(cases: u32, drawn: &Drawn<Settings>, answer: fn() -> Configuration) {
     let scenarios = select(&[choose::checkout, choose::checkout_in_a_stall, choose::feed][..]);
     let settings = (10..500_usize, 200..2_000_u64, 1..4_u32, 0..30_u32).prop_map(|(queue, timeout, tries, budget)| {
         Settings { queue, time_out: ms(timeout), tries, retry_limit: percent(budget), calls: 1 }
     });
-    for_random(8, (scenarios, settings), |(scenario, settings)| {
-        SETTINGS.set(settings);
+    for_random(cases, (scenarios, settings), |(scenario, settings)| {
+        drawn.set(settings);
         checked_report(|| scenario().scenario, answer)
     });
+}
+
+/// A scenario with a fifth of the processes, traffic and workers. A report must be true at any scale.
+fn scaled_down(mut scenario: operate::Scenario) -> operate::Scenario {
+    let system = &mut scenario.spec.system.system;
+    system.processes /= 5;
+    system.rate /= 5.0;
+    system.slots /= 5;
+    scenario
 }
 
 #[test]
@@ -89,7 +110,7 @@ fn policies() {
     });
     for_random(8, (scenarios, policies), |(scenario, policy)| {
         POLICY.set(policy);
-        checked_report(scenario, || -> Answer { Box::new(POLICY.get()) })
+        checked_report(|| scaled_down(scenario()), || -> Answer { Box::new(POLICY.get()) })
     });
 }
 

@@ -1,5 +1,6 @@
 //! Checks the feedback for design 08's choose step.
 
+use crate::reports::without_diagnosis;
 use designs::coast_to_coast_failover::{
     Claim, Configuration, Expect, Limit, Plan, Quantity, Settings, at_most, choose, hours,
 };
@@ -55,17 +56,13 @@ fn a_needless_freeze_and_a_needless_promotion_get_different_feedback() {
 #[test]
 fn the_ledger_scenarios_detect_an_early_freeze_and_a_two_second_margin() {
     let freezes = |plan: fn() -> Plan| {
-        choose::ledger_in_a_long_partition()
-            .run(plan)
-            .freezes(at_most(0.5))
-            .verdict()
+        let trial = choose::ledger_in_a_long_partition().run(plan);
+        without_diagnosis(|| trial.freezes(at_most(0.5)).verdict())
     };
     assert!(!freezes(|| plan(115, 83, 5)).passed && freezes(|| plan(115, 105, 5)).passed);
     let both = |plan: fn() -> Plan| {
-        choose::ledger_in_a_very_long_partition()
-            .run(plan)
-            .both_coasts(at_most(secs(1)))
-            .verdict()
+        let trial = choose::ledger_in_a_very_long_partition().run(plan);
+        without_diagnosis(|| trial.both_coasts(at_most(secs(1))).verdict())
     };
     assert!(!both(|| plan(115, 115, 5)).passed && !both(|| plan(115, 113, 5)).passed);
     assert!(both(|| plan(115, 105, 5)).passed);

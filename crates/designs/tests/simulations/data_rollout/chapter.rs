@@ -231,10 +231,12 @@ fn by(next: fn(&Observation, u32) -> Next) -> Answer {
     Box::new(By(next, 0))
 }
 
-/// The verdict for a good change on a noisy day.
+/// The verdict for a good change on a noisy day, in a quarter of the fleet.
 fn noisy_day(answer: fn() -> Answer) -> Verdict {
-    let day = operate::good_change_on_a_noisy_day().run(answer);
-    day.rollout_time(at_most(hours(24)))
+    let mut day = operate::good_change_on_a_noisy_day();
+    day.spec.system.machines /= 4;
+    day.run(answer)
+        .rollout_time(at_most(hours(24)))
         .good_changes_stopped(at_most(percent(10)))
         .verdict()
 }

@@ -1,5 +1,6 @@
 //! Checks that design 02 behaves as its chapter says.
 
+use super::scaled_down;
 use designs::fan_out_search::policy::Policy;
 use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
 use designs::fan_out_search::system::{Cell, CellRun, LEAF_QUANTILES, Storm, Totals};
@@ -192,7 +193,11 @@ fn the_lab_accepts_the_settings_of_any_plan() {
         || plan(None, 55),
     ] as [fn() -> Plan; 3]
     {
-        let lab = choose::web_search_in_a_storm().run(plan).lab().unwrap();
+        let storm = choose::web_search_in_a_storm();
+        let lab = choose::Scenario { scenario: scaled_down(storm.scenario), ..storm }
+            .run(plan)
+            .lab()
+            .unwrap();
         let knobs = lab.knobs.unwrap();
         let typed = knobs.split(' ').map(|knob| knob.split_once('=').unwrap());
         let read = design_kit::lab::read_knobs(DESIGN.lab, typed);
@@ -221,7 +226,7 @@ fn only_a_short_deadline_is_diagnosed_as_too_early() {
 #[test]
 fn slowing_many_machines_is_not_diagnosed_as_slowing_one() {
     fn slow(machines: f64) -> Attack {
-        Attack { queries_per_second: 320.0, machines: percent(machines), factor: 3.0, lasting: secs(4) }
+        Attack { queries_per_second: 100.0, machines: percent(machines), factor: 3.0, lasting: secs(4) }
     }
     let misconception = |answer: fn() -> Attack| attack::strike(answer).verdict().belief;
     assert_eq!(misconception(|| slow(0.5)).as_deref(), Some("worst_is_one_machine"));
@@ -268,7 +273,7 @@ impl Policy for CheckThenAct {
 
 #[test]
 fn a_budget_that_is_checked_too_early_is_described_as_a_hypothetical() {
-    let trial = operate::every_leaf_slow().run(|| Box::new(CheckThenAct));
+    let trial = scaled_down(operate::every_leaf_slow()).run(|| Box::new(CheckThenAct));
     let v = trial.extra_requests(at_most(percent(8))).verdict();
     assert!(v.instead.contains("if your 7% budget had room"), "{v}");
     assert!(v.ask.contains("between that check and the hedged request"), "{v}");

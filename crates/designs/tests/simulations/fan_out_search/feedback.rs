@@ -1,5 +1,6 @@
 //! The operate step's feedback says only what the runs show.
 
+use super::scaled_down;
 use crate::reports::{assert_opens_with, blames_the_fault};
 use designs::fan_out_search::{Action, Observation, Policy, at_most, ms, operate};
 
@@ -22,7 +23,7 @@ impl Policy for Allowance {
 #[test]
 fn a_storm_is_blamed_only_for_latency_that_began_with_it() {
     let report = |answer| {
-        operate::after_the_storm()
+        scaled_down(operate::after_the_storm())
             .run(answer)
             .p99_latency(at_most(ms(90)))
             .report()
@@ -30,7 +31,7 @@ fn a_storm_is_blamed_only_for_latency_that_began_with_it() {
     let never = report(|| Box::new(Allowance(0)));
     assert!(!blames_the_fault(&never));
     assert_opens_with(&never, "hedged no requests");
-    let exhausted = report(|| Box::new(Allowance(5_000)));
+    let exhausted = report(|| Box::new(Allowance(1_250)));
     assert!(blames_the_fault(&exhausted));
     assert_opens_with(&exhausted, "stopped hedging");
 }

@@ -6,6 +6,18 @@ mod examples;
 mod feedback;
 mod trial;
 
+use design_kit::trial::Scenario;
+use designs::fan_out_search::trial::Measured;
+
+/// A scenario with a quarter of the queries, and of each leaf's workers and queue. Utilisation is the same.
+fn scaled_down<A>(mut scenario: Scenario<A, Measured>) -> Scenario<A, Measured> {
+    let cell = &mut scenario.spec.system.cell;
+    cell.rate /= 4.0;
+    cell.slots /= 4;
+    cell.queue /= 4;
+    scenario
+}
+
 mod lab {
     use design_kit::testing;
     use designs::fan_out_search::lab::LAB;

@@ -1,5 +1,6 @@
 //! How an answer is run, probed and replayed.
 
+use super::scaled_down;
 use design_kit::experiment::Experiment;
 use design_kit::replay::sentence;
 use design_kit::testing::assert_scenarios_replay;
@@ -30,7 +31,7 @@ fn each_step_of_the_ramp_is_as_slow_as_it_says() {
 
 #[test]
 fn a_replay_matches_a_single_run() {
-    let scenario = operate::every_leaf_slow().spec;
+    let scenario = scaled_down(operate::every_leaf_slow()).spec;
     let run = CellRun::new(&scenario.system.cell_for(3), hedge(), 3).finish();
     let complete = run.totals()[2].complete_share() * 100.0;
     let replay = Measured::replay(&scenario, &|| (hedge(), None), 3);
@@ -54,11 +55,16 @@ fn operate_scenarios() -> Vec<operate::Scenario> {
 
 #[test]
 fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-    let operated = assert_scenarios_replay(operate_scenarios(), DESIGN.lab, &|| (hedge(), None));
+    let scenarios = operate_scenarios().into_iter().map(scaled_down);
+    let operated = assert_scenarios_replay(scenarios, DESIGN.lab, &|| (hedge(), None));
     let hedge = Hedge::After { delay: ms(18), budget: Percent(7.4) };
     let settings = || candidate(Settings { hedge, deadline: ms(555) }, false);
     let choices = [web_search(), web_search_in_a_storm(), suggestions(), archive()];
-    let chosen = assert_scenarios_replay(choices.map(|choice| choice.scenario), DESIGN.lab, &settings);
+    let chosen = assert_scenarios_replay(
+        choices.map(|choice| scaled_down(choice.scenario)),
+        DESIGN.lab,
+        &settings,
+    );
     for (scenario, replay) in operated.into_iter().chain(chosen) {
         let summary = replay.summary;
         assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");

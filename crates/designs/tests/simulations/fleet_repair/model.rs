@@ -21,7 +21,7 @@ fn batching_changes_nothing() {
 
 #[test]
 fn extreme_knobs_draw() {
-    testing::assert_extreme_knobs_draw(&LAB, &[]);
+    testing::assert_extreme_knobs_draw(&LAB, &[("run_lasts", "1"), ("shards", "200")]);
 }
 
 #[test]

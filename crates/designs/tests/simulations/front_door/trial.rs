@@ -28,13 +28,20 @@ fn all_scenarios() -> Vec<Scenario> {
     ]
 }
 
+/// A scenario with a quarter of the workers, and so of the traffic.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    scenario.spec.system.slots /= 4;
+    scenario
+}
+
 fn equal_weights() -> Answer {
     Box::new(AllAlike)
 }
 
 #[test]
 fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-    for (scenario, replay) in assert_scenarios_replay(all_scenarios(), DESIGN.lab, &equal_weights) {
+    let scenarios = all_scenarios().into_iter().map(scaled_down);
+    for (scenario, replay) in assert_scenarios_replay(scenarios, DESIGN.lab, &equal_weights) {
         let measured = Measured::run(&scenario.system, &equal_weights, REPLAY_SEED);
         let row = replay.table.rows.iter().find(|r| r[0] == "success rate").unwrap();
         assert_eq!(row[1], figures::number(measured.totals.served() * 100.0, 2, "%"));
@@ -56,16 +63,17 @@ fn an_invalid_weight_is_reported_with_its_server_and_time() {
     let success_ratio = || -> Answer { Box::new(By(|s| s.answers / (s.answers + s.errors))) };
     let below = || -> Answer { Box::new(By(|s| if s.errors > s.answers { -1.0 } else { 1.0 })) };
     let faulty = Variation::of(&operate::one_fails_fast().spec.system, 1).system.faults[0].first;
+    let verdict = |scenario, answer: fn() -> Answer| scaled_down(scenario).run(answer).verdict();
     for (verdict, server, given) in [
-        (operate::steady_state().run(success_ratio).verdict(), 0, "NaN at 0 s "),
-        (operate::one_fails_fast().run(below).verdict(), faulty, "-1 at "),
+        (verdict(operate::steady_state(), success_ratio), 0, "NaN at 0 s "),
+        (verdict(operate::one_fails_fast(), below), faulty, "-1 at "),
     ] {
         assert!(!verdict.passed && verdict.belief.is_none());
         let observed = format!("your weight for server {server} was {given}");
         assert!(verdict.observed.starts_with(&observed), "{}", verdict.observed);
         assert_eq!(verdict.ask.contains("subtract"), given.starts_with('-'));
     }
-    assert!(operate::steady_state().run(below).verdict().passed);
+    assert!(verdict(operate::steady_state(), below).passed);
 }
 
 #[test]

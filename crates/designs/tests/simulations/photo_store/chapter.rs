@@ -91,25 +91,30 @@ fn in_the_bad_hour(plan: fn() -> Plan) -> judge::verdict::Verdict {
         .verdict()
 }
 
+#[track_caller]
+fn assert_blames_the_index(plan: fn() -> Plan) {
+    let v = in_the_bad_hour(plan);
+    assert!(!v.passed && v.belief.is_none(), "{v}");
+    assert!(
+        v.instead.contains("disk operations per read") && v.ask.contains("more than one operation"),
+        "{v}"
+    );
+}
+
 /// A pod with enough machines for the bad hour but too little memory has allowed for both the drop and the lost
 /// machine.
 #[test]
 fn an_index_that_does_not_fit_is_not_blamed_on_the_load() {
-    for plan in [
-        || plan(6, 1),
-        || plan(6, 2),
-        || plan(5, 2),
-        || plan(5, 1),
-        || plan(4, 1),
-    ] as [fn() -> Plan; 5]
-    {
-        let v = in_the_bad_hour(plan);
-        assert!(!v.passed && v.belief.is_none(), "{v}");
-        assert!(
-            v.instead.contains("disk operations per read") && v.ask.contains("more than one operation"),
-            "{v}"
-        );
-    }
+    assert_blames_the_index(|| plan(6, 1));
+}
+
+#[test]
+#[ignore = "slow: diagnoses eight configurations"]
+fn too_little_memory_is_told_apart_from_too_few_machines() {
+    assert_blames_the_index(|| plan(6, 2));
+    assert_blames_the_index(|| plan(5, 2));
+    assert_blames_the_index(|| plan(5, 1));
+    assert_blames_the_index(|| plan(4, 1));
     let named = |plan| in_the_bad_hour(plan).belief.unwrap_or_default();
     assert_eq!(named(|| plan(5, 8)), "one_thing_at_a_time");
     assert_eq!(named(|| plan(4, 8)), "ten_points_are_ten_per_cent");

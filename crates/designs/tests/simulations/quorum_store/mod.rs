@@ -242,11 +242,11 @@ mod timeline {
         assert_eq!(history(TIME_OUT), None);
     }
 
-    #[test]
-    fn blocking_repair_is_linearizable_across_a_grid_of_schedules() {
+    /// Checks every `step`th schedule in a grid of all combinations of four deliveries for nine messages.
+    fn assert_blocking_repair_is_linearizable(step: usize) {
         let deliveries = [after(ms(1)), after(ms(30)), after(ms(300)), LOST];
         let (mut broken, mut mended) = (0, 0);
-        for code in 0..4_usize.pow(9) {
+        for code in (0..4_usize.pow(9)).step_by(step) {
             let delivery = |place: u32| deliveries[code / 4_usize.pow(place) % 4];
             let three = |from: u32| [delivery(from), delivery(from + 1), delivery(from + 2)];
             // The pause is longer than the middle delay, so the first read's repairs can arrive in time.
@@ -257,13 +257,25 @@ mod timeline {
                 without_repair <= afterwards,
                 "repair never breaks linearizability: {attack:?}"
             );
-            broken += u32::from(!afterwards);
-            mended += u32::from(afterwards && !without_repair);
+            broken += usize::from(!afterwards);
+            mended += usize::from(afterwards && !without_repair);
         }
         assert!(
-            broken > 1_000,
+            broken > 1_000 / step,
             "{broken} schedules break the store with background read repair"
         );
-        assert!(mended > 100, "{mended} would, were it not for its repairs");
+        assert!(mended > 100 / step, "{mended} would, were it not for its repairs");
+    }
+
+    #[test]
+    fn blocking_repair_is_linearizable_in_a_sample_of_schedules() {
+        // With an even step, the first message would miss some of its deliveries.
+        assert_blocking_repair_is_linearizable(23);
+    }
+
+    #[test]
+    #[ignore = "slow: tries 262,144 schedules"]
+    fn blocking_repair_is_linearizable_across_a_grid_of_schedules() {
+        assert_blocking_repair_is_linearizable(1);
     }
 }

@@ -1,5 +1,6 @@
 //! Checks that design 04 behaves as its chapter says, and that its verdicts diagnose the right mistakes.
 
+use super::scaled_down;
 use design_kit::lab::{Lab, SEED, facts_of, read_knobs};
 use designs::retry_storm::lab::LAB;
 use designs::retry_storm::rules::{Breaker, NeverRetry, Opens, RetryUpTo};
@@ -276,7 +277,7 @@ impl Policy for Stateless {
 
 /// The verdict on a policy in the stall scenario.
 fn stall(answer: fn() -> Answer) -> Verdict {
-    let trial = operate::dependency_stalls().run(answer);
+    let trial = scaled_down(operate::dependency_stalls()).run(answer);
     trial
         .recovery_time(at_most(secs(140)))
         .peak_amplification(at_most(2.5))

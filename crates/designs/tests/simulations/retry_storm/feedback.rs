@@ -1,5 +1,6 @@
 //! A verdict blames the right cause, and its example shows that beside the effect.
 
+use super::scaled_down;
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure, quoted_call};
 use designs::retry_storm::rules::{NeverRetry, RetryUpTo};
 use designs::retry_storm::{Gate, Next, Observation, Policy, at_least, at_most, operate, percent, secs};
@@ -7,7 +8,7 @@ use designs::retry_storm::{Gate, Next, Observation, Policy, at_least, at_most, o
 #[test]
 fn a_slow_recovery_shows_the_queue_and_a_retry_that_added_to_it() {
     let (_, example) = failure(|| {
-        operate::dependency_stalls()
+        scaled_down(operate::dependency_stalls())
             .run(|| Box::new(RetryUpTo { budget: percent(20), ..RetryUpTo::at_once(4) }))
             .recovery_time(at_most(secs(140)))
             .assert_passes();
@@ -50,7 +51,7 @@ impl Policy for AlwaysSheds {
 
 #[test]
 fn constant_shedding_is_not_blamed_on_the_stall_or_on_a_lack_of_retries() {
-    let trial = operate::dependency_stalls().run(|| Box::new(AlwaysSheds));
+    let trial = scaled_down(operate::dependency_stalls()).run(|| Box::new(AlwaysSheds));
     let report = trial.recovery_time(at_most(secs(140))).report();
     assert!(!blames_the_fault(&report));
     assert_opens_with(&report, "rejected requests without sending them");
@@ -67,7 +68,7 @@ impl Policy for Persistent {
 
 #[test]
 fn a_storm_after_an_error_burst_is_not_blamed_on_a_lack_of_retries() {
-    let trial = operate::error_burst().run(|| Box::new(Persistent));
+    let trial = scaled_down(operate::error_burst()).run(|| Box::new(Persistent));
     let report = trial.recovery_time(at_most(secs(80))).report();
     assert!(blames_the_fault(&report));
     assert_opens_with(&report, "kept retrying against an overloaded dependency");

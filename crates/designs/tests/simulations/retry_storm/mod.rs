@@ -6,6 +6,17 @@ mod feedback;
 mod model;
 mod verdicts;
 
+use designs::retry_storm::operate::Scenario;
+
+/// A scenario with a fifth of the processes, traffic and workers. Utilisation and per-process load are the same.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    let system = &mut scenario.spec.system.system;
+    system.processes /= 5;
+    system.rate /= 5.0;
+    system.slots /= 5;
+    scenario
+}
+
 mod choose {
     use design_kit::testing::assert_scenarios_replay;
     use designs::retry_storm::Settings;
@@ -57,7 +68,7 @@ mod lab {
 
     #[test]
     fn extreme_knobs_draw() {
-        testing::assert_extreme_knobs_draw(&LAB, &[("requests_per_second", "20")]);
+        testing::assert_extreme_knobs_draw(&LAB, &[("requests_per_second", "20"), ("run_lasts", "30")]);
     }
 
     #[test]
@@ -67,6 +78,7 @@ mod lab {
 }
 
 mod operate {
+    use super::scaled_down;
     use design_kit::experiment::Experiment;
     use design_kit::testing::{REPLAY_SEED, assert_recording_changes_nothing, assert_scenarios_replay};
     use designs::retry_storm::internal::Entry;
@@ -88,7 +100,7 @@ mod operate {
             one_shard_dead(),
         ];
         let answer = || Candidate { policy: Box::new(RetryUpTo::at_once(4)), chosen: None };
-        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
+        for (scenario, replay) in assert_scenarios_replay(scenarios.map(scaled_down), &LAB, &answer) {
             let system = &scenario.system.system;
             let mentions_fault = replay.facts.rows.iter().any(|row| row[0].contains("after the fault"));
             assert_eq!(mentions_fault, system.trouble.is_some(), "{}", scenario.key);

@@ -1,5 +1,6 @@
 //! Checks the wording of verdicts that once misled learners, and rules that no stored answer exercises.
 
+use super::scaled_down;
 use designs::retry_storm::system::{System, SystemRun};
 use designs::retry_storm::{Answer, Attack, Gate, Next, Observation, Policy, attack, operate};
 use judge::{at_least, at_most, percent};
@@ -77,7 +78,7 @@ impl Policy for NoBudgetOffPeak {
 
 #[test]
 fn a_policy_with_no_budget_off_peak_causes_a_retry_storm() {
-    let trial = operate::stall_off_peak().run(|| -> Answer { Box::new(NoBudgetOffPeak) });
+    let trial = scaled_down(operate::stall_off_peak()).run(|| -> Answer { Box::new(NoBudgetOffPeak) });
     let v = trial.recovery_time(at_most(secs(140))).verdict();
     assert_eq!(v.belief.as_deref(), Some("endless"), "{v}");
 }
