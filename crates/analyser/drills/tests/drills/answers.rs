@@ -1,12 +1,12 @@
 //! Judges answers as a learner would write them.
 
-use crate::{drill, files};
-use drills::{Answer, Stage, Verdict, judge};
+use crate::{drill, files, scaled_down};
+use drills::{Answer, Drill, Stage, Verdict, judge};
 use serde_json::{Value, json};
 
 fn verdict(cause: &str, evidence: &str, changes: &[&str]) -> Verdict {
     judge(
-        &drill("01"),
+        &scaled_down("01"),
         &format!("cause = {cause:?}\nevidence = {evidence:?}\nchanges = {changes:?}"),
     )
     .unwrap()
@@ -72,7 +72,7 @@ fn the_comparison_names_each_change_and_what_it_missed() {
         ("01", "3 s to 25 ms", "MISSED  A normal peak, events errors"),
         ("02", "to 4 clusters", "MISSED  Running cost: $41,000"),
     ] {
-        let drill = drill(number);
+        let drill = scaled_down(number);
         let table = judge(&drill, &drill.solution()).unwrap().plot.unwrap().text();
         let (_, below) = table.split_once(change).unwrap();
         assert!(below.trim_start().starts_with(missed), "{table}");
@@ -89,7 +89,7 @@ fn an_approval_on_weak_evidence_is_reminded_of_the_surge() {
 #[test]
 fn a_sound_design_needs_no_repair() {
     assert!(
-        judge(&drill("02"), "cause = 'none'\nevidence = 'sql/busy'")
+        judge(&scaled_down("02"), "cause = 'none'\nevidence = 'sql/busy'")
             .unwrap()
             .passed()
     );
@@ -127,7 +127,9 @@ fn a_malformed_answer_gets_its_line() {
 
 #[test]
 fn the_page_gives_the_native_verdict_even_on_files_saved_on_windows() {
-    let (drill, mut files) = (drill("01"), files("01"));
+    let mut files = files("01");
+    files.drill = format!("run.calls = 40_000\n{}", files.drill);
+    let drill = Drill::parse(&files).unwrap();
     let mut answer = drill.solution();
     let native = judge(&drill, &answer).unwrap();
     for text in [&mut answer, &mut files.system, &mut files.drill] {

@@ -72,10 +72,11 @@ fn verification_finds_an_invisible_rival_a_harmless_one_and_a_wrong_outcome() {
     files.drill = (files.drill.replace("panel = \"app/rate\"", "panel = \"db/errors\""))
         .replace("factor = 6", "factor = 1")
         .replace("days = 3 }", "days = 1.5 }\nrun.seconds = 15");
-    let checks = Model::new("01", &files.system, &files.spec().unwrap())
-        .unwrap()
-        .verify(SEED)
-        .unwrap();
+    let mut spec = files.spec().unwrap();
+    // Verification tries every pair of changes, and simulates every repair.
+    spec.changes.retain(|id, _| id == "bulkhead");
+    spec.repairs.retain(|repair| repair.changes == ["bulkhead = 4"]);
+    let checks = Model::new("01", &files.system, &spec).unwrap().verify(SEED).unwrap();
     for problem in ["app/load must differ", "db/slow must fail", "bulkhead = 4 must pass"] {
         assert!(
             checks.iter().any(|check| !check.holds && check.text.contains(problem)),

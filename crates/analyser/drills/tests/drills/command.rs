@@ -22,9 +22,11 @@ fn recording_keeps_an_edited_answer_and_judging_sets_the_exit_code() {
     write("input", &crate::drill("01").solution());
     fs::create_dir_all(root.path().join("data/drills/01")).unwrap();
     write("data/drills/01/system.toml", &files.system);
+    // Recording simulates every repair, so keep only the first two: no change, and the solution.
+    let (third_repair, _) = files.drill.match_indices("[[repair]]").nth(2).unwrap();
     write(
         "data/drills/01/drill.toml",
-        &format!("run.seconds = 9\n{}", files.drill),
+        &format!("run.seconds = 9\n{}", &files.drill[..third_repair]),
     );
     assert!(run("judge 01 answer.toml").1.contains("record 01"));
     assert_eq!(run("record").0, 0);

@@ -32,3 +32,10 @@ fn answer(drill: &Drill, changes: &[&str]) -> String {
 fn drill(number: &str) -> Drill {
     Drill::parse(&files(number)).unwrap()
 }
+
+/// A drill that simulates a smaller system, for tests that don't depend on its exact measurements.
+fn scaled_down(number: &str) -> Drill {
+    let mut drill = drill(number);
+    drill.spec.run.calls /= 4.0;
+    drill
+}

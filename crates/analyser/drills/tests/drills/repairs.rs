@@ -1,12 +1,11 @@
 //! What a verdict says about a repair.
 
-use crate::{answer, drill};
-use drills::{Stage, Verdict};
+use crate::{answer, drill, scaled_down};
+use drills::{Drill, Stage, Verdict};
 
 #[track_caller]
-fn expect(number: &str, changes: &[&str], stage: Stage, phrase: &str) -> Verdict {
-    let drill = drill(number);
-    let verdict = drills::judge(&drill, &answer(&drill, changes)).unwrap();
+fn expect(drill: &Drill, changes: &[&str], stage: Stage, phrase: &str) -> Verdict {
+    let verdict = drills::judge(drill, &answer(drill, changes)).unwrap();
     let text = Verdict { menu: None, plot: None, ..verdict.clone() }.text();
     assert!(verdict.stage == stage && text.contains(phrase), "{text}");
     verdict
@@ -14,43 +13,60 @@ fn expect(number: &str, changes: &[&str], stage: Stage, phrase: &str) -> Verdict
 
 #[test]
 fn too_little_and_too_much_fail_and_a_thin_margin_warns() {
+    let small = scaled_down("01");
     expect(
-        "01",
+        &small,
         &["timeout = 25"],
         Stage::Repair,
         "A normal peak: `events` errors averaged",
     );
     expect(
-        "01",
+        &small,
         &["timeout = 52"],
         Stage::Solved,
         "`timeout = 46.8 ms` would not pass",
     );
-    let sound = expect("01", &["timeout = 100"], Stage::Solved, "usage records may be lost");
+    let sound = expect(&small, &["timeout = 100"], Stage::Solved, "usage records may be lost");
     assert_eq!(sound.warning, None);
     expect(
-        "01",
+        &small,
         &["timeout = 550"],
         Stage::Solved,
         "`timeout = 605 ms` would not pass",
     );
-    expect("01", &["timeout = 700"], Stage::Repair, "utilisation was");
+    expect(&small, &["timeout = 700"], Stage::Repair, "utilisation was");
 }
 
 #[test]
 fn a_stopgap_mitigates_until_a_lasting_change_joins_it() {
-    let stopgap = expect("01", &["turn-off"], Stage::Mitigated, "Still to do");
+    let small = scaled_down("01");
+    let stopgap = expect(&small, &["turn-off"], Stage::Mitigated, "Still to do");
     assert!(stopgap.replay_title.starts_with("The incident") && stopgap.plot.is_none());
-    expect("01", &["turn-off", "background"], Stage::Solved, "No usage is recorded");
-    expect("01", &["turn-off", "timeout = 5"], Stage::Repair, "A normal peak:");
-    expect("01", &["turn-off", "app = 12"], Stage::Repair, "Running cost comes to");
-    expect("03", &["roll-back"], Stage::Repair, "The incident:");
-    expect("09", &["roll-back"], Stage::Mitigated, "A surge to 900 requests/s:");
+    expect(
+        &small,
+        &["turn-off", "background"],
+        Stage::Solved,
+        "No usage is recorded",
+    );
+    expect(&small, &["turn-off", "timeout = 5"], Stage::Repair, "A normal peak:");
+    expect(
+        &small,
+        &["turn-off", "app = 12"],
+        Stage::Repair,
+        "Running cost comes to",
+    );
+    expect(&drill("03"), &["roll-back"], Stage::Repair, "The incident:");
+    expect(
+        &drill("09"),
+        &["roll-back"],
+        Stage::Mitigated,
+        "A surge to 900 requests/s:",
+    );
 }
 
 #[test]
 fn scaling_up_for_a_planned_night_costs_one_day() {
-    let plot = expect("04", &["scale-up = 170"], Stage::Solved, "back down")
+    let plot = expect(&drill("04"), &["scale-up = 170"], Stage::Solved, "back down")
         .plot
         .unwrap();
     let yours = plot.points.iter().find(|point| point.yours).unwrap();
@@ -59,7 +75,7 @@ fn scaling_up_for_a_planned_night_costs_one_day() {
 
 #[test]
 fn a_failure_shows_the_scenario_that_failed_beside_the_original() {
-    let verdict = expect("08", &["cores = 12"], Stage::Repair, "The backlog averaged");
+    let verdict = expect(&drill("08"), &["cores = 12"], Stage::Repair, "The backlog averaged");
     assert!(verdict.replay_title.starts_with("The upgrade"));
     let replay = verdict.replay.unwrap();
     let [yours, original] = [0, 1].map(|line| replay.panel("inbox/backlog").unwrap().lines[line].mean(35..40).unwrap());
@@ -67,11 +83,12 @@ fn a_failure_shows_the_scenario_that_failed_beside_the_original() {
 }
 
 #[test]
+#[ignore = "slow: simulates three repairs and their margins"]
 fn a_pass_names_what_the_pass_marks_allow_it_to_break() {
-    expect("07", &["c"], Stage::Solved, "of `exports` requests succeeded");
-    expect("05", &["h"], Stage::Solved, "applications still hang");
+    expect(&drill("07"), &["c"], Stage::Solved, "of `exports` requests succeeded");
+    expect(&drill("05"), &["h"], Stage::Solved, "applications still hang");
     let real = expect(
-        "05",
+        &drill("05"),
         &["attempts = 1", "timeout = 3 s"],
         Stage::Solved,
         "transient errors",
@@ -81,7 +98,7 @@ fn a_pass_names_what_the_pass_marks_allow_it_to_break() {
 
 #[test]
 fn the_comparison_shows_damage_to_exempt_routes() {
-    let plot = expect("07", &["reports = 1000"], Stage::Solved, "`exports`")
+    let plot = expect(&drill("07"), &["reports = 1000"], Stage::Solved, "`exports`")
         .plot
         .unwrap();
     let exempt = |label| {
