@@ -3,10 +3,12 @@
 use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, shrink};
 use sim::trace::{Event, Message};
 use sim::{Cx, Dist, Id, Node, Sim, Time, Trace, ms, secs, us};
+use std::collections::BTreeSet;
 
 /// Node 0 sends a number to each of the others every millisecond; they note what they get.
 #[derive(Clone, Debug, Default)]
 struct Party {
+    to_send: u64,
     sent: u64,
     got: Vec<(u64, Time)>,
 }
@@ -27,15 +29,19 @@ impl Node for Party {
     fn timer(&mut self, _: u64, cx: &mut Cx<'_, u64>) {
         self.sent += 1;
         (1..4).for_each(|other| cx.send(other, self.sent));
-        if self.sent < 10_000 {
+        if self.sent < self.to_send {
             self.start(cx);
         }
     }
 }
 
 fn run(latency: Dist, faults: Vec<Fault>) -> Sim<Party> {
+    run_sending(10_000, latency, faults)
+}
+
+fn run_sending(to_send: u64, latency: Dist, faults: Vec<Fault>) -> Sim<Party> {
     let mut sim = Sim::new(3, latency);
-    (0..4).for_each(|_| _ = sim.add(Party::default()));
+    (0..4).for_each(|_| _ = sim.add(Party { to_send, ..Party::default() }));
     sim.faults(Schedule(faults));
     sim.trace(true);
     assert!(!sim.run_until(Time::MAX));
@@ -59,7 +65,7 @@ fn loss_matches_its_probability_and_leaves_other_messages_unchanged() {
     );
     assert_eq!(lossy.node(1).got, whole.node(1).got);
     assert_eq!(lossy.node(3).got, whole.node(3).got);
-    let (got, all) = (&lossy.node(2).got, &whole.node(2).got);
+    let (got, all) = (&lossy.node(2).got, BTreeSet::from_iter(&whole.node(2).got));
     assert!(got.iter().all(|arrival| all.contains(arrival)));
     assert!(got.len().abs_diff(9_000) < 120, "{}", got.len()); // standard error 30
 }
@@ -89,8 +95,9 @@ fn duplicate_has_its_own_latency() {
     assert_eq!(double.node(2).got, whole.node(2).got);
     let got = double.node(1).got.clone();
     assert!(got.len().abs_diff(12_500) < 180, "{}", got.len()); // standard error 43
+    let arrivals = BTreeSet::from_iter(&got);
     assert!(
-        whole.node(1).got.iter().all(|arrival| got.contains(arrival)),
+        whole.node(1).got.iter().all(|arrival| arrivals.contains(arrival)),
         "the first copies are as ever"
     );
 
@@ -140,7 +147,7 @@ fn a_delay_is_added_and_its_jitter_lets_messages_overtake() {
 fn shrinking_finds_the_relevant_delay_and_its_size() {
     // Fails if message 50 takes more than 30 ms to reach node 2.
     let fails = |schedule: &Schedule| {
-        let sim = run(Dist::Constant(ms(1)), schedule.0.clone());
+        let sim = run_sending(100, Dist::Constant(ms(1)), schedule.0.clone());
         sim.node(2).got.iter().any(|(n, at)| *n == 50 && *at > ms(80))
     };
     let everyone = FaultTarget::Some(vec![0, 1, 2, 3]);
