@@ -220,7 +220,7 @@ mod tests {
             (&["figure", "02", "nope", "720"], "has no figure “nope”; its figures"),
             (&["figure", "07", "order", "wide"], "not a valid width"),
             (
-                &["drawn", "02", "nope", "720", "340"],
+                &["drawn", "02", "nope", "720", "340", "leaves=2"],
                 "has no figure “nope”; it has times",
             ),
             (

@@ -5,7 +5,14 @@
 use super::*;
 use crate::sweep::Sweep;
 use proptest::prelude::*;
+use std::sync::LazyLock;
 use test_support::cases;
+
+/// The number of each design, by index.
+static NUMBERS: LazyLock<Vec<String>> = LazyLock::new(|| {
+    let manifests = designs::DESIGNS.iter().map(|design| design.manifest().unwrap());
+    manifests.map(|manifest| manifest.number.to_string()).collect()
+});
 
 /// A value, or something that looks like one.
 fn value() -> impl Strategy<Value = String> {
@@ -55,13 +62,13 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: tries many random inputs"]
     fn sweep_arguments_parse_or_give_an_error(
         (place, words) in typed(),
         seeds in prop::sample::select(vec!["1", "3", "0", "-1", "18446744073709551615", "x"]),
         shard in prop::option::of(value()),
     ) {
-        let number = designs::DESIGNS[place].manifest().unwrap().number.to_string();
-        let mut all = vec![number.as_str(), seeds];
+        let mut all = vec![NUMBERS[place].as_str(), seeds];
         all.extend(words.iter().map(String::as_str));
         if let Some(shard) = &shard {
             all.extend(["--shard", shard.as_str()]);

@@ -165,7 +165,7 @@ fn draw_progress(done: usize, all: usize) {
 mod tests {
     use super::*;
 
-    const WORDS: [&str; 4] = ["02", "2", "leaves=10,20", "hedge_after=20..22"];
+    const WORDS: [&str; 5] = ["02", "2", "leaves=10,20", "hedge_after=20..22", "queries_per_second=20"];
 
     fn table(words: &[&str], threads: usize) -> String {
         Sweep::read(words).unwrap().table(threads)

@@ -8,10 +8,14 @@ use std::path::Path;
 fn clone() -> Fixture {
     let clone = Fixture::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    for room in ["solutions", "exercises", "src/blocks", "src/designs"] {
+    for room in ["src/blocks", "src/designs"] {
         copy(&root.join(room), &clone.path(room));
     }
     for manifest in offered() {
+        for parent in ["solutions", "exercises"] {
+            let folder = format!("{parent}/{}", manifest.folder());
+            copy(&root.join(&folder), &clone.path(&folder));
+        }
         let exercise = clone.path("exercises").join(manifest.folder());
         copy(&exercise.join(".starter"), &exercise);
     }

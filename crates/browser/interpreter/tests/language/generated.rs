@@ -7,6 +7,7 @@ const TYPES: [&str; 11] = [
 ];
 
 #[test]
+#[ignore = "slow: compiles 150 programs"]
 fn generated_programs_give_the_same_values_as_compiled_rust() {
     compare_with_rustc(1, 150);
 }

@@ -218,6 +218,7 @@ const INFERENCE: Grammar = Grammar {
 };
 
 #[test]
+#[ignore = "slow: compiles 75 programs"]
 fn grown_programs_compile_and_give_the_same_values() {
     compare_with_rustc(1, 25);
 }

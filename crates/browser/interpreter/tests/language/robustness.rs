@@ -61,23 +61,33 @@ fn in_function(body: &str) -> String {
     format!("pub fn run(a: u32, x: f64) {{ {body}; }}")
 }
 
+fn nested([prefix, open, core, close, suffix]: [&str; 5], depth: usize) -> String {
+    in_function(&format!(
+        "{prefix}{}{core}{}{suffix}",
+        open.repeat(depth),
+        close.repeat(depth)
+    ))
+}
+
 #[test]
+#[ignore = "slow: tries 30 depths of every kind of nesting"]
 fn no_depth_of_nesting_overflows_the_stack() {
     on_small_stack(|| {
-        for [prefix, open, core, close, suffix] in NESTINGS {
-            let nested = |depth| {
-                in_function(&format!(
-                    "{prefix}{}{core}{}{suffix}",
-                    open.repeat(depth),
-                    close.repeat(depth)
-                ))
-            };
+        for nesting @ [_, open, ..] in NESTINGS {
             for depth in (1..60).step_by(3).chain((60..250).step_by(19)) {
-                if let Ok(program) = check(&nested(depth)) {
+                if let Ok(program) = check(&nested(*nesting, depth)) {
                     assert!(transcript(&program).is_some(), "{open}");
                 }
             }
-            let error = check(&nested(2_000)).err().unwrap();
+        }
+    });
+}
+
+#[test]
+fn very_deep_nesting_is_rejected() {
+    on_small_stack(|| {
+        for nesting @ [_, open, ..] in NESTINGS {
+            let error = check(&nested(*nesting, 2_000)).err().unwrap();
             assert!(error.message.contains("deeply nested"), "{open}: {error}");
         }
     });

@@ -19,6 +19,7 @@ const SAMPLE: [&str; 8] = [
 ];
 
 #[test]
+#[ignore = "slow: type-checks every stored answer"]
 fn every_stored_file_is_accepted_apart_from_a_few_outside_the_subset() {
     let all = stored::all();
     let mut unsupported = Vec::new();

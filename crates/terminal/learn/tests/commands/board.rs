@@ -68,6 +68,8 @@ fn invalid_worksheets_do_not_hide_valid_ones() {
     let good = group.filled(5.0, "x");
     let mut bad = Vec::new();
     for i in 0..10 {
+        // All exceed the parser's limit. One is deep enough to overflow the stack, and that is slow to read.
+        let depth = if i == 0 { 200_000 } else { 200 };
         for (kind, text, why) in [
             (
                 "broken",
@@ -90,7 +92,7 @@ fn invalid_worksheets_do_not_hide_valid_ones() {
             ),
             (
                 "deep",
-                format!("design = \"{DESIGN}\"\nschema = 1\nx = {}", "[".repeat(200_000)).into_bytes(),
+                format!("design = \"{DESIGN}\"\nschema = 1\nx = {}", "[".repeat(depth)).into_bytes(),
                 "not valid TOML",
             ),
             (

@@ -8,6 +8,9 @@ use std::process::Command;
 /// A fake cargo that reports a version and has all dependencies.
 const CARGO: &str = "#!/bin/sh\ncase \"$1\" in --version) echo 'cargo 1.99.0 (x)';; fetch) exit 0;; *) exit 9;; esac\n";
 
+/// A fake rustc that reports a version and compiles everything.
+const RUSTC: &str = "#!/bin/sh\necho 'rustc 1.99.0 (x)'\n";
+
 /// A healthy workspace.
 fn fixture() -> Fixture {
     let fixture = Fixture::new();
@@ -20,7 +23,14 @@ fn fixture() -> Fixture {
     }
     copy(&here.join(".vscode"), &fixture.path(".vscode"));
     fixture.script("fake/cargo", CARGO);
+    fixture.script("fake/healthy-rustc", RUSTC);
     fixture
+}
+
+/// Every `doctor` compiles and links a program, which is wasted on the tests of git.
+fn learn_with_fake_rustc(fixture: &Fixture, arguments: &[&str]) -> CommandOutput {
+    let mut command = fixture.command(fixture.folder.path(), arguments);
+    execute(command.env("RUSTC", fixture.path("fake/healthy-rustc")))
 }
 
 /// The diagnosis for one topic, with its fix.
@@ -166,7 +176,7 @@ fn git(fixture: &Fixture, arguments: &[&str]) -> String {
 #[test]
 fn a_branch_for_answers() {
     let fixture = fixture();
-    let without = fixture.learn(&["doctor", "--branch", "mine"]);
+    let without = learn_with_fake_rustc(&fixture, &["doctor", "--branch", "mine"]);
     assert_eq!(without.code, 1);
     assert!(
         without.out.contains("! git ")
@@ -181,9 +191,9 @@ fn a_branch_for_answers() {
     git(&fixture, &["init", "--quiet", "--initial-branch", "main"]);
     git(&fixture, &["add", "--all"]);
     git(&fixture, &["commit", "--quiet", "--message", "all"]);
-    assert!(line(&fixture.learn(&["doctor"]), "git")[1].contains("--branch my-answers"));
+    assert!(line(&learn_with_fake_rustc(&fixture, &["doctor"]), "git")[1].contains("--branch my-answers"));
     for bad in ["a..b", "-x", ""] {
-        let result = fixture.learn(&["doctor", &format!("--branch={bad}")]);
+        let result = learn_with_fake_rustc(&fixture, &["doctor", &format!("--branch={bad}")]);
         assert!(
             result.code == 2 && result.err.contains("my-answers"),
             "{bad}: {}{}",
@@ -193,7 +203,7 @@ fn a_branch_for_answers() {
     }
     // Uncommitted changes come along.
     fixture.answer("[10, 20]");
-    let result = fixture.learn(&["doctor", "--branch", "mine"]);
+    let result = learn_with_fake_rustc(&fixture, &["doctor", "--branch", "mine"]);
     assert_eq!(result.code, 0, "{}{}", result.out, result.err);
     assert!(
         line(&result, "git")[0].contains("created branch mine and carried over 1 uncommitted change"),
@@ -203,18 +213,17 @@ fn a_branch_for_answers() {
     assert_eq!(git(&fixture, &["branch", "--show-current"]), "mine");
     assert!(fixture.sheet().contains("[10, 20]"));
     assert!(
-        fixture
-            .learn(&["doctor", "--branch", "mine"])
+        learn_with_fake_rustc(&fixture, &["doctor", "--branch", "mine"])
             .out
             .contains("already on branch mine")
     );
     // Switching to an existing branch requires a clean working tree.
-    let result = fixture.learn(&["doctor", "--branch", "main"]);
+    let result = learn_with_fake_rustc(&fixture, &["doctor", "--branch", "main"]);
     assert_eq!(result.code, 1);
     assert!(line(&result, "git")[1].contains("git commit"), "{}", result.out);
     assert_eq!(git(&fixture, &["branch", "--show-current"]), "mine");
     git(&fixture, &["commit", "--quiet", "--all", "--message", "answers"]);
-    let result = fixture.learn(&["doctor", "--branch", "main"]);
+    let result = learn_with_fake_rustc(&fixture, &["doctor", "--branch", "main"]);
     assert_eq!(result.code, 0, "{}", result.out);
     assert_eq!(git(&fixture, &["branch", "--show-current"]), "main");
 }
@@ -222,7 +231,7 @@ fn a_branch_for_answers() {
 /// Runs `doctor` and `export`, which must both name the answer and give this advice. Returns what `export` printed.
 fn expect_conflict(fixture: &Fixture, advice: &str) -> String {
     let [_, exported] = ["doctor", "export"].map(|command| {
-        let CommandOutput { code, out, .. } = fixture.learn(&[command]);
+        let CommandOutput { code, out, .. } = learn_with_fake_rustc(fixture, &[command]);
         assert!(code == 1 && out.contains(OPERATE) && out.contains(advice), "{out}");
         out
     });
@@ -272,5 +281,5 @@ fn a_new_starter_is_never_merged_into_an_answer_and_the_advice_works() {
     }
     run(upgrade);
     assert_eq!(fixture.read(OPERATE), answer);
-    assert_eq!(fixture.learn(&["doctor"]).code, 0);
+    assert_eq!(learn_with_fake_rustc(&fixture, &["doctor"]).code, 0);
 }

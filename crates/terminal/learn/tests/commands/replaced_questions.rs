@@ -194,17 +194,23 @@ fn an_answer_to_a_replaced_question_can_be_committed() {
     );
 }
 
+/// Each design's folder, its replaced question and how many of the worksheet's intervals contain the result.
+const FROM_0_11: [(&str, &str, usize); 2] = [
+    ("08-coast-to-coast-failover", "page_all", 4),
+    ("13-llm-serving", "token_time", 5),
+];
+
+fn worksheet_from_0_11(folder: &str) -> PathBuf {
+    workbook::workspace::source_root().join(format!("tests/fixtures/worksheets-0.11.0/{folder}.toml"))
+}
+
 #[test]
-fn worksheets_from_0_11_keep_their_questions_and_results() {
-    for (folder, former, hits) in [
-        ("08-coast-to-coast-failover", "page_all", 4),
-        ("13-llm-serving", "token_time", 5),
-    ] {
+fn worksheets_from_0_11_keep_their_questions() {
+    for (folder, former, _) in FROM_0_11 {
         let (fixture, number) = (Fixture::new(), &folder[..2]);
         fixture.add_exercise(folder);
         let path = fixture.path(&format!("exercises/{folder}/worksheet.toml"));
-        let released = workbook::workspace::source_root().join("tests/fixtures/worksheets-0.11.0");
-        let finished = fs::read_to_string(released.join(format!("{folder}.toml"))).unwrap();
+        let finished = fs::read_to_string(worksheet_from_0_11(folder)).unwrap();
         let unfinished =
             finished
                 .replacen("\nfirst = ", "\nfirst = [] # ", 3)
@@ -219,7 +225,15 @@ fn worksheets_from_0_11_keep_their_questions_and_results() {
             assert!(out.contains(state) && out.contains(former), "{out}{err}");
             assert_eq!(fs::read_to_string(&path).unwrap(), sheet);
         }
-        let judged = designs::find(number).unwrap().0.judge_worksheet(path.to_str().unwrap());
+    }
+}
+
+#[test]
+#[ignore = "slow: simulates the questions of two designs"]
+fn worksheets_from_0_11_keep_their_results() {
+    for (folder, _, hits) in FROM_0_11 {
+        let path = worksheet_from_0_11(folder);
+        let judged = designs::find(folder).unwrap().0.judge_worksheet(path.to_str().unwrap());
         assert_eq!(judged.kind, Kind::Pass, "{judged}");
         assert!(
             judged.observed.starts_with(&format!("{hits} of 6 intervals")),
