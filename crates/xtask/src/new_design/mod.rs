@@ -197,10 +197,9 @@ fn ensure_available(workspace: &Workspace, catalogue: &Catalogue, names: &Names)
         "core", "crate", "self", "std", "super", "test", "type", "use", "loop", "match", "move", "static", "lab",
         "main", "playback", "replay", "slices", "units",
     ];
-    let members = members::list(
-        &workbook::read_text(&workspace.root.join("Cargo.toml"))?.parse()?,
-        "members",
-    )?;
+    let manifest = workbook::read_text(&workspace.root.join("Cargo.toml"))?.parse()?;
+    // Without the list, registration prints the lines to add by hand.
+    let members = members::list(&manifest, "members").unwrap_or_default();
     if RESERVED.contains(&names.name.as_str()) || members::crate_folder(&members, &names.slug).is_some() {
         bail!(
             "{:?} clashes with an existing crate, module or Rust keyword; choose another slug",
