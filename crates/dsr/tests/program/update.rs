@@ -1,9 +1,7 @@
 //! `dsr update`: which files are replaced or preserved, and what is reported.
 
 use crate::fixture::{ATTACK, CHOOSE, Fixture, LEARNER_DIR, OPERATE, release, run, with};
-use lzma_rust2::XzReader;
-use std::fs::{self, File};
-use std::io::{BufRead, BufReader};
+use std::fs;
 
 #[test]
 fn edited_files_are_preserved_and_the_rest_updated() {
@@ -147,22 +145,13 @@ fn a_rejected_update_changes_nothing() {
     assert_eq!(fixture.files()[OPERATE], format!("my {OPERATE}"));
 }
 
-/// A manifest with the embedded release's version. Unpacking the release takes seconds, but its zip is stored
-/// uncompressed inside the xz, and has the manifest near the start.
-fn embedded_manifest() -> String {
-    let archive = File::open(concat!(env!("CARGO_MANIFEST_DIR"), "/release/workbook.zip.xz")).unwrap();
-    let zip = BufReader::new(XzReader::new(BufReader::new(archive), false));
-    let lines = zip.split(b'\n').map(Result::unwrap);
-    let mut package = lines.skip_while(|line| line != b"[workspace.package]");
-    let version = package.find(|line| line.starts_with(b"version = ")).unwrap();
-    format!("[workspace.package]\n{}\n", String::from_utf8(version).unwrap())
-}
-
 #[test]
 fn a_course_is_not_replaced_by_the_release_that_it_was_made_from() {
     let fixture = Fixture::new();
     let mut course = release(1);
-    course.insert("Cargo.toml".into(), embedded_manifest());
+    fixture.succeeds(&["new", "original"]);
+    let manifest = fs::read_to_string(fixture.0.path().join("original/Cargo.toml")).unwrap();
+    course.insert("Cargo.toml".into(), manifest);
     fixture.zip("course.zip", &course);
     fixture.succeeds(&["new", LEARNER_DIR, "--from", "course.zip"]);
     let run = fixture.dsr(&["update", LEARNER_DIR]);
