@@ -4,8 +4,9 @@ use anyhow::{Context, Result};
 use xshell::{Shell, cmd};
 
 /// Arguments for `cargo test`. Tests that link this workspace's libraries need the compiler that built them.
-const TESTS: [&str; 3] = [
+const TESTS: [&str; 4] = [
     "--test language --test builds",
+    "--test language -- --ignored generated:: grown:: --skip nightly_",
     "--package book --lib --test book -- simulator:: repository::",
     "--package learn --test commands -- doctor:: dispute",
 ];
