@@ -82,14 +82,8 @@ mod tests {
 
     /// A book of two pages, in a workspace of its own so that a build doesn't load the real designs.
     fn small_book() -> tempfile::TempDir {
-        let dir = external_book();
-        fs::create_dir_all(dir.path().join("crates/designs")).unwrap();
-        dir
-    }
-
-    /// The same book outside any workspace. It uses the real designs, and gets no stamp.
-    fn external_book() -> tempfile::TempDir {
         let dir = tempfile::tempdir().unwrap();
+        fs::create_dir_all(dir.path().join("crates/designs")).unwrap();
         let write = |name: &str, text: &str| {
             let file = dir.path().join(name);
             fs::create_dir_all(file.parent().unwrap()).unwrap();
@@ -114,8 +108,8 @@ mod tests {
 
     #[test]
     fn a_build_fills_its_folder_and_marks_it() {
-        let dir = external_book();
-        let dest = dir.path().join("target/book");
+        let dir = small_book();
+        let dest = dir.path().join("out/book");
         let built = build(dir.path(), &dest).unwrap();
         assert_eq!(built.pages, 2);
         assert!(
@@ -125,7 +119,7 @@ mod tests {
         );
         assert!(dest.join(MARKER_FILE).is_file());
         build(dir.path(), &dest).unwrap();
-        let left: Vec<_> = fs::read_dir(dir.path().join("target"))
+        let left: Vec<_> = fs::read_dir(dir.path().join("out"))
             .unwrap()
             .map(|e| e.unwrap().file_name())
             .collect();
@@ -176,8 +170,8 @@ mod tests {
 
     #[test]
     fn a_failing_build_keeps_the_last_good_book() {
-        let dir = external_book();
-        let dest = dir.path().join("target/book");
+        let dir = small_book();
+        let dest = dir.path().join("out/book");
         build(dir.path(), &dest).unwrap();
         let before = fs::read_to_string(dest.join("one.html")).unwrap();
         fs::write(dir.path().join("src/one.md"), "# One\n\nline\n$\\frac{1$\n\n{{nope}}\n").unwrap();
@@ -187,7 +181,7 @@ mod tests {
         let e = error_of(build(dir.path(), &dest));
         assert!(e.starts_with("src/one.md:4: "), "{e}");
         assert_eq!(fs::read_to_string(dest.join("one.html")).unwrap(), before);
-        assert_eq!(fs::read_dir(dir.path().join("target")).unwrap().count(), 1);
+        assert_eq!(fs::read_dir(dir.path().join("out")).unwrap().count(), 1);
     }
 
     #[test]

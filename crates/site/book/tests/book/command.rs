@@ -17,7 +17,7 @@ fn small_book() -> tempfile::TempDir {
     dir
 }
 
-/// A two-page book with a subfolder, a citation and a formula. It is outside any workspace, so it uses our designs.
+/// A two-page book with a subfolder and a citation. It is outside any workspace, so it uses our designs.
 fn external_book() -> tempfile::TempDir {
     let dir = tempfile::tempdir().unwrap();
     let root = dir.path();
@@ -47,7 +47,7 @@ fn external_book() -> tempfile::TempDir {
     write(
         root,
         "src/one.md",
-        "# One\n\n$x^2$ says [@dean2013 p. 77], see [sub](sub/README.md#part).\n",
+        "# One\n\nAs in [@dean2013 p. 77], see [sub](sub/README.md#part).\n",
     );
     write(root, "src/sub/README.md", "# Sub\n\n## Part\n\n[one](../one.md)\n");
     dir
@@ -71,6 +71,9 @@ fn run(root: &Path, args: &[&str]) -> (bool, String, String) {
 #[test]
 fn a_book_is_built_and_checked() {
     let dir = external_book();
+    // The other tests do without a formula, because KaTeX is slow to start.
+    let text = std::fs::read_to_string(dir.path().join("src/one.md")).unwrap();
+    write(dir.path(), "src/one.md", &format!("{text}\n$x^2$\n"));
     let (ok, out, err) = run(dir.path(), &["check"]);
     assert!(ok, "{out}{err}");
     assert!(out.starts_with("Building the book …\nBuilt 2 pages in "), "{out}");
@@ -243,7 +246,7 @@ fn the_preprocessors_speak_mdbooks_protocol() {
 fn the_server_rebuilds_on_changes_and_stops_cleanly() {
     use std::{io::Read, net::TcpStream};
 
-    let dir = external_book();
+    let dir = small_book();
     let mut child = book(dir.path(), &["--port", "0"])
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -316,7 +319,7 @@ fn the_server_rebuilds_on_changes_and_stops_cleanly() {
         .map(|e| e.unwrap().file_name())
         .collect();
     left.sort();
-    assert_eq!(left, ["book", "book.address"]);
+    assert_eq!(left, ["book", "book.address", "book.stamp"]);
 }
 
 /// Starts and stops the server, and returns whether it tried to build the book.

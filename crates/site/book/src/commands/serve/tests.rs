@@ -106,6 +106,8 @@ fn a_notice_is_served_before_the_first_build() {
 #[test]
 fn a_failed_rebuild_keeps_the_book_and_says_why() {
     let dir = tempfile::tempdir().unwrap();
+    // In a workspace of its own, a build doesn't load the real designs.
+    std::fs::create_dir_all(dir.path().join("crates/designs")).unwrap();
     std::fs::create_dir(dir.path().join("src")).unwrap();
     std::fs::write(dir.path().join("book.toml"), "[build]\nbuild-dir = \"out\"\n[preprocessor.katex]\ncommand = \"x\"\nno-css = true\n[preprocessor.workbook]\ncommand = \"x\"\nbefore = [\"katex\"]\n").unwrap();
     std::fs::write(dir.path().join("src/SUMMARY.md"), "- [One](one.md)\n").unwrap();
