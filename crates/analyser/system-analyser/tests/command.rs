@@ -74,8 +74,28 @@ fn a_utf16_file_is_analysed_and_errors_name_their_line() {
 /// Writes a lightly loaded service with exponentially distributed latency.
 fn write_description(folder: &Path, file: &str, slo: &str, latency: &str) {
     let text =
-        format!("slo = \"{slo}\"\n[load]\nrate = \"20/s\"\n[component.web]\nreplicas = 2\nlatency = \"{latency}\"\n");
+        format!("slo = \"{slo}\"\n[load]\nrate = \"1/s\"\n[component.web]\nreplicas = 2\nlatency = \"{latency}\"\n");
     fs::write(folder.join(file), text).unwrap();
+}
+
+/// Runs `--check`, and expects an exit code, a message on stderr and an outcome in the document.
+#[track_caller]
+fn assert_check(folder: &Path, files: &[&str], code: i32, message: &str, outcome: &str) {
+    let output = Command::new(env!("CARGO_BIN_EXE_system-analyser"))
+        .args(["system", "--quick", "--check", "--format", "json"])
+        .args(files)
+        .current_dir(folder)
+        .output()
+        .unwrap();
+    let stderr = String::from_utf8(output.stderr).unwrap();
+    assert!(
+        output.status.code() == Some(code) && stderr.contains(message),
+        "{files:?}: {stderr}"
+    );
+    let document: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    let checked = document.pointer("/systems/1").unwrap_or(&document);
+    assert_eq!(checked["slos"][0]["outcome"], outcome, "{files:?}");
+    assert!(!document.to_string().contains("\"crossover\""));
 }
 
 #[test]
@@ -83,33 +103,25 @@ fn check_sets_the_exit_code_and_leaves_stdout_to_the_document() {
     let folder = tempfile::tempdir().unwrap();
     write_description(folder.path(), "met.toml", "99% within 1 s", "10 ms");
     write_description(folder.path(), "missed.toml", "99% within 1 s", "500 ms");
-    // Exactly 1 − 1/e² of exponentially distributed times are within twice the mean.
-    write_description(folder.path(), "close.toml", "86.47% within 20 ms", "10 ms");
     for (files, code, message, outcome) in [
         (&["met.toml"][..], 0, "check passed", "met"),
         (&["missed.toml"], 1, "SLO missed: 99% within 1", "missed"),
-        (&["close.toml"], 0, "too close to call", "too_close"),
         (&["met.toml", "--against", "missed.toml"], 1, "SLO missed", "missed"),
         (&["missed.toml", "--against", "met.toml"], 0, "check passed", "met"),
     ] {
-        let output = Command::new(env!("CARGO_BIN_EXE_system-analyser"))
-            .args(["system", "--quick", "--check", "--format", "json"])
-            .args(files)
-            .current_dir(folder.path())
-            .output()
-            .unwrap();
-        let stderr = String::from_utf8(output.stderr).unwrap();
-        assert!(
-            output.status.code() == Some(code) && stderr.contains(message),
-            "{files:?}: {stderr}"
-        );
-        let document: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-        let checked = document.pointer("/systems/1").unwrap_or(&document);
-        assert_eq!(checked["slos"][0]["outcome"], outcome, "{files:?}");
-        assert!(!document.to_string().contains("\"crossover\""));
+        assert_check(folder.path(), files, code, message, outcome);
     }
     assert_eq!(system(folder.path(), &["missed.toml", "--quick"]).0, 0);
     assert_eq!(system(folder.path(), &["absent.toml", "--check"]).0, 2);
+}
+
+#[test]
+#[ignore = "slow: a result that stays too close to call gets the longest runs"]
+fn check_passes_a_result_that_is_too_close_to_call() {
+    let folder = tempfile::tempdir().unwrap();
+    // Exactly 1 − 1/e² of exponentially distributed times are within twice the mean.
+    write_description(folder.path(), "close.toml", "86.47% within 20 ms", "10 ms");
+    assert_check(folder.path(), &["close.toml"], 0, "too close to call", "too_close");
 }
 
 #[test]

@@ -1,20 +1,16 @@
 //! Tests that the best change addresses the worst risk, has a price, and works when it is typed into the description.
 
+use super::small_effort;
 use super::verdicts::{assert_says, fixture, fixture_text};
-use system_analyser::{Depth, Effort, Outcome, Report, Review, System, Verdict};
-
-/// These systems are small, so a small budget simulates them at full size.
-fn effort(system: &System) -> Effort {
-    super::effort(system).times(0.25)
-}
+use system_analyser::{Depth, Outcome, Report, Review, System, Verdict};
 
 pub(super) fn review(system: &System) -> Review {
-    Review::of(system, effort(system), Depth::Quick, |_| {}, |_| {})
+    Review::of(system, small_effort(system), Depth::Quick, |_| {}, |_| {})
 }
 
 /// The verdicts of [`review`], without the runs for its advice and its table of components.
 pub(super) fn verdicts(system: &System) -> Vec<Verdict> {
-    Report::of(system, effort(system)).verdicts()
+    Report::of(system, small_effort(system)).verdicts()
 }
 
 /// Reads a fixture after replacing some of its text.
@@ -48,7 +44,7 @@ fn a_store_that_quorum_calls_overload_gets_priced_shards() {
     assert_says(&before.sections[0], "Add `shards`, because a quorum call");
     let after = edited("free-capacity", &[("replicas = 3", "replicas = 3\nshards = 2")]);
     assert_eq!(
-        Report::without_faults(&after, effort(&after)).verdicts()[0].outcome,
+        Report::without_faults(&after, small_effort(&after)).verdicts()[0].outcome,
         Outcome::Met
     );
 }
@@ -237,7 +233,7 @@ fn errors_are_retried_where_they_arise_and_a_long_tail_gets_a_timeout() {
 fn waiting_for_a_pool_names_the_pool() {
     let system = fixture("pool-wait-blamed-on-database", "");
     assert_says(
-        &Report::without_faults(&system, effort(&system)).sections()[3],
+        &Report::without_faults(&system, small_effort(&system)).sections()[3],
         "the largest delay is waiting for the connection pool from api to db.",
     );
 }

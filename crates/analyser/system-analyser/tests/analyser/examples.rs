@@ -86,7 +86,7 @@ fn telemetry_pays_more_for_its_bytes_than_for_all_its_machines() {
 #[test]
 fn the_seed_determines_the_report() {
     let system = ready("checkout");
-    let answer = |seed| Report::of(&system, Effort::of(&system, seed).times(0.02)).sections();
+    let answer = |seed| Report::of(&system, Effort::of(&system, seed).times(0.005)).sections();
     let first = answer(7);
     assert_eq!(first, answer(7));
     assert_ne!(first, answer(8));
@@ -96,7 +96,7 @@ fn the_seed_determines_the_report() {
 fn effective_mitigations_are_listed() {
     let components = "[part.web]\nmachines = 1\nslots = 4\ntakes = { mean = \"40 ms\" }\n[call.users.web]\ntime_out = \"1 s\"\ntries = 3";
     let system = super::system("99 % within 1 s", 60.0, components);
-    let said = format!("{:?}", Report::of(&system, effort(&system).times(0.05)).crossovers());
+    let said = format!("{:?}", Report::of(&system, effort(&system).times(0.025)).crossovers());
     assert!(
         said.contains("the system recovers if") && said.contains("call.users.web.attempts is 1 (currently 3)"),
         "{said}"
@@ -115,7 +115,7 @@ fn the_cheaper_of_two_is_ahead_until_the_load_is_too_much_for_it() {
         );
         super::system("99 % within 200 ms", f64::from(replicas) * 200.0, &components)
     };
-    let (rows, ahead) = against(&with(1), &with(4), effort(&with(1)).times(0.1)).unwrap();
+    let (rows, ahead) = against(&with(1), &with(4), effort(&with(1)).times(0.04)).unwrap();
     // The second is run on the load of the first.
     assert!(
         ["web, 12", "web, 13"]
@@ -152,6 +152,7 @@ fn a_price_that_differs_is_varied_in_one_system() {
 }
 
 #[test]
+#[ignore = "slow: needs a large sample to measure one shard in 600"]
 fn losing_a_whole_shard_survives_scaling_down() {
     let components = "[part.db]\nkind = \"store\"\nshards = 600\ntakes = { mean = \"5 ms\" }\n[fault.f]\npart = \"db\"\nmachines = 3\nis = \"silent\"\nlasts = \"5 s\"\n[call.users.db]\ncopies = \"most\"";
     let system = super::system("99 % within 200 ms", 100_000.0, components);

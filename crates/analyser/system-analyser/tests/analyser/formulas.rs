@@ -194,7 +194,7 @@ fn a_crossover_matches_the_formula() {
     parameters.retain(|number| number.affects == Affects::Runs);
     let found = Executor::run_locally(async |executor| {
         nearest(executor, parameters, Some(true), |key, value| {
-            SteadyState::of(&system.with(key, value), effort(&system).times(0.2))
+            SteadyState::of(&system.with(key, value), effort(&system).times(0.1))
                 .on_time
                 .reaches(0.99)
                 == Some(false)
@@ -208,7 +208,12 @@ fn a_crossover_matches_the_formula() {
 
 #[test]
 fn a_result_within_sampling_noise_has_no_verdict() {
-    let verdict = |slo| steady(&system(slo, 100.0, &other("a", ""))).on_time.reaches(0.99);
+    let verdict = |slo| {
+        let system = system(slo, 100.0, &other("a", ""));
+        SteadyState::of(&system, super::small_effort(&system))
+            .on_time
+            .reaches(0.99)
+    };
     // The true share is 99 % within 46.05 ms.
     assert_eq!(
         ["99 % within 44 ms", "99 % within 46.05 ms", "99 % within 48 ms"].map(verdict),

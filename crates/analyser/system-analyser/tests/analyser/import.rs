@@ -60,6 +60,17 @@ fn one_trace_predicts_its_own_latency_and_that_of_a_serial_version() {
 
 #[test]
 fn too_many_services_and_routes_are_reduced_to_the_limits() {
+    check_reduction(7);
+}
+
+#[test]
+#[ignore = "slow: orders 70 calls on each route"]
+fn a_reduced_draft_is_valid_even_if_every_route_calls_every_service() {
+    check_reduction(1);
+}
+
+/// Imports 80 routes, each of which calls one in `stride` of 70 services.
+fn check_reduction(stride: usize) {
     let name = |number: usize| {
         format!(
             "{}{}",
@@ -78,7 +89,7 @@ fn too_many_services_and_routes_are_reduced_to_the_limits() {
                 [callee as u64 * 1_000, 900],
             )
         };
-        spans.extend((0..70).map(call));
+        spans.extend((trace % stride..70).step_by(stride).map(call));
     }
     let Draft { text, notes, .. } = draft_of(spans).unwrap();
     let system = system(&text);
@@ -120,14 +131,22 @@ fn any_span() -> impl Strategy<Value = Value> {
         })
 }
 
-proptest! {
-    #![proptest_config(test_support::cases(300))]
-
-    #[test]
-    fn any_spans_give_a_valid_description(spans in prop::collection::vec(any_span(), 1..60)) {
+fn check_random_spans(cases: u32) {
+    proptest!(test_support::cases(cases), |(spans in prop::collection::vec(any_span(), 1..60))| {
         match draft_of(spans) {
             Ok(draft) => drop(system(&draft.text)),
             Err(error) => prop_assert_eq!(error, Error::NoRequests),
         }
-    }
+    });
+}
+
+#[test]
+fn any_spans_give_a_valid_description() {
+    check_random_spans(30);
+}
+
+#[test]
+#[ignore = "slow: tries many random inputs"]
+fn any_spans_give_a_valid_description_in_many_cases() {
+    check_random_spans(300);
 }

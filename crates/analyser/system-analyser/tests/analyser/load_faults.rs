@@ -1,6 +1,6 @@
 //! Checks what the report says about load faults and fault SLOs against fluid models and closed forms.
 
-use super::verdicts::{assert_says, inject, report};
+use super::verdicts::{assert_says, inject, small_report};
 use super::{effort, near};
 use system_analyser::faults::{Backlog, Drain, FaultImpact};
 use system_analyser::parameters::Tunable;
@@ -59,7 +59,7 @@ fn an_autoscaler_is_watched_until_it_has_acted() {
     let scaled = inject(&system, 1).effects.scaled[0];
     // One measurement, the delay and the start-up time, rounded up to a slice of 15 s.
     assert!((165.0..=180.0).contains(&scaled.after), "{scaled:?}");
-    let faults = &report(&system)[4];
+    let faults = &small_report(&system)[4];
     assert_says(faults, "That load is 2× the capacity of web before autoscaling");
     assert_says(faults, "grows web from 2 to 6 replicas, its maximum");
 }

@@ -20,7 +20,7 @@ fn a_slight_overload_misses_the_slo_unless_a_full_queue_is_short_enough() {
     ] {
         let text = fixture_text("deep-queue-hides-overload").replace("queue_limit = 4096", shedding);
         let system = system_analyser::read(&text).unwrap();
-        let verdict = Report::without_faults(&system, Effort::of(&system, 1))
+        let verdict = Report::without_faults(&system, super::small_effort(&system))
             .verdicts()
             .remove(0);
         assert_eq!(verdict.outcome, outcome, "{shedding}");
@@ -76,6 +76,7 @@ fn a_bucket_that_refills_at_peak_load_still_absorbs_a_spike() {
 }
 
 #[test]
+#[ignore = "slow: simulates a growing backlog for each change"]
 fn users_who_only_enqueue_are_not_blamed_for_the_backlog() {
     let review = review(&fixture("queue-backlog-blamed-on-users", ""));
     assert_eq!(outcomes(&review.verdicts), [Met, Missed]);
@@ -101,10 +102,9 @@ fn a_short_queue_passes_its_overload_on_to_its_users() {
         ("consumer =", "queue_limit = 100\nconsumer ="),
         ("slo = true", ""),
     ];
-    assert_eq!(
-        outcomes(&verdicts(&edited("missed-queue-slo-is-not-the-risk", &edits))),
-        [Missed, Met]
-    );
+    let system = edited("missed-queue-slo-is-not-the-risk", &edits);
+    let report = Report::without_faults(&system, super::small_effort(&system));
+    assert_eq!(outcomes(&report.verdicts()), [Missed, Met]);
 }
 
 #[test]

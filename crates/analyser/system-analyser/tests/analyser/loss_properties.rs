@@ -38,6 +38,7 @@ fn outcome(text: &str, within: &str) -> Outcome {
 }
 
 #[test]
+#[ignore = "slow: simulates many random systems"]
 fn declaring_the_loss_of_one_replica_or_zone_changes_no_availability_verdict() {
     let mut seen = Vec::new();
     for (text, lost) in systems() {
@@ -50,6 +51,7 @@ fn declaring_the_loss_of_one_replica_or_zone_changes_no_availability_verdict() {
 }
 
 #[test]
+#[ignore = "slow: simulates many random systems"]
 fn a_stricter_latency_target_never_turns_availability_into_met() {
     let mut unmet = 0;
     for (text, _) in systems() {

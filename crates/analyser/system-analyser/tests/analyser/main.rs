@@ -50,6 +50,11 @@ fn effort(system: &System) -> Effort {
     Effort::of(system, 1).times(0.25)
 }
 
+/// For a system that this still simulates at full size, or a result that doesn't need precision.
+fn small_effort(system: &System) -> Effort {
+    effort(system).times(0.25)
+}
+
 fn steady(system: &System) -> SteadyState {
     SteadyState::of(system, effort(system))
 }

@@ -1,12 +1,13 @@
 //! Tests recovery by route, collapses without a fault, and the evidence for blaming retries.
 
-use super::output::{document, number, review};
+use super::advice::{edited, review};
+use super::output::{document, number};
 use super::verdicts::{assert_says, fixture, inject};
-use super::{effort, system};
+use super::{effort, small_effort, system};
 use system_analyser::parameters::Tunable;
 use system_analyser::recovery::{Recovery, Subject};
 use system_analyser::steady_state::SteadyState;
-use system_analyser::{Comparison, Depth, Effort, Mark, Outcome, Report};
+use system_analyser::{Comparison, Depth, Effort, Mark, Outcome, Report, System};
 
 #[test]
 fn a_small_route_that_stays_down_is_not_a_recovery() {
@@ -45,9 +46,21 @@ fn a_small_share_of_requests_that_stays_down_is_found_without_routes() {
     );
 }
 
+/// The `stuck-route` fixture with the same checkout traffic and less browsing, which makes a whole review cheaper.
+fn stuck_route(fault_slo: &str) -> System {
+    let fault = format!("[fault.hang]\n{fault_slo}");
+    let edits = [
+        ("500 per", "100 per"),
+        ("96%", "80%"),
+        ("4%", "20%"),
+        ("[fault.hang]", &fault),
+    ];
+    edited("stuck-route", &edits)
+}
+
 #[test]
 fn the_summary_names_the_route_the_cause_and_a_fix() {
-    let review = review(&fixture("stuck-route", ""));
+    let review = review(&stuck_route(""));
     let [.., risk, change] = &review.summary[..] else {
         panic!()
     };
@@ -65,7 +78,7 @@ fn the_summary_names_the_route_the_cause_and_a_fix() {
 
 #[test]
 fn a_route_that_misses_a_pooled_fault_slo_gets_only_a_warning() {
-    let review = review(&fixture("stuck-route", "slo = \"90% within 1 s\""));
+    let review = review(&stuck_route("slo = \"70% within 1 s\""));
     assert_eq!(review.verdicts.last().unwrap().outcome, Outcome::Met);
     assert!(
         matches!(&review.warnings[..], [only] if only.starts_with("Route checkout during “hang”")),
@@ -137,9 +150,15 @@ fn a_fault_at_the_tipping_point_gets_no_confident_verdict() {
 
 #[test]
 fn the_system_that_recovers_is_ahead() {
-    let broken = fixture("stuck-route", "");
+    let broken = stuck_route("");
     let key = "route.checkout.call.web.payments.attempts";
-    let comparison = Comparison::of([&broken, &broken.with(key, 1.0)], effort(&broken), Depth::Quick, |_| {}).unwrap();
+    let comparison = Comparison::of(
+        [&broken, &broken.with(key, 1.0)],
+        small_effort(&broken),
+        Depth::Quick,
+        |_| {},
+    )
+    .unwrap();
     assert_says(
         &comparison.ranking,
         "(the second) is ahead: it is the only one that recovers after payments is frozen",

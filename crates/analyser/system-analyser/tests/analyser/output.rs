@@ -1,6 +1,6 @@
 //! Tests the table of components, the charts, the diagrams, and the Markdown and JSON documents.
 
-use super::{effort, near, system};
+use super::{effort, near, small_effort, system};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
 use system_analyser::{Depth, Page, Review, System};
@@ -8,7 +8,7 @@ use system_analyser::{Depth, Page, Review, System};
 const ROUTES: &str = include_str!("../systems/routes-diagram.toml");
 
 pub(super) fn review(system: &System) -> Review {
-    Review::of(system, effort(system), Depth::Quick, |_| {}, |_| {})
+    Review::of(system, small_effort(system), Depth::Quick, |_| {}, |_| {})
 }
 
 pub(super) fn document(system: &System) -> Value {

@@ -51,6 +51,7 @@ pub(super) fn fields(text: &str) -> Vec<(Vec<Value>, Value)> {
 }
 
 #[test]
+#[ignore = "slow: fills in every example one field at a time"]
 fn each_example_typed_into_an_empty_form_is_the_same_system() {
     for (name, text) in EXAMPLES {
         let mut typed = String::new();

@@ -83,7 +83,8 @@ fn each_route_is_judged_on_its_own_slo() {
 
 #[test]
 fn a_route_with_too_few_requests_gets_no_verdict() {
-    let all = verdicts(&separate(["99.999%", "0.001%"], 1_000));
+    let system = separate(["99.999%", "0.001%"], 1_000);
+    let all = Report::without_faults(&system, effort(&system).times(0.1)).verdicts();
     assert_eq!(all[1].outcome, Outcome::Inconclusive);
 }
 

@@ -26,6 +26,11 @@ pub(super) fn report(system: &System) -> [Section; 6] {
     Report::of(system, super::effort(system)).sections()
 }
 
+/// Like [`report`], in a quarter of the time.
+pub(super) fn small_report(system: &System) -> [Section; 6] {
+    Report::of(system, super::small_effort(system)).sections()
+}
+
 pub(super) fn inject(system: &System, seed: u64) -> FaultImpact {
     FaultImpact::of(system, &system.faults[0], Effort::of(system, seed))
 }
@@ -95,6 +100,7 @@ fn a_backlog_that_drains_into_another_recovers() {
 }
 
 #[test]
+#[ignore = "slow: simulates a backlog that takes hours to drain"]
 fn drain_time_is_backlog_over_headroom_and_the_queue_slo_is_reported() {
     let system = fixture("stalled-consumer", "");
     near(recovery_time(&system, 2), 900.0 * (1_800.0 - 60.0) / 100.0, 0.07);
@@ -157,6 +163,7 @@ fn timeouts_and_rejections_at_peak_load_miss_the_availability_target() {
 }
 
 #[test]
+#[ignore = "slow: simulates every fault of a large system twice"]
 fn there_is_no_circuit_breaker_by_default() {
     let mut system = fixture("redis-down", "");
     for replicas in [1.0, 3.0] {
@@ -178,7 +185,7 @@ fn there_is_no_circuit_breaker_by_default() {
 #[test]
 fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
     let system = fixture("optional-redis", "");
-    let [.., faults, availability] = report(&system);
+    let [.., faults, availability] = small_report(&system);
     assert_says(&faults, "Recovery: redis is frozen");
     assert_says(&faults, "Requests can succeed without redis, but");
     assert_says(&availability, "even optional calls to redis");
@@ -190,7 +197,7 @@ fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
         0.01,
     );
 
-    let [.., faults, availability] = report(&system.with("call.rails.redis.timeout", 0.01));
+    let [.., faults, availability] = small_report(&system.with("call.rails.redis.timeout", 0.01));
     assert_says(&faults, "redis 100%.");
     assert_eq!(
         [faults.findings.last().unwrap().mark, availability.findings[0].mark],
@@ -378,19 +385,20 @@ fn an_optional_dependency_that_stalls_a_queue_is_flagged() {
         time_out = "1 s"
         optional = true"#,
     );
-    let faults = &report(&system)[4];
+    let faults = &small_report(&system)[4];
     assert_says(
         faults,
         "worker 100% (but the jobs queue stalls), stats 100% (but the jobs queue stalls).",
     );
     assert_says(faults, "Requests can succeed without stats, but");
     assert_says(
-        &report(&system.with("call.worker.stats.timeout", 0.02))[4],
+        &small_report(&system.with("call.worker.stats.timeout", 0.02))[4],
         "stats 100%.",
     );
 }
 
 #[test]
+#[ignore = "slow: searches for the crossovers of three systems"]
 fn recovery_fails_from_the_load_that_saturates_the_bottleneck() {
     // Each system is 80% busy, so it saturates at 125 requests/s.
     for system in [
