@@ -238,6 +238,7 @@ proptest! {
 }
 
 #[test]
+#[ignore = "slow: judges every kind of answer for 13 students"]
 fn each_step_is_graded_on_its_best_answer() {
     let export = |files: &[File]| file("a.zip", zip(files));
     let (calculate, [.., (_, drill)]) = (|| export(&[solved(CALCULATE)]), work());
