@@ -116,7 +116,6 @@ fn check_sets_the_exit_code_and_leaves_stdout_to_the_document() {
 }
 
 #[test]
-#[ignore = "slow: a result that stays too close to call gets the longest runs"]
 fn check_passes_a_result_that_is_too_close_to_call() {
     let folder = tempfile::tempdir().unwrap();
     // Exactly 1 − 1/e² of exponentially distributed times are within twice the mean.

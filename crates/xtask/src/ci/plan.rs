@@ -188,7 +188,7 @@ fn interpreter_steps(folders: &[String]) -> impl Iterator<Item = Step> {
         Step::new(format!("differential/{}", &folder[..2]), move |sh| {
             let tests = cmd!(sh, "cargo")
                 .args(ANSWERS.split(' '))
-                .args(["differential::", "examples::"]);
+                .args(["differential::nightly_", "examples::"]);
             Ok(tests.env("DSR_ONLY", &folder).run()?)
         })
     }));

@@ -74,7 +74,6 @@ fn a_system_is_not_ahead_if_its_weakness_has_only_moved() {
 }
 
 #[test]
-#[ignore = "slow: simulates the loss of a region in two comparisons"]
 fn one_region_is_not_ahead_of_two_because_its_crash_leaves_no_backlog() {
     let regions = |edits: &[(&str, &str)]| edited("one-region-ranked-ahead", edits);
     let (one, second_region) = (regions(&[]), ("count = 1", "count = 2"));

@@ -100,7 +100,6 @@ fn a_backlog_that_drains_into_another_recovers() {
 }
 
 #[test]
-#[ignore = "slow: simulates a backlog that takes hours to drain"]
 fn drain_time_is_backlog_over_headroom_and_the_queue_slo_is_reported() {
     let system = fixture("stalled-consumer", "");
     near(recovery_time(&system, 2), 900.0 * (1_800.0 - 60.0) / 100.0, 0.07);
@@ -163,7 +162,6 @@ fn timeouts_and_rejections_at_peak_load_miss_the_availability_target() {
 }
 
 #[test]
-#[ignore = "slow: simulates every fault of a large system twice"]
 fn there_is_no_circuit_breaker_by_default() {
     let mut system = fixture("redis-down", "");
     for replicas in [1.0, 3.0] {

@@ -308,7 +308,6 @@ fn calculators_accept_defaults_and_reject_out_of_range_inputs() {
 }
 
 #[test]
-#[ignore = "slow: runs every lab"]
 fn every_lab_is_listed_and_runs_to_completion() {
     let mut s = Session::new(labs(), models::MODELS);
     for entry in labs() {

@@ -22,7 +22,6 @@ fn rejections(room: &Room) -> String {
 }
 
 #[tokio::test]
-#[ignore = "slow: fills two rooms with 100 phones each"]
 async fn a_class_of_100_behind_one_address_joins_and_commits() {
     for args in [&[][..], &["--seats", "100"]] {
         let folder = tempfile::tempdir().unwrap();

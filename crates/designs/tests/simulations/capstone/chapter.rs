@@ -187,7 +187,6 @@ fn a_cards_verdict_names_the_proposal_that_it_breaks() {
 }
 
 #[test]
-#[ignore = "slow: judges four fault cards"]
 fn a_cards_verdict_tells_a_wrong_load_from_a_wrong_fault() {
     fn cards(fault: Fault, load: u32) -> Cards {
         let card = Card { fault, seconds: 120, load: percent(load) };

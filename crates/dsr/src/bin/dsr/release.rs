@@ -157,7 +157,6 @@ mod tests {
     use super::*;
 
     #[test]
-    #[ignore = "slow: unpacks and hashes the whole release"]
     fn the_embedded_release_opens_and_is_not_newer_than_the_crate() {
         let release = Release::open(None).unwrap();
         // The versions must be equal only in a release, where `cargo xtask pack --check` compares the manifests.

@@ -78,6 +78,8 @@ fn a_book_is_built_and_checked() {
     assert!(ok, "{out}{err}");
     assert!(out.starts_with("Building the book …\nBuilt 2 pages in "), "{out}");
     assert!(out.contains(": no errors."), "{out}");
+    // A stamp wouldn't cover the designs, which are outside this book.
+    assert!(!dir.path().join("target/book.stamp").exists());
     let page = std::fs::read_to_string(dir.path().join("target/book/one.html")).unwrap();
     for part in [
         "<math",

@@ -157,7 +157,6 @@ fn a_learners_folder_reads_the_packed_page_and_links_to_its_own_book() {
 }
 
 #[test]
-#[ignore = "slow: prints two pages of every design"]
 fn every_page_is_gated_fits_80_columns_and_has_no_markup() {
     for design in designs::DESIGNS {
         let (fixture, folder) = (Fixture::new(), design.manifest().unwrap().folder());
