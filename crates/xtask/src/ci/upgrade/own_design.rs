@@ -91,8 +91,12 @@ fn upgrade(sh: &Shell, name: &str, earlier: Earlier, page: &str, recipe: &str) -
             commit_all(sh)?;
             write_note(sh, &mut own, "not committed")?;
             let merge = cmd!(sh, "sh -ec {find_merge}").read()?;
-            let hash = merge.split_whitespace().nth(1).context("there is no merge to undo")?;
-            run(sh, &remove_merge.replace("HASH", hash))?;
+            let word_after = |label: &str| {
+                let mut words = merge.split_whitespace().skip_while(|word| *word != label);
+                words.nth(1).context("there is no merge to undo")
+            };
+            let (hash, parent) = (word_after("commit")?, word_after("Merge:")?);
+            run(sh, &remove_merge.replace("HASH", hash).replace("PARENT", parent))?;
         }
         Earlier::RecipeStopped => {
             commit_all(sh)?;
