@@ -245,7 +245,7 @@ mod timeline {
     /// Checks every `step`th schedule in a grid of all combinations of four deliveries for nine messages.
     fn assert_blocking_repair_is_linearizable(step: usize) {
         let deliveries = [after(ms(1)), after(ms(30)), after(ms(300)), LOST];
-        let (mut broken, mut mended) = (0, 0);
+        let (mut broken, mut repaired) = (0, 0);
         for code in (0..4_usize.pow(9)).step_by(step) {
             let delivery = |place: u32| deliveries[code / 4_usize.pow(place) % 4];
             let three = |from: u32| [delivery(from), delivery(from + 1), delivery(from + 2)];
@@ -258,13 +258,16 @@ mod timeline {
                 "repair never breaks linearizability: {attack:?}"
             );
             broken += usize::from(!afterwards);
-            mended += usize::from(afterwards && !without_repair);
+            repaired += usize::from(afterwards && !without_repair);
         }
         assert!(
             broken > 1_000 / step,
             "{broken} schedules break the store with background read repair"
         );
-        assert!(mended > 100 / step, "{mended} would, were it not for its repairs");
+        assert!(
+            repaired > 100 / step,
+            "{repaired} schedules are linearizable only because of background read repair"
+        );
     }
 
     #[test]
