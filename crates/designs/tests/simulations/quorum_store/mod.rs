@@ -119,6 +119,7 @@ mod operate {
 
 mod tail {
     use designs::quorum_store::Repair;
+    use designs::quorum_store::internal::given;
     use designs::quorum_store::rules::{Merge, Rule};
     use designs::quorum_store::system::{Delays, Pairs, Settings, Setup, StoreRun, Work};
     use designs::quorum_store::tail::{alone, visible_after};
@@ -163,9 +164,9 @@ mod tail {
     #[test]
     fn single_replica_latency_matches_the_brief() {
         let disk = Delays::disk();
-        for (share, given) in [(0.5, 2.8), (0.9, 11.0), (0.99, 25.0)] {
+        for (share, key) in [(0.5, "alone_p50"), (0.9, "alone_p90"), (0.99, "alone_p99")] {
             let computed = alone(&disk, share, 7);
-            assert!((computed / given - 1.0).abs() < 0.04, "{share}: {computed}");
+            assert!((computed / given(key) - 1.0).abs() < 0.04, "{key}: {computed}");
         }
     }
 }
