@@ -1,7 +1,7 @@
 //! Argument parsing and the `list`, `doctor` and `run` subcommands.
 
 use crate::check::Check;
-use crate::machine::{Machine, Network, PrivateMounts, Program, Unfit, at_least, clean_up_after, find, require};
+use crate::machine::{Machine, Network, PrivateMounts, Program, at_least, clean_up_after, find, require};
 use crate::outcomes::{self, Experiment};
 use crate::run::{self, Options, Outcome};
 use crate::{checks, output};
@@ -55,14 +55,14 @@ enum Command {
     Hold { words: Vec<String> },
 }
 
-/// Exits with 0 if every check was in band or skipped, 1 if one was out of band, 2 on error, and 3 if the environment
-/// was unfit.
+/// Exits with 0 if every check was in band or skipped, 1 if one was out of band, 2 on error, 3 if the machine was too
+/// busy, and 4 if anything else prevented a measurement, such as a server that never answered.
 pub(crate) fn main() -> ExitCode {
     match run(Cli::parse().command.unwrap_or(Command::List)) {
         Ok(code) => ExitCode::from(code),
         Err(error) => {
             eprintln!("error: {error:#}");
-            ExitCode::from(if error.is::<Unfit>() { 3 } else { 2 })
+            ExitCode::from(Outcome::of(&error).map_or(2, Outcome::exit_code))
         }
     }
 }
@@ -85,10 +85,7 @@ fn run(command: Command) -> Result<u8> {
                     Entry::Model(check) => run::run(check, &options, network)?,
                     Entry::Outcomes(check) => outcomes::run(check, &options, only.as_deref(), network, mounts)?,
                 };
-                // An unfit check must not hide another's disagreement.
-                if worst != Outcome::OutOfBand && outcome.exit_code() != 0 {
-                    worst = outcome;
-                }
+                worst = worst.max(outcome);
             }
             return Ok(worst.exit_code());
         }

@@ -1,7 +1,7 @@
 //! Runs one check: calibrate, predict, inject the fault, measure and compare.
 
 use crate::check::{Check, Settings};
-use crate::machine::{Account, Host, Machine, Network, SuspendDetector, Unfit, require};
+use crate::machine::{Account, Busy, Host, InvalidCut, Machine, Network, SuspendDetector, Unfit, require};
 use crate::output;
 use crate::report::{Report, Verdict, answers};
 use anyhow::{Context, Result};
@@ -35,26 +35,38 @@ impl Options {
     }
 }
 
-/// How a check ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// How a check ended. A run of several checks reports the greatest, so that an excuse cannot hide a failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Outcome {
     /// Every judged metric is within its prediction interval, or every outcome is the expected one.
     InBand,
-    /// At least one is not.
-    OutOfBand,
     /// A server is missing, or too old.
     Skipped,
-    /// The machine is too busy, or the system was unhealthy before the fault.
+    /// See [`Busy`].
+    Busy,
+    /// See [`Unfit`]. A check that hangs also ends like this.
     Unfit,
+    /// At least one metric or outcome disagrees.
+    OutOfBand,
 }
 
 impl Outcome {
+    /// The outcome that an error stands for, if it only prevented a measurement.
+    pub(crate) fn of(error: &anyhow::Error) -> Option<Outcome> {
+        if error.is::<Busy>() {
+            Some(Outcome::Busy)
+        } else {
+            (error.is::<Unfit>() || error.is::<InvalidCut>()).then_some(Outcome::Unfit)
+        }
+    }
+
     /// The program's exit code.
     pub(crate) fn exit_code(self) -> u8 {
         match self {
             Outcome::InBand | Outcome::Skipped => 0,
             Outcome::OutOfBand => 1,
-            Outcome::Unfit => 3,
+            Outcome::Busy => 3,
+            Outcome::Unfit => 4,
         }
     }
 }
@@ -85,13 +97,13 @@ pub(crate) fn run(check: &Check, options: &Options, network: Network) -> Result<
     say(&output::head(check, trials, &versions));
     match compare(check, trials, versions, options, network, &say) {
         Ok(ended) => Ok(ended),
-        Err(error) => match error.downcast_ref::<Unfit>() {
-            Some(why) => {
+        Err(error) => match Outcome::of(&error) {
+            Some(outcome) => {
                 say(&format!(
-                    "ENVIRONMENT NOT FIT for {}: {why}. This is not evidence for or against the model. Try again, preferably on an idle machine.",
+                    "ENVIRONMENT NOT FIT for {}: {error:#}. This is not evidence for or against the model. Try again, preferably on an idle machine.",
                     check.id
                 ));
-                Ok(Outcome::Unfit)
+                Ok(outcome)
             }
             None => Err(error.context(format!("cannot run {}", check.id))),
         },

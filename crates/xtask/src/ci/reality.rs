@@ -13,14 +13,10 @@ const SERVERS: &str = "target/servers/bin";
 /// Set where every server and root are available, so that skipping a case or a power cut fails the step.
 const REQUIRE_SERVERS: &str = "DSR_REQUIRE_SERVERS";
 
-/// The only reasons for a missing measurement that excuse a check. A server that doesn't start is not one.
-const MACHINE_FAULTS: &[&str] = &[
-    "failed before the",
-    "did not respond within",
-    "this machine is too busy",
-    "may have been suspended",
-    "the load generator fell",
-];
+// The exit codes of `cargo reality run` that may be different next time.
+const OUT_OF_BAND: i32 = 1;
+const MACHINE_BUSY: i32 = 3;
+const NOT_MEASURED: i32 = 4;
 
 /// Compares the models with etcd, HAProxy and Redis. `cargo reality` skips a server that isn't installed.
 pub(super) fn real_servers(sh: &Shell) -> Result<()> {
@@ -82,23 +78,23 @@ fn check_with(sh: &Shell, cargo_options: &[String], arguments: &str) -> Result<(
             sh.var_os(REQUIRE_SERVERS).is_none() || !text.contains("SKIPPED"),
             "{arguments} lacks a server; install it, or unset {REQUIRE_SERVERS}"
         );
-        Ok((output.status.code(), text))
+        Ok(output.status.code())
     })
 }
 
-/// `run` returns the exit code and output of one attempt.
-fn with_retries(arguments: &str, mut run: impl FnMut() -> Result<(Option<i32>, String)>) -> Result<()> {
+/// `run` returns the exit code of one attempt.
+fn with_retries(arguments: &str, mut run: impl FnMut() -> Result<Option<i32>>) -> Result<()> {
     for attempt in 1..=ATTEMPTS {
         if attempt > 1 {
             println!("{RETRIED} {arguments}: the previous attempt failed");
         }
         match run()? {
-            (Some(0), _) => return Ok(()),
-            (Some(3), output) if MACHINE_FAULTS.iter().any(|fault| output.contains(fault)) => {
+            Some(0) => return Ok(()),
+            Some(MACHINE_BUSY) => {
                 println!("SKIPPED {arguments}: the machine was too busy, or was suspended");
                 return Ok(());
             }
-            (Some(1 | 3), _) => {}
+            Some(OUT_OF_BAND | NOT_MEASURED) => {}
             _ => bail!("`cargo reality run {arguments}` failed; see its output above"),
         }
     }
@@ -109,17 +105,18 @@ fn with_retries(arguments: &str, mut run: impl FnMut() -> Result<(Option<i32>, S
 mod tests {
     use super::*;
 
-    fn passes(attempts: &[(i32, &str)]) -> bool {
-        let mut attempts = attempts.iter().map(|&(code, output)| (Some(code), output.to_owned()));
-        with_retries("R8", || Ok(attempts.next().unwrap())).is_ok()
+    fn passes(exit_codes: &[i32]) -> bool {
+        let mut exit_codes = exit_codes.iter().copied();
+        with_retries("R8", || Ok(exit_codes.next())).is_ok()
     }
 
+    /// `reality` tests which code a silent server gets, in `machine/server.rs`.
     #[test]
-    fn a_server_that_never_starts_fails_but_a_busy_machine_does_not() {
-        let no_start = (3, "ENVIRONMENT NOT FIT for R8: redis exited");
-        assert!(!passes(&[no_start; 3]));
-        assert!(!passes(&[(1, ""); 3]));
-        assert!(passes(&[no_start, (1, ""), (0, "")]));
-        assert!(passes(&[(3, "the leader changed; this machine is too busy")]));
+    fn only_a_busy_machine_excuses_a_check() {
+        assert!(!passes(&[NOT_MEASURED, NOT_MEASURED, NOT_MEASURED, 0]));
+        assert!(!passes(&[OUT_OF_BAND, OUT_OF_BAND, OUT_OF_BAND, 0]));
+        assert!(!passes(&[2, 0]));
+        assert!(passes(&[NOT_MEASURED, OUT_OF_BAND, 0]));
+        assert!(passes(&[MACHINE_BUSY]));
     }
 }

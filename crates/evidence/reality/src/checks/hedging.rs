@@ -2,7 +2,7 @@
 
 use super::servers::{REDIS, Redis, get, span};
 use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, quantile, widen};
-use crate::machine::{Host, Unfit};
+use crate::machine::{Busy, Host, Unfit};
 use anyhow::{Result, anyhow};
 use designs::fan_out_search::policy::Policy;
 use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
@@ -289,7 +289,7 @@ fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
     }
     let usual = quantile(&samples["alone_none_ms"], 0.5);
     if usual > 10.0 {
-        return Err(Unfit(format!(
+        return Err(Busy(format!(
             "the median query took {usual:.0} ms even though most queries contain no slow request; this machine is too busy"
         ))
         .into());

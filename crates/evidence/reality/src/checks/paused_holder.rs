@@ -295,11 +295,7 @@ fn run_trial(
     // Long enough for a few writes and a renewal.
     thread::sleep(span(setting, "ttl_s").mul_f64(0.5 + rng.unit()));
     if writes.lock().map_or(0, |w| w.len()) < 3 {
-        return Err(Unfit(
-            "the lock holder made fewer than three writes before it was due to be paused; this machine is too busy"
-                .into(),
-        )
-        .into());
+        return Err(Unfit("the lock holder made fewer than three writes before it was due to be paused".into()).into());
     }
     holder.pause()?;
     let frozen = Instant::now();

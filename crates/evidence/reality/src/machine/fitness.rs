@@ -1,6 +1,6 @@
 //! Checks that this machine is fit for measurement: timer accuracy, fsync latency and suspend detection.
 
-use super::{Network, Unfit};
+use super::{Busy, Network};
 use crate::check::quantile;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
@@ -100,11 +100,11 @@ impl SuspendDetector {
     ///
     /// # Errors
     /// If they differ by more than a second.
-    pub(crate) fn check(&self) -> Result<(), Unfit> {
+    pub(crate) fn check(&self) -> Result<(), Busy> {
         let wall = self.wall.elapsed().unwrap_or_default().as_secs_f64();
         let apart = wall - self.started.elapsed().as_secs_f64();
         if apart.abs() > 1.0 {
-            return Err(Unfit(format!(
+            return Err(Busy(format!(
                 "the wall clock and the monotonic clock diverged by {apart:.0} s during the check; the machine may have been suspended"
             )));
         }

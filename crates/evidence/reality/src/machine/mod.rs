@@ -27,7 +27,7 @@ pub(crate) use storage::{Fault, Storage};
 
 use std::fmt;
 
-/// The machine is too busy, or the system was unhealthy before the fault. This is not evidence about the model.
+/// A server didn't work before the fault, or the machine lacks something. This is not evidence about the model.
 #[derive(Debug)]
 pub(crate) struct Unfit(pub(crate) String);
 
@@ -38,3 +38,16 @@ impl fmt::Display for Unfit {
 }
 
 impl std::error::Error for Unfit {}
+
+/// The servers worked, but the machine was too busy or was suspended. CI skips a check that ends like this, so a
+/// server that is silent or fails its requests must be [`Unfit`], even though a busy machine can cause that too.
+#[derive(Debug)]
+pub(crate) struct Busy(pub(crate) String);
+
+impl fmt::Display for Busy {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for Busy {}

@@ -26,6 +26,10 @@ impl Server {
     /// # Errors
     /// If it exits or doesn't respond in time. The error includes its last log line.
     pub(crate) fn ready(&mut self, answers: impl Fn() -> bool) -> Result<()> {
+        self.ready_within(STARTUP, answers)
+    }
+
+    fn ready_within(&mut self, limit: Duration, answers: impl Fn() -> bool) -> Result<()> {
         let started = Instant::now();
         loop {
             let answered = answers();
@@ -34,11 +38,11 @@ impl Server {
             if answered && !ended {
                 return Ok(());
             }
-            if ended || started.elapsed() > STARTUP {
+            if ended || started.elapsed() > limit {
                 let how = if ended {
                     "exited during startup".into()
                 } else {
-                    format!("did not respond within {} s", STARTUP.as_secs())
+                    format!("did not respond within {} s", limit.as_secs())
                 };
                 return Err(Unfit(format!("{} {how}. Last log line: {}", self.name, self.last_log_line())).into());
             }
@@ -106,5 +110,25 @@ impl Drop for Server {
             tree::kill(&[root]);
         }
         let _ = self.kill();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::machine::Busy;
+    use crate::run::Outcome;
+    use std::process::Command;
+
+    #[test]
+    fn a_server_that_never_answers_is_not_blamed_on_a_busy_machine() {
+        let child = Command::new("sleep").arg("600").spawn().unwrap();
+        let mut server = Server { name: "redis".into(), child, log: PathBuf::new() };
+        let error = server.ready_within(Duration::ZERO, || false).unwrap_err();
+        assert!(error.to_string().starts_with("redis did not respond within"), "{error}");
+        // `cargo xtask ci` excuses exit code 3, and no other.
+        let exit_code = |error| Outcome::of(&error).map(Outcome::exit_code);
+        assert_eq!(exit_code(error), Some(4));
+        assert_eq!(exit_code(Busy("the leader changed".into()).into()), Some(3));
     }
 }

@@ -3,11 +3,11 @@
 use super::report::{Report, Row};
 use super::{Case, Column, Experiment, Observation, TRIALS, Trial, faults, needs, seconds};
 use crate::check::Settings;
-use crate::machine::{Host, InvalidCut, Machine, Network, PrivateMounts, SuspendDetector, Unfit};
+use crate::machine::{Host, InvalidCut, Machine, Network, PrivateMounts, SuspendDetector};
 use crate::machine::{dirty_expire_centisecs, require};
 use crate::output;
 use crate::run::{Options, Outcome, save, watchdog};
-use anyhow::{Context, Result};
+use anyhow::Result;
 use std::collections::BTreeMap;
 use std::io::{self, IsTerminal};
 use std::time::{Duration, SystemTime};
@@ -61,17 +61,19 @@ pub(crate) fn run(
     let machine = Machine::here(network);
     let mut rows = Vec::new();
     for case in cases {
-        let if_unfit = unfinished(&rows, check.columns);
-        let observations = match repeat(check, case, &setting, trials, mounts, if_unfit) {
+        let if_hung = unfinished(&rows, check.columns, Outcome::Unfit);
+        let observations = match repeat(check, case, &setting, trials, mounts, if_hung) {
             Ok(observations) => observations,
-            Err(why) if why.is::<Unfit>() || why.is::<InvalidCut>() => {
+            Err(why) => {
+                let Some(outcome) = Outcome::of(&why) else {
+                    return Err(why.context(format!("cannot run {}, case {}", check.id, case.id)));
+                };
                 options.say(&format!(
                     "ENVIRONMENT NOT FIT for {}, case {}: {why}. Try again, preferably on an idle machine.",
                     check.id, case.id
                 ));
-                return Ok(if_unfit);
+                return Ok(unfinished(&rows, check.columns, outcome));
             }
-            Err(error) => return Err(error).with_context(|| format!("cannot run {}, case {}", check.id, case.id)),
         };
         let row = Row::new(case, observations);
         options.say(&row.summary(check.columns));
@@ -90,10 +92,10 @@ pub(crate) fn run(
     conclude(check, &report, options, mounts.is_some())
 }
 
-/// The outcome of a run that can't go on after `rows`. CI may skip an unfit run, which must not hide a disagreement.
-fn unfinished(rows: &[Row], columns: &[Column]) -> Outcome {
+/// The outcome of a run that can't go on after `rows`. The `obstacle` must not hide a disagreement.
+fn unfinished(rows: &[Row], columns: &[Column], obstacle: Outcome) -> Outcome {
     match rows.iter().all(|row| row.as_expected(columns)) {
-        true => Outcome::Unfit,
+        true => obstacle,
         false => Outcome::OutOfBand,
     }
 }
@@ -184,8 +186,11 @@ mod tests {
     fn an_unfit_case_does_not_hide_an_earlier_disagreement() {
         let (columns, case) = (EXPERIMENTS[0].columns, &EXPERIMENTS[0].cases[0]);
         let row = |outcome| Row::new(case, vec![columns[0].observe(outcome, 0.0)]);
-        assert_eq!(unfinished(&[], columns), Outcome::Unfit);
-        assert_eq!(unfinished(&[row("none")], columns), Outcome::Unfit);
-        assert_eq!(unfinished(&[row("all"), row("none")], columns), Outcome::OutOfBand);
+        assert_eq!(unfinished(&[], columns, Outcome::Unfit), Outcome::Unfit);
+        assert_eq!(unfinished(&[row("none")], columns, Outcome::Busy), Outcome::Busy);
+        assert_eq!(
+            unfinished(&[row("all"), row("none")], columns, Outcome::Busy),
+            Outcome::OutOfBand
+        );
     }
 }

@@ -4,7 +4,7 @@ mod model;
 
 use super::servers::{ETCD, Etcd, get, parse_u64, span};
 use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, intervals, mean, widen};
-use crate::machine::{Host, Server, Unfit};
+use crate::machine::{Busy, Host, Server, Unfit};
 use anyhow::Result;
 use model::Rules;
 use serde_json::{Value, json};
@@ -170,7 +170,7 @@ impl Cluster {
             }
             thread::sleep(Duration::from_millis(20));
         }
-        Err(Unfit("the three etcd nodes did not agree on a leader within 20 s; this machine is too busy".into()).into())
+        Err(Unfit("the three etcd nodes did not agree on a leader within 20 s".into()).into())
     }
 }
 
@@ -185,7 +185,7 @@ fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
         thread::sleep(heartbeat.mul_f64(8.0 + rng.unit()));
         if cluster.state(leader)?.2 != term {
             return Err(
-                Unfit("the leader changed before the check could kill it; this machine is too busy".into()).into(),
+                Busy("the leader changed before the check could kill it; this machine is too busy".into()).into(),
             );
         }
         let started = Instant::now();

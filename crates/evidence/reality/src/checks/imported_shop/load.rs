@@ -2,7 +2,7 @@
 
 use super::stack::Stack;
 use super::{END, HANG, Observation, SLO_SECONDS, STEADY};
-use crate::machine::Unfit;
+use crate::machine::{Busy, Unfit};
 use anyhow::Result;
 use rustix::process::Signal;
 use sim::{Stream, Time};
@@ -38,7 +38,7 @@ pub(super) fn observe(stack: &Stack, rate: f64, mut rng: Stream) -> Result<Obser
     let sleep_until = |seconds: f64| {
         thread::sleep(Duration::from_secs_f64(seconds).saturating_sub(started.elapsed()));
         match started.elapsed().as_secs_f64() - seconds {
-            lag if lag > MAX_LAG => Err(Unfit(format!("the load generator fell {lag:.1} s behind"))),
+            lag if lag > MAX_LAG => Err(Busy(format!("the load generator fell {lag:.1} s behind"))),
             _ => Ok(()),
         }
     };
