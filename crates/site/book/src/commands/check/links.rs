@@ -22,9 +22,8 @@ pub(super) fn check(book: &BuiltBook, page: &HtmlPage, tokens: &[Token<'_>], sit
         }
         for (url, loads) in urls(tag) {
             n += 1;
-            let line = line_of(page, &url);
             if let Some(message) = link_error(book, page, &base, from_root, &url, loads) {
-                all.push(page.finding(line, message));
+                all.push(page.finding(line_of(page, &url), message));
             }
         }
         if tag
