@@ -1,8 +1,7 @@
 //! Every manifest is complete, and everything derived from it agrees with it.
 
-use design_schema::manifest::{StepKind, ever};
+use design_schema::manifest::StepKind;
 use designs::DESIGNS;
-use designs::lab::Fact;
 use judge::worksheet::Sheet;
 use std::path::{Path, PathBuf};
 
@@ -42,33 +41,6 @@ fn day_blocks_and_study_minutes_add_up() {
             m.folder(),
             day.minutes
         );
-    }
-}
-
-#[test]
-#[ignore = "slow: simulates every design"]
-fn every_question_has_an_answering_fact() {
-    for design in DESIGNS {
-        let m = design.manifest().unwrap();
-        let facts: Vec<Fact> = (design.facts)();
-        for q in ever(&m.questions) {
-            let fact = facts
-                .iter()
-                .find(|f| f.key == q.fact)
-                .unwrap_or_else(|| panic!("{}: no fact {}", q.id, q.fact));
-            assert!(
-                fact.value.is_finite() && fact.value > 0.0,
-                "{}: a truth is a positive number",
-                q.id
-            );
-            if q.scale == judge::worksheet::Scale::Share {
-                assert!((10.0..=90.0).contains(&fact.value), "{}: ask for 1 in how many", q.id);
-            }
-        }
-        let mut keys: Vec<_> = facts.iter().map(|f| &f.key).collect();
-        keys.sort();
-        keys.dedup();
-        assert_eq!(keys.len(), facts.len(), "two facts of one key");
     }
 }
 

@@ -5,3 +5,5 @@ pub(crate) mod facts;
 pub(crate) mod fingerprint;
 pub(crate) mod labs;
 pub(crate) mod simulator;
+#[cfg(test)]
+mod tests;

@@ -1,6 +1,6 @@
-//! Validates and recomputes the repository's own entries.
+//! Validates the repository's own entries. The book's tests check their results, which it caches.
 
-use ledger::{Entry, Ledger, Provenance, State};
+use ledger::{Entry, Ledger, Provenance};
 use std::path::{Path, PathBuf};
 
 fn root() -> PathBuf {
@@ -14,16 +14,6 @@ fn all() -> Vec<Entry> {
             panic!("{}", said.join("\n"))
         })
         .entries
-}
-
-#[test]
-#[ignore = "slow: recomputes the whole ledger"]
-fn every_entry_is_reproduced_or_marked() {
-    let ledger = Ledger { entries: all() };
-    let report = ledger.recompute_on_all_cores();
-    assert!(report.holds(), "{}", ledger::table(&report));
-    assert!(report.entries.len() >= 70, "only {} entries", report.entries.len());
-    assert!(report.count(State::Reproduced) >= report.entries.len() * 3 / 4);
 }
 
 #[test]
