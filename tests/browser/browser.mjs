@@ -110,8 +110,27 @@ export const chosen = path => {
   return !process.env.DESIGNS || !number || process.env.DESIGNS.split(' ').includes(number);
 };
 
-/** What a page is like: its own name, or that of its place in each design or block. */
-export const kind = path => path.replace(/^designs\/[^/]+/, 'designs').replace(/^blocks\/.*/, 'blocks');
+/** Pages that are built from the same parts. A page that matches none of these is a kind of its own. */
+const KINDS = [
+  /^blocks\//,
+  /^drills\/\d/,
+  /^reviews\/\d/,
+  /^reality\/r\d/,
+  /^instructor\/.*-key\./,
+  /^instructor\/(?!slides|booklet|verdict-form)/,
+  /^(index|introduction)\./,
+  /^(second-)?check\./,
+  /^(method|rust-you-need|own-system-.*|own-workbook|numbers|errata)\./,
+];
+
+/** What a page is like: one of KINDS, its place in each design, or its own name. */
+export const kind = path => KINDS.find(pattern => pattern.test(path))?.source ?? path.replace(/^designs\/[^/]+/, 'designs');
+
+/** A filter that keeps the first page of each kind. */
+export const oneOfEach = (path, i, all) => all.findIndex(other => kind(other) === kind(path)) === i;
+
+/** The pages to open one by one: all of them, or one of each kind when DESIGNS asks for a sample. */
+export const sampleOf = paths => (process.env.DESIGNS ? paths.filter(oneOfEach) : paths);
 
 /** Every chosen page of the book: what its list of pages names, and the pages that mdBook adds. */
 export async function pagesOf(browser, base) {

@@ -2,7 +2,7 @@
 // worksheet that is kept, a calculator, the glossary's notes, the slides and a whole exercise.
 // Skipped, and said so, where there is no Firefox.
 import { execFileSync } from 'node:child_process';
-import { PATIENCE, chosen, onDisk, verdict, withBook, withFirefox } from './browser.mjs';
+import { PATIENCE, chosen, onDisk, sampleOf, verdict, withBook, withFirefox } from './browser.mjs';
 import { commit, fill } from './widgets.mjs';
 import { solveDesign } from './workspace-actions.mjs';
 
@@ -37,8 +37,8 @@ await withBook(process.argv[2], async base => {
 
     await go('toc.html');
     const pages = await page.$$eval('a[href]', links => [...new Set(links.map(a => a.href.split('#')[0]))]);
-    for (const url of pages.filter(url => url.startsWith(base) && chosen(url.slice(base.length)))) {
-      await go(url.slice(base.length));
+    for (const url of sampleOf(pages.filter(url => url.startsWith(base)).map(url => url.slice(base.length)).filter(chosen))) {
+      await go(url);
       check(await page.evaluate(() => document.querySelectorAll('h1').length === 1 && document.documentElement.classList.contains('js')), `${url}: one heading, and a script that runs`);
       const faults = await misshapen();
       check(!faults.length, `${url}: ${faults.join('; ')}`);

@@ -1,12 +1,12 @@
 // node pages.mjs BASE [PAGE…]: every page of the book, looked at once. No axe-core violation with all <details> open, nothing asked of
 // another origin, no complaint on the console, one h1, no sideways scrolling at 320 pixels, figures that a phone can show, and at most
 // 250 KB on the wire the first time (300 KB for a lab, 320 KB for an exercise), without the labs' scripts.
-// The pages of a kind take turns with light and dark, 1400 and 360 pixels: what they share is seen in all four.
-// EACH=all looks at each page in all four.
+// Each page is seen in both themes, one at 1400 and one at 360 pixels, and the pages take turns at which. EACH=all looks at each page
+// in all four combinations. With DESIGNS, only one page of each kind is looked at.
 import { gzipSync } from 'node:zlib';
 import { violations } from './axe.mjs';
 import { figures } from './figures.mjs';
-import { comes, kind, open, pagesOf, verdict, withBook, withBrowser } from './browser.mjs';
+import { comes, open, pagesOf, sampleOf, verdict, withBook, withBrowser } from './browser.mjs';
 
 const LIMIT = 256 * 1024;
 // An exercise page also loads the scripts for its workspaces, saved answers and replays, and the data for each step's status.
@@ -89,14 +89,11 @@ async function look(browser, base, name, looks) {
 }
 
 await withBook(base, base => withBrowser(async browser => {
-  const names = only.length ? only : await pagesOf(browser, base);
+  const names = only.length ? only : sampleOf(await pagesOf(browser, base));
   const all = only.length || process.env.EACH === 'all';
-  const turns = new Map();
-  for (const name of names) {
-    const turn = turns.get(kind(name)) ?? turns.size;
-    turns.set(kind(name), turn + 1);
+  for (const [i, name] of names.entries()) {
     // The printed book is all other pages once more, and takes axe-core a minute.
-    await look(browser, base, name, all ? LOOKS : name === 'print.html' ? [] : [LOOKS[turn % 4]]);
+    await look(browser, base, name, all ? LOOKS : name === 'print.html' ? [] : i % 2 ? LOOKS.slice(2) : LOOKS.slice(0, 2));
   }
   console.log(`${names.length} pages looked at`);
 }));

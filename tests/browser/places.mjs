@@ -1,13 +1,15 @@
 // node places.mjs DIR: the built book works at the root of a server, below a path, opened from disk, and without script.
-import { kind, onDisk, open, pagesOf, verdict, withBrowser } from './browser.mjs';
+import { onDisk, oneOfEach, open, pagesOf, verdict, withBrowser } from './browser.mjs';
 import { serve } from './serve.mjs';
 
 const { check, done } = verdict('places');
 const dir = process.argv[2];
 if (!dir) throw new Error('usage: node places.mjs DIR');
 
-/** The first page of each kind: what a place can break, it breaks on all pages of a kind. */
-const oneOfEach = (name, i, all) => all.findIndex(other => kind(other) === kind(name)) === i;
+const depth = name => name.split('/').length;
+const oneOfEachDepth = (name, i, all) => all.findIndex(other => depth(other) === depth(name)) === i;
+/** What a place can break, it breaks on all pages of a kind. */
+const sample = process.env.DESIGNS ? oneOfEach : undefined;
 
 async function visit(browser, base, place, chosen = () => true) {
   const names = (await pagesOf(browser, base)).filter(name => !['404.html', 'print.html', 'toc.html'].includes(name)).filter(chosen);
@@ -54,7 +56,7 @@ await withBrowser(async browser => {
   for (const [place, prefix] of [['at the root', '/'], ['below a path', '/sub/path/']]) {
     const server = await serve(dir, { prefix });
     // At the root every other check loads every page: here its home, and one folder of each depth, are enough.
-    await visit(browser, server.base, place, prefix === '/' || process.env.DESIGNS ? oneOfEach : undefined);
+    await visit(browser, server.base, place, prefix === '/' ? oneOfEachDepth : sample);
     if (prefix === '/') {
       // Without script: the text is there, and a way to every page.
       const page = await open(browser, server.base);
@@ -68,6 +70,6 @@ await withBrowser(async browser => {
     }
     server.close();
   }
-  await visit(browser, onDisk(dir), 'from disk', process.env.DESIGNS ? oneOfEach : undefined);
+  await visit(browser, onDisk(dir), 'from disk', sample);
 });
 done();

@@ -2,6 +2,7 @@
 // Every goal.toml says what its lab really does. These tests need the built book, but no browser.
 import { existsSync, readdirSync } from 'node:fs';
 import { runIndexOf } from '../../../theme/js/goal/judge.js';
+import { chosen } from '../browser.mjs';
 import { SEEDS, formatSettings, goalsIn, simulatorOf } from '../goals.mjs';
 import { BOOK, ROOT, expect, test } from './fixtures.mjs';
 
@@ -13,8 +14,9 @@ test('every goal file reaches its page', () => {
   expect(GOALS.map(({ folder }) => folder)).toEqual(files);
 });
 
-for (const { number, goal } of GOALS) {
-  test(`goal ${number}: the start and the tempting moves fail, and the winners win`, () => {
+for (const { number, folder, goal } of GOALS) {
+  const tag = chosen(`designs/${folder}/`) ? [] : '@nightly';
+  test(`goal ${number}: the start and the tempting moves fail, and the winners win`, { tag }, () => {
     const simulate = simulatorOf(BOOK, number, goal);
     for (const settings of [goal.start, ...goal.tempting, ...goal.winners]) {
       for (const seed of SEEDS) {
