@@ -1,6 +1,7 @@
 // node .ci/labs-node.mjs [FOLDER]: a hash of every result of the page's WebAssembly modules on a fixed list of runs.
 // `cargo run -p labs --example results` prints the same lines from native code; CI compares the two. With DSR_SEEDS=1000 both
-// print every lab's first picture with each of the seeds 1 to 1000 instead. FOLDER defaults to DSR_LABS_DIR, or else the prebuilt modules.
+// print every lab's first picture with each of the seeds 1 to 1000 instead. With DSR_SAMPLE=1 both run each lab once, and only list its
+// knobs' ranges. FOLDER defaults to DSR_LABS_DIR, or else the prebuilt modules.
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +9,8 @@ import { createContext, runInContext } from 'node:vm';
 import { gunzipSync } from 'node:zlib';
 
 const SEEDS = [1, 7, 4294967311];
+/** It has no randomness, so a sweep of seeds leaves it out. */
+const UNSEEDED_LAB = '19';
 
 /** FNV-1a, 64 bits, over the answer's very bytes. In two halves: BigInt would be too slow for a picture. */
 function hash(text) {
@@ -45,10 +48,11 @@ export async function lines(ask, seeds = Number(process.env.DSR_SEEDS ?? 0)) {
     for (const { name } of known.labs) for (let seed = 1; seed <= seeds; seed += 1) out.push(`${name} seed=${seed} ${await run(name, {}, seed, 0)}`);
     return out;
   }
+  const isSample = process.env.DSR_SAMPLE === '1';
   for (const lab of known.labs) {
-    for (const seed of SEEDS) out.push(`${lab.name} seed=${seed} ${await run(lab.name, {}, seed, Infinity)}`);
+    for (const seed of isSample ? SEEDS.slice(2) : SEEDS) out.push(`${lab.name} seed=${seed} ${await run(lab.name, {}, seed, Infinity)}`);
     for (const knob of lab.knobs) {
-      for (const end of ['min', 'max']) out.push(`${lab.name} seed=7 ${knob.name}=${knob[end]} ${await run(lab.name, { [knob.name]: knob[end] }, 7, 5)}`);
+      for (const end of ['min', 'max']) out.push(`${lab.name} seed=7 ${knob.name}=${knob[end]} ${isSample ? 'not run' : await run(lab.name, { [knob.name]: knob[end] }, 7, 5)}`);
     }
   }
   for (const model of known.models) {
@@ -74,7 +78,7 @@ function judged(ask) {
 
 /** The lines for one module: its own list of runs, and then its requests from inputs.json. */
 async function linesOf(name, ask) {
-  if (process.env.DSR_SEEDS) return name === 'system' ? [] : lines(ask);
+  if (process.env.DSR_SEEDS) return ['system', UNSEEDED_LAB].includes(name) ? [] : lines(ask);
   const read = path => readFileSync(new URL(`../${path}`, import.meta.url));
   const { calibration, drill: number, answer, traces } = JSON.parse(read('crates/browser/labs/examples/inputs.json'));
   if (name === 'calculators') return [...(await lines(ask)), `calculators calibration ${hash(ask(calibration))}`];

@@ -25,8 +25,8 @@ concurrency:
 
 env:
   CARGO_TERM_COLOR: never
-  # Pinned, so that a new Rust release cannot fail the build with new lints, larger lab modules or different
-  # instruction counts. The `test` and `learner` jobs cover the latest stable release.
+  # Pinned, so that a new Rust release cannot fail the build with new lints. The `test` and `learner` jobs cover the
+  # latest stable release.
   PINNED_RUST: "1.95.0"
 
 jobs:
@@ -44,9 +44,9 @@ jobs:
         with:
           # The compatibility checks read earlier releases from the history.
           fetch-depth: 0
-      - name: Rust, with a WebAssembly target
+      - name: Rust
         run: |
-          rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
+          rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt
           rustup default "$PINNED_RUST"
       - name: The next Rust release, for test/newer-rust
         if: matrix.part == 'test' && inputs.beta

@@ -47,12 +47,16 @@ jobs:
     if: ${{ !cancelled() && needs.designs.result == 'success' }}
     strategy:
       fail-fast: false
-      # With the eight jobs below, this leaves six runners for pushes and releases.
+      # With the nine jobs below, this leaves five runners for pushes and releases.
       max-parallel: 6
       matrix:
         design: ${{ fromJSON(needs.designs.outputs.numbers) }}
         # In one job, the seed sets of design 02 would come close to the time limit.
         check: [verify --pools 50 --shard 1/2, verify --pools 50 --shard 2/2, mutants]
+        # Design 19 has no randomness, so every seed set would repeat what the `exercises` part checks.
+        exclude:
+          - { design: "19", check: verify --pools 50 --shard 1/2 }
+          - { design: "19", check: verify --pools 50 --shard 2/2 }
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:
@@ -72,8 +76,9 @@ jobs:
       matrix:
         # Separate jobs keep a long sweep from using up the other steps' time.
         parts:
+          - release
           - book browser
-          - labs generated install
+          - generated install
           - exercises differential shuffled template platforms
           - assets speed traces reality room
           - interpreter drills

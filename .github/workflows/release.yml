@@ -26,6 +26,36 @@ jobs:
     steps:
       - run: echo "::warning::No release was published, because the repository variable UPSTREAM is not true. See docs/releasing.md."
 
+  # The whole of each check that CI only samples.
+  checks:
+    name: Nightly ${{ matrix.part }}
+    if: vars.UPSTREAM == 'true'
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [release, browser]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # Earlier releases come from the history.
+          fetch-depth: 0
+      - name: Rust, with the targets that .ci/nightly expects
+        run: |
+          rustup toolchain install "$PINNED_RUST" --profile minimal --component clippy,rustfmt \
+            --target wasm32-unknown-unknown,x86_64-pc-windows-gnu,aarch64-apple-darwin
+          rustup default "$PINNED_RUST"
+      # The browser checks need Chrome's full path, and find it themselves.
+      - run: env -u CHROMIUM .ci/nightly ${{ matrix.part }}
+        env:
+          TMPDIR: ${{ runner.temp }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: logs-${{ matrix.part }}
+          path: target/ci/logs
+
   archive:
     if: vars.UPSTREAM == 'true'
     runs-on: ubuntu-24.04
@@ -141,9 +171,9 @@ jobs:
           path: release
 
   release:
-    needs: [dsr, room]
+    needs: [checks, dsr, room]
     # Waits for room, whatever its result: continue-on-error alone would not cover a timeout.
-    if: ${{ !cancelled() && needs.dsr.result == 'success' }}
+    if: ${{ !cancelled() && needs.checks.result == 'success' && needs.dsr.result == 'success' }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:

@@ -5,8 +5,6 @@
 
 mod compiler;
 
-pub(crate) use compiler::type_check;
-
 use anyhow::{Context, Result, ensure};
 use compiler::Source;
 use std::collections::{BTreeMap, BTreeSet};

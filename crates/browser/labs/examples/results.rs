@@ -1,7 +1,8 @@
 //! The native half of a differential test: prints result hashes that must match those of `.ci/labs-node.mjs`.
 //! Each line starts with the name of its module.
 //!
-//! With `DSR_SEEDS=1000`, it hashes every lab's first picture for seeds 1 to 1000 instead.
+//! With `DSR_SEEDS=1000`, it hashes every lab's first picture for seeds 1 to 1000 instead. With `DSR_SAMPLE=1`, it runs
+//! each lab once, and only lists its knobs' ranges.
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use serde_json::{Value, json};
@@ -9,30 +10,37 @@ use std::path::Path;
 
 /// Seeds of the runs with every knob at its default; the last has more than 32 bits.
 const SEEDS: [u64; 3] = [1, 7, 4_294_967_311];
+/// It has no randomness, so a sweep of seeds leaves it out.
+const UNSEEDED_LAB: &str = "19";
 
 fn main() -> Result<(), String> {
     let known: Value = read(&labs::handle(r#"{"op":"labs"}"#))?;
     if let Ok(seeds) = std::env::var("DSR_SEEDS") {
         let seeds: u64 = seeds.parse().map_err(|e| format!("DSR_SEEDS={seeds}: {e}"))?;
-        for name in list(&known["labs"]).map(|lab| word(&lab["name"])) {
+        for name in list(&known["labs"])
+            .map(|lab| word(&lab["name"]))
+            .filter(|&name| name != UNSEEDED_LAB)
+        {
             for seed in 1..=seeds {
                 println!("{name} seed={seed} {}", run(name, json!({}), seed, 0)?);
             }
         }
         return Ok(());
     }
+    let is_sample = std::env::var("DSR_SAMPLE").is_ok_and(|value| value == "1");
     for lab in list(&known["labs"]) {
         let name = word(&lab["name"]);
-        for seed in SEEDS {
+        for &seed in if is_sample { &SEEDS[2..] } else { &SEEDS[..] } {
             println!("{name} seed={seed} {}", run(name, json!({}), seed, u64::MAX)?);
         }
         for knob in list(&lab["knobs"]) {
             for end in ["min", "max"] {
                 let (key, value) = (word(&knob["name"]), knob[end].as_f64().unwrap_or(f64::NAN));
-                println!(
-                    "{name} seed=7 {key}={value} {}",
-                    run(name, json!({ key: value }), 7, 5)?
-                );
+                let result = match is_sample {
+                    true => "not run".into(),
+                    false => run(name, json!({ key: value }), 7, 5)?,
+                };
+                println!("{name} seed=7 {key}={value} {result}");
             }
         }
     }

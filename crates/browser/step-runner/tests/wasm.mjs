@@ -1,5 +1,6 @@
 // Tests the exercise page's module against native verdicts. Run it with `cargo xtask ci labs/verdicts`, which passes
-// the module, the `respond` example and every design's comparisons.toml as JSON.
+// the module, the `respond` example and every design's comparisons.toml as JSON. With DSR_SAMPLE=1, it skips the
+// starters and solutions of most choose and operate steps.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -30,7 +31,10 @@ function send(request, traps = []) {
 // Compared, or a stale module would be tested only on the steps and tests that it already has.
 const { steps } = compare({ op: 'steps' });
 const kindOf = ({ step }) => step.split('_')[1];
-const findStep = id => steps.find(step => `${step.design.slice(0, 2)}/${kindOf(step)}` === id);
+const idOf = step => `${step.design.slice(0, 2)}/${kindOf(step)}`;
+const findStep = id => steps.find(step => idOf(step) === id);
+const isQuick = step => !['choose', 'operate'].includes(kindOf(step)) || SAMPLE.includes(idOf(step));
+const chosenSteps = process.env.DSR_SAMPLE === '1' ? steps.filter(isQuick) : steps;
 const request = ({ design, step }, source, { name }) => ({ op: 'judge', design, step, source, test: name });
 
 /** Like `send`, but the native response must be identical. */
@@ -55,8 +59,8 @@ function policy(body, run = compare) {
 }
 
 test('every starter file is measured, or reported as unfinished', () => {
-  assert.notEqual(steps.length, 0);
-  for (const step of steps) {
+  assert.notEqual(chosenSteps.length, 0);
+  for (const step of chosenSteps) {
     const source = read(`exercises/${step.design}/.starter/src/${step.step}.rs`);
     const { verdict } = compare(request(step, source, step.tests[0]));
     assert.ok(
@@ -126,7 +130,7 @@ for (const id of SAMPLE) {
   });
 }
 
-for (const step of steps) {
+for (const step of chosenSteps) {
   const path = `solutions/${step.design}/src/${step.step}.rs`;
   test(`${path} passes with the native results`, needsSolutions, () => {
     const recorded = comparisons[step.design][kindOf(step)]?.find(({ role }) => role === 'reference');

@@ -41,13 +41,14 @@ const STALL_LIMIT: Duration = Duration::from_secs(5 * 60);
 /// With every design, a single check runs axe-core on the whole printed book.
 const NIGHTLY_STALL_LIMIT: Duration = Duration::from_secs(15 * 60);
 
-/// Collects the modules to test. CI takes the committed ones, which a clone serves, and the nightly suite compiles them.
+/// Collects the modules to test. CI takes the committed ones, which a clone serves, and the nightly suite compiles
+/// those that are stale. For a release, none is.
 pub(super) fn build_labs(sh: &Shell, suite: Suite) -> Result<()> {
     let (xtask, labs) = (std::env::current_exe()?, output_dir(sh).join("labs"));
     sh.remove_path(&labs)?;
     match suite {
         Suite::Ci => labs::copy_committed(&sh.current_dir(), &labs),
-        Suite::Nightly => Ok(cmd!(sh, "{xtask} labs --out {labs}").run()?),
+        Suite::Nightly => Ok(cmd!(sh, "{xtask} labs --out {labs} --reuse").run()?),
     }
 }
 
@@ -56,9 +57,10 @@ pub(super) fn use_built_labs(sh: &Shell) {
     sh.set_var("DSR_LABS_DIR", output_dir(sh).join("labs"));
 }
 
+/// Also fails if a result that the book uses is not committed, or differs from the committed one.
 pub(super) fn build(sh: &Shell) -> Result<()> {
     use_built_labs(sh);
-    Ok(cmd!(sh, "cargo book build --dest")
+    Ok(cmd!(sh, "cargo book compute --check --dest")
         .arg(output_dir(sh).join("book"))
         .run()?)
 }

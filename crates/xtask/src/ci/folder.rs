@@ -1,10 +1,11 @@
 //! End-to-end checks of the folder that `dsr new` creates, using an archive packed from the working tree.
 
+use super::coverage::Coverage;
 use super::sandbox::{Sandbox, commit_all};
 use super::server::Server;
 use super::{book, expect, output_dir};
 use crate::pack::{EMBEDDED_ARCHIVE, lab_scripts};
-use crate::repo::RELEASES;
+use crate::repo::{self, RELEASES};
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
 use xshell::{Shell, cmd};
@@ -16,36 +17,37 @@ const DRILL: &str = "drills/01.toml";
 /// Spaces and non-ASCII characters expose quoting and encoding bugs.
 const FOLDER_NAME: &str = "my Übungen 練習";
 
-/// The executable from [`install_dsr`] and the archive from [`pack`].
+/// The executable from [`build_programs`] and the archive from [`pack`].
 pub(super) fn artifacts(sh: &Shell) -> (PathBuf, PathBuf) {
     (output_dir(sh).join("bin/dsr"), output_dir(sh).join("workbook.zip.xz"))
 }
 
-pub(super) fn install_dsr(sh: &Shell) -> Result<()> {
-    let root = output_dir(sh);
-    Ok(cmd!(
-        sh,
-        "cargo install --locked --path crates/dsr --quiet --debug --force --root {root}"
-    )
-    .run()?)
+/// Builds the programs that the folder and browser checks run. Selected together, they have the same features as in
+/// `cargo test`, so cargo reuses that build. `install/package` checks that `dsr` also builds alone.
+pub(super) fn build_programs(sh: &Shell) -> Result<()> {
+    cmd!(sh, "cargo build --locked --package dsr --package learn --package room").run()?;
+    // A later build may replace the original while a check is running it.
+    sh.create_dir(output_dir(sh).join("bin"))?;
+    Ok(sh.copy_file(repo::target_dir(sh).join("debug/dsr"), artifacts(sh).0)?)
 }
 
-pub(super) fn pack(sh: &Shell) -> Result<()> {
+pub(super) fn pack(sh: &Shell, coverage: Coverage) -> Result<()> {
     book::use_built_labs(sh);
     let (xtask, (_, archive)) = (std::env::current_exe()?, artifacts(sh));
-    Ok(cmd!(sh, "{xtask} pack --compact {archive}").run()?)
+    let fast = (coverage == Coverage::Sample).then_some("--fast");
+    Ok(cmd!(sh, "{xtask} pack --compact {fast...} {archive}").run()?)
 }
 
 /// After an update, a folder from any release must equal a new folder, and still contain the learner's answer.
 /// `diff` also reports a directory that is left over from a moved crate, even an empty one.
-pub(super) fn update(repo: &Shell) -> Result<()> {
+pub(super) fn update(repo: &Shell, coverage: Coverage) -> Result<()> {
     let (dsr, archive) = artifacts(repo);
     let sandbox = Sandbox::new()?;
     let sh = &sandbox.sh;
     let answer = repo.read_file(format!("{SOLUTION}/{ANSWER}"))?;
     cmd!(sh, "{dsr} new expected --from {archive}").run()?;
     sh.write_file(format!("expected/{EXERCISE}/{ANSWER}"), &answer)?;
-    for release in RELEASES.iter().filter(|release| release.has_archive) {
+    for release in coverage.releases(RELEASES.iter().filter(|release| release.has_archive)) {
         let version = release.version;
         release.extract(repo, &[EMBEDDED_ARCHIVE], sandbox.path())?;
         cmd!(sh, "{dsr} new {version} --from {EMBEDDED_ARCHIVE}").run()?;
@@ -63,7 +65,9 @@ pub(super) fn update(repo: &Shell) -> Result<()> {
 }
 
 /// Follows a learner from `dsr new` to the first solved steps and drill, and starts the room as an instructor would.
-pub(super) fn first_session(repo: &Shell) -> Result<()> {
+///
+/// The folder compiles everything from scratch, so a sample leaves out the room, and stops at the first verdict.
+pub(super) fn first_session(repo: &Shell, coverage: Coverage) -> Result<()> {
     let (dsr, archive) = artifacts(repo);
     let sandbox = Sandbox::new()?;
     let sh = &sandbox.sh;
@@ -73,11 +77,11 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
     commit_all(sh)?;
     sandbox.disable_optimisation()?;
 
-    for (command, prefix) in [
-        (cmd!(sh, "{dsr} read"), ""),
-        (cmd!(sh, "cargo book"), ""),
-        (cmd!(sh, "cargo room"), "book/"),
-    ] {
+    let mut servers = vec![(cmd!(sh, "{dsr} read"), ""), (cmd!(sh, "cargo book"), "")];
+    if coverage == Coverage::Full {
+        servers.push((cmd!(sh, "cargo room"), "book/"));
+    }
+    for (command, prefix) in servers {
         let server = Server::start(command)?;
         server.get(sh, "")?;
         expect::contains(
@@ -102,6 +106,9 @@ pub(super) fn first_session(repo: &Shell) -> Result<()> {
     }
     expect::failure(cmd!(sh, "cargo test --locked --package photo-store"), "not committed")?;
     expect::failure(cmd!(sh, "cargo learn check 01/predict"), "not committed")?;
+    if coverage == Coverage::Sample {
+        return sandbox.expect_no_stray_files();
+    }
 
     // Moving the folder exposes any path that was compiled in.
     let moved = sandbox.path().join("moved");

@@ -1,5 +1,6 @@
 //! Checks that each generated file with a current fingerprint really matches the sources. CI trusts a fresh result.
 
+use super::coverage::Coverage;
 use super::output_dir;
 use super::sandbox::Sandbox;
 use crate::{labs, repo};
@@ -8,11 +9,15 @@ use xshell::{Shell, cmd};
 
 const ADVICE: &str = "run `cargo xtask regenerate --all`";
 
-/// Compares the committed modules with those that `labs/build` has just compiled.
+/// Compiles every module, and compares the committed ones with them.
 ///
 /// A module's bytes depend on the toolchain, so this compares results.
 pub(super) fn modules(sh: &Shell) -> Result<()> {
-    let (rebuilt, scratch) = (output_dir(sh).join("labs"), tempfile::tempdir()?);
+    let (rebuilt, scratch) = (output_dir(sh).join("rebuilt-labs"), tempfile::tempdir()?);
+    let xtask = std::env::current_exe()?;
+    sh.remove_path(&rebuilt)?;
+    cmd!(sh, "{xtask} labs --out {rebuilt}").run()?;
+    Coverage::Full.export(sh);
     let (committed, current) = (scratch.path(), labs::recorded_fingerprints(&rebuilt));
     // The rebuilt modules stand in for stale ones.
     labs::copy_fresh(&rebuilt, committed, &current)?;

@@ -1,5 +1,6 @@
 //! Static checks: formatters, linters and licences.
 
+use super::coverage::Coverage;
 use crate::repo;
 use anyhow::{Context, Result, ensure};
 use regex::Regex;
@@ -34,8 +35,13 @@ pub(super) fn clippy(sh: &Shell) -> Result<()> {
     .run()?)
 }
 
-pub(super) fn rustdoc(sh: &Shell) -> Result<()> {
-    Ok(cmd!(sh, "cargo doc --locked --no-deps --keep-going")
+/// The sample is the crates with a public API of their own.
+pub(super) fn rustdoc(sh: &Shell, coverage: Coverage) -> Result<()> {
+    let packages: &[&str] = match coverage {
+        Coverage::Sample => &["--package=sim", "--package=models", "--package=judge"],
+        Coverage::Full => &[],
+    };
+    Ok(cmd!(sh, "cargo doc --locked --no-deps --keep-going {packages...}")
         .env("RUSTDOCFLAGS", "-D warnings")
         .run()?)
 }

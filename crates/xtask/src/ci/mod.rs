@@ -6,6 +6,7 @@
 
 mod book;
 mod changed;
+mod coverage;
 mod exercises;
 mod expect;
 mod export;

@@ -1,16 +1,18 @@
 //! Compares the results of the lab, calculator and system modules with those of native code.
 
 use super::book;
+use super::coverage::Coverage;
 use anyhow::{Result, ensure};
 use std::collections::BTreeSet;
 use xshell::{Shell, cmd};
 
 pub(super) fn check_many_seeds(sh: &Shell) -> Result<()> {
     sh.set_var("DSR_SEEDS", sh.var("DSR_SEEDS").unwrap_or_else(|_| "1000".into()));
-    check(sh)
+    check(sh, Coverage::Full)
 }
 
-pub(super) fn check(sh: &Shell) -> Result<()> {
+pub(super) fn check(sh: &Shell, coverage: Coverage) -> Result<()> {
+    coverage.export(sh);
     book::use_built_labs(sh);
     let native = cmd!(sh, "cargo run --quiet --locked --example results").read()?;
     compare(&native, &cmd!(sh, "node .ci/labs-node.mjs").read()?)

@@ -1,11 +1,12 @@
 //! The steps of the CI and nightly suites, in the order they are started. `docs/testing.md` describes them.
 
+use super::coverage::Coverage::{Full, Sample};
 use super::scheduler::Step;
 use super::{
     book, changed, exercises, export, folder, generated, install, links, lint, newer_rust, parity, platforms, reality,
     step_runner, template, testing, traces, upgrade,
 };
-use crate::{features, labs, released_answers, repo, speed};
+use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
@@ -13,6 +14,8 @@ use xshell::{Shell, cmd};
 const SAMPLE_DESIGNS: [&str; 2] = ["04", "08"];
 
 const BUILD_EXAMPLES: &str = "build --locked --example respond";
+
+const NEEDS_ARCHIVE: &[&str] = &["setup/programs", "folder/pack"];
 
 /// The steps of `cargo xtask ci --quick`, which need only Rust and git.
 pub(super) const QUICK: &[&str] = &[
@@ -47,8 +50,8 @@ pub(super) fn steps(sh: &Shell, suite: Suite) -> Result<Vec<Step>> {
     }
 }
 
-/// Cheap checks come first, for early feedback. Cargo locks the target directory while it compiles, so steps that
-/// compile there are listed next to steps that don't.
+/// Cheap checks come first, for early feedback. Cargo locks the target directory while it compiles, so `test/build`
+/// comes next: it keeps every core busy, and leaves little for the later steps to compile or wait for.
 fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
     let mut steps = vec![
         Step::new("lint/format", lint::format),
@@ -62,34 +65,28 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("lint/workflows", lint::workflows).after(&["setup/npm"]),
         Step::new("lint/licences", lint::licences),
         Step::new("lint/clippy", lint::clippy),
-        cargo("setup/book", "build --locked --package book"),
-        Step::new("labs/build", |sh| book::build_labs(sh, Suite::Ci)).after(&["setup/book"]),
-        Step::new("labs/types", |sh| labs::type_check(&sh.current_dir())),
+        Step::new("exercises/upgrade", |sh| upgrade::check(sh, Sample)),
         cargo("test/build", "test --locked --no-run"),
+        cargo("setup/book", "build --locked --package book"),
+        Step::new("setup/programs", folder::build_programs),
+        cargo("setup/examples", BUILD_EXAMPLES),
+        Step::new("labs/build", |sh| book::build_labs(sh, Suite::Ci)).after(&["setup/book"]),
         cargo("test/default", "test --locked --no-fail-fast").after(&["test/build"]),
         Step::new("book/build", book::build).after(&["labs/build"]),
         Step::new("book/check", book::check).after(&["book/build"]),
-        cargo("book/results", "book compute --check").after(&["book/build"]),
-        Step::new("labs/parity", parity::check).after(&["labs/build"]),
-        Step::new("setup/dsr", folder::install_dsr),
-        Step::new("folder/pack", folder::pack).after(&["book/build"]),
-        Step::new("folder/update", folder::update).after(&["setup/dsr", "folder/pack"]),
-        Step::new("folder/use", folder::first_session).after(&["setup/dsr", "folder/pack"]),
-        Step::new("exercises/starters", exercises::starters_fail),
-        Step::new("exercises/released", |sh| released_answers::check(sh, &[])),
-        Step::new("exercises/upgrade", upgrade::check),
-        cargo(
-            "test/slow",
-            "test --locked --no-fail-fast --tests -- --ignored --skip nightly_",
-        )
-        .after(&["test/build"]),
-        Step::new("lint/docs", lint::rustdoc),
+        Step::new("test/slow", |sh| testing::slow(sh, Sample)).after(&["test/build"]),
         Step::new("test/new-layout", testing::new_build_layout).after(&["test/build"]),
         Step::new("test/newer-rust", newer_rust::check)
             .after(&["test/build"])
             .apart_from(&["test", "browser"]),
-        cargo("setup/examples", BUILD_EXAMPLES),
-        Step::new("labs/verdicts", step_runner::parity).after(&["labs/build", "setup/examples"]),
+        Step::new("labs/parity", |sh| parity::check(sh, Sample)).after(&["labs/build"]),
+        Step::new("labs/verdicts", |sh| step_runner::parity(sh, Sample)).after(&["labs/build", "setup/examples"]),
+        Step::new("folder/pack", |sh| folder::pack(sh, Sample)).after(&["book/build"]),
+        Step::new("folder/update", |sh| folder::update(sh, Sample)).after(NEEDS_ARCHIVE),
+        Step::new("folder/use", |sh| folder::first_session(sh, Sample)).after(NEEDS_ARCHIVE),
+        Step::new("exercises/starters", exercises::starters_fail),
+        Step::new("exercises/released", |sh| released_answers::check(sh, &[])),
+        Step::new("lint/docs", |sh| lint::rustdoc(sh, Sample)),
     ];
     let verified = changed::designs_to_verify(sh)?;
     steps.push(run_released_answers(&verified));
@@ -105,12 +102,20 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("setup/npm", book::install_npm_packages),
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Nightly)),
         Step::new("book/build", book::build).after(&["labs/build"]),
-        Step::new("setup/dsr", folder::install_dsr),
-        Step::new("folder/pack", folder::pack).after(&["book/build"]),
+        Step::new("setup/programs", folder::build_programs),
+        cargo("setup/examples", BUILD_EXAMPLES),
+        Step::new("folder/pack", |sh| folder::pack(sh, Full)).after(&["book/build"]),
+        // The whole of each check that CI samples, apart from the browser's. A release must pass both parts.
+        Step::new("release/tests", |sh| testing::slow(sh, Full)).apart_from(&["exercises"]),
+        Step::new("release/use", |sh| folder::first_session(sh, Full)).after(NEEDS_ARCHIVE),
+        Step::new("release/parity", |sh| parity::check(sh, Full)).after(&["labs/build"]),
+        Step::new("release/verdicts", |sh| step_runner::parity(sh, Full)).after(&["labs/build", "setup/examples"]),
+        Step::new("release/update", |sh| folder::update(sh, Full)).after(NEEDS_ARCHIVE),
+        Step::new("release/docs", |sh| lint::rustdoc(sh, Full)),
+        Step::new("release/upgrade", |sh| upgrade::check(sh, Full)),
         Step::new("book/export", export::whole_book).after(&["setup/npm", "book/build"]),
         xtask("mutants", &format!("mutants --engine {mutants_shard}")),
         Step::new("shuffled", testing::shuffled),
-        Step::new("labs/parity", parity::check).after(&["labs/build"]),
         Step::new("seeds", parity::check_many_seeds).after(&["labs/build"]),
         analyser("seeds", "seeds::nightly_"),
         analyser("saturation", "nightly_verdicts_agree_with_long_runs"),
@@ -119,14 +124,13 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
             "drills/seeds",
             "test --locked --package drills -- --ignored --nocapture nightly_",
         ),
-        cargo("setup/examples", BUILD_EXAMPLES),
         Step::new("generated/labs", generated::modules).after(&["labs/build", "setup/examples"]),
         Step::new("generated/results", generated::results),
         Step::new("template", template::check),
         Step::new("platforms", platforms::cross_check),
         Step::new("install/clone", install::fresh_clone),
         Step::new("install/package", install::package),
-        Step::new("install/bundle", folder::offline_bundle).after(&["setup/dsr", "folder/pack"]),
+        Step::new("install/bundle", folder::offline_bundle).after(NEEDS_ARCHIVE),
         Step::new("install/own-workbook", install::own_workbook),
         Step::new("install/course", install::course_copy),
         Step::new("assets", book::third_party_assets).after(&["setup/npm"]),
@@ -207,15 +211,12 @@ fn run_released_answers(designs: &[String]) -> Step {
 }
 
 fn browser_steps(sh: &Shell, designs: &'static [&str]) -> Result<Vec<Step>> {
-    let mut steps = vec![
-        cargo("setup/room", "build --locked --package room"),
-        cargo("setup/learn", "build --locked --package learn"),
-    ];
+    let mut steps = Vec::new();
     for name in book::browser_checks(sh)? {
         let step = Step::new(format!("browser/{name}"), move |sh| {
             book::browser_check(sh, &name, designs)
         });
-        steps.push(step.after(&["setup/npm", "setup/dsr", "setup/room", "setup/learn", "book/build"]));
+        steps.push(step.after(&["setup/npm", "setup/programs", "book/build"]));
     }
     Ok(steps)
 }
@@ -271,6 +272,14 @@ mod tests {
             crate::ci::scheduler::select(&steps, &parts, true).unwrap().len(),
             steps.len()
         );
+    }
+
+    #[test]
+    fn a_release_waits_for_everything_that_ci_samples() {
+        let workflow = shell().read_file(".github/workflows/release.yml").unwrap();
+        for line in ["part: [release, browser]", "needs.checks.result == 'success'"] {
+            assert!(workflow.contains(line), "{line}");
+        }
     }
 
     #[test]

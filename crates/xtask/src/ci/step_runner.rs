@@ -1,5 +1,6 @@
 //! Runs the exercise page's module under Node, and compares its verdicts with native ones.
 
+use super::coverage::Coverage;
 use super::output_dir;
 use crate::repo;
 use anyhow::{Context, Result};
@@ -8,7 +9,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use xshell::{Shell, cmd};
 
-pub(super) fn parity(sh: &Shell) -> Result<()> {
+pub(super) fn parity(sh: &Shell, coverage: Coverage) -> Result<()> {
+    coverage.export(sh);
     check_module(sh, &output_dir(sh).join("labs/steps.wasm")).with_context(|| super::parity::advice(&["steps"]))
 }
 

@@ -1,7 +1,43 @@
 //! Summarises test runs, and defines those that need more than one cargo command.
 
+use super::coverage::Coverage;
 use anyhow::Result;
 use xshell::{Shell, cmd};
+
+/// The slow tests that a sample leaves out, as filters on their names. Each takes 15 s or more.
+const SLOWEST_TESTS: &[&str] = &[
+    // Sweeps of seeds or settings.
+    "a_rare_collapse_is_found_on_every_seed",
+    "busy_queues_that_miss_their_slo_never_pass_by_chance",
+    "inactive_knobs_have_no_effect",
+    "sampled_answers_do_not_depend_on_the_seeds",
+    "the_initial_result_depends_on_both_axes",
+    "the_standard_error_is_a_quarter_of_a_millisecond",
+    // Generated systems and programs.
+    "brute_force::",
+    "garbage_is_rejected_or_run_without_a_crash",
+    "mutations::",
+    // Recorded results. `cargo test` still checks the drills' dashboards.
+    "every_drill_is_fair_and_its_results_are_current",
+    "reference_reports_are_reproducible",
+    // `exercises/starters` judges them natively.
+    "every_starter_file_is_unfinished_or_misses_a_limit",
+];
+
+/// Runs the ignored tests, except those named `nightly_…`, which have steps of their own.
+pub(super) fn slow(sh: &Shell, coverage: Coverage) -> Result<()> {
+    let left_out = if coverage == Coverage::Sample {
+        SLOWEST_TESTS
+    } else {
+        &[]
+    };
+    let skips = left_out.iter().flat_map(|filter| ["--skip", filter]);
+    Ok(cmd!(
+        sh,
+        "cargo test --locked --no-fail-fast --tests -- --ignored --skip nightly_ {skips...}"
+    )
+    .run()?)
+}
 
 /// Reduces the output of `cargo test` to the name, count and result of each test binary that ran anything.
 pub(super) fn report(output: &str) -> String {

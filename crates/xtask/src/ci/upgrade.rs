@@ -2,6 +2,7 @@
 
 mod own_design;
 
+use super::coverage::Coverage;
 use super::expect;
 use super::sandbox::Sandbox;
 use crate::repo::{self, RELEASES, Release};
@@ -22,7 +23,7 @@ const ANSWERS: [&str; 3] = [
 /// The contents of files, by path.
 type Files = BTreeMap<String, String>;
 
-pub(super) fn check(repo: &Shell) -> Result<()> {
+pub(super) fn check(repo: &Shell, coverage: Coverage) -> Result<()> {
     let page = repo.read_file(PAGE)?;
     let [recipe, clean] = &commands(&page, "Upgrading a clone")?;
     let sandbox = Sandbox::new()?;
@@ -33,7 +34,7 @@ pub(super) fn check(repo: &Shell) -> Result<()> {
     }
     cmd!(sh, "git clone --quiet --shared --bare {root} upstream").run()?;
     cmd!(sh, "git -C upstream update-ref refs/heads/main HEAD").run()?;
-    for release in RELEASES.iter().skip_while(|release| release.version != OLDEST) {
+    for release in coverage.releases(RELEASES.iter().skip_while(|release| release.version != OLDEST)) {
         upgrade(sh, release, recipe, clean).with_context(|| format!("{} did not upgrade cleanly", release.version))?;
     }
     merge_into_oldest(sh, &page).context("the steps for a modified clone don't work in the oldest release")?;

@@ -56,7 +56,7 @@ impl Source {
         if let Source::Labs(feature) = self {
             arguments.extend(["--no-default-features", "--features", feature]);
         }
-        run_cargo(root, &[package], profile, &arguments)?;
+        run_cargo(root, package, profile, &arguments)?;
         let path = folder
             .join(TARGET)
             .join(profile)
@@ -65,35 +65,23 @@ impl Source {
     }
 }
 
-/// Type-checks the code of every module, including what a native build leaves out.
-pub(crate) fn type_check(root: &Path) -> Result<()> {
-    run_cargo(root, &["labs", "step-runner"], "wasm", &["check"])?;
-    run_cargo(
-        root,
-        &["labs"],
-        "wasm",
-        &["check", "--no-default-features", "--features=system"],
-    )
-}
-
 /// Goes through [`Build`], because plain cargo would miss a source file that was replaced with an older one, and the
 /// module's fingerprint would then be wrong.
-fn run_cargo(root: &Path, packages: &[&str], profile: &str, command: &[&str]) -> Result<()> {
+fn run_cargo(root: &Path, package: &str, profile: &str, command: &[&str]) -> Result<()> {
     let toolchain = Toolchain::find(root)?;
     let mut arguments = command.to_vec();
-    arguments.extend(packages.iter().flat_map(|package| ["--package", package]));
-    arguments.extend(["--lib", "--profile", profile, "--target", TARGET]);
+    arguments.extend(["--package", package, "--lib", "--profile", profile, "--target", TARGET]);
     arguments.extend(["--quiet", "--locked", "--message-format=json-render-diagnostics"]);
     arguments.extend(toolchain.flag);
+    let packages = [package];
     let build = Build {
         target_dir: Some(&target_dir(root, profile)),
         environment: &toolchain.environment,
-        ..Build::new(root, packages, &arguments)
+        ..Build::new(root, &packages, &arguments)
     };
     ensure!(
         build.run(&|_| {}, &|| false)?.is_some_and(|output| output.success),
-        "cannot compile {} for WebAssembly; see cargo’s output above",
-        packages.join(" and ")
+        "cannot compile {package} for WebAssembly; see cargo’s output above"
     );
     Ok(())
 }

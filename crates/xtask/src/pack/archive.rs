@@ -9,12 +9,16 @@ use std::io::{Read, Write};
 /// File contents by relative path, with `/` as the separator.
 pub(super) type Files = BTreeMap<String, Vec<u8>>;
 
+// xz's presets.
+pub(super) const FAST: u32 = 0;
+pub(super) const SMALL: u32 = 6;
+
 pub(super) fn zip(files: &Files) -> Result<Vec<u8>> {
     cli_support::zip::write(files, Compression::Stored, None)
 }
 
-pub(super) fn write(files: &Files) -> Result<Vec<u8>> {
-    let mut options = XzOptions::with_preset(6);
+pub(super) fn write(files: &Files, preset: u32) -> Result<Vec<u8>> {
+    let mut options = XzOptions::with_preset(preset);
     // The print page repeats every other page, so the dictionary has to span the whole book.
     options.lzma_options.dict_size = 32 << 20;
     let mut writer = XzWriter::new(Vec::new(), options)?;
@@ -58,7 +62,9 @@ mod tests {
     #[test]
     fn files_survive_a_round_trip() {
         let files = Files::from([("a/Übung.rs".into(), vec![0, 255, 7]), ("empty".into(), vec![])]);
-        assert_eq!(read(&write(&files).unwrap()).unwrap(), files);
+        for preset in [FAST, SMALL] {
+            assert_eq!(read(&write(&files, preset).unwrap()).unwrap(), files);
+        }
     }
 
     #[test]

@@ -60,6 +60,9 @@ pub(crate) struct Args {
     /// Make FILE as small as the embedded archive; its labs then need a dsr newer than 0.9.0
     #[arg(long, requires = "file")]
     compact: bool,
+    /// Compress FILE lightly, which is quicker
+    #[arg(long, requires = "file")]
+    fast: bool,
     /// Include the handouts as PDF, which needs Chromium and takes minutes (also enabled by PDF=1)
     #[arg(long)]
     pdf: bool,
@@ -102,7 +105,7 @@ pub(crate) fn run(sh: &Shell, args: &Args) -> Result<()> {
         );
         return Ok(());
     }
-    let bytes = archive::write(&files)?;
+    let bytes = archive::write(&files, if args.fast { archive::FAST } else { archive::SMALL })?;
     let size = bytes.len();
     let destination = match &args.file {
         Some(file) => std::path::absolute(file)?,

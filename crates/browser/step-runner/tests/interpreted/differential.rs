@@ -46,7 +46,7 @@ fn every_starter_file_is_unfinished_or_misses_a_limit() {
     assert_expected_verdicts(stored::all().iter().filter(|file| file.role == Role::Starter));
 }
 
-/// CI's `labs/verdicts` step runs the reference solutions through the shipped module.
+/// The nightly `release/verdicts` step runs the reference solutions through the shipped module.
 #[test]
 fn a_sample_of_alternatives_and_misconceptions_get_their_verdicts() {
     let all = stored::all();

@@ -1,4 +1,4 @@
-//! The room as a download, on a machine without Rust. `cargo xtask ci folder/use` runs it in a real `dsr new` folder.
+//! The room as a download, on a machine without Rust. The nightly `release/use` step runs it in a real folder.
 
 use super::{DESIGN, Room, book};
 use std::fs;

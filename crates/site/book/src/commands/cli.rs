@@ -92,6 +92,9 @@ enum Command {
         /// Keep the committed results whose sources have not changed
         #[arg(long)]
         stale_only: bool,
+        /// Output folder for the book [default: build-dir in book.toml, which is target/book]
+        #[arg(long, value_name = "DIR")]
+        dest: Option<PathBuf>,
     },
     /// Build the book and each agenda's booklet and slides with notes, as PDFs if Chromium is available
     #[command(
@@ -181,7 +184,7 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
             return run_check(&root()?, built);
         }
         Command::Sync => run_sync(&root()?)?,
-        Command::Compute { names, check, stale_only } => {
+        Command::Compute { names, check, stale_only, dest } => {
             on_interrupt("\nStopped; the next build will compute whatever is missing.", 130)?;
             let mode = if check {
                 CacheMode::Compared
@@ -193,7 +196,7 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
             } else {
                 CacheMode::Refresh
             };
-            build_to(&root()?, None, mode)?;
+            build_to(&root()?, dest, mode)?;
         }
         Command::Handouts { dest, no_pdf } => {
             on_interrupt("\nStopped.", 130)?;
