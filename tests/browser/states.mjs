@@ -1,7 +1,7 @@
 // node states.mjs BASE: every calculator answers what is typed, and every state of labs, worksheets and calculators passes axe-core in both
 // themes and at two widths, which the labs take by turns; EACH=all gives each lab all four. PART="axe light 360" does only what has that name.
 import { violations } from './axe.mjs';
-import { comes, verdict, withBook, withBrowser } from './browser.mjs';
+import { comes, sampleOf, verdict, withBook, withBrowser } from './browser.mjs';
 import { profile } from './profile.mjs';
 import { commit, fill, fullLab, name, widgetsOf } from './widgets.mjs';
 
@@ -10,7 +10,7 @@ const { check, done } = verdict('states');
 await withBook(process.argv[2], base => withBrowser(async browser => {
   const found = await widgetsOf(check, browser, base);
 
-  for (const path of found.calculator) {
+  for (const path of sampleOf(found.calculator)) {
     await profile(check, browser, base, path, async visit => {
       const page = await visit(path);
       // Those of a debrief stand behind its gate, and some in a fold: each computes when it comes into view.

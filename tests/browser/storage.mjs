@@ -140,7 +140,8 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     'huge': JSON.stringify({ schema: 1, pages: Array.from({ length: Math.floor(400_000 / keys.length) }, (_, i) => 'x' + i), steps: [], last: { page: 'y'.repeat(9000) } }),
   };
   const trials = [['blocked', blocked], ['full', full], ...Object.entries(junk).map(([what, value]) => [what, stored(Object.fromEntries(keys.map(key => [key, value])))])];
-  for (const [what, script] of trials) await profile(browser, base, `storage ${what}`, async visit => {
+  const sample = ['blocked', 'full', 'not JSON', 'wrong types', 'hostile'];
+  for (const [what, script] of trials.filter(([what]) => !process.env.DESIGNS || sample.includes(what))) await profile(browser, base, `storage ${what}`, async visit => {
     // Bad values are met by the kinds of pages there are, blocked and full storage by all where all are looked at.
     const some = ['blocked', 'full'].includes(what) && !process.env.DESIGNS ? paths : ['index.html', TOOLS, 'ledger.html', ...['evaluate', 'exercise', 'debrief'].map(name => page(one, name))];
     for (const path of some) {

@@ -473,10 +473,10 @@ try {
         writing,
         routes,
         judging,
-        resizing,
-        warnings,
         customFaults,
         links,
+        // Each evaluates whole systems, so CI's sample leaves them out.
+        ...(process.env.DESIGNS ? [] : [resizing, warnings]),
         ...(process.env.TIMES ? [times] : []),
       ])
         await part(browser, base);

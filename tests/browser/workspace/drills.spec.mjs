@@ -90,7 +90,7 @@ test('a drill unlocks stage by stage on a phone, and its answer travels', async 
   await expect(page.locator('[data-drill="02"]')).toContainText('Not started');
 });
 
-test('a typed number is checked, explained and never left under an old verdict', async ({ learner }) => {
+test('a typed number is checked, explained and never left under an old verdict @nightly', async ({ learner }) => {
   const { page } = learner;
   const drill = await openDrill(learner, '01');
   await drill.diagnose();
@@ -201,7 +201,9 @@ for (const number of readdirSync(`${BOOK}/drills`).flatMap(name => /^\d\d/.exec(
   });
 }
 
-test("the lunch hour's drill has numbered diagnoses, and a breaker alone doesn't repair it", async ({ learner }) => {
+test("the lunch hour's drill has numbered diagnoses, and a breaker alone doesn't repair it @nightly", async ({
+  learner,
+}) => {
   const drill = await openDrill(learner, '01');
   await expect(learner.page.locator('.drill-diagnosis .answer-option').last()).toContainText('8. ');
   expect(await drill.diagnose()).toBe('passes');

@@ -68,7 +68,7 @@ test('a story follows the verdict, beside the function that caused it', async ({
   await learner.expectAccessible();
 });
 
-test('a chart that answers a worksheet question asks first', async ({ learner, page }) => {
+test('a chart that answers a worksheet question asks first @nightly', async ({ learner, page }) => {
   await learner.open(stepOf('04-retry-storm', 'operate'));
   await learner.runOnly('recovers_from_a_stall');
   const examples = await holdExamples(page);
@@ -145,7 +145,7 @@ for (const [design, mistake, scenario, ...tag] of [
   );
 }
 
-test('an event’s table goes below its call, as text, and fits a phone', async ({ learner, page }) => {
+test('an event’s table goes below its call, as text, and fits a phone @nightly', async ({ learner, page }) => {
   await page.setViewportSize({ width: 360, height: 700 });
   await learner.open(stepOf('12-payments', 'operate'));
   await learner.runOnly('resumes_after_a_day');

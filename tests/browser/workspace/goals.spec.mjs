@@ -69,7 +69,7 @@ test('a reader wins by keyboard, and the win is kept', async ({ learner, page })
   expect(await saved(learner)).toMatchObject({ settings: WITH_LIFO, solution_shown: false });
 });
 
-test('at 360 px, the targets stay in view from a near miss to a win', async ({ learner, page }) => {
+test('at 360 px, the targets stay in view from a near miss to a win @nightly', async ({ learner, page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await open(learner);
   await learner.press('Show a hint');
@@ -86,7 +86,7 @@ test('at 360 px, the targets stay in view from a near miss to a win', async ({ l
   await expect(status(page)).toContainText(/Goal reached\..*an unbounded one/);
 });
 
-test('a solution that was shown is not the reader’s win', async ({ learner, page }) => {
+test('a solution that was shown is not the reader’s win @nightly', async ({ learner, page }) => {
   await open(learner);
   await learner.press('Show a solution');
   await expect(status(page)).toContainText('This is one solution.');
@@ -120,7 +120,10 @@ test('a result that arrives after the next change is discarded', async ({ learne
   expect(await saved(learner)).toBeNull();
 });
 
-test('targets wait for every scenario, and the reader chooses whose chart to see', async ({ learner, page }) => {
+test('targets wait for every scenario, and the reader chooses whose chart to see @nightly', async ({
+  learner,
+  page,
+}) => {
   // This run is much shorter than the other.
   const scenario = { stall_lasts: 0, requests_per_second: 20 };
   await replaceTargets(page, ([success]) => [success, { ...success, id: 'calm', label: 'Without a stall', scenario }]);
@@ -145,7 +148,10 @@ test('targets wait for every scenario, and the reader chooses whose chart to see
   expect(seen).toEqual(['… …', '0.0% 100.0%']);
 });
 
-test('a link opens its run in the full lab, and its settings stay out of the goal', async ({ learner, page }) => {
+test('a link opens its run in the full lab, and its settings stay out of the goal @nightly', async ({
+  learner,
+  page,
+}) => {
   // These settings would win outright.
   await open(learner, `${PAGE}#lab=04&seed=8&stall_lasts=3&run_lasts=40&time_out=10000&tries=1`);
   await expect(page.locator('.goal')).toHaveCount(0);

@@ -45,7 +45,7 @@ test('the checklist goes from the failing starter to a pass', async ({ learner, 
   await learner.expectAccessible();
 });
 
-test('a scenario that starts or stops panicking is a changed result', async ({ learner }) => {
+test('a scenario that starts or stops panicking is a changed result @nightly', async ({ learner }) => {
   const step = stepOf('12-payments', 'operate');
   const panics = step.solution.replace(
     /fn decide.*\n/,

@@ -123,7 +123,7 @@ test('removing a component says which calls went with it', async ({ learner, pag
   );
 });
 
-test('presets make a valid system, and each is undone in one step', async ({ learner, page }) => {
+test('presets make a valid system, and each is undone in one step @nightly', async ({ learner, page }) => {
   await page.setViewportSize({ width: 320, height: 700 });
   await open(page, `${SHOP}[call.users.api]\nattempts = 2\n[route.all]\nentry = "api"\n`);
   /** @param {string} group @param {string} name */

@@ -21,7 +21,7 @@ async function enter(page, check, ...texts) {
   for (const [index, text] of texts.entries()) await page.locator(`#predictions-${check} input`).nth(index).fill(text);
 }
 
-test('every check asks up to six questions, marks them and still prints blanks', async ({ learner, page }) => {
+test('every check asks up to six questions, marks them and still prints blanks @nightly', async ({ learner, page }) => {
   const names = readdirSync(`${BOOK}/reality`).filter(name => /^r\d/.test(name));
   expect(names.length).toBeGreaterThanOrEqual(10);
   await page.setViewportSize({ width: 320, height: 740 });

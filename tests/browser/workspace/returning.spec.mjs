@@ -74,7 +74,7 @@ test('a failed download can be retried', async ({ learner, page }) => {
   await expect(page.locator('.resume')).toContainText('01 Photo store');
 });
 
-test('the next task is the work that was last left unfinished', async ({ learner, page }) => {
+test('the next task is the work that was last left unfinished @nightly', async ({ learner, page }) => {
   /** @param {RegExp} task */
   async function expectAfterBrowsing(task) {
     for (const name of ['drills/03', 'index']) await page.goto(`${name}.html`);
@@ -104,7 +104,7 @@ test('the next task is the work that was last left unfinished', async ({ learner
   await expect(page.locator('.resume')).toHaveText(/Finish your review/);
 });
 
-test('a missed prediction links to its result, once the reader has seen it', async ({ learner, page }) => {
+test('a missed prediction links to its result, once the reader has seen it @nightly', async ({ learner, page }) => {
   const [worksheet, links] = [sheet('01'), page.locator('.missed-predictions a')];
   worksheet.answers[dataOf('01').questions[2].id].first = [0.001, 0.002];
   await returnWith(page, { 'worksheet.01': worksheet, 'worksheet-view': 'class' });

@@ -79,7 +79,7 @@ test('a sound proposal can be reviewed on a phone, and the front page offers the
   await expect(page.locator('[data-review="03"]')).toContainText('Finished');
 });
 
-test('a comment on an unexpected sentence reaches its reply', async ({ learner, page }) => {
+test('a comment on an unexpected sentence reaches its reply @nightly', async ({ learner, page }) => {
   await page.goto('reviews/02.html');
   await comment(page, 'promote', 'The backlog and retries will swamp the new primary: 1,600/s against 500/s.');
   await page.getByLabel('Blocks approval').check();

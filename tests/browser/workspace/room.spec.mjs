@@ -208,7 +208,7 @@ test('a phone keeps its draft and unsent answer through tabs, reloads and modera
   await shows(phone, '#answer', '200 to 400');
 });
 
-test('hidden tabs hold no connection, and a slow command is explained', async ({ room, open }) => {
+test('hidden tabs hold no connection, and a slow command is explained @nightly', async ({ room, open }) => {
   await room.start();
   await room.request('order', { slide: { show: '04', slide: '04/hook' } });
   const speaker = await open(room.links.instructor, { width: 1280 });
@@ -272,7 +272,7 @@ test('a phone has the short wording, takes natural numbers and is told of a near
   await shows(projector, '.slide-tally', '1 of 2 intervals hit, 1 just outside');
 });
 
-test('after a rehearsal, the speaker sees closed questions and can reopen them', async ({ room, open }) => {
+test('after a rehearsal, the speaker sees closed questions and can reopen them @nightly', async ({ room, open }) => {
   await room.start();
   const speaker = await open(room.links.instructor, { width: 1280 });
   const key = await room.join(1);

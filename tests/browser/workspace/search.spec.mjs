@@ -37,7 +37,7 @@ test('under plain mdBook, which indexes folded answers, search skips their pages
   }
 });
 
-test('a new reader finds a product setting and its default', async ({ learner, page }) => {
+test('a new reader finds a product setting and its default @nightly', async ({ learner, page }) => {
   for (const [query, anchor, answer] of [
     ['appendfsync', 'redis', 'appendfsync everysec'],
     ['synchronous_commit', 'postgresql', 'synchronous_commit is on by default'],

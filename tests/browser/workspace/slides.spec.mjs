@@ -89,7 +89,7 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
   await expectSlide(projector, '04/takeaway');
 });
 
-test('a reopened speaker view resumes and reconnects, and a second one takes over only when asked', async ({
+test('a reopened speaker view resumes and reconnects, and a second one takes over only when asked @nightly', async ({
   context,
   page,
 }) => {
@@ -188,7 +188,7 @@ test('a refused wake lock is reported only after a key or a click', async ({ pag
   await expect(page.getByText('Turn off sleep')).toBeVisible();
 });
 
-test('the speaker is told that the projector has closed, until it reopens', async ({ page }) => {
+test('the speaker is told that the projector has closed, until it reopens @nightly', async ({ page }) => {
   const notice = page.getByText('The projector window has closed');
   await page.goto('instructor/slides.html?deck=04');
   const projector = await openProjector(page);
