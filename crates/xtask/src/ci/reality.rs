@@ -1,5 +1,6 @@
 //! Runs the reality checks, and decides which of their outcomes fail a step.
 
+use super::coverage::Coverage;
 use super::{RETRIED, expect};
 use anyhow::{Result, bail, ensure};
 use xshell::{Shell, cmd};
@@ -18,12 +19,15 @@ const OUT_OF_BAND: i32 = 1;
 const MACHINE_BUSY: i32 = 3;
 const NOT_MEASURED: i32 = 4;
 
-/// Compares the models with etcd, HAProxy and Redis. `cargo reality` skips a server that isn't installed.
-pub(super) fn real_servers(sh: &Shell) -> Result<()> {
+/// Compares the models with etcd, HAProxy and Redis. A sample is one check for each of them. `cargo reality` skips a
+/// server that isn't installed.
+pub(super) fn real_servers(sh: &Shell, coverage: Coverage) -> Result<()> {
     // Redis's default case must lose every write, which shows that the kill is not a graceful shutdown.
-    ["R1 --trials 12", "R2", "R3", "R4", "R8 --quick --only redis"]
-        .into_iter()
-        .try_for_each(|arguments| check(sh, arguments))
+    let mut checks = vec!["R1 --trials 12", "R2", "R8 --quick --only redis"];
+    if coverage == Coverage::Full {
+        checks.extend(["R3", "R4"]);
+    }
+    checks.into_iter().try_for_each(|arguments| check(sh, arguments))
 }
 
 /// Checks that real servers still have the outcomes that R8 to R10 report.
@@ -84,21 +88,24 @@ fn check_with(sh: &Shell, cargo_options: &[String], arguments: &str) -> Result<(
 
 /// `run` returns the exit code of one attempt.
 fn with_retries(arguments: &str, mut run: impl FnMut() -> Result<Option<i32>>) -> Result<()> {
+    let mut was_always_busy = true;
     for attempt in 1..=ATTEMPTS {
         if attempt > 1 {
             println!("{RETRIED} {arguments}: the previous attempt failed");
         }
         match run()? {
             Some(0) => return Ok(()),
-            Some(MACHINE_BUSY) => {
-                println!("SKIPPED {arguments}: the machine was too busy, or was suspended");
-                return Ok(());
-            }
-            Some(OUT_OF_BAND | NOT_MEASURED) => {}
+            Some(MACHINE_BUSY) => {}
+            Some(OUT_OF_BAND | NOT_MEASURED) => was_always_busy = false,
             _ => bail!("`cargo reality run {arguments}` failed; see its output above"),
         }
     }
-    bail!("{arguments} disagreed with its prediction, or could not be measured, {ATTEMPTS} times in a row")
+    ensure!(
+        was_always_busy,
+        "{arguments} disagreed with its prediction, or could not be measured, {ATTEMPTS} times in a row"
+    );
+    println!("SKIPPED {arguments}: the machine was too busy, or was suspended, in every attempt");
+    Ok(())
 }
 
 #[cfg(test)]
@@ -117,6 +124,8 @@ mod tests {
         assert!(!passes(&[OUT_OF_BAND, OUT_OF_BAND, OUT_OF_BAND, 0]));
         assert!(!passes(&[2, 0]));
         assert!(passes(&[NOT_MEASURED, OUT_OF_BAND, 0]));
-        assert!(passes(&[MACHINE_BUSY]));
+        assert!(passes(&[MACHINE_BUSY; 3]));
+        assert!(!passes(&[NOT_MEASURED, NOT_MEASURED, MACHINE_BUSY]));
+        assert!(!passes(&[MACHINE_BUSY, OUT_OF_BAND, MACHINE_BUSY]));
     }
 }
