@@ -78,7 +78,7 @@ jobs:
         parts:
           - release
           - book browser
-          - generated install
+          - labs generated install
           - exercises differential shuffled template platforms
           - assets speed traces reality room
           - interpreter drills

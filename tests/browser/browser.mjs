@@ -104,7 +104,7 @@ export async function open(browser, base, { width = 1400, height = 900, store = 
   return page;
 }
 
-/** Whether a page is looked at: all are, unless DESIGNS="01 08" names the designs whose own pages are. */
+/** Whether a page is looked at: all are, unless DESIGNS="01 08" names the designs whose own pages are. See also `sampleOf`. */
 export const chosen = path => {
   const number = path.match(/^designs\/(\d+)-/)?.[1];
   return !process.env.DESIGNS || !number || process.env.DESIGNS.split(' ').includes(number);

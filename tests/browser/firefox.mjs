@@ -1,5 +1,5 @@
-// node firefox.mjs BASE: the same book in Firefox ($FIREFOX or firefox-esr): every page without a complaint, a lab that runs, a
-// worksheet that is kept, a calculator, the glossary's notes, the slides and a whole exercise.
+// node firefox.mjs BASE: the same book in Firefox ($FIREFOX or firefox-esr): every page (or its sample) without a complaint, a lab
+// that runs, a worksheet that is kept, a calculator, the glossary's notes, the slides and a whole exercise.
 // Skipped, and said so, where there is no Firefox.
 import { execFileSync } from 'node:child_process';
 import { PATIENCE, chosen, onDisk, sampleOf, verdict, withBook, withFirefox } from './browser.mjs';

@@ -55,7 +55,7 @@ async function visit(browser, base, place, chosen = () => true) {
 await withBrowser(async browser => {
   for (const [place, prefix] of [['at the root', '/'], ['below a path', '/sub/path/']]) {
     const server = await serve(dir, { prefix });
-    // At the root every other check loads every page: here its home, and one folder of each depth, are enough.
+    // The other checks load their pages at the root, so one page of each depth is enough here.
     await visit(browser, server.base, place, prefix === '/' ? oneOfEachDepth : sample);
     if (prefix === '/') {
       // Without script: the text is there, and a way to every page.

@@ -57,10 +57,14 @@ pub(super) fn use_built_labs(sh: &Shell) {
     sh.set_var("DSR_LABS_DIR", output_dir(sh).join("labs"));
 }
 
-/// Also fails if a result that the book uses is not committed, or differs from the committed one.
-pub(super) fn build(sh: &Shell) -> Result<()> {
+/// In CI, this also fails if a result that the book uses is not committed, or differs from the committed one.
+pub(super) fn build(sh: &Shell, suite: Suite) -> Result<()> {
     use_built_labs(sh);
-    Ok(cmd!(sh, "cargo book compute --check --dest")
+    let command: &[&str] = match suite {
+        Suite::Ci => &["compute", "--check"],
+        Suite::Nightly => &["build"],
+    };
+    Ok(cmd!(sh, "cargo book {command...} --dest")
         .arg(output_dir(sh).join("book"))
         .run()?)
 }

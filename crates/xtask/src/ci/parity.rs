@@ -2,18 +2,30 @@
 
 use super::book;
 use super::coverage::Coverage;
+use crate::labs::PREBUILT;
 use anyhow::{Result, ensure};
 use std::collections::BTreeSet;
 use xshell::{Shell, cmd};
 
 pub(super) fn check_many_seeds(sh: &Shell) -> Result<()> {
     sh.set_var("DSR_SEEDS", sh.var("DSR_SEEDS").unwrap_or_else(|_| "1000".into()));
+    check_built(sh)
+}
+
+/// Checks the modules that a clone serves, stale or not.
+pub(super) fn check_committed(sh: &Shell, coverage: Coverage) -> Result<()> {
+    sh.set_var("DSR_LABS_DIR", sh.current_dir().join(PREBUILT));
+    check(sh, coverage)
+}
+
+/// Checks the nightly run's modules, in which the stale ones are compiled anew.
+pub(super) fn check_built(sh: &Shell) -> Result<()> {
+    book::use_built_labs(sh);
     check(sh, Coverage::Full)
 }
 
-pub(super) fn check(sh: &Shell, coverage: Coverage) -> Result<()> {
+fn check(sh: &Shell, coverage: Coverage) -> Result<()> {
     coverage.export(sh);
-    book::use_built_labs(sh);
     let native = cmd!(sh, "cargo run --quiet --locked --example results").read()?;
     compare(&native, &cmd!(sh, "node .ci/labs-node.mjs").read()?)
 }

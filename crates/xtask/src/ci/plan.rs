@@ -12,6 +12,8 @@ use xshell::{Shell, cmd};
 
 /// The designs that get the browser checks on every commit: one about load and one about replication.
 const SAMPLE_DESIGNS: [&str; 2] = ["04", "08"];
+/// These repeat their checks of shared scripts for each design, so they get only the first of the sample.
+const SINGLE_DESIGN_CHECKS: [&str; 3] = ["labs", "sheets", "states"];
 
 const BUILD_EXAMPLES: &str = "build --locked --example respond";
 
@@ -72,15 +74,15 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         cargo("setup/examples", BUILD_EXAMPLES),
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Ci)).after(&["setup/book"]),
         cargo("test/default", "test --locked --no-fail-fast").after(&["test/build"]),
-        Step::new("book/build", book::build).after(&["labs/build"]),
+        Step::new("book/build", |sh| book::build(sh, Suite::Ci)).after(&["labs/build"]),
         Step::new("book/check", book::check).after(&["book/build"]),
         Step::new("test/slow", |sh| testing::slow(sh, Sample)).after(&["test/build"]),
         Step::new("test/new-layout", testing::new_build_layout).after(&["test/build"]),
         Step::new("test/newer-rust", newer_rust::check)
             .after(&["test/build"])
             .apart_from(&["test", "browser"]),
-        Step::new("labs/parity", |sh| parity::check(sh, Sample)).after(&["labs/build"]),
-        Step::new("labs/verdicts", |sh| step_runner::parity(sh, Sample)).after(&["labs/build", "setup/examples"]),
+        Step::new("labs/parity", |sh| parity::check_committed(sh, Sample)),
+        Step::new("labs/verdicts", |sh| step_runner::parity(sh, Sample)).after(&["setup/examples"]),
         Step::new("folder/pack", |sh| folder::pack(sh, Sample)).after(&["book/build"]),
         Step::new("folder/update", |sh| folder::update(sh, Sample)).after(NEEDS_ARCHIVE),
         Step::new("folder/use", |sh| folder::first_session(sh, Sample)).after(NEEDS_ARCHIVE),
@@ -91,8 +93,14 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
     let verified = changed::designs_to_verify(sh)?;
     steps.push(run_released_answers(&verified));
     steps.extend(verified.iter().map(|number| verify_design(number)));
+    // Compiled here, because nothing runs beside the checks themselves.
+    steps.push(cargo("setup/reality", "build --locked --package reality"));
     steps.extend(browser_steps(sh, &SAMPLE_DESIGNS)?);
-    steps.push(Step::new("reality", reality::real_servers).exclusive());
+    steps.push(
+        Step::new("reality", |sh| reality::real_servers(sh, Sample))
+            .after(&["setup/reality"])
+            .exclusive(),
+    );
     Ok(steps)
 }
 
@@ -101,21 +109,23 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
     let mut steps = vec![
         Step::new("setup/npm", book::install_npm_packages),
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Nightly)),
-        Step::new("book/build", book::build).after(&["labs/build"]),
+        Step::new("book/build", |sh| book::build(sh, Suite::Nightly)).after(&["labs/build"]),
         Step::new("setup/programs", folder::build_programs),
         cargo("setup/examples", BUILD_EXAMPLES),
         Step::new("folder/pack", |sh| folder::pack(sh, Full)).after(&["book/build"]),
         // The whole of each check that CI samples, apart from the browser's. A release must pass both parts.
         Step::new("release/tests", |sh| testing::slow(sh, Full)).apart_from(&["exercises"]),
         Step::new("release/use", |sh| folder::first_session(sh, Full)).after(NEEDS_ARCHIVE),
-        Step::new("release/parity", |sh| parity::check(sh, Full)).after(&["labs/build"]),
-        Step::new("release/verdicts", |sh| step_runner::parity(sh, Full)).after(&["labs/build", "setup/examples"]),
+        Step::new("release/parity", |sh| parity::check_committed(sh, Full)),
+        Step::new("release/verdicts", |sh| step_runner::parity(sh, Full)).after(&["setup/examples"]),
         Step::new("release/update", |sh| folder::update(sh, Full)).after(NEEDS_ARCHIVE),
         Step::new("release/docs", |sh| lint::rustdoc(sh, Full)),
+        cargo("release/dsr", "check --locked --package dsr"),
         Step::new("release/upgrade", |sh| upgrade::check(sh, Full)),
         Step::new("book/export", export::whole_book).after(&["setup/npm", "book/build"]),
         xtask("mutants", &format!("mutants --engine {mutants_shard}")),
         Step::new("shuffled", testing::shuffled),
+        Step::new("labs/parity", parity::check_built).after(&["labs/build"]),
         Step::new("seeds", parity::check_many_seeds).after(&["labs/build"]),
         analyser("seeds", "seeds::nightly_"),
         analyser("saturation", "nightly_verdicts_agree_with_long_runs"),
@@ -147,6 +157,7 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
     );
     steps.extend(interpreter_steps(&folders));
     steps.extend(browser_steps(sh, &[])?);
+    steps.push(Step::new("release/reality", |sh| reality::real_servers(sh, Full)).exclusive());
     steps.push(Step::new("reality/shop", traces::predict_imported_shop).exclusive());
     steps.push(Step::new("reality/outcomes", reality::recorded_outcomes).exclusive());
     steps.push(cargo("room/load", "room trial --people 300").exclusive());
@@ -213,6 +224,10 @@ fn run_released_answers(designs: &[String]) -> Step {
 fn browser_steps(sh: &Shell, designs: &'static [&str]) -> Result<Vec<Step>> {
     let mut steps = Vec::new();
     for name in book::browser_checks(sh)? {
+        let designs = match designs {
+            [_, ..] if SINGLE_DESIGN_CHECKS.contains(&name.as_str()) => &designs[..1],
+            _ => designs,
+        };
         let step = Step::new(format!("browser/{name}"), move |sh| {
             book::browser_check(sh, &name, designs)
         });

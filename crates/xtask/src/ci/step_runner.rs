@@ -1,7 +1,7 @@
 //! Runs the exercise page's module under Node, and compares its verdicts with native ones.
 
 use super::coverage::Coverage;
-use super::output_dir;
+use crate::labs::PREBUILT;
 use crate::repo;
 use anyhow::{Context, Result};
 use design_schema::scorecard::{COMPARISONS_FILE, Comparisons};
@@ -9,9 +9,11 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use xshell::{Shell, cmd};
 
+/// Checks the committed module, stale or not.
 pub(super) fn parity(sh: &Shell, coverage: Coverage) -> Result<()> {
     coverage.export(sh);
-    check_module(sh, &output_dir(sh).join("labs/steps.wasm")).with_context(|| super::parity::advice(&["steps"]))
+    check_module(sh, &sh.current_dir().join(PREBUILT).join("steps.wasm"))
+        .with_context(|| super::parity::advice(&["steps"]))
 }
 
 /// Needs the `respond` example from `setup/examples`.
@@ -22,7 +24,8 @@ pub(super) fn check_module(sh: &Shell, module: &Path) -> Result<()> {
         let text = sh.read_file(format!("crates/designs/{design}/{COMPARISONS_FILE}"))?;
         recorded.insert(design, toml::from_str(&text)?);
     }
-    let comparisons = output_dir(sh).join("comparisons.json");
+    let scratch = tempfile::tempdir()?;
+    let comparisons = scratch.path().join("comparisons.json");
     sh.write_file(&comparisons, serde_json::to_string(&recorded)?)?;
 
     let native = repo::target_dir(sh).join("debug/examples/respond");

@@ -4,7 +4,7 @@ use super::coverage::Coverage;
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
-/// The slow tests that a sample leaves out, as filters on their names. Each takes 15 s or more.
+/// The slow tests that a sample leaves out, as filters on their names.
 const SLOWEST_TESTS: &[&str] = &[
     // Sweeps of seeds or settings.
     "a_rare_collapse_is_found_on_every_seed",
@@ -13,9 +13,16 @@ const SLOWEST_TESTS: &[&str] = &[
     "sampled_answers_do_not_depend_on_the_seeds",
     "the_initial_result_depends_on_both_axes",
     "the_standard_error_is_a_quarter_of_a_millisecond",
-    // Generated systems and programs.
+    // Long runs of the analyser.
+    "a_close_result_is_run_for_longer_and_shows_its_uncertainty",
+    "a_storm_that_stops_the_run_is_never_met",
+    "capstone_proposals_match_before_and_during_an_outage",
+    "the_table_agrees_with_a_custom_fault_of_the_duration_that_it_states",
+    // Generated systems, traces and programs.
+    "any_spans_give_a_valid_description_in_many_cases",
     "brute_force::",
     "garbage_is_rejected_or_run_without_a_crash",
+    "mutated_examples_are_rejected_or_analysed",
     "mutations::",
     // Recorded results. `cargo test` still checks the drills' dashboards.
     "every_drill_is_fair_and_its_results_are_current",

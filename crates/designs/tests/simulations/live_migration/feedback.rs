@@ -1,10 +1,12 @@
 //! The operate step's verdicts, examples and replays say only what the run shows.
 
 use crate::reports::{assert_shows, failure};
+use design_kit::experiment::Experiment;
 use design_kit::testing::assert_scenarios_replay;
 use designs::live_migration::lab::{LAB, system_with};
+use designs::live_migration::trial::Measured;
 use designs::live_migration::trial::Trial;
-use designs::live_migration::{Runbook, Side::*, Step::*, Time, at_most, minutes, operate, secs, system};
+use designs::live_migration::{DESIGN, Runbook, Side::*, Step::*, Time, at_most, minutes, operate, secs, system};
 use judge::example::{Kind, Mark};
 
 #[rustfmt::skip]
@@ -207,4 +209,24 @@ fn going_ahead_during_a_stall_has_its_missing_writes_explained() {
         assert!(report.assumes.contains(belief), "{report}");
         assert_shows(&example, &[], "770 writes discarded");
     }
+}
+
+/// If this changes, put the design back into the seed sweeps: see `nightly.yml` and `UNSEEDED_LAB`.
+#[test]
+fn the_seed_has_no_effect() {
+    let facts = |seed| {
+        let mut run = DESIGN
+            .lab
+            .start(&designs::lab::read_knobs(DESIGN.lab, []).unwrap(), seed);
+        while run.advance(1 << 22) {}
+        run.picture(320.0).facts
+    };
+    assert_eq!(facts(1), facts(2));
+    let trial = |seed| {
+        format!(
+            "{:?}",
+            Measured::run(&system::System::default(), &solution::answer, seed)
+        )
+    };
+    assert_eq!(trial(1), trial(2));
 }
