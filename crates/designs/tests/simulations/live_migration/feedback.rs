@@ -222,11 +222,6 @@ fn the_seed_has_no_effect() {
         run.picture(320.0).facts
     };
     assert_eq!(facts(1), facts(2));
-    let trial = |seed| {
-        format!(
-            "{:?}",
-            Measured::run(&system::System::default(), &solution::answer, seed)
-        )
-    };
+    let trial = |seed| format!("{:?}", Measured::run(&system_with(""), &solution::answer, seed));
     assert_eq!(trial(1), trial(2));
 }
