@@ -1,5 +1,6 @@
-// node states.mjs BASE: every calculator answers what is typed, and every state of labs, worksheets and calculators passes axe-core in both
-// themes and at two widths, which the labs take by turns; EACH=all gives each lab all four. PART="axe light 360" does only what has that name.
+// node states.mjs BASE: each calculator (on the pages of `sampleOf`) answers what is typed, and every state of labs, worksheets and calculators
+// passes axe-core in both themes and at two widths, which the labs take by turns; EACH=all gives each lab all four.
+// PART="axe light 360" does only what has that name.
 import { violations } from './axe.mjs';
 import { comes, sampleOf, verdict, withBook, withBrowser } from './browser.mjs';
 import { profile } from './profile.mjs';

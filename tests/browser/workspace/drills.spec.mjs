@@ -90,7 +90,7 @@ test('a drill unlocks stage by stage on a phone, and its answer travels', async 
   await expect(page.locator('[data-drill="02"]')).toContainText('Not started');
 });
 
-test('a typed number is checked, explained and never left under an old verdict @nightly', async ({ learner }) => {
+test('a typed number is checked, explained and never left under an old verdict', async ({ learner }) => {
   const { page } = learner;
   const drill = await openDrill(learner, '01');
   await drill.diagnose();

@@ -68,7 +68,7 @@ test('a story follows the verdict, beside the function that caused it', async ({
   await learner.expectAccessible();
 });
 
-test('a chart that answers a worksheet question asks first @nightly', async ({ learner, page }) => {
+test('a chart that answers a worksheet question asks first', async ({ learner, page }) => {
   await learner.open(stepOf('04-retry-storm', 'operate'));
   await learner.runOnly('recovers_from_a_stall');
   const examples = await holdExamples(page);

@@ -86,7 +86,7 @@ test('at 360 px, the targets stay in view from a near miss to a win @nightly', a
   await expect(status(page)).toContainText(/Goal reached\..*an unbounded one/);
 });
 
-test('a solution that was shown is not the reader’s win @nightly', async ({ learner, page }) => {
+test('a solution that was shown is not the reader’s win', async ({ learner, page }) => {
   await open(learner);
   await learner.press('Show a solution');
   await expect(status(page)).toContainText('This is one solution.');
@@ -148,10 +148,7 @@ test('targets wait for every scenario, and the reader chooses whose chart to see
   expect(seen).toEqual(['… …', '0.0% 100.0%']);
 });
 
-test('a link opens its run in the full lab, and its settings stay out of the goal @nightly', async ({
-  learner,
-  page,
-}) => {
+test('a link opens its run in the full lab, and its settings stay out of the goal', async ({ learner, page }) => {
   // These settings would win outright.
   await open(learner, `${PAGE}#lab=04&seed=8&stall_lasts=3&run_lasts=40&time_out=10000&tries=1`);
   await expect(page.locator('.goal')).toHaveCount(0);

@@ -5,10 +5,7 @@ import { withModules } from '../modules/index.mjs';
 import { explainMisses } from '../widgets.mjs';
 import { BOOK, expect, test } from './fixtures.mjs';
 
-test('the one-hour path leads through predictions, a goal and a debate to the debrief @nightly', async ({
-  learner,
-  page,
-}) => {
+test('the one-hour path leads through predictions, a goal and a debate to the debrief', async ({ learner, page }) => {
   const bar = page.locator('.path-bar');
   await page.goto('index.html');
   await learner.press('Take the one-hour path', 'link');

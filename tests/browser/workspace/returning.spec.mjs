@@ -104,7 +104,7 @@ test('the next task is the work that was last left unfinished @nightly', async (
   await expect(page.locator('.resume')).toHaveText(/Finish your review/);
 });
 
-test('a missed prediction links to its result, once the reader has seen it @nightly', async ({ learner, page }) => {
+test('a missed prediction links to its result, once the reader has seen it', async ({ learner, page }) => {
   const [worksheet, links] = [sheet('01'), page.locator('.missed-predictions a')];
   worksheet.answers[dataOf('01').questions[2].id].first = [0.001, 0.002];
   await returnWith(page, { 'worksheet.01': worksheet, 'worksheet-view': 'class' });

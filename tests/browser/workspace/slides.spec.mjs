@@ -89,7 +89,7 @@ test('from disk, both windows stay in step through reloads and jumps', async ({ 
   await expectSlide(projector, '04/takeaway');
 });
 
-test('a reopened speaker view resumes and reconnects, and a second one takes over only when asked @nightly', async ({
+test('a reopened speaker view resumes and reconnects, and a second one takes over only when asked', async ({
   context,
   page,
 }) => {
