@@ -26,7 +26,7 @@ jobs:
     steps:
       - run: echo "::warning::No release was published, because the repository variable UPSTREAM is not true. See docs/releasing.md."
 
-  # The whole of each check that CI only samples.
+  # See "What CI samples" in docs/testing.md.
   checks:
     name: Nightly ${{ matrix.part }}
     if: vars.UPSTREAM == 'true'

@@ -1,4 +1,4 @@
-//! How much a check covers. CI runs a sample of each expensive check, and the nightly `release` part runs all of it.
+//! How much a check covers. CI runs a sample, and the nightly `release` part runs the same check in full.
 
 use crate::repo::Release;
 use xshell::Shell;

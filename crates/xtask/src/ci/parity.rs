@@ -18,7 +18,7 @@ pub(super) fn check_committed(sh: &Shell, coverage: Coverage) -> Result<()> {
     check(sh, coverage)
 }
 
-/// Checks the nightly run's modules, in which the stale ones are compiled anew.
+/// Checks the nightly run's modules, in which the stale ones are compiled again.
 pub(super) fn check_built(sh: &Shell) -> Result<()> {
     book::use_built_labs(sh);
     check(sh, Coverage::Full)

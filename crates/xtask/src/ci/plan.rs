@@ -113,7 +113,7 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("setup/programs", folder::build_programs),
         cargo("setup/examples", BUILD_EXAMPLES),
         Step::new("folder/pack", |sh| folder::pack(sh, Full)).after(&["book/build"]),
-        // The whole of each check that CI samples, apart from the browser's. A release must pass both parts.
+        // The steps that CI runs with `Sample`, in full. A release must pass this part and `browser`.
         Step::new("release/tests", |sh| testing::slow(sh, Full)).apart_from(&["exercises"]),
         Step::new("release/use", |sh| folder::first_session(sh, Full)).after(NEEDS_ARCHIVE),
         Step::new("release/parity", |sh| parity::check_committed(sh, Full)),
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn a_release_waits_for_everything_that_ci_samples() {
+    fn a_release_waits_for_the_full_checks() {
         let workflow = shell().read_file(".github/workflows/release.yml").unwrap();
         for line in ["part: [release, browser]", "needs.checks.result == 'success'"] {
             assert!(workflow.contains(line), "{line}");

@@ -89,9 +89,9 @@ fn check_with(sh: &Shell, cargo_options: &[String], arguments: &str) -> Result<(
 /// `run` returns the exit code of one attempt.
 fn with_retries(arguments: &str, mut run: impl FnMut() -> Result<Option<i32>>) -> Result<()> {
     let mut was_always_busy = true;
-    for attempt in 1..=ATTEMPTS {
-        if attempt > 1 {
-            println!("{RETRIED} {arguments}: the previous attempt failed");
+    for _ in 0..ATTEMPTS {
+        if !was_always_busy {
+            println!("{RETRIED} {arguments}: an earlier attempt failed");
         }
         match run()? {
             Some(0) => return Ok(()),
@@ -102,7 +102,7 @@ fn with_retries(arguments: &str, mut run: impl FnMut() -> Result<Option<i32>>) -
     }
     ensure!(
         was_always_busy,
-        "{arguments} disagreed with its prediction, or could not be measured, {ATTEMPTS} times in a row"
+        "{arguments} disagreed with its prediction, or could not be measured, and passed none of {ATTEMPTS} attempts"
     );
     println!("SKIPPED {arguments}: the machine was too busy, or was suspended, in every attempt");
     Ok(())
