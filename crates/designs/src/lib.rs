@@ -63,6 +63,10 @@ pub use live_migration_design as live_migration;
 pub use design_kit::{Design, lab, playback, replay, slices, units};
 use design_schema::manifest::Manifest;
 
+mod recorders;
+#[doc(hidden)]
+pub use recorders::RECORDERS;
+
 /// The enabled designs, in order of number.
 pub static DESIGNS: &[&Design] = &[
     #[cfg(feature = "photo-store")]

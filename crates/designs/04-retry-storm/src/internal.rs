@@ -1,4 +1,5 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` and the book need. They are not released, and may
+//! change at any time.
 
 use crate::compat::operate;
 use crate::knobs::KNOBS;
@@ -7,6 +8,7 @@ use crate::system::{System, Trouble};
 use design_kit::claim::ReplayTests;
 use sim::Time;
 
+pub use crate::recording::record;
 pub use crate::system::journal::Entry;
 pub use crate::variation::Variation;
 

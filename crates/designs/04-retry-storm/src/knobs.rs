@@ -201,8 +201,8 @@ pub(crate) const QUEUE_SIZE: NumberKnob = NumberKnob {
     step: 1.0,
     default: UNBOUNDED_QUEUE,
     words: &[(UNBOUNDED_QUEUE, "no bound")],
-    help: "How many attempts can wait at the dependency. Further attempts are rejected immediately. 500 attempts are 1 \
-           s of work.",
+    help: "How many attempts can wait at the dependency. Further attempts are rejected immediately. With 50 workers, \
+           500 attempts are 1 s of work.",
     phrase: "the queue holds {n} attempts",
     special_phrases: &[
         (0.0, "there is no queue"),
@@ -341,8 +341,21 @@ pub(crate) const SERVICE_TIME: NumberKnob = NumberKnob {
     range: 10.0..=500.0,
     step: 10.0,
     default: 100.0,
-    help: "How long a worker spends on an attempt, exponentially distributed. The dependency has 50 workers.",
+    help: "How long a worker spends on an attempt, exponentially distributed.",
     phrase: "the mean service time is {}",
+    ..NumberKnob::ASSUMPTION
+};
+
+pub(crate) const WORKERS: NumberKnob = NumberKnob {
+    name: "workers",
+    label: "Workers",
+    range: 1.0..=50.0,
+    step: 1.0,
+    default: 50.0,
+    help: "How many attempts the dependency can work on at once. With one queue per shard, this is rounded up to a \
+           multiple of ten.",
+    phrase: "the dependency has {} workers",
+    special_phrases: &[(1.0, "the dependency has one worker")],
     ..NumberKnob::ASSUMPTION
 };
 
@@ -428,4 +441,5 @@ pub(crate) static KNOBS: KnobSet = KnobSet::new(&[
     &ONE_QUEUE_PER_SHARD,
     &NETWORK_LATENCY,
     &RUN_DURATION,
+    &WORKERS,
 ]);

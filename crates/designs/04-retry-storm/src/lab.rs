@@ -12,9 +12,9 @@ use sim::{Time, ms, secs};
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {
     title: "Retry policies",
-    setup: "Compare two retry policies on ten processes that call a dependency. The dependency has capacity for 500 \
-            attempts/s, and a stall or slowdown begins 10 s into the run. Both policies get the same requests, with \
-            the same service times.",
+    setup: "Compare two retry policies on ten processes that call a dependency. By default, it has capacity for 500 \
+            attempts/s. A stall or slowdown begins 10 s into the run. Both policies get the same requests, with the \
+            same service times.",
     knobs: &KNOBS,
     map: MapAxes {
         across: knobs::REQUEST_RATE.name,
@@ -50,7 +50,11 @@ pub(crate) fn system(values: &KnobValues) -> System {
         seconds(values.get(&knobs::FAULT_DURATION)),
         values.get(&knobs::CAPACITY_LEFT) / 100.0,
     );
+    let defaults = System::default();
+    let own_queues = values.get(&knobs::ONE_QUEUE_PER_SHARD);
+    let queues = if own_queues { defaults.shards as usize } else { 1 };
     System {
+        slots: (values.get(&knobs::WORKERS) as usize).next_multiple_of(queues),
         processes: values.get(&knobs::PROCESSES) as u32,
         rate: values.get(&knobs::REQUEST_RATE),
         time_out: Time::from_ms_f64(values.get(&knobs::TIMEOUT)),
@@ -63,14 +67,14 @@ pub(crate) fn system(values: &KnobValues) -> System {
         },
         newest_first: values.get(&knobs::LIFO_QUEUE),
         withdraw: values.get(&knobs::CANCEL_ON_TIMEOUT),
-        own_queues: values.get(&knobs::ONE_QUEUE_PER_SHARD),
+        own_queues,
         network: Time::from_ms_f64(values.get(&knobs::NETWORK_LATENCY)),
         lost: values.get(&knobs::LOST_ATTEMPTS) / 100.0,
         failing: values.get(&knobs::ERROR_RATE) / 100.0,
         dead_shard: values.get(&knobs::ONE_SHARD_DOWN),
         trouble: (lasting > ms(0) && speed < 1.0).then_some(Trouble { lasting, speed, ..Trouble::STALL }),
         end: secs(values.get(&knobs::RUN_DURATION) as u64),
-        ..System::default()
+        ..defaults
     }
 }
 

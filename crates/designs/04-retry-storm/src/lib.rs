@@ -9,9 +9,9 @@
 //! | [`trial`], `variation` | How an answer is run and measured |
 //! | `probes`, `misconceptions`, `settings`, `trial::summary`, `trial::example` | How a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`] | The numbers in the text |
+//! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
 //! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Unreleased items for the tests and the book |
 
 pub mod attack;
 pub mod calculate;
@@ -31,6 +31,7 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
+mod recording;
 pub mod rules;
 mod settings;
 pub mod system;

@@ -1,5 +1,7 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` and the book need. They are not released, and may
+//! change at any time.
 
 pub use crate::comparison::Pair;
+pub use crate::recording::record;
 pub use crate::system::journal::Entry;
 pub use crate::system::shards::Shards;

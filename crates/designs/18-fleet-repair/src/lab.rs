@@ -27,7 +27,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     Pair::new(sides, &system(values), seed).into_lab_run()
 }
 
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     System {
         incident: values.get(&knobs::INCIDENT),
         nodes: values.get(&knobs::AFFECTED_NODES) as usize,
@@ -41,7 +41,7 @@ fn system(values: &KnobValues) -> System {
     }
 }
 
-fn policy(built_in: BuiltIn, values: &KnobValues) -> Answer {
+pub(crate) fn policy(built_in: BuiltIn, values: &KnobValues) -> Answer {
     let limit = |value: f64| (value > 0.0).then_some(value.round() as usize);
     let unguarded = Rules { grace: minutes(values.get(&knobs::GRACE) as u64), ..Rules::UNGUARDED };
     let proposal = Rules {

@@ -7,8 +7,8 @@
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `misconceptions` | How the operate step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`] | The numbers in the text |
-//! | `internal` | Unreleased items for the tests |
+//! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
+//! | `internal` | Unreleased items for the tests and the book |
 
 pub mod attack;
 pub mod calculate;
@@ -23,6 +23,7 @@ pub mod operate;
 mod overview;
 pub mod policy;
 pub mod predict;
+mod recording;
 mod rules;
 pub mod system;
 pub mod trial;

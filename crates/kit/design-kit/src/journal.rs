@@ -1,4 +1,5 @@
-//! Lets a model note what happens in a run, for the [example](crate::example) of a failure.
+//! Lets a model note what happens in a run, for the [example](crate::example) of a failure or a
+//! [recording](crate::recording).
 //!
 //! The journal is off while an answer is judged, and then costs one branch for each entry. It is a thread-local, so
 //! that the recorded run is made by the very code that made the judged run, with no extra argument to pass down.
@@ -49,7 +50,7 @@ impl Drop for Recording {
 }
 
 /// Calls `run`, and folds each entry of type `E` that it records into a state. Returns both results.
-pub(crate) fn fold<E: 'static, S: Default + 'static, T>(
+pub fn fold<E: 'static, S: Default + 'static, T>(
     run: impl FnOnce() -> T,
     mut read: impl FnMut(&mut S, Time, &E) + 'static,
 ) -> (T, S) {

@@ -13,6 +13,7 @@
 //! | A test on made-up inputs | [`invariants::Invariants`] |
 //! | Where a failing run departs from a passing one | [`divergence::Series`] |
 //! | The story or chart that illustrates a failure | [`example`], [`journal`] |
+//! | The run that a live figure replays | [`recording`], [`journal`] |
 //! | The measurement behind a claim | [`trial::Trial::measure`] |
 //! | An attack step | [`attack::AttackOutcome`], [`attack::Condition`] |
 //!
@@ -31,6 +32,7 @@ pub mod invariants;
 pub mod journal;
 pub mod lab;
 pub mod playback;
+pub mod recording;
 pub mod replay;
 mod simulation;
 pub mod slices;

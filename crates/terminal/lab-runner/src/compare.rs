@@ -7,7 +7,8 @@ use designs::lab::{Lab, Picture};
 /// Number of seeds per comparison.
 const RUNS: u64 = 20;
 
-/// Evaluates `p50_hedge < p50_wait storm_factor=2`. Settings after `with` apply only to the second result.
+/// Evaluates `p50_hedge < p50_wait storm_factor=2`. Settings after `with` apply only to the second result,
+/// which may also be a number.
 pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<Compared, String> {
     let [one, sign @ ("<" | ">"), other, knobs @ ..] = words else {
         return Err("write RESULT < RESULT [NAME=VALUE …] [with NAME=VALUE …]".into());
@@ -28,10 +29,11 @@ pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<
     let seeds: Vec<u64> = (1..=RUNS).collect();
     let held = sim::sweep(&seeds, |seed| {
         let run = finish(&mut *lab.start(&first, *seed));
-        let [a, b] = if second.is_empty() {
-            [value(&run, one)?, value(&run, other)?]
-        } else {
-            [value(&run, one)?, value(&finish(&mut *lab.start(&own, *seed)), other)?]
+        let a = value(&run, one)?;
+        let b = match other.parse() {
+            Ok(number) => number,
+            Err(_) if second.is_empty() => value(&run, other)?,
+            Err(_) => value(&finish(&mut *lab.start(&own, *seed)), other)?,
         };
         Ok(if *sign == "<" { a < b } else { a > b })
     });
@@ -62,6 +64,7 @@ mod tests {
         let all = |words: &str| compared(&format!("{words} {few}")).unwrap();
         assert_eq!(all("p99_hedge < p99_wait"), Compared { runs: 20, held: 20 });
         assert_eq!(all("p99_hedge > p99_wait").held, 0);
+        assert_eq!((all("p99_hedge > 1").held, all("p99_hedge < 1").held), (20, 0));
         // Compare the same result with and without hedging.
         let own = compared(&format!("extra > extra {few} with hedge_budget=0")).unwrap();
         assert_eq!(own.held, 20);

@@ -11,6 +11,7 @@
 //! compare NN A < B [NAME=VALUE …] [with …]      how many seeds satisfy the inequality       page::Compared
 //! figure NN NAME WIDTH …                        a design's figure at each CSS pixel width   [page::Figure]
 //! drawn NN NAME WIDE NARROW [NAME=VALUE …]      a lab run's figure at two widths            [page::Figure]
+//! recorded NN UNTIL [NAME=VALUE …]              the start of a run, for a live figure       recording::Recording
 //! sweep NN SEEDS [NAME=VALUES …] [--shard I/N]  results over seeds and settings             CSV
 //! ```
 //!

@@ -3,8 +3,9 @@
 use crate::compare::value;
 use crate::{design, finish, json, read};
 use design_schema::page::{Fact, Figure, Form, Knob, KnobPlacement};
+use design_schema::recording::Recording;
 use designs::Design;
-use designs::lab::{self, KnobKind, Lab, SEED};
+use designs::lab::{self, KnobKind, KnobValues, Lab, SEED};
 
 /// Runs a book command, or returns `None` if the arguments don't match one.
 pub(super) fn answer(words: &[&str]) -> Option<Result<String, String>> {
@@ -21,6 +22,9 @@ pub(super) fn answer(words: &[&str]) -> Option<Result<String, String>> {
         ["drawn", name, figure, wide, narrow, knobs @ ..] => {
             design(name).and_then(|(design, _)| json(&drawn(design.lab, figure, [wide, narrow], knobs)?))
         }
+        ["recorded", name, until, knobs @ ..] => {
+            design(name).and_then(|(design, manifest)| json(&recorded(design.lab, manifest.number, until, knobs)?))
+        }
         ["figure", name, figure, widths @ ..] => design(name).and_then(|(design, _)| {
             let drawn: Result<Vec<Figure>, String> = widths.iter().map(|width| draw(design, figure, width)).collect();
             json(&drawn?)
@@ -32,6 +36,16 @@ pub(super) fn answer(words: &[&str]) -> Option<Result<String, String>> {
 /// The results of a complete run with the default seed.
 fn shown(lab: &dyn Lab, knobs: &[&str]) -> Result<Vec<lab::Fact>, String> {
     Ok(finish(&mut *lab.start(&read(lab, knobs)?, SEED)).facts)
+}
+
+/// Records a run with the default seed, up to a time in the recording's unit.
+fn recorded(lab: &dyn Lab, number: u32, until: &str, knobs: &[&str]) -> Result<Recording, String> {
+    let (_, record) = designs::RECORDERS.iter().find(|(own, _)| *own == number).ok_or_else(|| {
+        format!("design {number:02} cannot record a run; use a chart, or add a recorder to crates/designs/src/recorders.rs")
+    })?;
+    let time = until.parse().ok().filter(|time: &f64| time.is_finite() && *time > 0.0);
+    let time = time.ok_or_else(|| format!("{until:?} is not a valid time; use a positive number"))?;
+    record(&KnobValues::snapped(lab.knobs(), &read(lab, knobs)?), time)
 }
 
 /// One row of results per run: `takes=1,5,10 against=in-turn` makes three runs. Non-finite results are `None`.

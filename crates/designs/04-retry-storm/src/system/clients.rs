@@ -1,6 +1,6 @@
 //! The calling processes, which accept requests, send attempts and consult their policies.
 
-use super::journal::{Entry, Step};
+use super::journal::{Entry, Movement, Stage, Step};
 use super::measure::{AT_ONCE, SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
@@ -169,6 +169,7 @@ impl Clients {
         let request = &mut self.requests[key];
         request.tries += 1;
         request.attempt += 1;
+        journal::record(now, || Movement { key, stage: Stage::Sent { request: request.id } });
         request.timer = Some(cx.set_timer(system.time_out, key.tag(TIMEOUT)));
         // Always draw three numbers, so that a request's nth attempt is the same under every policy.
         let lost = request.rng.chance(system.lost);
@@ -263,6 +264,7 @@ impl Node for Clients {
             (TIMEOUT, key) => {
                 let request = &mut self.requests[key];
                 request.timer = None;
+                journal::record(cx.now(), || Movement { key, stage: Stage::TimedOut });
                 if self.system.withdraw {
                     cx.send(self.system.server_of(request.shard), Msg::Withdraw(key));
                 }

@@ -1,6 +1,7 @@
-//! What the system records, for the example of a failure.
+//! What the system records, for the example of a failure and for the essay's figures.
 
 use crate::policy::{Next, Observation};
+use sim::parts::Key;
 
 /// An entry in the journal.
 #[derive(Clone, Copy, Debug)]
@@ -26,4 +27,23 @@ pub enum Step {
     /// No more attempts will be made.
     Abandoned,
     Responded,
+}
+
+/// An entry that follows one attempt. It is a separate type so that an example, which follows requests, never sees it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Movement {
+    pub(crate) key: Key,
+    pub(crate) stage: Stage,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Stage {
+    Sent {
+        request: u64,
+    },
+    /// The queue was full.
+    Rejected,
+    Started,
+    Finished,
+    TimedOut,
 }

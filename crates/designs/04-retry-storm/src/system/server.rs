@@ -1,6 +1,6 @@
 //! One of the dependency's servers: a pool of workers with a queue.
 
-use super::journal::Entry;
+use super::journal::{Entry, Movement, Stage};
 use super::{Msg, System, Trouble};
 use crate::policy::Failure;
 use design_kit::journal;
@@ -59,6 +59,7 @@ impl Server {
 
     fn begin(&mut self, job: Job, cx: &mut Cx<Msg>) {
         let now = cx.now();
+        journal::record(now, || Movement { key: job.key, stage: Stage::Started });
         let end = self
             .trouble
             .map_or(now + job.work, |t| t.completion_time(now, job.work));
@@ -78,7 +79,10 @@ impl Node for Server {
             Msg::Ask { key, work: Some(work) } => match self.pool.arrive(Job { from, key, work, arrived: cx.now() }) {
                 Arrival::Start(job) => self.begin(job, cx),
                 Arrival::Queued => journal::record(cx.now(), || Entry::Queued),
-                Arrival::Rejected(job) => cx.send(from, Msg::Back(job.key, Some(Failure::Refused))),
+                Arrival::Rejected(job) => {
+                    journal::record(cx.now(), || Movement { key, stage: Stage::Rejected });
+                    cx.send(from, Msg::Back(job.key, Some(Failure::Refused)));
+                }
             },
             Msg::Withdraw(key) => {
                 if self.pool.withdraw(|job| job.key == key).is_some() {
@@ -91,6 +95,7 @@ impl Node for Server {
 
     fn timer(&mut self, slot: u64, cx: &mut Cx<Msg>) {
         let (job, next) = self.pool.finish(slot);
+        journal::record(cx.now(), || Movement { key: job.key, stage: Stage::Finished });
         self.second(cx.now()).served += 1;
         cx.send(job.from, Msg::Back(job.key, None));
         if let Some(next) = next {

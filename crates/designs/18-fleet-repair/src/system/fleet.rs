@@ -6,6 +6,7 @@ use super::shards::Shards;
 use super::{Fault, INCIDENT_START, Minute, NODES, Outcome, System, hours, minutes};
 use crate::policy::{Action, Answer, Node, State};
 use design_kit::journal;
+use design_kit::recording::Look;
 use sim::{Cx, Health, Id, NodeView, Stream, Time};
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
@@ -73,6 +74,35 @@ impl Fleet {
         nodes
             .filter(|node| self.machines[node.number].awaits_recovery)
             .collect()
+    }
+
+    /// The nodes of the first shard whose replicas the incident is about to strike, if it will strike all three of any.
+    pub(crate) fn most_exposed_replicas(&self) -> Vec<usize> {
+        let is_victim = |node| {
+            self.schedule
+                .iter()
+                .any(|strike| strike.in_incident && strike.node == node)
+        };
+        let found = self
+            .shards
+            .placements()
+            .find(|nodes| nodes.iter().copied().all(is_victim));
+        found.map(Vec::from).unwrap_or_default()
+    }
+
+    /// How the essay draws a node.
+    pub(crate) fn look_of(&self, number: usize) -> Look {
+        let (machine, node) = (&self.machines[number], &self.nodes[number]);
+        let is_repairing = machine.repair_ends.is_some();
+        let has_failed_repair = node.reboots + node.replacements > u32::from(is_repairing);
+        match machine.is_serving() {
+            true if node.state == State::Failing => Look::Flagged,
+            true if self.shards.is_missing_any(number) => Look::Incomplete,
+            true => Look::Healthy,
+            false if has_failed_repair => Look::Broken,
+            false if is_repairing => Look::Busy,
+            false => Look::Down,
+        }
     }
 
     fn run_minute(&mut self, now: Time, rng: &mut Stream) {

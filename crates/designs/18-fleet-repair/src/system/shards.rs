@@ -43,6 +43,18 @@ impl Shards {
             .collect()
     }
 
+    /// The nodes that each shard belongs on.
+    pub(crate) fn placements(&self) -> impl Iterator<Item = [usize; REPLICAS]> {
+        self.replicas
+            .iter()
+            .map(|replicas| replicas.each_ref().map(|replica| replica.node))
+    }
+
+    /// Whether a shard that belongs on a node is not on its disk.
+    pub(crate) fn is_missing_any(&self, node: usize) -> bool {
+        !self.missing[node].is_empty()
+    }
+
     /// Erases a node's disk, and returns the shards whose last replica was on it.
     pub fn erase(&mut self, node: usize) -> Vec<usize> {
         let mut lost = Vec::new();

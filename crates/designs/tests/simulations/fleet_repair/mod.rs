@@ -4,6 +4,7 @@ mod causes;
 mod feedback;
 mod lab;
 mod model;
+mod recording;
 mod recovery;
 mod shards;
 mod steps;

@@ -4,6 +4,7 @@ mod chapter;
 mod compat;
 mod feedback;
 mod model;
+mod recording;
 mod verdicts;
 
 use designs::retry_storm::operate::Scenario;

@@ -62,7 +62,7 @@ pub struct KnobValues {
 
 impl KnobValues {
     /// Snaps each value to a valid one. Missing values get their defaults.
-    pub(in crate::lab) fn snapped(knobs: &'static [Knob], values: &[f64]) -> KnobValues {
+    pub fn snapped(knobs: &'static [Knob], values: &[f64]) -> KnobValues {
         let value = |(i, knob): (usize, &Knob)| knob.snap(values.get(i).copied().unwrap_or(knob.default));
         KnobValues::exact(knobs, knobs.iter().enumerate().map(value).collect())
     }

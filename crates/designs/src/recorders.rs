@@ -1,0 +1,12 @@
+//! The designs that can record a run for a live figure.
+
+use design_kit::recording::Recorder;
+
+/// Each recorder, with its design's number. They are not part of [`crate::Design`], so that the WebAssembly modules leave
+/// them out.
+pub static RECORDERS: &[(u32, Recorder)] = &[
+    #[cfg(feature = "retry-storm")]
+    (4, crate::retry_storm::internal::record),
+    #[cfg(feature = "fleet-repair")]
+    (18, crate::fleet_repair::internal::record),
+];

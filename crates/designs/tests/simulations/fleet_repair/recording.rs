@@ -1,0 +1,77 @@
+//! Checks that a recording shows the same run as the lab measures, and the story that the essay tells about it.
+
+use design_kit::lab::{KnobValues, Lab, SEED, read_knobs};
+use design_kit::recording::{Grid, Look, Recording};
+use designs::fleet_repair::internal::record;
+use designs::fleet_repair::lab::{LAB, run};
+
+fn recorded(settings: &str, until: f64) -> Result<Grid, String> {
+    let pairs = settings
+        .split_whitespace()
+        .filter_map(|setting| setting.split_once('='));
+    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, pairs)?);
+    match record(&values, until)? {
+        Recording::Grid(grid) => Ok(grid),
+        other => panic!("expected a grid, not {other:?}"),
+    }
+}
+
+fn looks_at(grid: &Grid, minute: usize) -> Vec<Look> {
+    let mut looks = vec![Look::Healthy; grid.columns * grid.rows];
+    for &(_, node, look) in grid.changes.iter().filter(|(frame, ..)| *frame <= minute) {
+        looks[node] = look;
+    }
+    looks
+}
+
+#[test]
+fn every_frame_agrees_with_an_unrecorded_run() {
+    for settings in ["rate=off at_once=10", "policy=budget fault=bad-update"] {
+        let (grid, outcome) = (recorded(settings, 120.0).unwrap(), run(settings, SEED));
+        assert_eq!(grid.gauges[0].values.len(), 121);
+        for (minute, measured) in outcome.minutes[..=120].iter().enumerate() {
+            let is_serving = |look: &&Look| matches!(look, Look::Healthy | Look::Flagged | Look::Incomplete);
+            let drawn = looks_at(&grid, minute).iter().filter(is_serving).count() as u32;
+            let gauges: Vec<u32> = grid.gauges.iter().map(|gauge| gauge.values[minute]).collect();
+            assert_eq!(drawn, measured.serving, "{settings}, minute {minute}");
+            assert_eq!(gauges, [measured.serving, measured.lost]);
+        }
+    }
+}
+
+#[test]
+fn both_incidents_raise_the_same_alarms() {
+    let alarms = |fault: &str| {
+        let looks = looks_at(&recorded(&format!("policy=budget fault={fault}"), 14.0).unwrap(), 14);
+        looks.iter().map(|look| *look != Look::Healthy).collect::<Vec<_>>()
+    };
+    assert_eq!(alarms("hang"), alarms("bad-update"));
+    assert_eq!(alarms("hang").iter().filter(|alarm| **alarm).count(), 120);
+}
+
+#[test]
+fn the_followed_shard_loses_its_replicas_one_at_a_time() {
+    let grid = recorded("rate=off at_once=10 run_lasts=8", 396.0).unwrap();
+    let first = |node: usize, wanted: Look| {
+        let found = grid
+            .changes
+            .iter()
+            .find(|&&(_, own, look)| own == node && look == wanted);
+        found.unwrap_or_else(|| panic!("node {node} never looks {wanted:?}")).0
+    };
+    let mut replacements: Vec<_> = grid
+        .followed
+        .iter()
+        .map(|&node| (first(node, Look::Busy), first(node, Look::Incomplete)))
+        .collect();
+    replacements.sort_unstable();
+    assert_eq!(replacements.len(), 3);
+    assert!(replacements[0].1 < replacements[1].0, "{replacements:?}");
+    let end = looks_at(&grid, 396);
+    assert!(grid.followed.iter().all(|&node| end[node] == Look::Incomplete));
+}
+
+#[test]
+fn a_recording_cannot_outlast_its_run() {
+    assert!(recorded("run_lasts=1", 70.0).unwrap_err().contains("raise run_lasts"));
+}

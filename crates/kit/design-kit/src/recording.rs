@@ -1,0 +1,10 @@
+//! How a design records a run of its lab for a live figure. `docs/live-figures.md` is the guide.
+
+pub use design_schema::recording::{Attempt, Gauge, Grid, Look, Queue, Recording};
+
+use crate::lab::KnobValues;
+
+/// Records the lab's first side with [`crate::lab::SEED`], up to a time in the recording's own unit.
+///
+/// It fails if the drawing could not show these settings truthfully.
+pub type Recorder = fn(knobs: &KnobValues, until: f64) -> Result<Recording, String>;

@@ -1,0 +1,107 @@
+//! Recorded runs, which the essays' live figures replay. A recording says what happened, and the page only draws it.
+
+use serde::Serialize;
+
+/// The start of one run.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "drawing", rename_all = "lowercase")]
+pub enum Recording {
+    /// Attempts that pass through one queue.
+    Queue(Queue),
+    /// Machines that change state.
+    Grid(Grid),
+}
+
+/// A first-in, first-out queue in front of one worker. Its own times are in seconds.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Queue {
+    /// How many attempts the worker can complete each second.
+    pub capacity: f64,
+    /// How long a caller waits for an attempt.
+    pub timeout: f64,
+    /// How many attempts can wait, if the queue is bounded.
+    pub limit: Option<usize>,
+    /// When the worker stops, and when it resumes.
+    pub stall: Option<(f64, f64)>,
+    /// Every attempt, in the order in which they are sent.
+    pub attempts: Vec<Attempt>,
+}
+
+/// One attempt. Times are in hundredths of a second, and a delay is `None` if the recording ends before it does.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(into = "AttemptRow")]
+pub struct Attempt {
+    /// When it is sent.
+    pub sent: u32,
+    /// For a retry, the delay since the previous attempt failed.
+    pub backoff: Option<u32>,
+    /// The delay from sending it until the worker starts it.
+    pub started: Option<u32>,
+    /// The delay from sending it until the worker finishes it.
+    pub finished: Option<u32>,
+    /// The delay from sending it until it times out, if it does.
+    pub timed_out: Option<u32>,
+    /// Whether it finds the queue full.
+    pub is_rejected: bool,
+}
+
+/// A page holds thousands of attempts, so each is an array instead of an object.
+type AttemptRow = (u32, Option<u32>, Option<u32>, Option<u32>, Option<u32>, bool);
+
+impl From<Attempt> for AttemptRow {
+    fn from(Attempt { sent, backoff, started, finished, timed_out, is_rejected }: Attempt) -> Self {
+        (sent, backoff, started, finished, timed_out, is_rejected)
+    }
+}
+
+/// Machines in a grid, numbered down each column in turn, and sampled in frames.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Grid {
+    /// The number of columns.
+    pub columns: usize,
+    /// The number of machines in a column.
+    pub rows: usize,
+    /// The unit of time: `min`.
+    pub unit: &'static str,
+    /// The time between frames.
+    pub step: f64,
+    /// A frame, a machine, and how it looks from that frame on. Every machine starts healthy.
+    pub changes: Vec<(usize, usize, Look)>,
+    /// A few machines whose story an essay can follow.
+    pub followed: Vec<usize>,
+    /// At least one total for the whole grid.
+    pub gauges: Vec<Gauge>,
+}
+
+/// How a machine is drawn. The figure's legend says what each look means in its design.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Look {
+    /// Working.
+    Healthy,
+    /// Working, but marked in some way.
+    Flagged,
+    /// Working, but missing something.
+    Incomplete,
+    /// Not working.
+    Down,
+    /// Being worked on.
+    Busy,
+    /// Not working, even after an intervention.
+    Broken,
+}
+
+/// A count that changes with the frames.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Gauge {
+    /// Its name in a figure's declaration: `lost`.
+    pub key: &'static str,
+    /// Its name for readers: `Shards lost`.
+    pub label: &'static str,
+    /// The highest possible value.
+    pub total: u32,
+    /// The lowest acceptable value. Without one, the gauge counts damage, and only zero is acceptable.
+    pub needed: Option<u32>,
+    /// The value in each frame.
+    pub values: Vec<u32>,
+}
