@@ -15,6 +15,7 @@ mod holds;
 mod inline;
 mod interactive;
 mod ledger;
+mod live;
 pub(crate) mod math;
 mod matrix;
 mod measured;
@@ -325,6 +326,7 @@ impl Page {
             ("holds", _) => holds::holds(cx, self, args),
             ("givens", _) => blocks::givens(cx, self, args),
             ("figure", _) => blocks::figure(cx, self, args),
+            ("live", _) => live::render(cx, self, args),
             ("drill", _) => drills::part(cx, args),
             ("recorded", _) => drills::recorded(cx, args),
             ("review", _) => reviews::review(cx, self, args),

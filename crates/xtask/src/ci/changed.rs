@@ -12,7 +12,14 @@ const MAX_DESIGNS: usize = 2;
 /// Names the commit that a pull request is based on.
 const BASE_VARIABLE: &str = "DSR_BASE";
 /// The files beside a design's code that cannot affect a verdict.
-const PRESENTATION: [&str; 5] = [".md", "/deck.toml", "/goal.toml", "/pictures.toml", "/predictions.toml"];
+const PRESENTATION: [&str; 6] = [
+    ".md",
+    "/deck.toml",
+    "/goal.toml",
+    "/live.toml",
+    "/pictures.toml",
+    "/predictions.toml",
+];
 
 pub(super) fn designs_to_verify(sh: &Shell) -> Result<Vec<String>> {
     let changed = match sh.var(BASE_VARIABLE).ok().filter(|base| !base.is_empty()) {

@@ -1,6 +1,7 @@
-// Runs the page's labs and calculators, and replaces each with a still of its result.
+// Runs the page's labs, calculators and live figures, and replaces each with a still of its result.
 import { quantity } from '../../../../../theme/js/common/typed.js';
 import { formatNumber } from '../../../../../theme/js/lab/knob.js';
+import { addStills } from '../../../../../theme/js/live/stills.js';
 import { all, element, link, one, retag, waitFor } from './dom.js';
 
 /** The widths of a lab's figures in CSS pixels: the PDF's text block, and a small e-reader's. */
@@ -124,6 +125,7 @@ export async function replaceWithStills(main, siteUrl) {
       source.replaceWith(await still(source, live[index], siteUrl));
     }
   }
+  for (const figure of all(main, 'figure.live')) addStills(figure);
   for (const editor of all(main, 'own-system')) {
     editor.before(
       element(

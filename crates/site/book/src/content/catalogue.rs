@@ -5,6 +5,7 @@ use crate::content::days::Days;
 use crate::content::deck::{self, Deck};
 use crate::content::goal::{self, Goal};
 use crate::content::interactive::Interactive;
+use crate::content::live::{self, LiveFigures};
 use crate::content::numbers::{self, Number};
 use crate::content::outcomes;
 use crate::content::pictures::{self, Pictures};
@@ -34,6 +35,8 @@ pub(crate) struct Entry {
     pub misconceptions: Vec<(StepKind, Header)>,
     /// The figures defined in its `pictures.toml`.
     pub pictures: Pictures,
+    /// The figures defined in its `live.toml`.
+    pub live: LiveFigures,
     /// The contents of its `predictions.toml`.
     pub predictions: Predictions,
     /// Its `deck.toml`, which has no slides if the file is missing.
@@ -131,6 +134,7 @@ impl Catalogue {
             pictures: load_beside(root, file.as_deref(), pictures::FILE, &mut all, |text| {
                 Pictures::parse(text).map_err(|e| e.to_string())
             }),
+            live: load_beside(root, file.as_deref(), live::FILE, &mut all, LiveFigures::parse),
             predictions: load_beside(root, file.as_deref(), predictions::FILE, &mut all, |text| {
                 let predictions: Predictions = toml::from_str(text).map_err(|e| e.to_string())?;
                 predictions.check(&manifest).map(|()| predictions)

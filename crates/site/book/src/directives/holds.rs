@@ -4,7 +4,10 @@
 //! `storm_factor=3..3.5`, asserts a crossover between its ends.
 
 use super::{Cx, Page, inline};
+use crate::content::catalogue::Entry;
+use crate::simulation::simulator::Simulator;
 use crate::support::html::escape;
+use design_schema::page::Compared;
 
 /// Renders the quoted text, if any, as a link to the lab run. Fails if the comparison is false on any seed.
 pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
@@ -27,16 +30,7 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     }
     for (sign, end) in tries {
         let comparison = format!("{one} {sign} {other} {}", ends(knobs, end));
-        let comparison = comparison.trim_end();
-        let found = cx.simulator.compare(design, comparison)?;
-        let runs = found.runs;
-        if found.held < runs {
-            return Err(format!(
-                "the text claims {comparison}, but that is true for only {} of {runs} seeds; fix the sentence. To see the runs: `cargo run -p lab-runner -- sweep {number} {runs} {}`",
-                found.held,
-                ends(both, end)
-            ));
-        }
+        verify(cx.simulator, design, comparison.trim_end(), &ends(both, end))?;
     }
     Ok(words.map_or_else(String::new, |words| {
         inline::link_to_run(
@@ -48,6 +42,18 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
             escape(words),
         )
     }))
+}
+
+/// Fails if a comparison is false on any seed. `settings` are those of the runs to look at if it is.
+pub(super) fn verify(simulator: &Simulator, design: &Entry, comparison: &str, settings: &str) -> Result<(), String> {
+    let Compared { runs, held } = simulator.compare(design, comparison)?;
+    if held == runs {
+        return Ok(());
+    }
+    Err(format!(
+        "the text claims {comparison}, but that is true for only {held} of {runs} seeds; fix the sentence. To see the runs: `cargo run -p lab-runner -- sweep {} {runs} {settings}`",
+        design.number()
+    ))
 }
 
 /// Replaces a range in the settings with one of its ends. The comparison must be true at the first end and reversed at

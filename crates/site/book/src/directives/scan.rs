@@ -27,6 +27,7 @@ pub(super) const BLOCK: &[&str] = &[
     "guess",
     "lab",
     "ledger",
+    "live",
     "map",
     "matrix",
     "measured",

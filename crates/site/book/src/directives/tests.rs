@@ -5,6 +5,7 @@ mod drills;
 mod glossary;
 mod lab_runs;
 mod ledger;
+mod live;
 mod manual;
 mod outcomes;
 mod reality;

@@ -118,6 +118,11 @@ impl Simulator {
         self.query_design(design, "figure", &format!("{name} {} {}", widths[0], widths[1]))
     }
 
+    /// The start of a lab run, for a live figure. The page's script reads it, so it stays as JSON.
+    pub(crate) fn recording(&self, design: &Entry, until: u32, knobs: &str) -> Result<serde_json::Value, String> {
+        self.query_design(design, "recorded", &format!("{until} {knobs}"))
+    }
+
     /// The recomputed ledger.
     pub(crate) fn published(&self) -> Result<Report, String> {
         self.query(LEDGER, "published", &Program::Ledger, &["--format", "json"])

@@ -13,6 +13,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"kept", &["bundles/kept"]),
     ("class=\"interactive ", &["bundles/interactive", "css/interactive"]),
     ("class=\"primer-gallery", &["css/interactive"]),
+    ("<figure class=\"live\"", &["bundles/live", "css/live"]),
     ("<design-lab", &["bundles/lab"]),
     ("class=\"goal-data", &["css/goal"]),
     ("<block-calculator", &["bundles/lab"]),

@@ -150,7 +150,7 @@ impl Builder {
                     .ok_or("a former question needs data-question=\"ID\"")?;
                 self.enter(Container::FormerQuestion(id.into()));
             }
-            "div" if tag.has_class("vote") => self.enter(Container::Aside),
+            "div" if tag.has_class("vote") || tag.has_class("live") => self.enter(Container::Aside),
             "div" | "section" => self.enter(Container::Wrapper),
             "p" | "summary" => self.end_paragraph(),
             "ul" => self.lists.push(None),

@@ -3,7 +3,7 @@
 use super::{blocks, describe_figure, replacement};
 use crate::content::catalogue::{Catalogue, Entry};
 use crate::directives::scan::{self, Kind, LocatedError};
-use crate::directives::{discuss, frame, inline, own_verdict, results};
+use crate::directives::{discuss, frame, inline, live, own_verdict, results};
 use crate::simulation::simulator::Simulator;
 use crate::support::finding::Finding;
 use crate::support::html::escape;
@@ -104,6 +104,7 @@ impl Expansion<'_> {
                     &format!("{} {}", escape(&description), self.nested(caption)?),
                 )
             }
+            "live" => live::for_terminal(catalogue, simulator, args)?,
             "calculator" => {
                 let model = catalogue.model(args.split(' ').next().unwrap_or_default())?;
                 in_book("Calculator", model.title, "")

@@ -1,0 +1,249 @@
+//! A design's `live.toml`, which declares its essay's live figures. `docs/live-figures.md` describes the format.
+
+use cli_support::suggest;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The file beside `design.toml`.
+pub(crate) const FILE: &str = "live.toml";
+
+/// More positions or answers than this don't fit on a phone.
+const MAX_CHOICES: usize = 5;
+const QUEUE_LOOKS: &[&str] = &["first", "retry", "gone"];
+const GRID_LOOKS: &[&str] = &["healthy", "flagged", "incomplete", "down", "busy", "broken", "followed"];
+const QUEUE_STRIPS: [&str; 2] = ["outcomes", "load"];
+
+/// Live figures by name.
+#[derive(Debug, Default, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct LiveFigures(BTreeMap<String, LiveFigure>);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Drawing {
+    Queue,
+    Grid,
+    Chart,
+}
+
+impl Drawing {
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Queue => "queue",
+            Self::Grid => "grid",
+            Self::Chart => "chart",
+        }
+    }
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct LiveFigure {
+    pub drawing: Drawing,
+    /// The question, if there are answers.
+    pub title: String,
+    #[serde(default)]
+    pub answers: Vec<Answer>,
+    /// The caption until the result is shown.
+    pub before: String,
+    /// The lab settings that all runs share.
+    #[serde(default)]
+    run: String,
+    /// What the positions vary.
+    pub control: String,
+    pub positions: Vec<Position>,
+    /// The scenarios that every position runs in, side by side.
+    #[serde(default)]
+    pub sides: Vec<Side>,
+    /// Required, except for a chart.
+    pub time: Option<Times>,
+    /// What is plotted over time: the lab's figure for a chart, and otherwise the strip beside each position.
+    pub plot: String,
+    /// The series that a chart leaves out.
+    #[serde(default)]
+    pub hide: Vec<usize>,
+    /// Each look, and what it means.
+    #[serde(default)]
+    pub legend: Vec<(String, String)>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Answer {
+    pub text: String,
+    #[serde(default)]
+    pub correct: bool,
+    /// The label of the position that tests this answer. The default is the position that the figure opens on.
+    shows: Option<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Position {
+    pub label: String,
+    #[serde(default)]
+    run: String,
+    /// Whether it stays on the stage for comparison, and can't be selected.
+    #[serde(default)]
+    pub baseline: bool,
+    /// Whether the figure opens on it. The default is the first position that isn't a baseline.
+    #[serde(default)]
+    opens: bool,
+    pub caption: String,
+    /// One for each side.
+    pub outcomes: Vec<Outcome>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Side {
+    pub label: String,
+    run: String,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Outcome {
+    pub text: String,
+    pub good: bool,
+    /// The comparisons behind this outcome and its position's caption, as in `{{holds}}`.
+    pub holds: Vec<String>,
+}
+
+/// Moments in the run, in the recording's unit.
+#[derive(Clone, Copy, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Times {
+    from: u32,
+    /// When the figure waits for a prediction.
+    pause: u32,
+    pub until: u32,
+}
+
+impl LiveFigures {
+    /// Parses and validates the file's contents.
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        let figures: Self = toml::from_str(text).map_err(|e| e.to_string())?;
+        for (name, figure) in &figures.0 {
+            if !name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-')) {
+                return Err(format!(
+                    "“{name}”: use only lower-case letters, digits and hyphens in the name"
+                ));
+            }
+            figure.validate().map_err(|e| format!("“{name}”: {e}"))?;
+        }
+        Ok(figures)
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Result<&LiveFigure, String> {
+        self.0.get(name).ok_or_else(|| {
+            let known = suggest::available(name, self.0.keys().map(String::as_str));
+            format!("the design’s {FILE} has no figure “{name}”; {known}")
+        })
+    }
+}
+
+impl LiveFigure {
+    /// The index of the position that the figure opens on.
+    pub(crate) fn opens_on(&self) -> usize {
+        let find = |test: fn(&Position) -> bool| self.positions.iter().position(test);
+        find(|p| p.opens).or(find(|p| !p.baseline)).unwrap_or_default()
+    }
+
+    /// The index of the position that an answer shows.
+    pub(crate) fn shown_by(&self, answer: &Answer) -> Result<usize, String> {
+        let Some(label) = &answer.shows else {
+            return Ok(self.opens_on());
+        };
+        let found = self.positions.iter().position(|p| p.label == *label && !p.baseline);
+        found.ok_or_else(|| {
+            let selectable = self.positions.iter().filter(|p| !p.baseline);
+            let known = suggest::available(label, selectable.map(|p| p.label.as_str()));
+            format!("the answer “{}” shows no position “{label}”; {known}", answer.text)
+        })
+    }
+
+    /// The lab settings of one run. A side's override the figure's, a position's override those, and `more` comes last.
+    pub(crate) fn settings(&self, position: &Position, side: usize, more: &str) -> String {
+        let side = self.sides.get(side).map_or("", |side| &side.run);
+        let mut settings: Vec<&str> = Vec::new();
+        for setting in [&self.run, side, &position.run, more]
+            .into_iter()
+            .flat_map(str::split_whitespace)
+        {
+            settings.retain(|earlier| earlier.split('=').next() != setting.split('=').next());
+            settings.push(setting);
+        }
+        settings.join(" ")
+    }
+
+    fn validate(&self) -> Result<(), String> {
+        let count = |test: fn(&Position) -> bool| self.positions.iter().filter(|p| test(p)).count();
+        let correct = self.answers.iter().filter(|answer| answer.correct).count();
+        require(
+            count(|p| !p.baseline) >= 2 && self.positions.len() <= MAX_CHOICES,
+            &format!("give it at least two positions to choose from, and at most {MAX_CHOICES} in all"),
+        )?;
+        require(
+            count(|p| p.baseline) <= 1 && count(|p| p.opens) <= 1 && count(|p| p.baseline && p.opens) == 0,
+            "only one position can be the baseline, and only one other can open the figure",
+        )?;
+        require(
+            self.answers.is_empty() || (correct == 1 && (2..=MAX_CHOICES).contains(&self.answers.len())),
+            &format!("a prediction needs 2 to {MAX_CHOICES} answers, exactly one of them with `correct = true`"),
+        )?;
+        self.answers
+            .iter()
+            .try_for_each(|answer| self.shown_by(answer).map(drop))?;
+        require(
+            self.sides.is_empty()
+                || (self.drawing == Drawing::Grid && self.sides.len() == 2 && count(|p| p.baseline) == 0),
+            "only a grid without a baseline can have sides, and then it needs two",
+        )?;
+        for Position { label, outcomes, .. } in &self.positions {
+            let needed = self.sides.len().max(1);
+            require(
+                outcomes.len() == needed,
+                &format!("“{label}” has {} outcomes, and needs {needed}", outcomes.len()),
+            )?;
+            require(
+                outcomes.iter().all(|outcome| !outcome.holds.is_empty()),
+                &format!("“{label}” has an outcome that nothing checks; give it a comparison in `holds`"),
+            )?;
+        }
+        match self.drawing {
+            Drawing::Chart => require(
+                self.time.is_none() && self.legend.is_empty() && count(|p| p.baseline) == 0,
+                "a chart has no time, legend or baseline; remove it",
+            ),
+            Drawing::Queue if !QUEUE_STRIPS.contains(&self.plot.as_str()) => Err(format!(
+                "a queue cannot plot “{}”; {}",
+                self.plot,
+                suggest::available(&self.plot, QUEUE_STRIPS)
+            )),
+            Drawing::Queue => self.validate_replay(QUEUE_LOOKS),
+            Drawing::Grid => self.validate_replay(GRID_LOOKS),
+        }
+    }
+
+    fn validate_replay(&self, looks: &[&str]) -> Result<(), String> {
+        require(
+            self.time
+                .is_some_and(|time| time.from < time.pause && time.pause < time.until),
+            "it needs `time = { from, pause, until }`, in increasing order",
+        )?;
+        require(self.hide.is_empty(), "only a chart can hide a series")?;
+        match self.legend.iter().find(|(look, _)| !looks.contains(&look.as_str())) {
+            Some((look, _)) => Err(format!(
+                "a {} has no look “{look}”; {}",
+                self.drawing.word(),
+                suggest::available(look, looks.iter().copied())
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+fn require(condition: bool, otherwise: &str) -> Result<(), String> {
+    if condition { Ok(()) } else { Err(otherwise.into()) }
+}

@@ -1,0 +1,138 @@
+//! `{{live 04.retries}}`: a figure that replays recorded runs.
+//!
+//! The markup is the figure in words, which is complete without scripts. `theme/js/live/` builds the player from the
+//! embedded data.
+
+mod checks;
+mod words;
+
+pub(super) use words::for_terminal;
+
+use super::blocks::{self, NARROW, WIDE};
+use super::{Cx, Page, inline};
+use crate::content::catalogue::Entry;
+use crate::content::live::{Drawing, FILE, LiveFigure, Position};
+use crate::content::pictures::{Lab, named};
+use crate::support::html::{decode, json_script};
+use serde_json::{Value, json};
+use words::Words;
+
+pub(super) fn render(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
+    let (design, name) = inline::dotted(cx.catalogue, args)?;
+    let figure = design.live.get(name)?;
+    if !page.allows_spoilers(cx) {
+        return Err("a live figure would give the answer away here; move it to the debrief".into());
+    }
+    html(cx, page, design, name, figure).map_err(|e| format!("{FILE} of design {}, “{name}”: {e}", design.number()))
+}
+
+/// The figure's anchor.
+fn id(name: &str) -> String {
+    format!("figure-{name}")
+}
+
+fn html(cx: &Cx<'_>, page: &Page, design: &Entry, name: &str, figure: &LiveFigure) -> Result<String, String> {
+    let id = id(name);
+    let words = Words::of(cx.simulator, design, figure)?;
+    let mut items = String::new();
+    for (index, (position, said)) in figure.positions.iter().zip(&words.positions).enumerate() {
+        checks::claims(cx.simulator, design, figure, position)?;
+        let settings = figure.settings(position, 0, "");
+        let link = inline::link_to_run(
+            cx,
+            page,
+            &design.number(),
+            &settings,
+            "Open this run in the lab",
+            "Open in the lab".into(),
+        );
+        let chart = match figure.drawing {
+            Drawing::Chart => chart(cx, design, figure, position, &said.caption, &format!("{id}-{index}"))?,
+            Drawing::Queue | Drawing::Grid => String::new(),
+        };
+        items += &format!(
+            "<div class=\"live-position\"><p>{} <span class=\"figure-run\">{link}</span></p>{chart}</div>",
+            said.summary
+        );
+    }
+    Ok(format!(
+        "<figure class=\"live\" id=\"{id}\" data-drawing=\"{}\" aria-labelledby=\"{id}-title\">\
+         <figcaption><span class=\"live-title\" id=\"{id}-title\">{}</span></figcaption>\
+         <details class=\"live-text\" open><summary class=\"needs-script\">Show every result as text</summary>\
+         <p>{}</p><div class=\"live-positions\">{items}</div>{}</details>\
+         <script type=\"application/json\">{}</script></figure>",
+        figure.drawing.word(),
+        words.title,
+        words.before,
+        words
+            .answer
+            .as_ref()
+            .map_or_else(String::new, |answer| format!("<p>{answer}</p>")),
+        json_script(&data(cx, design, figure, &words)?),
+    ))
+}
+
+/// Draws a position's chart. `caption` is HTML.
+fn chart(
+    cx: &Cx<'_>,
+    design: &Entry,
+    figure: &LiveFigure,
+    position: &Position,
+    caption: &str,
+    id: &str,
+) -> Result<String, String> {
+    let hidden: String = figure.hide.iter().map(|index| format!(" --hide={index}")).collect();
+    let arguments = figure.settings(position, 0, "") + &hidden;
+    let [wide, narrow] = (cx.simulator, design).figure(&figure.plot, [WIDE, NARROW], &arguments)?;
+    let (title, description) = (format!("{}: {}", figure.control, position.label), decode(caption));
+    let about = (id, title.as_str(), Some(description.as_str()));
+    let [wide_svg, narrow_svg] =
+        [(&wide, WIDE), (&narrow, NARROW)].map(|(drawn, width)| named(&drawn.svg, about, width));
+    Ok(blocks::drawing(
+        id,
+        &wide_svg,
+        &narrow_svg,
+        "",
+        &blocks::as_table(&wide),
+    ))
+}
+
+/// What the page's script needs, as `theme/js/live/types.d.ts` describes it.
+fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Result<Value, String> {
+    let mut positions = Vec::new();
+    for (position, said) in figure.positions.iter().zip(&words.positions) {
+        let mut runs = Vec::new();
+        for (side, (outcome, text)) in position.outcomes.iter().zip(&said.outcomes).enumerate() {
+            let record = |until| {
+                let recording = cx
+                    .simulator
+                    .recording(design, until, &figure.settings(position, side, ""))?;
+                checks::recording(figure, &recording).map(|()| recording)
+            };
+            let recording = figure.time.map(|time| record(time.until)).transpose()?;
+            runs.push(json!({ "outcome": text, "isGood": outcome.good, "recording": recording }));
+        }
+        positions.push(json!({
+            "label": position.label,
+            "caption": said.caption,
+            "isBaseline": position.baseline,
+            "runs": runs,
+        }));
+    }
+    let mut answers = Vec::new();
+    for answer in &figure.answers {
+        answers.push(json!({ "text": answer.text, "isCorrect": answer.correct, "shows": figure.shown_by(answer)? }));
+    }
+    Ok(json!({
+        "drawing": figure.drawing.word(),
+        "control": figure.control,
+        "before": words.before,
+        "time": figure.time,
+        "plot": figure.plot,
+        "legend": figure.legend,
+        "sides": figure.sides.iter().map(|side| &side.label).collect::<Vec<_>>(),
+        "positions": positions,
+        "opensOn": figure.opens_on(),
+        "answers": answers,
+    }))
+}

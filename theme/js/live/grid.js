@@ -1,0 +1,104 @@
+// The grid drawing: a square for each machine, with gauges below it. Each look has its own shape or brightness.
+import { Layers, STRIP_HEIGHT, box, cross, disc, path, round, square, text } from './svg.js';
+
+const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
+const MAX_PITCH = 18;
+const GAUGE_HEIGHT = 32;
+
+/** @param {Layers} layers @param {string} look @param {number} x @param {number} y @param {number} size */
+function addMachine(layers, look, x, y, size) {
+  if (look === 'followed') return layers.add('followed', square(x, y, size));
+  if (look === 'busy') return layers.add('first', disc(x, y, size));
+  if (look === 'incomplete') return layers.add('hollow', square(x, y, size - 1.2));
+  layers.add(look === 'down' || look === 'broken' ? 'failed' : 'enough', square(x, y, size));
+  if (look === 'flagged') layers.add('solid', disc(x, y, size * 0.4));
+  if (look === 'down') layers.add('cutout', disc(x, y, size * 0.4));
+  if (look === 'broken') layers.add('cutout-line', cross(x, y, size * 0.6));
+}
+
+/** @param {GridRecording} recording @param {number} time */
+const frameAt = ({ step, gauges }, time) => Math.min(Math.floor(time / step + 1e-6), gauges[0].values.length - 1);
+
+/** @param {GridRecording} recording @param {number} frame @returns {MachineLook[]} */
+export function looksAt({ columns, rows, changes }, frame) {
+  const looks = Array.from({ length: columns * rows }, () => /** @type {MachineLook} */ ('healthy'));
+  for (const [from, machine, look] of changes) if (from <= frame) looks[machine] = look;
+  return looks;
+}
+
+/** A gauge with no minimum counts damage. @param {RecordedGauge} gauge @param {number} value */
+const isBad = ({ needed }, value) => (needed === null ? value > 0 : value < needed);
+
+/** @param {RecordedGauge} gauge @param {number} frame @param {number} y @param {number} width */
+function drawGauge(gauge, frame, y, width) {
+  const { label, total, needed, values } = gauge;
+  const value = values[frame];
+  const hasRoom = width > 280;
+  const outOf = hasRoom && value ? ` of ${total.toLocaleString('en-GB')}` : '';
+  const reading = `${label}: ${value ? value.toLocaleString('en-GB') : 'none'}${outOf}`;
+  let body = text(0, y + 15, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
+  body += path(box(0, y + 20, width, 9), 'track');
+  body += path(box(0, y + 20, (value / total) * width, 9), isBad(gauge, value) ? 'failed' : 'enough');
+  if (needed === null) return body;
+  const tick = (needed / total) * width;
+  return body + path(box(tick - 1, y + 17, 2, 15), 'solid') + (hasRoom ? text(tick, y + 14, 'needed', 'middle') : '');
+}
+
+/** @param {LiveData} data @param {LiveTimes} times @returns {LiveDrawing} */
+export function gridDrawing(data, { from, until }) {
+  const gridOf = (/** @type {LiveRun} */ run) => /** @type {GridRecording} */ (run.recording);
+  const plotted = (/** @type {LiveRun} */ run) =>
+    /** @type {RecordedGauge} */ (gridOf(run).gauges.find(({ key }) => key === data.plot));
+  const gauges = data.positions.flatMap(({ runs }) => runs.map(plotted));
+  const highest = Math.max(1, ...gauges.flatMap(({ values }) => values));
+  const showsFollowed = data.legend.some(([look]) => look === 'followed');
+  const { unit } = gridOf(data.positions[0].runs[0]);
+  const limitNote = gauges[0].needed === null ? '' : ' The dashed line is the number needed.';
+
+  return {
+    unit,
+    stripTitle: `${gauges[0].label}, over ${until - from} ${unit}.${limitNote}`,
+    swatch(look, x, y) {
+      const layers = new Layers(LAYERS);
+      addMachine(layers, look, x, y, 12);
+      return String(layers);
+    },
+    stage(run, title, time, width) {
+      const grid = gridOf(run);
+      const frame = frameAt(grid, time);
+      const pitch = Math.min(MAX_PITCH, width / grid.columns);
+      const top = 22;
+      const layers = new Layers(LAYERS);
+      /** @type {(look: string, machine: number, size: number) => void} */
+      const add = (look, machine, size) => {
+        const [column, row] = [Math.floor(machine / grid.rows), machine % grid.rows];
+        addMachine(layers, look, (column + 0.5) * pitch, top + (row + 0.5) * pitch, size);
+      };
+      looksAt(grid, frame).forEach((look, machine) => add(look, machine, 0.8 * pitch));
+      if (showsFollowed) for (const machine of grid.followed) add('followed', machine, pitch + 1);
+      const bottom = top + grid.rows * pitch;
+      const readings = grid.gauges.map((gauge, index) =>
+        drawGauge(gauge, frame, bottom + index * GAUGE_HEIGHT, grid.columns * pitch),
+      );
+      return {
+        body: text(0, 14, title, 'title') + layers + readings.join(''),
+        height: bottom + readings.length * GAUGE_HEIGHT + 2,
+      };
+    },
+    strip(run, time, width) {
+      const [grid, gauge] = [gridOf(run), plotted(run)];
+      const first = frameAt(grid, from);
+      const frameWidth = width / (frameAt(grid, until) - first + 1);
+      const heightOf = (/** @type {number} */ value) => (value / highest) * (STRIP_HEIGHT - 2);
+      const layers = new Layers(['enough', 'failed']);
+      gauge.values.slice(first, frameAt(grid, time) + 1).forEach((value, index) => {
+        // The bars overlap a little, so that no seams show between them.
+        const bar = box(index * frameWidth, STRIP_HEIGHT - heightOf(value), frameWidth + 0.3, heightOf(value));
+        layers.add(isBad(gauge, value) ? 'failed' : 'enough', bar);
+      });
+      const needed = gauge.needed === null ? '' : `M0 ${round(STRIP_HEIGHT - heightOf(gauge.needed))}H${width}`;
+      const body = path(`M0 ${STRIP_HEIGHT - 0.5}H${width}`, 'axis') + layers + path(needed, 'limit');
+      return { body, height: STRIP_HEIGHT };
+    },
+  };
+}

@@ -1,0 +1,119 @@
+// Decides when a figure moves. Once it is in view, it plays up to its question and waits. It goes on when the reader
+// answers, presses Play or scrolls on. With reduced motion, it jumps between those two moments instead.
+
+/** How long each part takes to play, in seconds. */
+const LEAD_IN = 4;
+const REMAINDER = 12;
+/** Once a figure's top is this far above the window, its question is out of sight, and the reader won't predict. */
+const SCROLLED_ON = -24;
+/** The visible fractions of a figure at which it starts, and below which it stops. */
+const [IN_FULL_VIEW, IN_VIEW] = [0.85, 0.3];
+
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+
+export class Playback {
+  /** The figure acts by itself until the reader uses a control. */
+  #isAutomatic = true;
+  /** The time that it is playing towards. It is null when paused, but not when it is merely out of view. @type {number | null} */
+  #target = null;
+  #frame = 0;
+  #isInView = false;
+
+  /**
+   * @param {Element} figure
+   * @param {LiveTimes | null} times Without them, there is only a before and an after.
+   * @param {() => void} onChange
+   */
+  constructor(figure, times, onChange) {
+    this.times = times ?? { from: 0, pause: 0, until: 1 };
+    this.hasMotion = times !== null;
+    this.onChange = onChange;
+    this.time = this.isStill ? this.times.pause : this.times.from;
+    const threshold = Array.from({ length: 21 }, (_, index) => index / 20);
+    new IntersectionObserver(entries => this.#onView(entries[entries.length - 1]), { threshold }).observe(figure);
+    addEventListener('scroll', () => this.#onScroll(figure), { passive: true });
+    reducedMotion.addEventListener('change', () => (this.#target === null ? onChange() : this.#playTo(this.#target)));
+  }
+
+  get isStill() {
+    return !this.hasMotion || reducedMotion.matches;
+  }
+
+  get isPlaying() {
+    return this.#target !== null;
+  }
+
+  get isOver() {
+    return this.time >= this.times.until;
+  }
+
+  /** Pauses at a time. @param {number} time */
+  seek(time) {
+    this.#isAutomatic = false;
+    this.#stopAt(time);
+  }
+
+  /** Plays to the end. */
+  finish() {
+    this.#isAutomatic = false;
+    this.#playTo(this.times.until);
+  }
+
+  /** What the figure's button does. */
+  toggle() {
+    if (this.isPlaying) return this.seek(this.time);
+    if (this.isOver && this.isStill) return this.seek(this.times.pause);
+    if (this.isOver) this.time = this.times.from;
+    this.finish();
+  }
+
+  /** @param {number} time */
+  #stopAt(time) {
+    cancelAnimationFrame(this.#frame);
+    [this.time, this.#target, this.#frame] = [time, null, 0];
+    this.onChange();
+  }
+
+  /** @param {number} target */
+  #playTo(target) {
+    if (this.isStill || this.time >= target) return this.#stopAt(target);
+    cancelAnimationFrame(this.#frame);
+    this.#target = target;
+    const { from, pause, until } = this.times;
+    /** @type {number | undefined} */
+    let previous;
+    const tick = (/** @type {number} */ now) => {
+      // The cap stops a tab that was in the background from skipping the run.
+      const seconds = Math.min(now - (previous ?? now), 200) / 1000;
+      previous = now;
+      this.time += seconds * (this.time < pause ? (pause - from) / LEAD_IN : (until - pause) / REMAINDER);
+      if (this.time >= target) return this.#stopAt(target);
+      this.#frame = requestAnimationFrame(tick);
+      this.onChange();
+    };
+    this.#frame = requestAnimationFrame(tick);
+    this.onChange();
+  }
+
+  /** @param {IntersectionObserverEntry} entry */
+  #onView({ intersectionRect, boundingClientRect: { top, height } }) {
+    // It has no height inside a closed fold or gate.
+    const visible = height ? intersectionRect.height / Math.min(height, innerHeight) : 0;
+    this.#isInView = visible > IN_VIEW;
+    if (!this.#isInView) {
+      cancelAnimationFrame(this.#frame);
+      this.#frame = 0;
+      // A reader who scrolls back up finds the result.
+      if (height && top < 0 && (this.#isAutomatic || this.isPlaying)) this.seek(this.times.until);
+    } else if (this.#target !== null) {
+      if (!this.#frame) this.#playTo(this.#target);
+    } else if (this.#isAutomatic && visible > IN_FULL_VIEW && this.time < this.times.pause) {
+      this.#playTo(this.times.pause);
+    }
+  }
+
+  /** @param {Element} figure */
+  #onScroll(figure) {
+    if (this.#isAutomatic && this.#isInView && figure.getBoundingClientRect().top < SCROLLED_ON) this.finish();
+  }
+}

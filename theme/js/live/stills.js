@@ -1,0 +1,37 @@
+// Illustrates a figure's text with the end of every run, for paper and for the exported book.
+import { make } from '../common/make.js';
+import { drawLegend, drawingOf, readData } from './drawings.js';
+import { moved, svg } from './svg.js';
+
+/** The widths of the PDF's text block and of a small e-reader, in CSS pixels. */
+const WIDTHS = { wide: 620, narrow: 340 };
+const SIDE_GAP = 20;
+
+/** @param {(width: number) => Sketch} draw @param {string} label */
+function atBothWidths(draw, label) {
+  const versions = Object.entries(WIDTHS).map(([className, width]) =>
+    make('div', { className, innerHTML: svg(draw(width), width, label) }),
+  );
+  return make('div', { className: 'drawing live-still' }, ...versions);
+}
+
+/** Adds the stills, unless the figure has them. @param {Element} figure */
+export function addStills(figure) {
+  const data = readData(figure);
+  const drawing = drawingOf(data);
+  if (!drawing || !data.time || figure.querySelector('.live-still')) return;
+  const { until } = data.time;
+  const legend = `Legend: ${data.legend.map(([, words]) => words).join('; ')}.`;
+  figure.querySelector('.live-positions')?.before(atBothWidths(width => drawLegend(data, drawing, width), legend));
+
+  figure.querySelectorAll('.live-position').forEach((item, index) => {
+    const { runs } = data.positions[index];
+    const draw = (/** @type {number} */ width) => {
+      const each = (width - SIDE_GAP * (runs.length - 1)) / runs.length;
+      const stages = runs.map((run, side) => drawing.stage(run, data.sides[side] ?? '', until, each));
+      const body = stages.map((stage, side) => moved(side * (each + SIDE_GAP), 0, stage.body)).join('');
+      return { body, height: stages[0].height };
+    };
+    item.append(atBothWidths(draw, `The end of the run. ${item.textContent}`));
+  });
+}

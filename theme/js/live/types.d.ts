@@ -1,0 +1,95 @@
+// What the build embeds in a live figure. `design_schema::recording` defines the recordings.
+
+/** Times are in hundredths of a second. The others count from `sent`, and are null if the recording ends first. */
+type RecordedAttempt = [
+  sent: number,
+  backoff: number | null,
+  started: number | null,
+  finished: number | null,
+  timedOut: number | null,
+  isRejected: boolean,
+];
+
+interface QueueRecording {
+  capacity: number;
+  timeout: number;
+  limit: number | null;
+  stall: [from: number, until: number] | null;
+  attempts: RecordedAttempt[];
+}
+
+type MachineLook = 'healthy' | 'flagged' | 'incomplete' | 'down' | 'busy' | 'broken';
+
+interface RecordedGauge {
+  key: string;
+  label: string;
+  total: number;
+  needed: number | null;
+  values: number[];
+}
+
+interface GridRecording {
+  columns: number;
+  rows: number;
+  unit: string;
+  step: number;
+  changes: [frame: number, machine: number, look: MachineLook][];
+  followed: number[];
+  gauges: RecordedGauge[];
+}
+
+/** One simulated run. Its outcome is HTML, and a chart has no recording. */
+interface LiveRun {
+  outcome: string;
+  isGood: boolean;
+  recording: QueueRecording | GridRecording | null;
+}
+
+/** One position of the control, with a run for each side. Its caption is HTML. */
+interface LivePosition {
+  label: string;
+  caption: string;
+  isBaseline: boolean;
+  runs: LiveRun[];
+}
+
+interface LiveTimes {
+  from: number;
+  pause: number;
+  until: number;
+}
+
+interface LiveData {
+  drawing: 'queue' | 'grid' | 'chart';
+  control: string;
+  /** The caption until the result is known, in HTML. */
+  before: string;
+  /** A chart has no time. */
+  time: LiveTimes | null;
+  /** What the strips show. */
+  plot: string;
+  legend: [look: string, text: string][];
+  /** The titles of the sides. It is empty if each position has one run. */
+  sides: string[];
+  positions: LivePosition[];
+  opensOn: number;
+  answers: { text: string; isCorrect: boolean; shows: number }[];
+}
+
+/** The contents of an SVG element. */
+interface Sketch {
+  body: string;
+  height: number;
+}
+
+/** Draws a figure's recordings. It contains no model. */
+interface LiveDrawing {
+  stage(run: LiveRun, title: string, time: number, width: number): Sketch;
+  /** The whole run so far, in miniature. */
+  strip(run: LiveRun, time: number, width: number): Sketch;
+  stripTitle: string;
+  /** The unit of time. */
+  unit: string;
+  /** The mark for an entry of the legend, centred on a point. */
+  swatch(look: string, x: number, y: number): string;
+}
