@@ -1,6 +1,7 @@
 // Plays both sides of a run in sync, with controls to pause, step, seek and change speed. stage.js draws each side.
 import { button, make } from '../common/make.js';
 import { DiagramStage } from '../lab/diagram-stage.js';
+import { Legend } from './captions.js';
 import { Stage } from './stage.js';
 
 /**
@@ -120,7 +121,8 @@ class Player {
     this.speedLabel = make('span', { className: 'player-pace' });
     this.faultButton = button('Jump to fault', () => this.seek(Math.max(0, this.faultStart - this.rate)));
     this.status = make('p', { className: 'sr', role: 'status' });
-    this.fillLegend = make('span');
+    this.legend = new Legend();
+    this.legendLabel = make('p', { className: 'player-key' });
     this.messagesPerDot = 1;
     this.el = make(
       'div',
@@ -142,13 +144,7 @@ class Player {
         this.speedLabel,
         button('Faster', () => this.changeSpeed(1)),
       )),
-      make(
-        'p',
-        { className: 'player-key' },
-        'Each dot is a request or a response: queued if it is inside a machine, in flight if it is between machines. Red dots failed or were lost, and pale dots are too late because the caller has stopped waiting. Coloured fill: ',
-        this.fillLegend,
-        '.',
-      ),
+      this.legendLabel,
       this.status,
     );
     this.now = 0;
@@ -296,19 +292,11 @@ class Player {
             this.stages[i].setComponents(side.places, side.full);
           this.changes[i].push(...side.changes);
           const messages = side.ways.length ? side.ways : inferArrivals(side, this.stages[i].occupancy);
+          this.legend.add(side, messages);
           this.messages[i].push(...messages.filter((_, nth) => nth % Math.ceil(this.messagesPerDot / side.each) === 0));
         });
         this.bufferedUntil = sides[0]?.until ?? this.end;
-        this.fillLegend.textContent =
-          [
-            ...new Set(
-              sides.flatMap(side =>
-                side.places.filter((_, index) => side.full[index].busy).map(component => component.doing),
-              ),
-            ),
-          ].join(', ') ||
-          this.fillLegend.textContent ||
-          'in progress';
+        this.legendLabel.textContent = this.legend.text;
         return true;
       });
     return this.pendingFetch;

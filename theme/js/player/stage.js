@@ -1,5 +1,6 @@
 // Draws one side of a run on a canvas: its machines, their load and the messages between them. player.js drives it.
-import { count, make } from '../common/make.js';
+import { make } from '../common/make.js';
+import { caption, countOf } from './captions.js';
 
 /** @typedef {{busy: number, waiting: number, health: 'well' | 'slow' | 'failing' | 'silent'}} Occupancy */
 /** @typedef {{kind: string, name: string, doing: string, machine: number, station: number}} Component */
@@ -16,10 +17,6 @@ const MIN_BORDERED_PX = 9;
  * headings, and a message's offset from the line between two machines.
  */
 const [MIN_DETAILED_EM, HEADER_EM, LANE_OFFSET_EM] = [2.6, 1.6, 0.3];
-const countOf = (/** @type {number} */ n, /** @type {string} */ noun) => {
-  const plural = noun.endsWith('s') ? noun : `${noun}s`.replace(/fs$/, 'ves');
-  return count(n, noun, plural);
-};
 
 export class Stage {
   /**
@@ -342,25 +339,7 @@ export class Stage {
   /** Describes the current state below the canvas and in its accessible name, and returns that name. */
   updateSummary() {
     this.reportedWaiting = this.occupancy.map(state => state.waiting);
-    const summaries = this.groups
-      .map(({ kind, indices }) => {
-        const states = indices.map(i => this.occupancy[i]);
-        const sum = (/** @type {'busy' | 'waiting'} */ field) => states.reduce((n, state) => n + state[field], 0);
-        const phrase = (/** @type {number} */ n, /** @type {string} */ label) =>
-          n > 0 ? [`${n.toLocaleString('en-GB')} ${label}`] : [];
-        const parts = [
-          ...phrase(sum('busy'), this.components[indices[0]].doing),
-          ...phrase(sum('waiting'), 'waiting'),
-          ...['slow', 'failing', 'silent'].flatMap(health => {
-            const affected = states.filter(state => state.health === health).length;
-            const label = health === 'silent' ? 'unresponsive' : health;
-            return states.length > 1 ? phrase(affected, label) : affected ? [label] : [];
-          }),
-        ];
-        return parts.length ? `${indices.length > 1 ? countOf(indices.length, kind) : kind}: ${parts.join(', ')}` : '';
-      })
-      .filter(Boolean);
-    const text = summaries.join('; ') || 'idle';
+    const text = caption(this.components, this.occupancy);
     this.summary.textContent = text;
     this.canvas.setAttribute('aria-label', `${this.name}: ${text}`);
     return `${this.name}: ${text}`;
