@@ -155,7 +155,7 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
           check(drawn.said === '' && drawn.count > 1, `${design}, its lab: ${drawn.count} figures; ${drawn.said}`);
         }
         for (const gate of found.gate.filter((/** @type {string} */ path) => name(path) === design)) {
-          const debrief = await visit(gate);
+          const debrief = await visit(`${gate}?gate`);
           check(
             await debrief.$eval('details.gate', (/** @type {HTMLDetailsElement} */ fold) => fold.open),
             `${gate}: the gate stays shut after the commit`,

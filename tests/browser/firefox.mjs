@@ -87,7 +87,7 @@ await withBook(process.argv[2], async base => {
       await page.goto(disk + evaluate);
       await fill(page);
       await commit(page);
-      await page.goto(disk + evaluate.replace('evaluate', 'debrief'));
+      await page.goto(disk + evaluate.replace('evaluate', 'debrief') + '?gate');
       await eventually(page, () => document.querySelector('details.gate').open && document.querySelector('.answers-sum') !== null, 'from disk: a commit opens the debrief');
       await page.goto(disk + 'how-to-use.html');
       await eventually(page, () => document.querySelector('.kept-now').textContent.includes('1 committed'), 'from disk: the panel has the commit');

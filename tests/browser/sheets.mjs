@@ -62,7 +62,7 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
     check(await page.$eval('.sheet-actions button', el => el.hidden), 'worksheet: can be committed twice');
 
     for (const path of found.gate.filter(g => name(g) === name(sheetPage))) {
-      const debrief = await visit(path);
+      const debrief = await visit(`${path}?gate`);
       check(await debrief.$eval('details.gate', d => d.open), `${path}: the gate stays shut after the commit`);
       check(!(await seen(debrief, '.gate-note')), `${path}: asks to commit after the commit`);
     }
@@ -173,7 +173,6 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
   await profile(check, browser, base, 'folded sections', async visit => {
     const page = await visit('designs/08-coast-to-coast-failover/debrief.html');
     const count = selector => page.$$eval(selector, all => all.length);
-    await page.click('.gate > summary');
     check(await count('details.more') > 1 && await count('details.more[open]') === 0, 'the sections do not start folded');
     await page.evaluate(() => { location.hash = 'two-stopwatches'; });
     check(await comes(page, () => document.querySelector('.more #two-stopwatches').checkVisibility()), 'a link does not open its folded section');

@@ -3,7 +3,7 @@
 // cards and in the map of designs. docs/stored-formats.md describes what is stored; nothing leaves this browser.
 import { late } from './common/late.js';
 import { store } from './common/store.js';
-import { isCommitted } from './worksheets/gates.js';
+import { hasPassedGate, isCommitted } from './worksheets/gates.js';
 
 const SCHEMA = 1;
 const { page, root, first } = document.documentElement.dataset;
@@ -145,18 +145,23 @@ for (const type of ['dsr:commit', 'dsr:goal']) document.addEventListener(type, s
 addEventListener('pageshow', e => e.persisted && show());
 addEventListener('storage', e => (e.key === null || e.key.startsWith('dsr.')) && show());
 
-// A page counts as read once its end was on the screen, with its gate open.
+// A locked page isn't progress, and nor is an essay that a visitor reads without working through its design.
+const essay = main.querySelector('.gate[data-essay]');
+const isVisit = () => essay && !hasPassedGate(essay.dataset.design);
+const countsAsRead = () => !isVisit() && !main.querySelector('.gate:not([open])');
+
+// A page is read once its end was on the screen.
 const here = (page || 'index.md').replace(/\.md$/, '.html');
 const end = main.querySelector('.reading-path');
 const entry = contents.querySelector('a[aria-current]')?.dataset.page;
 if (entry && end) {
-  if (!home) change('dsr.read', [], { last: { page: here, title: pages.get(entry).name } });
+  if (!home && !isVisit()) change('dsr.read', [], { last: { page: here, title: pages.get(entry).name } });
   new IntersectionObserver((seen, watch) => {
-    if (!seen.some(at => at.isIntersecting) || main.querySelector('.gate:not([open])')) return;
+    if (!seen.some(at => at.isIntersecting) || !countsAsRead()) return;
     watch.disconnect();
     change('dsr.read', [entry]);
     showContents();
   }).observe(end);
 }
 
-export const progress = { LISTS, parse, change, listed, lastPage, show, make };
+export const progress = { LISTS, parse, change, listed, lastPage, countsAsRead, show, make };

@@ -194,11 +194,6 @@ test('the capstone’s other pages wait for a verdict, which the class view can 
   const [answers, notice] = [debrief.locator('.answers'), discuss.locator('[data-reveals="17/predict"]')];
   await expect(answers).toBeHidden();
   await expect(notice).toBeVisible();
-  await discuss.getByRole('button', { name: 'Search' }).click();
-  await discuss.locator('#search-words').fill('scans');
-  await expect(discuss.locator('#search-count')).toContainText('found');
-  const found = discuss.locator('.search-result a[href*="17-capstone/debrief"]');
-  await expect(found).toHaveCount(0);
 
   await learner.press('Show all the questions');
   for (const field of ['decision', 'reverses_when']) await page.locator(`[name="verdict.${field}"]`).fill('A');
@@ -206,8 +201,6 @@ test('the capstone’s other pages wait for a verdict, which the class view can 
   await expect(page.locator('.lab-locked')).toHaveCount(0);
   await expect(answers).toBeVisible();
   await expect(notice).toHaveCount(0);
-  await discuss.locator('#search-words').fill('scan');
-  await expect(found.first()).toBeVisible();
 });
 
 test('the Enter that confirms an input method’s digits commits nothing', async ({ learner, page }) => {

@@ -10,7 +10,7 @@ test('search finds a debrief once it is unlocked, and lists bibliographies last'
   await page.goto('method.html');
   await learner.press('Search');
   await input.fill('Lexiang');
-  await expect(status).toHaveText('Nothing found outside locked debriefs.');
+  await expect(status).toHaveText('Found only in debriefs.');
   await expect(links).toHaveCount(0);
 
   await learner.commitWorksheet('04-retry-storm');
@@ -20,7 +20,7 @@ test('search finds a debrief once it is unlocked, and lists bibliographies last'
   const isBibliography = (await links.allTextContents()).map(title => /^(Sources on|Further reading)/.test(title));
   expect(isBibliography.indexOf(true)).toBe(isBibliography.lastIndexOf(false) + 1);
   await input.fill('Lexiang');
-  await expect(status).not.toContainText('locked');
+  await expect(status).not.toContainText('only in debriefs');
   await links.first().click();
   await expect(page).toHaveURL(/04-retry-storm\/debrief/);
   await expect(page.locator(':target')).toBeInViewport();
@@ -108,7 +108,7 @@ test.describe('in an open panel', () => {
     expect(await violations(page, '#search')).toEqual([]);
     for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
     await expect(page).toHaveURL(/12-payments\/debrief.html$/);
-    await expect(page.locator('details.gate')).not.toHaveAttribute('open');
+    await expect(page.locator('details.gate')).toHaveAttribute('open');
   });
 
   test('the list of problems is a click away, and names no drill or review', async ({ page }) => {

@@ -1,2 +1,4 @@
+import '../essay/gate.js';
+import '../essay/copy.js';
 import '../debrief.js';
 import '../worksheets/own-verdict.js';

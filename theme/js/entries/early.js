@@ -1,2 +1,3 @@
 import '../early.js';
 import '../print-page.js';
+import '../essay/early.js';

@@ -30,7 +30,7 @@ function setUp() {
       (tab === 'discuss' && !Votes.read(design)?.second);
     const onclick = () => {
       // A step can end above the foot of its page, which is what usually marks a page as read.
-      const isLocked = document.querySelector('.gate:not([open])') || (tab === 'evaluate' && !isCommitted(design));
+      const isLocked = !progress.countsAsRead() || (tab === 'evaluate' && !isCommitted(design));
       if (stop.endsBefore && !isLocked) progress.change('dsr.read', [here]);
       if (!next) Paths.leave();
     };

@@ -1,6 +1,7 @@
 // Sets up a design review's page, or adds progress to the list of reviews.
 import * as Reviews from '../answers/reviews.js';
 import * as Transfer from '../answers/transfer.js';
+import { copyText } from '../common/clipboard.js';
 import { button, make } from '../common/make.js';
 import { dialog } from '../workspace/dom.js';
 import { changesStep } from './changes.js';
@@ -14,19 +15,10 @@ import { repliesStep } from './replies.js';
 function tools(page) {
   const status = make('p', { role: 'status' });
 
-  async function copy() {
+  function copy() {
     const title = document.querySelector('main h1')?.textContent ?? '';
-    const value = toMarkdown(title, page.review, id => page.nameOf(id));
-    try {
-      await navigator.clipboard.writeText(value);
-      status.textContent = 'Copied your decision and comments.';
-    } catch {
-      const field = make('textarea', { value, rows: 8, readOnly: true });
-      status.replaceChildren(
-        make('label', {}, 'The browser blocked the clipboard, so copy this text yourself:', field),
-      );
-      field.select();
-    }
+    const markdown = toMarkdown(title, page.review, id => page.nameOf(id));
+    return copyText(markdown, status, 'Copied your decision and comments.');
   }
 
   function restart() {

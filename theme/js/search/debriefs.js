@@ -1,12 +1,12 @@
-// The debriefs' text. An unlocked debrief is searched like any page, and a locked one is only offered by name.
+// The debriefs' text. An unlocked debrief is searched like any page. Any other is only offered by its design's name,
+// because its claim or an excerpt would give away the exercise.
 import { make } from '../common/make.js';
-import { store } from '../common/store.js';
 import { progress } from '../progress.js';
-import { spoilers } from '../worksheets/gates.js';
+import { hasPassedGate } from '../worksheets/gates.js';
 import { occurrences, wordsOf } from './words.js';
 
 /** @typedef {{anchor: string, title: string, body: string}} Section */
-/** @typedef {[page: string, sections: Section[], assessed: boolean]} DebriefData */
+/** @typedef {[page: string, sections: Section[]]} DebriefData */
 /** @typedef {ReturnType<typeof debriefOf>} Debrief */
 
 const MAX_RELATED = 2;
@@ -17,15 +17,12 @@ const SATURATION = 3;
 const decode = innerHTML => make('textarea', { innerHTML }).value;
 
 /** @param {DebriefData} data @param {SearchPlace[]} others the rest of the book, which has the designs' titles */
-export function debriefOf([page, sections, assessed], others) {
+export function debriefOf([page, sections], others) {
   const [number = ''] = /\d\d/.exec(page) ?? [];
   const isDrill = page.startsWith('drills/');
   const brief = others.find(place => place.url.startsWith(page.replace('debrief.html', 'index.html')));
   const name = `${isDrill ? 'Drill' : 'Design'} ${brief?.title.replace(/^\d\d/, '$&:') ?? number}`;
-  const isUnlocked = () =>
-    isDrill
-      ? progress.listed('dsr.solved').has(`drills/${number}`)
-      : spoilers.areUnlocked(number, assessed) || store.get(`dsr.show.debrief.${number}`) === '1';
+  const isUnlocked = () => (isDrill ? progress.listed('dsr.solved').has(`drills/${number}`) : hasPassedGate(number));
   /** @type {SearchPlace[]} */
   const places = sections.map(section => {
     const [title, body] = [section.title || 'Debrief', section.body].map(decode);

@@ -16,7 +16,7 @@ function resultItem({ url, title, kind, breadcrumbs, body }, keywords) {
 
 /** Shows names only, because a heading or an excerpt would state the lesson. @param {import('./debriefs.js').Debrief[]} debriefs */
 function relatedItem(debriefs) {
-  const summary = make('summary', {}, `Show ${count(debriefs.length, 'related debrief')} (may hint at answers)`);
+  const summary = make('summary', {}, `Show ${count(debriefs.length, 'related debrief')} (with spoilers)`);
   const rows = debriefs.map(({ name, page }) => {
     const links = [link(page.replace('debrief.html', 'exercise.html'), 'Exercise'), link(page, 'Debrief')];
     for (const each of links) each.setAttribute('aria-label', `${each.textContent}, ${name}`);
@@ -32,7 +32,7 @@ function statusOf(query, { places, hasMore, related, missing, suggestion }, sear
   const results = hasMore ? `${places.length} or more results` : count(places.length, 'result');
   const words = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(missing.map(word => `“${word}”`));
   return [
-    places.length ? `${results} found.` : 'Nothing found outside locked debriefs.',
+    places.length ? `${results} found.` : 'Found only in debriefs.',
     words && make('strong', {}, ` No match for ${words}.`),
     ...(offer || []),
   ];

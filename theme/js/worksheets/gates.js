@@ -36,8 +36,14 @@ export const spoilers = {
   setView: view => store.set(VIEW_KEY, view),
 };
 
+/** Whether the reader has committed a design's worksheet, or chosen "Show anyway". @param {string} number */
+export const hasPassedGate = number => isCommitted(number) || store.get(`dsr.show.debrief.${number}`) === '1';
+
+// An essay's gate starts open, and belongs to essay/gate.js.
 const gates = () =>
-  /** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll('details.gate[data-design]'));
+  /** @type {NodeListOf<HTMLDetailsElement>} */ (
+    document.querySelectorAll('details.gate[data-design]:not([data-essay])')
+  );
 /** @param {HTMLElement} gate */
 const isUnlocked = ({ dataset }) => spoilers.areUnlocked(dataset.design ?? '', 'assessed' in dataset);
 /** @param {string} number */

@@ -9,6 +9,7 @@ mod booklet;
 mod cards;
 mod discuss;
 mod drills;
+mod essay;
 mod frame;
 mod guess;
 mod holds;
@@ -312,6 +313,7 @@ impl Page {
             ("slides", _) => Err("{{slides}} takes no arguments; it includes every deck".into()),
             ("booklets", "") => booklet::embed(cx, self),
             ("booklets", _) => Err("{{booklets}} takes no arguments; it includes every booklet".into()),
+            ("copy", _) => essay::copy_button(cx, self, args),
             ("ledger", _) => ledger::ledger(cx, self, args),
             ("spoiler", "") => Err("{{spoiler}} needs a label, as in {{spoiler Show the result}}".into()),
             ("spoiler", _) => Ok(self.open_spoiler(args)),

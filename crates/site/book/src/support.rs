@@ -8,6 +8,7 @@ pub(crate) mod html;
 pub(crate) mod log;
 pub(crate) mod markdown;
 pub(crate) mod memo;
+pub(crate) mod reading_time;
 pub(crate) mod repository_url;
 pub(crate) mod site_url;
 pub(crate) mod spoiler;

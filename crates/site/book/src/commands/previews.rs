@@ -1,16 +1,18 @@
 //! `cargo book previews`: adds the images that shared links show to a built book.
 //!
-//! A design's pages share one image, and every other page uses the book's. This is separate from the build because it
-//! needs Chromium and the site's public address.
+//! An essay's image shows its claim, a design's other pages share one, and the rest use the book's. This is separate
+//! from the build because it needs Chromium and the site's public address.
 
 use crate::commands::chromium::{self, Format};
 use crate::content::catalogue::{Catalogue, Entry};
+use crate::directives::site::{Page, Site};
 use crate::site::build::MARKER_FILE;
 use crate::site::metadata;
 use crate::support::config;
 use crate::support::site_url::SiteUrl;
 use anyhow::{Context, Result, ensure};
 use cli_support::text::html as escape;
+use mdbook::MDBook;
 use std::fs;
 use std::path::Path;
 
@@ -22,6 +24,7 @@ const HEIGHT: u32 = 630;
 const TEMPLATE: &str = include_str!("previews/image.html");
 
 /// The content of one image.
+#[derive(Clone)]
 struct Preview {
     /// The file's stem.
     name: String,
@@ -47,6 +50,16 @@ impl Preview {
                 .unwrap_or_default(),
             diagrams: vec![design.miniature()?],
         })
+    }
+
+    /// The design's image with the essay's claim in place of its question.
+    fn of_essay(essay: &Page, design: &Preview) -> Self {
+        Self {
+            name: format!("{}-debrief", design.name),
+            prefix: essay.html.clone(),
+            headline: essay.heading.clone(),
+            ..design.clone()
+        }
     }
 
     /// The book's own image, which shows a few of the designs' diagrams.
@@ -107,7 +120,9 @@ pub(crate) fn add(root: &Path, folder: &Path, site: &SiteUrl) -> Result<usize> {
     );
     let browser = chromium::find_chromium()
         .context("Chromium was not found; put Chromium or Chrome on your PATH, or set CHROMIUM to its location")?;
-    let (book, catalogue) = (config::read(root)?.book, Catalogue::load(root)?);
+    let (config, catalogue) = (config::read(root)?, Catalogue::load(root)?);
+    let book = config.book.clone();
+    let pages = Site::of(&MDBook::load_with_config(root, config)?.book).pages;
     let designs = catalogue
         .designs
         .iter()
@@ -116,10 +131,21 @@ pub(crate) fn add(root: &Path, folder: &Path, site: &SiteUrl) -> Result<usize> {
     previews.retain(|preview| folder.join(&preview.prefix).is_dir());
     // Last, because its empty prefix matches every page.
     previews.push(Preview::of_book(&book.description.unwrap_or_default(), &previews));
+    let previews = with_essays(previews, &pages, &catalogue);
     let folder = std::path::absolute(folder)?;
     render(&browser, &folder, &previews, &book.title.unwrap_or_default())?;
     stamp_pages(&folder, &previews, site)?;
     Ok(previews.len())
+}
+
+/// Adds the essays' previews in front, so that they match before their designs' do.
+fn with_essays(previews: Vec<Preview>, pages: &[Page], catalogue: &Catalogue) -> Vec<Preview> {
+    let essays = pages.iter().filter(|page| page.is_essay(catalogue)).filter_map(|page| {
+        let folder = page.html.strip_suffix("debrief.html")?;
+        let design = previews.iter().find(|preview| preview.prefix == folder)?;
+        Some(Preview::of_essay(page, design))
+    });
+    [essays.collect(), previews].concat()
 }
 
 /// Takes a screenshot of each preview, styled like the front page.
@@ -164,15 +190,24 @@ fn stamp_pages(folder: &Path, previews: &[Preview], site: &SiteUrl) -> Result<()
 mod tests {
     use super::*;
     use crate::fixture;
+    use mdbook_preprocessor::book::{Book, BookItem, Chapter};
 
     #[test]
-    fn pages_get_their_designs_image_once_however_often_they_are_stamped() {
+    fn pages_get_their_image_once_however_often_they_are_stamped() {
         let catalogue = fixture::catalogue();
         let design = Preview::of_design(&catalogue, &catalogue.designs[0]).unwrap();
-        let previews = [design, Preview::of_book("A workbook.", &[])];
+        let essay = Chapter::new(
+            "Debrief",
+            "# A claim".into(),
+            "designs/02-fixture-search/debrief.md",
+            vec![],
+        );
+        let pages = Site::of(&Book::new_with_items(vec![BookItem::Chapter(essay)])).pages;
+        let previews = with_essays(vec![design, Preview::of_book("A workbook.", &[])], &pages, &catalogue);
         let folder = tempfile::tempdir().unwrap();
         let cases = [
-            ("designs/02-fixture-search/debrief.html", "02"),
+            ("designs/02-fixture-search/debrief.html", "02-debrief"),
+            ("designs/02-fixture-search/discuss.html", "02"),
             ("method.html", "book"),
         ];
         fs::create_dir_all(folder.path().join("designs/02-fixture-search")).unwrap();
@@ -190,6 +225,7 @@ mod tests {
                 "{html}"
             );
             assert!(html.contains(&format!("\"https://example.org/book/{page}\"")), "{html}");
+            assert_eq!(html.contains("A claim"), image == "02-debrief", "{html}");
             assert!(!html.contains("old.example") && !html.contains("\"summary\""), "{html}");
         }
     }

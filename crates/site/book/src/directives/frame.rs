@@ -1,11 +1,11 @@
 //! Adds each page's header and footer: kicker, tabs, spoiler gate, sources, date and navigation links.
 
 use super::site::Tab;
-use super::{Cx, Page, drills, reviews};
+use super::{Cx, Page, drills, essay, reviews};
 use crate::content::predictions::ASSESSED;
 use crate::support::finding::Finding;
 use crate::support::html::escape;
-use crate::support::markdown;
+use crate::support::{markdown, reading_time};
 
 /// Wraps an expanded page in its header and footer.
 ///
@@ -44,16 +44,26 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
     let (head, body) = (text[..end].trim_start(), text[end..].trim_start_matches('\n'));
     let body_line = markdown::line_of(text, text.len() - body.len());
 
+    let is_essay = here.is_essay(cx.catalogue);
     let mut out = String::new();
     if here.has_spoilers() {
         out.push_str("<div class=\"not-in-print\">\n\n");
     }
     if *tab != Tab::Facilitate {
-        out.push_str(&kicker(cx, page, design));
+        let time = if is_essay {
+            format!("{} min read", reading_time::minutes(body))
+        } else {
+            format!("{} min of self-study", design.manifest.self_study_minutes)
+        };
+        out.push_str(&kicker(cx, page, design, time));
         out.push_str("\n\n");
     }
     out.push_str(&markdown::line_mark(1));
-    out.push_str(head);
+    if is_essay {
+        out.push_str(&essay::heading(head, design));
+    } else {
+        out.push_str(head);
+    }
     out.push_str("\n\n");
     if *tab == Tab::Read {
         out.push_str(&format!(
@@ -76,15 +86,12 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
             "<p class=\"gate-note\" data-design=\"{number}\">This page is for instructors. It reveals typical answers and common mistakes, so if you are working through the design yourself, commit your {sheet} first.</p>\n\n"
         ));
     }
-    if here.is_debrief() {
-        let (verdict, assessed) = if design.predictions.assessed {
-            (" and written your verdict", ASSESSED)
-        } else {
-            ("", "")
-        };
+    if is_essay {
+        out.push_str(&essay::open_gate(design));
+    } else if here.is_debrief() {
         out.push_str(&format!(
-            "<p class=\"gate-note\" data-design=\"{number}\">This page unlocks once you have committed your {sheet}{verdict}.</p>\n\n\
-             <details class=\"gate\" data-design=\"{number}\"{assessed}>\n<summary>Show anyway</summary>\n\n"
+            "<p class=\"gate-note\" data-design=\"{number}\">This page unlocks once you have committed your {sheet} and written your verdict.</p>\n\n\
+             <details class=\"gate\" data-design=\"{number}\"{ASSESSED}>\n<summary>Show anyway</summary>\n\n"
         ));
     }
     out.push_str(&markdown::line_mark(body_line));
@@ -146,10 +153,9 @@ fn brief_end(cx: &Cx<'_>, page: &Page, folder: &str, number: &str) -> String {
 }
 
 /// `Design 02 · 110 min of self-study · Queues and tails, …`.
-fn kicker(cx: &Cx<'_>, page: &Page, design: &crate::content::catalogue::Entry) -> String {
+fn kicker(cx: &Cx<'_>, page: &Page, design: &crate::content::catalogue::Entry, time: String) -> String {
     let m = &design.manifest;
-    let mut parts = vec![format!("<b>Design {}</b>", design.number())];
-    parts.push(format!("{} min of self-study", m.self_study_minutes));
+    let mut parts = vec![format!("<b>Design {}</b>", design.number()), time];
     if !m.blocks.is_empty() {
         let blocks: Vec<String> = m.blocks.iter().map(|slug| page.block_link(cx, slug)).collect();
         parts.push(blocks.join(", "));

@@ -14,6 +14,7 @@ pub(super) const BLOCK: &[&str] = &[
     "booklets",
     "calculator",
     "cards",
+    "copy",
     "curve",
     "day",
     "definitions",

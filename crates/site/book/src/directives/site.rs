@@ -1,7 +1,9 @@
 //! The site map: each page's design, its relative URLs and the reading order.
 
 use super::scan::{self, Kind};
+use crate::content::catalogue::Catalogue;
 use crate::content::interactive::Interactive;
+use crate::support::markdown;
 use mdbook_preprocessor::book::{Book, BookItem};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -71,6 +73,8 @@ pub(crate) struct Page {
     pub html: String,
     /// Its name in `SUMMARY.md`.
     pub title: String,
+    /// Its `# ` heading as plain text. An essay's is its claim, which must not appear in navigation.
+    pub heading: String,
     /// The design folder and tab, if the page belongs to a design.
     pub design: Option<(String, Tab)>,
     /// Whether it shows the whole ledger.
@@ -105,6 +109,7 @@ impl Page {
             source: source.into(),
             html: html_path(&slashed.join("/")),
             title: title.into(),
+            heading: title.into(),
             design,
             ledger: false,
             agenda: false,
@@ -142,6 +147,16 @@ impl Page {
     /// Whether it is a debrief.
     pub(crate) fn is_debrief(&self) -> bool {
         matches!(self.design, Some((_, Tab::Debrief)))
+    }
+
+    /// Whether it is a debrief that anyone may read. An assessed design's stays locked.
+    pub(crate) fn is_essay(&self, catalogue: &Catalogue) -> bool {
+        let Some((folder, Tab::Debrief)) = &self.design else {
+            return false;
+        };
+        catalogue
+            .by_folder(folder)
+            .is_some_and(|design| !design.predictions.assessed)
     }
 }
 
@@ -188,6 +203,7 @@ impl Site {
             let BookItem::Chapter(chapter) = item else { continue };
             let Some(source) = &chapter.source_path else { continue };
             let mut page = Page::new(source, &chapter.name);
+            page.heading = markdown::title_text(&chapter.content).unwrap_or(page.heading);
             page.for_instructors |= in_instructor_part;
             for found in scan::scan(&chapter.content).0 {
                 let Kind::Directive { name, args } = found.kind else {

@@ -1,6 +1,7 @@
-//! Writes the debriefs' text for search. It is separate from mdBook's index, because a reader has to unlock each one.
+//! Writes the debriefs' text for search. It is separate from mdBook's index, because an excerpt would give away
+//! an exercise. An assessed design's debrief is left out.
 
-use crate::content::predictions::ASSESSED;
+use crate::content::catalogue::Catalogue;
 use crate::directives::site::Site;
 use crate::support::html::{self, Tag, Token};
 use anyhow::Result;
@@ -25,15 +26,15 @@ pub(crate) struct DebriefIndex(String);
 
 impl DebriefIndex {
     /// Indexes the built pages in `book`.
-    pub(crate) fn write(book: &Path, site: &Site) -> Result<Self> {
+    pub(crate) fn write(book: &Path, site: &Site, catalogue: &Catalogue) -> Result<Self> {
         let mut pages = Vec::new();
         for page in site
             .pages
             .iter()
-            .filter(|page| page.is_debrief() || page.drill.is_some())
+            .filter(|page| page.is_essay(catalogue) || page.drill.is_some())
         {
             let html = fs::read_to_string(book.join(&page.html))?;
-            pages.push((&page.html, sections(&html), html.contains(ASSESSED)));
+            pages.push((&page.html, sections(&html)));
         }
         let script = format!("window.dsr.debriefs = {};\n", serde_json::to_string(&pages)?);
         let name = format!("debriefs-{}.js", fnv64(script.as_bytes()));
@@ -94,7 +95,7 @@ fn sections(page: &str) -> Vec<Section> {
 /// Whether an element holds something other than prose that every reader sees.
 fn is_skipped(tag: &Tag<'_>) -> bool {
     ["svg", "script", "style", "math"].contains(&tag.name)
-        || ["figure-table", "former-question"]
+        || ["copy-section", "figure-table", "former-question"]
             .iter()
             .any(|class| tag.has_class(class))
 }

@@ -1,5 +1,5 @@
-//! Gives each built page its own description and the Open Graph tags that shared links show, and marks answer keys
-//! `noindex`.
+//! Gives each built page its own description and the Open Graph tags that shared links show, gives a design's pages
+//! their browser titles, and marks answer keys `noindex`.
 
 use crate::content::catalogue::Catalogue;
 use crate::directives::site::{Page, Site, Tab};
@@ -8,19 +8,22 @@ use crate::support::finding::{Finding, Findings};
 use cli_support::text::html as escape;
 use mdbook::config::BookConfig;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::path::Path;
 
 /// The file of descriptions, by path in the source folder.
 const FILE: &str = "descriptions.toml";
 
-/// A page's title and description, for someone who sees only a link to it. Neither uses the page's text, so neither
-/// can give away an answer.
+/// A page's title and description, for someone who sees only a link to it. Only an essay's title, which is its
+/// claim, gives away an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Metadata {
     title: String,
     description: String,
     book_title: String,
-    /// Whether the page prints answers beside their questions with no gate, so that search engines should omit it.
+    /// Whether to replace mdBook's browser title, which is the name in the sidebar, such as "Evaluate".
+    replaces_title: bool,
+    /// Whether search engines should omit the page: an answer key, teaching notes or an assessed design's debrief.
     noindex: bool,
 }
 
@@ -51,8 +54,10 @@ pub(crate) fn of_site(
             ),
         };
         let description = written.get(&page.html).cloned().unwrap_or(description);
-        let noindex = page.key || matches!(page.design, Some((_, Tab::Facilitate)));
-        let metadata = Metadata { title, description, book_title: book_title.clone(), noindex };
+        let is_assessed_debrief = page.is_debrief() && !page.is_essay(catalogue);
+        let noindex = page.key || is_assessed_debrief || matches!(page.design, Some((_, Tab::Facilitate)));
+        let replaces_title = page.design.is_some();
+        let metadata = Metadata { title, description, book_title: book_title.clone(), replaces_title, noindex };
         if i == 0 {
             // mdBook writes the first chapter a second time as the front page.
             all.insert("index.html".into(), metadata.clone());
@@ -111,6 +116,10 @@ fn of_design_page(page: &Page, catalogue: &Catalogue) -> Option<(String, String)
             format!("{name}: exercise"),
             "Test your judgement in short Rust exercises that run in the browser.",
         ),
+        Tab::Debrief if page.is_essay(catalogue) => (
+            page.heading.clone(),
+            "An essay that works out the answer, with results from a simulator.",
+        ),
         Tab::Debrief => (
             format!("{name}: debrief"),
             "The explanation, which unlocks once you have committed your predictions.",
@@ -137,8 +146,18 @@ impl Metadata {
         if self.noindex {
             tags.push(("robots", "noindex"));
         }
-        set_tags(html, &tags)
+        let mut html = set_tags(html, &tags);
+        if let Some(old) = browser_title(&html).filter(|_| self.replaces_title) {
+            html.replace_range(old, &escape(&format!("{} - {}", self.title, self.book_title)));
+        }
+        html
     }
+}
+
+/// Where the text of a page's `<title>` is. A figure's `<title>` is in the body, and doesn't count.
+pub(crate) fn browser_title(html: &str) -> Option<Range<usize>> {
+    let (head, _) = html.split_once("</head>")?;
+    Some(head.find("<title>")? + "<title>".len()..head.find("</title>")?)
 }
 
 /// Adds `<meta>` tags to a page's head. They replace any with the same keys, each of which must be on its own line.
@@ -165,8 +184,13 @@ mod tests {
     use mdbook_preprocessor::book::{Book, BookItem, Chapter};
 
     const DEBRIEF: &str = "designs/02-fixture-search/debrief.md";
+    const PAGE: &str = "# A `p99` < 1 s {#old}\n\nThe answer is 42.";
 
     fn describe(descriptions: &str) -> Result<BTreeMap<String, Metadata>, String> {
+        describe_with(descriptions, &fixture::catalogue())
+    }
+
+    fn describe_with(descriptions: &str, catalogue: &Catalogue) -> Result<BTreeMap<String, Metadata>, String> {
         let root = tempfile::tempdir().unwrap();
         std::fs::write(root.path().join(FILE), descriptions).unwrap();
         let chapters = [
@@ -177,11 +201,11 @@ mod tests {
             ("Teaching", "designs/02-fixture-search/facilitate.md"),
             ("Key", "instructor/a-key.md"),
         ]
-        .map(|(title, path)| BookItem::Chapter(Chapter::new(title, "The answer is 42.".into(), path, vec![])));
+        .map(|(title, path)| BookItem::Chapter(Chapter::new(title, PAGE.into(), path, vec![])));
         let site = Site::of(&Book::new_with_items(chapters.into()));
         let mut book = BookConfig::default();
         (book.title, book.description) = (Some("Book".into()), Some("A workbook.".into()));
-        of_site(root.path(), &book, &site, &fixture::catalogue()).map_err(|e| e.to_string())
+        of_site(root.path(), &book, &site, catalogue).map_err(|e| e.to_string())
     }
 
     #[test]
@@ -190,8 +214,26 @@ mod tests {
         let descriptions = ["index.html", "a/index.html", "b.html"].map(|url| all[url].description.as_str());
         assert_eq!(descriptions, ["A workbook.", "About A.", "B, in Book. A workbook."]);
         let debrief = &all["designs/02-fixture-search/debrief.html"];
-        assert!(debrief.title.starts_with("02 ") && debrief.title.ends_with(": debrief"));
         assert!(!debrief.description.contains("42"), "{debrief:?}");
+    }
+
+    #[test]
+    fn an_essay_is_titled_by_its_claim_unless_its_design_is_assessed() {
+        let stamp = |catalogue: &Catalogue| {
+            let all = describe_with("", catalogue).unwrap();
+            all["designs/02-fixture-search/debrief.html"].stamp("<head><title>Debrief - Book</title>\n</head>")
+        };
+        let mut catalogue = fixture::catalogue();
+        let html = stamp(&catalogue);
+        assert!(html.contains("<title>A p99 &lt; 1 s - Book</title>"), "{html}");
+        assert!(html.contains("\"og:title\" content=\"A p99 &lt; 1 s\""), "{html}");
+        catalogue.designs[0].predictions.assessed = true;
+        let html = stamp(&catalogue);
+        assert!(
+            html.contains(": debrief - Book</title>") && html.contains("noindex"),
+            "{html}"
+        );
+        assert!(!html.contains("p99"), "{html}");
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! What search engines need from a book whose address is known: a sitemap, and each page's canonical URL.
 
+use crate::content::catalogue::Catalogue;
 use crate::directives::site::{Page, Site};
 use crate::support::site_url::SiteUrl;
 use cli_support::text::html as escape;
@@ -14,10 +15,12 @@ pub(crate) struct Sitemap<'a> {
 }
 
 impl Sitemap<'_> {
-    /// Lists the reading path. Search engines still reach other pages by links, and index those without `noindex`.
-    pub(crate) fn xml(&self) -> String {
-        let pages = self.site.pages.iter().filter(|page| page.on_reading_path());
+    /// Lists the reading path and the essays. Search engines still reach other pages by links, and index those without
+    /// `noindex`.
+    pub(crate) fn xml(&self, catalogue: &Catalogue) -> String {
+        let pages = self.site.pages.iter();
         let urls: String = pages
+            .filter(|page| page.on_reading_path() || page.is_essay(catalogue))
             .map(|page| format!("<url><loc>{}</loc></url>\n", self.escaped_url(page)))
             .collect();
         format!(
@@ -36,5 +39,23 @@ impl Sitemap<'_> {
     fn escaped_url(&self, page: &Page) -> String {
         let is_first = self.site.find(&page.source) == Some(0);
         escape(&format!("{}{}", self.address.0, if is_first { "" } else { &page.html }))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use mdbook_preprocessor::book::{Book, BookItem, Chapter};
+
+    #[test]
+    fn a_debrief_is_listed_unless_its_design_is_assessed() {
+        let chapters = ["front.md", "designs/02-fixture-search/debrief.md"]
+            .map(|path| BookItem::Chapter(Chapter::new("Page", String::new(), path, vec![])));
+        let site = Site::of(&Book::new_with_items(chapters.into()));
+        let sitemap = Sitemap { site: &site, address: "https://example.org".parse().unwrap() };
+        let mut catalogue = crate::fixture::catalogue();
+        assert!(sitemap.xml(&catalogue).contains("debrief.html"));
+        catalogue.designs[0].predictions.assessed = true;
+        assert!(!sitemap.xml(&catalogue).contains("debrief.html"));
     }
 }

@@ -86,6 +86,15 @@ pub(crate) fn title(text: &str) -> Option<Range<usize>> {
     .then_some(range)
 }
 
+/// The plain text of the heading that [`title`] finds.
+pub(crate) fn title_text(text: &str) -> Option<String> {
+    let parts = Parser::new_ext(&text[title(text)?], OPTIONS).filter_map(|event| match event {
+        Event::Text(part) | Event::Code(part) => Some(part.into_string()),
+        _ => None,
+    });
+    Some(parts.collect())
+}
+
 /// The anchor that mdBook gives a heading.
 pub(crate) fn anchor(heading: &str) -> String {
     let slug = heading.to_lowercase().replace(char::is_whitespace, "-");

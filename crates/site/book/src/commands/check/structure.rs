@@ -1,12 +1,13 @@
-//! Checks across pages: unlisted pages, incomplete designs, leaked answers and missing labs.
+//! Checks across pages: unlisted pages, incomplete designs, repeated titles, leaked answers and missing labs.
 
 use super::{BuiltBook, slash_path, walk};
 use crate::content::catalogue::Catalogue;
 use crate::directives::site::{Page, Site, Tab};
 use crate::directives::widgets::cited_by;
 use crate::simulation::labs;
+use crate::site::metadata;
 use crate::support::finding::{Finding, Findings};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// Runs all the checks.
@@ -20,6 +21,7 @@ pub(super) fn check(
 ) -> std::io::Result<()> {
     unlisted(root, src, site, all)?;
     designs(root, src, site, catalogue, all);
+    browser_titles(book, site, all);
     search(book, site, all)?;
     keys(root, src, site, all);
     lab_scripts(root, book, all);
@@ -92,6 +94,21 @@ fn designs(root: &Path, src: &Path, site: &Site, catalogue: &Catalogue, all: &mu
             if let Err(message) = catalogue.sources.get(&key) {
                 all.push(Finding::of("crates/models", format!("model {}: {message}", model.id)));
             }
+        }
+    }
+}
+
+/// Tabs, bookmarks and search engines must be able to tell the designs' pages apart.
+fn browser_titles(book: &BuiltBook, site: &Site, all: &mut Findings) {
+    let mut seen = BTreeMap::new();
+    let pages = site.pages.iter().filter(|page| page.design.is_some());
+    for page in pages.filter_map(|page| book.pages.get(&page.html)) {
+        let Some(title) = metadata::browser_title(&page.text).map(|range| &page.text[range]) else {
+            continue;
+        };
+        if let Some(other) = seen.insert(title, &page.name) {
+            let message = format!("its browser title, “{title}”, is also that of {other}; each must be distinct");
+            all.push(page.finding(Some(1), message));
         }
     }
 }

@@ -353,6 +353,30 @@ fn navigation_and_search_do_not_lead_to_answers() {
 }
 
 #[test]
+fn two_pages_of_a_design_cannot_share_a_browser_title() {
+    let p = TestBook::new();
+    p.build();
+    let findings = |titles: [&str; 2]| {
+        let mut summary = String::from("# Summary\n\n- [One](one.md)\n- [Sub](sub/README.md)\n");
+        for (name, title) in ["evaluate", "discuss"].into_iter().zip(titles) {
+            let page = format!("designs/02-fixture-search/{name}");
+            summary += &format!("- [{name}]({page}.md)\n");
+            p.write(&format!("src/{page}.md"), "# T\n");
+            let html = format!("<head><title>{title}</title></head><h1>T</h1>");
+            p.write(&format!("out/{page}.html"), &html);
+        }
+        p.write("src/SUMMARY.md", &summary);
+        p.findings()
+    };
+    let found = findings(["A", "A"]);
+    assert!(
+        found.contains("discuss.md:1: its browser title, “A”, is also that of"),
+        "{found}"
+    );
+    assert!(!findings(["A", "B"]).contains("browser title"));
+}
+
+#[test]
 fn a_released_page_or_anchor_must_still_exist() {
     let book = TestBook::new();
     book.write("released-anchors.txt", "# A comment\none.html one old-name\n");

@@ -109,6 +109,7 @@ impl Expansion<'_> {
                 let model = catalogue.model(args.split(' ').next().unwrap_or_default())?;
                 in_book("Calculator", model.title, "")
             }
+            "copy" => String::new(),
             "ledger" => self.ledger(args)?,
             "spoiler" => spoiler::open(args),
             "end" => spoiler::close(),

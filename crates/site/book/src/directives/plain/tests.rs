@@ -39,6 +39,12 @@ fn an_answer_is_folded_under_its_prompts_number() {
 }
 
 #[test]
+fn the_copy_button_leaves_no_trace() {
+    let without = page(Debrief, "One.\n\nTwo.\n").unwrap();
+    assert_eq!(page(Debrief, "One.\n\n{{copy}}\n\nTwo.\n").unwrap(), without);
+}
+
+#[test]
 fn nothing_is_dropped_silently() {
     for (source, expected) in [
         ("{{lab 02}}", "{{lab}} has no text form"),

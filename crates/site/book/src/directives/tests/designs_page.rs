@@ -29,14 +29,14 @@ fn a_designs_page_has_kicker_and_tabs() {
 }
 
 #[test]
-fn a_debrief_is_behind_the_gate_and_not_in_print() {
+fn a_debrief_is_inside_its_gate_and_not_in_print() {
     let out = book(&[
         (DEBRIEF, "# D\n\nAnswer [@dean2013].\n"),
         ("designs/02-fixture-search/evaluate.md", "# E\n"),
     ])
     .unwrap();
     let gate = out
-        .find("<details class=\"gate\" data-design=\"02\">\n<summary>Show anyway</summary>\n\n")
+        .find("<details class=\"gate\" data-design=\"02\" data-essay ")
         .unwrap();
     let (answer, sources, close) = (
         out.find("Answer").unwrap(),
@@ -48,7 +48,7 @@ fn a_debrief_is_behind_the_gate_and_not_in_print() {
         out.starts_with("<div class=\"not-in-print\">\n\n") && out.trim_end().ends_with("</div>"),
         "{out}"
     );
-    assert!(out.contains("your <a href=\"evaluate.html\">worksheet</a>"), "{out}");
+    assert!(out.contains("<a href=\"evaluate.html#worksheet-02\">"), "{out}");
 }
 
 #[test]

@@ -75,7 +75,7 @@ pub(super) fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Resul
     }
     exercises::write_short_links(folder, &catalogue)?;
     let metadata = metadata::of_site(root, &book.config.book, &site, &catalogue)?;
-    let debriefs = DebriefIndex::write(folder, &site)?;
+    let debriefs = DebriefIndex::write(folder, &site, &catalogue)?;
     let pages = site.pages.iter().map(|page| page.html.as_str());
     for page in pages
         .chain(["index.html", "404.html", "print.html"])
@@ -93,7 +93,7 @@ pub(super) fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Resul
         }
     }
     if let Some(sitemap) = &sitemap {
-        fs::write(folder.join(sitemap::FILE), sitemap.xml())?;
+        fs::write(folder.join(sitemap::FILE), sitemap.xml(&catalogue))?;
     }
     fs::write(
         folder.join(MARKER_FILE),
