@@ -58,9 +58,11 @@ test('a reader who only scrolls still gets every result', async ({ page }) => {
   await expect(figure.getByRole('button', { name: 'Pause' })).toBeVisible();
   await place(figure, -60);
   await expect.poll(() => timeOf(figure)).toBeGreaterThan(17);
-  // The jump passes figures that were never in view.
-  await place(page.locator('#in-production'), 60);
-  await expect(page.locator('figure.live:not(.is-over)')).toHaveCount(0);
+  await place(chart, 60);
+  await expect(figure.getByRole('slider')).toHaveValue('46');
+  await expect(chart.locator('.live-outcome:visible')).toHaveCount(0);
+  await place(chart, -60);
+  await expect(chart.locator('.live-outcome:visible')).toHaveCount(3);
   await expect(chart.getByRole('radio', { name: 'Drops expired attempts' })).toBeChecked();
 });
 
@@ -81,6 +83,8 @@ test.describe('with reduced motion', () => {
     await figure.getByRole('radio', { name: 'Threshold' }).press('ArrowDown');
     await expect(caption(figure)).toHaveText(/^When reboots work/);
     await expect(figure.locator('.live-stage').last()).toContainText(/Nodes serving: 17\d/);
+
+    await page.locator('#figure-erased').getByRole('button', { name: 'Show result' }).click();
     await expect(page.locator('#figure-erased .live-stage')).toContainText([
       /Shards lost: 4\d\d/,
       /Shards lost: 4\d\d/,

@@ -13,6 +13,8 @@ export class LiveFigure {
   #hasChosen = false;
   /** Only changes that the reader caused are announced. */
   #hasActed = false;
+  /** While the page prints, the charts belong in the text. */
+  #isPrinting = false;
   /** The markup that each box holds, so that an unchanged one isn't redrawn. @type {Map<Element, string>} */
   #drawn = new Map();
 
@@ -66,10 +68,14 @@ export class LiveFigure {
     );
     new ResizeObserver(() => this.#update()).observe(this.figure);
     addEventListener('beforeprint', () => {
+      this.#isPrinting = true;
       addStills(this.figure);
       for (const { chart, home } of this.charts) home.after(chart);
     });
-    addEventListener('afterprint', () => this.#update());
+    addEventListener('afterprint', () => {
+      this.#isPrinting = false;
+      this.#update();
+    });
   }
 
   /** Shows the run that tests this answer. @param {number} index */
@@ -105,8 +111,7 @@ export class LiveFigure {
   #updatePictures() {
     const { data, drawing, stageBoxes } = this;
     if (!drawing) {
-      // While the page prints, the charts belong in the text.
-      if (matchMedia('print').matches) return;
+      if (this.#isPrinting) return;
       this.charts.forEach(({ chart }, index) => {
         if (chart.parentElement !== stageBoxes[0]) stageBoxes[0].append(chart);
         chart.classList.toggle('is-shown', index === this.position);
