@@ -14,7 +14,7 @@ await withBook(process.argv[2], base => withBrowser(async browser => {
   for (const path of sampleOf(found.calculator)) {
     await profile(check, browser, base, path, async visit => {
       const page = await visit(path);
-      // Those of a debrief stand behind its gate, and some in a fold: each computes when it comes into view.
+      // Some are in a fold or behind a gate: each computes when it comes into view.
       await page.evaluate(() => document.querySelectorAll('details').forEach(fold => { fold.open = true; }));
       const count = await page.$$eval('block-calculator', list => list.length);
       for (let i = 0; i < count; i += 1) {

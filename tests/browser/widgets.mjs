@@ -12,7 +12,7 @@ export async function widgetsOf(check, browser, base) {
     if (html.includes('<block-calculator')) found.calculator.push(path);
     if (html.includes('<details class="gate"')) found.gate.push(path);
   }
-  // Checks use the first page, and a calculator in a locked debrief doesn't start.
+  // Checks use the first page, and a calculator in a debrief's fold doesn't start.
   found.calculator.sort((a, b) => found.gate.includes(a) - found.gate.includes(b));
   for (const [what, where] of Object.entries(found)) check(where.length > 0, `no page holds a ${what}`);
   return found;

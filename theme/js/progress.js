@@ -155,7 +155,9 @@ const here = (page || 'index.md').replace(/\.md$/, '.html');
 const end = main.querySelector('.reading-path');
 const entry = contents.querySelector('a[aria-current]')?.dataset.page;
 if (entry && end) {
-  if (!home && !isVisit()) change('dsr.read', [], { last: { page: here, title: pages.get(entry).name } });
+  const noteAsLast = () => !home && !isVisit() && change('dsr.read', [], { last: { page: here, title: pages.get(entry).name } });
+  noteAsLast();
+  essay?.addEventListener('toggle', noteAsLast);
   new IntersectionObserver((seen, watch) => {
     if (!seen.some(at => at.isIntersecting) || !countsAsRead()) return;
     watch.disconnect();

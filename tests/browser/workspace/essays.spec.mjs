@@ -99,6 +99,11 @@ test('nothing shows before the gate is decided, a fragment cannot open it, and a
   await other.evaluate(text => dsr.store.set('dsr.worksheet.08', text), sheet);
   await expectOpen(page);
   await expect(page.locator('.gate-note')).toBeHidden();
+
+  // A link that is copied now opens for anyone.
+  const tab = other.locator('.tabs').getByRole('link', { name: 'Debrief' });
+  await tab.dispatchEvent('contextmenu');
+  await expect(tab).toHaveAttribute('href', 'debrief.html');
 });
 
 test('search names no claim, leads to the open text, and omits the capstone', async ({ learner, page }) => {

@@ -30,10 +30,10 @@ test('a figure plays only in view, waits at its question, and pauses and scrubs 
   expect(await timeOf(figure)).toBe(6);
 
   await place(figure, 60);
-  await expect(figure.getByRole('slider')).toHaveValue('17');
+  await expect(figure.getByRole('slider')).toHaveValue('13');
   await expect(figure.getByRole('button', { name: 'Play' })).toBeVisible();
   await someFrames(page);
-  expect(await timeOf(figure)).toBe(17);
+  expect(await timeOf(figure)).toBe(13);
   await expect(figure.locator('.live-outcome:visible')).toHaveCount(0);
   await expect(figure.getByRole('status')).toBeEmpty();
 
@@ -66,6 +66,17 @@ test('a reader who only scrolls still gets every result', async ({ page }) => {
   await expect(chart.getByRole('radio', { name: 'Drops expired attempts' })).toBeChecked();
 });
 
+test('a position opens in the lab, which gives the same result', async ({ page }) => {
+  await page.goto(RETRIES);
+  const figure = page.locator('#figure-retries');
+  await figure.getByText('Show every result as text').click();
+  const position = figure.locator('.live-position').first();
+  const seconds = /Recovers in (\d+)/.exec((await position.textContent()) ?? '')?.[1];
+  await position.getByRole('link', { name: 'Open in the lab' }).click();
+  await page.getByRole('button', { name: 'Show the lab anyway' }).click();
+  await expect(page.locator('.lab-summary')).toContainText(new RegExp(`recovered ${seconds}\\s+s after`));
+});
+
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -96,7 +107,7 @@ test.describe('with reduced motion', () => {
     const [chart, grid] = [page.locator('#figure-relapse'), page.locator('#figure-limits')];
     await place(chart, 60);
     await expect(chart.locator('svg:visible')).toContainText(['Not at all']);
-    await chart.getByRole('button', { name: 'Yes' }).click();
+    await chart.getByRole('button', { name: 'None' }).click();
     await expect(chart.locator('svg:visible')).toContainText(['For 10 minutes']);
 
     await page.evaluate(() => dispatchEvent(new Event('beforeprint')));

@@ -1,7 +1,7 @@
 // Marks the links that lead a learner to their design's debrief, and hides a marked essay before the first paint.
 import { GATED, UNDECIDED, isGated } from './route.js';
 
-const DEBRIEF = /\/designs\/[^/]+\/debrief(\.html)?$/;
+const DEBRIEF = /\/designs\/(\d+)[^/]*\/debrief(\.html)?$/;
 
 /** @param {{pathname: string}} url */
 const folderOf = ({ pathname }) => pathname.replace(/[^/]*$/, '');
@@ -17,8 +17,12 @@ function leadsThroughDesign(link) {
 /** @param {Event} event */
 function markLink({ target }) {
   const link = target instanceof Element && target.closest('a[href]');
-  if (!(link instanceof HTMLAnchorElement) || !DEBRIEF.test(link.pathname)) return;
-  if (!link.getAttribute('href')?.startsWith('#') && leadsThroughDesign(link)) link.search = GATED;
+  if (!(link instanceof HTMLAnchorElement) || link.getAttribute('href')?.startsWith('#')) return;
+  const design = DEBRIEF.exec(link.pathname)?.[1];
+  if (!design || !leadsThroughDesign(link)) return;
+  // Someone who has passed the gate may be copying the link for a colleague. `core.js` may not have loaded yet.
+  const core = /** @type {{dsr?: Partial<typeof import('../entries/core.js')>}} */ (globalThis).dsr;
+  if (!core?.hasPassedGate?.(design)) link.search = GATED;
 }
 
 // Marking a link as it is used covers those that scripts add, and those used before the page has loaded.
@@ -26,6 +30,8 @@ for (const type of ['pointerdown', 'contextmenu', 'click']) document.addEventLis
 
 if (isGated(location) && DEBRIEF.test(location.pathname)) {
   document.documentElement.classList.add(UNDECIDED);
+  // If the script that decides never arrives, an open essay is better than a blank page.
+  addEventListener('load', () => document.documentElement.classList.remove(UNDECIDED));
   // The page's own <title> hasn't been parsed yet, so this adds one in front of it, which takes precedence.
   document.title = 'Debrief';
 }

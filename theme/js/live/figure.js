@@ -35,6 +35,8 @@ export class LiveFigure {
     this.transport = markup.transport(data.time);
     this.captions = markup.captions(data);
     this.stageBoxes = this.#staged().map(() => make('div', { className: 'live-stage' }));
+    /** Names the selected position, unless a stage's own title does. */
+    this.showing = make('p', { className: 'live-showing', hidden: Boolean(this.drawing) && !data.sides.length });
     this.legend = make('div', { className: 'live-legend' });
     this.status = make('p', { className: 'sr', role: 'status' });
     this.playback = new Playback(figure, data.time, () => this.#update());
@@ -42,7 +44,7 @@ export class LiveFigure {
     if (data.answers.length) figure.querySelector('figcaption')?.append(this.answers.element);
     const stages = make('div', { className: 'live-stages' }, ...this.stageBoxes);
     const parts = [this.transport, this.control, this.captions].map(part => part.element);
-    text.before(make('div', { className: 'live-player' }, stages, this.legend, ...parts, this.status));
+    text.before(make('div', { className: 'live-player' }, this.showing, stages, this.legend, ...parts, this.status));
     text.open = false;
     figure.classList.add('is-live');
     figure.style.setProperty('--sides', String(data.positions[0].runs.length));
@@ -86,6 +88,8 @@ export class LiveFigure {
       button.setAttribute('aria-pressed', String(other === index));
       button.setAttribute('aria-disabled', 'true');
     });
+    // The question can be in view while the stage is still below the window.
+    this.figure.scrollIntoView({ block: 'nearest' });
     this.playback.finish();
   }
 
@@ -103,6 +107,7 @@ export class LiveFigure {
       this.position = (playback.isOver ? data.answers.find(({ isCorrect }) => isCorrect)?.shows : null) ?? data.opensOn;
     this.figure.classList.toggle('is-over', playback.isOver);
     this.control.rows.forEach(({ radio }, index) => radio && (radio.checked = index === this.position));
+    setText(this.showing, `${data.control}: ${data.positions[this.position].label}`);
     this.#updatePictures();
     this.#updateTransport();
     this.#updateCaption();

@@ -1,9 +1,8 @@
 // The grid drawing: a square for each machine, with gauges below it. Each look has its own shape or brightness.
-import { Layers, STRIP_HEIGHT, box, cross, disc, path, round, square, text } from './svg.js';
+import { Layers, STRIP_HEIGHT, box, cross, disc, moved, path, round, square, text } from './svg.js';
 
 const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
-const MAX_PITCH = 18;
-const GAUGE_HEIGHT = 32;
+const MAX_PITCH = 17;
 
 /** @param {Layers} layers @param {string} look @param {number} x @param {number} y @param {number} size */
 function addMachine(layers, look, x, y, size) {
@@ -29,19 +28,20 @@ export function looksAt({ columns, rows, changes }, frame) {
 /** A gauge with no minimum counts damage. @param {RecordedGauge} gauge @param {number} value */
 const isBad = ({ needed }, value) => (needed === null ? value > 0 : value < needed);
 
-/** @param {RecordedGauge} gauge @param {number} frame @param {number} y @param {number} width */
-function drawGauge(gauge, frame, y, width) {
+/** @param {RecordedGauge} gauge @param {number} frame @param {number} width @returns {Sketch} */
+function drawGauge(gauge, frame, width) {
   const { label, total, needed, values } = gauge;
   const value = values[frame];
   const hasRoom = width > 280;
   const outOf = hasRoom && value ? ` of ${total.toLocaleString('en-GB')}` : '';
   const reading = `${label}: ${value ? value.toLocaleString('en-GB') : 'none'}${outOf}`;
-  let body = text(0, y + 15, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
-  body += path(box(0, y + 20, width, 9), 'track');
-  body += path(box(0, y + 20, (value / total) * width, 9), isBad(gauge, value) ? 'failed' : 'enough');
-  if (needed === null) return body;
+  let body = text(0, 15, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
+  body += path(box(0, 20, width, 9), 'track');
+  body += path(box(0, 20, (value / total) * width, 9), isBad(gauge, value) ? 'failed' : 'enough');
+  if (needed === null) return { body, height: 32 };
   const tick = (needed / total) * width;
-  return body + path(box(tick - 1, y + 17, 2, 15), 'solid') + (hasRoom ? text(tick, y + 14, 'needed', 'middle') : '');
+  body += path(box(tick - 1, 17, 2, 15), 'solid') + text(tick, hasRoom ? 14 : 43, 'needed', 'middle');
+  return { body, height: hasRoom ? 32 : 43 };
 }
 
 /** @param {LiveData} data @param {LiveTimes} times @returns {LiveDrawing} */
@@ -57,7 +57,7 @@ export function gridDrawing(data, { from, until }) {
 
   return {
     unit,
-    stripTitle: `${gauges[0].label}, over ${until - from} ${unit}.${limitNote}`,
+    stripTitle: `${gauges[0].label}, from ${from} to ${until} ${unit}.${limitNote}`,
     swatch(look, x, y) {
       const layers = new Layers(LAYERS);
       addMachine(layers, look, x, y, 12);
@@ -76,14 +76,13 @@ export function gridDrawing(data, { from, until }) {
       };
       looksAt(grid, frame).forEach((look, machine) => add(look, machine, 0.8 * pitch));
       if (showsFollowed) for (const machine of grid.followed) add('followed', machine, pitch + 1);
-      const bottom = top + grid.rows * pitch;
-      const readings = grid.gauges.map((gauge, index) =>
-        drawGauge(gauge, frame, bottom + index * GAUGE_HEIGHT, grid.columns * pitch),
-      );
-      return {
-        body: text(0, 14, title, 'title') + layers + readings.join(''),
-        height: bottom + readings.length * GAUGE_HEIGHT + 2,
-      };
+      let [body, height] = [text(0, 14, title, 'title') + layers, top + grid.rows * pitch];
+      for (const gauge of grid.gauges) {
+        const drawn = drawGauge(gauge, frame, grid.columns * pitch);
+        body += moved(0, height, drawn.body);
+        height += drawn.height;
+      }
+      return { body, height };
     },
     strip(run, time, width) {
       const [grid, gauge] = [gridOf(run), plotted(run)];

@@ -1,11 +1,11 @@
 // Illustrates a figure's text with the end of every run, for paper and for the exported book.
 import { make } from '../common/make.js';
 import { drawLegend, drawingOf, readData } from './drawings.js';
-import { moved, svg } from './svg.js';
+import { STRIP_HEIGHT, moved, svg } from './svg.js';
 
 /** The widths of the PDF's text block and of a small e-reader, in CSS pixels. */
 const WIDTHS = { wide: 620, narrow: 340 };
-const SIDE_GAP = 20;
+const GAP = 20;
 
 /** @param {(width: number) => Sketch} draw @param {string} label */
 function atBothWidths(draw, label) {
@@ -22,16 +22,24 @@ export function addStills(figure) {
   if (!drawing || !data.time || figure.querySelector('.live-still')) return;
   const { until } = data.time;
   const legend = `Legend: ${data.legend.map(([, words]) => words).join('; ')}.`;
-  figure.querySelector('.live-positions')?.before(atBothWidths(width => drawLegend(data, drawing, width), legend));
+  const note = `Each picture shows the end of a run, above a strip for the whole run. ${drawing.stripTitle}`;
+  figure.querySelector('.live-positions')?.before(
+    make('p', { className: 'live-still' }, note),
+    atBothWidths(width => drawLegend(data, drawing, width), legend),
+  );
 
   figure.querySelectorAll('.live-position').forEach((item, index) => {
-    const { runs } = data.positions[index];
+    const { label, runs } = data.positions[index];
     const draw = (/** @type {number} */ width) => {
-      const each = (width - SIDE_GAP * (runs.length - 1)) / runs.length;
-      const stages = runs.map((run, side) => drawing.stage(run, data.sides[side] ?? '', until, each));
-      const body = stages.map((stage, side) => moved(side * (each + SIDE_GAP), 0, stage.body)).join('');
-      return { body, height: stages[0].height };
+      const each = (width - GAP * (runs.length - 1)) / runs.length;
+      const stages = runs.map((run, side) => drawing.stage(run, data.sides[side] ?? label, until, each));
+      const stripTop = stages[0].height + 6;
+      const columns = runs.map((run, side) => {
+        const strip = moved(0, stripTop, drawing.strip(run, until, each).body);
+        return moved(side * (each + GAP), 0, stages[side].body + strip);
+      });
+      return { body: columns.join(''), height: stripTop + STRIP_HEIGHT };
     };
-    item.append(atBothWidths(draw, `The end of the run. ${item.textContent}`));
+    item.append(atBothWidths(draw, `The end of the run: ${label}. The text above describes it.`));
   });
 }

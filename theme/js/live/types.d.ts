@@ -1,11 +1,12 @@
 // What the build embeds in a live figure. `design_schema::recording` defines the recordings.
 
-/** Times are in hundredths of a second. The others count from `sent`, and are null if the recording ends first. */
+/** Times are in hundredths of a second. A delay counts from `sent`, and is null if the recording ends first. */
 type RecordedAttempt = [
   sent: number,
   backoff: number | null,
   started: number | null,
-  finished: number | null,
+  /** The time from starting it to finishing it. */
+  work: number | null,
   timedOut: number | null,
   isRejected: boolean,
 ];

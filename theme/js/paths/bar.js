@@ -17,7 +17,7 @@ function setUp() {
   if (first !== undefined) return;
   const here = page.replace(/\.md$/, '.html');
   const kicker = [...(document.querySelector('.kicker')?.childNodes ?? [])].find(node =>
-    node.nodeValue?.includes('self-study'),
+    /self-study|min read/.test(node.nodeValue ?? ''),
   );
   const fullTimes = kicker?.nodeValue ?? '';
 

@@ -354,8 +354,7 @@ pub(crate) const WORKERS: NumberKnob = NumberKnob {
     default: 50.0,
     help: "How many attempts the dependency can work on at once. With one queue per shard, this is rounded up to a \
            multiple of ten.",
-    phrase: "the dependency has {} workers",
-    special_phrases: &[(1.0, "the dependency has one worker")],
+    phrase: "the number of workers is set to {}",
     ..NumberKnob::ASSUMPTION
 };
 

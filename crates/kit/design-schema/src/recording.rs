@@ -45,12 +45,14 @@ pub struct Attempt {
     pub is_rejected: bool,
 }
 
-/// A page holds thousands of attempts, so each is an array instead of an object.
+/// A page holds thousands of attempts, so each is an array instead of an object. Its fourth item counts from the
+/// third, because small numbers compress better.
 type AttemptRow = (u32, Option<u32>, Option<u32>, Option<u32>, Option<u32>, bool);
 
 impl From<Attempt> for AttemptRow {
     fn from(Attempt { sent, backoff, started, finished, timed_out, is_rejected }: Attempt) -> Self {
-        (sent, backoff, started, finished, timed_out, is_rejected)
+        let work = started.zip(finished).map(|(started, finished)| finished - started);
+        (sent, backoff, started, work, timed_out, is_rejected)
     }
 }
 

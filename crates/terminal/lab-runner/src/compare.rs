@@ -17,6 +17,12 @@ pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<
         Some(at) => (&knobs[..at], &knobs[at + 1..]),
         None => (knobs, &[][..]),
     };
+    let number = other.parse::<f64>().ok();
+    if number.is_some() && !second.is_empty() {
+        return Err(format!(
+            "`with` changes the second result, but {other} is a number; remove one of them"
+        ));
+    }
     let values_with = |second: &[&str]| {
         // Settings for the second result override the shared ones.
         let named = |word: &&&str| !second.iter().any(|own| own.split('=').next() == word.split('=').next());
@@ -30,10 +36,10 @@ pub(super) fn compare(lab: &'static (dyn Lab + Sync), words: &[&str]) -> Result<
     let held = sim::sweep(&seeds, |seed| {
         let run = finish(&mut *lab.start(&first, *seed));
         let a = value(&run, one)?;
-        let b = match other.parse() {
-            Ok(number) => number,
-            Err(_) if second.is_empty() => value(&run, other)?,
-            Err(_) => value(&finish(&mut *lab.start(&own, *seed)), other)?,
+        let b = match number {
+            Some(number) => number,
+            None if second.is_empty() => value(&run, other)?,
+            None => value(&finish(&mut *lab.start(&own, *seed)), other)?,
         };
         Ok(if *sign == "<" { a < b } else { a > b })
     });
@@ -79,6 +85,7 @@ mod tests {
                 "p99 < p99_wait leaves=3 queries_per_second=20",
                 "no result “p99”; it has p50_wait",
             ),
+            ("p99_hedge < 40 with leaves=3", "40 is a number"),
             ("p99_hedge < p99_wait leafs=3", "leafs"),
         ] {
             let e = compared(words).unwrap_err();

@@ -21,7 +21,7 @@ const LOAD_WINDOW = 10;
 /** @param {QueueRecording} recording @returns {QueueRun} */
 export function unpack(recording) {
   let accepted = 0;
-  const attempts = recording.attempts.map(([sent, backoff, started, finished, timedOut, isRejected]) => {
+  const attempts = recording.attempts.map(([sent, backoff, started, work, timedOut, isRejected]) => {
     const after = (/** @type {number | null} */ delay) => (delay === null ? Infinity : (sent + delay) / 100);
     return {
       place: isRejected ? accepted : accepted++,
@@ -30,7 +30,7 @@ export function unpack(recording) {
       decided: after(-(backoff ?? 0)),
       sent: after(0),
       started: after(started),
-      finished: after(finished),
+      finished: after(work === null ? null : Number(started) + work),
       timedOut: after(timedOut),
     };
   });

@@ -25,7 +25,7 @@ function drawQueue(run, { isNarrow, left, worker, line, top, middle, bottom, gat
       path(box(1, middle - 18, left - 16, 36), 'part') +
       text((left - 14) / 2, middle + 4.5, 'Callers', 'middle strong');
   body += path(`M${round(line)} ${top - 26}V${round(bottom)}`, 'limit');
-  body += text(line + 6, top - 16, `${run.timeout} s of work${isNarrow ? '' : ', equal to the timeout'}`);
+  body += text(line + 6, top - 16, `${run.timeout} s of work = the timeout`);
   if (gate !== null) {
     body += path(box(gate - 4, top, 4, bottom - top + 6), 'solid');
     body += text(limitLabelEnd(gate), bottom + 19, 'Queue limit', 'end strong');

@@ -84,7 +84,7 @@ fn a_chart_draws_every_position_with_its_own_ids() {
     let html = essay(&chart).unwrap();
     for words in [
         "figure-fleet-0-720-title\">Weather: Calm",
-        "figure-fleet-1-340-desc\">Waiting wins.",
+        "figure-fleet-1-720-desc\">Waiting wins.",
     ] {
         assert!(html.contains(words), "{words} in {html}");
     }
