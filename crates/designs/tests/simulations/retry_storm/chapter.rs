@@ -441,3 +441,10 @@ fn adding_attempts_across_layers_is_diagnosed() {
     let v = calculate::tries_at_the_bottom(|layers, tries| f64::from(1 + layers * (tries - 1))).verdict();
     assert_eq!(v.belief.as_deref(), Some("layers_add"), "{v}");
 }
+
+#[test]
+fn a_queue_just_under_the_timeout_does_not_always_recover() {
+    let system = System { queue: 490, ..stalled(secs(10), 120) };
+    let stays_down = |seed| run(&system, RetryUpTo::at_once(4), seed).success(secs(110), secs(120)) < 0.5;
+    assert!((1..=20).any(stays_down));
+}
