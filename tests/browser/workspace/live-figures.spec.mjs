@@ -74,7 +74,8 @@ test('a position opens in the lab, which gives the same result', async ({ page }
   const seconds = /Recovers in (\d+)/.exec((await position.textContent()) ?? '')?.[1];
   await position.getByRole('link', { name: 'Open in the lab' }).click();
   await page.getByRole('button', { name: 'Show the lab anyway' }).click();
-  await expect(page.locator('.lab-summary')).toContainText(new RegExp(`recovered ${seconds}\\s+s after`));
+  const summary = page.locator('.lab-summary').filter({ hasText: 'no retries' }).first();
+  await expect(summary).toContainText(new RegExp(`recovered ${seconds}\\s+s after`));
 });
 
 test.describe('with reduced motion', () => {
