@@ -107,9 +107,9 @@ test.describe('with reduced motion', () => {
     await page.goto(FLEET);
     const [chart, grid] = [page.locator('#figure-relapse'), page.locator('#figure-limits')];
     await place(chart, 60);
-    await expect(chart.locator('svg:visible')).toContainText(['Not at all']);
+    await expect(chart.locator('svg:visible')).toContainText(['never boot']);
     await chart.getByRole('button', { name: 'None' }).click();
-    await expect(chart.locator('svg:visible')).toContainText(['For 10 minutes']);
+    await expect(chart.locator('svg:visible')).toContainText(['for 10 minutes']);
 
     await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
     await page.emulateMedia({ media: 'print' });
@@ -117,7 +117,7 @@ test.describe('with reduced motion', () => {
     await expect(grid.locator('.live-position svg:visible')).toHaveCount(4);
     await page.emulateMedia({ media: 'screen' });
     await page.evaluate(() => dispatchEvent(new Event('afterprint')));
-    await expect(chart.locator('svg:visible')).toContainText(['For 10 minutes']);
+    await expect(chart.locator('svg:visible')).toContainText(['for 10 minutes']);
   });
 
   test('on a phone, no label leaves its stage or covers another', async ({ page, learner }) => {
