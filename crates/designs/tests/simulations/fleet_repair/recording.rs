@@ -50,7 +50,7 @@ fn both_incidents_raise_the_same_alarms() {
 }
 
 #[test]
-fn the_followed_shard_loses_its_replicas_one_at_a_time() {
+fn the_followed_shards_last_replica_is_erased_an_hour_after_the_others_are_back() {
     let grid = recorded("rate=off at_once=10 run_lasts=8", 396.0).unwrap();
     let first = |node: usize, wanted: Look| {
         let found = grid
@@ -65,8 +65,10 @@ fn the_followed_shard_loses_its_replicas_one_at_a_time() {
         .map(|&node| (first(node, Look::Busy), first(node, Look::Incomplete)))
         .collect();
     replacements.sort_unstable();
-    assert_eq!(replacements.len(), 3);
-    assert!(replacements[0].1 < replacements[1].0, "{replacements:?}");
+    let [(_, first_back), (_, second_back), (last_erased, _)] = replacements[..] else {
+        panic!("a shard has three replicas, not {replacements:?}");
+    };
+    assert!(first_back.max(second_back) + 60 < last_erased, "{replacements:?}");
     let end = looks_at(&grid, 396);
     assert!(grid.followed.iter().all(|&node| end[node] == Look::Incomplete));
 }
