@@ -46,7 +46,6 @@ export class LiveFigure {
     const parts = [this.transport, this.control, this.captions].map(part => part.element);
     text.before(make('div', { className: 'live-player' }, this.showing, stages, this.legend, ...parts, this.status));
     text.open = false;
-    figure.classList.add('is-live');
     figure.style.setProperty('--sides', String(data.positions[0].runs.length));
     this.#listen();
     // With nothing to predict, a chart has nothing to hold back.

@@ -19,7 +19,7 @@ function addMachine(layers, look, x, y, size) {
 const frameAt = ({ step, gauges }, time) => Math.min(Math.floor(time / step + 1e-6), gauges[0].values.length - 1);
 
 /** @param {GridRecording} recording @param {number} frame @returns {MachineLook[]} */
-export function looksAt({ columns, rows, changes }, frame) {
+function looksAt({ columns, rows, changes }, frame) {
   const looks = Array.from({ length: columns * rows }, () => /** @type {MachineLook} */ ('healthy'));
   for (const [from, machine, look] of changes) if (from <= frame) looks[machine] = look;
   return looks;
