@@ -1,0 +1,116 @@
+// Stores the reader's wins in the races. They are exported beside the drills, but earn no points.
+import { store } from '../common/store.js';
+import { date } from '../common/values.js';
+/** @import { Merge } from './merge.js' */
+
+/**
+ * @typedef {object} RaceWin
+ * @property {number} schema
+ * @property {string[]} moves The latest win. It is empty for a sound race, which is won by saying that it is safe.
+ * @property {string} won The date of the first win.
+ * @property {boolean} solution_shown Whether every win came after "Show me".
+ */
+
+const SCHEMA = 1;
+const MAX_RACES = 100;
+export const MAX_MOVES = 200;
+export const FILE = 'race-wins.toml';
+
+/** @param {string} id The design's number and the race's, such as `09.1`. */
+export const keyOf = id => `dsr.race.${id}`;
+/** @param {string} key */
+export const idOfKey = key => /^dsr\.race\.(\d\d\.[1-9])$/.exec(key)?.[1];
+/** Also matches the versions that `dsr import` set aside. @param {string} path */
+export const isFile = path => /^exercises\/drills\/(kept\/)?race-wins(\.\d+)*\.toml$/.test(path);
+
+/** @param {unknown} name */
+const isMove = name => typeof name === 'string' && /^[A-Za-z0-9]{1,40}$/.test(name);
+
+/** Throws if the record is invalid. @param {any} raw @returns {RaceWin} */
+function validate({ moves, won, solution_shown }) {
+  if (!Array.isArray(moves) || moves.length > MAX_MOVES || !moves.every(isMove))
+    throw new Error(`“moves” must be a list of at most ${MAX_MOVES} names, each of 1 to 40 letters or digits`);
+  if (!date(won)) throw new Error('“won” must be a date in quotation marks');
+  return { schema: SCHEMA, moves, won, solution_shown: solution_shown === true };
+}
+
+/** Returns null for a value that is missing, damaged or from a newer release. @param {string | null} json */
+export function parse(json) {
+  try {
+    const raw = JSON.parse(json ?? '');
+    return raw.schema === SCHEMA ? validate(raw) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** @param {string} id */
+export const read = id => parse(store.get(keyOf(id)));
+
+/** The IDs of the races that the reader has won, in the book's order. */
+export const won = () =>
+  store
+    .keys()
+    .flatMap(key => idOfKey(key) ?? [])
+    .filter(read);
+
+/** Keeps the moves of `win`, and the earlier date. @param {RaceWin} win @param {RaceWin | null} other */
+const combine = (win, other) =>
+  other
+    ? {
+        ...win,
+        won: Date.parse(other.won) < Date.parse(win.won) ? other.won : win.won,
+        solution_shown: win.solution_shown && other.solution_shown,
+      }
+    : win;
+
+/** @param {string} id @param {RaceWin} win */
+function write(id, win) {
+  if (!read(id)) store.setAside(keyOf(id));
+  return store.set(keyOf(id), JSON.stringify(win));
+}
+
+/**
+ * Returns the reason if the browser refuses the write, and otherwise null. Throws if the moves are invalid.
+ * @param {string} id
+ * @param {string[]} moves
+ * @param {boolean} solutionShown
+ */
+export function saveWin(id, moves, solutionShown) {
+  const win = validate({ moves, won: new Date().toISOString(), solution_shown: solutionShown });
+  return write(id, combine(win, read(id)));
+}
+
+/**
+ * A record doesn't say when its moves were played, so this browser's stand.
+ * @param {Merge} merge
+ * @param {string} id
+ * @param {RaceWin} theirs
+ */
+export const planImport = (merge, id, theirs) =>
+  merge.plan(() => {
+    const ours = read(id);
+    const both = ours ? combine(ours, theirs) : theirs;
+    if (JSON.stringify(both) === JSON.stringify(ours)) return;
+    write(id, both);
+    merge.imported.add(`race ${id}`);
+  });
+
+export const toToml = () =>
+  dsr.archive.toml.stringify({ schema: SCHEMA, races: Object.fromEntries(won().map(id => [id, read(id)])) });
+
+/** The records in a parsed file. Throws if any is invalid. @param {any} file */
+export function fromFile({ races = {} }) {
+  const ids = Object.keys(races);
+  if (typeof races !== 'object' || ids.length > MAX_RACES || !ids.every(id => idOfKey(keyOf(id))))
+    throw new Error(`it must have at most ${MAX_RACES} tables, with names such as [races."09.1"]`);
+  return new Map(
+    ids.map(id => {
+      try {
+        return [id, validate(races[id])];
+      } catch (error) {
+        throw new Error(`in race ${id}, ${/** @type {Error} */ (error).message}`, { cause: error });
+      }
+    }),
+  );
+}
