@@ -45,3 +45,9 @@ test('the pages read on either side stay read', async () => {
   const merged = await synced('dsr.read', '{"pages":["a","b"]}', '{"pages":["b","c"]}');
   assert.deepEqual(JSON.parse(merged).pages, ['b', 'c', 'a']);
 });
+
+test('a stale page does not shorten or extend the moves of a race', async () => {
+  const win = (...moves) => JSON.stringify({ schema: 1, moves, won: '2026-01-01T00:00:00Z', solution_shown: false });
+  const shared = win('RunA', 'RunA', 'ExpireLease', 'RunA');
+  assert.equal(await synced('dsr.race.09.1', win('RunB'), shared), shared);
+});

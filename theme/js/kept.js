@@ -4,6 +4,7 @@
 // loses what is here. docs/stored-formats.md describes the keys and the copy.
 import * as AnswerBackup from './answers/backup.js';
 import * as Goals from './answers/goals.js';
+import * as Races from './answers/races.js';
 import * as Reality from './answers/reality.js';
 import * as Records from './answers/records.js';
 import * as Reviews from './answers/reviews.js';
@@ -91,6 +92,7 @@ import { isCommitted } from './worksheets/gates.js';
     if (Votes.designOfKey(key)) return Votes.parse(text) !== null;
     if (Goals.designOfKey(key)) return Goals.parse(text) !== null;
     if (Reality.checkOfKey(key)) return Reality.parse(text) !== null;
+    if (Races.idOfKey(key)) return Races.parse(text) !== null;
     const number = sheetNumber(key);
     if (!number) return true;
     try {
@@ -182,6 +184,7 @@ import { isCommitted } from './worksheets/gates.js';
       [keys.filter(Votes.designOfKey).length, n => count(n, 'debate')],
       [Reviews.started().length, n => count(n, 'design review')],
       [Reality.started().length, n => count(n, 'reality check')],
+      [Races.won().length, n => `${count(n, 'race')} won`],
       [keys.filter(isSystem).length, n => count(n, 'system description')],
       [progress.listed('dsr.solved').size, n => count(n, 'solved step')],
       [keys.filter(key => key.endsWith('.unread')).length, n => `${count(n, 'unreadable record')} (set aside, but included when you export)`],

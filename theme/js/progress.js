@@ -120,7 +120,7 @@ function showResume() {
   document.querySelector('.elsewhere')?.remove();
   const apart = !lastPage() && store.elsewhere();
   if (apart) main.querySelector('h1 + p')?.after(make('p', 'resume elsewhere', apart));
-  if (lastPage() || location.hash.startsWith('#finished-') || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|debate|goal|review|reality|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
+  if (lastPage() || location.hash.startsWith('#finished-') || store.keys().some(key => /^dsr\.(worksheet\.|solved|step|draft|debate|goal|review|reality|race|path)/.test(key))) need('paths').then(() => need('home')).catch(retry);
 }
 
 const startPath = ({ target }) => {

@@ -6,6 +6,7 @@ import * as Designs from './designs.js';
 import * as Goals from './goals.js';
 import { MAX_FILE_BYTES } from './import.js';
 import { Merge } from './merge.js';
+import * as Races from './races.js';
 import * as Reality from './reality.js';
 import * as Records from './records.js';
 import * as Reviews from './reviews.js';
@@ -79,6 +80,13 @@ export async function restore(backup) {
     const predictions = check && Reality.parse(json);
     if (!predictions) continue;
     Reality.planImport(merge, check, predictions);
+    rest.delete(key);
+  }
+  for (const [key, json] of rest) {
+    const id = Races.idOfKey(key);
+    const win = id && Races.parse(json);
+    if (!win) continue;
+    Races.planImport(merge, id, win);
     rest.delete(key);
   }
   if (!(await merge.finish())) throw new Error('you cancelled the import');

@@ -5,6 +5,7 @@ import * as Designs from './designs.js';
 import * as Downloads from './downloads.js';
 import * as Drafts from './drafts.js';
 import * as Goals from './goals.js';
+import * as Races from './races.js';
 import * as Reality from './reality.js';
 import * as Records from './records.js';
 import * as Reviews from './reviews.js';
@@ -24,6 +25,7 @@ exercises/NN-slug/kept/            other versions of your answers, and their his
 exercises/drills/                  your answers to the drills
 exercises/drills/review-NN.toml    your comments in a design review, which earn no points
 exercises/drills/reality-checks.toml  your predictions in the reality checks, which earn no points
+exercises/drills/race-wins.toml    the races that you won in the book, which earn no points
 .learn/progress.toml               solved steps and their dates, attempts, hints and first commits
 
 To continue in another browser, press "Import answers" on any exercise page.
@@ -87,6 +89,7 @@ function exerciseFiles(design) {
     add(`review/${number}`, Reviews.fileOf(number), dsr.archive.toml.stringify(Reviews.read(number)));
   }
   if (design.folder === Designs.DRILLS && Reality.started().length) add('reality', Reality.FILE, Reality.toToml());
+  if (design.folder === Designs.DRILLS && Races.won().length) add('races', Races.FILE, Races.toToml());
   if (histories.size) files.set(Revisions.FILE, Revisions.format(histories));
   return files;
 }
@@ -154,7 +157,7 @@ function startedDesigns() {
       .keys()
       .map(key => /^dsr\.(?:worksheet|draft|step|version|debate|goal|show\.\w+)\.(\d\d|drills)/.exec(key)?.[1]),
   );
-  if (Reviews.started().length || Reality.started().length) started.add(Designs.DRILLS);
+  if (Reviews.started().length || Reality.started().length || Races.won().length) started.add(Designs.DRILLS);
   return Promise.all(
     Designs.folders()
       .filter(name => started.has(Designs.numberOf(name)))

@@ -1,5 +1,6 @@
 // Reads the files of an export into a `Merge`.
 import * as files from '../common/files.js';
+import { count } from '../common/make.js';
 import { store } from '../common/store.js';
 import { date, pair } from '../common/values.js';
 import * as ReviewRecord from '../reviews/record.js';
@@ -8,6 +9,7 @@ import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import * as Goals from './goals.js';
 import { Merge } from './merge.js';
+import * as Races from './races.js';
 import * as Reality from './reality.js';
 import * as Records from './records.js';
 import * as Reviews from './reviews.js';
@@ -15,6 +17,7 @@ import * as Revisions from './revisions.js';
 import * as Votes from './votes.js';
 
 export const MAX_FILE_BYTES = 1024 * 1024;
+const RUST_RACES = 'exercises/races/';
 
 /** @param {string} text */
 function parseRecord(text) {
@@ -122,12 +125,34 @@ class Reader {
     }
   }
 
+  /** @param {Map<string, string[]> | undefined} histories */
+  async raceWins(histories) {
+    // The current file goes before those in kept/, so that its moves stand.
+    for (const path of [...this.remaining.keys()].filter(Races.isFile).sort().reverse()) {
+      await this.take(path, text => {
+        for (const [id, theirs] of Races.fromFile(parseRecord(text))) Races.planImport(this.merge, id, theirs);
+        this.continueHistory('races', histories?.get(Races.FILE));
+      });
+    }
+  }
+
+  skipRustRaces() {
+    const paths = [...this.remaining.keys()].filter(path => path.startsWith(RUST_RACES));
+    if (!paths.length) return;
+    for (const path of paths) this.remaining.delete(path);
+    this.merge.notes.push(
+      `Skipped ${count(paths.length, 'file')} in ${RUST_RACES}. Rust answers to the races are for “cargo test”, so ` +
+        'this browser doesn’t store or export them. Keep the zip file, and run “dsr import” on it to use them.',
+    );
+  }
+
   /** @param {Design} design */
   async design(design) {
     const histories = await this.take(`exercises/${design.folder}/${Revisions.FILE}`, Revisions.parse);
     if (design.folder === Designs.DRILLS) {
       await this.reviews(histories);
       await this.realityChecks(histories);
+      await this.raceWins(histories);
     }
     const claims = (await this.take(`exercises/${design.folder}/claims.toml`, parseRecord))?.claims;
     if (claims) this.continueHistory(`${design.number}/claims`, histories?.get('claims.toml'));
@@ -177,5 +202,6 @@ export async function fromFiles(files) {
   const names = [...files.keys(), ...Object.keys({ ...progress?.steps, ...progress?.designs })];
   const folders = Designs.folders().filter(folder => names.some(name => name.split('/').includes(folder)));
   for (const design of await Promise.all(folders.map(Designs.load))) await reader.design(design);
+  reader.skipRustRaces();
   return (await reader.merge.finish()) ? reader.summary() : ['You cancelled the import, so nothing was changed.'];
 }

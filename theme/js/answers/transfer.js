@@ -12,7 +12,7 @@ const MAX_ENTRIES = 10_000;
 /** A learner's file, and the folders that re-zipping may have put around it. */
 const ANSWER_PATH = new RegExp(
   '^(?<root>(?:[^/]+/)*?)(?<path>\\.learn/(?:progress\\.toml|kept/history\\.txt|disputes/.+)' +
-    '|exercises/drills/(?:(?:review-)?\\d\\d|reality-checks)\\.toml' +
+    '|exercises/drills/(?:(?:review-)?\\d\\d|reality-checks|race-wins)\\.toml' +
     '|exercises/[^/]+/(?:worksheet\\.toml|claims\\.toml|debate\\.toml|lab-goal\\.toml|DECISIONS\\.md|(?:src|kept)/.+))$',
 );
 const SYSTEM_FILE = /(^|\/)(__MACOSX\/.*|\.[^/]*|Thumbs\.db|desktop\.ini)$/;
@@ -151,7 +151,7 @@ export function controls() {
       'p',
       {},
       'Your answers stay in this browser. An export is one zip file with your work on every ' +
-        'design, drill, review and reality check. An import takes whichever answer is newer, and keeps the other under “Other versions”.',
+        'design, drill, review, reality check and race. An import takes whichever answer is newer, and keeps the other under “Other versions”.',
     ),
     make(
       'p',

@@ -1,7 +1,7 @@
 // Wraps localStorage, and falls back to memory if a write fails. docs/stored-formats.md lists the keys.
 
 const SHEET = /^dsr\.worksheet\.\d\d$/;
-const WORK = /^dsr\.(worksheet\.\d\d$|draft\.|debate\.|goal\.|review\.|reality\.)/;
+const WORK = /^dsr\.(worksheet\.\d\d$|draft\.|debate\.|goal\.|review\.|reality\.|race\.)/;
 const CLEARED_AT = 'dsr.forgotten'; // Tells other file:// pages when all data was deleted.
 
 /** @type {Map<string, string>} */
@@ -250,7 +250,8 @@ function receive(key, text) {
 }
 /**
  * Prefers the newer value, and adds the names that only the other lists, such as pages read. Records in a list can be
- * edited and deleted, so adding the older ones would duplicate or restore them.
+ * edited and deleted, so adding the older ones would duplicate or restore them. A race's moves are a sequence, and
+ * can repeat, so they aren't merged either.
  * @param {string} key
  * @param {string} local
  * @param {string} remote
@@ -261,7 +262,7 @@ function reconcile(key, local, remote) {
     const [a, b] = [JSON.parse(first), JSON.parse(second)];
     if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));
     for (const [name, list] of Object.entries(b))
-      if (Array.isArray(list) && Array.isArray(a[name]))
+      if (name !== 'moves' && Array.isArray(list) && Array.isArray(a[name]))
         a[name] = [...new Set([...a[name], ...list.filter(item => typeof item === 'string')])];
     return JSON.stringify(a);
   } catch {

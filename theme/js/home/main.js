@@ -2,6 +2,7 @@
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Goals from '../answers/goals.js';
+import * as Races from '../answers/races.js';
 import * as Reality from '../answers/reality.js';
 import * as Recent from '../answers/recent.js';
 import * as Records from '../answers/records.js';
@@ -142,7 +143,11 @@ function setUp() {
     const render = ++renders;
     const started = folders.filter(folder => isStarted(Designs.numberOf(folder)));
     const hasWork =
-      started.length > 0 || drills.some(isStarted) || Reviews.started().length > 0 || Reality.started().length > 0;
+      started.length > 0 ||
+      drills.some(isStarted) ||
+      Reviews.started().length > 0 ||
+      Reality.started().length > 0 ||
+      Races.won().length > 0;
     const calibration = make('div', { className: 'calibration' }, 'Loading…');
     if (hasWork) showPanel(calibration);
     else panel.remove();
