@@ -67,7 +67,9 @@ fn members(root: &Path, parent: &str) -> Result<Vec<String>> {
     println!("cargo::rerun-if-changed={}", manifest.display());
     let manifest = fs::read_to_string(manifest).context("cannot read the workspace's Cargo.toml")?;
     let mut designs = file_names(&root.join("exercises"))?;
-    designs.retain(|design| design != "drills" && manifest.contains(&format!("\"{parent}/{design}\"")));
+    // The drills and the races have no number, and no steps.
+    designs.retain(|design| design.starts_with(|c: char| c.is_ascii_digit()));
+    designs.retain(|design| manifest.contains(&format!("\"{parent}/{design}\"")));
     Ok(designs)
 }
 
