@@ -6,4 +6,5 @@ mod import;
 mod interrupted;
 mod merge_cases;
 mod new;
+mod races;
 mod update;

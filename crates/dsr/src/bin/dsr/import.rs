@@ -102,6 +102,9 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
         text +=
             &format!("Run `cargo learn check --all`{drills} to add the steps that pass to this folder's progress.\n");
     }
+    if unknown.remove(&format!("exercises/{}", release::RACES)) {
+        text += "\nSkipped your answers in exercises/races, because this folder has no races yet. Update it to a newer release, then import again.\n";
+    }
     text += &summary::line("Skipped exercises that are not in this release", unknown);
     text += &summary::line(
         "Skipped notes or reviews over the limit of 1 MB; shorten them and import again",
@@ -135,7 +138,7 @@ fn owner_of(name: &str) -> Option<String> {
     let own = release::as_answer(name).is_some()
         || file.starts_with("kept/")
         || is_review(name)
-        || (exercise == release::DRILLS && file == "reality-checks.toml")
+        || (exercise == release::DRILLS && ["reality-checks.toml", "race-wins.toml"].contains(&file))
         || ["DECISIONS.md", "claims.toml", "debate.toml", "lab-goal.toml"].contains(&file);
     own.then(|| format!("exercises/{exercise}"))
 }

@@ -13,6 +13,8 @@ pub(crate) const INDEX: &str = ".dsr/release";
 pub(crate) const MANIFEST: &str = "Cargo.toml";
 /// The exercise that holds the answers to all drills.
 pub(crate) const DRILLS: &str = "drills";
+/// The exercise that holds the answers to all races.
+pub(crate) const RACES: &str = "races";
 /// The start of an index's first line, followed by the version.
 const HEAD: &str = "schema 1, release ";
 
@@ -139,11 +141,17 @@ fn drill_number(file: &str) -> Option<&str> {
     file.strip_suffix(".toml").filter(|stem| stem.parse::<u8>().is_ok())
 }
 
-/// The step that an answer file belongs to, such as `02/operate`, or its drill, such as `drill 01`.
+/// The step that an answer file belongs to, such as `02/operate`, or its drill or race, such as `drill 01` or
+/// `races/leases_1`.
 pub(crate) fn step_of(name: &str) -> Option<String> {
     let (exercise, file) = as_answer(name)?;
     if exercise == DRILLS {
         return Some(format!("drill {}", drill_number(file)?));
+    }
+    if exercise == RACES {
+        let race = file.strip_prefix("src/")?.strip_suffix(".rs")?;
+        let has_level = race.rsplit_once('_')?.1.parse::<u8>().is_ok();
+        return has_level.then(|| format!("{RACES}/{race}"));
     }
     let kind = match file {
         "worksheet.toml" => "predict",

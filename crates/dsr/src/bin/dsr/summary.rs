@@ -13,7 +13,7 @@ const VERDICT_CHANGE: &str = "- *Verdict change*, ";
 /// The summary printed after an update.
 pub(crate) fn for_update(folder: &Folder, change: &Change) -> Result<String> {
     let (mut renewed, mut outdated, mut left, mut designs) = (Vec::new(), Vec::new(), Vec::new(), BTreeSet::new());
-    let (mut answered, mut drills) = (BTreeSet::new(), Vec::new());
+    let (mut answered, mut drills, mut races) = (BTreeSet::new(), Vec::new(), Vec::new());
     let known = |exercise: &str| {
         change
             .old
@@ -35,6 +35,8 @@ pub(crate) fn for_update(folder: &Folder, change: &Change) -> Result<String> {
             }
         } else if exercise == release::DRILLS && !change.old.hashes.contains_key(name) {
             drills.push(called);
+        } else if exercise == release::RACES && !change.old.hashes.contains_key(name) {
+            races.extend(release::step_of(name));
         } else if new.is_some() && !known(exercise) {
             designs.insert(exercise.to_owned());
         } else if new.is_some() && change.touches(name) {
@@ -49,6 +51,7 @@ pub(crate) fn for_update(folder: &Folder, change: &Change) -> Result<String> {
     text += " Your answers and progress are unchanged.\n";
     text += &line("New designs", designs);
     text += &line("New drills", drills);
+    text += &line("New races (see exercises/races/README.md)", races);
     text += &line("Updated starter files for steps you had not started", renewed);
     text += &line(
         "Answers that were kept, although their starter files have changed",
@@ -105,8 +108,12 @@ pub(crate) fn verdict_changes(folder: &Folder, since: Version, steps: &BTreeSet<
     }
     let lines: String = found.iter().map(|change| indented(change, "    ")).collect();
     let drills = check_drills_too(steps);
+    let races = match steps.iter().any(|step| matches_step(release::RACES, step)) {
+        true => " and `cargo test -p races`",
+        false => "",
+    };
     Ok(format!(
-        "\nChanges that may affect the verdicts on your answers:\n{lines}Run `cargo learn check --all`{drills} to recheck your answers.\n"
+        "\nChanges that may affect the verdicts on your answers:\n{lines}Run `cargo learn check --all`{drills}{races} to recheck your answers.\n"
     ))
 }
 
@@ -133,7 +140,7 @@ fn changes<'a>(changelog: &'a str, since: Version, steps: &BTreeSet<String>) -> 
     all.filter(concerns).collect()
 }
 
-/// Whether a pattern such as `02/operate`, `02`, `operate` or `drill 01` matches a step.
+/// Whether a pattern such as `02/operate`, `02`, `operate`, `drill 01` or `races` matches a step.
 fn matches_step(pattern: &str, step: &str) -> bool {
     pattern == step || step.split('/').any(|part| part == pattern)
 }
