@@ -5,7 +5,7 @@ mod args;
 use crate::check::{self, Session};
 use crate::reading::{self, PageKind};
 use crate::{board, calibration, claim, dispute, export, replay, report, solution};
-use crate::{doctor, drill, hint, lab, list, reset, show, watch, worksheet};
+use crate::{doctor, drill, hint, lab, list, races, reset, show, watch, worksheet};
 use anyhow::{Result, bail};
 use args::{Cli, Command};
 use clap::error::{ContextKind, ErrorKind};
@@ -55,11 +55,13 @@ pub(crate) fn run() -> Result<Outcome> {
         Command::Lab(args) if args.parameters => lab::knobs(&session?, &args.target),
         Command::Lab(args) => lab::lab(&session?, &args),
         Command::Replay(args) => session.and_then(|s| replay::replay(&s, resolve_step(&s, &args.target)?, &args)),
+        Command::Solution { target, .. } if races::is_target(&target) => races::solution(&session?, &target),
         Command::Solution { target, anyway } => {
             session.and_then(|s| solution::solution(&s, resolve_step(&s, &target)?, anyway))
         }
         Command::Discuss(args) => reading::read(&session?, PageKind::Discuss, &args),
         Command::Debrief(args) => reading::read(&session?, PageKind::Debrief, &args),
+        Command::Reset { target } if races::is_target(&target) => races::reset(&session?, &target),
         Command::Reset { target } => session.and_then(|s| reset::reset(&s, s.catalogue.target(&target)?)),
         Command::Worksheet { target, import } => {
             session.and_then(|s| worksheet::worksheet(&s, s.catalogue.target(&target)?.design(), import.as_deref()))

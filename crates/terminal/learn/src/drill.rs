@@ -5,12 +5,12 @@ mod check;
 use crate::check::Session;
 use crate::{page, reset, show, solution};
 use anyhow::{Context, Result};
+use cli_support::Outcome;
 use cli_support::term::{Tone, say};
-use cli_support::{Outcome, files};
 use drill_kit::{Answer, DASHBOARD_NOTE, Drill, Kind};
 use std::path::PathBuf;
+use workbook::drills;
 use workbook::progress::StepRecord;
-use workbook::{backup, drills};
 
 /// The book's word for a kind of drill. `drill.toml` calls a proposal a review, which to readers is another exercise.
 fn label(kind: Kind) -> &'static str {
@@ -238,21 +238,17 @@ impl Exercise<'_> {
     }
 
     fn reset(&self) -> Result<Outcome> {
-        let (Session { workspace, term, .. }, path, starter) = (self.session, self.path(), self.drill.starter());
-        let own = files::read_if_exists(&path)?.filter(|answer| !reset::same_text(answer, &starter));
-        let kept = own
-            .map(|own| backup::save(&workspace.exercise(drills::FOLDER), &path, &own))
-            .transpose()?;
-        files::write_atomically(&path, &starter)?;
-        say(&format!(
-            "{}  restored the starter in {}\n",
-            self.name(),
-            self.file_link()
-        ));
-        if let Some(kept) = kept {
-            say(&term.labelled("  your version     ", &term.file(&kept, &workspace.display_path(&kept))));
-            say(&term.labelled_command("  to restore it    ", &backup::restore_command(workspace, &kept, &path)));
-        }
+        let (exercise, file) = (
+            self.session.workspace.exercise(drills::FOLDER),
+            drills::file(&self.drill.number),
+        );
+        reset::restore(
+            self.session,
+            &self.name(),
+            &exercise,
+            file.as_ref(),
+            &self.drill.starter(),
+        )?;
         self.update(StepRecord::reset)?;
         Ok(Outcome::Done)
     }

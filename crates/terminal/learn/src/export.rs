@@ -3,7 +3,7 @@
 mod warnings;
 
 use crate::check::Session;
-use crate::{conflicts, reset};
+use crate::{conflicts, races, reset};
 use anyhow::{Context, Result, bail};
 use cli_support::Outcome;
 use cli_support::files;
@@ -33,6 +33,8 @@ exercises/NN-slug/DECISIONS.md     your decision log, if you keep one
 exercises/drills/                  your answers to the drills, with earlier versions in kept/
 exercises/drills/review-NN.toml    your comments in a design review, which earn no points
 exercises/drills/reality-checks.toml  your predictions in the reality checks, which earn no points
+exercises/drills/race-wins.toml    the races that you won in the book, which earn no points
+exercises/races/                   your answers to the races, which earn no points, with earlier versions in kept/
 .learn/progress.toml               solved steps and their dates, attempts, hints and first commits
 .learn/disputes/                   reports written by `cargo learn dispute`
 
@@ -52,25 +54,10 @@ pub(crate) fn export(session: &Session, file: &Path) -> Result<Outcome> {
     let mut contents = Archive::default();
     contents.pieces.insert("README.txt".into(), README.into());
     for (nth, entry) in session.catalogue.entries.iter().enumerate() {
-        let exercise = session.workspace.exercise(&entry.folder);
-        let pristine = session.workspace.pristine(&entry.folder);
-        let below = format!("exercises/{}", entry.folder);
-        let mut answers = answers::list(&exercise);
-        answers.extend(source_files(&exercise));
-        for name in answers {
-            let starter = fs::read_to_string(pristine.join(&name)).ok();
-            // Grading needs at least one worksheet. More blank ones would break an older clone that lacks their
-            // designs.
-            let sheet = nth == 0 && name == Path::new("worksheet.toml");
-            let changed = |bytes: &[u8]| sheet || starter.as_deref().is_none_or(|s| !reset::same_text(bytes, s));
-            let inside = format!("{below}/{}", files::with_slashes(&name));
-            contents.file(inside, &exercise.join(&name), &changed);
-        }
-        for name in ["DECISIONS.md", "debate.toml", "lab-goal.toml", claims::FILE] {
-            contents.file(format!("{below}/{name}"), &exercise.join(name), &|_| true);
-        }
-        contents.folder(&format!("{below}/{}", backup::FOLDER), &exercise.join(backup::FOLDER));
+        // Grading needs at least one worksheet. More blank ones would break an older clone that lacks their designs.
+        contents.exercise(&session.workspace, &entry.folder, nth == 0);
     }
+    contents.exercise(&session.workspace, races::FOLDER, false);
     contents.drills(&session.workspace);
     let records = &session.workspace.records;
     contents.file(".learn/progress.toml".into(), &records.join("progress.toml"), &|_| true);
@@ -138,7 +125,27 @@ impl Archive {
         }
     }
 
-    /// Adds the drill answers that differ from their starters, the reviews, the reality checks and their backups.
+    /// Adds an exercise's answers that differ from their starters, with its records and backups.
+    fn exercise(&mut self, workspace: &Workspace, folder: &str, include_blank_worksheet: bool) {
+        let (exercise, pristine) = (workspace.exercise(folder), workspace.pristine(folder));
+        let below = format!("exercises/{folder}");
+        let mut answers = answers::list(&exercise);
+        answers.extend(source_files(&exercise));
+        for name in answers {
+            let starter = fs::read_to_string(pristine.join(&name)).ok();
+            let sheet = include_blank_worksheet && name == Path::new("worksheet.toml");
+            let changed = |bytes: &[u8]| sheet || starter.as_deref().is_none_or(|s| !reset::same_text(bytes, s));
+            let inside = format!("{below}/{}", files::with_slashes(&name));
+            self.file(inside, &exercise.join(&name), &changed);
+        }
+        for name in ["DECISIONS.md", "debate.toml", "lab-goal.toml", claims::FILE] {
+            self.file(format!("{below}/{name}"), &exercise.join(name), &|_| true);
+        }
+        self.folder(&format!("{below}/{}", backup::FOLDER), &exercise.join(backup::FOLDER));
+    }
+
+    /// Adds the drill answers that differ from their starters, the book's records that are stored beside them, and
+    /// their backups.
     fn drills(&mut self, workspace: &Workspace) {
         let (exercise, below) = (
             workspace.exercise(drills::FOLDER),
@@ -147,7 +154,8 @@ impl Archive {
         // List the answers rather than the drills, so that work on a withdrawn drill is exported too.
         for entry in fs::read_dir(&exercise).into_iter().flatten().flatten() {
             let name = entry.file_name().to_string_lossy().into_owned();
-            if name == "reality-checks.toml" || (name.starts_with("review-") && name.ends_with(".toml")) {
+            let is_review = name.starts_with("review-") && name.ends_with(".toml");
+            if is_review || ["reality-checks.toml", "race-wins.toml"].contains(&&*name) {
                 self.file(format!("{below}/{name}"), &entry.path(), &|_| true);
             } else if name
                 .strip_suffix(".toml")

@@ -91,6 +91,21 @@ fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> 
     Ok(())
 }
 
+/// Resets the answer to the drill or race called `name`, and says where its backup is.
+pub(crate) fn restore(session: &Session, name: &str, exercise: &Path, file: &Path, starter: &str) -> Result<()> {
+    let (Session { workspace, term, .. }, path) = (session, exercise.join(file));
+    let own = files::read_if_exists(&path)?.filter(|answer| !same_text(answer, starter));
+    let kept = own.map(|own| backup::save(exercise, &path, &own)).transpose()?;
+    files::write_atomically(&path, starter)?;
+    let link = |path: &Path| term.file(path, &workspace.display_path(path));
+    say(&format!("{name}  restored the starter in {}\n", link(&path)));
+    if let Some(kept) = kept {
+        say(&term.labelled("  your version     ", &link(&kept)));
+        say(&term.labelled_command("  to restore it    ", &backup::restore_command(workspace, &kept, &path)));
+    }
+    Ok(())
+}
+
 /// The result of resetting one file.
 enum ResetResult {
     /// The file already matched the starter.

@@ -108,7 +108,12 @@ pub(crate) fn confirm_unsolved(name: &str, hint: &str) -> Result<bool> {
 
 /// The text of a drill's solution.
 pub(crate) fn of_drill(session: &Session, number: &str) -> Result<String> {
-    let file = Path::new("solutions").join(drills::FOLDER).join(drills::file(number));
+    text(session, drills::FOLDER, Path::new(&drills::file(number)))
+}
+
+/// The solution to one of an exercise's files, without extracting it.
+pub(crate) fn text(session: &Session, folder: &str, file: &Path) -> Result<String> {
+    let file = Path::new("solutions").join(folder).join(file);
     let packed = packed::matching(&session.workspace, |name| name == file)?;
     read(session, &packed, &session.workspace.root.join(file))
 }

@@ -129,9 +129,10 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
     /// Show our solution as a diff against your answer, with the reasoning (asks for confirmation if the step is
     /// unsolved)
     #[command(after_help = "Examples:
-  cargo learn solution 02/operate")]
+  cargo learn solution 02/operate
+  cargo learn solution races/leases_1")]
     Solution {
-        /// A design, or one of its steps
+        /// A design, one of its steps, or a race
         #[arg(value_name = "NN[/step]")]
         target: String,
         /// Show the solution even if the step is unsolved
@@ -156,9 +157,10 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
     /// Restore the starter files; your version is saved in the exercise's kept/ folder
     #[command(after_help = "Examples:
   cargo learn reset 02/operate
-  cargo learn reset 02")]
+  cargo learn reset 02
+  cargo learn reset races/leases_1")]
     Reset {
-        /// A design, or one of its steps
+        /// A design, one of its steps, or a race
         #[arg(value_name = "NN[/step]")]
         target: String,
     },

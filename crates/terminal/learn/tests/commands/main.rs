@@ -20,6 +20,7 @@ mod killed;
 mod names;
 mod printing;
 mod pty;
+mod races;
 mod reading;
 mod records;
 mod replaced_questions;
