@@ -1,0 +1,223 @@
+//! Judges a learner's list of moves, and explains a failure.
+
+use crate::graph::{Edge, Graph, MAX_MOVES, Node};
+use crate::ladder::{Ladder, Race};
+use crate::model::Ending;
+use crate::view::Program;
+use std::env;
+use std::fmt::Debug;
+use std::io::{self, Write};
+
+const BOOK: &str = "http://127.0.0.1:3000";
+const EXERCISES: &str = "races";
+const WIDTH: usize = 80;
+
+/// Passes as soon as a move meets the goal, and otherwise panics with a report.
+#[track_caller]
+pub(crate) fn assert_wins(ladder: &Ladder, number: usize, moves: &[impl Debug]) {
+    let names: Vec<_> = moves.iter().map(|each| format!("{each:?}")).collect();
+    match judge(ladder, number, &names) {
+        // `println!` would be hidden, because the test passes. The solutions stay quiet, or they would spoil the races.
+        Ok(report) if env::var("CARGO_PKG_NAME").is_ok_and(|package| package == EXERCISES) => {
+            _ = io::stderr().write_all(format!("\n{report}\n\n").as_bytes());
+        }
+        Ok(_) => {}
+        Err(report) => panic!("\n{report}\n"),
+    }
+}
+
+pub(crate) fn judge(ladder: &Ladder, number: usize, names: &[String]) -> Result<String, String> {
+    let test = format!("{}_{number}", ladder.id);
+    let count = ladder.races.len();
+    let race = ladder.race(number);
+    let race = race.ok_or_else(|| format!("There is no {test}: the races are numbered from 1 to {count}."))?;
+    if names.len() > MAX_MOVES {
+        let length = names.len();
+        return Err(format!(
+            "✗ {test}: your list has {length} moves. Shorten it to {MAX_MOVES} or fewer."
+        ));
+    }
+    let graph = (race.explore)();
+    let attempt = Attempt::play(&graph, names);
+    if let Some(Ending::Won(damage)) = &attempt.end().ending {
+        let next = if number + 1 < count {
+            format!("Next: cargo test -p {EXERCISES} {}_{}", ladder.id, number + 1)
+        } else {
+            format!(
+                "Race {count} has no test. Try it in the book:\n{}",
+                link(ladder, count, &[])
+            )
+        };
+        let outcome = wrapped("", &format!("✓ {test}: {damage} {}", race.lesson));
+        return Ok([attempt.history(), outcome, next].join("\n\n"));
+    }
+    let sections = [
+        wrapped("", &format!("Race {number}: {}. {}", race.title, race.setup)),
+        [wrapped("Goal", race.goal), wrapped("You can", race.powers)].join("\n"),
+        graph.programs.iter().map(listing).collect::<Vec<_>>().join("\n\n"),
+        attempt.history(),
+        attempt.state(),
+        attempt.offers(),
+        wrapped("", &format!("✗ {test}: {}", attempt.problem())),
+        [
+            wrapped("Hint", &attempt.hint(race)),
+            wrapped("Edit", &format!("exercises/races/src/{test}.rs")),
+        ]
+        .join("\n"),
+        format!(
+            "To see these moves in the book, serve it and open:\n{}",
+            link(ladder, number, &attempt.made)
+        ),
+    ];
+    Err(sections.join("\n\n"))
+}
+
+struct Attempt<'a> {
+    graph: &'a Graph,
+    made: Vec<&'a Edge>,
+    /// The first move that wasn't on offer.
+    refused: Option<&'a str>,
+}
+
+impl<'a> Attempt<'a> {
+    fn play(graph: &'a Graph, names: &'a [String]) -> Self {
+        let mut attempt = Self { graph, made: Vec::new(), refused: None };
+        for name in names {
+            let Some(edge) = attempt.end().edge(name) else {
+                attempt.refused = Some(name);
+                break;
+            };
+            attempt.made.push(edge);
+        }
+        attempt
+    }
+
+    fn end(&self) -> &'a Node {
+        &self.graph.nodes[self.made.last().map_or(0, |edge| edge.to)]
+    }
+
+    fn problem(&self) -> String {
+        let end = self.end();
+        if let Some(Ending::OtherDamage(damage)) = &end.ending {
+            return format!("you haven't met the goal. {damage}");
+        }
+        if let Some(name) = self.refused {
+            let obstacle = end
+                .view
+                .buttons()
+                .find(|button| button.name == name)
+                .and_then(|button| button.obstacle);
+            let reason = obstacle.map_or_else(String::new, |obstacle| format!(" ({obstacle})"));
+            let number = self.made.len() + 1;
+            return format!(
+                "move {number}, {name}, isn't on offer at that point{reason}. The state above is from just before it."
+            );
+        }
+        match (self.made.is_empty(), &end.ending) {
+            (true, _) => "your list is empty. Add one of the moves on offer, and run this test again.".into(),
+            (false, Some(Ending::Finished)) => "the protocol has done its job, with no harm so far.".into(),
+            (false, _) => "you haven't met the goal yet.".into(),
+        }
+    }
+
+    fn hint(&self, race: &Race) -> String {
+        let is_dead_end = |edge: &&Edge| self.graph.nodes[edge.to].moves_to_win.is_none();
+        match self.made.iter().position(is_dead_end) {
+            Some(index) => format!("{} No win is possible after your move {}.", race.hint, index + 1),
+            None => race.hint.into(),
+        }
+    }
+
+    fn history(&self) -> String {
+        let rows = self.made.iter().enumerate();
+        let rows = rows.map(|(index, edge)| (format!("{:>2}  {}", index + 1, edge.name), edge.effect.says.clone()));
+        table("Your moves", rows.collect())
+    }
+
+    fn state(&self) -> String {
+        let view = &self.end().view;
+        let cards = view.cards.iter().map(|card| {
+            let status = (!card.status.is_empty()).then(|| card.status.to_owned());
+            let next = card.next.map(|statement| format!("at line {}", statement + 1));
+            let values = card
+                .values
+                .iter()
+                .map(|value| format!("{} = {}", value.name, value.text));
+            let parts: Vec<_> = status.into_iter().chain(next).chain(values).collect();
+            (card.name.to_owned(), parts.join("; "))
+        });
+        let messages = view.messages.iter();
+        let messages = messages.map(|message| ("In flight".to_owned(), format!("{}, {}", message.text, message.route)));
+        table(
+            "State",
+            cards.chain(messages).filter(|(_, text)| !text.is_empty()).collect(),
+        )
+    }
+
+    fn offers(&self) -> String {
+        let view = &self.end().view;
+        let on_cards = view.cards.iter().map(|card| (card.name, &card.buttons));
+        let on_messages = view
+            .messages
+            .iter()
+            .map(|message| (message.text.as_str(), &message.buttons));
+        let rows = on_cards.chain(on_messages).flat_map(|(owner, buttons)| {
+            let on_offer = buttons.iter().filter(|button| button.obstacle.is_none());
+            on_offer.map(move |button| (button.name.clone(), format!("{owner}: {}", button.label.to_lowercase())))
+        });
+        table("Moves on offer", rows.collect())
+    }
+}
+
+fn listing(program: &Program) -> String {
+    let lines = program.lines().map(|(text, statement, is_first)| match statement {
+        Some(index) if is_first => format!("\n  {}  {text}", index + 1),
+        _ => format!("\n     {text}"),
+    });
+    program.name.to_owned() + &lines.collect::<String>()
+}
+
+fn link(ladder: &Ladder, number: usize, made: &[&Edge]) -> String {
+    let page = format!(
+        "{BOOK}/designs/{}/debrief.html#race={}.{number}",
+        ladder.folder,
+        ladder.design()
+    );
+    let moves: Vec<_> = made.iter().map(|edge| edge.id()).collect();
+    if moves.is_empty() {
+        page
+    } else {
+        format!("{page}&moves={}", moves.join(","))
+    }
+}
+
+fn table(title: &str, rows: Vec<(String, String)>) -> String {
+    let Some(width) = rows.iter().map(|(label, _)| label.len()).max() else {
+        return format!("{title}: none");
+    };
+    let rows = rows
+        .iter()
+        .map(|(label, text)| hanging(&format!("  {label:width$}  "), text));
+    format!("{title}\n{}", rows.collect::<Vec<_>>().join("\n"))
+}
+
+fn wrapped(label: &str, text: &str) -> String {
+    if label.is_empty() {
+        hanging("", text)
+    } else {
+        hanging(&format!("{label:9}"), text)
+    }
+}
+
+/// Wraps the text to the right of the margin.
+fn hanging(margin: &str, text: &str) -> String {
+    let room = WIDTH.saturating_sub(margin.len());
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + 1 + word.chars().count() <= room => *line += &format!(" {word}"),
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    margin.to_owned() + &lines.join(&format!("\n{}", " ".repeat(margin.len())))
+}

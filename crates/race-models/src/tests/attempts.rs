@@ -1,0 +1,130 @@
+//! What `cargo test` tells a learner.
+
+use crate::attempt::judge;
+use crate::internal::{LADDERS, Ladder};
+use crate::{leases, log, payments};
+use std::path::Path;
+
+/// Judges moves separated by spaces, and undoes the report's wrapping.
+fn play(ladder: &Ladder, number: usize, moves: &str) -> Result<String, String> {
+    let names: Vec<_> = moves.split_whitespace().map(String::from).collect();
+    let unwrapped = |report: String| report.split_whitespace().collect::<Vec<_>>().join(" ");
+    judge(ladder, number, &names).map(unwrapped).map_err(unwrapped)
+}
+
+#[track_caller]
+fn assert_contains(report: &str, parts: &[&str]) {
+    for part in parts {
+        assert!(report.contains(part), "“{part}” is missing from:\n{report}");
+    }
+}
+
+const LATE_WRITE: &str = "RunA RunA ExpireLease RunB RunB RunB RunA";
+
+#[test]
+fn a_failure_shows_the_programs_the_moves_the_state_the_offers_and_a_hint() {
+    let report = play(&leases::LADDER, 1, "RunA RunA").unwrap_err();
+    let parts = [
+        "Worker A 1 token = lock.acquire()",
+        "2 RunA A reads [].",
+        "Worker A at line 3; token = 1; list = []",
+        "Moves on offer RunA Worker A: run line 3 ExpireLease",
+        "Hint A worker pauses",
+        "exercises/races/src/leases_1.rs",
+        "designs/09-lease-service/debrief.html#race=09.1&moves=RunA,RunA",
+    ];
+    assert_contains(&report, &parts);
+}
+
+#[test]
+fn any_winning_list_passes() {
+    let longer = "RunB RunB ExpireLease RunA RunA RunA RunA RunB";
+    for moves in [LATE_WRITE, longer, &format!("{LATE_WRITE} RunA RunB")] {
+        let report = play(&leases::LADDER, 1, moves).unwrap();
+        assert_contains(
+            &report,
+            &["The store accepted item", "Next: cargo test -p races leases_2"],
+        );
+    }
+}
+
+#[test]
+fn a_worker_whose_own_lease_has_expired_can_win_with_the_higher_token() {
+    play(
+        &leases::LADDER,
+        1,
+        "RunA RunA ExpireLease RunB RunB ExpireLease RunA RunB",
+    )
+    .unwrap();
+}
+
+#[test]
+fn damage_that_misses_the_goal_is_explained() {
+    let report = play(&leases::LADDER, 1, "RunA RunA ExpireLease RunB RunB RunA RunB").unwrap_err();
+    assert_contains(
+        &report,
+        &["B still held the lease", "No win is possible after your move"],
+    );
+}
+
+#[test]
+fn a_move_that_is_not_on_offer_is_named_with_its_reason() {
+    let report = play(&leases::LADDER, 1, "RunA RunB RunA").unwrap_err();
+    assert_contains(
+        &report,
+        &["move 2, RunB, isn't on offer at that point (waiting for the lease)"],
+    );
+    for (ladder, name) in [
+        (&log::LADDER, "CutPower(2)"),
+        (&log::LADDER, "RunBroker(0)"),
+        (&payments::LADDER, "CrashWorker"),
+    ] {
+        assert_contains(
+            &play(ladder, 1, name).unwrap_err(),
+            &[&format!("move 1, {name}, isn't on offer")],
+        );
+    }
+}
+
+#[test]
+fn a_list_may_have_200_moves() {
+    let list =
+        |detours| "Disconnect(2) Reconnect(2) ".repeat(detours) + "RunBroker(1) RunBroker(1) Disconnect(2) CutPower(1)";
+    play(&log::LADDER, 1, &list(98)).unwrap();
+    assert_contains(
+        &play(&log::LADDER, 1, &list(99)).unwrap_err(),
+        &["has 202 moves", "200 or fewer"],
+    );
+}
+
+#[test]
+fn a_report_fits_80_columns_except_for_its_link() {
+    for ladder in LADDERS {
+        for number in 1..=3 {
+            let graph = (ladder.races[number - 1].explore)();
+            let win: Vec<_> = graph.shortest_win().iter().map(|edge| edge.name.clone()).collect();
+            let reports = [
+                judge(ladder, number, &win).unwrap(),
+                judge(ladder, number, &win[..win.len() - 1]).unwrap_err(),
+            ];
+            for line in reports.iter().flat_map(|report| report.lines()) {
+                assert!(line.chars().count() <= 80 || line.starts_with("http"), "{line}");
+            }
+        }
+    }
+}
+
+#[test]
+fn each_starter_file_names_the_steps_that_it_gives_away() {
+    let starters = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../exercises/races/.starter/src");
+    for ladder in LADDERS {
+        for (race, number) in ladder.races.iter().zip(1..=3) {
+            let file = std::fs::read_to_string(starters.join(format!("{}_{number}.rs", ladder.id))).unwrap();
+            let steps = race.steps_given_away().unwrap_or_else(|| "no graded step".into());
+            assert_contains(
+                &file.replace("\n//!", ""),
+                &[&format!("gives away {steps} of design {}", ladder.design())],
+            );
+        }
+    }
+}
