@@ -136,7 +136,8 @@ fn every_designs_solutions_are_recognised_in_prose() {
         let path = entry.unwrap().into_path();
         let parts = Vec::from_iter(path.iter().filter_map(|part| part.to_str()));
         let [.., design, "src", name] = parts[..] else { continue };
-        let Some((_, kind)) = name.trim_end_matches(".rs").split_once('_') else {
+        let step = name.strip_prefix("step").and_then(|name| name.strip_suffix(".rs"));
+        let Some((_, kind)) = step.and_then(|step| step.split_once('_')) else {
             continue;
         };
         let source = fs::read_to_string(&path).unwrap();

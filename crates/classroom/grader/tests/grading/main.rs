@@ -9,6 +9,7 @@ mod drill_numbers;
 mod drills;
 mod fixture;
 mod layouts;
+mod races;
 mod random_classes;
 mod scattered;
 #[cfg(unix)]
