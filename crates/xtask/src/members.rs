@@ -158,8 +158,14 @@ mod tests {
                     .filter(|path| root.join(path).join("Cargo.toml").exists()),
             );
         }
-        let drills = ["exercises/drills", "solutions/drills"].into_iter();
-        expected.extend(drills.filter(|path| root.join(path).exists()).map(String::from));
+        let unnumbered = [
+            "exercises/drills",
+            "exercises/races",
+            "solutions/drills",
+            "solutions/races",
+        ]
+        .into_iter();
+        expected.extend(unnumbered.filter(|path| root.join(path).exists()).map(String::from));
         expected.sort();
         let manifest = fs::read_to_string(root.join("Cargo.toml")).unwrap();
         assert_eq!(list(&manifest, "members"), expected, "list every package, sorted");

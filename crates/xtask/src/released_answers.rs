@@ -1,7 +1,8 @@
 //! `cargo xtask released-answers`: checks that answers and tests from earlier releases still compile without warnings,
 //! and that those answers also compile against the current tests, which replace theirs on an update.
 //!
-//! It extracts them from the git history and type-checks them as the modules of one generated crate.
+//! It extracts them from the git history and type-checks them as the modules of one generated crate. The races'
+//! solutions take milliseconds to check, so it runs those too.
 
 use crate::repo::{self, RELEASES};
 use anyhow::{Context, Result, ensure};
@@ -10,6 +11,8 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 use xshell::{Shell, cmd};
+
+const RACE_SOLUTIONS: &str = "solutions/races";
 
 pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     let folders = repo::design_folders(sh, designs)?;
@@ -20,6 +23,10 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     for release in RELEASES {
         let extracted = package.join(release.version);
         release.extract(sh, &["exercises", "solutions"], &extracted)?;
+        if designs.is_empty() && extracted.join(RACE_SOLUTIONS).exists() {
+            races_still_win(sh, &extracted.join(RACE_SOLUTIONS), &extracted.join("races"))
+                .with_context(|| format!("a race's answer from {} no longer wins", release.version))?;
+        }
         for folder in folders
             .iter()
             .filter(|folder| extracted.join("solutions").join(folder).exists())
@@ -50,6 +57,38 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
         .run()
         .context("a released answer no longer compiles; keep the old name in the design's `compat` module")?;
     println!("{} released exercises compile without warnings", modules.len());
+    Ok(())
+}
+
+/// Creates `package` from the current exercise with the answers in `solutions`, as an update would, and tests those.
+fn races_still_win(sh: &Shell, solutions: &Path, package: &Path) -> Result<()> {
+    for file in repo::tracked_files(sh, &["exercises/races/src", "exercises/races/tests"])? {
+        let name = file.trim_start_matches("exercises/races/");
+        sh.write_file(package.join(name), sh.read_file(&file)?)?;
+    }
+    let races = repo::races(sh, solutions)?;
+    for file in races.iter().map(|race| format!("src/{race}.rs")) {
+        sh.write_file(package.join(&file), sh.read_file(solutions.join(&file))?)?;
+    }
+    let models = toml::Value::try_from(sh.current_dir().join("crates/race-models"))?;
+    let manifest = package.join("Cargo.toml");
+    sh.write_file(
+        &manifest,
+        format!(
+            "[workspace]\n[package]\nname = 'races'\nedition = '2024'\n\
+             [dependencies]\nrace-models.path = {models}\n[lints.rust]\nunused_imports = 'allow'\n"
+        ),
+    )?;
+    let (target, all_pass) = (repo::target_dir(sh), format!("ok. {} passed", races.len()));
+    let test = cmd!(
+        sh,
+        "cargo test --manifest-path {manifest} --target-dir {target} --test races"
+    );
+    let output = test.args(["--", "--exact"]).args(&races).ignore_status().read()?;
+    ensure!(
+        output.contains(&all_pass),
+        "{output}\nkeep every released race, and its moves' names"
+    );
     Ok(())
 }
 
@@ -91,4 +130,20 @@ fn rust_files(directory: PathBuf) -> impl Iterator<Item = (String, PathBuf)> {
             entry.into_path(),
         ))
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow: compiles the races"]
+    fn released_races_must_win_with_the_current_models() -> Result<()> {
+        let (sh, scratch) = (repo::shell(&cli_support::root::find()?)?, tempfile::tempdir()?);
+        sh.set_var("CARGO_TARGET_DIR", scratch.path().join("target"));
+        let package = scratch.path().join("races");
+        races_still_win(&sh, RACE_SOLUTIONS.as_ref(), &package)?;
+        assert!(races_still_win(&sh, "exercises/races/.starter".as_ref(), &package).is_err());
+        Ok(())
+    }
 }

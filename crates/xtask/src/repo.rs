@@ -87,6 +87,15 @@ pub(crate) fn design_folders(sh: &Shell, numbers: &[String]) -> Result<Vec<Strin
         .collect()
 }
 
+/// The races that have a file in an exercise or a solution, such as `leases_1`.
+pub(crate) fn races(sh: &Shell, package: &Path) -> Result<Vec<String>> {
+    let files = sh.read_dir(package.join("src"))?;
+    let modules = files
+        .iter()
+        .filter_map(|file| file.file_name()?.to_str()?.strip_suffix(".rs"));
+    Ok(modules.filter(|module| *module != "lib").map(String::from).collect())
+}
+
 pub(crate) fn read_toml<T: serde::de::DeserializeOwned>(sh: &Shell, path: &str) -> Result<T> {
     toml::from_str(&sh.read_file(path)?).with_context(|| format!("cannot parse {path}"))
 }

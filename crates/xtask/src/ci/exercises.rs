@@ -19,6 +19,20 @@ pub(super) fn starters_fail(sh: &Shell) -> Result<()> {
     drill_starters_fail(sh)
 }
 
+/// Every race's file must equal its starter, and have a test of the same name that fails. `test/default` runs those
+/// tests on the solutions.
+pub(super) fn race_starters_fail(sh: &Shell) -> Result<()> {
+    cmd!(sh, "diff --recursive exercises/races/.starter/src exercises/races/src")
+        .run()
+        .context("make the same change to both copies of a race's starter")?;
+    let output = expect::failure(cmd!(sh, "cargo test --locked --package races"), "FAILED. 0 passed")?;
+    for race in repo::races(sh, "exercises/races".as_ref())? {
+        expect::contains(&output, &format!("test {race} ... FAILED"))
+            .with_context(|| format!("{race} needs a test in exercises/races/tests/races.rs"))?;
+    }
+    Ok(())
+}
+
 /// Every drill must have a test, which fails because the starter is unsolved rather than unreadable.
 fn drill_starters_fail(sh: &Shell) -> Result<()> {
     let output = expect::failure(

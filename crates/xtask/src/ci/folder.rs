@@ -14,6 +14,7 @@ const EXERCISE: &str = "exercises/01-photo-store";
 const SOLUTION: &str = "solutions/01-photo-store";
 const ANSWER: &str = "src/step2_calculate.rs";
 const DRILL: &str = "drills/01.toml";
+const RACE: &str = "races/src/leases_1.rs";
 /// Spaces and non-ASCII characters expose quoting and encoding bugs.
 const FOLDER_NAME: &str = "my Übungen 練習";
 
@@ -106,6 +107,7 @@ pub(super) fn first_session(repo: &Shell, coverage: Coverage) -> Result<()> {
     }
     expect::failure(cmd!(sh, "cargo test --locked --package photo-store"), "not committed")?;
     expect::failure(cmd!(sh, "cargo learn check 01/predict"), "not committed")?;
+    win_race(repo, sh)?;
     if coverage == Coverage::Sample {
         return sandbox.expect_no_stray_files();
     }
@@ -139,6 +141,20 @@ fn room_without_rust(sandbox: &Sandbox) -> Result<()> {
     expect::contains(&slides, "/driver.js")?;
     let _outside = sh.push_dir(sandbox.path());
     expect::failure(room(), "`dsr new`").map(drop)
+}
+
+/// Fails a race, passes it with the solution that the folder shows, then restores the starter.
+fn win_race(repo: &Shell, sh: &Shell) -> Result<()> {
+    let solution = repo.read_file(format!("solutions/{RACE}"))?;
+    let test = || cmd!(sh, "cargo test --locked --package races leases_1");
+    expect::failure(test(), "test leases_1 ... FAILED")?;
+    expect::contains(
+        &cmd!(sh, "cargo learn solution races/leases_1").read()?,
+        solution.trim_end(),
+    )?;
+    sh.write_file(format!("exercises/{RACE}"), &solution)?;
+    expect::contains(&test().read()?, "test leases_1 ... ok")?;
+    Ok(cmd!(sh, "git restore exercises/{RACE}").run()?)
 }
 
 /// Solves a drill and moves its answer to another folder, then restores the starter.

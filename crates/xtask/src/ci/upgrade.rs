@@ -14,10 +14,11 @@ use xshell::{Shell, cmd};
 
 const PAGE: &str = "src/how-to-use.md";
 const OLDEST: &str = "0.9.0";
-const ANSWERS: [&str; 3] = [
+const ANSWERS: [&str; 4] = [
     ":(glob)exercises/*/src/step*.rs",
     ":(glob)exercises/*/worksheet.toml",
     ":(glob)exercises/drills/[0-9]*.toml",
+    ":(glob)exercises/races/src/*_[0-9].rs",
 ];
 
 /// The contents of files, by path.
@@ -38,7 +39,33 @@ pub(super) fn check(repo: &Shell, coverage: Coverage) -> Result<()> {
         upgrade(sh, release, recipe, clean).with_context(|| format!("{} did not upgrade cleanly", release.version))?;
     }
     merge_into_oldest(sh, &page).context("the steps for a modified clone don't work in the oldest release")?;
+    change_every_starter(sh, &page, recipe).context("answers in today's clone would not survive a new starter")?;
     own_design::check(sh, &page, recipe)
+}
+
+/// Upgrades clones of the current commit to a simulated release, which covers the answers that no release has yet.
+fn change_every_starter(sh: &Shell, page: &str, recipe: &str) -> Result<()> {
+    let [start, finish] = &commands(page, "Upgrading a modified clone")?;
+    cmd!(sh, "git clone --quiet --shared --bare upstream next/upstream").run()?;
+    let _directory = sh.push_dir("next");
+    let release = &clone(sh, "release", "origin/main")?;
+    let today = &cmd!(release, "git rev-parse HEAD").read()?;
+    for file in repo::tracked_files(release, &ANSWERS)? {
+        release.write_file(&file, format!("\n{}", release.read_file(&file)?))?;
+    }
+    cmd!(release, "git commit --quiet --all -m Starters").run()?;
+    cmd!(release, "git push --quiet origin HEAD:main").run()?;
+
+    let learner = &clone(sh, "learner", today)?;
+    let answers = write_answers(learner)?;
+    run(learner, recipe)?;
+    expect_upgraded(learner, &answers, |_| false)?;
+
+    let author = &clone(sh, "author", today)?;
+    let answers = write_answers(author)?;
+    expect::failure(cmd!(author, "sh -ec {start}"), "Merge conflict in exercises/")?;
+    run(author, finish)?;
+    expect_upgraded(author, &answers, |_| false)
 }
 
 /// The oldest clones have no `.gitattributes` entries to protect their answers from an ordinary merge.

@@ -22,12 +22,14 @@ pub(crate) const EMBEDDED_ARCHIVE: &str = "crates/dsr/release/workbook.zip.xz";
 const MAX_EMBEDDED_BYTES: usize = 10_000_000 - 200_000;
 /// Files that exist only in a learner's folder, or replace the repository's version there.
 const OVERLAY: &str = "crates/dsr/folder/";
-/// The programs that a learner's folder can run. Their dependencies come from the manifests.
+/// The programs that a learner's folder can run, and the library that the races' tests need. Their dependencies come
+/// from the manifests.
 const PROGRAMS: &[&str] = &[
     "book",
     "drills",
     "lab-runner",
     "learn",
+    "race-models",
     "reality",
     "room",
     "system-analyser",
@@ -47,6 +49,7 @@ const SOLUTIONS: &[&str] = &[
     ":(glob)solutions/*/src/step*.rs",
     ":(glob)solutions/*/styles/**",
     ":(glob)solutions/drills/[0-9]*.toml",
+    ":(glob)solutions/races/src/*_[0-9].rs",
     workbook::pages::FOLDER,
 ];
 
@@ -180,6 +183,7 @@ fn without_answers(mut exercises: Files) -> Files {
         "/debate.toml",
         "/lab-goal.toml",
         "/drills/review-",
+        "/drills/race-wins.toml",
         "/drills/reality-checks.toml",
     ];
     exercises.retain(|name, _| !personal.iter().any(|part| name.contains(part)));
@@ -275,22 +279,27 @@ mod tests {
             ("e/kept/a.rs", "41"),
             ("e/DECISIONS.md", "why"),
             ("e/claims.toml", "schema = 1"),
+            ("e/drills/race-wins.toml", "schema = 1"),
         ]);
         assert_eq!(without_answers(solved), files(&[starter, ("e/src/a.rs", "todo")]));
     }
 
     #[test]
-    fn a_folder_has_what_drills_need_and_no_loose_spoilers() {
+    fn a_folder_has_what_drills_and_races_need_and_no_loose_spoilers() {
         let files = source_files(&repo::shell(&cli_support::root::find().unwrap()).unwrap()).unwrap();
         for name in [
             "crates/analyser/drills/Cargo.toml",
+            "crates/race-models/src/lib.rs",
             "data/drills/01/results.json",
             "exercises/drills/.starter/01.toml",
+            "exercises/races/.starter/src/leases_1.rs",
         ] {
             assert!(files.contains_key(name), "{name}");
         }
         assert!(!files.keys().any(|name| name.starts_with("solutions/")));
-        assert!(String::from_utf8_lossy(&files[".dsr/solutions.zip"]).contains("solutions/drills/01.toml"));
+        for solution in ["solutions/drills/01.toml", "solutions/races/src/leases_1.rs"] {
+            assert!(String::from_utf8_lossy(&files[".dsr/solutions.zip"]).contains(solution));
+        }
         for page in ["debrief", "discuss"].map(|page| format!("data/pages/17-capstone/{page}.json")) {
             assert!(!files.contains_key(&page), "{page}");
             assert!(String::from_utf8_lossy(&files[".dsr/solutions.zip"]).contains(&page));
