@@ -1,6 +1,6 @@
 //! Judges a learner's list of moves, and explains a failure.
 
-use crate::graph::{Edge, Graph, MAX_MOVES, Node};
+use crate::graph::{Edge, Graph, MAX_MOVES, Node, move_id};
 use crate::ladder::{Ladder, Race};
 use crate::model::Ending;
 use crate::view::Program;
@@ -54,7 +54,12 @@ pub(crate) fn judge(ladder: &Ladder, number: usize, names: &[String]) -> Result<
     let sections = [
         wrapped("", &format!("Race {number}: {}. {}", race.title, race.setup)),
         [wrapped("Goal", race.goal), wrapped("You can", race.powers)].join("\n"),
-        graph.programs.iter().map(listing).collect::<Vec<_>>().join("\n\n"),
+        graph
+            .programs
+            .iter()
+            .map(Program::to_string)
+            .collect::<Vec<_>>()
+            .join("\n\n"),
         attempt.history(),
         attempt.state(),
         attempt.offers(),
@@ -169,21 +174,13 @@ impl<'a> Attempt<'a> {
     }
 }
 
-fn listing(program: &Program) -> String {
-    let lines = program.lines().map(|(text, statement, is_first)| match statement {
-        Some(index) if is_first => format!("\n  {}  {text}", index + 1),
-        _ => format!("\n     {text}"),
-    });
-    program.name.to_owned() + &lines.collect::<String>()
-}
-
 fn link(ladder: &Ladder, number: usize, made: &[&Edge]) -> String {
     let page = format!(
         "{BOOK}/designs/{}/debrief.html#race={}.{number}",
         ladder.folder,
         ladder.design()
     );
-    let moves: Vec<_> = made.iter().map(|edge| edge.id()).collect();
+    let moves: Vec<_> = made.iter().map(|edge| move_id(&edge.name)).collect();
     if moves.is_empty() {
         page
     } else {

@@ -5,7 +5,7 @@ use crate::view::{Program, View};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The longest list of moves that a learner may submit. The page has the same limit.
-pub const MAX_MOVES: usize = 200;
+pub(crate) const MAX_MOVES: usize = 200;
 
 /// Every reachable state of a race, and every move between them.
 #[derive(Debug)]
@@ -40,11 +40,9 @@ pub struct Edge {
     pub to: usize,
 }
 
-impl Edge {
-    /// The move's name in links and saved wins, such as `RunBroker1`.
-    pub fn id(&self) -> String {
-        self.name.replace(['(', ')'], "")
-    }
+/// A move's name in links and saved wins, such as `RunBroker1` for `RunBroker(1)`.
+pub fn move_id(name: &str) -> String {
+    name.replace(['(', ')'], "")
 }
 
 impl Node {

@@ -26,7 +26,7 @@ mod tests;
 /// What the book needs to embed the races. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::graph::{Edge, Graph, MAX_MOVES, Node};
+    pub use crate::graph::{Edge, Graph, Node, move_id};
     pub use crate::ladder::{Guarantee, Ladder, Race};
     pub use crate::model::{Effect, Ending, Mark, Which};
     pub use crate::view::{Button, Card, Lane, Look, Message, Program, Value, View};

@@ -1,6 +1,6 @@
 //! What the reader sees of a state, in the page and under `cargo test`.
 
-use std::fmt::{Debug, Display};
+use std::fmt::{self, Debug, Display};
 
 /// The code that a component runs.
 #[derive(Debug, Clone, PartialEq)]
@@ -29,6 +29,17 @@ impl Program {
             lines.map(move |(line, text)| (text, Some(index), line == 0))
         });
         statements.chain(self.rules.iter().map(|rule| (*rule, None, false)))
+    }
+}
+
+impl Display for Program {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}", self.name)?;
+        self.lines()
+            .try_for_each(|(text, statement, is_first)| match statement {
+                Some(index) if is_first => write!(f, "\n  {}  {text}", index + 1),
+                _ => write!(f, "\n     {text}"),
+            })
     }
 }
 

@@ -14,24 +14,20 @@ pub(super) fn programs(model: &Log) -> Vec<Program> {
         (true, false) => "ack, once the whole\n  ISR has it",
         (true, true) => "ack, once the whole\n  ISR has it\n  and len(ISR) >= 2",
     };
+    let elect = "if there is no leader: elect the first reachable ISR member";
     let (election, rules): (_, &[_]) = if model.tracks_eligible {
         (
-            "if there is no leader: elect the first reachable\n  ISR member, or if the ISR is empty, move the\n  first reachable ELR member to it and elect that",
+            format!("{elect}\nif the ISR is empty: move a reachable ELR member to it, and elect that"),
             &[
-                "when an ISR member becomes unreachable:",
-                "  remove it; if len(ISR) < 2, add it to the ELR",
-                "when a broker restarts after an unclean shutdown:",
-                "  remove it from the ELR",
+                "on losing an ISR member: remove it; if len(ISR) < 2, add it to the ELR",
+                "on a restart after an unclean shutdown: remove that broker from the ELR",
                 "when len(ISR) >= 2: empty the ELR",
             ],
         )
     } else {
         (
-            "if there is no leader: elect the first reachable\n  ISR member",
-            &[
-                "when an ISR member becomes unreachable:",
-                "  remove it, unless it is the last member",
-            ],
+            elect.into(),
+            &["on losing an ISR member: remove it, unless it is the last member"],
         )
     };
     vec![
@@ -48,6 +44,7 @@ pub(super) fn of(model: &Log, state: &State) -> View {
         Value::new("ISR", list(&state.isr)),
     ];
     values.extend(model.tracks_eligible.then(|| Value::new("ELR", list(&state.eligible))));
+    values.push(Value::new("record acked", if state.is_acked { "yes" } else { "no" }));
     cards.push(Card {
         name: "Controller",
         program: CONTROLLER,
@@ -77,12 +74,11 @@ fn card(model: &Log, state: &State, broker: u8) -> Card {
         buttons.push(Button::new(Move::Disconnect(broker), "Disconnect", Look::Fault));
     }
     if state.powered_off.contains(&broker) {
-        buttons.push(Button::new(Move::Restart(broker), "Restart", Look::Event));
+        buttons.push(Button::new(Move::Restart(broker), "Power on", Look::Event));
     } else if model.can_lose_power.contains(&broker) {
         buttons.push(Button::new(Move::CutPower(broker), "Cut the power", Look::Fault));
     }
-    let mut values = vec![Value::new("log", list(has_record.then_some("record"))).damaged_if(state.is_lost())];
-    values.extend(is_leader.then(|| Value::new("acked", if state.is_acked { "yes" } else { "no" })));
+    let values = vec![Value::new("log", list(has_record.then_some("record"))).damaged_if(state.is_lost())];
     Card {
         name: NAMES[usize::from(broker) - 1],
         status: state

@@ -158,7 +158,7 @@ impl Payments {
         match self.statements()[state.worker_next] {
             Statement::Search => Ok(search(state).of_statement("search")),
             Statement::Send => Ok(self.send(state, order_key)?.of_statement("send")),
-            Statement::Wait => Err("waiting for a response"),
+            Statement::Wait => Err("waiting"),
         }
     }
 

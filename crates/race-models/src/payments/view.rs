@@ -13,7 +13,7 @@ pub(super) fn programs(model: &Payments) -> Vec<Program> {
         Statement::Search => "if search() finds a charge:\n  mark it paid; go to 1",
         Statement::Send if model.renews_key => "send charge(new_key())",
         Statement::Send => "send charge(order.key)",
-        Statement::Wait => "on response: mark it paid\non timeout: leave it pending\ngo to 1",
+        Statement::Wait => "on response: mark it paid\non response or timeout: go to 1",
     });
     let shop = [
         "order: if the key is new,",
@@ -22,14 +22,11 @@ pub(super) fn programs(model: &Payments) -> Vec<Program> {
         "  pending order",
     ];
     let mut provider = vec![
-        "charge: if the key is new,",
-        "  charge the card",
-        "  respond ok either way",
+        "charge: if the key is new, charge",
+        "  the card; respond ok either way",
         "forget a key after 24 h",
     ];
-    if model.searches {
-        provider.extend(["search: find a basket's charges,", "  up to 1 h late"]);
-    }
+    provider.extend(model.searches.then_some("search: find charges, up to 1 h late"));
     vec![
         Program::running(
             "Shopper",
@@ -55,7 +52,7 @@ pub(super) fn of(model: &Payments, state: &State) -> View {
     buttons.extend(
         model
             .long_stop
-            .map(|_| Button::new(Move::CrashWorker, "Crash for 25 h", Look::Fault)),
+            .map(|_| Button::new(Move::CrashWorker, "Crash (25 h)", Look::Fault)),
     );
     let worker = Card { name: "Worker", program: 1, next: Some(state.worker_next), buttons, ..Card::default() };
     let shop = Card {
@@ -80,7 +77,7 @@ pub(super) fn of(model: &Payments, state: &State) -> View {
         provider.values.push(Value::new("searchable", state.searchable_charges));
         provider
             .buttons
-            .push(Button::new(Move::UpdateSearch, "Update the search", Look::Event));
+            .push(Button::new(Move::UpdateSearch, "Update search", Look::Event));
     }
     let messages = [
         message(

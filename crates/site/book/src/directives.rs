@@ -24,6 +24,7 @@ mod numbers;
 mod outcomes;
 mod own_verdict;
 pub(crate) mod plain;
+mod races;
 mod reality;
 mod results;
 mod reviews;
@@ -303,6 +304,8 @@ impl Page {
             ("drills", _) => Err("{{drills}} takes no arguments; it lists every drill".into()),
             ("reviews", "") => reviews::list(cx, self),
             ("reviews", _) => Err("{{reviews}} takes no arguments; it lists every review".into()),
+            ("races", "") => races::list(cx, self),
+            ("races", _) => Err("{{races}} takes no arguments; it lists every race".into()),
             ("gallery", "") => interactive::gallery::render(cx, self),
             ("gallery", _) => Err("{{gallery}} takes no arguments; it shows every primer".into()),
             ("map", "") => Ok(blocks::map(cx, self)),
@@ -329,6 +332,7 @@ impl Page {
             ("givens", _) => blocks::givens(cx, self, args),
             ("figure", _) => blocks::figure(cx, self, args),
             ("live", _) => live::render(cx, self, args),
+            ("race", _) => races::render(cx, self, args),
             ("drill", _) => drills::part(cx, args),
             ("recorded", _) => drills::recorded(cx, args),
             ("review", _) => reviews::review(cx, self, args),

@@ -2,6 +2,7 @@
 import { quantity } from '../../../../../theme/js/common/typed.js';
 import { formatNumber } from '../../../../../theme/js/lab/knob.js';
 import { addStills } from '../../../../../theme/js/live/stills.js';
+import { addStill } from '../../../../../theme/js/races/still.js';
 import { all, element, link, one, retag, waitFor } from './dom.js';
 
 /** The widths of a lab's figures in CSS pixels: the PDF's text block, and a small e-reader's. */
@@ -126,6 +127,7 @@ export async function replaceWithStills(main, siteUrl) {
     }
   }
   for (const figure of all(main, 'figure.live')) addStills(figure);
+  for (const figure of all(main, 'figure.race')) addStill(figure);
   for (const editor of all(main, 'own-system')) {
     editor.before(
       element(

@@ -1,6 +1,6 @@
 //! Turns the book's Markdown into text that stands alone: Markdown for a README, or a page for `cargo learn`.
 
-mod blocks;
+pub(super) mod blocks;
 mod formula;
 mod page;
 #[cfg(test)]

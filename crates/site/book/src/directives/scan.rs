@@ -37,6 +37,8 @@ pub(super) const BLOCK: &[&str] = &[
     "numbers",
     "objectives",
     "progress",
+    "race",
+    "races",
     "reality",
     "reveals",
     "review",

@@ -8,6 +8,7 @@ mod ledger;
 mod live;
 mod manual;
 mod outcomes;
+mod races;
 mod reality;
 mod reviews;
 

@@ -14,6 +14,8 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"interactive ", &["bundles/interactive", "css/interactive"]),
     ("class=\"primer-gallery", &["css/interactive"]),
     ("<figure class=\"live\"", &["bundles/live", "css/live"]),
+    ("<figure class=\"race\"", &["bundles/races", "css/races"]),
+    ("class=\"race-list\"", &["bundles/races", "css/races"]),
     ("<design-lab", &["bundles/lab"]),
     ("class=\"goal-data", &["css/goal"]),
     ("<block-calculator", &["bundles/lab"]),

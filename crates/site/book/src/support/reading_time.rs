@@ -6,6 +6,7 @@ use pulldown_cmark::Parser;
 
 /// Slower than for ordinary prose, because the text has numbers and sums.
 const WORDS_PER_MINUTE: usize = 200;
+/// For a race, this is the time to read its goal and watch "Show me".
 const SECONDS_PER_LIVE_FIGURE: usize = 30;
 /// Folds, and elements whose text isn't prose.
 const NOT_READ: &[&str] = &["details", "script", "style", "svg"];
@@ -20,7 +21,7 @@ pub(crate) fn minutes(text: &str) -> usize {
         match token {
             Token::Close(_, end) if Some(*end) == skip_until => skip_until = None,
             _ if skip_until.is_some() => {}
-            Token::Open(tag) if tag.name == "figure" && tag.has_class("live") => {
+            Token::Open(tag) if tag.name == "figure" && (tag.has_class("live") || tag.has_class("race")) => {
                 live_figures += 1;
                 skip_until = html::element_end(&tokens, i);
             }

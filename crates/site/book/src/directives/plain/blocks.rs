@@ -9,7 +9,7 @@ use std::mem::take;
 use workbook::pages::{Block, Fold, Span, Text};
 
 /// Folds are left unnamed.
-pub(super) fn parse(text: &str) -> Result<Vec<Block>, LocatedError> {
+pub(in crate::directives) fn parse(text: &str) -> Result<Vec<Block>, LocatedError> {
     let mut builder = Builder::default();
     for (event, range) in Parser::new_ext(text, OPTIONS).into_offset_iter() {
         builder.offset = range.start;
@@ -60,6 +60,8 @@ struct Builder {
     web_link: Option<String>,
     /// The latest anchor on the page.
     anchor: String,
+    /// Inside `<pre>`, line ends are kept.
+    is_preformatted: bool,
 }
 
 impl Builder {
@@ -132,6 +134,7 @@ impl Builder {
             match token {
                 Token::Open(tag) => self.open_tag(&tag, &source[tag.start..tag.end])?,
                 Token::Close(name, _) => self.close_tag(name)?,
+                Token::Text(text) if self.is_preformatted => self.write(&html::decode(text)),
                 Token::Text(text) => self.write(&html::decode(text).replace('\n', " ")),
             }
         }
@@ -153,7 +156,12 @@ impl Builder {
             "div" if tag.has_class("vote") || tag.has_class("live") => self.enter(Container::Aside),
             "div" | "section" => self.enter(Container::Wrapper),
             "p" | "summary" => self.end_paragraph(),
+            "pre" => {
+                self.end_paragraph();
+                self.is_preformatted = true;
+            }
             "ul" => self.lists.push(None),
+            "ol" => self.lists.push(Some(1)),
             "li" => self.enter_item(),
             "b" | "strong" | "i" | "em" | "cite" => self.emphasis_depth += 1,
             "a" => self.start_link(tag.attr("href").unwrap_or_default()),
@@ -181,7 +189,12 @@ impl Builder {
                 *label = text;
             }
             "p" => self.end_paragraph(),
-            "ul" => _ = self.lists.pop(),
+            "pre" => {
+                let code = self.take_unstyled();
+                self.push(Block::Code(code));
+                self.is_preformatted = false;
+            }
+            "ul" | "ol" => _ = self.lists.pop(),
             "b" | "strong" | "i" | "em" | "cite" => self.end_emphasis(),
             "a" => self.end_link(),
             _ => {}

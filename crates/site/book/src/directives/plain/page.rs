@@ -3,7 +3,7 @@
 use super::{blocks, describe_figure, replacement};
 use crate::content::catalogue::{Catalogue, Entry};
 use crate::directives::scan::{self, Kind, LocatedError};
-use crate::directives::{discuss, frame, inline, live, own_verdict, results};
+use crate::directives::{discuss, frame, inline, live, own_verdict, races, results};
 use crate::simulation::simulator::Simulator;
 use crate::support::finding::Finding;
 use crate::support::html::escape;
@@ -105,6 +105,7 @@ impl Expansion<'_> {
                 )
             }
             "live" => live::for_terminal(catalogue, simulator, args)?,
+            "race" => races::for_terminal(args)?,
             "calculator" => {
                 let model = catalogue.model(args.split(' ').next().unwrap_or_default())?;
                 in_book("Calculator", model.title, "")

@@ -1,0 +1,89 @@
+//! A race as text, for every edition. Each function returns HTML.
+
+use super::Chosen;
+use crate::support::html::escape;
+use race_models::internal::{Ending, Graph, Guarantee, Program, Race};
+
+pub(super) fn title(chosen: &Chosen) -> String {
+    format!("Race {}: {}", chosen.number, escape(chosen.race.title))
+}
+
+pub(super) fn brief(race: &Race) -> String {
+    format!(
+        "<p>{}</p><p class=\"race-goal\"><b>Goal:</b> {}</p><p><b>You can:</b> {}</p>",
+        escape(race.setup),
+        escape(race.goal),
+        escape(race.powers)
+    )
+}
+
+/// The programs, with the patched lines marked. The player copies these listings.
+pub(super) fn listings(chosen: &Chosen) -> String {
+    let previous = chosen
+        .ladder
+        .race(chosen.number - 1)
+        .map(|race| (race.explore)().programs);
+    let listing = |(index, program): (usize, &Program)| {
+        let before = previous.as_ref().and_then(|programs| programs.get(index));
+        let lines = program.lines().enumerate().map(|(place, (text, statement, is_first))| {
+            let number = statement
+                .filter(|_| is_first)
+                .map_or_else(String::new, |index| (index + 1).to_string());
+            let role = statement.map_or_else(
+                || "class=\"is-rule\"".into(),
+                |index| format!("data-statement=\"{index}\""),
+            );
+            let is_patched = before.is_some_and(|before| is_patched(before, program, place));
+            let code = format!("<code>{}</code>", escape(text));
+            let code = if is_patched { format!("<ins>{code}</ins>") } else { code };
+            format!("<div {role}><span>{number}</span> {code}</div>")
+        });
+        let lines: String = lines.collect();
+        format!(
+            "<div><p><b>{}</b></p><div class=\"race-code\">{lines}</div></div>",
+            escape(program.name)
+        )
+    };
+    chosen.graph.programs.iter().enumerate().map(listing).collect()
+}
+
+/// Whether a line is new, or has moved in a patch that only reorders the program.
+fn is_patched(before: &Program, after: &Program, place: usize) -> bool {
+    let [before, after] = [before, after].map(|program| Vec::from_iter(program.lines().map(|(text, ..)| text)));
+    let is_reordered = before.len() == after.len() && after.iter().all(|line| before.contains(line));
+    if is_reordered {
+        before[place] != after[place]
+    } else {
+        !before.contains(&after[place])
+    }
+}
+
+pub(super) fn plain_listings(graph: &Graph) -> String {
+    let listings: Vec<_> = graph.programs.iter().map(ToString::to_string).collect();
+    format!("<pre>{}</pre>", escape(&listings.join("\n\n")).replace('\n', "&#10;"))
+}
+
+pub(super) fn answer_label(chosen: &Chosen) -> String {
+    format!("The answer to race {}", chosen.number)
+}
+
+/// A shortest win, or the conditions under which there is none.
+pub(super) fn answer(Chosen { ladder, race, graph, .. }: &Chosen) -> String {
+    let (win, lesson) = (graph.shortest_win(), escape(race.lesson));
+    if let Some(Ending::Won(damage)) = win.last().and_then(|edge| graph.nodes[edge.to].ending.as_ref()) {
+        let moves: String = win
+            .iter()
+            .map(|edge| format!("<li>{}</li>", escape(&edge.effect.says)))
+            .collect();
+        return format!("<ol>{moves}</ol><p>{} {lesson}</p>", escape(damage));
+    }
+    let Guarantee { bound, assumptions, cost } = ladder.guarantee;
+    let conditions = [("Bound", bound), ("Assumptions", assumptions), ("Cost", cost)]
+        .map(|(name, text)| format!("<p><b>{name}:</b> {}</p>", escape(text)));
+    format!(
+        "<div class=\"race-verdict\"><p><b>No ordering breaks this one, within these limits.</b> {lesson} \
+         A search visited all {} reachable states, and none meets the goal.</p>{}</div>",
+        graph.nodes.len(),
+        conditions.concat()
+    )
+}

@@ -1,0 +1,1 @@
+import '../races/main.js';

@@ -1,0 +1,214 @@
+// One race in progress: the reader's moves and requests, and what to tell them. It doesn't touch the page.
+import * as Wins from '../answers/races.js';
+import { count } from '../common/make.js';
+import { replay } from './replay.js';
+/** @import { Graph } from './graph.js' */
+
+/**
+ * @typedef {object} Note What to say after the last move's own sentence.
+ * @property {'' | 'won' | 'hint' | 'safe'} look
+ * @property {string} headline
+ * @property {string} [text]
+ * @property {'next' | 'restart' | 'rewind' | 'replay'} [action] A button to offer with it.
+ */
+
+export class Game {
+  /** @type {RaceMove[]} */
+  path = [];
+  /** Moves that are being played for the reader. @type {RaceMove[]} */
+  queued = [];
+  /** Whether the reader has seen the answer since the page opened. */
+  wasShown = false;
+  /** The reply to their last request, which lasts until the position changes. @type {Note | null} */
+  #reply = null;
+  /** The reply that follows the queued moves. @type {(() => Note) | null} */
+  #conclusion = null;
+  #hints = 0;
+
+  /** @param {Graph} graph @param {Game | undefined} previous */
+  constructor(graph, previous) {
+    this.graph = graph;
+    this.previous = previous;
+  }
+
+  get state() {
+    return this.graph.after(this.path);
+  }
+
+  /** The move to outline. */
+  get suggested() {
+    return (this.queued[0] ?? (this.#hints > 1 ? this.graph.shortestWin(this.path)[0] : undefined))?.id;
+  }
+
+  /** @returns {Note} */
+  get note() {
+    if (this.#reply) return this.#reply;
+    const { ending, damage, moves } = this.state;
+    if (this.queued.length)
+      return { look: '', headline: '', text: this.path.length ? '' : 'Watch the outlined button.' };
+    if (ending === 'won') return this.#broken('Broken');
+    if (ending === 'other-damage') return { look: '', headline: 'Not quite.', text: damage, action: 'rewind' };
+    if (!moves.length) return { look: '', headline: 'That ordering ended safely.', action: 'restart' };
+    if (ending === 'finished') return { look: '', headline: 'The job is done, with no harm so far.' };
+    if (this.path.length) return { look: '', headline: '' };
+    const text = this.previous
+      ? 'The patched lines are underlined. Can you still break it?'
+      : 'You decide what happens next. A program stays paused until you run its next line.';
+    return { look: '', headline: '', text, action: this.previous?.lastWin() ? 'replay' : undefined };
+  }
+
+  /** The reader's latest win, if it still fits the race. */
+  ownWin() {
+    const saved = this.graph.follow(Wins.read(this.graph.id)?.moves ?? []);
+    return saved && this.graph.after(saved).ending === 'won' ? saved : null;
+  }
+
+  /** Their own win, or else the one that they were shown. */
+  lastWin() {
+    return this.ownWin() ?? (this.wasShown ? this.graph.shortestWin() : null);
+  }
+
+  /** @param {RaceMove[]} path */
+  #goTo(path) {
+    [this.path, this.queued, this.#reply, this.#conclusion] = [path, [], null, null];
+    // Someone who is following the outlined moves needs only one press for the next.
+    this.#hints = Math.min(this.#hints, 1);
+  }
+
+  /** @param {string} headline @param {string} text @param {Note['action']} [action] @param {Note['look']} look */
+  #say(headline, text, action, look = '') {
+    [this.queued, this.#reply] = [[], { look, headline, text, action }];
+  }
+
+  /** @param {string} who @returns {Note} */
+  #broken(who) {
+    const [made, { fewestMoves, data }] = [this.path.length, this.graph];
+    const headline = `${who} in ${count(made, 'move')}${made === fewestMoves ? '' : ` (${fewestMoves} is enough)`}.`;
+    // A longer win may work in another way than the lesson describes.
+    const lesson = made === fewestMoves ? data.lesson : `In the shortest win: ${data.lesson}`;
+    return { look: 'won', headline, text: `${this.state.damage} ${lesson}`, action: 'next' };
+  }
+
+  /** Returns a sentence to add to the note if the win wasn't saved. */
+  #saveWin(moves = this.path.map(({ id }) => id)) {
+    const failure = Wins.saveWin(this.graph.id, moves, this.wasShown);
+    return failure ? ` ${failure}, so this win lasts only until you leave the page.` : '';
+  }
+
+  #celebrate(who = 'You broke it') {
+    const note = this.#broken(who);
+    return { ...note, text: note.text + this.#saveWin() };
+  }
+
+  /** @param {string} id */
+  #obstacleTo(id) {
+    const { cards, messages } = this.state;
+    const owners = [...cards, ...messages.map(({ text, buttons }) => ({ name: text, buttons }))];
+    const owner = owners.find(({ buttons }) => buttons.some(button => button.id === id));
+    const obstacle = owner?.buttons.find(button => button.id === id)?.obstacle;
+    return obstacle ? `${owner?.name}: ${obstacle}.` : '';
+  }
+
+  /** @param {string} id */
+  play(id) {
+    const { moves, damage } = this.state;
+    const move = moves.find(offered => offered.id === id);
+    if (damage) return;
+    if (!move) return this.#say('That isn’t possible now.', this.#obstacleTo(id));
+    if (this.path.length >= Wins.MAX_MOVES)
+      return this.#say(`A run can have ${Wins.MAX_MOVES} moves at most.`, 'Undo some, or start again.', 'restart');
+    this.#goTo([...this.path, move]);
+    if (this.state.ending === 'won') this.#reply = this.#celebrate();
+  }
+
+  /** Opens a link's position, which never counts as the reader's win. @param {string[] | null} ids */
+  open(ids) {
+    const path = ids && ids.length <= Wins.MAX_MOVES ? this.graph.follow(ids) : null;
+    this.#goTo(path ?? []);
+    if (!path)
+      this.#say(
+        'This link doesn’t fit the race, so here is the start.',
+        'It may be incomplete, or the race may have changed.',
+      );
+  }
+
+  undo() {
+    this.#goTo(this.path.slice(0, -1));
+  }
+
+  restart() {
+    this.#goTo([]);
+  }
+
+  /** Goes back to the last position from which a win was possible. */
+  rewind() {
+    this.#goTo(this.path.filter(({ to }) => this.graph.state(to).movesToWin !== null));
+  }
+
+  hint() {
+    const { movesToWin } = this.state;
+    const { fewestMoves, data } = this.graph;
+    if (movesToWin === 0) return;
+    this.#hints += 1;
+    if (this.#hints === 1) return this.#say('Hint:', data.hint, undefined, 'hint');
+    if (fewestMoves === null)
+      return this.#say(
+        'Hint:',
+        'If every ordering that you try fails, ask yourself whether it is safe.',
+        undefined,
+        'hint',
+      );
+    if (movesToWin === null) return this.#say('Hint:', 'You can’t reach the goal from here.', 'rewind', 'hint');
+    const [{ says }] = this.graph.shortestWin(this.path);
+    this.#say(
+      'Hint:',
+      `You are ${count(movesToWin, 'move')} away. Press the outlined button: ${says}`,
+      undefined,
+      'hint',
+    );
+  }
+
+  claimSafe() {
+    const { fewestMoves } = this.graph;
+    if (fewestMoves === null) return this.#say('You’re right.', this.#saveWin([]), undefined, 'safe');
+    if (this.state.ending === 'won') return;
+    this.#say(
+      'It isn’t safe.',
+      `There is a way to break it in ${count(fewestMoves, 'move')} from the start.`,
+      undefined,
+      'hint',
+    );
+  }
+
+  /** Continues from the reader's position, if a win is still ahead of it. */
+  showAnswer() {
+    this.wasShown = true;
+    if (this.graph.fewestMoves === null) return this.#say('There is no win to show.', '', undefined, 'safe');
+    const isUsable = this.state.movesToWin && this.path.length + this.state.movesToWin <= Wins.MAX_MOVES;
+    this.#goTo(isUsable ? this.path : []);
+    this.queued = this.graph.shortestWin(this.path);
+  }
+
+  replayLastWin() {
+    const { path, stoppedAt } = replay(this.graph, this.previous?.lastWin() ?? []);
+    this.#goTo([]);
+    this.queued = path.slice(0, Wins.MAX_MOVES);
+    this.#conclusion = () => {
+      if (this.state.ending === 'won') return this.#celebrate('The same ordering breaks this patch too,');
+      const obstacle = stoppedAt ? this.#obstacleTo(stoppedAt) : '';
+      const text = `${obstacle} Is there another? Undo a few moves, or start again.`;
+      return { look: 'hint', headline: 'The patch stops that ordering.', text, action: 'restart' };
+    };
+    if (!this.queued.length) this.advance();
+  }
+
+  /** Makes the next queued move. */
+  advance() {
+    this.path = [...this.path, ...this.queued.splice(0, 1)];
+    if (!this.queued.length) this.#reply = this.#conclusion?.() ?? null;
+  }
+
+  pause() {
+    this.#goTo(this.path);
+  }
+}

@@ -1,0 +1,20 @@
+// A position as a URL fragment, such as `#race=09.1&moves=RunA,RunA`.
+
+/** @param {string} id @param {RaceMove[]} path */
+export const toHash = (id, path) => `#race=${id}${path.length ? `&moves=${path.map(move => move.id).join(',')}` : ''}`;
+
+/** Returns null if the fragment isn't a position. @param {string} hash */
+export function fromHash(hash) {
+  const fields = new URLSearchParams(hash.slice(1));
+  const id = fields.get('race');
+  return id === null ? null : { id, moves: (fields.get('moves') ?? '').split(/[\s,]+/).filter(Boolean) };
+}
+
+/** Keeps the position through a reload. @param {string} hash */
+export function remember(hash) {
+  try {
+    history.replaceState(history.state, '', hash);
+  } catch {
+    // Safari limits how often a page may do this. The next move will catch up.
+  }
+}

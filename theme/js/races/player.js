@@ -1,0 +1,155 @@
+// Builds one race's player inside its figure, and connects its buttons to the game.
+import { copyText } from '../common/clipboard.js';
+import { button, make } from '../common/make.js';
+import { Board } from './board.js';
+import { Game } from './game.js';
+import { Graph } from './graph.js';
+import { History } from './history.js';
+import { remember, toHash } from './link.js';
+import { addStill } from './still.js';
+
+/** Long enough to read one move's sentence. */
+const MOVE_MILLISECONDS = 1800;
+const FIRST_MOVE_MILLISECONDS = 800;
+const ACTIONS = { next: 'Next race', restart: 'Start again', rewind: 'Go back', replay: 'Replay my last win' };
+
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+
+export class Player {
+  /** @type {Player | undefined} */
+  next;
+  #timer = 0;
+
+  /** @param {HTMLElement} figure @param {Game | undefined} previousGame @param {() => void} onChange */
+  constructor(figure, previousGame, onChange) {
+    const graph = new Graph(figure);
+    this.figure = figure;
+    this.onChange = onChange;
+    this.game = new Game(graph, previousGame);
+    this.board = new Board(graph, figure);
+    this.history = new History(graph);
+    this.says = make('p', { className: 'race-says' });
+    this.note = make('p', { className: 'race-note' });
+    this.verdict = /** @type {HTMLElement} */ (figure.querySelector('.race-verdict')?.cloneNode(true) ?? make('div'));
+    this.announcement = make('p', { className: 'sr', role: 'status' });
+    this.action = button('', () => this.#takeAction(), 'race-action');
+    this.controls = {
+      undo: this.#control('Undo', game => game.undo()),
+      restart: this.#control('Restart', game => game.restart()),
+      hint: this.#control('Hint', game => game.hint()),
+      show: this.#control('Show me', game => (game.queued.length ? game.pause() : game.showAnswer())),
+      safe: this.#control('I think it’s safe', game => game.claimSafe()),
+    };
+    this.status = make(
+      'div',
+      { className: 'race-status' },
+      make('div', {}, this.says, this.note, this.verdict),
+      this.action,
+    );
+    const controls = make('div', { className: 'race-controls' }, ...Object.values(this.controls));
+    const answer = /** @type {HTMLElement} */ (figure.querySelector('.race-answer'));
+    answer.before(
+      make(
+        'div',
+        { className: 'race-player' },
+        make('div', { className: 'race-board' }, this.board.element, this.history.element),
+        make('div', { className: 'race-footer' }, this.status, controls, this.announcement),
+      ),
+      this.#linkControl(),
+    );
+    answer.querySelector('summary')?.addEventListener('click', () => (this.game.wasShown = true));
+    this.board.element.addEventListener('click', ({ target }) => {
+      const { move } = /** @type {HTMLElement} */ (target).dataset;
+      if (move) this.#act(game => game.play(move));
+    });
+    addStill(figure, graph);
+    figure.classList.add('is-playable');
+    figure.tabIndex = -1;
+    this.render();
+  }
+
+  /** @param {string} label @param {(game: Game) => void} change */
+  #control(label, change) {
+    const control = button(label, () => control.getAttribute('aria-disabled') !== 'true' && this.#act(change), '');
+    return control;
+  }
+
+  #linkControl() {
+    const status = make('span', { role: 'status' });
+    const copy = () => {
+      const url = location.href.replace(/[?#].*/, '') + toHash(this.game.graph.id, this.game.path);
+      return copyText(url, status, 'Copied.');
+    };
+    return make('div', { className: 'race-link' }, status, button('Copy a link to this position', copy, ''));
+  }
+
+  #takeAction() {
+    const { action } = this.game.note;
+    if (action === 'next') return this.next?.reveal();
+    this.#act(game =>
+      action === 'replay' ? game.replayLastWin() : action === 'rewind' ? game.rewind() : game.restart(),
+    );
+  }
+
+  /** @param {(game: Game) => void} change */
+  #act(change) {
+    const { game } = this;
+    this.figure.classList.add('is-started');
+    change(game);
+    while (reducedMotion.matches && game.queued.length) game.advance();
+    remember(toHash(game.graph.id, game.path));
+    this.render();
+    this.next?.renderStatus();
+    this.onChange();
+    if (game.note.look === 'safe') this.status.scrollIntoView({ block: 'nearest' });
+    clearTimeout(this.#timer);
+    if (!game.queued.length) return;
+    const delay = game.path.length ? MOVE_MILLISECONDS : FIRST_MOVE_MILLISECONDS;
+    this.#timer = window.setTimeout(() => this.#act(() => game.queued.length && game.advance()), delay);
+  }
+
+  /** Opens a link's position. @param {string[] | null} moves Null if the link names no race here. */
+  open(moves) {
+    this.figure.classList.add('is-started');
+    this.game.open(moves);
+    this.render();
+    this.reveal();
+  }
+
+  reveal() {
+    this.figure.scrollIntoView();
+    this.figure.focus({ preventScroll: true });
+  }
+
+  render() {
+    const { game, controls } = this;
+    const { path, state } = game;
+    this.board.show(state, game.graph.after(path.slice(0, -1)), game.suggested);
+    this.history.show(path);
+    for (const control of [controls.undo, controls.restart])
+      control.setAttribute('aria-disabled', String(!path.length));
+    for (const control of [controls.hint, controls.safe])
+      control.setAttribute('aria-disabled', String(state.ending === 'won'));
+    controls.show.textContent = game.queued.length ? 'Pause' : 'Show me';
+    this.renderStatus();
+  }
+
+  renderStatus() {
+    const { game, action } = this;
+    const { look, headline, text = '', action: offer } = game.note;
+    const says = look === 'safe' ? '' : (game.path.at(-1)?.says ?? '');
+    this.status.dataset.look = look;
+    this.says.textContent = says;
+    this.note.replaceChildren(make('b', {}, headline), ` ${text}`);
+    this.verdict.hidden = look !== 'safe';
+    // The button is about to disappear, and Undo is the likeliest next choice.
+    if (!offer && document.activeElement === action) this.controls.undo.focus({ preventScroll: true });
+    action.hidden = !offer;
+    const isOwnWin = offer !== 'replay' || game.previous?.ownWin();
+    action.textContent = !offer ? '' : isOwnWin ? ACTIONS[offer] : 'Replay the last win';
+    const spoken = [says, headline, text, this.verdict.hidden ? '' : this.verdict.textContent].join(' ').trim();
+    // Only changes that the reader caused are announced, and equal text would be announced again.
+    if (this.figure.matches('.is-started') && this.announcement.textContent !== spoken)
+      this.announcement.textContent = spoken;
+  }
+}
