@@ -95,7 +95,7 @@ export class Diagram {
         const bottom = isLast ? height : yOf(row + 1);
         drawn += shape(segment(x, top, x, bottom), `life ${lanes[lane]}`);
         const barEnd = Math.min(bottom, yOf(path.length) + 26);
-        if (lanes[lane] === 'marked') drawn += shape(box(x - 3.5, top, 7, barEnd - top), 'bar');
+        if (lanes[lane] === 'marked') drawn += shape(box(x - 3.5, top, 7, barEnd - top), 'activation');
         top = bottom;
       });
       return drawn;
