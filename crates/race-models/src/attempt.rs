@@ -40,16 +40,13 @@ pub(crate) fn judge(ladder: &Ladder, number: usize, names: &[String]) -> Result<
     let graph = (race.explore)();
     let attempt = Attempt::play(&graph, names);
     if let Some(Ending::Won(damage)) = &attempt.end().ending {
-        let next = if number + 1 < count {
-            format!("Next: cargo test -p {EXERCISES} {}_{}", ladder.id, number + 1)
-        } else {
-            format!(
-                "Race {count} has no test. Try it in the book:\n{}",
-                link(ladder, count, &[])
-            )
+        // A longer win may work in another way than the lesson describes.
+        let aside = match graph.nodes[0].moves_to_win {
+            Some(fewest) if fewest < attempt.made.len() => format!("{fewest} moves are enough. In the shortest win: "),
+            _ => String::new(),
         };
-        let outcome = wrapped("", &format!("✓ {test}: {damage} {}", race.lesson));
-        return Ok([attempt.history(), outcome, next].join("\n\n"));
+        let outcome = wrapped("", &format!("✓ {test}: {damage} {aside}{}", race.lesson));
+        return Ok([attempt.history(), outcome, next_race(ladder, number + 1)].join("\n\n"));
     }
     let sections = [
         wrapped("", &format!("Race {number}: {}. {}", race.title, race.setup)),
@@ -65,7 +62,7 @@ pub(crate) fn judge(ladder: &Ladder, number: usize, names: &[String]) -> Result<
         attempt.offers(),
         wrapped("", &format!("✗ {test}: {}", attempt.problem())),
         [
-            wrapped("Hint", &attempt.hint(race)),
+            wrapped("Hint", attempt.hint(race)),
             wrapped("Edit", &format!("exercises/races/src/{test}.rs")),
         ]
         .join("\n"),
@@ -75,6 +72,22 @@ pub(crate) fn judge(ladder: &Ladder, number: usize, names: &[String]) -> Result<
         ),
     ];
     Err(sections.join("\n\n"))
+}
+
+fn next_race(ladder: &Ladder, number: usize) -> String {
+    let steps = ladder.race(number).and_then(Race::steps_given_away);
+    let warning = steps.map_or_else(String::new, |steps| {
+        format!(" It gives away {steps} of design {}.", ladder.design())
+    });
+    if number < ladder.races.len() {
+        let command = format!("cargo test -p {EXERCISES} {}_{number}", ladder.id);
+        return format!(
+            "{}\n{command}",
+            wrapped("", &format!("Race {number} is next.{warning}"))
+        );
+    }
+    let invitation = format!("Race {number} has no test.{warning} To try it, serve the book and open:");
+    format!("{}\n{}", wrapped("", &invitation), link(ladder, number, &[]))
 }
 
 struct Attempt<'a> {
@@ -104,39 +117,52 @@ impl<'a> Attempt<'a> {
     fn problem(&self) -> String {
         let end = self.end();
         if let Some(Ending::OtherDamage(damage)) = &end.ending {
-            return format!("you haven't met the goal. {damage}");
+            return format!("you haven't met the goal. {damage} The race stops there.");
         }
         if let Some(name) = self.refused {
-            let obstacle = end
-                .view
-                .buttons()
-                .find(|button| button.name == name)
-                .and_then(|button| button.obstacle);
-            let reason = obstacle.map_or_else(String::new, |obstacle| format!(" ({obstacle})"));
             let number = self.made.len() + 1;
             return format!(
-                "move {number}, {name}, isn't on offer at that point{reason}. The state above is from just before it."
+                "move {number}, {name}, {}. The state above is from just before it.",
+                self.refusal(name)
             );
         }
-        match (self.made.is_empty(), &end.ending) {
-            (true, _) => "your list is empty. Add one of the moves on offer, and run this test again.".into(),
-            (false, Some(Ending::Finished)) => "the protocol has done its job, with no harm so far.".into(),
-            (false, _) => "you haven't met the goal yet.".into(),
+        let is_dead_end = |edge: &&Edge| self.graph.nodes[edge.to].moves_to_win.is_none();
+        match self.made.iter().position(is_dead_end) {
+            Some(index) => format!(
+                "move {} made a win impossible. Change it, or an earlier move.",
+                index + 1
+            ),
+            None if self.made.is_empty() => {
+                "your list is empty. Add one of the moves on offer, and run this test again.".into()
+            }
+            None => "you haven't met the goal yet, but you still can. Add more moves.".into(),
         }
     }
 
-    fn hint(&self, race: &Race) -> String {
-        let is_dead_end = |edge: &&Edge| self.graph.nodes[edge.to].moves_to_win.is_none();
-        match self.made.iter().position(is_dead_end) {
-            Some(index) => format!("{} No win is possible after your move {}.", race.hint, index + 1),
-            None => race.hint.into(),
+    fn refusal(&self, name: &str) -> String {
+        if self.graph.nodes.iter().all(|node| node.edge(name).is_none()) {
+            return "is never possible in this race".into();
         }
+        let button = self.end().view.buttons().find(|button| button.name == name);
+        let obstacle = button.and_then(|button| button.obstacle);
+        format!(
+            "isn't on offer at that point ({})",
+            obstacle.unwrap_or("it has nothing to act on")
+        )
+    }
+
+    /// The race's own hint waits until the learner has tried something.
+    fn hint(&self, race: &Race) -> &'static str {
+        if self.made.is_empty() {
+            return "A program stays paused until you run its next line. Make a few moves, and you'll get a hint about this race.";
+        }
+        race.hint
     }
 
     fn history(&self) -> String {
         let rows = self.made.iter().enumerate();
         let rows = rows.map(|(index, edge)| (format!("{:>2}  {}", index + 1, edge.name), edge.effect.says.clone()));
-        table("Your moves", rows.collect())
+        table("Moves made", rows.collect())
     }
 
     fn state(&self) -> String {
@@ -176,7 +202,7 @@ impl<'a> Attempt<'a> {
 
 fn link(ladder: &Ladder, number: usize, made: &[&Edge]) -> String {
     let page = format!(
-        "{BOOK}/designs/{}/debrief.html#race={}.{number}",
+        "{BOOK}/designs/{}/debrief.html?play#race={}.{number}",
         ladder.folder,
         ladder.design()
     );

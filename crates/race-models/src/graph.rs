@@ -96,7 +96,11 @@ impl Graph {
     }
 
     /// The fewest allowed moves from each state to a target, found by searching backwards from the targets.
-    fn distances(&self, is_target: impl Fn(&Node) -> bool, is_allowed: impl Fn(&Edge) -> bool) -> Vec<Option<usize>> {
+    pub(crate) fn distances(
+        &self,
+        is_target: impl Fn(&Node) -> bool,
+        is_allowed: impl Fn(&Edge) -> bool,
+    ) -> Vec<Option<usize>> {
         let mut sources = vec![Vec::new(); self.nodes.len()];
         for (from, node) in self.nodes.iter().enumerate() {
             for edge in node.edges.iter().filter(|edge| is_allowed(edge)) {
@@ -118,13 +122,6 @@ impl Graph {
     /// Whether no ordering meets the goal.
     pub fn is_sound(&self) -> bool {
         self.nodes[0].moves_to_win.is_none()
-    }
-
-    /// For each state, whether the protocol can still finish its job if there are no more faults.
-    pub fn can_finish(&self) -> Vec<bool> {
-        let is_finished = |node: &Node| node.ending == Some(Ending::Finished);
-        let distances = self.distances(is_finished, |edge| edge.effect.fault.is_none());
-        distances.iter().map(Option::is_some).collect()
     }
 
     /// The moves that bring a win one move closer.

@@ -61,7 +61,10 @@ impl Race {
     pub fn steps_given_away(&self) -> Option<String> {
         let steps = self.gives_away.iter();
         let steps: Vec<_> = steps.map(|(number, kind)| format!("step {number} ({kind})")).collect();
-        (!steps.is_empty()).then(|| steps.join(" and "))
+        match steps.split_last()? {
+            (only, []) => Some(only.clone()),
+            (last, others) => Some(format!("{} and {last}", others.join(", "))),
+        }
     }
 }
 

@@ -15,7 +15,7 @@ const BLOCK_FIRST: Cutover = Cutover {
 };
 const DRAIN: Cutover = Cutover { runbook: &[Block, Drain, WaitForBacklog, StopReplication, Switch], ..BLOCK_FIRST };
 
-const GOAL: &str = "Get both deposits acknowledged and finish the cutover, but leave the new database with less than 100 + 10 + 5 = 115.";
+const GOAL: &str = "Get both deposits acknowledged and finish the cutover, so that the new database has less than 100 + 10 + 5 = 115 once replication has nothing more to deliver.";
 const POWERS: &str = "Run the three programs in any order, and hold replication's updates, which arrive in order.";
 const LATER_POWERS: &str = "Run the programs in any order, hold replication's updates, and leave A's transaction open for as long as you like.";
 
@@ -39,7 +39,7 @@ pub(crate) const LADDER: Ladder = Ladder {
         },
         Race {
             title: "Catch up, then block",
-            setup: "The runbook now waits for replication to catch up. Then it blocks the old database, stops replication and switches.",
+            setup: "The runbook now waits for replication to catch up. Then it blocks the old database, stops replication and switches. A rejected server reconnects and looks up DNS again, which many real ones don't.",
             goal: GOAL,
             powers: POWERS,
             hint: "For how long does an empty backlog stay empty?",
@@ -70,8 +70,8 @@ pub(crate) const LADDER: Ladder = Ladder {
     ],
     guarantee: Guarantee {
         bound: "One row, two deposits and one cutover, with no timeout or rollback.",
-        assumptions: "Both databases are durable, the log is ordered, the copy was correct, and rejected clients retry. The block covers every client: one superuser who bypasses it defeats the runbook.",
-        cost: "Writes pause from the block until the switch. One slow transaction prolongs that, so a real runbook needs a deadline.",
+        assumptions: "Both databases are durable, the log is ordered, and the copy was correct. Rejected clients reconnect and see the DNS change at once, whereas real ones keep failing until you close their connections. The block covers every client: one superuser who bypasses it defeats the runbook.",
+        cost: "Writes pause from the block until the clients have moved. One slow transaction prolongs that, so a real runbook needs a deadline.",
     },
 };
 

@@ -95,7 +95,7 @@ impl Cutover {
     fn run_a(&self, state: &mut State) -> Result<Effect, &'static str> {
         let effect = match state.a {
             Deposit::Acknowledged => return Err("finished"),
-            Deposit::Rejected if !state.has_switched => return Err("rejected by old"),
+            Deposit::Rejected if !state.has_switched => return Err("old is blocked"),
             Deposit::Rejected => commit_on_new(state, &A).of_statement("retry"),
             Deposit::NotStarted if state.is_blocked && !self.a_bypasses_block => {
                 state.a = Deposit::Rejected;
@@ -163,7 +163,7 @@ fn run_b(state: &mut State) -> Result<Effect, &'static str> {
     let effect = match state.b {
         Deposit::Acknowledged => return Err("finished"),
         _ if state.has_switched => commit_on_new(state, &B),
-        _ if state.is_blocked => return Err("rejected by old"),
+        _ if state.is_blocked => return Err("old is blocked"),
         _ if state.a == Deposit::Open => return Err("the row is locked"),
         _ => commit_on_old(state, &B),
     };

@@ -11,7 +11,8 @@ const FENCES_WRITES: Leases = Leases { fences_writes: true, needs_late_write: fa
 const FENCES_BOTH: Leases = Leases { fences_reads: true, ..FENCES_WRITES };
 
 const LATE_WRITE: &str = "Make a worker that has lost its lease erase the other worker's item.";
-const ANY_WRITE: &str = "Make either worker erase an item that the store has accepted.";
+const ANY_WRITE: &str =
+    "Erase an item that the store has accepted. Either worker may now do it, with or without the lease.";
 const POWERS: &str = "Run the workers' lines in any order, and let a lease expire (twice at most).";
 
 pub(crate) const LADDER: Ladder = Ladder {
@@ -48,8 +49,8 @@ pub(crate) const LADDER: Ladder = Ladder {
             goal: ANY_WRITE,
             powers: POWERS,
             hint: "When does the store first see the new holder's token?",
-            lesson: "Until the new holder writes, the store still accepts the old token, so the list that it read can be stale.",
-            gives_away: &[(3, "operate"), (4, "attack")],
+            lesson: "Until the new holder writes, the store still accepts the old token, so the new holder's list can be stale.",
+            gives_away: &[(1, "predict"), (3, "operate"), (4, "attack")],
             explore: || Graph::of(&FENCES_WRITES),
         },
         Race {

@@ -17,7 +17,7 @@ const MIN_ISR: Log = Log { min_isr: 2, ..ACKS_ALL };
 const ELIGIBLE: Log = Log { tracks_eligible: true, ..MIN_ISR };
 
 const GOAL: &str = "Get the record acknowledged, and then leave no broker with a copy.";
-const POWERS: &str = "Run the brokers in any order, disconnect brokers 2 and 3, which keep their logs, and cut broker 1's power once, which erases its copy.";
+const POWERS: &str = "Run the brokers and the controller in any order, and disconnect brokers 2 and 3, which keep their logs. Once, you can cut broker 1's power, which erases its copy. Any broker can come back.";
 
 pub(crate) const LADDER: Ladder = Ladder {
     id: "log",
@@ -29,7 +29,7 @@ pub(crate) const LADDER: Ladder = Ladder {
     races: [
         Race {
             title: "Acknowledge at once",
-            setup: "With acks=1, the leader acknowledges a record, and its followers copy it when they can. If it fails, the controller elects one of the in-sync replicas (ISR). The producer resends the record until it gets an ack.",
+            setup: "With acks=1, the leader acknowledges a record, and its followers copy it when they can. If it fails, the controller elects one of the in-sync replicas (ISR), which then runs the leader's program. The producer resends the record until it gets an ack.",
             goal: GOAL,
             powers: POWERS,
             hint: "The leader doesn't wait for its followers.",
@@ -54,16 +54,16 @@ pub(crate) const LADDER: Ladder = Ladder {
             powers: POWERS,
             hint: "A follower deletes any record that its leader lacks. Can you make the wrong broker the only candidate?",
             lesson: "The last ISR member was elected although it had lost its log, so a follower deleted the only remaining copy.",
-            gives_away: &[(3, "operate"), (4, "attack")],
+            gives_away: &[(1, "predict"), (3, "operate"), (4, "attack")],
             explore: || Graph::of(&MIN_ISR),
         },
         Race {
             title: "Eligible leader replicas",
-            setup: "Nothing is acknowledged while the ISR is too small, so the controller now keeps brokers that leave it then as eligible leader replicas (ELR). A power cut is an unclean shutdown.",
+            setup: "If a broker's departure leaves fewer than two in the ISR, the controller now lists it as an eligible leader replica (ELR). A power cut counts as an unclean shutdown.",
             goal: GOAL,
             powers: POWERS,
-            hint: "Leave broker 1 as the last ISR member again, and watch the ELR.",
-            lesson: "The ISR and ELR together start with at least two brokers that have the record, and one power cut removes only one of them.",
+            hint: "You need an election that picks a broker without the record. Can one be in the ISR or the ELR?",
+            lesson: "From the acknowledgement on, every candidate has the record. There are at least two, and one power cut removes only one of them.",
             gives_away: &[(3, "operate")],
             explore: || Graph::of(&ELIGIBLE),
         },

@@ -19,15 +19,19 @@ pub(super) fn programs(model: &Log) -> Vec<Program> {
         (
             format!("{elect}\nif the ISR is empty: move a reachable ELR member to it, and elect that"),
             &[
-                "on losing an ISR member: remove it; if len(ISR) < 2, add it to the ELR",
-                "on a restart after an unclean shutdown: remove that broker from the ELR",
-                "when len(ISR) >= 2: empty the ELR",
+                "without waiting to be run:",
+                "  on losing an ISR member: remove it; if len(ISR) < 2, add it to the ELR",
+                "  when a broker restarts after an unclean shutdown: remove it from the ELR",
+                "  when len(ISR) >= 2: empty the ELR",
             ],
         )
     } else {
         (
             elect.into(),
-            &["on losing an ISR member: remove it, unless it is the last member"],
+            &[
+                "without waiting to be run:",
+                "  on losing an ISR member: remove it, unless it is the last member",
+            ],
         )
     };
     vec![

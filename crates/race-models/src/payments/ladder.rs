@@ -11,6 +11,7 @@ const SEARCH_INSTEAD: Payments = Payments { searches: true, renews_key: true, ..
 const SEARCH_AND_KEY: Payments = Payments { renews_key: false, ..SEARCH_INSTEAD };
 
 const GOAL: &str = "Charge the card twice for one basket.";
+const LATER_POWERS: &str = "Hold or lose messages, make the worker time out (with one late request at most), and let the search lag. A crash takes 25 hours and loses any messages in flight. No other delay lasts more than minutes.";
 
 pub(crate) const LADDER: Ladder = Ladder {
     id: "payments",
@@ -24,7 +25,7 @@ pub(crate) const LADDER: Ladder = Ladder {
             title: "A key per checkout",
             setup: "The shop stores each order with an idempotency key, and its worker retries until the provider confirms. The provider charges once per key.",
             goal: GOAL,
-            powers: "Run either program, hold or lose any message, and time out a request (one at a time). All this takes minutes.",
+            powers: "Run either program, and hold or lose any message. The worker reacts to a response at once, and times out if you lose a message. It can also time out while its request is in flight, but only one such late request can exist.",
             hint: "The worker's retries all use the same key. Who else tries again?",
             lesson: "The keys worked, and neither order was charged twice. But the second order had its own key.",
             gives_away: &[(1, "predict")],
@@ -34,7 +35,7 @@ pub(crate) const LADDER: Ladder = Ladder {
             title: "A key per basket",
             setup: "A basket now has one order and one key, however often the shopper checks out.",
             goal: GOAL,
-            powers: "Hold or lose messages, and time out a request (one at a time). You can now also crash the worker for 25 hours, which loses any messages in flight.",
+            powers: "Hold or lose messages, and make the worker time out (with one late request at most). You can now also crash it for 25 hours, which loses any messages in flight.",
             hint: "A forgotten key matters only if an earlier attempt charged the card.",
             lesson: "The first attempt charged the card, the shop never recorded it, and the retry came after the key had expired.",
             gives_away: &[(4, "attack")],
@@ -44,9 +45,9 @@ pub(crate) const LADDER: Ladder = Ladder {
             title: "Search instead",
             setup: "Keys expire, so the worker stops relying on them. It searches for an earlier charge, and if it finds none, it uses a new key. This race allows three attempts.",
             goal: GOAL,
-            powers: "Hold or lose messages, time out a request (one at a time), crash the worker for 25 hours, and let the search lag until you update it. Only a crash takes more than minutes.",
+            powers: LATER_POWERS,
             hint: "The search reliably finds an old charge. What about a recent one?",
-            lesson: "An empty search doesn't prove that a recent attempt failed.",
+            lesson: "An empty search doesn't prove that an earlier attempt failed: its request may be in flight, or its charge not yet searchable.",
             gives_away: &[(3, "operate")],
             explore: || Graph::of(&SEARCH_INSTEAD),
         },
@@ -54,7 +55,7 @@ pub(crate) const LADDER: Ladder = Ladder {
             title: "Search, and keep the key",
             setup: "The worker still searches first, but it now retries with the order's key.",
             goal: GOAL,
-            powers: "Hold or lose messages, time out a request (one at a time), crash the worker for 25 hours, and let the search lag until you update it. Only a crash takes more than minutes.",
+            powers: LATER_POWERS,
             hint: "You need a charge that is too recent for the search, and too old for its key.",
             lesson: "The key covers a recent charge, and the search covers an old one.",
             gives_away: &[(3, "operate")],

@@ -158,7 +158,7 @@ impl Payments {
         match self.statements()[state.worker_next] {
             Statement::Search => Ok(search(state).of_statement("search")),
             Statement::Send => Ok(self.send(state, order_key)?.of_statement("send")),
-            Statement::Wait => Err("waiting"),
+            Statement::Wait => Err("needs a response"),
         }
     }
 
@@ -184,6 +184,9 @@ impl Payments {
             return Err("no pending order");
         }
         let mut says = "The worker crashes, and restarts at line 1 after 25 hours.".to_owned();
+        if state.request.or(state.response).or(state.late_request).is_some() {
+            says += " Whatever was in flight is lost.";
+        }
         if !state.known_keys.is_empty() {
             says += " The provider's keys have expired.";
         }
@@ -311,7 +314,7 @@ impl Model for Payments {
             Move::DeliverLateRequest => {
                 let key = state.late_request.take().ok_or("no late request is in flight")?;
                 let mut effect = charge(state, key, Which::Oldest);
-                effect.says += " Nobody is waiting for the response.";
+                effect.says += " The worker has abandoned that attempt.";
                 effect
             }
             Move::LoseLateRequest => {

@@ -13,7 +13,7 @@ pub(super) fn programs(model: &Payments) -> Vec<Program> {
         Statement::Search => "if search() finds a charge:\n  mark it paid; go to 1",
         Statement::Send if model.renews_key => "send charge(new_key())",
         Statement::Send => "send charge(order.key)",
-        Statement::Wait => "on response: mark it paid\non response or timeout: go to 1",
+        Statement::Wait => "wait for a response or timeout\non a response: mark it paid\ngo to 1",
     });
     let shop = [
         "order: if the key is new,",

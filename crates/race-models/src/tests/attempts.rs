@@ -31,7 +31,7 @@ fn a_failure_shows_the_programs_the_moves_the_state_the_offers_and_a_hint() {
         "Moves on offer RunA Worker A: run line 3 ExpireLease",
         "Hint A worker pauses",
         "exercises/races/src/leases_1.rs",
-        "designs/09-lease-service/debrief.html#race=09.1&moves=RunA,RunA",
+        "designs/09-lease-service/debrief.html?play#race=09.1&moves=RunA,RunA",
     ];
     assert_contains(&report, &parts);
 }
@@ -43,9 +43,29 @@ fn any_winning_list_passes() {
         let report = play(&leases::LADDER, 1, moves).unwrap();
         assert_contains(
             &report,
-            &["The store accepted item", "Next: cargo test -p races leases_2"],
+            &[
+                "The store accepted item",
+                "It gives away step 1 (predict) of design 09. cargo test -p races leases_2",
+            ],
         );
     }
+}
+
+#[test]
+fn the_lesson_is_not_claimed_for_a_longer_win() {
+    let report = play(
+        &log::LADDER,
+        1,
+        "RunBroker(1) RunBroker(3) RunBroker(1) CutPower(1) RunController RunBroker(3)",
+    )
+    .unwrap();
+    assert_contains(
+        &report,
+        &[
+            "on 2 of the 3 brokers",
+            "3 moves are enough. In the shortest win: The leader",
+        ],
+    );
 }
 
 #[test]
@@ -61,10 +81,7 @@ fn a_worker_whose_own_lease_has_expired_can_win_with_the_higher_token() {
 #[test]
 fn damage_that_misses_the_goal_is_explained() {
     let report = play(&leases::LADDER, 1, "RunA RunA ExpireLease RunB RunB RunA RunB").unwrap_err();
-    assert_contains(
-        &report,
-        &["B still held the lease", "No win is possible after your move"],
-    );
+    assert_contains(&report, &["B still held the lease"]);
 }
 
 #[test]
@@ -81,9 +98,26 @@ fn a_move_that_is_not_on_offer_is_named_with_its_reason() {
     ] {
         assert_contains(
             &play(ladder, 1, name).unwrap_err(),
-            &[&format!("move 1, {name}, isn't on offer")],
+            &[&format!("move 1, {name}, is never possible in this race")],
         );
     }
+}
+
+#[test]
+fn a_dead_end_names_the_move_that_caused_it() {
+    let report = play(&leases::LADDER, 1, "RunA RunA RunA RunA RunB").unwrap_err();
+    assert_contains(&report, &["move 3 made a win impossible"]);
+}
+
+#[test]
+fn the_last_test_of_a_ladder_points_to_the_fourth_race() {
+    let report = play(
+        &leases::LADDER,
+        3,
+        "RunA RunA RunA ExpireLease RunB RunB RunA RunB RunB",
+    )
+    .unwrap();
+    assert_contains(&report, &["Race 4 has no test", "?play#race=09.4"]);
 }
 
 #[test]

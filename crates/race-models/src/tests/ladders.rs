@@ -2,7 +2,7 @@
 
 use crate::graph::{Edge, Graph, Node};
 use crate::internal::{LADDERS, Ladder, Look, Race};
-use crate::model::Mark;
+use crate::model::{Ending, Mark};
 
 fn for_each_race(check: impl Fn(&Ladder, &Race, &Graph)) {
     for ladder in LADDERS {
@@ -14,6 +14,15 @@ fn for_each_race(check: impl Fn(&Ladder, &Race, &Graph)) {
 
 fn edges(graph: &Graph) -> impl Iterator<Item = &Edge> {
     graph.nodes.iter().flat_map(|node| &node.edges)
+}
+
+/// For each state, whether the protocol can still finish its job if there are no more faults.
+fn can_finish(graph: &Graph) -> Vec<bool> {
+    let distances = graph.distances(
+        |node| node.ending == Some(Ending::Finished),
+        |edge| edge.effect.fault.is_none(),
+    );
+    distances.iter().map(Option::is_some).collect()
 }
 
 fn shortest_wins<'a>(graph: &'a Graph, from: &'a Node) -> Vec<Vec<&'a Edge>> {
@@ -99,13 +108,13 @@ fn the_last_race_has_no_win_and_can_always_finish() {
     for ladder in LADDERS {
         let graph = (ladder.races[3].explore)();
         assert!(graph.is_sound(), "{}", ladder.id);
-        assert!(graph.can_finish().iter().all(|&can| can), "{}", ladder.id);
+        assert!(can_finish(&graph).iter().all(|&can| can), "{}", ladder.id);
     }
 }
 
 #[test]
 fn every_race_works_with_a_lucky_ordering() {
-    for_each_race(|_, race, graph| assert!(graph.can_finish()[0], "{}", race.title));
+    for_each_race(|_, race, graph| assert!(can_finish(graph)[0], "{}", race.title));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Replicated log, race 3: get the record acknowledged, and then leave no broker with a copy.
 //!
-//! **This race gives away step 3 (operate) and step 4 (attack) of design 10.** If you plan to solve
-//! that design, do so first.
+//! **This race gives away step 1 (predict), step 3 (operate) and step 4 (attack) of design 10.** If
+//! you plan to solve that design, do so first.
 //!
 //! You decide the order in which things happen. Run the test to see the programs and the moves on
 //! offer, add a few moves, and run it again:
