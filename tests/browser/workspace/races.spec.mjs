@@ -73,6 +73,10 @@ test('"Show me" plays a win that can be paused, and that is not saved as the rea
   await page.clock.runFor(10_000);
   await expect(movesMade(figure)).toHaveCount(1);
   await press(figure, 'Show me');
+  await play(race(page, 3), ['RunBroker1']);
+  await page.clock.runFor(10_000);
+  await expect(movesMade(figure)).toHaveCount(1);
+  await press(figure, 'Show me');
   await page.clock.runFor(10_000);
   await expect(status(figure)).toContainText('Broken in 3 moves.');
   expect(await savedWin(page, '10.1')).toBeNull();
@@ -177,6 +181,45 @@ test.describe('with reduced motion', () => {
     await page.goto(`${ESSAYS.log}#race=10.1&moves=${solution('log', 1)}`);
     await expect(status(race(page, 1))).toContainText('Broken in 3 moves.');
     expect(await savedWin(page, '10.1')).toBeNull();
+  });
+
+  test('the page of ladders opens one race at a time, without the essay that answers it', async ({ page }) => {
+    await page.goto('races.html');
+    await page.locator('[data-race="10.1"]').click();
+    const [visible, answer] = [page.locator('figure.race:visible'), page.getByText('the only copy is gone')];
+    await expect(visible).toContainText(['Race 1:']);
+    await expect(answer).toBeHidden();
+    await play(visible, solution('log', 1));
+    await press(visible, 'Next race');
+    await expect(visible).toContainText(['Race 2:']);
+    await page.reload();
+    await expect(visible).toHaveCount(1);
+    await visible.getByRole('link', { name: 'Race 3' }).click();
+    await expect(visible).toContainText(['Race 3:']);
+    await press(visible, 'Show the essay');
+    await expect(answer).toBeVisible();
+    await expect(race(page, 3)).toBeInViewport();
+  });
+
+  test('Back from a citation returns to the text, and not to the last race played', async ({ page }) => {
+    await page.goto(ESSAYS.leases);
+    await play(race(page, 1), ['RunA']);
+    const citation = page.locator('p .cite[href="#source-kubernetes"]').first();
+    await citation.click();
+    await expect(page.locator('#source-kubernetes')).toBeInViewport();
+    await page.goBack();
+    await expect(citation).toBeInViewport();
+    await expect(race(page, 1)).not.toBeFocused();
+  });
+
+  test('on a phone, a hint names its button and brings it into view', async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 640 });
+    await page.goto(ESSAYS.cutover);
+    const figure = race(page, 3);
+    await press(figure, 'Hint');
+    await press(figure, 'Hint');
+    await expect(status(figure)).toContainText('You are 7 moves away. Press “Run line 1” on Server A.');
+    await expect(figure.locator('.is-suggested')).toBeInViewport();
   });
 
   test('a second win keeps the first date, and a damaged record is set aside', async ({ page }) => {

@@ -17,7 +17,7 @@ export const MAX_MOVES = 200;
 export const FILE = 'race-wins.toml';
 
 /** @param {string} id The design's number and the race's, such as `09.1`. */
-export const keyOf = id => `dsr.race.${id}`;
+const keyOf = id => `dsr.race.${id}`;
 /** @param {string} key */
 export const idOfKey = key => /^dsr\.race\.(\d\d\.[1-9])$/.exec(key)?.[1];
 /** Also matches the versions that `dsr import` set aside. @param {string} path */

@@ -3,7 +3,7 @@ import { make } from '../common/make.js';
 /** @import { Graph } from './graph.js' */
 
 /** @param {string} phrase */
-export const capitalised = phrase => phrase[0].toUpperCase() + phrase.slice(1);
+const capitalised = phrase => phrase[0].toUpperCase() + phrase.slice(1);
 
 /** @param {Element} parent @param {RaceButton[]} buttons @param {string} owner @param {string | undefined} suggested */
 function showButtons(parent, buttons, owner, suggested) {
@@ -75,6 +75,9 @@ export class Board {
     this.network.append(make('b', {}, 'In flight'), this.nothing);
     const rows = [row(this.cards.slice(0, firstRow)), this.network, row(this.cards.slice(firstRow))];
     this.element = make('div', { className: 'race-system' }, ...rows);
+    this.firstRow = firstRow;
+    /** Repeats the second row's values, which a phone has no room to show beside the buttons. */
+    this.summary = make('p', { className: 'race-summary', 'aria-hidden': 'true' });
   }
 
   /** @param {RaceState} state @param {RaceState} before @param {string | undefined} suggested The move to outline. */
@@ -82,6 +85,12 @@ export class Board {
     const hadFocus = this.element.contains(document.activeElement);
     this.cards.forEach((card, index) => card.show(state.cards[index], before.cards[index], suggested));
     this.#showMessages(state.messages, suggested);
+    const summaries = state.cards
+      .slice(this.firstRow)
+      .map(({ name, values }) =>
+        make('span', {}, make('b', {}, name), ` ${values.map(([key, text]) => `${key} ${text}`).join(' · ')}`),
+      );
+    this.summary.replaceChildren(...summaries);
     // A delivered message takes its buttons with it.
     if (!hadFocus || this.element.contains(document.activeElement)) return;
     const choices = [this.network.querySelector('button'), this.cards[0].buttons.querySelector('button')];

@@ -6,7 +6,7 @@ import { replay } from './replay.js';
 
 /**
  * @typedef {object} Note What to say after the last move's own sentence.
- * @property {'' | 'won' | 'hint' | 'safe'} look
+ * @property {'' | 'won' | 'hint' | 'safe' | 'verdict'} look `safe` is a verdict that the reader predicted.
  * @property {string} headline
  * @property {string} [text]
  * @property {'next' | 'restart' | 'rewind' | 'replay'} [action] A button to offer with it.
@@ -35,9 +35,14 @@ export class Game {
     return this.graph.after(this.path);
   }
 
+  get hasVerdict() {
+    return ['safe', 'verdict'].includes(this.note.look);
+  }
+
   /** The move to outline. */
   get suggested() {
-    return (this.queued[0] ?? (this.#hints > 1 ? this.graph.shortestWin(this.path)[0] : undefined))?.id;
+    return (this.queued[0] ?? (this.#hints > 1 && this.#canStillWin ? this.graph.shortestWin(this.path)[0] : undefined))
+      ?.id;
   }
 
   /** @returns {Note} */
@@ -91,6 +96,8 @@ export class Game {
 
   /** Returns a sentence to add to the note if the win wasn't saved. */
   #saveWin(moves = this.path.map(({ id }) => id)) {
+    // A copy of our answer mustn't replace the moves that the reader found.
+    if (this.wasShown && this.ownWin()) return '';
     const failure = Wins.saveWin(this.graph.id, moves, this.wasShown);
     return failure ? ` ${failure}, so this win lasts only until you leave the page.` : '';
   }
@@ -100,13 +107,18 @@ export class Game {
     return { ...note, text: note.text + this.#saveWin() };
   }
 
-  /** @param {string} id */
-  #obstacleTo(id) {
+  /** A move's button, and the name of the component or message that has it. @param {string} id */
+  #buttonOf(id) {
     const { cards, messages } = this.state;
     const owners = [...cards, ...messages.map(({ text, buttons }) => ({ name: text, buttons }))];
-    const owner = owners.find(({ buttons }) => buttons.some(button => button.id === id));
-    const obstacle = owner?.buttons.find(button => button.id === id)?.obstacle;
-    return obstacle ? `${owner?.name}: ${obstacle}.` : '';
+    const all = owners.flatMap(({ name, buttons }) => buttons.map(button => ({ ...button, owner: name })));
+    return all.find(button => button.id === id);
+  }
+
+  /** Whether a win is ahead, within the limit on moves. */
+  get #canStillWin() {
+    const { movesToWin } = this.state;
+    return Boolean(movesToWin && this.path.length + movesToWin <= Wins.MAX_MOVES);
   }
 
   /** @param {string} id */
@@ -114,7 +126,8 @@ export class Game {
     const { moves, damage } = this.state;
     const move = moves.find(offered => offered.id === id);
     if (damage) return;
-    if (!move) return this.#say('That isn’t possible now.', this.#obstacleTo(id));
+    const button = this.#buttonOf(id);
+    if (!move) return this.#say('That isn’t possible now.', `${button?.owner}: ${button?.obstacle}.`);
     if (this.path.length >= Wins.MAX_MOVES)
       return this.#say(`A run can have ${Wins.MAX_MOVES} moves at most.`, 'Undo some, or start again.', 'restart');
     this.#goTo([...this.path, move]);
@@ -138,6 +151,7 @@ export class Game {
 
   restart() {
     this.#goTo([]);
+    this.#hints = 0;
   }
 
   /** Goes back to the last position from which a win was possible. */
@@ -159,13 +173,10 @@ export class Game {
         'hint',
       );
     if (movesToWin === null) return this.#say('Hint:', 'You can’t reach the goal from here.', 'rewind', 'hint');
-    const [{ says }] = this.graph.shortestWin(this.path);
-    this.#say(
-      'Hint:',
-      `You are ${count(movesToWin, 'move')} away. Press the outlined button: ${says}`,
-      undefined,
-      'hint',
-    );
+    if (!this.#canStillWin) return this.#say('Hint:', 'You have too few moves left.', 'restart', 'hint');
+    const button = this.#buttonOf(this.graph.shortestWin(this.path)[0].id);
+    const text = `You are ${count(movesToWin, 'move')} away. Press “${button?.label}” on ${button?.owner}.`;
+    this.#say('Hint:', text, undefined, 'hint');
   }
 
   claimSafe() {
@@ -183,9 +194,8 @@ export class Game {
   /** Continues from the reader's position, if a win is still ahead of it. */
   showAnswer() {
     this.wasShown = true;
-    if (this.graph.fewestMoves === null) return this.#say('There is no win to show.', '', undefined, 'safe');
-    const isUsable = this.state.movesToWin && this.path.length + this.state.movesToWin <= Wins.MAX_MOVES;
-    this.#goTo(isUsable ? this.path : []);
+    if (this.graph.fewestMoves === null) return this.#say('There is no win to show.', '', undefined, 'verdict');
+    this.#goTo(this.#canStillWin ? this.path : []);
     this.queued = this.graph.shortestWin(this.path);
   }
 
@@ -195,8 +205,9 @@ export class Game {
     this.queued = path.slice(0, Wins.MAX_MOVES);
     this.#conclusion = () => {
       if (this.state.ending === 'won') return this.#celebrate('The same ordering breaks this patch too,');
-      const obstacle = stoppedAt ? this.#obstacleTo(stoppedAt) : '';
-      const text = `${obstacle} Is there another? Undo a few moves, or start again.`;
+      const button = stoppedAt ? this.#buttonOf(stoppedAt) : undefined;
+      const reason = button?.obstacle ? `${button.owner} can’t make the next move (${button.obstacle}). ` : '';
+      const text = `${reason}Can you find another ordering? Undo a few moves, or start again.`;
       return { look: 'hint', headline: 'The patch stops that ordering.', text, action: 'restart' };
     };
     if (!this.queued.length) this.advance();

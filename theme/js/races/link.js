@@ -1,4 +1,6 @@
-// A position as a URL fragment, such as `#race=09.1&moves=RunA,RunA`.
+// A position as a URL fragment, such as `#race=09.1&moves=RunA,RunA`, and `?play`, which hides the essay.
+
+const PLAY = 'play';
 
 /** @param {string} id @param {RaceMove[]} path */
 export const toHash = (id, path) => `#race=${id}${path.length ? `&moves=${path.map(move => move.id).join(',')}` : ''}`;
@@ -10,11 +12,20 @@ export function fromHash(hash) {
   return id === null ? null : { id, moves: (fields.get('moves') ?? '').split(/[\s,]+/).filter(Boolean) };
 }
 
+export const isPlayOnly = () => new URLSearchParams(location.search).has(PLAY);
+
+/** @param {string} hash */
+export const addressOf = (hash, playOnly = isPlayOnly()) =>
+  location.href.replace(/[?#].*/, '') + (playOnly ? `?${PLAY}` : '') + hash;
+
 /** Keeps the position through a reload. @param {string} hash */
-export function remember(hash) {
+export function remember(hash, playOnly = isPlayOnly()) {
   try {
-    history.replaceState(history.state, '', hash);
+    history.replaceState({ ...history.state, race: hash }, '', addressOf(hash, playOnly));
   } catch {
     // Safari limits how often a page may do this. The next move will catch up.
   }
 }
+
+/** Whether the fragment records the reader's own moves, and so isn't a link that they have just followed. */
+export const isRemembered = () => history.state?.race === location.hash;

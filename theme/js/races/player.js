@@ -5,7 +5,7 @@ import { Board } from './board.js';
 import { Game } from './game.js';
 import { Graph } from './graph.js';
 import { History } from './history.js';
-import { remember, toHash } from './link.js';
+import { addressOf, remember, toHash } from './link.js';
 import { addStill } from './still.js';
 
 /** Long enough to read one move's sentence. */
@@ -16,15 +16,19 @@ const ACTIONS = { next: 'Next race', restart: 'Start again', rewind: 'Go back', 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
 export class Player {
-  /** @type {Player | undefined} */
-  next;
   #timer = 0;
+  /** Whether to keep the outlined button in view. Scrolling by hand turns this off. */
+  #isFollowing = false;
 
-  /** @param {HTMLElement} figure @param {Game | undefined} previousGame @param {() => void} onChange */
-  constructor(figure, previousGame, onChange) {
+  /**
+   * @param {HTMLElement} figure
+   * @param {Game | undefined} previousGame
+   * @param {{onAct: () => void, onNext: () => void}} ladder
+   */
+  constructor(figure, previousGame, ladder) {
     const graph = new Graph(figure);
     this.figure = figure;
-    this.onChange = onChange;
+    this.ladder = ladder;
     this.game = new Game(graph, previousGame);
     this.board = new Board(graph, figure);
     this.history = new History(graph);
@@ -53,7 +57,7 @@ export class Player {
         'div',
         { className: 'race-player' },
         make('div', { className: 'race-board' }, this.board.element, this.history.element),
-        make('div', { className: 'race-footer' }, this.status, controls, this.announcement),
+        make('div', { className: 'race-footer' }, this.board.summary, this.status, controls, this.announcement),
       ),
       this.#linkControl(),
     );
@@ -62,10 +66,18 @@ export class Player {
       const { move } = /** @type {HTMLElement} */ (target).dataset;
       if (move) this.#act(game => game.play(move));
     });
+    for (const type of ['wheel', 'touchmove'])
+      addEventListener(type, () => (this.#isFollowing = false), { passive: true });
+    new IntersectionObserver(entries => entries.at(-1)?.isIntersecting || this.pause()).observe(figure);
     addStill(figure, graph);
     figure.classList.add('is-playable');
     figure.tabIndex = -1;
     this.render();
+  }
+
+  /** The position, as a URL fragment. */
+  get hash() {
+    return toHash(this.game.graph.id, this.game.path);
   }
 
   /** @param {string} label @param {(game: Game) => void} change */
@@ -76,49 +88,59 @@ export class Player {
 
   #linkControl() {
     const status = make('span', { role: 'status' });
-    const copy = () => {
-      const url = location.href.replace(/[?#].*/, '') + toHash(this.game.graph.id, this.game.path);
-      return copyText(url, status, 'Copied.');
-    };
+    const copy = () => copyText(addressOf(this.hash), status, 'Copied.');
     return make('div', { className: 'race-link' }, status, button('Copy a link to this position', copy, ''));
   }
 
   #takeAction() {
     const { action } = this.game.note;
-    if (action === 'next') return this.next?.reveal();
+    if (action === 'next') return this.ladder.onNext();
     this.#act(game =>
       action === 'replay' ? game.replayLastWin() : action === 'rewind' ? game.rewind() : game.restart(),
     );
   }
 
-  /** @param {(game: Game) => void} change */
+  /** Carries out the reader's request. @param {(game: Game) => void} change */
   #act(change) {
     const { game } = this;
     this.figure.classList.add('is-started');
+    this.#isFollowing = true;
     change(game);
+    // Moves that are played for the reader stay out of the address, or a reload would make them the reader's own.
+    remember(this.hash);
     while (reducedMotion.matches && game.queued.length) game.advance();
-    remember(toHash(game.graph.id, game.path));
+    this.#update();
+  }
+
+  /** Shows the new position, and schedules the next queued move. */
+  #update() {
+    const { game } = this;
     this.render();
-    this.next?.renderStatus();
-    this.onChange();
-    if (game.note.look === 'safe') this.status.scrollIntoView({ block: 'nearest' });
+    this.ladder.onAct();
+    const point = game.hasVerdict ? this.status : this.figure.querySelector('.is-suggested');
+    if (this.#isFollowing) point?.scrollIntoView({ block: 'nearest' });
     clearTimeout(this.#timer);
     if (!game.queued.length) return;
-    const delay = game.path.length ? MOVE_MILLISECONDS : FIRST_MOVE_MILLISECONDS;
-    this.#timer = window.setTimeout(() => this.#act(() => game.queued.length && game.advance()), delay);
+    const advance = () => {
+      game.advance();
+      this.#update();
+    };
+    this.#timer = window.setTimeout(advance, game.path.length ? MOVE_MILLISECONDS : FIRST_MOVE_MILLISECONDS);
+  }
+
+  pause() {
+    if (!this.game.queued.length) return;
+    clearTimeout(this.#timer);
+    this.game.pause();
+    this.render();
   }
 
   /** Opens a link's position. @param {string[] | null} moves Null if the link names no race here. */
   open(moves) {
+    clearTimeout(this.#timer);
     this.figure.classList.add('is-started');
     this.game.open(moves);
     this.render();
-    this.reveal();
-  }
-
-  reveal() {
-    this.figure.scrollIntoView();
-    this.figure.focus({ preventScroll: true });
   }
 
   render() {
@@ -137,17 +159,25 @@ export class Player {
   renderStatus() {
     const { game, action } = this;
     const { look, headline, text = '', action: offer } = game.note;
-    const says = look === 'safe' ? '' : (game.path.at(-1)?.says ?? '');
+    const says = game.hasVerdict ? '' : (game.path.at(-1)?.says ?? '');
     this.status.dataset.look = look;
     this.says.textContent = says;
     this.note.replaceChildren(make('b', {}, headline), ` ${text}`);
-    this.verdict.hidden = look !== 'safe';
+    this.verdict.hidden = !game.hasVerdict;
     // The button is about to disappear, and Undo is the likeliest next choice.
     if (!offer && document.activeElement === action) this.controls.undo.focus({ preventScroll: true });
     action.hidden = !offer;
     const isOwnWin = offer !== 'replay' || game.previous?.ownWin();
     action.textContent = !offer ? '' : isOwnWin ? ACTIONS[offer] : 'Replay the last win';
-    const spoken = [says, headline, text, this.verdict.hidden ? '' : this.verdict.textContent].join(' ').trim();
+    // The number makes a repeated move's text differ from the last.
+    const spoken = [
+      says && `Move ${game.path.length}. ${says}`,
+      headline,
+      text,
+      this.verdict.hidden ? '' : this.verdict.textContent,
+    ]
+      .join(' ')
+      .trim();
     // Only changes that the reader caused are announced, and equal text would be announced again.
     if (this.figure.matches('.is-started') && this.announcement.textContent !== spoken)
       this.announcement.textContent = spoken;

@@ -105,7 +105,7 @@ pub(super) fn list(cx: &Cx<'_>, page: &Page) -> Result<String, String> {
         for (race, number) in ladder.races.iter().zip(1..) {
             check_steps(cx.catalogue, ladder, race)?;
             items += &format!(
-                "<li><a href=\"{href}#{}\" data-race=\"{design}.{number}\">Race {number}</a> <span>gives away {}</span></li>",
+                "<li><a href=\"{href}?play#{}\" data-race=\"{design}.{number}\">Race {number}</a> <span>gives away {}</span></li>",
                 anchor(number),
                 race.steps_given_away().unwrap_or_else(|| "no graded step".into()),
             );

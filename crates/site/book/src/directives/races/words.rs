@@ -49,13 +49,15 @@ pub(super) fn listings(chosen: &Chosen) -> String {
 
 /// Whether a line is new, or has moved in a patch that only reorders the program.
 fn is_patched(before: &Program, after: &Program, place: usize) -> bool {
-    let [before, after] = [before, after].map(|program| Vec::from_iter(program.lines().map(|(text, ..)| text)));
-    let is_reordered = before.len() == after.len() && after.iter().all(|line| before.contains(line));
-    if is_reordered {
-        before[place] != after[place]
-    } else {
-        !before.contains(&after[place])
+    let [old, new] = [before, after].map(|program| Vec::from_iter(program.lines().map(|(text, ..)| text)));
+    if old.len() == new.len() && new.iter().all(|line| old.contains(line)) {
+        return old[place] != new[place];
     }
+    // A patch can repeat a line that another statement already has, such as "if rejected: go to 1".
+    let count = |lines: &[&str]| lines.iter().filter(|&&line| line == new[place]).count();
+    let statement = after.lines().nth(place).and_then(|(_, statement, _)| statement);
+    let is_old_statement = statement.is_some_and(|index| before.statements.contains(&after.statements[index]));
+    count(&new) > count(&old) && !is_old_statement
 }
 
 pub(super) fn plain_listings(graph: &Graph) -> String {
@@ -82,8 +84,29 @@ pub(super) fn answer(Chosen { ladder, race, graph, .. }: &Chosen) -> String {
         .map(|(name, text)| format!("<p><b>{name}:</b> {}</p>", escape(text)));
     format!(
         "<div class=\"race-verdict\"><p><b>No ordering breaks this one, within these limits.</b> {lesson} \
-         A search visited all {} reachable states, and none meets the goal.</p>{}</div>",
+         We checked all {} reachable states, and none meets the goal.</p>{}</div>",
         graph.nodes.len(),
         conditions.concat()
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_new_and_reordered_lines_are_marked_as_patched() {
+        let patched = |race| {
+            let html = listings(&Chosen::parse(race).unwrap());
+            let lines = html.split("<ins><code>").skip(1);
+            Vec::from_iter(lines.map(|rest| rest.split("</code>").next().unwrap().to_owned()))
+        };
+        assert!(patched("09.1").is_empty());
+        let read = ["list = store.read(token)", "if rejected: go to 1"];
+        assert_eq!(
+            patched("09.4"),
+            [&read[..], &read, &["before a read or a write:"]].concat()
+        );
+        assert_eq!(patched("19.3")[3..5], ["old.block()", "wait(backlog == [])"]);
+    }
 }
