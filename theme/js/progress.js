@@ -3,6 +3,7 @@
 // cards and in the map of designs. docs/stored-formats.md describes what is stored; nothing leaves this browser.
 import { late } from './common/late.js';
 import { store } from './common/store.js';
+import { isPlayOnly } from './essay/play-only.js';
 import { hasPassedGate, isCommitted } from './worksheets/gates.js';
 
 const SCHEMA = 1;
@@ -145,9 +146,10 @@ for (const type of ['dsr:commit', 'dsr:goal']) document.addEventListener(type, s
 addEventListener('pageshow', e => e.persisted && show());
 addEventListener('storage', e => (e.key === null || e.key.startsWith('dsr.')) && show());
 
-// A locked page isn't progress, and nor is an essay that a visitor reads without working through its design.
+// A locked page isn't progress, and nor is an essay that a visitor reads without working through its design,
+// or one that is hidden to play its races.
 const essay = main.querySelector('.gate[data-essay]');
-const isVisit = () => essay && !hasPassedGate(essay.dataset.design);
+const isVisit = () => essay && (!hasPassedGate(essay.dataset.design) || isPlayOnly());
 const countsAsRead = () => !isVisit() && !main.querySelector('.gate:not([open])');
 
 // A page is read once its end was on the screen.

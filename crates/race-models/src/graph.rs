@@ -69,7 +69,7 @@ impl Graph {
             let mut edges = Vec::new();
             for button in view.buttons_mut() {
                 let outcome = if is_over {
-                    Err("stopped")
+                    Err("the race is over")
                 } else {
                     model.apply(&state, moves[&button.name])
                 };

@@ -72,10 +72,18 @@ test('"Show me" plays a win that can be paused, and that is not saved as the rea
   await press(figure, 'Pause');
   await page.clock.runFor(10_000);
   await expect(movesMade(figure)).toHaveCount(1);
-  await press(figure, 'Show me');
-  await play(race(page, 3), ['RunBroker1']);
-  await page.clock.runFor(10_000);
-  await expect(movesMade(figure)).toHaveCount(1);
+  // It also stops when the reader plays another race, or scrolls away.
+  const other = race(page, 3);
+  for (const leave of [
+    () => other.locator('[data-move=RunBroker1]').dispatchEvent('click'),
+    () => other.scrollIntoViewIfNeeded(),
+  ]) {
+    await press(figure, 'Show me');
+    await leave();
+    await expect(figure.getByRole('button', { name: 'Show me' })).toBeVisible();
+    await page.clock.runFor(10_000);
+    await expect(movesMade(figure)).toHaveCount(1);
+  }
   await press(figure, 'Show me');
   await page.clock.runFor(10_000);
   await expect(status(figure)).toContainText('Broken in 3 moves.');
@@ -193,12 +201,33 @@ test.describe('with reduced motion', () => {
     await press(visible, 'Next race');
     await expect(visible).toContainText(['Race 2:']);
     await page.reload();
-    await expect(visible).toHaveCount(1);
+    await expect(visible).toContainText(['Race 2:']);
     await visible.getByRole('link', { name: 'Race 3' }).click();
     await expect(visible).toContainText(['Race 3:']);
-    await press(visible, 'Show the essay');
+    await play(visible, ['Disconnect2']);
+    await visible.getByRole('link', { name: 'Show the essay' }).click();
     await expect(answer).toBeVisible();
     await expect(race(page, 3)).toBeInViewport();
+    await expect(movesMade(race(page, 3))).toHaveCount(1);
+    await page.goBack();
+    await expect(answer).toBeHidden();
+    await expect(page).toHaveTitle(/^Races: Replicated log/);
+    await page.goBack();
+    await expect(visible).toContainText(['Race 2:']);
+  });
+
+  test('playing with the essay hidden neither opens its gate nor counts as reading it', async ({ page }) => {
+    await page.goto(`${ESSAYS.log}?play#race-1`);
+    await play(race(page, 1), ['RunBroker1']);
+    await page.goto(`${ESSAYS.log}?gate#race-2`);
+    await page.reload();
+    await page.getByText('Show anyway').click();
+    await page.evaluate(() => dsr.store.set('dsr.read', '{"schema":1,"pages":[]}'));
+    await race(page, 2).getByRole('link', { name: 'Hide the essay' }).click();
+    await expect(page).toHaveTitle(/^Races:/);
+    await page.locator('.reading-path').scrollIntoViewIfNeeded();
+    await play(race(page, 2), ['RunBroker1']);
+    expect(await page.evaluate(() => dsr.store.get('dsr.read'))).not.toContain('debrief');
   });
 
   test('Back from a citation returns to the text, and not to the last race played', async ({ page }) => {
@@ -230,6 +259,10 @@ test.describe('with reduced motion', () => {
     await press(race(page, 1), 'Restart');
     await play(race(page, 1), solution('log', 2));
     expect(await savedWin(page, '10.1')).toEqual({ schema: 1, moves: solution('log', 2), won, solution_shown: false });
+    await press(race(page, 1), 'Show me');
+    await press(race(page, 1), 'Undo');
+    await play(race(page, 1), ['CutPower1']);
+    expect(await savedWin(page, '10.1')).toMatchObject({ moves: solution('log', 2), solution_shown: false });
     expect(await savedWin(page, '10.1.unread')).toEqual({ schema: 2 });
   });
 

@@ -3,6 +3,7 @@
 import { make } from '../common/make.js';
 import { store } from '../common/store.js';
 import { hasPassedGate } from '../worksheets/gates.js';
+import { isPlayOnly } from './play-only.js';
 import { UNDECIDED, isGated } from './route.js';
 
 /** Whether this tab has shown the essay to a visitor. A gate in front of what they have just read would be pointless. */
@@ -75,7 +76,7 @@ function leaveOpen(design, note) {
   const update = () => (note.hidden = hasPassedGate(design));
   update();
   addEventListener('storage', update);
-  const remember = () => seen.set(!hasPassedGate(design));
+  const remember = () => isPlayOnly() || seen.set(!hasPassedGate(design));
   remember();
   addEventListener('pageshow', ({ persisted }) => persisted && remember());
   // Someone who leaves to predict is now working through the design.

@@ -44,10 +44,10 @@ export class Diagram {
     return this.#xOf(to) - Math.sign(to - from) * 26;
   }
 
-  /** Keeps a long label inside the picture. @param {number} x @param {number} y @param {string} words */
-  #label(x, y, words) {
+  /** Moves a long label so that it ends before `right`. @param {number} x @param {number} y @param {string} words */
+  #label(x, y, words, right = this.width) {
     const half = halfWidth(words);
-    return words ? text(Math.min(Math.max(x, GUTTER + half), this.width - half), y, words, 'halo') : '';
+    return words ? text(Math.max(Math.min(x, right - half), GUTTER + half), y, words, 'halo') : '';
   }
 
   /** @param {number} lane @param {number} y @param {string} words */
@@ -119,7 +119,7 @@ export class Diagram {
     };
     switch (kind) {
       case 'call':
-        return [arrow(start, y, end - direction * 4, y), this.#label(middle, y - 6, words)];
+        return [arrow(start, y, end - direction * 4, y), this.#label(middle, y - 6, words, Math.max(start, end))];
       case 'reject':
         return [brokenArrow(start, y, end - direction * 10, y), this.#label(middle, y - 7, words)];
       case 'note':

@@ -1,14 +1,22 @@
 // An essay's races together: moving between them, following links, and hiding the prose that gives them away.
-import { button, make } from '../common/make.js';
-import { fromHash, isPlayOnly, isRemembered, remember } from './link.js';
+import { make } from '../common/make.js';
+import { isPlayOnly } from '../essay/play-only.js';
+import { fromHash, isRemembered, remember } from './link.js';
 import { Player } from './player.js';
 import { markWins } from './ticks.js';
+
+/** The title is a claim, so it is a spoiler too. */
+function hideEssay() {
+  document.documentElement.classList.add('only-races');
+  const neutral = document.querySelector('[data-essay]')?.getAttribute('data-neutral-heading') ?? '';
+  const heading = neutral.replace('Debrief', 'Races');
+  document.querySelector('main h1')?.replaceChildren(heading);
+  document.title = heading + document.title.slice(document.title.lastIndexOf(' - '));
+}
 
 export class Ladder {
   /** @type {Player[]} */
   players = [];
-  /** @type {HTMLButtonElement[]} */
-  #toggles = [];
 
   /** @param {HTMLElement[]} figures */
   constructor(figures) {
@@ -20,10 +28,9 @@ export class Ladder {
       this.players.push(player);
     }
     for (const player of this.players) this.#addNavigation(player);
-    this.#select(this.players[0]);
-    this.#showEssay(!isPlayOnly());
-    this.#followAddress(true);
-    addEventListener('hashchange', () => this.#followAddress(false));
+    if (isPlayOnly()) hideEssay();
+    this.#followAddress();
+    addEventListener('hashchange', () => this.#followAddress());
   }
 
   refresh() {
@@ -36,29 +43,9 @@ export class Ladder {
       const { id, data } = other.game.graph;
       const link = make('a', { href: `#${other.figure.id}`, 'data-race': id }, String(data.number));
       if (other === player) link.setAttribute('aria-current', 'step');
-      // The address may already have this fragment, and then no `hashchange` follows.
-      link.addEventListener('click', () => this.#select(other));
       return link;
     });
-    const toggle = button(
-      '',
-      () => {
-        const wasHidden = document.documentElement.classList.contains('only-races');
-        this.#showEssay(wasHidden);
-        remember(player.hash, !wasHidden);
-        this.#select(player);
-        player.figure.scrollIntoView();
-      },
-      'race-toggle',
-    );
-    this.#toggles.push(toggle);
-    player.figure.querySelector('figcaption')?.append(toggle, make('span', { className: 'race-steps' }, ...links));
-  }
-
-  /** @param {boolean} isShown */
-  #showEssay(isShown) {
-    document.documentElement.classList.toggle('only-races', !isShown);
-    for (const toggle of this.#toggles) toggle.textContent = isShown ? 'Hide the essay' : 'Show the essay';
+    player.figure.querySelector('figcaption')?.append(make('span', { className: 'race-steps' }, ...links));
   }
 
   /** Chooses the race that stays on screen while the essay is hidden. @param {Player} chosen */
@@ -81,18 +68,15 @@ export class Ladder {
     markWins();
   }
 
-  /** @param {boolean} isLoading */
-  #followAddress(isLoading) {
+  #followAddress() {
     const link = fromHash(location.hash);
     const isNamed = (/** @type {Player} */ { figure, game }) =>
       link ? game.graph.id === link.id : location.hash === `#${figure.id}`;
     const named = this.players.find(isNamed);
-    if (!link && !named) return;
     const player = named ?? this.players[0];
+    if (link && location.hash !== player.hash) player.open(named ? link.moves : null);
     // After a reload or Back, the browser returns the reader to where they were reading, which may be far below.
-    const isOwn = isRemembered();
-    if (link && (isLoading || !isOwn)) player.open(named ? link.moves : null);
-    if (isOwn) this.#select(player);
-    else this.#reveal(player);
+    if ((link || named) && !isRemembered()) this.#reveal(player);
+    else this.#select(player);
   }
 }

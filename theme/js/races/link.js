@@ -1,6 +1,5 @@
-// A position as a URL fragment, such as `#race=09.1&moves=RunA,RunA`, and `?play`, which hides the essay.
-
-const PLAY = 'play';
+// A position as a URL fragment, such as `#race=09.1&moves=RunA,RunA`.
+import { PLAY_ONLY } from '../essay/play-only.js';
 
 /** @param {string} id @param {RaceMove[]} path */
 export const toHash = (id, path) => `#race=${id}${path.length ? `&moves=${path.map(move => move.id).join(',')}` : ''}`;
@@ -12,16 +11,14 @@ export function fromHash(hash) {
   return id === null ? null : { id, moves: (fields.get('moves') ?? '').split(/[\s,]+/).filter(Boolean) };
 }
 
-export const isPlayOnly = () => new URLSearchParams(location.search).has(PLAY);
-
-/** @param {string} hash */
-export const addressOf = (hash, playOnly = isPlayOnly()) =>
-  location.href.replace(/[?#].*/, '') + (playOnly ? `?${PLAY}` : '') + hash;
+/** The essay's address, with no mark of a gate. @param {string} hash @param {boolean} hidesEssay */
+export const addressOf = (hash, hidesEssay) =>
+  location.href.replace(/[?#].*/, '') + (hidesEssay ? PLAY_ONLY : '') + hash;
 
 /** Keeps the position through a reload. @param {string} hash */
-export function remember(hash, playOnly = isPlayOnly()) {
+export function remember(hash) {
   try {
-    history.replaceState({ ...history.state, race: hash }, '', addressOf(hash, playOnly));
+    history.replaceState({ ...history.state, race: hash }, '', hash);
   } catch {
     // Safari limits how often a page may do this. The next move will catch up.
   }

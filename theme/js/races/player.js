@@ -1,6 +1,7 @@
 // Builds one race's player inside its figure, and connects its buttons to the game.
 import { copyText } from '../common/clipboard.js';
 import { button, make } from '../common/make.js';
+import { isPlayOnly } from '../essay/play-only.js';
 import { Board } from './board.js';
 import { Game } from './game.js';
 import { Graph } from './graph.js';
@@ -17,7 +18,7 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
 export class Player {
   #timer = 0;
-  /** Whether to keep the outlined button in view. Scrolling by hand turns this off. */
+  /** Whether to keep the outlined button in view. Any input could be a scroll, so it turns this off. */
   #isFollowing = false;
 
   /**
@@ -36,6 +37,8 @@ export class Player {
     this.note = make('p', { className: 'race-note' });
     this.verdict = /** @type {HTMLElement} */ (figure.querySelector('.race-verdict')?.cloneNode(true) ?? make('div'));
     this.announcement = make('p', { className: 'sr', role: 'status' });
+    this.essayLink = make('a', { className: 'race-toggle' }, isPlayOnly() ? 'Show the essay' : 'Hide the essay');
+    figure.querySelector('figcaption')?.append(this.essayLink);
     this.action = button('', () => this.#takeAction(), 'race-action');
     this.controls = {
       undo: this.#control('Undo', game => game.undo()),
@@ -66,7 +69,7 @@ export class Player {
       const { move } = /** @type {HTMLElement} */ (target).dataset;
       if (move) this.#act(game => game.play(move));
     });
-    for (const type of ['wheel', 'touchmove'])
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
       addEventListener(type, () => (this.#isFollowing = false), { passive: true });
     new IntersectionObserver(entries => entries.at(-1)?.isIntersecting || this.pause()).observe(figure);
     addStill(figure, graph);
@@ -88,7 +91,7 @@ export class Player {
 
   #linkControl() {
     const status = make('span', { role: 'status' });
-    const copy = () => copyText(addressOf(this.hash), status, 'Copied.');
+    const copy = () => copyText(addressOf(this.hash, isPlayOnly()), status, 'Copied.');
     return make('div', { className: 'race-link' }, status, button('Copy a link to this position', copy, ''));
   }
 
@@ -148,6 +151,7 @@ export class Player {
     const { path, state } = game;
     this.board.show(state, game.graph.after(path.slice(0, -1)), game.suggested);
     this.history.show(path);
+    this.essayLink.href = addressOf(this.hash, !isPlayOnly());
     for (const control of [controls.undo, controls.restart])
       control.setAttribute('aria-disabled', String(!path.length));
     for (const control of [controls.hint, controls.safe])

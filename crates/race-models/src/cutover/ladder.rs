@@ -70,7 +70,7 @@ pub(crate) const LADDER: Ladder = Ladder {
     ],
     guarantee: Guarantee {
         bound: "One row, two deposits and one cutover, with no timeout or rollback.",
-        assumptions: "Both databases are durable, the log is ordered, and the copy was correct. Rejected clients reconnect and see the DNS change at once, whereas real ones keep failing until you close their connections. The block covers every client: one superuser who bypasses it defeats the runbook.",
+        assumptions: "Both databases are durable, the log is ordered, and the copy was correct. Rejected clients reconnect and see the DNS change at once, whereas many real ones keep failing until you close their connections. The block covers every client: one superuser who bypasses it defeats the runbook.",
         cost: "Writes pause from the block until the clients have moved. One slow transaction prolongs that, so a real runbook needs a deadline.",
     },
 };
