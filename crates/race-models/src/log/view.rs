@@ -17,11 +17,11 @@ pub(super) fn programs(model: &Log) -> Vec<Program> {
     let elect = "if there is no leader: elect the first reachable ISR member";
     let (election, rules): (_, &[_]) = if model.tracks_eligible {
         (
-            format!("{elect}\nif the ISR is empty: move a reachable ELR member to it, and elect that"),
+            format!("{elect}\nif the ISR is empty: elect a reachable ELR member, which moves to it"),
             &[
                 "without waiting to be run:",
-                "  on losing an ISR member: remove it; if len(ISR) < 2, add it to the ELR",
-                "  when a broker restarts after an unclean shutdown: remove it from the ELR",
+                "  on losing an ISR member: remove it; add to ELR if len(ISR) < 2",
+                "  when a broker restarts after an unclean shutdown: it leaves the ELR",
                 "  when len(ISR) >= 2: empty the ELR",
             ],
         )

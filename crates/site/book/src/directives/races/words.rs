@@ -93,13 +93,14 @@ pub(super) fn answer(Chosen { ladder, race, graph, .. }: &Chosen) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::support::html::decode;
 
     #[test]
     fn only_new_and_reordered_lines_are_marked_as_patched() {
         let patched = |race| {
             let html = listings(&Chosen::parse(race).unwrap());
             let lines = html.split("<ins><code>").skip(1);
-            Vec::from_iter(lines.map(|rest| rest.split("</code>").next().unwrap().to_owned()))
+            Vec::from_iter(lines.map(|rest| decode(rest.split("</code>").next().unwrap())))
         };
         assert!(patched("09.1").is_empty());
         let read = ["list = store.read(token)", "if rejected: go to 1"];
