@@ -3,7 +3,6 @@
 use crate::graph::{Edge, Graph, MAX_MOVES, Node, move_id};
 use crate::ladder::{Ladder, Race};
 use crate::model::Ending;
-use crate::view::Program;
 use std::env;
 use std::fmt::Debug;
 use std::io::{self, Write};
@@ -51,12 +50,7 @@ pub(crate) fn judge(ladder: &Ladder, number: usize, names: &[String]) -> Result<
     let sections = [
         wrapped("", &format!("Race {number}: {}. {}", race.title, race.setup)),
         [wrapped("Goal", race.goal), wrapped("You can", race.powers)].join("\n"),
-        graph
-            .programs
-            .iter()
-            .map(Program::to_string)
-            .collect::<Vec<_>>()
-            .join("\n\n"),
+        graph.listing(),
         attempt.history(),
         attempt.state(),
         attempt.offers(),

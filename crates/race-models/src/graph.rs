@@ -119,6 +119,12 @@ impl Graph {
         distances
     }
 
+    /// Every program, as plain text.
+    pub fn listing(&self) -> String {
+        let listings: Vec<_> = self.programs.iter().map(Program::to_string).collect();
+        listings.join("\n\n")
+    }
+
     /// Whether no ordering meets the goal.
     pub fn is_sound(&self) -> bool {
         self.nodes[0].moves_to_win.is_none()

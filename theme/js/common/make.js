@@ -30,3 +30,6 @@ export const button = (label, onclick, className = 'btn quiet') =>
  * @param {string} one
  */
 export const count = (n, one, many = `${one}s`) => `${n.toLocaleString('en-GB')} ${n === 1 ? one : many}`;
+
+/** @param {string} text */
+export const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);

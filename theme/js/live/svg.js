@@ -60,8 +60,8 @@ export class Layers {
 }
 
 /** Without a label, the picture is decorative. @param {Sketch} sketch @param {number} width */
-export function svg({ body, height }, width, label = '') {
+export function svg({ body, height }, width, label = '', className = 'live-svg') {
   const role = label ? `role="img" aria-label="${escape(label)}"` : 'aria-hidden="true"';
   const [w, h] = [Math.floor(width), Math.ceil(height)];
-  return `<svg class="live-svg" viewBox="0 0 ${w} ${h}" width="${w}" height="${h}" ${role}>${body}</svg>`;
+  return `<svg class="${className}" viewBox="0 0 ${w} ${h}" width="${w}" height="${h}" ${role}>${body}</svg>`;
 }

@@ -1,9 +1,6 @@
 // Shows a race's components and messages. Buttons are updated in place, so that the keyboard's focus stays on them.
-import { make } from '../common/make.js';
+import { capitalise, make } from '../common/make.js';
 /** @import { Graph } from './graph.js' */
-
-/** @param {string} phrase */
-const capitalised = phrase => phrase[0].toUpperCase() + phrase.slice(1);
 
 /** @param {Element} parent @param {RaceButton[]} buttons @param {string} owner @param {string | undefined} suggested */
 function showButtons(parent, buttons, owner, suggested) {
@@ -11,7 +8,7 @@ function showButtons(parent, buttons, owner, suggested) {
   buttons.forEach(({ id, label, look, obstacle }, index) => {
     const button = /** @type {HTMLButtonElement} */ (parent.children[index]);
     // A program's button says why it is waiting. A fault keeps its name, so that the reader can plan for it.
-    const words = obstacle && look === 'run' ? capitalised(obstacle) : label;
+    const words = obstacle && look === 'run' ? capitalise(obstacle) : label;
     button.textContent = words;
     button.className = `is-${look}${id === suggested ? ' is-suggested' : ''}`;
     button.dataset.move = id;

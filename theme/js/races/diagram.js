@@ -1,5 +1,5 @@
 // Draws the moves so far as a sequence diagram, with one row for each.
-import { box, cross, disc, path as shape, round, text } from '../live/svg.js';
+import { box, cross, disc, path as shape, round, svg as anySvg, text } from '../live/svg.js';
 /** @import { Graph } from './graph.js' */
 /** @typedef {{from: number, to: number, sentAt: number}} HeldMessage */
 
@@ -150,7 +150,4 @@ export class Diagram {
 }
 
 /** The diagram repeats the moves' text, so it is decorative unless it has a label. @param {Sketch} sketch @param {number} width */
-export function svg({ body, height }, width, label = '') {
-  const role = label ? `role="img" aria-label="${label}"` : 'aria-hidden="true"';
-  return `<svg class="race-svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" ${role}>${body}</svg>`;
-}
+export const svg = (sketch, width, label = '') => anySvg(sketch, width, label, 'race-svg');

@@ -80,9 +80,9 @@ export class Game {
     this.#hints = Math.min(this.#hints, 1);
   }
 
-  /** @param {string} headline @param {string} text @param {Note['action']} [action] @param {Note['look']} look */
-  #say(headline, text, action, look = '') {
-    [this.queued, this.#reply] = [[], { look, headline, text, action }];
+  /** Replies to a request, which also stops any moves that are being played. @param {Note} note */
+  #say(note) {
+    [this.queued, this.#reply] = [[], note];
   }
 
   /** @param {string} who @returns {Note} */
@@ -126,10 +126,21 @@ export class Game {
     const { moves, damage } = this.state;
     const move = moves.find(offered => offered.id === id);
     if (damage) return;
-    const button = this.#buttonOf(id);
-    if (!move) return this.#say('That isn’t possible now.', `${button?.owner}: ${button?.obstacle}.`);
+    if (!move) {
+      const button = this.#buttonOf(id);
+      return this.#say({
+        look: '',
+        headline: 'That isn’t possible now.',
+        text: `${button?.owner}: ${button?.obstacle}.`,
+      });
+    }
     if (this.path.length >= Wins.MAX_MOVES)
-      return this.#say(`A run can have ${Wins.MAX_MOVES} moves at most.`, 'Undo some, or start again.', 'restart');
+      return this.#say({
+        look: '',
+        headline: `A run can have ${Wins.MAX_MOVES} moves at most.`,
+        text: 'Undo some, or start again.',
+        action: 'restart',
+      });
     this.#goTo([...this.path, move]);
     if (this.state.ending === 'won') this.#reply = this.#celebrate();
   }
@@ -139,10 +150,11 @@ export class Game {
     const path = ids && ids.length <= Wins.MAX_MOVES ? this.graph.follow(ids) : null;
     this.#goTo(path ?? []);
     if (!path)
-      this.#say(
-        'This link doesn’t fit the race, so here is the start.',
-        'It may be incomplete, or the race may have changed.',
-      );
+      this.#say({
+        look: '',
+        headline: 'This link doesn’t fit the race, so here is the start.',
+        text: 'It may be incomplete, or the race may have changed.',
+      });
   }
 
   undo() {
@@ -160,41 +172,35 @@ export class Game {
   }
 
   hint() {
+    if (this.state.ending === 'won') return;
+    this.#hints += 1;
+    this.#say({ look: 'hint', headline: 'Hint:', ...this.#currentHint() });
+  }
+
+  /** @returns {Pick<Note, 'text' | 'action'>} */
+  #currentHint() {
     const { movesToWin } = this.state;
     const { fewestMoves, data } = this.graph;
-    if (movesToWin === 0) return;
-    this.#hints += 1;
-    if (this.#hints === 1) return this.#say('Hint:', data.hint, undefined, 'hint');
-    if (fewestMoves === null)
-      return this.#say(
-        'Hint:',
-        'If every ordering that you try fails, ask yourself whether it is safe.',
-        undefined,
-        'hint',
-      );
-    if (movesToWin === null) return this.#say('Hint:', 'You can’t reach the goal from here.', 'rewind', 'hint');
-    if (!this.#canStillWin) return this.#say('Hint:', 'You have too few moves left.', 'restart', 'hint');
+    if (this.#hints === 1) return { text: data.hint };
+    if (fewestMoves === null) return { text: 'If every ordering that you try fails, ask yourself whether it is safe.' };
+    if (movesToWin === null) return { text: 'You can’t reach the goal from here.', action: 'rewind' };
+    if (!this.#canStillWin) return { text: 'You have too few moves left.', action: 'restart' };
     const button = this.#buttonOf(this.graph.shortestWin(this.path)[0].id);
-    const text = `You are ${count(movesToWin, 'move')} away. Press “${button?.label}” on ${button?.owner}.`;
-    this.#say('Hint:', text, undefined, 'hint');
+    return { text: `You are ${count(movesToWin, 'move')} away. Press “${button?.label}” on ${button?.owner}.` };
   }
 
   claimSafe() {
     const { fewestMoves } = this.graph;
-    if (fewestMoves === null) return this.#say('You’re right.', this.#saveWin([]), undefined, 'safe');
+    if (fewestMoves === null) return this.#say({ look: 'safe', headline: 'You’re right.', text: this.#saveWin([]) });
     if (this.state.ending === 'won') return;
-    this.#say(
-      'It isn’t safe.',
-      `There is a way to break it in ${count(fewestMoves, 'move')} from the start.`,
-      undefined,
-      'hint',
-    );
+    const text = `There is a way to break it in ${count(fewestMoves, 'move')} from the start.`;
+    this.#say({ look: 'hint', headline: 'It isn’t safe.', text });
   }
 
   /** Continues from the reader's position, if a win is still ahead of it. */
   showAnswer() {
     this.wasShown = true;
-    if (this.graph.fewestMoves === null) return this.#say('There is no win to show.', '', undefined, 'verdict');
+    if (this.graph.fewestMoves === null) return this.#say({ look: 'verdict', headline: 'There is no win to show.' });
     this.#goTo(this.#canStillWin ? this.path : []);
     this.queued = this.graph.shortestWin(this.path);
   }

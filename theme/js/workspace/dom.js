@@ -2,8 +2,8 @@
 import * as Records from '../answers/records.js';
 import { button, make } from '../common/make.js';
 
-/** @param {string} text */
-export const capitalise = text => text.charAt(0).toUpperCase() + text.slice(1);
+export { capitalise } from '../common/make.js';
+
 /** Turns the parts between backticks into code. @param {string} text */
 export const withCode = text =>
   text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? make('code', {}, part) : part));

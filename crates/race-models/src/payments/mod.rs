@@ -190,6 +190,7 @@ impl Payments {
         if !state.known_keys.is_empty() {
             says += " The provider's keys have expired.";
         }
+        // A paused worker keeps its place, unless the attempt that it was waiting on is lost.
         if self.long_stop == Some(LongStop::Crash) || state.request.or(state.response).is_some() {
             state.end_attempt();
         }

@@ -61,8 +61,7 @@ fn is_patched(before: &Program, after: &Program, place: usize) -> bool {
 }
 
 pub(super) fn plain_listings(graph: &Graph) -> String {
-    let listings: Vec<_> = graph.programs.iter().map(ToString::to_string).collect();
-    format!("<pre>{}</pre>", escape(&listings.join("\n\n")).replace('\n', "&#10;"))
+    format!("<pre>{}</pre>", escape(&graph.listing()).replace('\n', "&#10;"))
 }
 
 pub(super) fn answer_label(chosen: &Chosen) -> String {
