@@ -1,11 +1,13 @@
 // The grid drawing: a square for each machine, with gauges below it. Each look has its own shape or brightness.
-import { Layers, STRIP_HEIGHT, box, cross, disc, moved, path, round, square, text } from './svg.js';
+import { Layers, STRIP_HEIGHT, box, clamp, cross, disc, moved, path, round, square, text, widthOf } from './svg.js';
 
 const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
 const MAX_PITCH = 17;
+const HEADING_HEIGHT = 20;
 
 /** @param {Layers} layers @param {string} look @param {number} x @param {number} y @param {number} size */
 function addMachine(layers, look, x, y, size) {
+  if (look === 'absent') return;
   if (look === 'followed') return layers.add('followed', square(x, y, size));
   if (look === 'busy') return layers.add('first', disc(x, y, size));
   if (look === 'incomplete') return layers.add('hollow', square(x, y, size - 1.2));
@@ -25,12 +27,18 @@ function looksAt({ columns, rows, changes }, frame) {
   return looks;
 }
 
-/** A gauge with no minimum counts damage. @param {RecordedGauge} gauge @param {number} value */
-const isBad = ({ needed }, value) => (needed === null ? value > 0 : value < needed);
+/** @param {RecordedGauge} gauge @param {number} value */
+const isBad = ({ needed = 0, allowed = Infinity }, value) => value < needed || value > allowed;
+
+/** A limit at either end of a gauge needs no mark. @param {RecordedGauge} gauge */
+function markedLimit({ needed, allowed = 0, total }) {
+  const value = needed ?? allowed;
+  return value > 0 && value < total ? { value, word: needed ? 'needed' : 'allowed' } : null;
+}
 
 /** @param {RecordedGauge} gauge @param {number} frame @param {number} width @returns {Sketch} */
 function drawGauge(gauge, frame, width) {
-  const { label, total, needed, values } = gauge;
+  const { label, total, values } = gauge;
   const value = values[frame];
   const hasRoom = width > 280;
   const outOf = hasRoom && value ? ` of ${total.toLocaleString('en-GB')}` : '';
@@ -38,10 +46,15 @@ function drawGauge(gauge, frame, width) {
   let body = text(0, 15, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
   body += path(box(0, 20, width, 9), 'track');
   body += path(box(0, 20, (value / total) * width, 9), isBad(gauge, value) ? 'failed' : 'enough');
-  if (needed === null) return { body, height: 32 };
-  const tick = (needed / total) * width;
-  body += path(box(tick - 1, 17, 2, 15), 'solid') + text(tick, hasRoom ? 14 : 43, 'needed', 'middle');
-  return { body, height: hasRoom ? 32 : 43 };
+  const limit = markedLimit(gauge);
+  if (!limit) return { body, height: 32 };
+  const tick = (limit.value / total) * width;
+  const halfWord = widthOf(limit.word) / 2;
+  const centre = clamp(tick, halfWord, width - halfWord);
+  // Allow for the longest reading, so that the word stays in one place during playback.
+  const fitsAbove = centre - halfWord > widthOf(`${label}: ${total} of ${total}`) + 12;
+  body += path(box(tick - 1, 17, 2, 15), 'solid') + text(centre, fitsAbove ? 14 : 43, limit.word, 'middle');
+  return { body, height: fitsAbove ? 32 : 43 };
 }
 
 /** @param {LiveData} data @param {LiveTimes} times @returns {LiveDrawing} */
@@ -50,10 +63,11 @@ export function gridDrawing(data, { from, until }) {
   const plotted = (/** @type {LiveRun} */ run) =>
     /** @type {RecordedGauge} */ (gridOf(run).gauges.find(({ key }) => key === data.plot));
   const gauges = data.positions.flatMap(({ runs }) => runs.map(plotted));
-  const highest = Math.max(1, ...gauges.flatMap(({ values }) => values));
+  const limit = markedLimit(gauges[0]);
+  const highest = Math.max(limit?.value ?? 1, ...gauges.flatMap(({ values }) => values));
   const showsFollowed = data.legend.some(([look]) => look === 'followed');
   const { unit } = gridOf(data.positions[0].runs[0]);
-  const limitNote = gauges[0].needed === null ? '' : ' The dashed line is the number needed.';
+  const limitNote = limit ? ` The dashed line is the number ${limit.word}.` : '';
 
   return {
     unit,
@@ -67,16 +81,18 @@ export function gridDrawing(data, { from, until }) {
       const grid = gridOf(run);
       const frame = frameAt(grid, time);
       const pitch = Math.min(MAX_PITCH, width / grid.columns);
-      const top = 22;
+      const topOf = (/** @type {number} */ row) =>
+        22 + row * pitch + HEADING_HEIGHT * grid.headings.filter(([first]) => first <= row).length;
       const layers = new Layers(LAYERS);
       /** @type {(look: string, machine: number, size: number) => void} */
       const add = (look, machine, size) => {
         const [column, row] = [Math.floor(machine / grid.rows), machine % grid.rows];
-        addMachine(layers, look, (column + 0.5) * pitch, top + (row + 0.5) * pitch, size);
+        addMachine(layers, look, (column + 0.5) * pitch, topOf(row) + pitch / 2, size);
       };
       looksAt(grid, frame).forEach((look, machine) => add(look, machine, 0.8 * pitch));
       if (showsFollowed) for (const machine of grid.followed) add('followed', machine, pitch + 1);
-      let [body, height] = [text(0, 14, title, 'title') + layers, top + grid.rows * pitch];
+      let [body, height] = [text(0, 14, title, 'title') + layers, topOf(grid.rows)];
+      for (const [row, heading] of grid.headings) body += text(0, topOf(row) - 5, heading);
       for (const gauge of grid.gauges) {
         const drawn = drawGauge(gauge, frame, grid.columns * pitch);
         body += moved(0, height, drawn.body);
@@ -95,8 +111,8 @@ export function gridDrawing(data, { from, until }) {
         const bar = box(index * frameWidth, STRIP_HEIGHT - heightOf(value), frameWidth + 0.3, heightOf(value));
         layers.add(isBad(gauge, value) ? 'failed' : 'enough', bar);
       });
-      const needed = gauge.needed === null ? '' : `M0 ${round(STRIP_HEIGHT - heightOf(gauge.needed))}H${width}`;
-      const body = path(`M0 ${STRIP_HEIGHT - 0.5}H${width}`, 'axis') + layers + path(needed, 'limit');
+      const line = limit ? `M0 ${round(STRIP_HEIGHT - heightOf(limit.value))}H${width}` : '';
+      const body = path(`M0 ${STRIP_HEIGHT - 0.5}H${width}`, 'axis') + layers + path(line, 'limit');
       return { body, height: STRIP_HEIGHT };
     },
   };

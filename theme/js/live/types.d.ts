@@ -19,19 +19,22 @@ interface QueueRecording {
   attempts: RecordedAttempt[];
 }
 
-type MachineLook = 'healthy' | 'flagged' | 'incomplete' | 'down' | 'busy' | 'broken';
+type MachineLook = 'healthy' | 'flagged' | 'incomplete' | 'down' | 'busy' | 'broken' | 'absent';
 
 interface RecordedGauge {
   key: string;
   label: string;
   total: number;
-  needed: number | null;
+  /** A gauge has one of these two limits. */
+  needed?: number;
+  allowed?: number;
   values: number[];
 }
 
 interface GridRecording {
   columns: number;
   rows: number;
+  headings: [firstRow: number, text: string][];
   unit: string;
   step: number;
   changes: [frame: number, machine: number, look: MachineLook][];

@@ -3,7 +3,7 @@
 use crate::system::{Minute, NEEDED, NODES, RACK_SIZE, SystemRun, in_minutes, minutes};
 use crate::{knobs, lab};
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Look, Recording};
+use design_kit::recording::{Gauge, Grid, Limit, Recording, changes};
 use sim::secs;
 
 /// Records the first `until` minutes of the lab's first controller. Each column of the grid is a rack.
@@ -17,30 +17,26 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     }
     let mut run = SystemRun::new(&system, lab::policy(values.get(&knobs::POLICY), values), SEED);
     let followed = run.simulation.sim.node(0).most_exposed_replicas();
-    let (mut looks, mut changes) = ([Look::Healthy; NODES], Vec::new());
-    for frame in 0..=until as usize {
-        run.simulation.sim.run_until(minutes(frame as u64) + secs(1));
-        for (node, look) in looks.iter_mut().enumerate() {
-            let now = run.simulation.sim.node(0).look_of(node);
-            if std::mem::replace(look, now) != now {
-                changes.push((frame, node, now));
-            }
-        }
-    }
+    let changes = changes((0..=until as u64).map(|minute| {
+        run.simulation.sim.run_until(minutes(minute) + secs(1));
+        (0..NODES)
+            .map(|node| run.simulation.sim.node(0).look_of(node))
+            .collect()
+    }));
     let series = |value: fn(&Minute) -> u32| run.outcome().minutes.iter().map(value).collect();
     let gauges = vec![
         Gauge {
             key: "serving",
             label: "Nodes serving",
             total: NODES as u32,
-            needed: Some(NEEDED),
+            limit: Limit::Needed(NEEDED),
             values: series(|minute| minute.serving),
         },
         Gauge {
             key: "lost",
             label: "Shards lost",
             total: system.shards as u32,
-            needed: None,
+            limit: Limit::Allowed(0),
             values: series(|minute| minute.lost),
         },
     ];
@@ -48,6 +44,7 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     Ok(Recording::Grid(Grid {
         columns,
         rows,
+        headings: Vec::new(),
         unit: "min",
         step: 1.0,
         changes,

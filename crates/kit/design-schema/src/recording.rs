@@ -8,7 +8,7 @@ use serde::Serialize;
 pub enum Recording {
     /// Attempts that pass through one queue.
     Queue(Queue),
-    /// Machines that change state.
+    /// Machines, or other things such as writes, that change state.
     Grid(Grid),
 }
 
@@ -63,6 +63,8 @@ pub struct Grid {
     pub columns: usize,
     /// The number of machines in a column.
     pub rows: usize,
+    /// Headings that divide the grid, each with the first row below it.
+    pub headings: Vec<(usize, String)>,
     /// The unit of time: `min`.
     pub unit: &'static str,
     /// The time between frames.
@@ -91,6 +93,8 @@ pub enum Look {
     Busy,
     /// Not working, even after an intervention.
     Broken,
+    /// Not drawn.
+    Absent,
 }
 
 /// A count that changes with the frames.
@@ -102,8 +106,33 @@ pub struct Gauge {
     pub label: &'static str,
     /// The highest possible value.
     pub total: u32,
-    /// The lowest acceptable value. Without one, the gauge counts damage, and only zero is acceptable.
-    pub needed: Option<u32>,
+    /// Which values are acceptable.
+    #[serde(flatten)]
+    pub limit: Limit,
     /// The value in each frame.
     pub values: Vec<u32>,
+}
+
+/// Where a gauge turns red.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Limit {
+    /// The lowest acceptable value.
+    Needed(u32),
+    /// The highest acceptable value.
+    Allowed(u32),
+}
+
+/// Reduces each frame's looks to [`Grid::changes`].
+pub fn changes(frames: impl IntoIterator<Item = Vec<Look>>) -> Vec<(usize, usize, Look)> {
+    let (mut previous, mut changes) = (Vec::new(), Vec::new());
+    for (frame, looks) in frames.into_iter().enumerate() {
+        for (machine, look) in looks.iter().enumerate() {
+            if look != previous.get(machine).unwrap_or(&Look::Healthy) {
+                changes.push((frame, machine, *look));
+            }
+        }
+        previous = looks;
+    }
+    changes
 }

@@ -50,7 +50,7 @@ pub(super) fn recording(figure: &LiveFigure, recording: &Value) -> Result<(), St
         return Err(format!("the grid has no gauge “{}” to plot; {known}", figure.plot));
     }
     let mut looks = list("changes").filter_map(|change| change[2].as_str());
-    match looks.find(|look| figure.legend.iter().all(|(explained, _)| explained != look)) {
+    match looks.find(|look| *look != "absent" && figure.legend.iter().all(|(explained, _)| explained != look)) {
         Some(look) => Err(format!(
             "a machine looks “{look}”, which the legend doesn’t explain; add it"
         )),
