@@ -211,7 +211,10 @@ impl Site {
                 };
                 match name {
                     "givens" => _ = site.givens.entry(args).or_insert(site.pages.len()),
-                    "lab" => _ = site.labs.entry(args).or_insert(site.pages.len()),
+                    "lab" => {
+                        let design = args.split_whitespace().next().unwrap_or_default();
+                        site.labs.entry(design.to_owned()).or_insert(site.pages.len());
+                    }
                     "calculator" => {
                         let model = args.split_whitespace().next().unwrap_or_default();
                         site.calculators.entry(model.to_owned()).or_insert(site.pages.len());

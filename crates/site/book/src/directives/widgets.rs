@@ -10,9 +10,17 @@ use design_schema::page::{Form, Knob, KnobPlacement};
 use figures::number;
 use models::{Input, Model};
 
-/// `{{lab 02}}`.
+/// `{{lab 02}}`, optionally followed by what to try first.
 pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
+    let (args, suggestion) = args.split_once(' ').unwrap_or((args, ""));
     let design = cx.catalogue.design(args)?;
+    let suggestion = match suggestion.trim() {
+        "" => String::new(),
+        text => format!(
+            "<p class=\"lab-try\"><b>Try this first.</b> {}</p>",
+            page.text(cx, text, false)?
+        ),
+    };
     let lab = cx.simulator.form(design)?;
     // The comparison comes first. The simulation details follow, and collapse once the lab is open.
     let (first, rest) = lab
@@ -38,7 +46,7 @@ pub(super) fn lab(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, St
     let goal = goal_data(cx, page, design, &lab)?;
     Ok(format!(
         "<div class=\"lab-frame\"><design-lab name=\"{args}\"><section class=\"lab\" aria-labelledby=\"lab-{args}-title\" data-map=\"{}\" data-result=\"{}\" data-figure=\"{}\"{animation}>\
-         <h3 id=\"lab-{args}-title\">{}</h3><p class=\"lab-setup\">{setup}</p><p class=\"lab-setup-more\">{more}</p>{scenarios}<form class=\"lab-form\">{sets}</form>\
+         <h3 id=\"lab-{args}-title\">{}</h3><p class=\"lab-setup\">{setup}</p><p class=\"lab-setup-more\">{more}</p>{suggestion}{scenarios}<form class=\"lab-form\">{sets}</form>\
          <p class=\"lab-note\">This lab runs in your browser and needs JavaScript. You can also run it in a terminal: <code>cargo learn lab {args}</code></p>\
          </section>{goal}</design-lab></div>",
         lab.map.join(" "),
