@@ -90,7 +90,7 @@ export class GoalPanel {
     this.#settings = settings;
     this.#changedAt = performance.now();
     this.#showPending();
-    void this.#runner.start(runsOf(this.#goal, settings));
+    void this.#runner.start(runsOf(this.#goal, settings), this.#goal.series ?? undefined);
   }
 
   close() {

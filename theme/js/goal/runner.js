@@ -41,8 +41,12 @@ export class GoalRunner {
     return isDone ? /** @type {GoalPicture[]} */ (this.pictures) : undefined;
   }
 
-  /** Replaces any runs in progress. @param {GoalSettings[]} runs One for each scenario. */
-  async start(runs) {
+  /**
+   * Replaces any runs in progress.
+   * @param {GoalSettings[]} runs One for each scenario.
+   * @param {string[]} [series] The names in the charts.
+   */
+  async start(runs, series) {
     const token = this.#forget();
     try {
       await Promise.all(this.#engines.map(engine => engine.load()));
@@ -51,7 +55,7 @@ export class GoalRunner {
       return;
     }
     if (token !== this.#token) return;
-    const run = { kind: 'run', lab: LAB, number: this.#number, token, seed: SEED, width: this.#width };
+    const run = { kind: 'run', lab: LAB, number: this.#number, token, seed: SEED, width: this.#width, series };
     for (const [index, engine] of this.#engines.entries())
       engine.tell({ ...run, knobs: runs[index], calm: reducedMotion.matches });
   }

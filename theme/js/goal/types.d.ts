@@ -39,6 +39,8 @@ interface GoalData {
   situation: string;
   fixed: GoalSettings;
   fixedNote: string;
+  /** New names for the charts' series. An empty one removes its series. */
+  series: string[] | null;
   hint: string;
   explanation: string;
   controls: GoalControl[];

@@ -36,8 +36,8 @@ struct ActiveRun {
 }
 
 impl ActiveRun {
-    fn picture(&mut self, width: f64) -> Picture {
-        let picture = self.run.picture(width);
+    fn picture(&mut self, width: f64, series: &[String]) -> Picture {
+        let picture = self.run.relabelled_picture(width, series);
         let sides = picture.table.head.iter().skip(1).cloned().collect();
         self.drawn = (picture.facts.clone(), sides);
         picture
@@ -61,6 +61,8 @@ enum Request {
     Picture {
         run: u32,
         width: f64,
+        #[serde(default)]
+        series: Vec<String>,
     },
     Glance {
         run: u32,
@@ -168,10 +170,10 @@ impl Session {
                 let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
                 Ok(Response::More { more: active.run.advance(events.clamp(1, MAX_EVENTS)) })
             }
-            Request::Picture { run, width } => {
+            Request::Picture { run, width, series } => {
                 let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
                 Ok(Response::Picture(Box::new(
-                    active.picture(width.clamp(WIDTHS.0, WIDTHS.1)),
+                    active.picture(width.clamp(WIDTHS.0, WIDTHS.1), &series),
                 )))
             }
             Request::Glance { run } => {
@@ -191,7 +193,7 @@ impl Session {
             }
             Request::Facts { run } => {
                 let active = self.runs.get_mut(&run).ok_or_else(|| no_run(run))?;
-                let done = active.picture(WIDTHS.0).done;
+                let done = active.picture(WIDTHS.0, &[]).done;
                 let (facts, sides) = active.drawn.clone();
                 Ok(Response::Facts { done, facts, sides })
             }

@@ -2,7 +2,7 @@
 // classic script, so that it runs from http, from a sub-path and from disk alike.
 //
 // In:  {kind: "module", bytes}                              once, first
-//      {kind: "run", lab, number, token, knobs, seed, width, calm}   a run; it replaces this lab's last one at once
+//      {kind: "run", lab, number, token, knobs, seed, width, series, calm}   a run; it replaces this lab's last one at once
 //      {kind: "stop" | "resume" | "close", lab}             a word about this lab's run
 //      {kind: "width", lab, width}                          draw the same moment again, for another width
 //      {kind: "map", lab, number, token, cells, seed, most}   a whole run for each cell's knobs, of at most so many events
@@ -79,7 +79,7 @@ function dsrWorker() {
 
   function draw(lab, run, redrawn) {
     const before = performance.now();
-    const picture = ask({ op: "picture", run: run.id, width: run.width });
+    const picture = ask({ op: "picture", run: run.id, width: run.width, series: run.series });
     const glance = ask({ op: "glance", run: run.id });
     run.drawn = performance.now();
     run.drawing = run.drawn - before;
@@ -175,9 +175,9 @@ function dsrWorker() {
       instantiate();
       postMessage({ kind: "ready" });
     },
-    run({ lab, number, token, knobs, seed, width, calm }) {
+    run({ lab, number, token, knobs, seed, width, series, calm }) {
       attempt(lab, () => drop(lab));
-      const run = { id: 0, token, width, calm, more: true, stopped: false, pictured: false, drawn: 0, drawing: 0 };
+      const run = { id: 0, token, width, series, calm, more: true, stopped: false, pictured: false, drawn: 0, drawing: 0 };
       runs.set(lab, run);
       attempt(lab, () => {
         run.id = ask({ op: "start", lab: number, knobs, seed }).run;

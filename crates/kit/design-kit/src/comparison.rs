@@ -123,13 +123,21 @@ impl<C: Comparison> LabRun for ComparisonRun<C> {
     }
 
     fn picture(&self, width: f64) -> Picture {
+        self.relabelled_picture(width, &[])
+    }
+
+    fn relabelled_picture(&self, width: f64, series: &[String]) -> Picture {
         // Requests can still be in flight after the nominal end, and the picture must not look final yet.
         let done = if self.running {
             self.comparison.progress().min(0.999)
         } else {
             1.0
         };
-        self.comparison.view().picture(done, width)
+        let mut view = self.comparison.view();
+        for chart in &mut view.charts {
+            chart.drawing.relabel(series);
+        }
+        view.picture(done, width)
     }
 
     fn segments(&mut self, from: f64, until: f64) -> Vec<Segment> {

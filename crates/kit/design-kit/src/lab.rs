@@ -33,6 +33,11 @@ pub trait LabRun {
     /// Draws the results so far, for a width in CSS pixels.
     fn picture(&self, width: f64) -> Picture;
 
+    /// The same, with each chart's series renamed as in [`figures::Drawing::relabel`].
+    fn relabelled_picture(&self, width: f64, _series: &[String]) -> Picture {
+        self.picture(width)
+    }
+
     /// Runs until `until` and returns each side's animation since `from`, in seconds. Empty if it has no animation.
     fn segments(&mut self, _from: f64, _until: f64) -> Vec<Segment> {
         Vec::new()

@@ -18,6 +18,24 @@ pub trait Drawing {
     fn remove_series(&mut self, _index: usize) -> bool {
         false
     }
+    /// The name of a line, bar or strip.
+    fn series_name(&mut self, _index: usize) -> Option<&mut String> {
+        None
+    }
+    /// Renames the lines, bars or strips in order, and removes each one whose new name is empty. Returns whether the
+    /// figure had one for every name.
+    fn relabel(&mut self, names: &[String]) -> bool {
+        let mut has_all = true;
+        // Removing a series renumbers those after it, so the last goes first.
+        for (index, name) in names.iter().enumerate().rev() {
+            match self.series_name(index) {
+                None => has_all = false,
+                Some(_) if name.is_empty() => has_all &= self.remove_series(index),
+                Some(old) => old.clone_from(name),
+            }
+        }
+        has_all
+    }
     /// Replaces the title and description of a figure whose series can be removed.
     fn redescribe(&mut self, _title: &str, _description: &str) {}
     /// Ends the time axis at `end`, in the axis's unit. Returns whether the figure supports that.
@@ -27,7 +45,7 @@ pub trait Drawing {
 }
 
 macro_rules! drawing {
-    ($figure:ty, $head:expr, $rows:expr $(, remove $remove:expr)? $(, marked $marked:expr, end_at $end_at:expr)?) => {
+    ($figure:ty, $head:expr, $rows:expr $(, remove $remove:expr)? $(, name $list:ident.$name:tt)? $(, marked $marked:expr, end_at $end_at:expr)?) => {
         impl Drawing for $figure {
             fn draw(&self, width: f64) -> Svg {
                 <$figure>::draw(self, width)
@@ -52,6 +70,10 @@ macro_rules! drawing {
                 self.about = About::new(self.about.id(), title, description);
             })?
 
+            $(fn series_name(&mut self, index: usize) -> Option<&mut String> {
+                self.$list.get_mut(index).map(|series| &mut series.$name)
+            })?
+
             $(fn marked(&self) -> Option<(f64, f64)> {
                 let marked: fn(&$figure) -> Option<(f64, f64)> = $marked;
                 marked(self)
@@ -73,24 +95,24 @@ fn remove_at<T>(series: &mut Vec<T>, index: usize) -> bool {
     exists
 }
 
-drawing!(Bars, Bars::head, Bars::rows, remove | f, i | remove_at(&mut f.bars, i));
+drawing!(Bars, Bars::head, Bars::rows, remove |f, i| remove_at(&mut f.bars, i), name bars.0);
 drawing!(
     Columns,
     Columns::head,
     Columns::rows,
-    remove | f,
-    i | remove_at(&mut f.strips, i)
+    remove |f, i| remove_at(&mut f.strips, i),
+    name strips.0
 );
 drawing!(
     Distribution,
     Distribution::head,
     Distribution::rows,
-    remove | f,
-    i | remove_at(&mut f.series, i)
+    remove |f, i| remove_at(&mut f.series, i),
+    name series.name
 );
 drawing!(Heatmap, Heatmap::head, Heatmap::rows);
 drawing!(Scatter, Scatter::head, Scatter::rows, remove Scatter::remove_marked);
-drawing!(TimeSeries, TimeSeries::head, TimeSeries::rows, remove |f, i| remove_at(&mut f.lines, i), marked TimeSeries::marked, end_at TimeSeries::truncate);
+drawing!(TimeSeries, TimeSeries::head, TimeSeries::rows, remove |f, i| remove_at(&mut f.lines, i), name lines.0, marked TimeSeries::marked, end_at TimeSeries::truncate);
 drawing!(Lanes, Lanes::head, |f| {
     f.rows().into_iter().map(Vec::from).collect()
 });
@@ -146,6 +168,17 @@ mod tests {
         assert!(!lines.remove_series(1));
         assert_eq!(table(&lines), ["time (s) | b: load", "1 | 4"]);
         assert_eq!(lines.marked(), Some((1.0, 5.0)));
+    }
+
+    #[test]
+    fn series_are_renamed_or_removed_by_their_original_index() {
+        let mut lines = TimeSeries::new(about(), "load", "")
+            .line("a", [(1.0, 2.0)])
+            .line("b", [(1.0, 4.0)])
+            .line("c", [(1.0, 6.0)]);
+        assert!(lines.relabel(&["", "yours"].map(String::from)));
+        assert_eq!(table(&lines), ["time (s) | yours: load | c: load", "1 | 4 | 6"]);
+        assert!(!lines.relabel(&["x", "y", "z"].map(String::from)));
     }
 
     #[test]

@@ -95,11 +95,15 @@ fn drawn(lab: &dyn Lab, name: &str, widths: [&str; 2], arguments: &[&str]) -> Re
     widths.iter().map(figure).collect()
 }
 
-/// Applies `--hide=INDEX`, which removes a series, or `--until=TIME`.
+/// Applies `--hide=INDEX`, which removes a series, `--until=TIME`, or `--series=NAME|NAME`, with `_` for a space.
 fn crop(chart: &mut lab::Chart, option: &str) -> Result<(), String> {
     let applied = match option.split_once('=') {
         Some(("--hide", index)) => index.parse().is_ok_and(|index| chart.drawing.remove_series(index)),
         Some(("--until", end)) => end.parse().is_ok_and(|end| chart.drawing.end_at(end)),
+        Some(("--series", names)) => {
+            let names: Vec<_> = names.split('|').map(|name| name.replace('_', " ")).collect();
+            chart.drawing.relabel(&names)
+        }
         _ => false,
     };
     applied.then_some(()).ok_or_else(|| {
@@ -224,6 +228,9 @@ mod tests {
         assert!(wide.svg != narrow.svg && !wide.rows.is_empty());
         let [one, _]: [Figure; 2] = query(&["drawn", "02", "times", "720", "340", "leaves=20", "--hide=1"]);
         assert_eq!(one.head, wide.head[..2]);
+        let [named, _]: [Figure; 2] = query(&["drawn", "02", "times", "720", "340", "leaves=20", "--series=|a_b"]);
+        assert_eq!(named.head[1..], ["a b"]);
+        assert_eq!(named.rows[0][1], wide.rows[0][2]);
     }
 
     #[test]

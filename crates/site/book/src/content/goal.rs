@@ -29,6 +29,7 @@ pub(crate) struct Goal {
     fixed_note: String,
     chart: String,
     caption: Option<String>,
+    series: Option<Vec<String>>,
     hint: String,
     explanation: String,
     tempting: Vec<String>,

@@ -59,9 +59,11 @@ pub(crate) struct LiveFigure {
     pub time: Option<Times>,
     /// What is plotted over time: the lab's figure for a chart, and otherwise the strip beside each position.
     pub plot: String,
-    /// The series that a chart leaves out.
+    /// New names for a chart's series. An empty one removes its series.
     #[serde(default)]
-    pub hide: Vec<usize>,
+    series: Vec<String>,
+    /// Where a line chart's time axis ends.
+    until: Option<f64>,
     /// Each look, and what it means.
     #[serde(default)]
     pub legend: Vec<(String, String)>,
@@ -177,6 +179,14 @@ impl LiveFigure {
         settings.join(" ")
     }
 
+    /// The options with which `lab-runner` draws a chart.
+    pub(crate) fn chart_options(&self) -> String {
+        let series =
+            (!self.series.is_empty()).then(|| format!(" --series={}", self.series.join("|").replace(' ', "_")));
+        let until = self.until.map(|end| format!(" --until={end}"));
+        series.into_iter().chain(until).collect()
+    }
+
     fn validate(&self) -> Result<(), String> {
         let count = |test: fn(&Position) -> bool| self.positions.iter().filter(|p| test(p)).count();
         let correct = self.answers.iter().filter(|answer| answer.correct).count();
@@ -232,7 +242,10 @@ impl LiveFigure {
                 .is_some_and(|time| time.from < time.pause && time.pause < time.until),
             "it needs `time = { from, pause, until }`, in increasing order",
         )?;
-        require(self.hide.is_empty(), "only a chart can hide a series")?;
+        require(
+            self.series.is_empty() && self.until.is_none(),
+            "only a chart has `series` or `until`; remove it",
+        )?;
         match self.legend.iter().find(|(look, _)| !looks.contains(&look.as_str())) {
             Some((look, _)) => Err(format!(
                 "a {} has no look “{look}”; {}",

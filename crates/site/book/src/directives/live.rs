@@ -81,8 +81,7 @@ fn chart(
     caption: &str,
     id: &str,
 ) -> Result<String, String> {
-    let hidden: String = figure.hide.iter().map(|index| format!(" --hide={index}")).collect();
-    let arguments = figure.settings(position, 0, "") + &hidden;
+    let arguments = figure.settings(position, 0, "") + &figure.chart_options();
     let [wide, narrow] = (cx.simulator, design).figure(&figure.plot, [WIDE, NARROW], &arguments)?;
     let (title, description) = (format!("{}: {}", figure.control, position.label), decode(caption));
     let about = (id, title.as_str(), Some(description.as_str()));

@@ -16,7 +16,7 @@ pub struct Bucket {
 /// The latencies of one policy.
 #[derive(Clone, Debug)]
 pub struct Series {
-    pub(super) name: String,
+    pub(crate) name: String,
     pub(super) points: Vec<(f64, f64)>,
     pub(super) buckets: Vec<Bucket>,
     pub(super) percentiles: Vec<(f64, f64)>,

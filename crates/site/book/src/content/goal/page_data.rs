@@ -39,6 +39,7 @@ impl Goal {
             "situation": within("situation", render(&self.situation))?,
             "fixed": within("fixed", self.locked_settings(form, &self.fixed))?,
             "fixedNote": within("fixed-note", render(&self.fixed_note))?,
+            "series": self.series,
             "hint": within("hint", render(&self.hint))?,
             "explanation": within("explanation", render(&self.explanation))?,
             "controls": controls.iter().map(control).collect::<Vec<_>>(),
