@@ -140,7 +140,7 @@ interface StepData {
   file: string;
   starter: string;
   hints: string[];
-  scorecard: object | null;
+  scorecard: { compare: { name: string; about: string }[] } | null;
   claim: StepClaim | null;
   rivals: { name: string; role: string; claim: { text: string; unit: string } }[];
   api: string;

@@ -143,11 +143,13 @@ export function panel(step, claim, draft) {
     body.replaceChildren(committed ? resultOf(claimStep, committed) : claimForm(claimStep, draft));
     if (hadFocus) body.querySelector('p')?.focus();
   });
+  const about = step.scorecard?.compare.find(({ name }) => name === given.name)?.about;
+  const comparison = `For comparison, another answer gets ${given.claim.text}: “${given.name}”.${about ? ` (${about})` : ''}`;
   return make(
     'div',
     { className: 'answer-panel claim-panel', id: `workspace-${step.kind}-claim` },
     make('h4', {}, 'Claim: predict how your answer does in a new scenario'),
-    make('p', {}, `${claim.question} For comparison, “${given.name}” gets ${given.claim.text}.`),
+    make('p', {}, ...Dom.withCode(`${claim.question} ${comparison}`)),
     body,
   );
 }

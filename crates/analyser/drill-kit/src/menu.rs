@@ -109,18 +109,19 @@ impl Drill {
         } else {
             "Choose one or more changes."
         };
-        let scenarios: Vec<String> = self
-            .spec
-            .scenarios
-            .iter()
-            .map(|scenario| self.describe(scenario))
-            .collect();
+        let scenarios: Vec<&str> = self.spec.scenarios.iter().map(|scenario| &*scenario.name).collect();
         let mut goal = format!(
             "{task} You have {}. The system costs {} now, and the limit is {}. It must meet its SLOs in these scenarios: {}.",
             days(self.spec.budget.days),
             monthly(self.results.monthly),
             monthly(self.spec.budget.monthly),
             scenarios.join("; "),
+        );
+        goal.extend(
+            self.spec
+                .scenarios
+                .iter()
+                .filter_map(|scenario| self.special_terms(scenario)),
         );
         if self.spec.kind == Kind::Incident {
             goal += " Each replay starts with your changes already in place. If any are temporary, the system must also \
@@ -155,27 +156,27 @@ impl Drill {
         }
     }
 
-    /// A scenario's name, and how its objectives differ from the SLOs.
-    fn describe(&self, scenario: &Scenario) -> String {
-        let grace = (scenario.grace > 0.0).then(|| format!("after {}", scenario.grace_text()));
+    /// A sentence on how a scenario's objectives differ from the SLOs, if they do.
+    fn special_terms(&self, scenario: &Scenario) -> Option<String> {
+        let grace = (scenario.grace > 0.0).then(|| format!("judging starts after {}", scenario.grace_text()));
         let targets = scenario.on_time.iter().map(|(name, percent)| match percent {
-            0.0 => format!("{name} is exempt"),
-            _ => format!("{name} at least {percent}% on time"),
+            0.0 => format!("`{name}` requests don't count"),
+            _ => format!("{percent}% of `{name}` requests must be on time"),
         });
         let limits = scenario.at_most.iter().filter_map(|(id, limit)| {
             let panel = self.results.dashboard.panel(id)?;
             Some(format!(
-                "{} {} at most {}",
-                panel.group,
+                "{} at `{}` must not exceed {}",
                 panel.title,
+                panel.group,
                 amount(*limit, &panel.unit)
             ))
         });
         let terms: Vec<String> = grace.into_iter().chain(targets).chain(limits).collect();
-        if terms.is_empty() {
-            scenario.name.clone()
-        } else {
-            format!("{} ({})", scenario.name, terms.join(", "))
-        }
+        let terms = match terms.split_last()? {
+            (only, []) => only.clone(),
+            (last, others) => format!("{}, and {last}", others.join(", ")),
+        };
+        Some(format!(" For {}, {terms}.", scenario.name))
     }
 }

@@ -22,6 +22,14 @@ pub struct Scorecard {
     pub compare: Vec<Rival>,
 }
 
+impl Scorecard {
+    /// What the rival with this name does. The reference solution has no description.
+    pub fn about(&self, name: &str) -> Option<&str> {
+        let rival = self.compare.iter().find(|rival| rival.name == name)?;
+        Some(&rival.about)
+    }
+}
+
 /// One objective of one test.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]

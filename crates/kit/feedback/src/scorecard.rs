@@ -99,25 +99,35 @@ pub fn keep_best(best: &mut BTreeMap<String, Best>, reports: &[Report]) {
 /// What a rival does, whether it passes, and how the learner's answer compares overall.
 pub fn describe(declared: &Scorecard, rows: &[Row], rival: &Compared) -> String {
     let role = if rival.role == Role::Naive { " (naive)" } else { "" };
-    let about = declared.compare.iter().find(|declared| declared.name == rival.name);
-    let about = about.map_or_else(String::new, |declared| format!("{} ", declared.about));
-    let missed = match rival.scores.iter().filter(|score| !score.met).count() {
-        0 => "It passes.".into(),
-        1 => "It misses 1 limit.".into(),
-        n => format!("It misses {n} limits."),
-    };
-    let standings = rows
+    let about = declared
+        .about(&rival.name)
+        .map_or_else(String::new, |about| format!("{about} "));
+    let missed = rows
         .iter()
-        .filter_map(|row| Some(row.score().standing(row.score_of(rival)?)));
-    let count = |standing| standings.clone().filter(|s| *s == standing).count();
-    let of = rows.len();
-    let overall = match (count(Standing::Better), count(Standing::Worse)) {
-        (0, 0) => "indistinguishable from it".into(),
-        (better, 0) => format!("better on {better} of {of} measures, and worse on none"),
-        (0, worse) => format!("worse on {worse} of {of} measures, and better on none"),
-        (better, worse) => format!("better on {better} of {of} measures, and worse on {worse}"),
+        .filter(|row| row.score_of(rival).is_some_and(|score| !score.met));
+    let verdict = match name_measures(missed) {
+        Some(measures) => format!("It fails on {measures}."),
+        None if rival.passes() => "It passes.".into(),
+        None => "It fails.".into(),
     };
-    format!("{}{role}. {about}{missed} Yours is {overall}.", rival.name)
+    let standing_on = |row: &Row| Some(row.score().standing(row.score_of(rival)?));
+    let measures = |standing| name_measures(rows.iter().filter(|row| standing_on(row) == Some(standing)));
+    let overall = match (measures(Standing::Better), measures(Standing::Worse)) {
+        (None, None) => "indistinguishable from it".into(),
+        (Some(better), None) => format!("never worse, and is better on {better}"),
+        (None, Some(worse)) => format!("never better, and is worse on {worse}"),
+        (Some(better), Some(worse)) => format!("better on {better}. Yours is worse on {worse}"),
+    };
+    format!("{}{role}. {about}{verdict} Yours is {overall}.", rival.name)
+}
+
+/// Names the first measure and counts them all, because the table has the full list.
+fn name_measures<'a>(mut rows: impl Iterator<Item = &'a Row<'a>>) -> Option<String> {
+    let first = rows.next()?.measure();
+    Some(match rows.count() {
+        0 => first,
+        others => format!("{} measures, including {first}", others + 1),
+    })
 }
 
 /// Every answer's value on each of the two measures that conflict.

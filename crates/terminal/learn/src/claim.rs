@@ -190,7 +190,11 @@ impl<'a> Stage<'a> {
     fn question(&self) -> String {
         let term = &self.session.term;
         let title = format!("{}  claim", self.session.catalogue.short(self.at));
-        let comparison = format!("For comparison, “{}” gets {}.", self.given.name, self.given.claim.text);
+        let Compared { name, claim, .. } = self.given;
+        let scorecard = self.session.catalogue.step(self.at).scorecard.as_ref();
+        let about = scorecard.and_then(|scorecard| scorecard.about(name));
+        let about = about.map_or_else(String::new, |about| format!(" ({about})"));
+        let comparison = format!("For comparison, another answer gets {}: “{name}”.{about}", claim.text);
         let text = format!("{} {comparison}", self.claim.question);
         format!("{}\n\n{}\n", term.tone(Tone::Strong, &title), term.hang("", 2, &text))
     }

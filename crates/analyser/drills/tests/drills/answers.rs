@@ -29,9 +29,12 @@ fn repairs_stay_hidden_until_the_diagnosis_is_right() {
     let menu = right.menu.unwrap();
     assert!(
         menu.goal
-            .contains("(api at least 85% on time, pages at least 99% on time)")
+            .contains("For the incident, 85% of `api` requests must be on time, and 99% of `pages` requests must be")
     );
-    assert!(menu.goal.contains("(events errors at most 1%)"));
+    assert!(
+        menu.goal
+            .contains("For a normal peak, errors at `events` must not exceed 1%.")
+    );
 }
 
 #[test]

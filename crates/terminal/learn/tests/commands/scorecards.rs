@@ -92,6 +92,19 @@ fn a_pass_is_compared_with_other_answers_and_offers_the_claim() {
 }
 
 #[test]
+fn a_comparison_names_the_measures_that_differ() {
+    let (fixture, out) = checked(Role::Reference);
+    let out = out.split_whitespace().collect::<Vec<_>>().join(" ");
+    let naive = compared(&fixture, Role::Naive);
+    let missed: Vec<_> = naive.scores.iter().filter(|score| !score.met).collect();
+    let (count, first) = (missed.len(), &missed[0].objective);
+    assert!(
+        out.contains(&format!("It fails on {count} measures, including {first} ")),
+        "{out}"
+    );
+}
+
+#[test]
 fn the_best_result_is_kept() {
     let (fixture, _) = checked(Role::Reference);
     let original = compared(&fixture, Role::Reference).scores;
@@ -185,7 +198,7 @@ fn a_wrong_claim_is_final_earns_its_points_and_counts_towards_calibration() {
     let (fixture, _) = checked(Role::Reference);
     let question = fixture.learn(&["claim"]).out;
     assert!(
-        question.contains("For comparison") && !question.contains("30.0%"),
+        question.contains("For comparison, another answer gets") && !question.contains("30.0%"),
         "{question}"
     );
     assert_eq!(fixture.learn(&["claim", "02/operate", "20", "10"]).code, 2);
