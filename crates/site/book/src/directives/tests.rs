@@ -274,6 +274,14 @@ fn the_progress_panel_lists_every_step() {
 }
 
 #[test]
+fn a_lab_can_say_what_to_try_first() {
+    let out = page("{{lab 02 Add *leaves*.}}\n").unwrap();
+    assert!(out.contains("<design-lab name=\"02\">"), "{out}");
+    assert!(out.contains("<b>Try this first.</b> Add <em>leaves</em>."), "{out}");
+    assert!(!page("{{lab 02}}\n").unwrap().contains("Try this first"));
+}
+
+#[test]
 fn a_lab_is_a_set_up_and_an_empty_form() {
     let out = page("{{lab 02}}\n").unwrap();
     assert!(
