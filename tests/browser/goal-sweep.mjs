@@ -2,7 +2,7 @@
 // node goal-sweep.mjs NN: prints the results and feedback for every combination of a lab goal's stops.
 // BOOK names the built book, which defaults to target/book.
 import { fileURLToPath } from 'node:url';
-import { SEEDS, formatSettings, goalsIn, simulatorOf } from './goals.mjs';
+import { SEEDS, combinationsOf, formatSettings, goalsIn, simulatorOf } from './goals.mjs';
 
 const book = process.env.BOOK ?? fileURLToPath(new URL('../../target/book', import.meta.url));
 const goals = goalsIn(book);
@@ -14,10 +14,7 @@ if (!chosen) {
 const { number, goal } = chosen;
 const simulate = simulatorOf(book, number, goal);
 
-/** @type {GoalSettings[]} */
-let grid = [{}];
-for (const { knob, stops } of goal.controls)
-  grid = grid.flatMap(settings => stops.map(({ value }) => ({ ...settings, [knob]: value })));
+const grid = combinationsOf(goal);
 
 let wins = 0;
 for (const settings of grid) {

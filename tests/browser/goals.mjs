@@ -24,6 +24,15 @@ export const formatSettings = settings =>
     .map(pair => pair.join('='))
     .join(' ');
 
+/** Every combination of the stops. @param {GoalData} goal */
+export function combinationsOf(goal) {
+  /** @type {GoalSettings[]} */
+  let grid = [{}];
+  for (const { knob, stops } of goal.controls)
+    grid = grid.flatMap(settings => stops.map(({ value }) => ({ ...settings, [knob]: value })));
+  return grid;
+}
+
 /** Returns a function that runs and judges some settings. @param {string} book @param {string} number @param {GoalData} goal */
 export function simulatorOf(book, number, goal) {
   const call = moduleOf(`${book}/assets/labs/${number}.js`);
@@ -37,7 +46,7 @@ export function simulatorOf(book, number, goal) {
   function simulate(knobs, seed) {
     const { run } = ask({ op: 'start', lab: number, knobs, seed });
     while (ask({ op: 'advance', run, events: 1_000_000 }).more);
-    const picture = ask({ op: 'picture', run, width: 600 });
+    const picture = ask({ op: 'picture', run, width: 600, series: goal.series ?? undefined });
     ask({ op: 'drop', run });
     return picture;
   }

@@ -1,9 +1,9 @@
 // @ts-check
 // Every goal.toml says what its lab really does. These tests need the built book, but no browser.
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { runIndexOf } from '../../../theme/js/goal/judge.js';
 import { chosen } from '../browser.mjs';
-import { SEEDS, formatSettings, goalsIn, simulatorOf } from '../goals.mjs';
+import { SEEDS, combinationsOf, formatSettings, goalsIn, simulatorOf } from '../goals.mjs';
 import { BOOK, ROOT, expect, test } from './fixtures.mjs';
 
 const GOALS = goalsIn(BOOK);
@@ -12,6 +12,11 @@ test('every goal file reaches its page', () => {
   const designs = `${ROOT}crates/designs`;
   const files = readdirSync(designs).filter(folder => existsSync(`${designs}/${folder}/goal.toml`));
   expect(GOALS.map(({ folder }) => folder)).toEqual(files);
+});
+
+test('a lab without a goal says what to try first', () => {
+  for (const folder of readdirSync(`${BOOK}/designs`).filter(name => GOALS.every(goal => goal.folder !== name)))
+    expect(readFileSync(`${BOOK}/designs/${folder}/evaluate.html`, 'utf8'), folder).toContain('Try this first.');
 });
 
 for (const { number, folder, goal } of GOALS) {
@@ -38,6 +43,26 @@ for (const { number, folder, goal } of GOALS) {
         );
       }
     }
+  });
+
+  // Design 08's charts show only the reader's run, as a bar for each coast.
+  if (number !== '08')
+    test(`goal ${number}: every chart calls the reader’s results “yours”`, () => {
+      const { runs } = simulatorOf(BOOK, number, goal)(goal.start, SEEDS[0]);
+      for (const target of goal.targets) {
+        const chart = runs[runIndexOf(goal, target)].figures.find(({ key }) => key === target.chart);
+        expect(chart?.svg, target.id).toMatch(/>yours\b/);
+      }
+    });
+
+  test(`goal ${number}: no single change wins, and at most a fifth of the settings do @nightly`, () => {
+    const simulate = simulatorOf(BOOK, number, goal);
+    const all = combinationsOf(goal);
+    const winners = all.filter(settings => simulate(settings, SEEDS[0]).isWon);
+    const changes = (/** @type {GoalSettings} */ settings) =>
+      goal.controls.filter(({ knob }) => settings[knob] !== goal.start[knob]).length;
+    expect(winners.filter(settings => changes(settings) < 2)).toEqual([]);
+    expect(winners.length / all.length).toBeLessThanOrEqual(0.2);
   });
 }
 

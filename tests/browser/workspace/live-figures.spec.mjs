@@ -9,6 +9,10 @@ import { BOOK, expect, test } from './fixtures.mjs';
 
 const RETRIES = 'designs/04-retry-storm/debrief.html';
 const FLEET = 'designs/18-fleet-repair/debrief.html';
+/** The capstone's debrief is not an essay. */
+const ESSAYS = readdirSync(`${BOOK}/designs`)
+  .filter(design => design !== '17-capstone')
+  .map(design => `designs/${design}/debrief.html`);
 
 /** @param {Locator} figure */
 const caption = figure => figure.locator('.live-captions > .is-shown');
@@ -122,9 +126,9 @@ test.describe('with reduced motion', () => {
 
   test('on a phone, no label leaves its stage or covers another', async ({ page, learner }) => {
     await page.setViewportSize({ width: 360, height: 740 });
-    for (const essay of [RETRIES, FLEET]) {
+    for (const essay of ESSAYS) {
       await page.goto(essay);
-      expect(await page.evaluate(misplacedLabels)).toEqual([]);
+      expect.soft(await page.evaluate(misplacedLabels), essay).toEqual([]);
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
     }
     await learner.expectAccessible();
@@ -176,9 +180,17 @@ test.describe('without scripts', () => {
   });
 });
 
+test('every essay has a prediction or a race, and checks to copy', () => {
+  for (const essay of ESSAYS) {
+    const html = readFileSync(`${BOOK}/${essay}`, 'utf8');
+    expect(/"isCorrect":true|class="race"/.test(html), essay).toBe(true);
+    expect(html.includes('What to check at work'), essay).toBe(true);
+  }
+});
+
 test('no essay has more than 100 KB of compressed recordings', () => {
-  const sizes = readdirSync(`${BOOK}/designs`).map(design => {
-    const html = readFileSync(`${BOOK}/designs/${design}/debrief.html`, 'utf8');
+  const sizes = ESSAYS.map(essay => {
+    const html = readFileSync(`${BOOK}/${essay}`, 'utf8');
     const figures = html.split('<figure class="live"').slice(1);
     return gzipSync(figures.map(figure => /<script.*?<\/script>/s.exec(figure)?.[0]).join('')).length;
   });
