@@ -5,6 +5,8 @@ use design_kit::recording::Recorder;
 /// Each recorder, with its design's number. They are not part of [`crate::Design`], so that the WebAssembly modules leave
 /// them out.
 pub static RECORDERS: &[(u32, Recorder)] = &[
+    #[cfg(feature = "fan-out-search")]
+    (2, crate::fan_out_search::internal::record),
     #[cfg(feature = "retry-storm")]
     (4, crate::retry_storm::internal::record),
     #[cfg(feature = "fleet-repair")]

@@ -14,6 +14,8 @@ use sim::{Time, ms};
 
 /// The end of each phase of a run with a storm, in ms. The storm is the third phase.
 pub(crate) const STORM_PHASES: [u64; 4] = [500, 5_500, 10_500, 15_500];
+/// The end of each phase of a run without a storm, in ms. The first is the warm-up.
+pub(crate) const STEADY_PHASES: [u64; 2] = [500, 15_500];
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {
@@ -38,15 +40,11 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     } else {
         let caption = "Queries that arrived after the first half-second".into();
         (
-            &[500, 15_500][..],
+            &STEADY_PHASES[..],
             Reported { phase: 1, when: "Over the whole run".into(), caption },
         )
     };
-    let hedge = HedgeAfter {
-        after: Time::from_ms_f64(values.get(&knobs::HEDGE_DELAY)),
-        budget: percent(values.get(&knobs::HEDGE_BUDGET)),
-    };
-    let sides: [(Names, Box<dyn Policy>); 2] = [(NO_HEDGING, Box::new(NeverHedge)), (HEDGING, Box::new(hedge))];
+    let sides: [(Names, Box<dyn Policy>); 2] = [(NO_HEDGING, Box::new(NeverHedge)), (HEDGING, hedging(values))];
     let mut pair = Pair::new(sides, cell(values, phases), reported, seed);
     pair.over_time = stormy || values.get(&knobs::QUERY_RATE) > 400.0;
     pair.allowed = Some(MAX_EXTRA_PERCENT);
@@ -54,6 +52,14 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
 }
 
 /// The lab's second policy.
+pub(crate) fn hedging(values: &KnobValues) -> Box<dyn Policy> {
+    Box::new(HedgeAfter {
+        after: Time::from_ms_f64(values.get(&knobs::HEDGE_DELAY)),
+        budget: percent(values.get(&knobs::HEDGE_BUDGET)),
+    })
+}
+
+/// The names of the lab's second policy.
 const HEDGING: Names = Names {
     key: "hedge",
     legend: "hedging",
@@ -68,7 +74,7 @@ pub(crate) fn cell_with(knobs: &str, phases: &[u64]) -> Cell {
 }
 
 /// The cell for a set of knob values. A storm, if there is one, covers the third phase.
-fn cell(values: &KnobValues, phases: &[u64]) -> Cell {
+pub(crate) fn cell(values: &KnobValues, phases: &[u64]) -> Cell {
     let (p98, tail, factor) = (
         25.0,
         values.get(&knobs::LEAF_TAIL_LATENCY),

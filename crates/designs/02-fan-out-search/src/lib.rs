@@ -8,6 +8,7 @@
 //! | [`trial`], `probes`, `misconceptions`, `settings`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
+//! | `recording` | The runs that the essay's live figures replay |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -27,6 +28,7 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
+mod recording;
 pub mod rules;
 mod settings;
 pub mod system;

@@ -1,4 +1,4 @@
-//! What the root records, for the example of a failure.
+//! What the root records, for the example of a failure and for the essay's figures.
 
 use crate::policy::{Action, Observation};
 use sim::Time;

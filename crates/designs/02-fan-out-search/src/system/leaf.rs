@@ -10,6 +10,8 @@ pub struct Leaf {
     phases: Phases,
     /// Busy worker time in each phase.
     pub(super) work: Vec<Time>,
+    /// The number of requests that are waiting for a worker.
+    pub(crate) queued: usize,
 }
 
 impl Leaf {
@@ -18,6 +20,7 @@ impl Leaf {
             pool: Pool::new(Capacity { slots: cell.slots, queue: cell.queue, discipline: Discipline::Fifo }),
             phases: Phases(cell.phases.clone()),
             work: vec![Time::ZERO; cell.phases.len()],
+            queued: 0,
         }
     }
 
@@ -36,11 +39,12 @@ impl Node for Leaf {
         match msg {
             Msg::Ask(job) => match self.pool.arrive((from, job)) {
                 Arrival::Start(job) => self.begin(job, cx),
-                Arrival::Queued => {}
+                Arrival::Queued => self.queued += 1,
                 Arrival::Rejected((from, job)) => cx.send(from, Msg::Refused(job.key)),
             },
             Msg::Withdraw(key) => {
-                self.pool.withdraw(|(_, job)| job.key == key);
+                let withdrawn = self.pool.withdraw(|(_, job)| job.key == key);
+                self.queued -= usize::from(withdrawn.is_some());
             }
             Msg::Answer(_) | Msg::Refused(_) => {}
         }
@@ -50,6 +54,7 @@ impl Node for Leaf {
         let ((from, job), next) = self.pool.finish(slot);
         cx.send(from, Msg::Answer(job.key));
         if let Some(next) = next {
+            self.queued -= 1;
             self.begin(next, cx);
         }
     }
