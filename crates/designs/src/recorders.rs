@@ -9,6 +9,8 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (2, crate::fan_out_search::internal::record),
     #[cfg(feature = "retry-storm")]
     (4, crate::retry_storm::internal::record),
+    #[cfg(feature = "data-rollout")]
+    (15, crate::data_rollout::internal::record),
     #[cfg(feature = "fleet-repair")]
     (18, crate::fleet_repair::internal::record),
 ];

@@ -1,12 +1,13 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
 use crate::rules::AlwaysOn;
-use crate::system::{ALL, Fleet, System};
+use crate::system::{ALL, Fleet, Outcome, System};
 use crate::trial::pooled;
-use crate::{attack, facts};
+use crate::{attack, facts, lab};
 use design_kit::claim::ReplayTests;
 use sim::Time;
 
+pub use crate::recording::record;
 pub use crate::system::journal::Entry;
 pub use crate::system::sampling::{errors, poisson};
 pub use crate::trial::example::story::shown_checks;
@@ -19,6 +20,11 @@ pub const MIN_HARM: f64 = attack::MIN_HARM;
 pub const MAX_HARM: f64 = attack::MAX_HARM;
 /// The bake time of each stage in [`with_spikes`] and [`stopped_by_spikes`].
 pub const BAKE: Time = facts::BAKE;
+
+/// Runs the lab's first plan with settings such as `plan=by-reads`.
+pub fn run(settings: &str, seed: u64) -> Outcome {
+    lab::run(settings, seed)
+}
 
 /// The harm under the attack step's plans and conditions: with equal stages, then with a long first stage.
 pub fn harm_as_an_attack(system: System) -> [f64; 2] {

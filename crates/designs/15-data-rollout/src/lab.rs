@@ -40,7 +40,7 @@ fn fault(values: &KnobValues) -> Option<Fault> {
 }
 
 /// The system for a set of knob values, with one plan's stages.
-fn system(plan: BuiltInPlan, values: &KnobValues) -> System {
+pub(crate) fn system(plan: BuiltInPlan, values: &KnobValues) -> System {
     let first = values.get(&knobs::FIRST_STAGE) / 100.0;
     let second = (values.get(&knobs::SECOND_STAGE) / 100.0).max(first);
     let third = (values.get(&knobs::THIRD_STAGE) / 100.0).max(second);
@@ -107,7 +107,7 @@ pub(crate) fn run(settings: &str, seed: u64) -> Outcome {
         .clone()
 }
 
-fn start_plan(plan: BuiltInPlan, values: &KnobValues, seed: u64) -> SystemRun {
+pub(crate) fn start_plan(plan: BuiltInPlan, values: &KnobValues, seed: u64) -> SystemRun {
     SystemRun::new(&system(plan, values), policy(plan, values), seed)
 }
 

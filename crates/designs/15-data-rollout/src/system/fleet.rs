@@ -8,6 +8,7 @@ use super::sampling::{errors, poisson};
 use super::{Load, System, minutes};
 use crate::policy::{Group, Next, Observation, Policy};
 use design_kit::journal;
+use design_kit::recording::Look;
 use judge::Percent;
 use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, secs};
 
@@ -168,6 +169,18 @@ impl Fleet {
     pub(crate) fn stage_of(&self, machine: usize) -> usize {
         let stages = self.system.stages.len();
         (0..stages).find(|s| machine < self.system.reach(*s)).unwrap_or(stages)
+    }
+
+    /// What the change is doing to a machine, for a recording. Unrelated restarts are not shown.
+    pub(crate) fn look_of(&self, machine: usize, now: Time) -> Look {
+        let stage = self.stage_of(machine);
+        match self.machines[machine] {
+            Machine { hit: true, .. } => Look::Down,
+            Machine { new: false, .. } => Look::Healthy,
+            _ if now < self.read(stage) => Look::Incomplete,
+            _ if self.fails(stage, System::region(machine), now) > 0.0 => Look::Down,
+            _ => Look::Busy,
+        }
     }
 
     /// The count of running, updated machines in the same stage and region as a machine.
