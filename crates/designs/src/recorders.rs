@@ -11,6 +11,12 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (4, crate::retry_storm::internal::record),
     #[cfg(feature = "data-rollout")]
     (15, crate::data_rollout::internal::record),
+    #[cfg(feature = "front-door")]
+    (3, crate::front_door::internal::record),
+    #[cfg(feature = "retry-storm")]
+    (4, crate::retry_storm::internal::record),
+    #[cfg(feature = "tenant-isolation")]
+    (14, crate::tenant_isolation::internal::record),
     #[cfg(feature = "fleet-repair")]
     (18, crate::fleet_repair::internal::record),
 ];

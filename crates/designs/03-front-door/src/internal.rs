@@ -8,6 +8,7 @@ use design_kit::lab::Fact;
 use sim::Time;
 
 pub use crate::probes::Probes;
+pub use crate::recording::record;
 pub use crate::scenarios::system;
 pub use crate::system::journal::Entry;
 pub use crate::trial::example::moments::typical_second;

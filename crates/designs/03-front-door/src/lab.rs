@@ -11,7 +11,7 @@ use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 use sim::{Time, ms, secs, us};
 
 /// The system for a set of knob values.
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     let usual = Fault { servers: values.get(&knobs::BROKEN_SERVERS) as u32, ..Fault::FAST };
     let fails = values.get(&knobs::FAULT_ERROR_RATE) / 100.0;
     let fault = match values.get(&knobs::FAULT) {
@@ -57,7 +57,7 @@ pub(crate) fn system_with(knobs: &str) -> System {
     system(&KNOBS.parse(knobs))
 }
 
-fn policy(which: BuiltInPolicy, values: &KnobValues) -> Box<dyn Policy> {
+pub(crate) fn policy(which: BuiltInPolicy, values: &KnobValues) -> Box<dyn Policy> {
     match which {
         BuiltInPolicy::RoundRobin => Box::new(InTurn::default()),
         BuiltInPolicy::Random => Box::new(AtRandom),

@@ -10,6 +10,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
 //! | [`experiments`] | Published results, reproduced for the ledger |
+//! | `recording` | The runs that the essay's figures replay |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -29,6 +30,7 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
+mod recording;
 pub mod rules;
 mod scenarios;
 pub mod system;

@@ -33,7 +33,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
     Pair::new(sides).into_lab_run()
 }
 
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     System {
         layout: values.get(&knobs::LAYOUT),
         utilisation: values.get(&knobs::UTILISATION) / 100.0,

@@ -11,6 +11,7 @@
 //! | `uptime` | The clock of a router that has been running for days |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`formulas`], [`facts`] | Closed forms, and the numbers in the text |
+//! | `recording` | The runs that the essay's figures replay |
 //! | `compat` | Names from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -33,6 +34,7 @@ pub mod operate;
 mod overview;
 pub mod policy;
 pub mod predict;
+mod recording;
 mod rules;
 pub mod soak;
 pub mod system;

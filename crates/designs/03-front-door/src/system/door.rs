@@ -76,6 +76,15 @@ impl Door {
         }
     }
 
+    /// The first load balancer's counts of requests in flight and recent errors at a server.
+    pub(crate) fn in_flight_and_errors(&self, server: usize, now: Time) -> (u32, u32) {
+        let balancer = &self.balancers[0];
+        (
+            balancer.open[server],
+            balancer.responses[server].clone().sum(now).errors,
+        )
+    }
+
     /// Lets weighted policies update their weights.
     fn refresh(&mut self, cx: &mut Cx<Msg>) {
         let now = cx.now();

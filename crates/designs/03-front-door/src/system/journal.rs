@@ -1,4 +1,4 @@
-//! What the load balancer records, for the example of a failure.
+//! What the load balancer records, for the example of a failure and for recordings.
 
 use super::Outcome;
 use crate::policy::{Fleet, Server};

@@ -4,6 +4,7 @@ mod examples;
 mod feedback;
 mod model;
 mod operate;
+mod recording;
 
 mod lab {
     use design_kit::testing;
