@@ -17,6 +17,12 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (4, crate::retry_storm::internal::record),
     #[cfg(feature = "tenant-isolation")]
     (14, crate::tenant_isolation::internal::record),
+    #[cfg(feature = "photo-store")]
+    (1, crate::photo_store::internal::record),
+    #[cfg(feature = "retry-storm")]
+    (4, crate::retry_storm::internal::record),
+    #[cfg(feature = "llm-serving")]
+    (13, crate::llm_serving::internal::record),
     #[cfg(feature = "fleet-repair")]
     (18, crate::fleet_repair::internal::record),
 ];

@@ -11,6 +11,8 @@ use design_kit::claim::Miss;
 use design_kit::replay::Replay;
 use judge::replay::Lab;
 
+pub use crate::recording::record;
+
 /// The pod that the lab starts with.
 pub fn default_pod(layout: Layout) -> Pod {
     lab::pod(&KNOBS.defaults(), layout)

@@ -71,6 +71,8 @@ pub struct Machines {
     arrivals: Arrivals,
     arrival_rng: Stream,
     disks: Vec<Pool<Read>>,
+    /// The reads that are queued or in service at each disk.
+    in_flight: Vec<usize>,
     phases: Phases,
     totals: Vec<Totals>,
     slices: Option<Vec<Slice>>,
@@ -89,6 +91,7 @@ impl Machines {
             arrivals,
             arrival_rng: Stream::new(seed, ARRIVALS),
             disks: vec![disk; disks],
+            in_flight: vec![0; disks],
             phases: Phases(pod.phases.iter().map(|phase| phase.until).collect()),
             totals: vec![Totals::default(); pod.phases.len()],
             slices: None,
@@ -139,8 +142,10 @@ impl Machines {
             Arrival::Queued => {}
             Arrival::Rejected(read) => {
                 self.totals[read.phase].given_up += 1;
+                return;
             }
         }
+        self.in_flight[disk as usize] += 1;
     }
 
     fn start_operation(&mut self, read: Read, disk: usize, cx: &mut Cx<()>) {
@@ -156,6 +161,7 @@ impl Machines {
 
     fn finish_operation(&mut self, disk: usize, cx: &mut Cx<()>) {
         let (read, next) = self.disks[disk].finish(0);
+        self.in_flight[disk] -= 1;
         if let Some(next) = next {
             self.start_operation(next, disk, cx);
         }
@@ -248,6 +254,12 @@ impl PodRun {
         let node = self.sim.node(0);
         let live = u64::from(node.pod.choice.machines.saturating_sub(node.pod.lost)) * u64::from(DISKS);
         Totals { room: node.phases.length(phase, self.now()) * live, ..node.totals[phase].clone() }
+    }
+
+    /// The reads that are queued or in service at each disk of the machines that are up.
+    pub(crate) fn reads_at_live_disks(&self) -> impl Iterator<Item = usize> {
+        let node = self.sim.node(0);
+        node.in_flight.iter().copied().skip((node.pod.lost * DISKS) as usize)
     }
 
     /// The time slices, which are empty without [`PodRun::with_slices`].

@@ -9,6 +9,7 @@
 //! | [`soak`], `incident` | The operate step's last test: a series of incidents |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `experiments` | The numbers in the text and in the ledger |
+//! | `recording` | The runs that the essay's grid replays |
 //! | `compat` | Names from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -29,6 +30,7 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
+mod recording;
 pub mod rules;
 pub mod setup;
 pub mod soak;

@@ -3,6 +3,7 @@
 mod engine;
 mod feedback;
 mod model;
+mod recording;
 mod routing;
 mod soak;
 

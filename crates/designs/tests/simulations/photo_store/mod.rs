@@ -3,6 +3,7 @@
 mod chapter;
 mod compat;
 mod model;
+mod recording;
 mod steps;
 
 mod choose {

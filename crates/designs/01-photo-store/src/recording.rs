@@ -1,0 +1,88 @@
+//! Records every disk's queue, second by second, for the essay's grid figure.
+
+use crate::lab;
+use crate::sizing::{DISKS, Layout, PROMISE};
+use crate::system::PodRun;
+use design_kit::lab::{KnobValues, SEED};
+use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::slices::{SLICE, Slice};
+use sim::parts::ratio;
+use sim::{secs, us};
+use std::iter::once;
+
+/// Every pod gets room for this many live machines, so that pods of different sizes have the same scale.
+const MAX_MACHINES: usize = 6;
+/// A machine has a column for each disk, and then a gap.
+const MACHINE_WIDTH: usize = DISKS as usize + 1;
+/// Longer queues are cut off.
+const ROWS: usize = 22;
+
+/// Records the first `until` seconds of the lab's needles pod. Each column is a live disk, with its reads above it.
+///
+/// # Errors
+/// Fails if the run ends before then, the pod doesn't fit in the grid, or any read fails.
+pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
+    let pod = lab::pod(values, Layout::Needles);
+    if pod.phases.iter().all(|phase| phase.until.as_secs() < until) {
+        return Err(format!("the run ends before {until} s"));
+    }
+    if pod.choice.machines.saturating_sub(pod.lost) as usize > MAX_MACHINES {
+        return Err(format!("the grid has room for {MAX_MACHINES} live machines"));
+    }
+    let within_slo = (PROMISE.as_secs() * pod.world.disk_operations()).round() as usize;
+    let (columns, frames) = (MAX_MACHINES * MACHINE_WIDTH - 1, until as usize + 1);
+    let mut run = PodRun::new(&pod, SEED).with_slices();
+    let changes = changes((0..frames).map(|second| {
+        run.sim.run_until(secs(second as u64));
+        let mut looks = vec![Look::Absent; columns * ROWS];
+        for (disk, reads) in run.reads_at_live_disks().enumerate() {
+            let column = disk + disk / DISKS as usize;
+            let queue = (0..reads).map(|ahead| if ahead < within_slo { Look::Busy } else { Look::Down });
+            let upwards = looks[column * ROWS..][..ROWS].iter_mut().rev();
+            for (cell, look) in upwards.zip(once(Look::Healthy).chain(queue)) {
+                *cell = look;
+            }
+        }
+        looks
+    }));
+    let run = run.finish();
+    if run.totals().iter().any(|totals| totals.readable() < 1.0) {
+        return Err("some reads fail, which the grid can't show".into());
+    }
+    let seconds = run.slices().chunks((secs(1).as_ns() / SLICE.as_ns()) as usize);
+    let full = pod.world.disks(&pod.choice).space / f64::from(pod.choice.machines * DISKS);
+    let gauges = vec![
+        Gauge {
+            key: "space",
+            label: "Space used (%)",
+            total: 100,
+            limit: Limit::Allowed(100),
+            values: vec![(100.0 * full).round() as u32; frames],
+        },
+        Gauge {
+            key: "slow",
+            label: "Reads over 130 ms (%)",
+            total: 100,
+            limit: Limit::Allowed(1),
+            // A frame counts the reads that arrived in the second before it.
+            values: once(0).chain(seconds.map(percent_slow)).take(frames).collect(),
+        },
+    ];
+    Ok(Recording::Grid(Grid {
+        columns,
+        rows: ROWS,
+        headings: Vec::new(),
+        unit: "s",
+        step: 1.0,
+        changes,
+        followed: Vec::new(),
+        gauges,
+    }))
+}
+
+/// Rounds up, so that the gauge never hides a slow read or a missed SLO.
+fn percent_slow(slices: &[Slice]) -> u32 {
+    let times = slices.iter().flat_map(|slice| &slice.times_us);
+    let slow = times.clone().filter(|time| us(u64::from(**time)) > PROMISE).count();
+    (100.0 * ratio(slow as u64, times.count() as u64)).ceil() as u32
+}
