@@ -1,18 +1,16 @@
 //! The debrief's static figures, simulated with the same seed as the facts.
 
-use crate::sizing::{Choice, World, on_the_table};
-use crate::system::{Phase, Pod, PodRun, steady};
+use crate::sizing::{World, on_the_table};
+use crate::system::{Pod, PodRun, steady};
 use design_kit::lab::SEED;
-use design_kit::slices::over_time;
 use figures::{About, Drawing, TimeSeries};
-use sim::{ms, secs};
+use sim::secs;
 use std::sync::OnceLock;
 
 /// Draws a figure by name.
 pub fn figure(name: &str, _: f64) -> Option<Box<dyn Drawing>> {
     match name {
         "waits" => Some(Box::new(latency_by_utilisation())),
-        "fall" => Some(Box::new(hit_rate_drop())),
         _ => None,
     }
 }
@@ -47,40 +45,4 @@ fn latency_by_utilisation() -> TimeSeries {
         .line("p50", points.iter().map(|p| (p.0, p.1)))
         .line("p99", points.iter().map(|p| (p.0, p.2)))
         .across("disk utilisation (%)")
-}
-
-/// Pods of four, five and six machines with needles, during a drop in the hit rate with one machine down.
-fn hit_rate_drop() -> TimeSeries {
-    static RUNS: OnceLock<[Vec<(f64, f64)>; 3]> = OnceLock::new();
-    let runs = RUNS.get_or_init(|| {
-        [4, 5, 6].map(|machines| {
-            let world = World::default();
-            let phases = [
-                (secs(10), world.hits),
-                (secs(30), world.bad_hits()),
-                (secs(60) - ms(500), world.hits),
-            ];
-            let pod = Pod {
-                world,
-                choice: Choice { machines, ..on_the_table()[1] },
-                lost: 1,
-                phases: phases.map(|(until, hits)| Phase { until, hits }).to_vec(),
-            };
-            over_time(PodRun::new(&pod, SEED).with_slices().finish().slices(), 0.99)
-        })
-    });
-    let about = About::new(
-        "design-01-fall",
-        "p99 read latency during a drop in the hit rate, with one machine down",
-        "The p99 is calculated separately for each 0.5 s window. In a pod of four machines, it climbs for as long as \
-         the hit rate is low and takes seconds to recover. With five machines, it rises several-fold. With six, it \
-         stays near 100 ms.",
-    );
-    let [four, five, six] = runs.clone();
-    TimeSeries::new(about, "p99 read latency", "ms")
-        .line("4 machines", four)
-        .line("5 machines", five)
-        .line("6 machines", six)
-        .shade(10.0, 30.0, "hit rate 80%")
-        .log()
 }
