@@ -128,6 +128,7 @@ impl Pair {
         for (i, t) in totals.iter().enumerate() {
             let Side { name, run } = &self.sides[i];
             let column = Column::new(i, name);
+            let extra = 100.0 * (1.0 / run.system.usual - 1.0);
             facts.extend([
                 column.fact(
                     Axis::Failure,
@@ -162,6 +163,10 @@ impl Pair {
                 column.fact(
                     Axis::Cost,
                     Fact::new("paid", "New machines, on average", t.paid().0, "%", 0),
+                ),
+                column.fact(
+                    Axis::Cost,
+                    Fact::new("extra", "Extra machines, all year", extra, "%", 0),
                 ),
             ]);
             // The first minute in which 95% of the lost region's users are being served.
