@@ -23,6 +23,10 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (4, crate::retry_storm::internal::record),
     #[cfg(feature = "llm-serving")]
     (13, crate::llm_serving::internal::record),
+    #[cfg(feature = "quorum-store")]
+    (7, crate::quorum_store::internal::record),
+    #[cfg(feature = "coast-to-coast-failover")]
+    (8, crate::coast_to_coast_failover::internal::record),
     #[cfg(feature = "fleet-repair")]
     (18, crate::fleet_repair::internal::record),
 ];

@@ -12,6 +12,7 @@ use design_kit::replay::Replay;
 use sim::Time;
 
 pub use crate::invariants::first_violation;
+pub use crate::recording::record;
 pub use crate::system::baskets::{IDS_PER_COORDINATOR, change, nth_item};
 pub use crate::system::journal::{Entry, Merge, Write};
 pub use crate::trial::example::items::is_cause;

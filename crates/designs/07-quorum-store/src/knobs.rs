@@ -1,5 +1,6 @@
 //! The lab's knobs.
 
+use crate::rules::Merge;
 use crate::system::{Delays, Repair};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob};
 
@@ -228,6 +229,48 @@ pub(crate) const PAIRS: NumberKnob = NumberKnob {
     ..NumberKnob::ASSUMPTION
 };
 
+/// What the lab's clients do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Workload {
+    Pairs,
+    Baskets,
+}
+
+pub(crate) const WORKLOAD: ChoiceKnob<Workload> = ChoiceKnob {
+    name: "workload",
+    label: "Update shared baskets",
+    kind: KnobKind::Setting,
+    options: &[
+        ChoiceOption { value: Workload::Pairs, word: "pairs", label: "write–read pairs" },
+        ChoiceOption { value: Workload::Baskets, word: "baskets", label: "shared baskets" },
+    ],
+    default: Workload::Pairs,
+    help: "With shared baskets, clients make about 48 updates/s to 60 baskets for 30 s, and there are no faults. An \
+           update reads a basket, changes it and writes it back. After 50 ms, its read settles for one reply.",
+    phrase: "the workload is {}",
+    special_phrases: &[
+        (Workload::Pairs, "each key is written once"),
+        (Workload::Baskets, "clients update shared baskets"),
+    ],
+};
+
+pub(crate) const MERGE: ChoiceKnob<Merge> = ChoiceKnob {
+    name: "merge",
+    label: "Merge conflicts by union",
+    kind: KnobKind::Setting,
+    options: &[
+        ChoiceOption { value: Merge::ByClock, word: "last-write-wins", label: "last write wins" },
+        ChoiceOption { value: Merge::ByHistory, word: "union", label: "union" },
+    ],
+    default: Merge::ByClock,
+    help: "Otherwise, the last write wins. This applies to both configurations.",
+    phrase: "the merge policy is {}",
+    special_phrases: &[
+        (Merge::ByClock, "the last write wins"),
+        (Merge::ByHistory, "conflicts are merged by union"),
+    ],
+};
+
 /// All knobs, in display order.
 pub(crate) static KNOBS: KnobSet = KnobSet::new(&[
     &READ_QUORUM,
@@ -245,4 +288,6 @@ pub(crate) static KNOBS: KnobSet = KnobSet::new(&[
     &ZONE_LATENCY,
     &WRITE_TIMEOUT,
     &PAIRS,
+    &WORKLOAD,
+    &MERGE,
 ]);

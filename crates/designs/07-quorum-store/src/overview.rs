@@ -1,11 +1,17 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs;
+use crate::knobs::{self, Workload};
 use design_kit::lab::{AnswerSource, LabScenario, NumberKnob, Overview, RunResults, WorksheetAnswer};
 
 pub(crate) static OVERVIEW: Overview = Overview {
     headline_fact: "stale_chosen",
-    headline_text: |_| "of reads are stale",
+    headline_text: |run| {
+        if shares_baskets(run) {
+            "of the added items went missing"
+        } else {
+            "of reads are stale"
+        }
+    },
     chart: "visible",
     side_names: |run| {
         let quorum = |knob: &NumberKnob| run.knobs.get(knob).min(run.knobs.get(&knobs::REPLICAS));
@@ -17,6 +23,13 @@ pub(crate) static OVERVIEW: Overview = Overview {
         ])
     },
     summary: |run| {
+        if shares_baskets(run) {
+            return format!(
+                "Of the removed items, {} came back with configuration A and {} with configuration B.",
+                run.text("back_chosen"),
+                run.text("back_other")
+            );
+        }
         if run.value("stale_chosen").is_nan() || run.value("stale_other").is_nan() {
             return "In at least one configuration, too few replicas are reachable for both a write and its read to \
                     succeed, so staleness can't be measured."
@@ -37,7 +50,8 @@ pub(crate) static OVERVIEW: Overview = Overview {
     ],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("steady state", &[]).formerly("an-ordinary-day"),
+        // Naming the workload here makes every scenario's button reset it. Shared baskets would ignore their faults.
+        LabScenario::new("steady state", &[("workload", "pairs")]).formerly("an-ordinary-day"),
         LabScenario::new("zone outage", &[("lost", "1")]).formerly("a-zone-is-lost"),
         LabScenario::new("zone recovers", &[("lost", "1"), ("back", "1")]).formerly("a-lost-zone-comes-back"),
         LabScenario::new("writes miss a zone", &[("cut", "1")]),
@@ -46,10 +60,22 @@ pub(crate) static OVERVIEW: Overview = Overview {
     ..Overview::DEFAULT
 };
 
+fn shares_baskets(run: &RunResults<'_>) -> bool {
+    run.knobs.get(&knobs::WORKLOAD) == Workload::Baskets
+}
+
 fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
+    let pairs = !shares_baskets(run);
     let outage = run.knobs.get(&knobs::ZONES_DOWN) > 0.0;
     let recovers = outage && run.knobs.get(&knobs::ZONES_RECOVER) > 0.0;
-    vec![(knobs::ZONES_RECOVER.name, outage), (knobs::READ_DELAY.name, !recovers)]
+    vec![
+        (knobs::ZONES_RECOVER.name, pairs && outage),
+        (knobs::READ_DELAY.name, pairs && !recovers),
+        (knobs::ZONES_DOWN.name, pairs),
+        (knobs::UNREACHABLE_ZONES.name, pairs),
+        (knobs::PAIRS.name, pairs),
+        (knobs::MERGE.name, !pairs),
+    ]
 }
 
 /// The worksheet answers that come from lab runs.

@@ -12,6 +12,7 @@
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`experiments`] | The numbers in the text, and the ledger's simulations |
 //! | [`format`](mod@format) | Formats numbers for verdicts and figures |
+//! | `recording` | Records a run for the essay's live figures |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -34,6 +35,7 @@ mod parameters;
 pub mod policy;
 pub mod predict;
 pub mod probes;
+mod recording;
 pub mod repair;
 pub mod rules;
 mod schedule;

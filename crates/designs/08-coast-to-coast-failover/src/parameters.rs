@@ -133,6 +133,6 @@ impl Parameters {
     }
 }
 
-fn from_seconds(seconds: f64) -> Time {
+pub(crate) fn from_seconds(seconds: f64) -> Time {
     Time::from_ms_f64(seconds * 1_000.0)
 }

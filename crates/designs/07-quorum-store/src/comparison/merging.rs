@@ -1,11 +1,67 @@
-//! Presents two merge policies on the same basket updates, for replays.
+//! Presents two runs of the same basket updates, for replays and for the lab.
 
 use crate::format::fraction;
-use crate::system::Merged;
-use design_kit::Axis;
+use crate::system::{Merged, StoreRun};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
+use design_kit::playback::Playable;
 use design_kit::replay::{Layout, Replay};
+use design_kit::{Axis, Comparison};
 use figures::{About, Bars, number};
+
+/// The lab's two configurations, with the basket workload.
+pub(crate) struct BasketPair {
+    names: [&'static str; 2],
+    runs: [StoreRun; 2],
+    /// Zero until both runs have finished, because only the final merge shows which items are lost.
+    results: [Merged; 2],
+}
+
+impl BasketPair {
+    pub(crate) fn new(sides: [(&'static str, StoreRun); 2]) -> BasketPair {
+        BasketPair {
+            names: sides.each_ref().map(|(name, _)| *name),
+            runs: sides.map(|(_, run)| run),
+            results: Default::default(),
+        }
+    }
+}
+
+impl Comparison for BasketPair {
+    fn runs(&mut self) -> [&mut dyn Playable; 2] {
+        self.runs.each_mut().map(|run| &mut **run as &mut dyn Playable)
+    }
+
+    fn names(&self) -> [&'static str; 2] {
+        self.names
+    }
+
+    fn progress(&self) -> f64 {
+        self.runs[0].share_done().min(self.runs[1].share_done())
+    }
+
+    fn advance(&mut self, events: u64) -> bool {
+        let running = self.runs().map(|run| run.advance(events.div_ceil(2))).contains(&true);
+        if !running {
+            self.results = self.runs.each_mut().map(StoreRun::merged);
+        }
+        running
+    }
+
+    fn view(&self) -> View {
+        let mut view = view(self.names, &self.results);
+        // These come first, because a lab whose usual headline is missing shows its first fact.
+        for (side, merged) in self.results.iter().enumerate() {
+            let fact = Fact::new("lost_items", "Number of items lost", merged.lost as f64, "", 0);
+            view.facts
+                .insert(side, Column::new(side, self.names[side]).fact(Axis::Failure, fact));
+        }
+        view
+    }
+
+    fn replay_layout(&self) -> Layout {
+        Layout::new([0, 1].map(|i| describe(self.names[i], &self.results[i])))
+    }
+}
 
 /// Presents the learner's run, and then a built-in policy's.
 pub(crate) fn replay(names: [&'static str; 2], both: &[Merged; 2]) -> Replay {

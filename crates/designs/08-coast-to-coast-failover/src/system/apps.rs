@@ -1,5 +1,6 @@
 //! The applications on one coast. They write to the primary that they know of, and count the accepted writes.
 
+use super::journal::{self, BatchStep};
 use super::{BEGIN, Msg, Setup, store_of};
 use crate::policy::Site;
 use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
@@ -86,6 +87,7 @@ impl Node for Apps {
             }
             Msg::Took { writes, sent } if cx.now() - sent <= TIMEOUT => {
                 self.taken += u64::from(writes);
+                journal::record_batch(cx.now(), cx.me(), sent, || BatchStep::Acknowledged);
                 let after_fault = sent >= BEGIN;
                 if !after_fault || sent + FINAL_PERIOD >= self.until {
                     self.trips[usize::from(after_fault)].merge(&Trips { count: 1, total: cx.now() - sent });
@@ -111,6 +113,7 @@ impl Node for Apps {
         }
         if let Some(to) = store_of(self.primary).filter(|_| writes > 0) {
             self.offered += u64::from(writes);
+            journal::record_batch(now, cx.me(), now, || BatchStep::Sent(writes));
             cx.send(to, Msg::Write { epoch: self.epoch, writes, sent: now });
         }
     }

@@ -1,6 +1,6 @@
-//! What the orchestrators and databases record, for the example of a failure.
+//! What the nodes record, for the example of a failure and for the essay's figures.
 
-use super::{CLOUD_ORCHESTRATOR, Span, WEST_ORCHESTRATOR, WEST_STORE};
+use super::{CLOUD_ORCHESTRATOR, Span, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE};
 use crate::policy::{Action, Observation, Site};
 use sim::{Id, Time};
 
@@ -36,10 +36,31 @@ pub(super) fn record(at: Time, node: Id, step: impl FnOnce() -> Step) {
     design_kit::journal::record(at, || Entry { site: site_of(node), step: step() });
 }
 
-/// The site of a database or an orchestrator.
+/// Something that happened to a batch of writes. Its coast and the time when it was sent identify the batch.
+pub(crate) struct BatchEntry {
+    pub(crate) coast: Site,
+    pub(crate) sent: Time,
+    pub(crate) step: BatchStep,
+}
+
+pub(crate) enum BatchStep {
+    /// The applications sent this many writes.
+    Sent(u32),
+    /// A database appended the batch to its log.
+    Accepted { by: Site, position: usize },
+    /// The acknowledgement arrived before the timeout.
+    Acknowledged,
+}
+
+#[inline(always)]
+pub(super) fn record_batch(at: Time, apps: Id, sent: Time, step: impl FnOnce() -> BatchStep) {
+    design_kit::journal::record(at, || BatchEntry { coast: site_of(apps), sent, step: step() });
+}
+
+/// The site of a node.
 pub(super) fn site_of(node: Id) -> Site {
     match node {
-        WEST_STORE | WEST_ORCHESTRATOR => Site::West,
+        WEST_STORE | WEST_ORCHESTRATOR | WEST_APPS => Site::West,
         CLOUD_ORCHESTRATOR => Site::Cloud,
         _ => Site::East,
     }

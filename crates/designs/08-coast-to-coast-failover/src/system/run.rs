@@ -120,6 +120,12 @@ impl FailoverRun {
         Some((other, Span { from: only.first()?.at, until: only.last()?.at }, led))
     }
 
+    /// The number of log entries that both databases have.
+    pub(crate) fn replicated_entries(&self) -> usize {
+        let [east, west] = [Site::East, Site::West].map(|site| self.store(site).log());
+        east.len() - divergent_suffix(east, west).len()
+    }
+
     /// Notes in the journal when each database accepted writes.
     pub(crate) fn record_ending(&self) {
         for (node, site) in [(EAST_STORE, Site::East), (WEST_STORE, Site::West)] {

@@ -5,6 +5,7 @@ mod compat;
 mod examples;
 mod feedback;
 mod model;
+mod recording;
 mod steps;
 mod trial;
 
