@@ -27,6 +27,10 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (7, crate::quorum_store::internal::record),
     #[cfg(feature = "coast-to-coast-failover")]
     (8, crate::coast_to_coast_failover::internal::record),
+    #[cfg(feature = "look-aside-cache")]
+    (5, crate::look_aside_cache::internal::record),
+    #[cfg(feature = "backlogged-pipeline")]
+    (6, crate::backlogged_pipeline::internal::record),
     #[cfg(feature = "fleet-repair")]
     (18, crate::fleet_repair::internal::record),
 ];

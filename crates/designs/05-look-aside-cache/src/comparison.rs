@@ -202,6 +202,9 @@ impl Pair {
             );
             facts.push(column.fact(Axis::Performance, fact).short("Miss rate"));
 
+            let fact = Fact::new("capacity", "Database capacity", self.system.capacity(), "per s", 0);
+            facts.push(column.fact(Axis::Cost, fact));
+
             // Without a recovery, the value is only a lower bound.
             if recovery.is_none()
                 && let Some(fact) = facts.iter_mut().find(|f| f.key == format!("back_{key}"))

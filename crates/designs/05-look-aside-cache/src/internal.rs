@@ -5,6 +5,7 @@ use crate::lab;
 use crate::policy::{OnError, OnMiss};
 use crate::system::System;
 
+pub use crate::recording::record;
 pub use crate::system::journal::Entry;
 pub use crate::trial::example::Symptom;
 pub use crate::trial::example::misses::{Log, Miss};

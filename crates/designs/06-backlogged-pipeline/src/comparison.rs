@@ -41,6 +41,7 @@ impl Comparison for Pair {
             "Queue length over time under each policy",
             "The backlog drains at the workers' capacity minus the arrival rate.",
         );
+        let (first, last) = self.system.counted_minutes();
         View {
             charts: vec![
                 Chart::new(
@@ -49,6 +50,8 @@ impl Comparison for Pair {
                     self.over_time(in_time, ("notifications on time", "%"), totals, |s| {
                         100.0 * ratio(s.in_time, s.notices)
                     })
+                    .mark(first as f64, "count starts")
+                    .mark(last as f64, "count ends")
                     .range(0.0, 110.0),
                 ),
                 Chart::new(
@@ -195,6 +198,16 @@ impl Pair {
                 "Queue length at the end of the run",
                 last_minute.map_or(0.0, |s| s.waiting as f64),
                 "",
+                0,
+            );
+            facts.push(column.fact(Axis::Cost, fact));
+
+            let load = 100.0 * self.system.rate / self.system.capacity();
+            let fact = Fact::new(
+                "utilisation",
+                "Worker utilisation in steady state",
+                load.min(100.0),
+                "%",
                 0,
             );
             facts.push(column.fact(Axis::Cost, fact));

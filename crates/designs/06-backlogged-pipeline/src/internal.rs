@@ -4,6 +4,7 @@ use crate::knobs::KNOBS;
 use crate::lab;
 use crate::system::System;
 
+pub use crate::recording::record;
 pub use crate::system::journal::Entry;
 
 /// The system for lab settings such as `outage=0`.

@@ -7,7 +7,7 @@
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`] | The numbers in the text |
+//! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -28,6 +28,7 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
+mod recording;
 pub mod rules;
 pub mod system;
 pub mod trial;

@@ -5,7 +5,7 @@ mod measure;
 mod pipeline;
 mod shops;
 
-pub(crate) use measure::EARLY_DISCARD;
+pub(crate) use measure::{DRAINED_LENGTH, EARLY_DISCARD};
 pub use measure::{SLICE, SOON, Slice, Totals, ratio};
 pub use pipeline::Pipeline;
 pub use shops::Shops;
@@ -107,6 +107,12 @@ impl System {
     /// The workers' capacity, in messages/s.
     pub fn capacity(&self) -> f64 {
         self.workers as f64 / self.work.as_secs()
+    }
+
+    /// The start and end of the measurement period, in the whole minutes by which messages are counted.
+    pub(crate) fn counted_minutes(&self) -> (u64, u64) {
+        let (from, to) = self.judged;
+        (from.as_ns() / SLICE.as_ns(), to.as_ns() / SLICE.as_ns())
     }
 
     /// A message's TTL.

@@ -6,6 +6,7 @@ use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::policy::{Observation, OnError, OnMiss, Policy};
 use design_kit::journal;
+use design_kit::recording::Look;
 use sim::parts::{Arrivals, InFlight, Key, slice_at};
 use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, ms, secs};
 
@@ -115,6 +116,16 @@ impl Caches {
     /// The node that stores a key.
     fn node(&self, index: usize) -> u32 {
         index as u32 % self.system.nodes
+    }
+
+    /// How a recording draws a key.
+    pub(crate) fn look_of(&self, index: usize, now: Time) -> Look {
+        match self.keys[index] {
+            KeyState { fresh_until: Some(until), .. } if now < until => Look::Healthy,
+            KeyState { queries: 1.., .. } => Look::Busy,
+            KeyState { last_query_at: Some(_), .. } => Look::Broken,
+            _ => Look::Incomplete,
+        }
     }
 
     fn observation(&self, index: usize, now: Time) -> Observation {

@@ -13,7 +13,7 @@ pub const SOON: Time = secs(2 * 3_600);
 /// A notification counts as discarded early if it had at least this long left before it expired.
 pub(crate) const EARLY_DISCARD: Time = secs(300);
 /// The queue length at which a backlog counts as drained.
-const DRAINED_LENGTH: u64 = 30;
+pub(crate) const DRAINED_LENGTH: u64 = 30;
 
 /// Latencies are divided by this before they are recorded, because [`Latencies`] has a limited range.
 const LATENCY_SCALE: u64 = 60;

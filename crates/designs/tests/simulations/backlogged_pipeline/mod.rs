@@ -1,6 +1,8 @@
 //! Design 06: Pipeline with a backlog.
 
 mod feedback;
+mod headline;
+mod recording;
 mod verdicts;
 
 mod lab {

@@ -4,6 +4,7 @@ mod chapter;
 mod compat;
 mod examples;
 mod feedback;
+mod recording;
 
 mod lab {
     use design_kit::testing;
