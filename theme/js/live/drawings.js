@@ -17,7 +17,7 @@ export function drawLegend({ legend }, drawing, width) {
     const entryWidth = 19 + 0.92 * widthOf(words);
     if (x > 0 && x + entryWidth > width) [x, y] = [0, y + lineHeight];
     body += drawing.swatch(look, x + 7, y) + text(x + 19, y + 4.5, words);
-    x += entryWidth + 18;
+    x += entryWidth + 24;
   }
   return { body, height: y + 10 };
 }

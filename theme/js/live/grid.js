@@ -4,6 +4,9 @@ import { Layers, STRIP_HEIGHT, box, clamp, cross, disc, moved, path, round, squa
 const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
 const MAX_PITCH = 17;
 const HEADING_HEIGHT = 20;
+/** In a smaller square, a cross would leave only the outline, which is another look. */
+const MIN_CROSSED_SIZE = 7;
+const PERCENT = ' (%)';
 
 /** @param {Layers} layers @param {string} look @param {number} x @param {number} y @param {number} size */
 function addMachine(layers, look, x, y, size) {
@@ -14,7 +17,7 @@ function addMachine(layers, look, x, y, size) {
   layers.add(look === 'down' || look === 'broken' ? 'failed' : 'enough', square(x, y, size));
   if (look === 'flagged') layers.add('solid', disc(x, y, size * 0.4));
   if (look === 'down') layers.add('cutout', disc(x, y, size * 0.4));
-  if (look === 'broken') layers.add('cutout-line', cross(x, y, size * 0.6));
+  if (look === 'broken' && size >= MIN_CROSSED_SIZE) layers.add('cutout-line', cross(x, y, size * 0.6));
 }
 
 /** @param {GridRecording} recording @param {number} time */
@@ -30,6 +33,21 @@ function looksAt({ columns, rows, changes }, frame) {
 /** @param {RecordedGauge} gauge @param {number} value */
 const isBad = ({ needed = 0, allowed = Infinity }, value) => value < needed || value > allowed;
 
+/** A gauge that accepts every value is neither good nor bad. @param {RecordedGauge} gauge @param {number} value */
+function fillOf(gauge, value) {
+  if (!isBad(gauge, 0) && !isBad(gauge, gauge.total)) return 'first';
+  return isBad(gauge, value) ? 'failed' : 'enough';
+}
+
+/** @param {RecordedGauge} gauge @param {number} value @param {number} width */
+function readingOf({ label, total }, value, width) {
+  if (label.endsWith(PERCENT)) return `${label.slice(0, -PERCENT.length)}: ${value}%`;
+  if (total === 1) return `${label}: ${value ? 'yes' : 'no'}`;
+  if (value === 0) return `${label}: none`;
+  const outOf = width > 280 ? ` of ${total.toLocaleString('en-GB')}` : '';
+  return `${label}: ${value.toLocaleString('en-GB')}${outOf}`;
+}
+
 /** A limit at either end of a gauge needs no mark. @param {RecordedGauge} gauge */
 function markedLimit({ needed, allowed = 0, total }) {
   const value = needed ?? allowed;
@@ -38,21 +56,19 @@ function markedLimit({ needed, allowed = 0, total }) {
 
 /** @param {RecordedGauge} gauge @param {number} frame @param {number} width @returns {Sketch} */
 function drawGauge(gauge, frame, width) {
-  const { label, total, values } = gauge;
+  const { total, values } = gauge;
   const value = values[frame];
-  const hasRoom = width > 280;
-  const outOf = hasRoom && value ? ` of ${total.toLocaleString('en-GB')}` : '';
-  const reading = `${label}: ${value ? value.toLocaleString('en-GB') : 'none'}${outOf}`;
+  const reading = readingOf(gauge, value, width);
   let body = text(0, 15, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
   body += path(box(0, 20, width, 9), 'track');
-  body += path(box(0, 20, (value / total) * width, 9), isBad(gauge, value) ? 'failed' : 'enough');
+  body += path(box(0, 20, (value / total) * width, 9), fillOf(gauge, value));
   const limit = markedLimit(gauge);
   if (!limit) return { body, height: 32 };
   const tick = (limit.value / total) * width;
   const halfWord = widthOf(limit.word) / 2;
   const centre = clamp(tick, halfWord, width - halfWord);
   // Allow for the longest reading, so that the word stays in one place during playback.
-  const fitsAbove = centre - halfWord > widthOf(`${label}: ${total} of ${total}`) + 12;
+  const fitsAbove = centre - halfWord > widthOf(readingOf(gauge, total, width)) + 12;
   body += path(box(tick - 1, 17, 2, 15), 'solid') + text(centre, fitsAbove ? 14 : 43, limit.word, 'middle');
   return { body, height: fitsAbove ? 32 : 43 };
 }
@@ -105,11 +121,11 @@ export function gridDrawing(data, { from, until }) {
       const first = frameAt(grid, from);
       const frameWidth = width / (frameAt(grid, until) - first + 1);
       const heightOf = (/** @type {number} */ value) => (value / highest) * (STRIP_HEIGHT - 2);
-      const layers = new Layers(['enough', 'failed']);
+      const layers = new Layers(['first', 'enough', 'failed']);
       gauge.values.slice(first, frameAt(grid, time) + 1).forEach((value, index) => {
         // The bars overlap a little, so that no seams show between them.
         const bar = box(index * frameWidth, STRIP_HEIGHT - heightOf(value), frameWidth + 0.3, heightOf(value));
-        layers.add(isBad(gauge, value) ? 'failed' : 'enough', bar);
+        layers.add(fillOf(gauge, value), bar);
       });
       const line = limit ? `M0 ${round(STRIP_HEIGHT - heightOf(limit.value))}H${width}` : '';
       const body = path(`M0 ${STRIP_HEIGHT - 0.5}H${width}`, 'axis') + layers + path(line, 'limit');
