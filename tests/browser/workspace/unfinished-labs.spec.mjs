@@ -38,3 +38,9 @@ for (const design of readdirSync(`${BOOK}/designs`).filter(name => /^\d\d-/.test
       expect(text).toMatch(/^(…$|The run (so far|was stopped)|The results appear)/);
   });
 }
+
+test('a side with nothing to measure has no headline', async ({ learner, page }) => {
+  await page.goto('designs/07-quorum-store/evaluate.html#lab=07&write=3&lost=1');
+  await learner.press('Show the lab anyway');
+  await expect(page.locator('.side-value')).toHaveText(['–', '0%']);
+});

@@ -163,7 +163,10 @@ export class FrontPanel {
    * @returns {HTMLElement[]} the figures that this panel doesn't show
    */
   draw(picture, glance, figures, pending) {
-    const headline = picture.facts.find(fact => fact.key === this.resultKey) ?? picture.facts[0];
+    // One side may have nothing to measure. A run without the usual figure has other results, and leads with its first.
+    const isUsual = this.resultKey && (!this.figureKey || picture.figures.some(({ key }) => key === this.figureKey));
+    const keys = [this.resultKey, this.resultKey.replace(/_chosen$/, '_other')];
+    const headline = picture.facts.find(({ key }) => keys.includes(key)) ?? (isUsual ? undefined : picture.facts[0]);
     const row = [0, 1].map(side =>
       picture.facts.find(fact => fact.place && fact.place.what === headline?.place?.what && fact.place.side === side),
     );

@@ -2,7 +2,6 @@
 
 use crate::{knobs, lab};
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
-use std::sync::OnceLock;
 
 const STEADY_STATE: &[(&str, &str)] = &[("outage", "0"), ("run_lasts", "100")];
 
@@ -17,7 +16,7 @@ pub(crate) static ANSWERS: [WorksheetAnswer; 6] = [
 
 pub(crate) static OVERVIEW: Overview = Overview {
     headline_fact: "in_time_chosen",
-    headline_text,
+    headline_text: |_| "of notifications in the counted period are on time",
     chart: "in_time",
     summary,
     policy_knobs: &[knobs::POLICY.name, knobs::COMPARED_WITH.name],
@@ -34,22 +33,12 @@ pub(crate) static OVERVIEW: Overview = Overview {
     ..Overview::DEFAULT
 };
 
-fn headline_text(run: &RunResults<'_>) -> &'static str {
-    // A headline must be static, so we keep one for each minute in which the count can end. Its start never changes.
-    const MINUTES: usize = *knobs::RUN_LENGTH.range.end() as usize;
-    static HEADLINES: [OnceLock<String>; MINUTES] = [const { OnceLock::new() }; MINUTES];
-    let (first, last) = lab::system(&run.knobs).counted_minutes();
-    HEADLINES
-        .get(last as usize)
-        .map_or("of the counted notifications are on time", |headline| {
-            headline.get_or_init(|| format!("of notifications enqueued in minutes {first} to {last} are on time"))
-        })
-}
-
 fn summary(run: &RunResults<'_>) -> String {
     let [chosen, other] = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| knob.option(run.knobs.get(&knob)).label);
+    let (first, last) = lab::system(&run.knobs).counted_minutes();
     format!(
-        "{} of invoices are sent within 2 hours with “{chosen}”, and {} with “{other}”.",
+        "The counted period is minutes {first} to {last}, and {} of its invoices are sent within 2 hours with \
+         “{chosen}”, against {} with “{other}”.",
         run.text("soon_chosen"),
         run.text("soon_other")
     )

@@ -23,9 +23,10 @@ fn the_headline_and_chart_show_the_counted_period_for_any_run_length() {
         let mut run = LAB.start(&values, SEED);
         while run.advance(100_000) {}
         let picture = run.picture(800.0);
-        assert_eq!(
-            headline(&LAB, &values, &picture.facts, &[]).text,
-            format!("of notifications enqueued in minutes 10 to {last} are on time")
+        let summary = headline(&LAB, &values, &picture.facts, &[]).summary;
+        assert!(
+            summary.starts_with(&format!("The counted period is minutes 10 to {last},")),
+            "{summary}"
         );
 
         let fifo = SystemRun::new(
