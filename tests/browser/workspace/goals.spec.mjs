@@ -221,6 +221,22 @@ test('an unfinished goal keeps the reader’s settings, if it still offers them'
   }
 });
 
+test('wins from 0.14.0 stay won, although their goals have other controls', async ({ learner, page }) => {
+  const wins = {
+    '18-fleet-repair': { grace: 15, rate: 1, stop_above: 0 },
+    '19-live-migration': { copy: 10_000, apply: 2000 },
+  };
+  await page.goto(PAGE);
+  for (const [folder, settings] of Object.entries(wins)) {
+    const stored = JSON.stringify({ schema: 1, reached: '2027-01-01T08:00:00.000Z', solution_shown: false, settings });
+    await page.evaluate(([key, text]) => dsr.store.set(key, text), [`dsr.goal.${folder.slice(0, 2)}`, stored]);
+    await open(learner, `designs/${folder}/evaluate.html`);
+    await expect(status(page)).toContainText(/targets met.*Your win still counts/);
+    await expect(page.locator('.goal-reached')).toBeVisible();
+    await expect(page.locator('.goal svg')).toContainText('yours');
+  }
+});
+
 test('wins from 0.13.0 stay won, although their settings no longer win', async ({ learner, page }) => {
   const reached = '2027-01-01T08:00:00.000Z';
   const stored = { schema: 1, reached, solution_shown: false, settings: { policy: 2, replicas: 10, imbalance: 32 } };
