@@ -6,7 +6,6 @@ const MAX_PITCH = 17;
 const HEADING_HEIGHT = 20;
 /** In a smaller square, a cross would leave only the outline, which is another look. */
 const MIN_CROSSED_SIZE = 7;
-const PERCENT = ' (%)';
 
 /** @param {Layers} layers @param {string} look @param {number} x @param {number} y @param {number} size */
 function addMachine(layers, look, x, y, size) {
@@ -33,18 +32,18 @@ function looksAt({ columns, rows, changes }, frame) {
 /** @param {RecordedGauge} gauge @param {number} value */
 const isBad = ({ needed = 0, allowed = Infinity }, value) => value < needed || value > allowed;
 
-/** A gauge that accepts every value is neither good nor bad. @param {RecordedGauge} gauge @param {number} value */
+/** A gauge without a limit is neither good nor bad. @param {RecordedGauge} gauge @param {number} value */
 function fillOf(gauge, value) {
-  if (!isBad(gauge, 0) && !isBad(gauge, gauge.total)) return 'first';
+  if (gauge.needed === undefined && gauge.allowed === undefined) return 'first';
   return isBad(gauge, value) ? 'failed' : 'enough';
 }
 
 /** @param {RecordedGauge} gauge @param {number} value @param {number} width */
-function readingOf({ label, total }, value, width) {
-  if (label.endsWith(PERCENT)) return `${label.slice(0, -PERCENT.length)}: ${value}%`;
-  if (total === 1) return `${label}: ${value ? 'yes' : 'no'}`;
+function readingOf({ label, format, total }, value, width) {
+  if (format === 'percent') return `${label}: ${value}%`;
+  if (format === 'yes-no') return `${label}: ${value ? 'yes' : 'no'}`;
   if (value === 0) return `${label}: none`;
-  const outOf = width > 280 ? ` of ${total.toLocaleString('en-GB')}` : '';
+  const outOf = format === 'out-of-total' && width > 280 ? ` of ${total.toLocaleString('en-GB')}` : '';
   return `${label}: ${value.toLocaleString('en-GB')}${outOf}`;
 }
 
@@ -83,11 +82,13 @@ export function gridDrawing(data, { from, until }) {
   const highest = Math.max(limit?.value ?? 1, ...gauges.flatMap(({ values }) => values));
   const showsFollowed = data.legend.some(([look]) => look === 'followed');
   const { unit } = gridOf(data.positions[0].runs[0]);
-  const limitNote = limit ? ` The dashed line is the number ${limit.word}.` : '';
+  const bound = limit?.word === 'needed' ? 'minimum needed' : 'most allowed';
+  const limitNote = limit ? ` The dashed line is the ${bound}.` : '';
+  const { label, format } = gauges[0];
 
   return {
     unit,
-    stripTitle: `${gauges[0].label}, from ${from} to ${until} ${unit}.${limitNote}`,
+    stripTitle: `${label}${format === 'percent' ? ' (%)' : ''}, from ${from} to ${until} ${unit}.${limitNote}`,
     swatch(look, x, y) {
       const layers = new Layers(LAYERS);
       addMachine(layers, look, x, y, 12);

@@ -24,8 +24,9 @@ type MachineLook = 'healthy' | 'flagged' | 'incomplete' | 'down' | 'busy' | 'bro
 interface RecordedGauge {
   key: string;
   label: string;
+  format: 'out-of-total' | 'count' | 'percent' | 'yes-no';
   total: number;
-  /** A gauge has one of these two limits. */
+  /** A gauge has at most one of these two limits. */
   needed?: number;
   allowed?: number;
   values: number[];

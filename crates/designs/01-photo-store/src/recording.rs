@@ -51,22 +51,11 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     }
     let seconds = run.slices().chunks((secs(1).as_ns() / SLICE.as_ns()) as usize);
     let full = pod.world.disks(&pod.choice).space / f64::from(pod.choice.machines * DISKS);
+    // A frame counts the reads that arrived in the second before it.
+    let slow = once(0.0).chain(seconds.map(slow_share)).take(frames);
     let gauges = vec![
-        Gauge {
-            key: "space",
-            label: "Space used (%)",
-            total: 100,
-            limit: Limit::Allowed(100),
-            values: vec![(100.0 * full).round() as u32; frames],
-        },
-        Gauge {
-            key: "slow",
-            label: "Reads over 130 ms (%)",
-            total: 100,
-            limit: Limit::Allowed(1),
-            // A frame counts the reads that arrived in the second before it.
-            values: once(0).chain(seconds.map(percent_slow)).take(frames).collect(),
-        },
+        Gauge::percent("space", "Space used", None, vec![full; frames]),
+        Gauge::percent("slow", "Reads over 130 ms", Some(Limit::Allowed(1)), slow),
     ];
     Ok(Recording::Grid(Grid {
         columns,
@@ -80,9 +69,9 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     }))
 }
 
-/// Rounds up, so that the gauge never hides a slow read or a missed SLO.
-fn percent_slow(slices: &[Slice]) -> u32 {
+/// Rounds up to a whole percentage, so that the gauge never hides a slow read or a missed SLO.
+fn slow_share(slices: &[Slice]) -> f64 {
     let times = slices.iter().flat_map(|slice| &slice.times_us);
     let slow = times.clone().filter(|time| us(u64::from(**time)) > PROMISE).count();
-    (100.0 * ratio(slow as u64, times.count() as u64)).ceil() as u32
+    (100.0 * ratio(slow as u64, times.count() as u64)).ceil() / 100.0
 }

@@ -7,7 +7,7 @@ use crate::system::{Cell, CellRun, Leaf};
 use crate::{knobs, lab};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::parts::ratio;
 use sim::{Time, ms};
 
@@ -60,13 +60,21 @@ fn one_query(cell: &Cell, policy: Box<dyn Policy>, until: f64) -> Result<Grid, S
     let waiting = Gauge {
         key: "waiting",
         label: "Shards left",
+        format: Format::OutOfTotal,
         total: cell.leaves,
-        limit: Limit::Allowed(0),
+        limit: Some(Limit::Allowed(0)),
         values: count(&frames, &[Look::Down, Look::Broken]),
     };
     // One shard in 100 is too thin to see in a strip, but it blocks the user as much as all of them.
     let values = waiting.values.iter().map(|&shards| shards.min(1)).collect();
-    let user = Gauge { key: "user", label: "User waiting", total: 1, limit: Limit::Allowed(0), values };
+    let user = Gauge {
+        key: "user",
+        label: "User waiting",
+        format: Format::YesNo,
+        total: 1,
+        limit: Some(Limit::Allowed(0)),
+        values,
+    };
     Ok(grid(&frames, "ms", 1.0, vec![waiting, user]))
 }
 
@@ -108,16 +116,16 @@ fn queues(cell: &Cell, policy: Box<dyn Policy>, until: f64) -> Result<Grid, Stri
         sent.push((hedges, requests));
         // Count over the last second, as the budget does. A hedged request can fall in a later second than its original.
         let (earlier_hedges, earlier_requests) = sent[frame.saturating_sub(STORM_FRAMES_PER_SECOND)];
-        let share = ratio(hedges - earlier_hedges, requests - earlier_requests).min(1.0);
-        hedged.push((100.0 * share).round() as u32);
+        hedged.push(ratio(hedges - earlier_hedges, requests - earlier_requests).min(1.0));
     }
     let gauges = vec![
-        Gauge { key: "hedged", label: "Hedged (%)", total: 100, limit: Limit::Allowed(100), values: hedged },
+        Gauge::percent("hedged", "Hedged", None, hedged),
         Gauge {
             key: "long",
             label: "Long queues",
+            format: Format::OutOfTotal,
             total: 2 * cell.leaves,
-            limit: Limit::Allowed(0),
+            limit: Some(Limit::Allowed(0)),
             values: count(&frames, &[Look::Down]),
         },
     ];

@@ -6,7 +6,7 @@ use crate::system::journal::Entry;
 use crate::system::{Door, Outcome, SystemRun};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::{Time, ms};
 use std::iter::{once, repeat, repeat_n};
 
@@ -69,8 +69,9 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         gauges: vec![Gauge {
             key: "errors",
             label: "Errors",
+            format: Format::OutOfTotal,
             total: shown as u32,
-            limit: Limit::Allowed(0),
+            limit: Some(Limit::Allowed(0)),
             values: failures,
         }],
     }))

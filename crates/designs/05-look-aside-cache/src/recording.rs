@@ -39,16 +39,16 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     }));
     let slices = run.finish().totals().slices;
     let percentage = |key, label, share: fn(&Slice, &Slice) -> f64| {
-        let in_second = |pair: &[Slice]| (100.0 * share(&pair[0], &pair[1])).round() as u32;
-        let values = slices.windows(2).take(frames.end() + 1).map(in_second).collect();
-        Gauge { key, label, total: 100, limit: Limit::Allowed(0), values }
+        let pairs = slices.windows(2).take(frames.end() + 1);
+        let shares = pairs.map(|pair| share(&pair[0], &pair[1]));
+        Gauge::percent(key, label, Some(Limit::Allowed(0)), shares)
     };
     let gauges = vec![
         // A query times out in the second after the one in which it was sent.
-        percentage("late", "Late queries (%)", |second, next| {
+        percentage("late", "Late queries", |second, next| {
             ratio(next.timeouts, second.queries)
         }),
-        percentage("errors", "Error rate (%)", |second, _| {
+        percentage("errors", "Error rate", |second, _| {
             ratio(second.requests - second.served, second.requests)
         }),
     ];

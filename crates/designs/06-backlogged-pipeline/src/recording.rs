@@ -5,7 +5,7 @@ use crate::system::{DRAINED_LENGTH, Message, SLICE, SOON, System, SystemRun};
 use crate::{knobs, lab};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::Time;
 use std::collections::BTreeMap;
 
@@ -101,12 +101,20 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         changes,
         followed: Vec::new(),
         gauges: vec![
-            Gauge { key: "backlog", label: "Backlog", total: peak, limit: Limit::Allowed(0), values: backlog },
+            Gauge {
+                key: "backlog",
+                label: "Backlog",
+                format: Format::Count,
+                total: peak,
+                limit: Some(Limit::Allowed(0)),
+                values: backlog,
+            },
             Gauge {
                 key: "expired",
-                label: "Sent expired",
+                label: "Sent late",
+                format: Format::OutOfTotal,
                 total: notifications,
-                limit: Limit::Allowed(0),
+                limit: Some(Limit::Allowed(0)),
                 values: expired,
             },
         ],

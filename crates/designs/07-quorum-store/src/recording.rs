@@ -6,7 +6,7 @@ use crate::parameters::Parameters;
 use crate::system::journal::{Entry, Step, Write};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::parts::place;
 use sim::{Time, ms};
 
@@ -75,8 +75,9 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     let lost = Gauge {
         key: "lost",
         label: "Items lost",
+        format: Format::OutOfTotal,
         total: merged.adds as u32,
-        limit: Limit::Allowed(0),
+        limit: Some(Limit::Allowed(0)),
         values: frames()
             .map(|at| baskets.iter().map(|basket| basket.lost_by(at)).sum())
             .collect(),

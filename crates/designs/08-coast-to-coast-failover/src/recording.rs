@@ -9,7 +9,7 @@ use crate::system::FailoverRun;
 use crate::system::journal::{BatchEntry, BatchStep};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::Time;
 use std::collections::BTreeMap;
 
@@ -165,8 +165,9 @@ fn gauges(batches: &Batches, frames: &[Frame], until: f64) -> Vec<Gauge> {
     let gauge = |key, label, value: &dyn Fn(&Frame) -> u32| Gauge {
         key,
         label,
+        format: Format::OutOfTotal,
         total,
-        limit: Limit::Allowed(0),
+        limit: Some(Limit::Allowed(0)),
         values: frames.iter().map(value).collect(),
     };
     vec![

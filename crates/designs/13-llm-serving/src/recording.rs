@@ -45,19 +45,13 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         looks
     }));
     let timeline = run.finish().timeline;
-    let percent = |share: f64| (100.0 * share).round() as u32;
     // As in the lab's charts, requests count by time of arrival. A frame shows the slice that leads up to it.
     let slice = |time: Time| &timeline[(time.as_ns().saturating_sub(1) / SLICE.as_ns()) as usize];
-    let gauge = |key, label, needed, share: fn(&Outcomes) -> f64| Gauge {
-        key,
-        label,
-        total: 100,
-        limit: Limit::Needed(needed),
-        values: times.clone().map(|time| percent(share(slice(time)))).collect(),
-    };
+    let slices = times.map(slice);
+    let slo = Limit::Needed((100.0 * SLO).round() as u32);
     let gauges = vec![
-        gauge("hit_rate", "Hit rate (%)", 0, Outcomes::hit_rate),
-        gauge("on_time", "On time (%)", percent(SLO), Outcomes::on_time_share),
+        Gauge::percent("hit_rate", "Hit rate", None, slices.clone().map(Outcomes::hit_rate)),
+        Gauge::percent("on_time", "On time", Some(slo), slices.map(Outcomes::on_time_share)),
     ];
     Ok(Recording::Grid(Grid {
         columns: COLUMNS,

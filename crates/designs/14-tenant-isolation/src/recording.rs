@@ -6,7 +6,7 @@ use crate::system::journal::{Entry, Routing};
 use crate::system::{SERVICE_TIME, SystemRun, TENANTS, TIMEOUT};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::{Time, secs};
 use std::collections::VecDeque;
 
@@ -56,8 +56,9 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         gauges: vec![Gauge {
             key: "failing",
             label: "Tenants failing",
+            format: Format::OutOfTotal,
             total: TENANTS as u32,
-            limit: Limit::Allowed(0),
+            limit: Some(Limit::Allowed(0)),
             values: frames.iter().map(failing).collect(),
         }],
     }))

@@ -3,7 +3,7 @@
 use crate::system::{Fleet, System, in_hours, minutes};
 use crate::{knobs, lab};
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Look, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::secs;
 
 const COLUMNS: usize = 20;
@@ -56,11 +56,19 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
             Gauge {
                 key: "reached",
                 label: "Got the change",
+                format: Format::OutOfTotal,
                 total,
-                limit: Limit::Allowed(total),
+                limit: None,
                 values: reached,
             },
-            Gauge { key: "failed", label: "Failed so far", total, limit: Limit::Allowed(0), values: failed },
+            Gauge {
+                key: "failed",
+                label: "Failed so far",
+                format: Format::OutOfTotal,
+                total,
+                limit: Some(Limit::Allowed(0)),
+                values: failed,
+            },
         ],
     }))
 }

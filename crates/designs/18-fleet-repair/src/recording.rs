@@ -3,7 +3,7 @@
 use crate::system::{Minute, NEEDED, NODES, RACK_SIZE, SystemRun, in_minutes, minutes};
 use crate::{knobs, lab};
 use design_kit::lab::{KnobValues, SEED};
-use design_kit::recording::{Gauge, Grid, Limit, Recording, changes};
+use design_kit::recording::{Format, Gauge, Grid, Limit, Recording, changes};
 use sim::secs;
 
 /// Records the first `until` minutes of the lab's first controller. Each column of the grid is a rack.
@@ -28,15 +28,17 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         Gauge {
             key: "serving",
             label: "Nodes serving",
+            format: Format::OutOfTotal,
             total: NODES as u32,
-            limit: Limit::Needed(NEEDED),
+            limit: Some(Limit::Needed(NEEDED)),
             values: series(|minute| minute.serving),
         },
         Gauge {
             key: "lost",
             label: "Shards lost",
+            format: Format::OutOfTotal,
             total: system.shards as u32,
-            limit: Limit::Allowed(0),
+            limit: Some(Limit::Allowed(0)),
             values: series(|minute| minute.lost),
         },
     ];

@@ -1,6 +1,6 @@
 //! How a design records a run of its lab for a live figure. `docs/live-figures.md` is the guide.
 
-pub use design_schema::recording::{Attempt, Gauge, Grid, Limit, Look, Queue, Recording, changes};
+pub use design_schema::recording::{Attempt, Format, Gauge, Grid, Limit, Look, Queue, Recording, changes};
 
 use crate::lab::KnobValues;
 

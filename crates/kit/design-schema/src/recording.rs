@@ -97,20 +97,49 @@ pub enum Look {
     Absent,
 }
 
-/// A count that changes with the frames.
+/// A value that changes with the frames.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Gauge {
     /// Its name in a figure's declaration: `lost`.
     pub key: &'static str,
     /// Its name for readers: `Shards lost`.
     pub label: &'static str,
-    /// The highest possible value.
+    /// How its value is written.
+    pub format: Format,
+    /// The value that fills its bar.
     pub total: u32,
-    /// Which values are acceptable.
+    /// Which values are acceptable. Without a limit, no value is good or bad, and the gauge stays blue.
     #[serde(flatten)]
-    pub limit: Limit,
+    pub limit: Option<Limit>,
     /// The value in each frame.
     pub values: Vec<u32>,
+}
+
+impl Gauge {
+    /// Shows each frame's share, from 0 to 1, as the nearest whole percentage. The limit is a percentage.
+    pub fn percent(
+        key: &'static str,
+        label: &'static str,
+        limit: Option<Limit>,
+        shares: impl IntoIterator<Item = f64>,
+    ) -> Self {
+        let values = shares.into_iter().map(|share| (100.0 * share).round() as u32).collect();
+        Self { key, label, format: Format::Percent, total: 100, limit, values }
+    }
+}
+
+/// How a gauge's value is written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Format {
+    /// `80 of 200`, where there is room for the total.
+    OutOfTotal,
+    /// `80`. The total only scales the bar.
+    Count,
+    /// `80%`.
+    Percent,
+    /// `yes` for 1, and `no` for 0.
+    YesNo,
 }
 
 /// Where a gauge turns red.

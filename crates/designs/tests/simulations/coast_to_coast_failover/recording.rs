@@ -1,43 +1,23 @@
 //! Checks that a recording shows the same run as the lab measures, and the story that the essay tells about it.
 
-use design_kit::lab::{KnobValues, Lab, facts_of, read_knobs};
-use design_kit::recording::{Grid, Look, Recording};
+use crate::grids::{final_count, final_looks, pairs, recorded};
+use design_kit::lab::facts_of;
+use design_kit::recording::Look;
 use designs::coast_to_coast_failover::internal::record;
 use designs::coast_to_coast_failover::lab::LAB;
 
-fn recorded(settings: &[(&str, &str)], until: f64) -> Result<Grid, String> {
-    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, settings.iter().copied())?);
-    match record(&values, until)? {
-        Recording::Grid(grid) => Ok(grid),
-        other => panic!("expected a grid, not {other:?}"),
-    }
-}
-
-fn final_looks(grid: &Grid) -> Vec<Look> {
-    let mut looks = vec![Look::Healthy; grid.columns * grid.rows];
-    for &(_, cell, look) in &grid.changes {
-        looks[cell] = look;
-    }
-    looks
-}
-
 #[test]
 fn the_gauges_and_cells_agree_with_an_unrecorded_run() {
-    let runs: [&[(&str, &str)]; 4] = [
-        &[],
-        &[("freeze_after", "8")],
-        &[("promote_after", "0")],
-        &[("cut", "0"), ("away", "600")],
-    ];
-    for settings in runs {
-        let (grid, facts) = (recorded(settings, 60.0).unwrap(), facts_of(&LAB, settings));
+    for settings in ["", "freeze_after=8", "promote_after=0", "cut=0 away=600"] {
+        let grid = recorded(&LAB, record, settings, 60.0).unwrap();
+        let facts = facts_of(&LAB, &pairs(settings));
         let measured = [
             (Look::Down, facts["stranded_chosen"].value),
             (Look::Incomplete, (500.0 * facts["down_chosen"].value).round()),
         ];
         for (gauge, (look, writes)) in grid.gauges.iter().zip(measured) {
             assert_eq!(gauge.values.last(), Some(&(writes as u32)), "{settings:?}");
-            let cells = final_looks(&grid).iter().filter(|own| **own == look).count();
+            let cells = final_count(&grid, look);
             assert!(
                 (cells as f64 - writes / 150.0).abs() < 4.0,
                 "{settings:?}: {cells} cells for {writes} writes"
@@ -48,7 +28,7 @@ fn the_gauges_and_cells_agree_with_an_unrecorded_run() {
 
 #[test]
 fn nothing_is_stranded_before_the_promotion() {
-    let grid = recorded(&[], 19.0).unwrap();
+    let grid = recorded(&LAB, record, "", 19.0).unwrap();
     assert!(grid.gauges[0].values.iter().all(|stranded| *stranded == 0));
     assert!(final_looks(&grid).contains(&Look::Flagged) && !final_looks(&grid).contains(&Look::Down));
 }
@@ -56,11 +36,11 @@ fn nothing_is_stranded_before_the_promotion() {
 #[test]
 fn runs_that_the_grid_would_misrepresent_are_refused() {
     for (setting, advice) in [
-        (("cut", "5"), "record less"),
-        (("east_share", "75"), "multiple of 10"),
-        (("east_share", "100"), "from 10 to 90"),
-        (("crash", "5"), "remove crash"),
+        ("cut=5", "record less"),
+        ("east_share=75", "multiple of 10"),
+        ("east_share=100", "from 10 to 90"),
+        ("crash=5", "remove crash"),
     ] {
-        assert!(recorded(&[setting], 60.0).unwrap_err().contains(advice));
+        assert!(recorded(&LAB, record, setting, 60.0).unwrap_err().contains(advice));
     }
 }

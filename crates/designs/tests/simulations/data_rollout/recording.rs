@@ -1,31 +1,16 @@
 //! Checks that a recording shows the same run as the model measures, and the story that the essay tells about it.
 
-use design_kit::lab::{KnobValues, Lab, SEED, read_knobs};
-use design_kit::recording::{Grid, Look, Recording};
+use crate::grids::{looks_at, recorded};
+use design_kit::lab::SEED;
+use design_kit::recording::{Grid, Look};
 use designs::data_rollout::internal::{record, run};
 use designs::data_rollout::lab::LAB;
 
 const DORMANT: &str = "fault=crash read_from=16 run_lasts=24";
 
-fn recorded(settings: &str, until: f64) -> Result<Grid, String> {
-    let pairs = settings
-        .split_whitespace()
-        .filter_map(|setting| setting.split_once('='));
-    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, pairs)?);
-    match record(&values, until)? {
-        Recording::Grid(grid) => Ok(grid),
-        other => panic!("expected a grid, not {other:?}"),
-    }
-}
-
 /// How many machines the cells with a look stand for.
 fn drawn(grid: &Grid, hour: f64, wanted: Look) -> u32 {
-    let mut looks = vec![Look::Healthy; grid.columns * grid.rows];
-    for &(frame, cell, look) in &grid.changes {
-        if frame as f64 * grid.step <= hour {
-            looks[cell] = look;
-        }
-    }
+    let looks = looks_at(grid, (hour / grid.step) as usize);
     10 * looks.iter().filter(|look| **look == wanted).count() as u32
 }
 
@@ -33,7 +18,7 @@ fn drawn(grid: &Grid, hour: f64, wanted: Look) -> u32 {
 fn a_recording_agrees_with_an_unrecorded_run() {
     for plan in ["all-at-once", "by-the-clock", "by-reads"] {
         let settings = format!("{DORMANT} plan={plan}");
-        let (grid, outcome) = (recorded(&settings, 18.0).unwrap(), run(&settings, SEED));
+        let (grid, outcome) = (recorded(&LAB, record, &settings, 18.0).unwrap(), run(&settings, SEED));
         let mut peak: f64 = 0.0;
         for (frame, reached) in grid.gauges[0].values.iter().enumerate() {
             // A minute is measured at the same moment as a check, so use the next one.
@@ -47,7 +32,7 @@ fn a_recording_agrees_with_an_unrecorded_run() {
 
 #[test]
 fn a_dormant_row_passes_every_stage_unread() {
-    let grid = recorded(&format!("{DORMANT} plan=by-the-clock"), 18.0).unwrap();
+    let grid = recorded(&LAB, record, &format!("{DORMANT} plan=by-the-clock"), 18.0).unwrap();
     let unread = [3.0, 7.0, 11.0, 15.0].map(|hour| drawn(&grid, hour, Look::Incomplete));
     assert_eq!(unread, [20, 200, 1_000, 2_000]);
     assert_eq!(drawn(&grid, 16.25, Look::Down), 2_000);
@@ -55,7 +40,7 @@ fn a_dormant_row_passes_every_stage_unread() {
 
 #[test]
 fn healthy_machines_dilute_a_leaking_canary() {
-    let grid = recorded("plan=by-the-clock bake=1.5", 6.0).unwrap();
+    let grid = recorded(&LAB, record, "plan=by-the-clock bake=1.5", 6.0).unwrap();
     assert_eq!([Look::Down, Look::Busy].map(|look| drawn(&grid, 4.0, look)), [20, 980]);
     assert_eq!(
         [Look::Broken, Look::Flagged].map(|look| drawn(&grid, 6.0, look)),
@@ -72,6 +57,9 @@ fn settings_that_the_grid_would_misrepresent_are_refused() {
         ("first=0.1", "multiple of 10"),
         ("plan=by-reads first=10", "multiple of 10"),
     ] {
-        assert!(recorded(settings, 6.0).unwrap_err().contains(reason), "{settings}");
+        assert!(
+            recorded(&LAB, record, settings, 6.0).unwrap_err().contains(reason),
+            "{settings}"
+        );
     }
 }

@@ -1,38 +1,30 @@
 //! Checks that a recording shows the same run as the lab measures, and the story that the essay tells about it.
 
-use design_kit::lab::{KnobValues, Lab, SEED, read_knobs};
-use design_kit::recording::{Grid, Recording};
+use crate::grids::recorded;
+use design_kit::lab::SEED;
 use designs::fan_out_search::internal::record;
 use designs::fan_out_search::lab::LAB;
 use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
 use designs::fan_out_search::system::{Cell, CellRun, Storm};
 use designs::fan_out_search::{ms, percent, secs};
 
-fn recorded(settings: &str, until: f64) -> Result<Grid, String> {
-    let pairs = settings
-        .split_whitespace()
-        .filter_map(|setting| setting.split_once('='));
-    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, pairs)?);
-    match record(&values, until)? {
-        Recording::Grid(grid) => Ok(grid),
-        other => panic!("expected a grid, not {other:?}"),
-    }
-}
-
 #[test]
 fn the_followed_query_waits_for_one_leaf_until_an_unrecorded_runs_p90() {
     let cell = Cell { phases: vec![ms(500), ms(15_500)], ..Cell::default() };
     let totals = CellRun::new(&cell, Box::new(NeverHedge), SEED).finish().totals();
     let p90 = totals[1].users.quantile(0.9).as_ms() as usize;
-    let grid = recorded("hedge_budget=0", 1_000.0).unwrap();
+    let grid = recorded(&LAB, record, "hedge_budget=0", 1_000.0).unwrap();
     let waiting = [0, 90, 600, p90 - 1, p90 + 1].map(|frame| grid.gauges[0].values[frame]);
     assert_eq!(waiting, [100, 1, 1, 1, 0]);
 }
 
 #[test]
 fn hedging_rescues_that_query_unless_the_replicas_are_slow_together() {
-    assert_eq!(recorded("", 40.0).unwrap().gauges[0].values[40], 0);
-    assert_eq!(recorded("shared_cause=90", 90.0).unwrap().gauges[0].values[90], 1);
+    assert_eq!(recorded(&LAB, record, "", 40.0).unwrap().gauges[0].values[40], 0);
+    assert_eq!(
+        recorded(&LAB, record, "shared_cause=90", 90.0).unwrap().gauges[0].values[90],
+        1
+    );
 }
 
 #[test]
@@ -41,7 +33,7 @@ fn a_storm_agrees_with_an_unrecorded_run_and_fills_every_queue() {
     let cell = Cell { leaves: 20, storm: Some(storm), phases: (1..=7).map(secs).collect(), ..Cell::default() };
     let policy = HedgeAfter { after: ms(18), budget: percent(100) };
     let seconds = CellRun::new(&cell, Box::new(policy), SEED).finish().totals();
-    let grid = recorded("leaves=20 storm_factor=5", 15.0).unwrap();
+    let grid = recorded(&LAB, record, "leaves=20 storm_factor=5", 15.0).unwrap();
     let at = |gauge: usize, second: usize| grid.gauges[gauge].values[(second as f64 / grid.step).round() as usize];
     for (second, measured) in (1..=6).zip(seconds) {
         assert_eq!(at(0, second), (100.0 * measured.extra()).round() as u32);
@@ -57,6 +49,9 @@ fn refuses_what_the_grid_would_misrepresent() {
         ("storm_factor=5", 20.0, "the run ends"),
         ("storm_factor=5 machine_off=1", 10.0, "would look healthy"),
     ] {
-        assert!(recorded(settings, until).unwrap_err().contains(reason), "{settings}");
+        assert!(
+            recorded(&LAB, record, settings, until).unwrap_err().contains(reason),
+            "{settings}"
+        );
     }
 }

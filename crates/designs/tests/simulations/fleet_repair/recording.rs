@@ -1,33 +1,15 @@
 //! Checks that a recording shows the same run as the lab measures, and the story that the essay tells about it.
 
-use design_kit::lab::{KnobValues, Lab, SEED, read_knobs};
-use design_kit::recording::{Grid, Look, Recording};
+use crate::grids::{looks_at, recorded};
+use design_kit::lab::SEED;
+use design_kit::recording::Look;
 use designs::fleet_repair::internal::record;
 use designs::fleet_repair::lab::{LAB, run};
-
-fn recorded(settings: &str, until: f64) -> Result<Grid, String> {
-    let pairs = settings
-        .split_whitespace()
-        .filter_map(|setting| setting.split_once('='));
-    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, pairs)?);
-    match record(&values, until)? {
-        Recording::Grid(grid) => Ok(grid),
-        other => panic!("expected a grid, not {other:?}"),
-    }
-}
-
-fn looks_at(grid: &Grid, minute: usize) -> Vec<Look> {
-    let mut looks = vec![Look::Healthy; grid.columns * grid.rows];
-    for &(_, node, look) in grid.changes.iter().filter(|(frame, ..)| *frame <= minute) {
-        looks[node] = look;
-    }
-    looks
-}
 
 #[test]
 fn every_frame_agrees_with_an_unrecorded_run() {
     for settings in ["rate=off at_once=10", "policy=budget fault=bad-update"] {
-        let (grid, outcome) = (recorded(settings, 120.0).unwrap(), run(settings, SEED));
+        let (grid, outcome) = (recorded(&LAB, record, settings, 120.0).unwrap(), run(settings, SEED));
         assert_eq!(grid.gauges[0].values.len(), 121);
         for (minute, measured) in outcome.minutes[..=120].iter().enumerate() {
             let is_serving = |look: &&Look| matches!(look, Look::Healthy | Look::Flagged | Look::Incomplete);
@@ -42,7 +24,10 @@ fn every_frame_agrees_with_an_unrecorded_run() {
 #[test]
 fn both_incidents_raise_the_same_alarms() {
     let alarms = |fault: &str| {
-        let looks = looks_at(&recorded(&format!("policy=budget fault={fault}"), 14.0).unwrap(), 14);
+        let looks = looks_at(
+            &recorded(&LAB, record, &format!("policy=budget fault={fault}"), 14.0).unwrap(),
+            14,
+        );
         looks.iter().map(|look| *look != Look::Healthy).collect::<Vec<_>>()
     };
     assert_eq!(alarms("hang"), alarms("bad-update"));
@@ -51,7 +36,7 @@ fn both_incidents_raise_the_same_alarms() {
 
 #[test]
 fn the_followed_shards_last_replica_is_erased_an_hour_after_the_others_are_back() {
-    let grid = recorded("rate=off at_once=10 run_lasts=8", 396.0).unwrap();
+    let grid = recorded(&LAB, record, "rate=off at_once=10 run_lasts=8", 396.0).unwrap();
     let first = |node: usize, wanted: Look| {
         let found = grid
             .changes
@@ -75,5 +60,9 @@ fn the_followed_shards_last_replica_is_erased_an_hour_after_the_others_are_back(
 
 #[test]
 fn a_recording_cannot_outlast_its_run() {
-    assert!(recorded("run_lasts=1", 70.0).unwrap_err().contains("raise run_lasts"));
+    assert!(
+        recorded(&LAB, record, "run_lasts=1", 70.0)
+            .unwrap_err()
+            .contains("raise run_lasts")
+    );
 }

@@ -1,32 +1,13 @@
 //! Checks that a recording shows the same run as the lab measures.
 
-use design_kit::lab::{KnobValues, Lab, SEED, read_knobs};
-use design_kit::recording::{Grid, Look, Recording};
+use crate::grids::{final_count, recorded};
+use design_kit::lab::SEED;
+use design_kit::recording::Look;
 use designs::photo_store::internal::{default_pod, record};
 use designs::photo_store::lab::LAB;
 use designs::photo_store::sizing::{Layout, PROMISE};
 use designs::photo_store::system::{Pod, PodRun};
 use sim::secs;
-
-fn recorded(settings: &str, until: f64) -> Result<Grid, String> {
-    let pairs = settings
-        .split_whitespace()
-        .filter_map(|setting| setting.split_once('='));
-    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, pairs)?);
-    match record(&values, until)? {
-        Recording::Grid(grid) => Ok(grid),
-        other => panic!("expected a grid, not {other:?}"),
-    }
-}
-
-/// The cells with this look in the last frame.
-fn count(grid: &Grid, wanted: Look) -> usize {
-    let mut looks = vec![Look::Healthy; grid.columns * grid.rows];
-    for &(_, cell, look) in &grid.changes {
-        looks[cell] = look;
-    }
-    looks.into_iter().filter(|look| *look == wanted).count()
-}
 
 #[test]
 fn the_reads_and_gauges_agree_with_an_unrecorded_run() {
@@ -38,11 +19,11 @@ fn the_reads_and_gauges_agree_with_an_unrecorded_run() {
         .iter()
         .map(|totals| totals.reads - totals.times.len())
         .sum();
-    let grid = recorded("machines_lost=2", 10.0).unwrap();
-    assert_eq!(count(&grid, Look::Healthy), 48);
-    assert_eq!(count(&grid, Look::Busy) as u64, in_flight);
+    let grid = recorded(&LAB, record, "machines_lost=2", 10.0).unwrap();
+    assert_eq!(final_count(&grid, Look::Healthy), 48);
+    assert_eq!(final_count(&grid, Look::Busy) as u64, in_flight);
 
-    let grid = recorded("machines_lost=2", 30.0).unwrap();
+    let grid = recorded(&LAB, record, "machines_lost=2", 30.0).unwrap();
     let drawn = f64::from(grid.gauges[1].values[11..].iter().sum::<u32>()) / 20.0;
     let measured = 100.0 * run.finish().totals_of(2).times.share_above(PROMISE);
     assert!((drawn - measured).abs() < 1.0, "{drawn} against {measured}");
@@ -51,7 +32,15 @@ fn the_reads_and_gauges_agree_with_an_unrecorded_run() {
 
 #[test]
 fn runs_that_the_grid_cannot_show_are_refused() {
-    assert!(recorded("", 61.0).unwrap_err().contains("ends before"));
-    assert!(recorded("machines=7", 30.0).unwrap_err().contains("has room"));
-    assert!(recorded("machines_lost=3", 30.0).unwrap_err().contains("reads fail"));
+    assert!(recorded(&LAB, record, "", 61.0).unwrap_err().contains("ends before"));
+    assert!(
+        recorded(&LAB, record, "machines=7", 30.0)
+            .unwrap_err()
+            .contains("has room")
+    );
+    assert!(
+        recorded(&LAB, record, "machines_lost=3", 30.0)
+            .unwrap_err()
+            .contains("reads fail")
+    );
 }

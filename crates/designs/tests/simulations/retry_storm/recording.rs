@@ -1,6 +1,7 @@
 //! Checks that a recording shows the same run as the lab measures.
 
-use design_kit::lab::{KnobValues, Lab, SEED, read_knobs};
+use crate::grids::recording;
+use design_kit::lab::SEED;
 use design_kit::recording::{Attempt, Queue, Recording};
 use designs::retry_storm::internal::{lab_system, record};
 use designs::retry_storm::lab::LAB;
@@ -11,11 +12,7 @@ use sim::{Time, secs};
 const SMALL: &str = "workers=1 requests_per_second=6 time_out=2000 processes=1 stall_lasts=8";
 
 fn recorded(settings: &str, until: f64) -> Result<Queue, String> {
-    let pairs = settings
-        .split_whitespace()
-        .filter_map(|setting| setting.split_once('='));
-    let values = KnobValues::snapped(LAB.knobs(), &read_knobs(&LAB, pairs)?);
-    match record(&values, until)? {
+    match recording(&LAB, record, settings, until)? {
         Recording::Queue(queue) => Ok(queue),
         other => panic!("expected a queue, not {other:?}"),
     }
