@@ -1,7 +1,7 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
 use crate::knobs::KNOBS;
-use crate::lab;
+use crate::parameters;
 use crate::system::System;
 
 pub use crate::recording::record;
@@ -9,5 +9,5 @@ pub use crate::system::journal::Entry;
 
 /// The system for lab settings such as `outage=0`.
 pub fn lab_system(settings: &str) -> System {
-    lab::system(&KNOBS.parse(settings))
+    parameters::system(&KNOBS.parse(settings))
 }

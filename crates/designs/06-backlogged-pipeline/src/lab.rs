@@ -3,12 +3,11 @@
 use crate::comparison::Pair;
 use crate::knobs::{self, KNOBS};
 use crate::overview::{ANSWERS, OVERVIEW};
-use crate::system::{FAULT_START, SOON, System, SystemRun};
+use crate::parameters::system;
+use crate::system::{System, SystemRun};
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
-use design_kit::units::mins;
-use sim::ms;
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {
@@ -33,24 +32,6 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
         Side { name: knob.option(policy).label, run: SystemRun::new(&system, policy.build(values), seed) }
     });
     Pair::new(sides, system).into_lab_run()
-}
-
-pub(crate) fn system(values: &KnobValues) -> System {
-    let end = mins(values.get(&knobs::RUN_LENGTH) as u64);
-    System {
-        rate: values.get(&knobs::ARRIVAL_RATE),
-        invoices: values.get(&knobs::INVOICES) / 100.0,
-        workers: values.get(&knobs::WORKERS) as usize,
-        work: ms(values.get(&knobs::PROCESSING_TIME) as u64),
-        useful: mins(values.get(&knobs::NOTIFICATION_TTL) as u64),
-        again: values.get(&knobs::CUSTOMERS_RETRY),
-        outage: mins(values.get(&knobs::OUTAGE_DURATION) as u64),
-        rush: values.get(&knobs::TRAFFIC_SPIKE),
-        crowd: values.get(&knobs::BURST) as u32,
-        judged: (FAULT_START, (end - SOON).max(FAULT_START + (end - FAULT_START) / 3)),
-        end,
-        ..System::default()
-    }
 }
 
 /// The system for lab settings such as `outage=0`. Scenarios use it so that the lab can reproduce them.

@@ -6,7 +6,7 @@
 //! | [`policy`], [`rules`] | The interface for choosing the next message, and the built-in policies |
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
-//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
+//! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
@@ -25,6 +25,7 @@ pub mod lab;
 mod misconceptions;
 pub mod operate;
 mod overview;
+mod parameters;
 pub mod policy;
 pub mod predict;
 mod probes;

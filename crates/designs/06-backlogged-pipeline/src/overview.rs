@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::{knobs, lab};
+use crate::{knobs, parameters};
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const STEADY_STATE: &[(&str, &str)] = &[("outage", "0"), ("run_lasts", "100")];
@@ -35,7 +35,7 @@ pub(crate) static OVERVIEW: Overview = Overview {
 
 fn summary(run: &RunResults<'_>) -> String {
     let [chosen, other] = [knobs::POLICY, knobs::COMPARED_WITH].map(|knob| knob.option(run.knobs.get(&knob)).label);
-    let (first, last) = lab::system(&run.knobs).counted_minutes();
+    let (first, last) = parameters::system(&run.knobs).counted_minutes();
     format!(
         "The counted period is minutes {first} to {last}, and {} of its invoices are sent within 2 hours with \
          “{chosen}”, against {} with “{other}”.",

@@ -2,7 +2,7 @@
 
 use crate::system::journal::{Entry, Step};
 use crate::system::{DRAINED_LENGTH, Message, SLICE, SOON, System, SystemRun};
-use crate::{knobs, lab};
+use crate::{knobs, parameters};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
@@ -67,7 +67,7 @@ fn follow(samples: &mut BTreeMap<usize, Sample>, at: Time, &Entry { message, ste
 /// # Errors
 /// Fails if the run ends before then, or if the grid would misrepresent the settings.
 pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
-    let (system, minutes) = (lab::system(values), until as usize);
+    let (system, minutes) = (parameters::system(values), until as usize);
     if SLICE * minutes as u64 > system.end {
         return Err(format!("the run ends before minute {until}; raise run_lasts"));
     }

@@ -1,0 +1,25 @@
+//! Turns the lab's knobs into a system.
+
+use crate::knobs;
+use crate::system::{FAULT_START, SOON, System};
+use design_kit::lab::KnobValues;
+use design_kit::units::mins;
+use sim::ms;
+
+pub(crate) fn system(values: &KnobValues) -> System {
+    let end = mins(values.get(&knobs::RUN_LENGTH) as u64);
+    System {
+        rate: values.get(&knobs::ARRIVAL_RATE),
+        invoices: values.get(&knobs::INVOICES) / 100.0,
+        workers: values.get(&knobs::WORKERS) as usize,
+        work: ms(values.get(&knobs::PROCESSING_TIME) as u64),
+        useful: mins(values.get(&knobs::NOTIFICATION_TTL) as u64),
+        again: values.get(&knobs::CUSTOMERS_RETRY),
+        outage: mins(values.get(&knobs::OUTAGE_DURATION) as u64),
+        rush: values.get(&knobs::TRAFFIC_SPIKE),
+        crowd: values.get(&knobs::BURST) as u32,
+        judged: (FAULT_START, (end - SOON).max(FAULT_START + (end - FAULT_START) / 3)),
+        end,
+        ..System::default()
+    }
+}
