@@ -27,12 +27,14 @@ export class GoalChart {
   /** @type {(GoalPicture | undefined)[]} */
   #pictures = [];
   #isFinished = false;
+  #isRelabelled;
   #view;
 
   /** @param {GoalData} goal @param {string} id */
   constructor(goal, id) {
     const views = viewsOf(goal);
     this.#view = views[0];
+    this.#isRelabelled = Boolean(goal.series);
     const choices = views.map(view => {
       const radio = make('input', { type: 'radio', name: id, checked: view === this.#view });
       radio.onchange = () => {
@@ -52,6 +54,12 @@ export class GoalChart {
     this.#isFinished = isFinished;
     const { run, target } = this.#view;
     const figure = pictures[run]?.figures.find(({ key }) => key === target.chart);
-    if (figure) this.frame.replaceChildren(labFigure(figure.svg, target.caption ?? figure.caption, !isFinished));
+    if (!figure) return;
+    const caption = target.caption ?? figure.caption;
+    this.frame.replaceChildren(labFigure(figure.svg, caption, !isFinished));
+    if (!this.#isRelabelled) return;
+    // The lab's own description names series that the goal has renamed or removed.
+    this.frame.querySelector('title')?.replaceChildren(caption);
+    this.frame.querySelector('desc')?.replaceChildren('The targets above give the results.');
   }
 }

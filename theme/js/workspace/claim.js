@@ -144,7 +144,7 @@ export function panel(step, claim, draft) {
     if (hadFocus) body.querySelector('p')?.focus();
   });
   const about = step.scorecard?.compare.find(({ name }) => name === given.name)?.about;
-  const comparison = `For comparison, another answer gets ${given.claim.text}: “${given.name}”.${about ? ` (${about})` : ''}`;
+  const comparison = `For comparison, an answer called “${given.name}” gets ${given.claim.text}.${about ? ` (${about})` : ''}`;
   return make(
     'div',
     { className: 'answer-panel claim-panel', id: `workspace-${step.kind}-claim` },

@@ -158,7 +158,7 @@ impl Drill {
 
     /// A sentence on how a scenario's objectives differ from the SLOs, if they do.
     fn special_terms(&self, scenario: &Scenario) -> Option<String> {
-        let grace = (scenario.grace > 0.0).then(|| format!("judging starts after {}", scenario.grace_text()));
+        let grace = (scenario.grace > 0.0).then(|| format!("the SLOs apply after {}", scenario.grace_text()));
         let targets = scenario.on_time.iter().map(|(name, percent)| match percent {
             0.0 => format!("`{name}` requests don't count"),
             _ => format!("{percent}% of `{name}` requests must be on time"),
@@ -177,6 +177,6 @@ impl Drill {
             (only, []) => only.clone(),
             (last, others) => format!("{}, and {last}", others.join(", ")),
         };
-        Some(format!(" For {}, {terms}.", scenario.name))
+        Some(format!(" In the scenario “{}”, {terms}.", scenario.name))
     }
 }

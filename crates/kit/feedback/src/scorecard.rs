@@ -114,8 +114,8 @@ pub fn describe(declared: &Scorecard, rows: &[Row], rival: &Compared) -> String 
     let measures = |standing| name_measures(rows.iter().filter(|row| standing_on(row) == Some(standing)));
     let overall = match (measures(Standing::Better), measures(Standing::Worse)) {
         (None, None) => "indistinguishable from it".into(),
-        (Some(better), None) => format!("never worse, and is better on {better}"),
-        (None, Some(worse)) => format!("never better, and is worse on {worse}"),
+        (Some(better), None) => format!("better on {better}. Yours is worse on none"),
+        (None, Some(worse)) => format!("worse on {worse}. Yours is better on none"),
         (Some(better), Some(worse)) => format!("better on {better}. Yours is worse on {worse}"),
     };
     format!("{}{role}. {about}{verdict} Yours is {overall}.", rival.name)
@@ -125,7 +125,7 @@ pub fn describe(declared: &Scorecard, rows: &[Row], rival: &Compared) -> String 
 fn name_measures<'a>(mut rows: impl Iterator<Item = &'a Row<'a>>) -> Option<String> {
     let first = rows.next()?.measure();
     Some(match rows.count() {
-        0 => first,
+        0 => format!("one measure: {first}"),
         others => format!("{} measures, including {first}", others + 1),
     })
 }

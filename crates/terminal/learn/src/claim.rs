@@ -194,7 +194,7 @@ impl<'a> Stage<'a> {
         let scorecard = self.session.catalogue.step(self.at).scorecard.as_ref();
         let about = scorecard.and_then(|scorecard| scorecard.about(name));
         let about = about.map_or_else(String::new, |about| format!(" ({about})"));
-        let comparison = format!("For comparison, another answer gets {}: “{name}”.{about}", claim.text);
+        let comparison = format!("For comparison, an answer called “{name}” gets {}.{about}", claim.text);
         let text = format!("{} {comparison}", self.claim.question);
         format!("{}\n\n{}\n", term.tone(Tone::Strong, &title), term.hang("", 2, &text))
     }

@@ -29,11 +29,11 @@ fn repairs_stay_hidden_until_the_diagnosis_is_right() {
     let menu = right.menu.unwrap();
     assert!(
         menu.goal
-            .contains("For the incident, 85% of `api` requests must be on time, and 99% of `pages` requests must be")
+            .contains("“the incident”, 85% of `api` requests must be on time, and 99% of `pages` requests must be")
     );
     assert!(
         menu.goal
-            .contains("For a normal peak, errors at `events` must not exceed 1%.")
+            .contains("“a normal peak”, errors at `events` must not exceed 1%.")
     );
 }
 

@@ -105,6 +105,27 @@ fn a_comparison_names_the_measures_that_differ() {
 }
 
 #[test]
+fn a_comparison_says_which_way_a_measure_differs() {
+    let fixture = Fixture::new();
+    let mut scores = compared(&fixture, Role::Reference).scores;
+    let worse = scores
+        .iter_mut()
+        .find(|s| s.direction == judge::report::Direction::AtMost)
+        .unwrap();
+    worse.value *= 3.0;
+    let expected = format!(
+        "Our solution. It passes. Yours is worse on one measure: {} ",
+        worse.objective
+    );
+    stub(&fixture, &scores);
+    let out = fixture.learn(&["check", "02/operate"]).out;
+    assert!(
+        out.split_whitespace().collect::<Vec<_>>().join(" ").contains(&expected),
+        "{out}"
+    );
+}
+
+#[test]
 fn the_best_result_is_kept() {
     let (fixture, _) = checked(Role::Reference);
     let original = compared(&fixture, Role::Reference).scores;
@@ -198,7 +219,7 @@ fn a_wrong_claim_is_final_earns_its_points_and_counts_towards_calibration() {
     let (fixture, _) = checked(Role::Reference);
     let question = fixture.learn(&["claim"]).out;
     assert!(
-        question.contains("For comparison, another answer gets") && !question.contains("30.0%"),
+        question.contains("For comparison, an answer called") && !question.contains("30.0%"),
         "{question}"
     );
     assert_eq!(fixture.learn(&["claim", "02/operate", "20", "10"]).code, 2);
