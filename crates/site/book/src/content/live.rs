@@ -44,6 +44,8 @@ pub(crate) struct LiveFigure {
     pub title: String,
     #[serde(default)]
     pub answers: Vec<Answer>,
+    /// How to read the picture. Unlike a caption, it is always shown.
+    pub guide: Option<String>,
     /// The caption until the result is shown.
     pub before: String,
     /// The lab settings that all runs share.

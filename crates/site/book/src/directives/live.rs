@@ -11,6 +11,7 @@ pub(super) use words::for_terminal;
 use super::blocks::{self, NARROW, WIDE};
 use super::{Cx, Page, inline};
 use crate::content::catalogue::Entry;
+use crate::content::interactive::phrase;
 use crate::content::live::{Drawing, FILE, LiveFigure, Position};
 use crate::content::pictures::{Lab, named};
 use crate::support::html::{decode, json_script};
@@ -55,9 +56,13 @@ fn html(cx: &Cx<'_>, page: &Page, design: &Entry, name: &str, figure: &LiveFigur
             said.summary
         );
     }
+    let guide = match &figure.guide {
+        Some(text) => format!("<p class=\"live-guide\">{}</p>", phrase::html(text)?),
+        None => String::new(),
+    };
     Ok(format!(
         "<figure class=\"live\" id=\"{id}\" data-drawing=\"{}\" aria-labelledby=\"{id}-title\">\
-         <figcaption><span class=\"live-title\" id=\"{id}-title\">{}</span></figcaption>\
+         <figcaption><span class=\"live-title\" id=\"{id}-title\">{}</span></figcaption>{guide}\
          <details class=\"live-text\" open><summary class=\"needs-script\">Show every result as text</summary>\
          <p>{}</p><div class=\"live-positions\">{items}</div>{}</details>\
          <script type=\"application/json\">{}</script></figure>",
