@@ -64,11 +64,13 @@ function drawGauge(gauge, frame, width) {
   const limit = markedLimit(gauge);
   if (!limit) return { body, height: 32 };
   const tick = (limit.value / total) * width;
-  const halfWord = widthOf(limit.word) / 2;
-  const centre = clamp(tick, halfWord, width - halfWord);
-  // Allow for the longest reading, so that the word stays in one place during playback.
-  const fitsAbove = centre - halfWord > widthOf(readingOf(gauge, total, width)) + 12;
-  body += path(box(tick - 1, 17, 2, 15), 'solid') + text(centre, fitsAbove ? 14 : 43, limit.word, 'middle');
+  const note = `${limit.value}${gauge.format === 'percent' ? '%' : ''} ${limit.word}`;
+  // Digits and round letters are wider than the estimate's average.
+  const halfNote = widthOf(note) / 2 + 8;
+  const centre = clamp(tick, halfNote, width - halfNote);
+  // Allow for the longest reading, so that the note stays in one place during playback.
+  const fitsAbove = centre - halfNote > widthOf(readingOf(gauge, total, width)) + 12;
+  body += path(box(tick - 1, 17, 2, 15), 'solid') + text(centre, fitsAbove ? 14 : 43, note, 'middle');
   return { body, height: fitsAbove ? 32 : 43 };
 }
 
