@@ -113,6 +113,7 @@ fn a_comparison_says_which_way_a_measure_differs() {
         .find(|s| s.direction == judge::report::Direction::AtMost)
         .unwrap();
     worse.value *= 3.0;
+    worse.text = format!("{:.1}%", worse.value);
     let expected = format!(
         "Our solution. It passes. Yours is worse on one measure: {} ",
         worse.objective
