@@ -107,6 +107,19 @@ test.describe('with reduced motion', () => {
     ]);
   });
 
+  test('a grid draws the cells that its gauge counts, and keeps its guide', async ({ page }) => {
+    await page.goto('designs/02-fan-out-search/debrief.html');
+    const figure = page.locator('#figure-slowest');
+    const stage = figure.locator('.live-stage').last();
+    for (const time of ['8', '14', '200']) {
+      await figure.getByRole('slider').fill(time);
+      const left = /Shards left: (\d+)/.exec((await stage.textContent()) ?? '')?.[1];
+      const outline = await stage.locator('svg > path.failed').getAttribute('d');
+      expect(outline?.match(/M/g)).toHaveLength(Number(left));
+    }
+    await expect(figure.getByText('Each square is one leaf.')).toBeVisible();
+  });
+
   test('a chart shows one position at a time, and paper shows them all', async ({ page }) => {
     await page.goto(FLEET);
     const [chart, grid] = [page.locator('#figure-relapse'), page.locator('#figure-limits')];

@@ -25,7 +25,12 @@ const frameAt = ({ step, gauges }, time) => Math.min(Math.floor(time / step + 1e
 /** @param {GridRecording} recording @param {number} frame @returns {MachineLook[]} */
 function looksAt({ columns, rows, changes }, frame) {
   const looks = Array.from({ length: columns * rows }, () => /** @type {MachineLook} */ ('healthy'));
-  for (const [from, machine, look] of changes) if (from <= frame) looks[machine] = look;
+  let [from, machine] = [0, 0];
+  for (const [frames, machines, look] of changes) {
+    from += frames;
+    machine += machines;
+    if (from <= frame) looks[machine] = look;
+  }
   return looks;
 }
 

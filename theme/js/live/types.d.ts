@@ -38,7 +38,8 @@ interface GridRecording {
   headings: [firstRow: number, text: string][];
   unit: string;
   step: number;
-  changes: [frame: number, machine: number, look: MachineLook][];
+  /** The frame and the machine are relative to those of the previous change. */
+  changes: [frames: number, machines: number, look: MachineLook][];
   followed: number[];
   gauges: RecordedGauge[];
 }

@@ -101,6 +101,24 @@ fn chart(
     ))
 }
 
+/// Makes each frame and machine in a grid's changes relative to the previous change's, which compresses far better.
+fn with_relative_changes(mut recording: Value) -> Value {
+    let mut previous = [0, 0];
+    for change in recording
+        .get_mut("changes")
+        .and_then(Value::as_array_mut)
+        .into_iter()
+        .flatten()
+    {
+        for (field, previous) in previous.iter_mut().enumerate() {
+            let absolute = change[field].as_i64().unwrap_or_default();
+            change[field] = json!(absolute - *previous);
+            *previous = absolute;
+        }
+    }
+    recording
+}
+
 /// What the page's script needs, as `theme/js/live/types.d.ts` describes it.
 fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Result<Value, String> {
     let mut positions = Vec::new();
@@ -111,7 +129,7 @@ fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Resu
                 let recording = cx
                     .simulator
                     .recording(design, until, &figure.settings(position, side, ""))?;
-                checks::recording(figure, &recording).map(|()| recording)
+                checks::recording(figure, &recording).map(|()| with_relative_changes(recording))
             };
             let recording = figure.time.map(|time| record(time.until)).transpose()?;
             runs.push(json!({ "outcome": text, "isGood": outcome.good, "recording": recording }));
