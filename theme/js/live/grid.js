@@ -29,7 +29,8 @@ function looksAt({ columns, rows, changes }, frame) {
   for (const [frames, machines, look] of changes) {
     from += frames;
     machine += machines;
-    if (from <= frame) looks[machine] = look;
+    if (from > frame) break;
+    looks[machine] = look;
   }
   return looks;
 }
@@ -105,18 +106,20 @@ export function gridDrawing(data, { from, until }) {
       const grid = gridOf(run);
       const frame = frameAt(grid, time);
       const pitch = Math.min(MAX_PITCH, width / grid.columns);
-      const topOf = (/** @type {number} */ row) =>
-        22 + row * pitch + HEADING_HEIGHT * grid.headings.filter(([first]) => first <= row).length;
+      const tops = Array.from(
+        { length: grid.rows + 1 },
+        (_, row) => 22 + row * pitch + HEADING_HEIGHT * grid.headings.filter(([first]) => first <= row).length,
+      );
       const layers = new Layers(LAYERS);
       /** @type {(look: string, machine: number, size: number) => void} */
       const add = (look, machine, size) => {
         const [column, row] = [Math.floor(machine / grid.rows), machine % grid.rows];
-        addMachine(layers, look, (column + 0.5) * pitch, topOf(row) + pitch / 2, size);
+        addMachine(layers, look, (column + 0.5) * pitch, tops[row] + pitch / 2, size);
       };
       looksAt(grid, frame).forEach((look, machine) => add(look, machine, 0.8 * pitch));
       if (showsFollowed) for (const machine of grid.followed) add('followed', machine, pitch + 1);
-      let [body, height] = [text(0, 14, title, 'title') + layers, topOf(grid.rows)];
-      for (const [row, heading] of grid.headings) body += text(0, topOf(row) - 5, heading);
+      let [body, height] = [text(0, 14, title, 'title') + layers, tops[grid.rows]];
+      for (const [row, heading] of grid.headings) body += text(0, tops[row] - 5, heading);
       for (const gauge of grid.gauges) {
         const drawn = drawGauge(gauge, frame, grid.columns * pitch);
         body += moved(0, height, drawn.body);

@@ -4,7 +4,7 @@ pub use design_schema::recording::{Attempt, Format, Gauge, Grid, Limit, Look, Qu
 
 use crate::lab::KnobValues;
 
-/// Records the lab's first side with [`crate::lab::SEED`], up to a time in the recording's own unit.
+/// Records one of the lab's sides with [`crate::lab::SEED`], up to a time in the recording's own unit.
 ///
 /// It fails if the drawing could not show these settings truthfully.
 pub type Recorder = fn(knobs: &KnobValues, until: f64) -> Result<Recording, String>;
