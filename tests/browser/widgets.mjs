@@ -1,42 +1,4 @@
-// Where the labs, worksheets and calculators of a book are, and what a reader does with them.
-import { pagesOf } from './browser.mjs';
-
-/** The pages that hold each kind of widget, chosen designs only. */
-export async function widgetsOf(check, browser, base) {
-  const found = { lab: [], sheet: [], calculator: [], gate: [] };
-  for (const path of await pagesOf(browser, base)) {
-    if (/^(print|404|toc)\.html$/.test(path)) continue;
-    const html = await (await fetch(base + path)).text();
-    if (html.includes('<design-lab')) found.lab.push(path);
-    if (html.includes('<design-worksheet')) found.sheet.push(path);
-    if (html.includes('<block-calculator')) found.calculator.push(path);
-    if (html.includes('<details class="gate"')) found.gate.push(path);
-  }
-  // Checks use the first page, and a calculator in a debrief's fold doesn't start.
-  found.calculator.sort((a, b) => found.gate.includes(a) - found.gate.includes(b));
-  for (const [what, where] of Object.entries(found)) check(where.length > 0, `no page holds a ${what}`);
-  return found;
-}
-
-/** What a check calls a page: its design, or its folder. */
-export const name = path => path.split('/').at(-2) ?? path;
-
-/** Waits until the lab is in a state. */
-export const state = (page, name) => page.waitForFunction(s => document.querySelector('design-lab').dataset.state === s, {}, name);
-
-/** Leaves an unlocked lab's goal, if it opened on one, and waits until the full lab is in a state. */
-export const fullLab = async (page, name = 'complete') => {
-  await page.waitForSelector('design-lab.is-open');
-  await page.evaluate(() => document.querySelector('.goal-skip')?.click());
-  await state(page, name);
-};
-
-/** Opens the full lab without a commit. */
-export const anyway = async page => {
-  await page.waitForSelector('.lab-locked button');
-  await page.click('.lab-locked button');
-  await fullLab(page);
-};
+// What a reader does with a worksheet. These work in Playwright and, for Firefox, in Puppeteer.
 
 /** Answers every question of a worksheet, in the class view; `over` names other intervals for some. */
 export const fill = (page, over = {}) => page.evaluate(entries => {
@@ -74,13 +36,3 @@ export const explainMisses = page => page.evaluate(() => {
     body.querySelector('.btn').click();
   }
 });
-
-/** The words for which the menus of a map have no room. */
-export const cramped = page => page.$$eval('.map-choose select', all => all.flatMap(select => {
-  const pen = document.createElement('canvas').getContext('2d');
-  const style = getComputedStyle(select);
-  pen.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`;
-  // The arrow of a menu takes some 20 px.
-  const room = select.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight) - 20;
-  return [...select.options].map(o => o.text).filter(words => pen.measureText(words).width > room);
-}));

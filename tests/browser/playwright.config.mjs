@@ -1,0 +1,26 @@
+// @ts-check
+// `npm test` tests a built book in the installed browsers. See docs/testing.md.
+import { defineConfig } from '@playwright/test';
+import { EVERYTHING } from './book.mjs';
+import { CHROMIUM } from './browsers.mjs';
+
+const MINUTE = 60_000;
+
+export default defineConfig({
+  testDir: 'specs',
+  outputDir: '../../target/playwright',
+  reporter: 'list',
+  grepInvert: EVERYTHING ? undefined : /@nightly/,
+  forbidOnly: Boolean(process.env.CI),
+  fullyParallel: true,
+  workers: 2,
+  // CI runs other checks beside these, so only a hang should reach a timeout.
+  timeout: (EVERYTHING ? 10 : 3) * MINUTE,
+  expect: { timeout: MINUTE },
+  use: {
+    viewport: { width: 1366, height: 768 },
+    actionTimeout: MINUTE,
+    screenshot: 'only-on-failure',
+    launchOptions: CHROMIUM,
+  },
+});

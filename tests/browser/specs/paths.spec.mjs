@@ -1,0 +1,92 @@
+// @ts-check
+// The short paths, followed with only the buttons that they offer.
+import { pathToFileURL } from 'node:url';
+import { BOOK } from '../book.mjs';
+import { withModules } from '../modules/index.mjs';
+import { expect, test } from '../test.mjs';
+import { explainMisses } from '../widgets.mjs';
+
+test('the one-hour path leads through predictions, a goal and a debate to the debrief', async ({ learner, page }) => {
+  const bar = page.locator('.path-bar');
+  await page.goto('index.html');
+  await learner.press('Solve a design', 'link');
+  await expect(bar).toContainText('One-hour path, step 1 of 4');
+  await expect(page.locator('.kicker')).toContainText('About 5 min');
+  await learner.press('Make your first prediction', 'link');
+  await expect(bar).toContainText('Skip to: Take a side');
+  for (let question = 1; question <= 6; question++) {
+    await page.getByRole('button', { name: `Question ${question},` }).click();
+    await page.locator('.question.current input').nth(0).fill('20');
+    await page.locator('.question.current input').nth(1).fill('50');
+    await learner.press(/^Commit and/);
+  }
+  await explainMisses(page);
+  await learner.press('Give your verdict');
+  await page.locator('[name="verdict.decision"]').fill('Retry once, unless the load doubles.');
+  await learner.press('Compare with ours');
+  await learner.press('Open the lab', 'link');
+  await expect(bar).toContainText('Skip to: Take a side');
+  for (const [name, stop] of Object.entries({ 'Retry budget': '1', 'Initial backoff': '5', 'Queue size': '1' }))
+    await page.getByRole('slider', { name, exact: true }).fill(stop);
+  await expect(page.locator('.lab-frame + .path-next')).toContainText('Next: Take a side');
+  await bar.getByText('Next: Take a side').click();
+  await expect(bar).toContainText('step 3 of 4');
+  await expect(bar).toContainText('Skip to: Read the debrief');
+  await page.goto('designs/04-retry-storm/index.html');
+  await learner.press('Back to: Take a side in the debate', 'link');
+  await expect(page.locator('.debate h2')).toBeInViewport();
+  for (const round of [0, 1]) await page.locator('.vote').nth(round).getByRole('button').first().click();
+  await learner.expectAccessible();
+  await page.locator('.debate + .path-next a').click();
+  await page.locator('.gate[open] .path-next a').click();
+  const ending = page.locator('.path-ending');
+  await expect(ending.locator('h1')).toHaveText('You have finished the one-hour path');
+  await expect(ending.locator('ul li')).toHaveText([
+    /6 predictions.*held 2 of/,
+    /1 lab goal/,
+    /1 debate/,
+    /1 debrief/,
+    /your verdict/,
+  ]);
+  await expect(ending.locator('ol li:visible')).toHaveCount(3);
+  await expect(ending.locator('.btn')).toHaveAttribute('href', 'drills/01.html');
+  await learner.expectAccessible();
+  expect(String(await learner.download('Export answers'))).toContain('04-retry-storm/debate.toml');
+  await learner.press('See all your progress', 'link');
+  const progress = page.locator('.reader-progress');
+  await expect(progress).toContainText(/1 predicted, 1 fixed in the lab, 1 debated.*04, question 1/s);
+  await expect(progress).not.toContainText(/overconfident|\w_\w|solved/);
+  expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
+});
+
+test('a path matches its list, survives a detour and is left with one click, from disk', async ({ learner, page }) => {
+  const book = `${pathToFileURL(BOOK)}/`;
+  await page.goto(`${book}paths.html`);
+  const problems = await withModules(page, ({ Paths }) => {
+    return Paths.ALL.flatMap(({ id, steps }) => {
+      const items = [...document.querySelectorAll(`[data-path=${id}] li`)];
+      const links = items.map(item => item.querySelector('a')?.getAttribute('href')?.split('#')[0]);
+      const pages = steps.map(stops => stops.map(({ href }) => href.split('#')[0]));
+      const matches = items.length === steps.length && links.every((link, i) => !link || link === pages[i][0]);
+      return matches ? pages.flat().filter(address => !Paths.nameOf(address)) : id;
+    });
+  });
+  expect(problems).toEqual([]);
+  await learner.press('Start the interview path', 'link');
+  await expect(page.locator('.path-bar')).toContainText('Interview path, step 1 of 6');
+  await page.goto(`${book}method.html`);
+  await learner.press('Continue from here');
+  await page.locator('.path-bar').getByText('Next: 01 Photo store').click();
+  await expect(page.locator('.path-bar')).toContainText('step 3 of 6');
+  await page.goto(`${book}map.html`);
+  await learner.press('Back to: 01 Photo store', 'link');
+  await page.goto(`${book}designs/07-quorum-store/discuss.html`);
+  await expect(page.locator('.path-bar')).toContainText('step 3 of 6');
+  await learner.press('Continue from here');
+  await expect(page.locator('.path-bar')).toContainText('step 4 of 6');
+  // A path doesn't reveal the answers to predictions that were skipped.
+  await expect(page.locator('.debate')).toBeHidden();
+  await learner.press('Leave path');
+  await expect(page.locator('.path-bar, .path-next')).toHaveCount(0);
+  await expect(page.locator('.reading-path [rel=next]')).toBeVisible();
+});

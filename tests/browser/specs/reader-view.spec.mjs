@@ -1,0 +1,40 @@
+// @ts-check
+// What Readability, the library behind Firefox's reader view, keeps of pages with folded answers.
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { expect, test } from '../test.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+/** The share of these passages that reader view shows. @param {Page} page @param {string} selector */
+async function shareShown(page, selector) {
+  const library = readFileSync(createRequire(import.meta.url).resolve('@mozilla/readability/Readability.js'), 'utf8');
+  const article = await page.evaluate(`{ ${library}; new Readability(document.cloneNode(true)).parse().textContent }`);
+  // A short passage may also occur elsewhere on the page.
+  const passages = (await page.locator(selector).allTextContents()).filter(text => text.length > 60);
+  return passages.filter(text => String(article).includes(text.trim())).length / passages.length;
+}
+
+for (const javaScriptEnabled of [true, false]) {
+  test.describe(javaScriptEnabled ? 'with JavaScript' : 'without JavaScript', () => {
+    test.use({ javaScriptEnabled });
+
+    test("reader view shows a review's proposal without its key", async ({ page }) => {
+      for (const number of ['01', '02', '03', '04', '05']) {
+        await page.goto(`reviews/${number}.html`);
+        expect.soft(await shareShown(page, '.review-key p'), number).toBe(0);
+        expect.soft(await shareShown(page, '.review-target'), number).toBe(1);
+      }
+    });
+  });
+}
+
+test('reader view shows other folded answers only once they are open', async ({ page }) => {
+  for (const url of ['drills/01.html', 'reality/r1-election.html', 'blocks/overload-and-retries.html']) {
+    await page.goto(url);
+    const fold = 'details:is(.gate, .spoiler)';
+    expect(await shareShown(page, `${fold} p`), url).toBe(0);
+    await page.locator(fold).evaluateAll(all => all.forEach(each => each.setAttribute('open', '')));
+    await expect.poll(() => shareShown(page, `${fold} p`)).toBeGreaterThan(0);
+  }
+});
