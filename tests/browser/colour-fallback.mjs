@@ -1,11 +1,11 @@
 // @ts-check
 // Simulates a browser without CSS light-dark() by giving the function an unknown name in every style sheet.
 
-/** Lists the first few colours that differ without light-dark(), in either scheme. @param {import('puppeteer-core').Page} page */
+/** Lists the first few colours that differ without light-dark(), in either scheme. @param {import('@playwright/test').Page} page */
 export async function fallbackDifferences(page) {
   const found = [];
-  for (const value of ['dark', 'light']) {
-    await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value }]);
+  for (const value of /** @type {const} */ (['dark', 'light'])) {
+    await page.emulateMedia({ colorScheme: value });
     found.push(
       ...(await page.evaluate(async scheme => {
         const root = document.documentElement;

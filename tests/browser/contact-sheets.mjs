@@ -2,8 +2,8 @@
 // node contact-sheets.mjs BOOK OUT DECK…: draws each deck as OUT/DECK.png. Lists the slides that overflow, and each
 // figure's smallest label.
 import { chromium } from '@playwright/test';
-import { LABEL_SIZE, brokenByPhones, figureLabels, openEverySlide, overflowing } from './workspace/slides.mjs';
-import config from './workspace/playwright.config.mjs';
+import { CHROMIUM } from './browsers.mjs';
+import { LABEL_SIZE, brokenByPhones, figureLabels, openEverySlide, overflowing } from './slides.mjs';
 
 const [book, out, ...decks] = process.argv.slice(2);
 if (!decks.length) throw new Error('usage: node contact-sheets.mjs BOOK OUT DECK…');
@@ -13,7 +13,7 @@ const GRID = `
   .deck-print > :not(.slide-sheet), .slide-screen + * { display: none; }
   .slide-sheet { display: block; margin: 0; }`;
 
-const browser = await chromium.launch(config.use?.launchOptions);
+const browser = await chromium.launch(CHROMIUM);
 try {
   for (const deck of decks) {
     const page = await browser.newPage({ viewport: { width: 1960, height: 280 } });

@@ -1,10 +1,10 @@
 // @ts-check
-// node lab-times.mjs BOOK: benchmarks each lab's redraw and playback in Chromium, relative to an idle frame,
+// node lab-times.mjs: benchmarks each lab's redraw and playback in Chromium, relative to an idle frame,
 // and a goal's result, relative to the full lab's.
-// DESIGNS="01 08" selects designs.
-import assert from 'node:assert/strict';
-import { open, withBook, withBrowser } from './browser.mjs';
-import { fullLab, name, state, widgetsOf } from './widgets.mjs';
+// DESIGNS="01 08" selects designs, and EACH=all selects every one.
+import { withBook } from './benchmark.mjs';
+import { pagesWith } from './book.mjs';
+import { fullLab, labReaches } from './lab.mjs';
 
 /** Runs in the page. The median time between animation frames, in ms. */
 async function frameTime() {
@@ -59,31 +59,29 @@ async function resultTime(panel) {
   return times.sort((a, b) => a - b)[4];
 }
 
-await withBook(process.argv[2], (/** @type {string} */ base) =>
-  withBrowser(async (/** @type {unknown} */ browser) => {
-    for (const path of (await widgetsOf(assert, browser, base)).lab) {
-      /** @type {import('puppeteer-core').Page} */
-      const page = await open(browser, base);
-      await page.goto(base + path);
-      await page.locator('.lab-locked button').click();
-      const hasGoal = await page.$('.goal');
-      const goal = hasGoal && (await page.waitForSelector('.goal[data-state=complete]'));
-      const goalResult = await goal?.evaluate(resultTime);
-      await fullLab(page);
-      const labResult = goalResult && (await page.$eval('design-lab', resultTime));
-      const idle = await page.evaluate(frameTime);
-      const redraw = await page.$eval('design-lab', redrawTime);
-      await state(page, 'complete');
-      await page.locator('.lab-watch > summary').click();
-      await page.locator('.player button::-p-text(Play)').click();
-      const playback = await page.evaluate(frameTime);
-      const format = (/** @type {number} */ ms) => `${ms.toFixed(0)} ms (${(ms / idle).toFixed(1)}× an idle frame)`;
-      console.log(`${name(path)}: p95 redraw ${format(redraw)}, playback frame ${format(playback)}`);
-      if (goalResult && labResult) {
-        const ratio = (goalResult / labResult).toFixed(2);
-        console.log(`${name(path)}: goal result ${goalResult.toFixed(0)} ms (${ratio}× the full lab's default run)`);
-      }
-      await page.close();
+await withBook(async context => {
+  for (const path of pagesWith('<design-lab')) {
+    const design = path.split('/')[1];
+    const page = await context.newPage();
+    const lab = page.locator('design-lab');
+    await page.goto(path);
+    await page.locator('.lab-locked button').first().click();
+    const hasGoal = await page.locator('.goal').count();
+    const goalResult = hasGoal && (await page.locator('.goal[data-state=complete]').evaluate(resultTime));
+    await fullLab(page);
+    const labResult = goalResult && (await lab.evaluate(resultTime));
+    const idle = await page.evaluate(frameTime);
+    const redraw = await lab.evaluate(redrawTime);
+    await labReaches(page, 'complete');
+    await page.locator('.lab-watch > summary').click();
+    await page.locator('.player').getByRole('button', { name: 'Play' }).click();
+    const playback = await page.evaluate(frameTime);
+    const format = (/** @type {number} */ ms) => `${ms.toFixed(0)} ms (${(ms / idle).toFixed(1)}× an idle frame)`;
+    console.log(`${design}: p95 redraw ${format(redraw)}, playback frame ${format(playback)}`);
+    if (goalResult && labResult) {
+      const ratio = (goalResult / labResult).toFixed(2);
+      console.log(`${design}: goal result ${goalResult.toFixed(0)} ms (${ratio}× the full lab's default run)`);
     }
-  }),
-);
+    await page.close();
+  }
+});

@@ -9,9 +9,11 @@ const MINUTE = 60_000;
 export default defineConfig({
   testDir: 'specs',
   outputDir: '../../target/playwright',
-  reporter: 'list',
+  reporter: [['list'], ['./skip-reporter.mjs']],
   grepInvert: EVERYTHING ? undefined : /@nightly/,
   forbidOnly: Boolean(process.env.CI),
+  // Otherwise, a browser that hangs in every test would keep CI busy for hours.
+  maxFailures: process.env.CI ? 10 : 0,
   fullyParallel: true,
   workers: 2,
   // CI runs other checks beside these, so only a hang should reach a timeout.

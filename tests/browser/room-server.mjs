@@ -1,23 +1,17 @@
 // @ts-check
-// Runs `cargo room` on the loopback interface for the browser checks.
+// Runs `cargo room` on the loopback interface for the browser tests.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-
-const program = resolve(process.env.CARGO_TARGET_DIR ?? 'target', 'debug/room');
+import { join } from 'node:path';
+import { BOOK, PROGRAMS } from './book.mjs';
 
 export class RoomServer {
   folder = mkdtempSync(join(tmpdir(), 'room-'));
   file = join(this.folder, 'room.sqlite');
   port = '0';
   links = { instructor: '', projector: '', phones: '' };
-
-  /** @param {string} book */
-  constructor(book) {
-    this.book = book;
-  }
 
   /** Starts from a file that an earlier release wrote. @param {string} release */
   startFrom(release) {
@@ -30,8 +24,8 @@ export class RoomServer {
 
   /** After `kill`, this restarts on the same port. @param {...string} flags */
   async start(...flags) {
-    const args = ['--port', this.port, '--book', this.book, '--file', this.file, ...flags];
-    const child = (this.child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] }));
+    const args = ['--port', this.port, '--book', BOOK, '--file', this.file, ...flags];
+    const child = (this.child = spawn(join(PROGRAMS, 'room'), args, { stdio: ['ignore', 'pipe', 'inherit'] }));
     // An uncaught error skips the caller's `finally`.
     const kill = () => child.kill('SIGKILL');
     process.once('exit', kill);

@@ -2,8 +2,9 @@
 // The `test` that every spec uses. It serves the book, and fails a test whose pages report a problem.
 import { test as base, expect } from '@playwright/test';
 import { BOOK } from './book.mjs';
-import { INSECURE_HOST } from './browsers.mjs';
 import { Learner } from './learner.mjs';
+import { Problems } from './problems.mjs';
+import { RoomServer } from './room-server.mjs';
 import { serve } from './serve.mjs';
 
 export { expect };
@@ -25,45 +26,10 @@ export { expect };
  * @property {Problems} problems
  * @property {(path: string, options?: TabOptions) => Promise<Page>} openTab Opens a page in a new tab of `context`.
  * @property {(options?: import('@playwright/test').BrowserContextOptions) => Promise<Context>} newProfile
+ * @property {RoomServer} room A `cargo room` that the test starts.
  * @property {Learner} learner
  * @property {Learner} elsewhere The same learner in another browser profile.
  */
-
-const LOCAL_HOSTS = ['', '127.0.0.1', 'localhost', INSECURE_HOST];
-
-/** Collects uncaught errors, console errors and warnings, HTTP errors, and requests to other machines. */
-class Problems {
-  /** @type {string[]} */
-  #seen = [];
-  /** @type {RegExp[]} */
-  #allowed = [];
-
-  /** @param {Context} context */
-  watch(context) {
-    context.on('weberror', error => this.#seen.push(`uncaught: ${error.error().stack || error.error()}`));
-    context.on('console', message => {
-      if (['error', 'warning'].includes(message.type())) {
-        this.#seen.push(`console: ${message.text()} ${message.location().url}`);
-      }
-    });
-    // Routing the requests instead would double a page's loading time, and turn off the browser's cache.
-    context.on('request', request => {
-      if (!LOCAL_HOSTS.includes(new URL(request.url()).hostname)) this.#seen.push(`external: ${request.url()}`);
-    });
-    context.on('response', response => {
-      if (response.status() >= 400) this.#seen.push(`status ${response.status()}: ${response.url()}`);
-    });
-  }
-
-  /** Excuses a problem that the test causes on purpose. @param {RegExp} pattern */
-  allow(pattern) {
-    this.#allowed.push(pattern);
-  }
-
-  unexpected() {
-    return this.#seen.filter(problem => !this.#allowed.some(pattern => pattern.test(problem)));
-  }
-}
 
 /** @type {ReturnType<typeof base.extend<Fixtures>>} */
 export const test = base.extend({
@@ -105,6 +71,12 @@ export const test = base.extend({
       return context;
     });
     for (const context of contexts) await context.close();
+  },
+  // oxlint-disable-next-line no-empty-pattern -- As above.
+  async room({}, use) {
+    const room = new RoomServer();
+    await use(room);
+    await room.close();
   },
   learner: ({ page }, use) => use(new Learner(page)),
   elsewhere: async ({ newProfile }, use) => use(new Learner(await (await newProfile()).newPage())),

@@ -1,21 +1,19 @@
 // @ts-check
-// node verdict-times.mjs BOOK [NN/STEP …]: times Run to verdict in Chromium beside save to verdict with
+// node verdict-times.mjs [NN/STEP …]: times Run to verdict in Chromium beside save to verdict with
 // `cargo learn check`, on each reference solution. Native runs use a copy of the workspace in target/verdict-times.
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { open, withBook, withBrowser } from './browser.mjs';
-import { workspaceOf } from './workspace-actions.mjs';
+import { withBook } from './benchmark.mjs';
+import { ROOT } from './book.mjs';
+import { Learner } from './learner.mjs';
 
-/** @typedef {import('puppeteer-core').Page} Page */
 /** @typedef {{id: string, design: string, file: string, source: string}} Step */
 
 const ROUNDS = 3;
-const root = fileURLToPath(new URL('../../', import.meta.url));
-const scratch = join(root, 'target/verdict-times');
-const [book, ...selected] = process.argv.slice(2);
-const trackedFiles = execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding: 'utf8' }).split('\0').slice(0, -1);
+const scratch = join(ROOT, 'target/verdict-times');
+const selected = process.argv.slice(2);
+const trackedFiles = execFileSync('git', ['ls-files', '-z'], { cwd: ROOT, encoding: 'utf8' }).split('\0').slice(0, -1);
 
 /** @param {number[]} values */
 function median(values) {
@@ -29,7 +27,7 @@ function findSteps() {
   const all = trackedFiles.flatMap(path => {
     const [, design, file, kind] = /^solutions\/([^/]+)\/(src\/step\d_(\w+)\.rs)$/.exec(path) ?? [];
     if (!design) return [];
-    return { id: `${design.slice(0, 2)}/${kind}`, design, file, source: readFileSync(join(root, path), 'utf8') };
+    return { id: `${design.slice(0, 2)}/${kind}`, design, file, source: readFileSync(join(ROOT, path), 'utf8') };
   });
   const unknown = selected.find(id => !all.some(step => step.id === id));
   if (unknown) throw new Error(`${unknown} is not a coding step; name one such as 02/operate`);
@@ -45,17 +43,9 @@ function timeNative({ id, design, file, source }) {
   return (performance.now() - start) / 1000;
 }
 
-/** Loads the page with the solution as its draft. @param {Page} page @param {string} base @param {Step} step */
-async function openWorkspace(page, base, step) {
-  await page.goto(`${base}designs/${step.design}/exercise.html`);
-  const workspace = await workspaceOf(page, step.id.split('/')[1]);
-  await workspace.paste(step.source);
-  return workspace.root;
-}
-
-/** Presses Run, and returns the seconds until the pass is shown. @param {Page} page @param {string} selector */
-function timeBrowser(page, selector) {
-  return page.$eval(selector, async host => {
+/** Presses Run, and returns the seconds until the pass is shown. @param {Learner} learner */
+function timeBrowser(learner) {
+  return learner.step.evaluate(async host => {
     const start = performance.now();
     /** @type {HTMLElement} */ (host.querySelector('.workspace-toolbar button')).click();
     const state = () => host.getAttribute('data-state');
@@ -71,30 +61,29 @@ function printRow(label, values) {
 }
 
 const steps = findSteps();
-for (const path of trackedFiles) cpSync(join(root, path), join(scratch, path), { preserveTimestamps: true });
+for (const path of trackedFiles) cpSync(join(ROOT, path), join(scratch, path), { preserveTimestamps: true });
 
 const COLUMNS = ['native', 'Chromium', 'ratio', 'first Run', 'ratio'];
 console.log(`Seconds, as the median of ${ROUNDS}. The first Run on a page also waits for the module to load.`);
 console.log(''.padEnd(14) + COLUMNS.map(name => name.padStart(12)).join(''));
 /** @type {number[][]} */
 const rows = [];
-await withBook(book, (/** @type {string} */ base) =>
-  withBrowser(async (/** @type {unknown} */ browser) => {
-    for (const step of steps) {
-      // The first check also compiles the design.
-      timeNative(step);
-      const native = median(Array.from({ length: ROUNDS }, () => timeNative(step)));
-      const page = await open(browser, base);
-      const selector = await openWorkspace(page, base, step);
-      const runs = [];
-      while (runs.length < ROUNDS) runs.push(await timeBrowser(page, selector));
-      await page.close();
-      const row = [native, median(runs), median(runs) / native, runs[0], runs[0] / native];
-      printRow(step.id, row);
-      rows.push(row);
-    }
-  }),
-);
+await withBook(async context => {
+  for (const step of steps) {
+    // The first check also compiles the design.
+    timeNative(step);
+    const native = median(Array.from({ length: ROUNDS }, () => timeNative(step)));
+    const learner = new Learner(await context.newPage());
+    await learner.open({ design: step.design, kind: step.id.split('/')[1] });
+    await learner.enter(step.source);
+    const runs = [];
+    while (runs.length < ROUNDS) runs.push(await timeBrowser(learner));
+    await learner.page.close();
+    const row = [native, median(runs), median(runs) / native, runs[0], runs[0] / native];
+    printRow(step.id, row);
+    rows.push(row);
+  }
+});
 const columns = COLUMNS.map((_, index) => rows.map(row => row[index]));
 printRow('median', columns.map(median));
 printRow(

@@ -17,7 +17,7 @@ pub(crate) enum Task {
     #[command(after_help = "Examples:
   cargo xtask ci --quick
   cargo xtask ci lint test
-  cargo xtask ci --no-deps browser/labs")]
+  cargo xtask ci --no-deps book/check")]
     Ci {
         #[command(flatten)]
         args: ci::Args,

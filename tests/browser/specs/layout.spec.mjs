@@ -127,8 +127,8 @@ test('printing shows every task and the code, but no solution', async ({ learner
   await expect(learner.step.locator('.step-limits table')).toBeVisible();
 });
 
-test('without JavaScript, the tasks and the toolchain remain', async ({ browser, baseURL }) => {
-  const page = await browser.newPage({ baseURL, javaScriptEnabled: false });
+test('without JavaScript, the tasks and the toolchain remain', async ({ newProfile }) => {
+  const page = await (await newProfile({ javaScriptEnabled: false })).newPage();
   await page.goto(`designs/${TENANTS}/exercise.html#3--operate`);
   expect(await page.locator('main').innerText()).toMatch(/need JavaScript[^]*check 14\/calculate[^]*check 14\/attack/);
   await page.close();

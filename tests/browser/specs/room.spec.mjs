@@ -1,10 +1,8 @@
 // @ts-check
-// A live class in `cargo room`: the speaker view, the projector and phones. ../phones.mjs covers browsers' limitations.
-import { test as base, expect } from '@playwright/test';
+// A live class in `cargo room`: the speaker view, the projector and phones. See also room-phones.spec.mjs.
 import { readFileSync } from 'node:fs';
-import { BOOK } from '../book.mjs';
 import { Learner } from '../learner.mjs';
-import { RoomServer } from '../room-server.mjs';
+import { test as base, expect } from '../test.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {(url: string, options?: { width?: number, height?: number, locale?: string, script?: () => void }) => Promise<Page>} Open */
@@ -12,29 +10,16 @@ import { RoomServer } from '../room-server.mjs';
 const DESIGN = '04-retry-storm';
 const MARKUP = '<img src=x>';
 
-/** `open` uses a new browser profile each time. @type {ReturnType<typeof base.extend<{room: RoomServer, open: Open}>>} */
+/** `open` uses a new browser profile each time. @type {ReturnType<typeof base.extend<{open: Open}>>} */
 const test = base.extend({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
-  async room({}, use) {
-    const room = new RoomServer(BOOK);
-    await use(room);
-    await room.close();
-  },
-  async open({ browser }, use) {
-    /** @type {unknown[]} */
-    const errors = [];
-    await use(async (url, { width = 360, height = 720, locale = 'en-GB', script } = {}) => {
-      const context = await browser.newContext({ viewport: { width, height }, locale });
-      context.on('weberror', error => errors.push(error.error()));
-      context.on('console', message => /Content.Security.Policy/.test(message.text()) && errors.push(message.text()));
+  open: ({ newProfile }, use) =>
+    use(async (url, { width = 360, height = 720, locale = 'en-GB', script } = {}) => {
+      const context = await newProfile({ viewport: { width, height }, locale });
       if (script) await context.addInitScript(script);
       const page = await context.newPage();
       await page.goto(url);
       return page;
-    });
-    for (const context of browser.contexts()) await context.close();
-    expect(errors).toEqual([]);
-  },
+    }),
 });
 
 /** @param {Page} page @param {string | RegExp} name */

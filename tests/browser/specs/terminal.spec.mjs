@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { ROOT } from '../book.mjs';
+import { EVERYTHING, PROGRAMS, ROOT } from '../book.mjs';
 import { CHOOSE, PHOTOS, stepOf, zipOf } from '../learner.mjs';
 import { withModules } from '../modules/index.mjs';
 import { expect, test } from '../test.mjs';
@@ -11,7 +11,6 @@ import { explainMisses } from '../widgets.mjs';
 
 /** @typedef {import('../learner.mjs').Learner} Learner */
 const DRILL = 'exercises/drills/02.toml';
-const PROGRAMS = resolve(ROOT, process.env.CARGO_TARGET_DIR ?? 'target', 'debug');
 
 /** @param {Learner} learner */
 async function solveAndClaim(learner) {
@@ -107,7 +106,7 @@ test('every kind of answer travels to the terminal and back', async ({ learner, 
   await elsewhere.page.goto('index.html');
   const calibration = elsewhere.page.locator('.calibration');
   await expect(calibration).toContainText('of your 7 intervals');
-  if (process.env.EACH === 'all') {
+  if (EVERYTHING) {
     for (const step of ['01/predict', '01/choose']) expect(run('learn', 'check', step)).toContain('✓');
     // The chart's description has the totals and the score, and then names the misses in its own way.
     run('learn', 'calibration', '--svg', 'chart.svg');

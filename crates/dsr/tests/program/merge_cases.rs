@@ -1,4 +1,4 @@
-//! The cases that the page's import also passes, in `tests/browser/workspace/merging.spec.mjs`.
+//! The cases that the page's import also passes, in `tests/browser/specs/merging.spec.mjs`.
 
 use crate::fixture::{Fixture, LEARNER_DIR, run};
 use serde_json::Value;

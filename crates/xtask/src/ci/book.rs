@@ -1,45 +1,10 @@
-//! Builds the book with its labs, and tests it in browsers.
+//! Builds the book with its labs, and checks its files.
 
-use super::{Suite, output_dir, watchdog};
+use super::{Suite, output_dir};
 use crate::{labs, repo};
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
-use std::time::Duration;
 use xshell::{Shell, cmd};
-
-/// Every script in `tests/browser` is a check, except for these libraries and tools.
-const NOT_CHECKS: &[&str] = &[
-    "axe",
-    "browser",
-    "colour-fallback",
-    "contact-sheets",
-    "drill-times",
-    "figures",
-    "goal-sweep",
-    "goals",
-    "lab-times",
-    "profile",
-    "room-server",
-    "serve",
-    "verdict-times",
-    "widgets",
-    "workspace-actions",
-];
-/// The check that is a folder of Playwright tests. It takes longest, so it starts first.
-const WORKSPACE: &str = "workspace";
-/// These start next, so that no long check is left running alone at the end.
-const SLOWEST_CHECKS: &[&str] = &[
-    "designs", "labs", "pages", "paper", "places", "sheets", "states", "storage", "system",
-];
-
-/// These test behaviour that the headless shell lacks, such as blocking insecure downloads.
-const NEED_FULL_BROWSER: &[&str] = &["phones"];
-
-/// How long a script may go without a check. This is above the scripts' 3-minute wait for a page, whose error says
-/// more, and below their 10-minute protocol timeout.
-const STALL_LIMIT: Duration = Duration::from_secs(5 * 60);
-/// With every design, a single check runs axe-core on the whole printed book.
-const NIGHTLY_STALL_LIMIT: Duration = Duration::from_secs(15 * 60);
 
 /// Collects the modules to test. CI takes the committed ones, which a clone serves, and the nightly suite compiles
 /// those that are stale. For a release, none is.
@@ -110,65 +75,4 @@ pub(super) fn chromium(sh: &Shell) -> Result<PathBuf> {
         .map(PathBuf::from)
         .or_else(installed)
         .context("Chromium was not found; install it or set CHROMIUM")
-}
-
-/// Prefers the headless shell, which opens a page in half the CPU time because it builds no browser window.
-fn chromium_for(sh: &Shell, check: &str) -> Result<PathBuf> {
-    repo::find_program(&["chromium-headless-shell"])
-        .filter(|_| sh.var_os("CHROMIUM").is_none() && !NEED_FULL_BROWSER.contains(&check))
-        .map_or_else(|| chromium(sh), Ok)
-}
-
-pub(super) fn browser_checks(sh: &Shell) -> Result<Vec<String>> {
-    let files = sh.read_dir("tests/browser")?;
-    let scripts = files
-        .iter()
-        .filter_map(|path| path.file_name()?.to_str()?.strip_suffix(".mjs"));
-    let mut checks: Vec<_> = scripts.filter(|name| !NOT_CHECKS.contains(name)).collect();
-    checks.sort_by_key(|name| !SLOWEST_CHECKS.contains(name));
-    checks.insert(0, WORKSPACE);
-    Ok(checks.into_iter().map(String::from).collect())
-}
-
-/// Runs one browser check on the given designs, or on all of them if the list is empty.
-pub(super) fn browser_check(sh: &Shell, name: &str, designs: &[&str]) -> Result<()> {
-    run_browser_check(sh, name, designs).inspect_err(|_| {
-        let stale = labs::stale_modules(&sh.current_dir(), &output_dir(sh).join("labs")).unwrap_or_default();
-        if !stale.is_empty() {
-            println!(
-                "These modules are stale: {}. If the failing page uses one, its scripts may need a newer build; run \
-                 `cargo xtask regenerate NAME`.",
-                stale.join(", ")
-            );
-        }
-    })
-}
-
-fn run_browser_check(sh: &Shell, name: &str, designs: &[&str]) -> Result<()> {
-    use_built_labs(sh);
-    sh.set_var("CHROMIUM", chromium_for(sh, name)?);
-    sh.set_var("DSR_PROGRAM", super::folder::artifacts(sh).0);
-    if let (None, Some(firefox)) = (sh.var_os("FIREFOX"), repo::find_program(&["firefox-esr", "firefox"])) {
-        sh.set_var("FIREFOX", firefox);
-    }
-    if designs.is_empty() {
-        sh.set_var("EACH", "all");
-    } else {
-        sh.set_var("DESIGNS", designs.join(" "));
-    }
-    // `origin` tests dsr's server rather than the pages.
-    let subject = if name == "origin" {
-        super::folder::artifacts(sh).0
-    } else {
-        output_dir(sh).join("book")
-    };
-    if name == WORKSPACE {
-        return Ok(cmd!(sh, "npm test").env("BOOK", subject).run()?);
-    }
-    let limit = if designs.is_empty() {
-        NIGHTLY_STALL_LIMIT
-    } else {
-        STALL_LIMIT
-    };
-    watchdog::run(|| cmd!(sh, "node tests/browser/{name}.mjs {subject}"), limit)
 }

@@ -5,6 +5,7 @@
 //! `RETRIED`. The summary repeats both, instead of reporting a plain pass.
 
 mod book;
+mod browser;
 mod changed;
 mod coverage;
 mod exercises;
@@ -28,7 +29,6 @@ mod template;
 mod testing;
 mod traces;
 mod upgrade;
-mod watchdog;
 
 pub(crate) use plan::Suite;
 
@@ -48,7 +48,7 @@ const RETRIED: &str = "RETRIED";
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Parts such as `lint`, or single steps such as `browser/labs` [default: all]
+    /// Parts such as `lint`, or single steps such as `lint/clippy` [default: all]
     #[arg(value_name = "PART")]
     parts: Vec<String>,
     /// List the selected steps without running them

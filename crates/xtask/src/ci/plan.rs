@@ -3,21 +3,17 @@
 use super::coverage::Coverage::{Full, Sample};
 use super::scheduler::Step;
 use super::{
-    book, changed, exercises, export, folder, generated, install, links, lint, newer_rust, parity, platforms, reality,
-    step_runner, template, testing, traces, upgrade,
+    book, browser, changed, exercises, export, folder, generated, install, links, lint, newer_rust, parity, platforms,
+    reality, step_runner, template, testing, traces, upgrade,
 };
 use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
-/// The designs that get the browser checks on every commit: one about load and one about replication.
-const SAMPLE_DESIGNS: [&str; 2] = ["04", "08"];
-/// These repeat their checks of shared scripts for each design, so they get only the first of the sample.
-const SINGLE_DESIGN_CHECKS: [&str; 3] = ["labs", "sheets", "states"];
-
 const BUILD_EXAMPLES: &str = "build --locked --example respond";
 
 const NEEDS_ARCHIVE: &[&str] = &["setup/programs", "folder/pack"];
+const NEEDS_SITE: &[&str] = &["setup/npm", "setup/programs", "book/build"];
 
 /// The steps of `cargo xtask ci --quick`, which need only Rust and git.
 pub(super) const QUICK: &[&str] = &[
@@ -96,7 +92,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
     steps.extend(verified.iter().map(|number| verify_design(number)));
     // Compiled here, because nothing runs beside the checks themselves.
     steps.push(cargo("setup/reality", "build --locked --package reality"));
-    steps.extend(browser_steps(sh, &SAMPLE_DESIGNS)?);
+    steps.push(Step::new("browser", |sh| browser::check(sh, Sample)).after(NEEDS_SITE));
     steps.push(
         Step::new("reality", |sh| reality::real_servers(sh, Sample))
             .after(&["setup/reality"])
@@ -157,7 +153,7 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
             .map(verify_design),
     );
     steps.extend(interpreter_steps(&folders));
-    steps.extend(browser_steps(sh, &[])?);
+    steps.push(Step::new("browser", |sh| browser::check(sh, Full)).after(NEEDS_SITE));
     steps.push(Step::new("release/reality", |sh| reality::real_servers(sh, Full)).exclusive());
     steps.push(Step::new("reality/shop", traces::predict_imported_shop).exclusive());
     steps.push(Step::new("reality/outcomes", reality::recorded_outcomes).exclusive());
@@ -220,21 +216,6 @@ fn verify_design(number: &str) -> Step {
 fn run_released_answers(designs: &[String]) -> Step {
     let args = format!("released-answers --run {}", designs.join(" "));
     xtask("exercises/released-verdicts", &args).apart_from(&["test", "shuffled", "exercises"])
-}
-
-fn browser_steps(sh: &Shell, designs: &'static [&str]) -> Result<Vec<Step>> {
-    let mut steps = Vec::new();
-    for name in book::browser_checks(sh)? {
-        let designs = match designs {
-            [_, ..] if SINGLE_DESIGN_CHECKS.contains(&name.as_str()) => &designs[..1],
-            _ => designs,
-        };
-        let step = Step::new(format!("browser/{name}"), move |sh| {
-            book::browser_check(sh, &name, designs)
-        });
-        steps.push(step.after(&["setup/npm", "setup/programs", "book/build"]));
-    }
-    Ok(steps)
 }
 
 #[cfg(test)]

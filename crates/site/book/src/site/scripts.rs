@@ -39,7 +39,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     (WARM_UP, &["bundles/home", "css/home", "css/returning"]),
 ];
 
-/// What the front page leaves out to stay within its size budget, which `tests/browser/front-page.mjs` enforces.
+/// What the front page leaves out to stay within its size budget, which `tests/browser/specs/front-page.spec.mjs` enforces.
 const NOT_ON_FRONT_PAGE: &[&str] = &[
     "katex/katex",
     "css/answers",

@@ -1,0 +1,28 @@
+//! Runs the Playwright tests against the built book.
+
+use super::coverage::Coverage;
+use super::{book, folder, output_dir};
+use crate::labs;
+use anyhow::Result;
+use xshell::{Shell, cmd};
+
+pub(super) fn check(sh: &Shell, coverage: Coverage) -> Result<()> {
+    book::use_built_labs(sh);
+    sh.set_var("BOOK", output_dir(sh).join("book"));
+    sh.set_var("DSR_PROGRAM", folder::artifacts(sh).0);
+    if coverage == Coverage::Full {
+        sh.set_var("EACH", "all");
+    }
+    Ok(cmd!(sh, "npm test").run().inspect_err(|_| mention_stale_modules(sh))?)
+}
+
+fn mention_stale_modules(sh: &Shell) {
+    let stale = labs::stale_modules(&sh.current_dir(), &output_dir(sh).join("labs")).unwrap_or_default();
+    if !stale.is_empty() {
+        println!(
+            "These modules are stale: {}. If the failing page uses one, its scripts may need a newer build; run \
+             `cargo xtask regenerate NAME`.",
+            stale.join(", ")
+        );
+    }
+}
