@@ -159,7 +159,8 @@ test('a malformed drill answer is reported with its line, and survives in a back
   await expect(elsewhere.page.locator('dialog')).toContainText('my notes');
 });
 
-test('a drill can be read by keyboard, and a failed download costs no attempt', async ({ learner }) => {
+test('a drill can be read by keyboard, and a failed download costs no attempt', async ({ learner, problems }) => {
+  problems.allow(/net::ERR_FAILED/);
   const { page } = learner;
   const drill = await openDrill(learner, '01');
   const values = page.locator('.drill-observed .panel-value', { hasNotText: '→' });

@@ -174,7 +174,8 @@ test('a link opens its run in the full lab, and its settings stay out of the goa
   await expect(page.locator('.lab-board')).toBeVisible();
 });
 
-test('a goal that cannot load says so, and can be tried again', async ({ learner, page }) => {
+test('a goal that cannot load says so, and can be tried again', async ({ learner, page, problems }) => {
+  problems.allow(/net::ERR_FAILED/);
   await page.route('**/assets/labs/04.js*', route => route.abort(), { times: 1 });
   await page.goto(PAGE);
   await learner.press('Show the lab anyway');

@@ -8,7 +8,7 @@ import { expect, test } from '../test.mjs';
 
 const PAGE_OF_EACH_DEPTH = oneOfEach(PAGES, path => path.split('/').length);
 
-/** @param {Page} page @param {string} base @param {string[]} paths */
+/** @param {Page} page @param {string | undefined} base @param {string[]} paths */
 async function expectPagesLoad(page, base, paths) {
   for (const path of paths) {
     await test.step(path, async () => {
@@ -18,28 +18,28 @@ async function expectPagesLoad(page, base, paths) {
   }
 }
 
-/** @param {Page} page @param {string} base */
+/** @param {Page} page @param {string | undefined} base */
 async function expectSearchLeadsToAPage(page, base) {
   await page.goto(`${base}designs/04-retry-storm/index.html`);
   const start = page.url();
   await page.locator('#search-toggle').click();
   await page.locator('#search-words').fill('latency');
   await page.locator('#search-results a').first().click();
-  await page.waitForURL(url => url.href.startsWith(base) && !url.href.startsWith(start));
+  await page.waitForURL(url => url.href.startsWith(`${base}`) && !url.href.startsWith(start));
   await expect(page.locator('#content')).toBeVisible();
 }
 
 test.describe('at the root of a server', () => {
   test.use({ bookPath: '/' });
 
-  test('pages load their assets, and search works', async ({ page, baseURL = '' }) => {
+  test('pages load their assets, and search works', async ({ page, baseURL }) => {
     await expectPagesLoad(page, baseURL, PAGE_OF_EACH_DEPTH);
     await expectSearchLeadsToAPage(page, baseURL);
   });
 });
 
 // every-page.spec.mjs checks the pages' assets below a path.
-test('below a path, search works', ({ page, baseURL = '' }) => expectSearchLeadsToAPage(page, baseURL));
+test('below a path, search works', ({ page, baseURL }) => expectSearchLeadsToAPage(page, baseURL));
 
 test('from disk, pages load their assets, and search works', async ({ page }) => {
   await expectPagesLoad(page, ON_DISK, sampleOf(PAGES));

@@ -122,7 +122,8 @@ const BAD_RESPONSES = [
   ],
 ];
 for (const [cause, heading, respond] of BAD_RESPONSES) {
-  test(`after ${cause}, the answer is not judged and can be retried`, async ({ learner, page }) => {
+  test(`after ${cause}, the answer is not judged and can be retried`, async ({ learner, page, problems }) => {
+    problems.allow(/net::ERR_FAILED/);
     await page.route(SIMULATOR, respond);
     await learner.open(CALCULATE);
     await learner.run(CALCULATE.solution);

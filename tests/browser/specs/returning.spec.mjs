@@ -68,7 +68,8 @@ test('calibration counts only the results that the reader may see', async ({ lea
   await expect(report).toContainText('12 of your 12 intervals');
 });
 
-test('a failed download can be retried', async ({ learner, page }) => {
+test('a failed download can be retried', async ({ learner, page, problems }) => {
+  problems.allow(/net::ERR_FAILED/);
   await page.route('**/exercises/01.js*', route => route.abort(), { times: 1 });
   await returnWith(page, { solved: { steps: ['01/predict'] } });
   await learner.press('Try again');

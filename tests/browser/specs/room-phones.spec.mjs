@@ -21,6 +21,8 @@ const test = base.extend({
     const viewport = { width: 360, height: 740 };
     const context = await chromium.launchPersistentContext(profile, { ...FULL_CHROMIUM, viewport });
     problems.watch(context);
+    // Chromium warns of the downloads that it lets through.
+    problems.allow(/was loaded over an insecure connection/);
     const [phone] = context.pages();
     // Playwright's own handling of downloads would turn off the blocking.
     await (await context.newCDPSession(phone)).send('Browser.setDownloadBehavior', { behavior: 'default' });

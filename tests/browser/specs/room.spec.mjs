@@ -12,14 +12,17 @@ const MARKUP = '<img src=x>';
 
 /** `open` uses a new browser profile each time. @type {ReturnType<typeof base.extend<{open: Open}>>} */
 const test = base.extend({
-  open: ({ newProfile }, use) =>
-    use(async (url, { width = 360, height = 720, locale = 'en-GB', script } = {}) => {
+  async open({ newProfile, problems }, use) {
+    // These tests stop the server, cut connections and send requests that the room must refuse.
+    problems.allow(/^(status 4\d\d:|console: Failed to load resource).*\/api\//);
+    await use(async (url, { width = 360, height = 720, locale = 'en-GB', script } = {}) => {
       const context = await newProfile({ viewport: { width, height }, locale });
       if (script) await context.addInitScript(script);
       const page = await context.newPage();
       await page.goto(url);
       return page;
-    }),
+    });
+  },
 });
 
 /** @param {Page} page @param {string | RegExp} name */

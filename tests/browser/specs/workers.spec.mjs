@@ -7,8 +7,8 @@ import { EXERCISE, expectLimitsHold, expectPanicIsAVerdict, formula } from '../r
 import { expect, test } from '../test.mjs';
 
 for (const place of ['over plain HTTP', 'from disk']) {
-  test(`${place}, a run can be cancelled, and a panic is a verdict`, async ({ page, baseURL = '' }) => {
-    await page.goto((place === 'from disk' ? ON_DISK : baseURL.replace('127.0.0.1', INSECURE_HOST)) + EXERCISE);
+  test(`${place}, a run can be cancelled, and a panic is a verdict`, async ({ page, baseURL }) => {
+    await page.goto((place === 'from disk' ? ON_DISK : String(baseURL).replace('127.0.0.1', INSECURE_HOST)) + EXERCISE);
     const ending = await withModules(
       page,
       ({ Runner }, submission) => {
