@@ -1,8 +1,9 @@
 // @ts-check
-// Where the header and the reading path lead, and what learners' pages leave to the instructor's.
+// Where the header, the sidebar and the reading path lead, and what learners' pages leave to the instructor's.
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { BOOK, ROOT } from '../book.mjs';
+import { ROOT, htmlOf } from '../book.mjs';
+import { BRIEF, tabTo } from '../keyboard.mjs';
 import { PHOTOS } from '../learner.mjs';
 import { expect, test } from '../test.mjs';
 
@@ -12,8 +13,6 @@ const LEARNER_PAGES = readFileSync(`${ROOT}/src/SUMMARY.md`, 'utf8')
   .flatMap(part => [...part.matchAll(/\]\((.+)\.md\)/g)])
   .map(([, name]) => `${name.replace('README', 'index')}.html`);
 
-/** @param {string} name */
-const htmlOf = name => readFileSync(`${BOOK}/${name}`, 'utf8');
 /** @param {string} name */
 const neighbours = name =>
   [...htmlOf(name).matchAll(/<a rel="(?:prev|next)" href="([^"]+)"/g)].map(([, href]) => posix.join(name, '..', href));
@@ -50,4 +49,70 @@ test('“Designs” opens the list, even when progress loads above it', async ({
   await learner.press('Designs', 'link');
   await expect(page.locator('.calibration')).toContainText(/held the result|will count/);
   await expect(page.locator('.design-cards > li').first()).toBeInViewport();
+});
+
+/** The pages whose links can be seen in the sidebar. @param {import('@playwright/test').Page} page */
+const pagesInSidebar = page =>
+  page.locator('#contents a[data-page]:visible').evaluateAll(links => links.map(link => link.dataset.page));
+
+test('the sidebar unfolds only the designs and the current part, and is closed on the front page', async ({ page }) => {
+  await page.goto('method.html');
+  const unfolded = await pagesInSidebar(page);
+  expect(unfolded).toContain(`designs/${PHOTOS}/index.html`);
+  expect(unfolded).not.toContainEqual(expect.stringMatching(/instructor|facilitate|glossary/));
+  await page.locator('#contents .part-fold:last-child summary').press('Enter');
+  await expect(page.locator('#contents a[data-page="glossary.html"]')).toBeVisible();
+
+  await page.goto('instructor/day.html');
+  const whenTeaching = await pagesInSidebar(page);
+  expect(whenTeaching).toContain('instructor/day.html');
+  expect(whenTeaching).not.toContainEqual(expect.stringMatching(/-key\.html$/));
+
+  for (const name of ['index.html', 'introduction.html']) {
+    await page.goto(name);
+    expect(await pagesInSidebar(page), name).toEqual([]);
+  }
+  await page.locator('#contents-toggle').click();
+  await expect.poll(() => pagesInSidebar(page)).toHaveLength(unfolded.length);
+});
+
+test('on a wide screen the sidebar starts open, and closes by keyboard', async ({ page }) => {
+  await page.goto(BRIEF);
+  const [sidebar, toggle] = [page.locator('#contents'), page.locator('#contents-toggle')];
+  await tabTo(toggle);
+  await expect(sidebar).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(sidebar).toBeHidden();
+  await expect(toggle).toHaveAttribute('aria-expanded', 'false');
+});
+
+test('on a narrow screen the sidebar takes the focus when opened, and Escape returns it', async ({ openTab }) => {
+  const page = await openTab(BRIEF, { width: 360 });
+  const [sidebar, toggle] = [page.locator('#contents'), page.locator('#contents-toggle')];
+  await tabTo(toggle);
+  await expect(sidebar).toBeHidden();
+  await page.keyboard.press('Enter');
+  await expect(sidebar).toBeVisible();
+  await expect(toggle).toHaveAttribute('aria-expanded', 'true');
+  await expect(sidebar.locator(':focus')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(sidebar).toBeHidden();
+  await expect(toggle).toBeFocused();
+});
+
+test('a page that is read to its end is recorded, and the front page leads back to it', async ({ baseURL, page }) => {
+  const record = () => page.evaluate(() => dsr.store.get('dsr.read'));
+  await page.goto(BRIEF);
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  await expect.poll(async () => JSON.parse((await record()) ?? '{}').pages).toEqual([BRIEF]);
+  await page.goto('index.html');
+  await expect(page.locator('.resume a').first()).toHaveJSProperty('href', baseURL + BRIEF);
+
+  for (const damaged of ['{', 'null', '{"schema":1,"pages":7}', '{"schema":9}']) {
+    await test.step(`the front page ignores the damaged record ${damaged}`, async () => {
+      await page.evaluate(text => dsr.store.set('dsr.read', text), damaged);
+      await page.reload();
+      await expect(page.locator('.first-design .btn')).toBeVisible();
+    });
+  }
 });

@@ -1,7 +1,7 @@
 // @ts-check
-// Searches for questions, settings, compounds and symbols. ../search.mjs covers titles, typos and a lost connection,
-// and essays.spec.mjs how an essay is shown.
+// The search panel. search-ranking.spec.mjs covers the order of results, and essays.spec.mjs how an essay is shown.
 import { violations } from '../axe.mjs';
+import { BRIEF, tabTo } from '../keyboard.mjs';
 import { expect, test } from '../test.mjs';
 
 /** The links of a query's results. @param {import('@playwright/test').Page} page @param {string} query */
@@ -14,26 +14,67 @@ async function linksFor(page, query) {
   return page.locator('.search-result a').evaluateAll(links => links.map(link => link.getAttribute('href') ?? ''));
 }
 
-test('the index has no frame and no essay’s appendix, and every problem leads to a section', async ({
+test('search works by keyboard, and Enter opens the first result', async ({ page }) => {
+  await page.goto(BRIEF);
+  const [toggle, panel] = [page.locator('#search-toggle'), page.locator('#search')];
+  const [input, results] = [page.getByRole('searchbox'), page.locator('.search-result')];
+  await tabTo(toggle);
+  await page.keyboard.press('Enter');
+  await expect(input).toBeFocused();
+  await page.keyboard.type('lease');
+  await expect(results.first().getByRole('link')).toHaveText('Lease');
+  await expect(results.first().locator('.kind')).toHaveText('Term');
+  await expect(page.locator('#search-count')).toHaveText(new RegExp(`^${await results.count()}\\b`));
+
+  await page.keyboard.press('ArrowDown');
+  await expect(results.first().getByRole('link')).toBeFocused();
+  await page.keyboard.press('ArrowUp');
+  await expect(input).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(panel).toBeHidden();
+  await expect(toggle).toBeFocused();
+
+  await page.keyboard.press('Enter');
+  await expect(panel).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL('glossary.html#lease');
+});
+
+test('offline, search says that it could not load, and recovers with the network', async ({
+  context,
   learner,
   page,
+  problems,
 }) => {
+  problems.allow(/net::ERR_INTERNET_DISCONNECTED/);
   await page.goto('method.html');
+  await context.setOffline(true);
   await learner.press('Search');
-  expect(await linksFor(page, 'Lexiang')).toEqual([]); // an author in design 04's sources
-  const pages = await page.evaluate(() => [...(dsr.searchPages ?? []), ...(dsr.debriefs ?? [])]);
-  const sections = pages.flatMap(({ url, sections: own }) =>
-    own.map(each => ({ ...each, url: `${url}#${each.anchor}` })),
-  );
-  const unwanted =
-    /min of self-study ·|Read Evaluate Exercise|Figures as of|Sources on this page|This essay gives away|Answers and further detail|Show as a table|editors on this page need|lab runs in your browser and needs|\\frac/;
-  expect(sections.filter(({ title, body }) => unwanted.test(`${title} ${body}`)).map(({ url }) => url)).toEqual([]);
-  const essays = pages.filter(({ url }) => url.endsWith('/debrief.html'));
-  expect(new Set(essays.map(({ sections: own }) => own.at(-1)?.title))).toEqual(new Set(['What to check at work']));
+  await page.getByRole('searchbox').fill('lease');
+  await expect(page.locator('#search-count')).toContainText('could not be loaded');
+  await context.setOffline(false);
+  await expect(page.locator('.search-result').first()).toBeVisible();
+});
 
-  const problems = sections.filter(({ url, body }) => url.startsWith('problems.html') && body.includes('Read:'));
-  expect(problems.length).toBeGreaterThan(30);
-  expect(problems.filter(({ read }) => !sections.some(({ url }) => url === read))).toEqual([]);
+test('search keeps retrying if the browser is online before requests succeed', async ({ learner, page, problems }) => {
+  problems.allow(/net::ERR_FAILED.*searchindex/);
+  const status = page.locator('#search-count');
+  await page.route('**/searchindex-*.js', route => route.abort());
+  await page.goto('method.html');
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await learner.press('Search');
+  await page.getByRole('searchbox').fill('lease');
+  await expect(status).toContainText('could not be loaded');
+
+  // The message comes back only if the page retries.
+  await status.evaluate(el => el.replaceChildren());
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await page.clock.runFor(1);
+  await expect(status).toContainText('could not be loaded');
+
+  await page.unrouteAll();
+  await page.clock.runFor(5000);
+  await expect(page.locator('.search-result').first()).toBeVisible();
 });
 
 test('a drill’s debrief is searched only once the drill is solved', async ({ learner, page }) => {
@@ -70,7 +111,7 @@ test('a new reader finds a product setting and its default @nightly', async ({ l
     await page.goto('method.html');
     await learner.press('Search');
     await page.locator('#search-words').fill(String(query));
-    const result = page.locator(`#search-results li:nth-child(-n+2):has(a[href$="products.html#${anchor}"])`);
+    const result = page.locator(`#search-results li:has(a[href$="products.html#${anchor}"])`);
     await expect(result).toContainText(answer);
     await result.getByRole('link').click();
     await expect(page.locator(':target')).toBeInViewport();
@@ -83,21 +124,39 @@ test.describe('in an open panel', () => {
     await learner.press('Search');
   });
 
-  test('a question finds its section in the top three, with one result for each primer', async ({ page }) => {
-    // These questions are model-written and model-labelled.
-    for (const [question, section] of [
-      ['what’s a saga?', 'transactions-and-idempotency.html#sagas'],
-      ['deleted rows reappear in Cassandra', 'quorums-and-consistency.html#tombstones'],
-      ['rename a column without downtime', 'schema-changes.html#expand-and-contract'],
-      ['liveness probe restarts pods under load', 'control-planes.html#probes'],
-      ['the same card got charged twice after a request timed out', 'transactions-and-idempotency.html#keys'],
-      ['Kafka vs SQS', 'queues-and-logs.html#choosing'],
-      ['Hystrix thread pools', 'queues-and-tails.html#how-busy-and-how-many-inside'],
-      ['Kleinrock M/M/1 denominator', 'queues-and-tails.html#how-long-one-waits'], // the text follows a figure
+  test('a typo gets a suggestion, and nonsense finds nothing', async ({ page }) => {
+    const [input, status] = [page.getByRole('searchbox'), page.locator('#search-count')];
+    const results = page.locator('.search-result');
+    for (const [typo, suggestion] of [
+      ['leese', 'lease'],
+      ['quorom', 'quorum'],
+      ['fencnig tokne', 'fencing token'],
     ]) {
-      await page.getByRole('searchbox').fill(question);
-      await expect(page.locator(`.search-result:nth-child(-n+3) a[href$="${section}"]`)).toBeVisible();
-      await expect(page.locator(`.search-result a[href*="${section.split('#')[0]}"]`)).toHaveCount(1);
+      await input.fill(typo);
+      await expect(status).toHaveText(`Nothing found for “${typo}”. Did you mean ${suggestion}?`);
+      await expect(results).toHaveCount(0);
+      await status.getByRole('button').click();
+      await expect(results.first()).toBeVisible();
+      await expect(input).toHaveValue(suggestion);
+      await expect(input).toBeFocused();
+    }
+    for (const query of ['xyzzy', '(', '[*+']) {
+      await input.fill(query);
+      await expect(status).toHaveText(`Nothing found for “${query}”. Try other words.`);
+      await expect(results).toHaveCount(0);
+    }
+  });
+
+  test('a query with punctuation can be typed key by key', async ({ page }) => {
+    for (const [query, title] of [
+      ['P99.9', 'Percentile'],
+      ['90 %', '90% interval'],
+      ["little's law", "Little's law"],
+      ['N=3 R=2 W=2', 'N, R, W'],
+    ]) {
+      await page.getByRole('searchbox').clear();
+      await page.keyboard.type(query);
+      await expect(page.locator('.search-result a').first()).toHaveText(title);
     }
   });
 
@@ -120,36 +179,7 @@ test.describe('in an open panel', () => {
     await expect(input).toHaveValue('sloppy quorum');
   });
 
-  test('a primer is shown by a section that explains, and not by its overview', async ({ page }) => {
-    const links = await linksFor(page, 'what do replicas cost in latency and availability');
-    expect(links.slice(0, 5).filter(url => url.includes('blocks/')).length).toBeGreaterThan(2);
-    expect(links.slice(0, 5).filter(url => /#(questions|the-tradeoff)$/.test(url))).toEqual([]);
-  });
-
-  test('a question in capitals finds the same', async ({ page }) => {
-    expect(await linksFor(page, 'WHAT IS A LEASE')).toEqual(await linksFor(page, 'what is a lease'));
-  });
-
-  test('joined, hyphenated and spaced spellings find the same entry', async ({ page }) => {
-    for (const [spaced, anchor] of [
-      ['roll back', 'rollback'],
-      ['tomb stone', 'tombstone'],
-      ['time outs', 'time-out'],
-      ['split brain', 'split-brain'],
-      ['health checks', 'health-check'],
-      ['head of line', 'head-of-line-blocking'],
-    ]) {
-      for (const separator of [' ', '-', '']) {
-        const query = spaced.replaceAll(' ', separator);
-        expect((await linksFor(page, query))[0], query).toBe(`../glossary.html#${anchor}`);
-      }
-    }
-    await linksFor(page, 'rollback');
-    await expect(page.locator('#search mark', { hasText: 'roll back' }).first()).toBeVisible();
-    expect((await linksFor(page, 'what happens in consistent hashing'))[0]).toMatch(/#consistent-hashing$/);
-  });
-
-  test('formulas, Greek letters and capitalised names are found and marked', async ({ page }) => {
+  test('formulas, Greek letters, capitalised names and compounds are found and marked', async ({ page }) => {
     for (const [queries, marked] of /** @type {[string[], RegExp][]} */ ([
       [['R+W>N', 'r + w > n', 'is R+W > N enough'], /^R \+ W > N$/],
       [['L=λW', 'L = lambda * W'], /^L = λ W$/],
@@ -163,7 +193,8 @@ test.describe('in an open panel', () => {
         await expect(page.locator('.search-result:nth-child(-n+2) mark', { hasText: marked }).first()).toBeVisible();
       }
     }
-    expect((await linksFor(page, '\u00b5s')).length).toBeLessThan(10);
+    await linksFor(page, 'rollback');
+    await expect(page.locator('#search mark', { hasText: 'roll back' }).first()).toBeVisible();
   });
 
   test('the results are accessible, and the arrow keys reach an essay', async ({ page }) => {

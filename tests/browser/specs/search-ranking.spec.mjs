@@ -1,0 +1,200 @@
+// @ts-check
+// What the built book's search index holds, and how queries rank it. This runs under Node, without a page.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInNewContext, runInThisContext } from 'node:vm';
+import { find, openBook } from '../../../theme/js/search/finder.js';
+import { isDrill } from '../../../theme/js/search/places.js';
+import { BOOK, htmlOf } from '../book.mjs';
+import { expect, test } from '../test.mjs';
+
+/** A script that the search panel loads. @param {'engine' | 'index' | 'debriefs'} name */
+function scriptOf(name) {
+  const [, file] = htmlOf('method.html').match(`<search [^>]*data-${name}="([^"]+)"`) ?? [];
+  return readFileSync(join(BOOK, file), 'utf8');
+}
+
+/** @type {{searchPages: SearchPage[], debriefs: SearchPage[]}} */
+const index = { searchPages: [], debriefs: [] };
+/** @type {ReturnType<typeof openBook>} */
+let book;
+
+// One worker runs the whole file, so that the book is indexed once.
+test.describe.configure({ mode: 'default' });
+
+test.beforeAll(() => {
+  runInThisContext(scriptOf('engine'));
+  for (const script of [scriptOf('index'), scriptOf('debriefs')]) runInNewContext(script, { window: { dsr: index } });
+  // A new reader has solved no drill.
+  book = openBook([...index.searchPages, ...index.debriefs].filter(page => !isDrill(page)));
+});
+
+/** @param {string} query */
+const urlsFor = query => find(book, query).places.map(({ url }) => url);
+
+/** Each result's kind and title. An essay is listed under its claim. @param {string} query */
+const labelsFor = query =>
+  find(book, query).places.map(({ kind, title, essay }) => `${kind}: ${essay?.claim ?? title}`);
+
+test('the main index has no debrief, teaching notes or ledger', () => {
+  const urls = index.searchPages.map(({ url }) => url);
+  expect(urls).toContain('method.html');
+  expect(urls.filter(url => /\/(debrief|facilitate)\.html|^ledger\.html/.test(url))).toEqual([]);
+});
+
+test('the index has no frame and no essay’s appendix, and every problem leads to a section', () => {
+  expect(urlsFor('Lexiang')).toEqual([]); // an author in design 04's sources
+  const pages = [...index.searchPages, ...index.debriefs];
+  const sections = pages.flatMap(({ url, sections: own }) =>
+    own.map(each => ({ ...each, url: `${url}#${each.anchor}` })),
+  );
+  const unwanted =
+    /min of self-study ·|Read Evaluate Exercise|Figures as of|Sources on this page|This essay gives away|Answers and further detail|Show as a table|editors on this page need|lab runs in your browser and needs|\\frac/;
+  expect(sections.filter(({ title, body }) => unwanted.test(`${title} ${body}`)).map(({ url }) => url)).toEqual([]);
+  const essays = pages.filter(({ url }) => url.endsWith('/debrief.html'));
+  expect(new Set(essays.map(({ sections: own }) => own.at(-1)?.title))).toEqual(new Set(['What to check at work']));
+
+  const problems = sections.filter(({ url, body }) => url.startsWith('problems.html') && body.includes('Read:'));
+  expect(problems.length).toBeGreaterThan(30);
+  expect(problems.filter(({ read }) => !sections.some(({ url }) => url === read))).toEqual([]);
+});
+
+/**
+ * Expects these results, in any order, among a query's first `top`, and no spoiler in any result's label.
+ * @param {string} query @param {number} top @param {string[]} expected
+ */
+function expectInTop(query, top, ...expected) {
+  const labels = labelsFor(query);
+  expect.soft(labels.slice(0, top), query).toEqual(expect.arrayContaining(expected));
+  expect.soft(labels, query).not.toContainEqual(expect.stringMatching(/debrief|teaching/i));
+}
+
+test('a topic finds its term, design and primer first', () => {
+  const [leases, overload] = ['Building block: Time, leases and fencing', 'Building block: Overload and retries'];
+  expectInTop('lease', 3, 'Term: Lease', 'Design: 09 Coordination service and leases', leases);
+  expectInTop('fencing', 2, 'Term: Fencing', leases);
+  expectInTop('retry', 3, 'Term: Retry', 'Design: 04 Retries to a slow dependency', overload);
+  expectInTop('fan-out', 2, 'Term: Fan-out', 'Design: 02 Fan-out search');
+  expectInTop('fan out', 2, 'Term: Fan-out', 'Design: 02 Fan-out search');
+});
+
+test('a page is found by its number or title', () => {
+  expectInTop('08', 1, 'Design: 08 Coast-to-coast failover');
+  expectInTop('coast', 1, 'Design: 08 Coast-to-coast failover');
+  expectInTop('errata', 1, 'Page: Errata');
+  expectInTop('at most once', 1, 'Design: Twice, or at most once?'); // two of the three are stop words
+});
+
+test('a standard term or its abbreviation finds its glossary entry first', () => {
+  for (const [query, term] of [
+    ['p99', 'Percentile'],
+    ['P99.9', 'Percentile'],
+    ['hedge', 'Hedged request'],
+    ['RPO', 'Recovery point objective'],
+    ['SLO', 'Service-level objective'],
+    ['CAP', 'CAP theorem'],
+    ['90 %', '90% interval'], // a lone symbol is not a word
+  ]) {
+    expectInTop(query, 1, `Term: ${term}`);
+  }
+  for (const term of [
+    "Little's law",
+    'Latency',
+    'TTL',
+    'Concurrency',
+    'Backpressure',
+    'Bottleneck',
+    'Timeout',
+    'fsync',
+    'Request coalescing',
+    'Network partition',
+    'Eventual consistency',
+    'CRDT',
+    'Bulkhead',
+    'Error budget',
+  ]) {
+    expectInTop(term.toLowerCase(), 1, `Term: ${term}`);
+  }
+});
+
+test('a half-typed word is completed, even when it is longer than its stem', () => {
+  expectInTop('replicat', 1, 'Building block: Replication and failover');
+  expectInTop(
+    'replicat',
+    5,
+    'Term: Replication lag',
+    'Term: Synchronous replication',
+    'Term: Asynchronous replication',
+  );
+});
+
+test('a setting finds its product, but an ordinary word before “=” does not', () => {
+  expectInTop('replica-serve-stale-data=no', 1, 'Page: Redis');
+  expectInTop('spring.kafka.producer.acks=all', 3, 'Page: Kafka');
+  expectInTop('timeout=30s', 1, 'Term: Timeout');
+  expectInTop('N=3 R=2 W=2', 1, 'Term: N, R, W');
+  for (const [query, anchor] of [
+    ['appendfsync', 'redis'],
+    ['synchronous_commit', 'postgresql'],
+    ['synchronous_commit = remote_flush', 'postgresql'],
+    ['min.insync.replicas=7', 'settings-kafka'],
+    ['acks=0', 'kafka'],
+    ['VisibilityTimeout', 'settings-amazon-sqs'],
+    ['ConsistentRead', 'dynamodb'],
+    ['Patroni', 'settings-patroni'],
+  ]) {
+    expect.soft(urlsFor(query).slice(0, 2), query).toContain(`products.html#${anchor}`);
+  }
+});
+
+test('a question finds its section in the top three, with one result for each primer', () => {
+  // These questions are model-written and model-labelled.
+  for (const [question, section] of [
+    ['what’s a saga?', 'transactions-and-idempotency.html#sagas'],
+    ['deleted rows reappear in Cassandra', 'quorums-and-consistency.html#tombstones'],
+    ['rename a column without downtime', 'schema-changes.html#expand-and-contract'],
+    ['liveness probe restarts pods under load', 'control-planes.html#probes'],
+    ['the same card got charged twice after a request timed out', 'transactions-and-idempotency.html#keys'],
+    ['Kafka vs SQS', 'queues-and-logs.html#choosing'],
+    ['Hystrix thread pools', 'queues-and-tails.html#how-busy-and-how-many-inside'],
+    ['Kleinrock M/M/1 denominator', 'queues-and-tails.html#how-long-one-waits'], // the text follows a figure
+  ]) {
+    const urls = urlsFor(question);
+    const inPrimer = urls.filter(url => url.includes(section.split('#')[0]));
+    expect.soft(urls.slice(0, 3), question).toContain(`blocks/${section}`);
+    expect.soft(inPrimer, question).toHaveLength(1);
+  }
+});
+
+test('a primer is shown by a section that explains, and not by its overview', () => {
+  const top = urlsFor('what do replicas cost in latency and availability').slice(0, 5);
+  expect(top.filter(url => url.startsWith('blocks/')).length).toBeGreaterThan(2);
+  expect(top.filter(url => /#(questions|the-tradeoff)$/.test(url))).toEqual([]);
+});
+
+test('a question in capitals finds the same', () => {
+  const urls = urlsFor('what is a lease');
+  expect(urls).toContain('glossary.html#lease');
+  expect(urlsFor('WHAT IS A LEASE')).toEqual(urls);
+});
+
+test('joined, hyphenated and spaced spellings find the same entry', () => {
+  for (const [spaced, anchor] of [
+    ['roll back', 'rollback'],
+    ['tomb stone', 'tombstone'],
+    ['time outs', 'time-out'],
+    ['split brain', 'split-brain'],
+    ['health checks', 'health-check'],
+    ['head of line', 'head-of-line-blocking'],
+  ]) {
+    for (const separator of [' ', '-', '']) {
+      const query = spaced.replaceAll(' ', separator);
+      expect.soft(urlsFor(query)[0], query).toBe(`glossary.html#${anchor}`);
+    }
+  }
+  expect(urlsFor('what happens in consistent hashing')[0]).toMatch(/#consistent-hashing$/);
+});
+
+test('a unit with a Greek prefix finds only the few pages that use it', () => {
+  expect(urlsFor('\u00b5s').length).toBeLessThan(10);
+});
