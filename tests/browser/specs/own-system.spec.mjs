@@ -1,10 +1,8 @@
 // @ts-check
-// Editing in "Your own system". tests/browser/system.mjs covers the results, files and links.
+// Editing a description in "Your own system".
 import { parse } from 'smol-toml';
-import { violations } from '../axe.mjs';
+import { CHECKOUT, Editor, NARROW } from '../own-system.mjs';
 import { expect, test } from '../test.mjs';
-
-/** @typedef {import('@playwright/test').Page} Page */
 
 // The load is low, so that an evaluation is quick.
 const SHOP = `name = "Shop"
@@ -27,23 +25,8 @@ kind = "store"
 latency = "3 ms"
 `;
 
-/** @param {Page} page @param {string} text */
-async function open(page, text) {
-  await page.goto('own-system.html');
-  await page.locator('.own-picture svg').first().waitFor();
-  const file = { name: 'shop.toml', mimeType: 'text/plain', buffer: Buffer.from(text) };
-  await page.locator('own-system input[accept]').setInputFiles(file);
-  await expect(page.locator('.own-top option:checked')).toHaveText('Shop');
-}
-
-/** @param {Page} page @param {string} key */
-const field = (page, key) => page.locator(`.own-field[data-key="${key}"] input`);
-/** @param {Page} page @param {string} name */
-const expand = (page, name) => page.locator('.own-component > summary', { hasText: `component ${name}` }).click();
-/** @param {Page} page */
-const source = page => page.locator('own-system textarea');
-/** @param {Page} page @returns {Promise<any>} */
-const described = async page => parse(await source(page).inputValue());
+/** @param {Editor} editor @returns {Promise<any>} */
+const described = async editor => parse(await editor.source.inputValue());
 
 /** Runs in the page. A worker that gets one of these requests answers nothing more until `resume()`. @param {string[]} operations */
 function stallWorkers(operations) {
@@ -63,11 +46,85 @@ function stallWorkers(operations) {
   });
 }
 
+test('the form and the text edit one description, and errors are shown where they are', async ({ page }) => {
+  await page.setViewportSize(NARROW);
+  await page.addInitScript(() => localStorage.setItem('dsr.theme', 'navy'));
+  const editor = await Editor.open(page);
+  const edited = CHECKOUT.replace('concurrency = 16', 'concurrency = 24');
+
+  await test.step('it starts with the checkout example, not yet evaluated', async () => {
+    await expect(editor.source).toHaveValue(CHECKOUT);
+    await expect(page.locator('.own-mark')).toHaveCount(0);
+  });
+
+  await test.step('retyping a field changes only its value, which survives a reload', async () => {
+    await editor.toggle('component web');
+    await editor.retype('component.web.concurrency', '24');
+    await expect(editor.source).toHaveValue(edited);
+    await page.reload();
+    await expect(editor.source).toHaveValue(edited);
+  });
+
+  await test.step('a missing unit is reported at its field, and Evaluate leads there', async () => {
+    const key = 'component.stock.latency.p50';
+    await editor.toggle('component stock');
+    await editor.retype(key, '5');
+    await expect(page.locator(`.own-field[data-key="${key}"] .knob-wrong`)).toContainText('unit');
+    await expect(page.locator('.own-form .knob-wrong:not([hidden])')).toHaveCount(1);
+    await editor.expectAccessible();
+    await editor.toggle('component stock');
+    await editor.button('Evaluate').click();
+    await expect(editor.field(key)).toBeFocused();
+    await editor.button('Undo').click();
+    await expect(editor.source).toHaveValue(edited);
+  });
+
+  await test.step('a new component asks for its replicas, and leaves no trace when removed', async () => {
+    await editor.retype('component.stock.calls', 'ledger');
+    await editor.button('Describe “ledger”').click();
+    await expect(editor.error).toContainText('How many replicas');
+    await editor.button('Remove “ledger”').click();
+    await expect(editor.source).toHaveValue(edited);
+  });
+
+  await test.step('a syntax error names its line, and the invalid text is saved', async () => {
+    const invalid = `oops\n${edited}`;
+    await editor.button('Text').click();
+    await editor.source.press('ControlOrMeta+Home');
+    await page.keyboard.type('oops\n');
+    await expect(editor.error).toHaveText(/^Line 1:/);
+    await editor.expectAccessible();
+    await editor.button('Undo').click();
+    await editor.button('Redo').click();
+    await expect(editor.source).toHaveValue(invalid);
+    expect(await editor.stored()).toEqual([invalid]);
+  });
+});
+
+test('a route takes overrides, which are removed with it', async ({ page }) => {
+  await page.setViewportSize(NARROW);
+  const editor = await Editor.open(page);
+  await editor.button('Add a route').click();
+  const override = ['route', 'route-1', 'call', 'web', 'stock'];
+  await page.locator('.own-overrides select').selectOption(JSON.stringify(override));
+  await editor.button('Add override').click();
+  await editor.retype(`${override.join('.')}.count`, '3');
+  await expect(editor.source).toHaveValue(/\[route\.route-1\.call\.web\.stock\]\ncount = 3/);
+
+  await editor.toggle('Calls from web to payment');
+  await editor.field('call.web.payment.circuit_breaker').selectOption('true');
+  await expect(editor.field('call.web.payment.circuit_breaker.open_for')).toBeAttached();
+  await editor.expectAccessible();
+
+  await editor.button('Remove “route-1”').click();
+  await expect(editor.source).not.toHaveValue(/route/);
+});
+
 for (const width of [1366, 320]) {
   test(`Evaluate leads from a long form to the summary at ${width} px`, async ({ learner, page }) => {
     await page.setViewportSize({ width, height: 700 });
-    await open(page, SHOP);
-    await expand(page, 'api');
+    const editor = await Editor.open(page, SHOP);
+    await editor.toggle('component api');
     await page.locator('.own-component').getByText('More fields').click();
     await page.getByRole('button', { name: 'Add a fault' }).scrollIntoViewIfNeeded();
     await learner.press('Evaluate');
@@ -83,40 +140,40 @@ for (const width of [1366, 320]) {
 }
 
 test('editing and copying do not wait for an evaluation', async ({ learner, page }) => {
-  await open(page, SHOP);
+  const editor = await Editor.open(page, SHOP);
   await page.evaluate(stallWorkers, ['size', 'judge']);
   await learner.press('Evaluate');
   await page.locator('[data-stalled=true]').waitFor();
   await learner.press('Form');
-  await field(page, 'load.rate').fill('3 per second');
-  await expect(source(page)).toHaveValue(/3 per second/);
+  await editor.field('load.rate').fill('3 per second');
+  await expect(editor.source).toHaveValue(/3 per second/);
   await learner.press('Make a copy');
   await expect(page.locator('.own-top option:checked')).toHaveText('Proposal 1: Shop');
 });
 
 test('an edit made after "Make a copy" never reaches the original', async ({ learner, page }) => {
-  await open(page, SHOP);
+  const editor = await Editor.open(page, SHOP);
   await page.evaluate(stallWorkers, ['look']);
-  await field(page, 'load.rate').fill('3 per second');
+  await editor.field('load.rate').fill('3 per second');
   await learner.press('Make a copy');
-  await field(page, 'slo').fill('99% within 2 s');
+  await editor.field('slo').fill('99% within 2 s');
   await page.evaluate(() => dispatchEvent(new Event('resume')));
-  await expect(source(page)).toHaveValue(/Proposal 1: Shop[^]*within 2 s[^]*3 per second/);
+  await expect(editor.source).toHaveValue(/Proposal 1: Shop[^]*within 2 s[^]*3 per second/);
   await page.locator('.own-top select').selectOption({ label: 'Shop' });
-  await expect(source(page)).toHaveValue(SHOP.replace('2 per', '3 per'));
+  await expect(editor.source).toHaveValue(SHOP.replace('2 per', '3 per'));
 });
 
 test('the reads of a removed cache go to its backend', async ({ learner, page }) => {
-  await open(page, CACHED);
-  await expand(page, 'redis');
+  const editor = await Editor.open(page, CACHED);
+  await editor.toggle('component redis');
   await learner.press('Remove “redis”');
   await expect(page.locator('.own-notice:focus')).toContainText('In api, “calls” is now “db”.');
-  expect((await described(page)).component.api.calls).toEqual(['db']);
+  expect((await described(editor)).component.api.calls).toEqual(['db']);
 });
 
 test('removing a component says which calls went with it', async ({ learner, page }) => {
-  await open(page, CACHED.replace('["redis"]', '["redis", "db"]'));
-  await expand(page, 'api');
+  const editor = await Editor.open(page, CACHED.replace('["redis"]', '["redis", "db"]'));
+  await editor.toggle('component api');
   await learner.press('Remove “api”');
   await expect(page.locator('.own-notice:focus')).toHaveText(
     'Removed “api”, with its calls to “redis” and “db”. Users now call “redis”.',
@@ -125,40 +182,43 @@ test('removing a component says which calls went with it', async ({ learner, pag
 
 test('presets make a valid system, and each is undone in one step @nightly', async ({ learner, page }) => {
   await page.setViewportSize({ width: 320, height: 700 });
-  await open(page, `${SHOP}[call.users.api]\nattempts = 2\n[route.all]\nentry = "api"\n`);
+  const editor = await Editor.open(page, `${SHOP}[call.users.api]\nattempts = 2\n[route.all]\nentry = "api"\n`);
   /** @param {string} group @param {string} name */
   const choose = (group, name) => page.getByRole('group', { name: group }).getByRole('button', { name }).click();
-  await expand(page, 'api');
-  await field(page, 'component.api.calls').fill('redis, then jobs');
+  await editor.toggle('component api');
+  await editor.field('component.api.calls').fill('redis, then jobs');
   await choose('Describe “redis”', 'Cache');
   await expect(page.locator('.own-field :focus')).toHaveAccessibleDescription(/only a starting point/);
-  await field(page, 'component.redis.backend').fill('pg');
+  await editor.field('component.redis.backend').fill('pg');
   await choose('Describe “pg”', 'Database with a standby');
   await choose('Describe “jobs”', 'Queue');
-  await field(page, 'component.jobs.consumer').fill('pg');
-  await expect(source(page)).toHaveValue(/consumer = "pg"/);
-  const before = await source(page).inputValue();
+  await editor.field('component.jobs.consumer').fill('pg');
+  await expect(editor.source).toHaveValue(/consumer = "pg"/);
+  const before = await editor.source.inputValue();
 
   await choose('Add a component', 'Load balancer');
-  await expect(field(page, 'component.lb.calls')).toHaveValue('api');
-  await expect(page.locator('.own-side .own-wrong')).toBeEmpty();
-  const { component, call, route } = await described(page);
+  await expect(editor.field('component.lb.calls')).toHaveValue('api');
+  await expect(editor.error).toBeEmpty();
+  const { component, call, route } = await described(editor);
   expect(Object.keys(component)).toEqual(['lb', 'api', 'redis', 'pg', 'jobs']);
   expect(component.pg).toMatchObject({ kind: 'store', replicas: 1, standbys: 1 });
   // Writing a default would hide it from the warnings about defaults.
   expect(Object.keys(component.redis)).toEqual(['kind', 'hit_rate', 'backend']);
   expect(Object.keys(component.jobs)).toEqual(['kind', 'consumer']);
   expect([call.users.lb.attempts, route.all.entry]).toEqual([2, 'lb']);
-  await expect(source(page)).toHaveValue(/# The only service\.\n\[component\.api\]/);
-  expect(await violations(page, 'own-system')).toEqual([]);
+  await expect(editor.source).toHaveValue(/# The only service\.\n\[component\.api\]/);
+  await editor.expectAccessible();
   await learner.press('Undo');
-  await expect(source(page)).toHaveValue(before);
+  await expect(editor.source).toHaveValue(before);
 });
 
 test('a load balancer becomes the entry of components that are inline tables', async ({ page }) => {
-  await open(page, `${SHOP.split('#')[0]}[component]\napi = { replicas = 2, latency = "20 ms" }\n`);
+  const editor = await Editor.open(
+    page,
+    `${SHOP.split('#')[0]}[component]\napi = { replicas = 2, latency = "20 ms" }\n`,
+  );
   await page.getByRole('group', { name: 'Add a component' }).getByRole('button', { name: 'Load balancer' }).click();
-  await expect(field(page, 'component.lb.calls')).toHaveValue('api');
-  await expect(page.locator('.own-side .own-wrong')).toBeEmpty();
-  expect(Object.keys((await described(page)).component)).toEqual(['lb', 'api']);
+  await expect(editor.field('component.lb.calls')).toHaveValue('api');
+  await expect(editor.error).toBeEmpty();
+  expect(Object.keys((await described(editor)).component)).toEqual(['lb', 'api']);
 });
