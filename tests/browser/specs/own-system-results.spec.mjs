@@ -156,29 +156,26 @@ function holdFirstDiagram() {
   };
 }
 
-test(
-  'the diagram follows a resize while loading, and during a paused replay',
-  { tag: '@nightly' },
-  async ({ page }) => {
-    const editor = new Editor(page);
-    const widthMismatch = () =>
-      editor.diagram.evaluate(el => el.clientWidth - Number(el.querySelector('svg')?.viewBox.baseVal.width));
-    // With reduced motion, a replay opens paused.
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.addInitScript(holdFirstDiagram);
-    await page.goto('own-system.html');
-    await page.locator('body[data-held]').waitFor();
-    await page.setViewportSize({ width: 360, height: 900 });
-    await page.evaluate(() => dispatchEvent(new Event('resume')));
-    await expect.poll(widthMismatch).toBe(0);
+test('the diagram follows a resize while loading or during a replay', { tag: '@nightly' }, async ({ page }) => {
+  const editor = new Editor(page);
+  const widthMismatch = () =>
+    editor.diagram.evaluate(el => el.clientWidth - Number(el.querySelector('svg')?.viewBox.baseVal.width));
+  // With reduced motion, a replay opens paused.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.addInitScript(holdFirstDiagram);
+  await page.goto('own-system.html');
+  await page.locator('body[data-held]').waitFor();
+  await page.setViewportSize({ width: 360, height: 900 });
+  await page.evaluate(() => dispatchEvent(new Event('resume')));
+  await expect.poll(widthMismatch).toBe(0);
 
-    await evaluate(editor);
-    await editor
-      .button(/^Watch it happen/)
-      .first()
-      .click();
-    await page.setViewportSize(WIDE);
-    await expect.poll(widthMismatch).toBe(0);
-    await expect(page.locator('.own-player')).toBeVisible();
-  },
-);
+  await editor.load(SMALL);
+  await evaluate(editor);
+  await editor
+    .button(/^Watch it happen/)
+    .first()
+    .click();
+  await page.setViewportSize(WIDE);
+  await expect.poll(widthMismatch).toBe(0);
+  await expect(page.locator('.own-player')).toBeVisible();
+});

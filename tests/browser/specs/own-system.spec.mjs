@@ -112,6 +112,7 @@ test('a route takes overrides, which are removed with it', async ({ page }) => {
   await expect(editor.source).toHaveValue(/\[route\.route-1\.call\.web\.stock\]\ncount = 3/);
 
   await editor.toggle('Calls from web to payment');
+  await page.locator('.own-group:has([data-key="call.web.payment.circuit_breaker"])').getByText('More fields').click();
   await editor.field('call.web.payment.circuit_breaker').selectOption('true');
   await expect(editor.field('call.web.payment.circuit_breaker.open_for')).toBeAttached();
   await editor.expectAccessible();
