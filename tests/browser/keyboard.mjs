@@ -5,7 +5,7 @@ import { PAGES } from './book.mjs';
 
 const MAX_TABS = 40;
 
-/** The first tested design's brief, which has a sidebar, glossary terms, tables and figures. */
+/** The first tested design's brief, as a typical page. */
 export const [BRIEF] = PAGES.filter(path => /^designs\/.+\/index\.html$/.test(path));
 
 /** Presses Tab until an element has the focus. @param {import('@playwright/test').Locator} target */
