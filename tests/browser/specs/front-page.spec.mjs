@@ -87,7 +87,7 @@ test('the warm-up plays after a prediction, and responds to each kind of fix', a
   await expect(page.locator('.warm-up-next')).toBeVisible();
 });
 
-test('the warm-up fits a phone, and works from disk', async ({ learner, page }) => {
+test('the warm-up fits a phone, and works from disk', async ({ learner, page, problems }) => {
   await page.setViewportSize(PHONE);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(() => localStorage.setItem('dsr.theme', 'navy'));
@@ -100,6 +100,10 @@ test('the warm-up fits a phone, and works from disk', async ({ learner, page }) 
   await expectOnScreen(page, '.warm-up-result', '.warm-up-code');
   await submitFix(page, ['4', '300 ms', '1']);
   await expect(result(page)).toHaveText(/^Fixed/);
+
+  // axe-core tries to fetch the style sheets, which a page on disk may not do.
+  expect(problems.unexpected()).toEqual([]);
+  problems.allow(/Couldn't load preload assets|(XMLHttpRequest at '|net::ERR_FAILED )file:\S+\.css/);
   await learner.expectAccessible();
 });
 
