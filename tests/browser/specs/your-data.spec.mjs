@@ -1,0 +1,210 @@
+// @ts-check
+// The page "Your data": progress from `cargo learn`, backups, and deleting everything.
+import { readFileSync } from 'node:fs';
+import {
+  AT_ROOT,
+  FAILING_STORAGE,
+  SOME_PROGRESS,
+  removeStored,
+  setStored,
+  storeOnce,
+  storedJson,
+  storedText,
+} from '../local-storage.mjs';
+import { FIRST_PROGRESS, anyProgress, markOf, progressOf } from '../progress.mjs';
+import { DATE, FIRST, SECOND } from '../sample-designs.mjs';
+import { expect, test } from '../test.mjs';
+import { fileOf, withByteOrderMarks } from '../uploads.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+const MARKUP = '<img src=x onerror=alert(1)>';
+
+/** @param {string} step */
+const row = (step, state = 'solved') => ({ design: 'x', step, state, solved: DATE });
+/** What `cargo learn list --out` writes. @param {unknown[]} steps */
+const progressFile = steps => JSON.stringify({ schema: 1, steps });
+/** @param {object} kept */
+const backupFile = kept => JSON.stringify({ book: 'distributed-systems-reasoning', schema: 1, kept });
+
+/** Either button takes either kind of file. @param {string} button */
+const importWith =
+  button =>
+  /** Returns the message, once it names the file. @param {Page} page @param {string} name @param {string | Buffer} content */
+  async (page, name, content) => {
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      page.locator('.kept button', { hasText: button }).press('Enter'),
+    ]);
+    await chooser.setFiles(fileOf(name, content));
+    const message = page.locator('.kept-said');
+    await expect(message).toContainText(` ${name}`);
+    return message;
+  };
+const importProgress = importWith('Import from cargo learn');
+const importBackup = importWith('Import a backup');
+
+test.use(AT_ROOT);
+
+test('solved steps are imported in any Unicode encoding, and never become unsolved', async ({ page }) => {
+  const solved = [FIRST.steps[0], SECOND.steps[0]];
+  const file = progressFile([row(solved[0]), row(FIRST.steps[1], 'begun'), row(solved[1])]);
+  await page.goto('your-data.html');
+  for (const [encoding, content] of Object.entries({ 'utf-8': file, ...withByteOrderMarks(file) })) {
+    await removeStored(page, 'dsr.solved');
+    const message = await importProgress(page, `${encoding}.json`, content);
+    await expect(message).toContainText('2 solved steps in the file, 2 new:');
+    await expect(message).toBeFocused();
+    expect((await storedJson(page, 'dsr.solved')).steps, encoding).toEqual(solved);
+  }
+
+  await test.step('a file with an unsolved step, unknown steps and invalid rows', async () => {
+    const unknown = ['77/dance', MARKUP, 'z'.repeat(5000)].map(step => row(step));
+    const rows = [row(solved[0], 'open'), row(FIRST.steps[1]), ...unknown, 7, null, { state: 'solved' }];
+    const message = await importProgress(page, 'mixed.json', progressFile(rows));
+    await expect(message).toContainText('1 solved step in the file, 1 new:');
+    await expect(message).toContainText(`still marked as solved in this browser: ${solved[0]}.`);
+    await expect(message).toContainText('77/dance, <img src=x');
+    await expect(message).toContainText('3 entries with no step name');
+    expect((await message.textContent())?.length).toBeLessThan(600);
+    await expect(page.locator('.kept img')).toHaveCount(0);
+    expect((await storedJson(page, 'dsr.solved')).steps).toEqual([...solved, FIRST.steps[1]]);
+  });
+});
+
+test('a file of the wrong kind is explained, and changes nothing', async ({ page, baseURL }) => {
+  await page.addInitScript(storeOnce(SOME_PROGRESS));
+  await page.goto('your-data.html');
+
+  await test.step('a worksheet is referred to its design’s page', async () => {
+    const toml = `design = "${FIRST.folder}"\nschema = 1\n\n[answers.x]\nanswer = []\n`;
+    const message = await importBackup(page, 'worksheet.toml', toml);
+    await expect(message).toContainText(/Open a worksheet\.toml.*Nothing was changed/);
+    await expect(message.getByRole('link')).toHaveJSProperty('href', baseURL + FIRST.page('evaluate'));
+    await expect(message).toHaveRole('alert');
+    await expect(message).toBeFocused();
+    await expect(message).toBeInViewport({ ratio: 1 });
+  });
+
+  const [progress, backup] = [progressFile([row(SECOND.steps[0]), row(SECOND.steps[1])]), backupFile({})];
+  for (const [name, content] of Object.entries({
+    'empty.json': '',
+    'prose.json': 'solved: all',
+    'truncated.json': progress.slice(0, 60),
+    'newer-progress.json': progress.replace('"schema":1', '"schema":2'),
+    'no-schema.json': progress.replace('"schema":1,', ''),
+    'steps-object.json': '{"schema":1,"steps":{}}',
+    'null.json': 'null',
+    'binary.json': Buffer.from([0, 1, 0xfd, 0xfe, 0xff]),
+    'large.json': ' '.repeat(9e6),
+    'deep.json': '['.repeat(200_000),
+    'other-book.json': backup.replace('distributed', 'other'),
+    'newer-backup.json': backup.replace('"schema":1', '"schema":7'),
+    'entries-array.json': backupFile([]),
+  })) {
+    const message = await importProgress(page, name, content);
+    await expect(message).toContainText(new RegExp(`Could not open ${name}.*Nothing was changed`));
+    expect(await storedText(page, 'dsr.solved'), name).toBe(SOME_PROGRESS['dsr.solved']);
+  }
+});
+
+for (const [cause, script] of Object.entries(FAILING_STORAGE)) {
+  test(`the page says when storage is ${cause}, and an import lasts for the visit`, async ({ page }) => {
+    await page.addInitScript(script);
+    await page.goto('your-data.html');
+    await expect(page.locator('.kept-now')).toContainText(`storage is ${cause}`);
+    const message = await importProgress(page, 'progress.json', progressFile([row(FIRST.steps[0])]));
+    await expect(message).toContainText('1 solved step');
+    await expect(markOf(page, FIRST.page('index'))).toHaveText(', 1 solved');
+  });
+}
+
+test('a backup carries progress to another browser, and adds nothing the second time', async ({
+  learner,
+  elsewhere,
+}) => {
+  await learner.page.addInitScript(storeOnce(SOME_PROGRESS));
+  await learner.page.goto('your-data.html');
+  const [download] = await Promise.all([learner.page.waitForEvent('download'), learner.press('Export all data')]);
+  expect(download.suggestedFilename()).toBe('distributed-systems-reasoning.json');
+  const backup = readFileSync(await download.path());
+
+  const { page } = elsewhere;
+  await page.goto('your-data.html');
+  await expect(await importBackup(page, 'backup.json', backup)).toContainText('Imported from the backup');
+  await expect(await importProgress(page, 'again.json', backup)).toContainText('contains nothing new');
+  await page.goto('index.html');
+  await expect(progressOf(page, FIRST)).toHaveText(FIRST_PROGRESS);
+});
+
+test('a backup is merged with what this browser has', async ({ page }) => {
+  await page.addInitScript(storeOnce(SOME_PROGRESS));
+  await page.goto('your-data.html');
+
+  await test.step('a restarted worksheet gets its first commit back, and keeps its newer text', async () => {
+    const blank = { low: '', high: '', reason: '', mechanism: '', first: [] };
+    const old = { ...blank, low: '1', high: '2', reason: 'old', first: [1, 2] };
+    const key = SECOND.worksheetKey;
+    await setStored(page, key, SECOND.worksheet({ answers: { x: { ...blank, reason: 'new' }, y: blank } }));
+    const backup = backupFile({ [key]: SECOND.worksheet({ committed: DATE, answers: { x: old, y: old } }) });
+    await importBackup(page, 'older.json', backup);
+    expect(await storedJson(page, key)).toMatchObject({
+      committed: DATE,
+      answers: { x: { first: [1, 2], reason: 'new' }, y: { reason: 'old' } },
+    });
+    await removeStored(page, key);
+  });
+
+  await test.step('local work wins a conflict, and invalid entries are named and skipped', async () => {
+    const backup = backupFile({
+      'dsr.read': JSON.stringify({ schema: 1, pages: [SECOND.page('discuss')], last: { page: 'x' } }),
+      'dsr.solved': 'junk',
+      [FIRST.worksheetKey]: FIRST.worksheet(),
+      [SECOND.worksheetKey]: FIRST.worksheet(),
+      'dsr.worksheet.99': '{"schema":1,"design":7}',
+      'mdbook-theme': 'x',
+      'dsr.<img src=x>': 'x',
+      // The brackets make this an ordinary property.
+      ['__proto__']: { polluted: 1 },
+      'dsr.theme': 7,
+      'dsr.show.lab.77': 'y'.repeat(2e6),
+    });
+    const message = await importBackup(page, 'invalid.json', backup);
+    await expect(message).toContainText('Imported from the backup: pages read.');
+    await expect(message).toContainText(`this browser’s version was kept: worksheet ${FIRST.number}.`);
+    for (const name of ['dsr.solved', 'dsr.worksheet.99', 'mdbook-theme', '<img src=x>']) {
+      await expect(message).toContainText(name);
+    }
+    expect(await storedText(page, FIRST.worksheetKey)).toBe(SOME_PROGRESS[FIRST.worksheetKey]);
+    expect(await storedText(page, SECOND.worksheetKey)).toBeNull();
+    expect(await storedText(page, 'mdbook-theme')).toBeNull();
+    expect(await page.evaluate(() => 'polluted' in {})).toBe(false);
+    const { pages, last } = await storedJson(page, 'dsr.read');
+    expect(pages).toEqual(expect.arrayContaining([FIRST.page('index'), SECOND.page('discuss')]));
+    expect(last.page).toBe('your-data.html');
+  });
+});
+
+test('“Delete all data” asks first, spares other sites’ keys and updates other tabs', async ({
+  learner,
+  page,
+  openTab,
+}) => {
+  const home = await openTab('index.html', { script: storeOnce({ ...SOME_PROGRESS, another: 'site' }) });
+  await expect(home.locator('.resume .btn')).toBeVisible();
+  await page.goto('your-data.html');
+
+  const confirmation = page.locator('.kept-sure');
+  await learner.press('Delete all data');
+  await expect(confirmation).toBeVisible();
+  await expect(confirmation.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await learner.press('Cancel');
+  await expect(confirmation).toBeHidden();
+  expect((await storedJson(page, 'dsr.read')).pages).toContain(FIRST.page('index'));
+
+  await learner.press('Delete all data');
+  await learner.press('Delete everything');
+  await expect(page.locator('.kept-said')).toContainText('Deleted all');
+  expect(await page.evaluate(() => Object.keys(localStorage))).toEqual(['another']);
+  await expect(anyProgress(home)).toHaveCount(0);
+});
