@@ -84,6 +84,7 @@ test('a bad file is explained, and no file loses the answers on the page', async
     ['latin-1.toml', Buffer.from(withReason('größer'), 'latin1'), 'encoding is not supported. Save it as UTF-8'],
     ['corrupted.toml', withReason('gr\ufffder'), 'marks a corrupted character'],
     ['semicolon.toml', toml.replace(/answer = \[.*\]/, '$&;'), 'line 5: unexpected “;” after the value'],
+    ['unknown-key.toml', toml.replace('reason =', 'because ='), 'because (valid keys: answer, reason'],
     ['negative.toml', toml.replace(/first = \[.*\]/, 'first = [-1, 2]')],
     ['surrogate.toml', withReason('\\uD800')],
     ['binary.toml', Buffer.from([0, 255, 254, 1, 2, 3])],
@@ -91,16 +92,16 @@ test('a bad file is explained, and no file loses the answers on the page', async
     ['deep.toml', '['.repeat(50_000)],
     ['prototype.toml', `${toml}\n[__proto__]\npolluted = "yes"\n[answers.__proto__]\nanswer = 7\n[`],
   ];
-  for (const [name, content, cause = ''] of files) {
+  for (const [name, content, cause] of files) {
     await worksheet.openFile(name, content);
-    await expect(worksheet.message).toContainText(new RegExp(`Could not open.*${cause}.*Nothing was changed`));
+    await expect(worksheet.message).toContainText(/Could not open.*Nothing was changed/);
+    if (cause) await expect(worksheet.message).toContainText(cause);
     expect((await worksheet.stored()).answers, name).toEqual(answers);
   }
   expect(await page.evaluate(() => 'polluted' in {})).toBe(false);
 
-  await test.step('a file with an unknown key opens with a note, and can be undone', async () => {
-    await worksheet.openFile('unknown-key.toml', toml.replace('reason =', 'because ='));
-    await expect(worksheet.message).toContainText('because (valid keys: answer, reason');
+  await test.step('opening a valid file can be undone', async () => {
+    await worksheet.openFile('valid.toml', toml);
     expect((await worksheet.stored()).answers[id].high).toBe('4800');
     await worksheet.message.getByRole('button', { name: 'Restore previous answers' }).click();
     expect((await worksheet.stored()).answers).toEqual(answers);

@@ -26,7 +26,7 @@ test('two tabs keep each other’s edits and share one first commit', async ({ p
   await fill(a.page);
   await commit(a.page);
   await expect(b.field(id, 'low')).toHaveValue('1 200');
-  await expect(b.commitButton).toBeHidden();
+  await expect(b.commitButton).toHaveJSProperty('hidden', true);
   const frozen = await a.firstCommits();
   expect(frozen[id]).toEqual([1200, 4800]);
 
