@@ -20,6 +20,7 @@ mod last_check;
 mod list;
 mod packed;
 mod page;
+mod pager;
 mod races;
 mod reading;
 mod replay;

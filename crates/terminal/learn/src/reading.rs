@@ -3,15 +3,16 @@
 mod gate;
 mod layout;
 mod table;
+mod unlock;
 
 pub(crate) use gate::Gate;
 pub(crate) use workbook::pages::PageKind;
 
 use crate::check::Session;
 use crate::worksheet::with_unit;
-use crate::{packed, page};
-use anyhow::{Context, Result, bail};
-use cli_support::term::{self, Term, say};
+use crate::{packed, page, pager};
+use anyhow::{Context, Result};
+use cli_support::term::Term;
 use cli_support::{Outcome, files};
 use design_schema::manifest::ever;
 use judge::worksheet::Sheet;
@@ -117,42 +118,36 @@ impl Reading {
 /// `cargo learn debrief` and `cargo learn discuss`.
 pub(crate) fn read(session: &Session, kind: PageKind, args: &Args) -> Result<Outcome> {
     let design = session.catalogue.target(&args.target)?.design();
-    let reading = Reading::open(session, design, kind)?;
+    let mut reading = Reading::open(session, design, kind)?;
+    // Report a wrong name before asking anything.
+    args.show.as_deref().map(|name| reading.fold(name)).transpose()?;
+    if reading.gate.awaits_only_the_commit() && !args.anyway && unlock::offer_commit(session, design)? {
+        reading = Reading::open(session, design, kind)?;
+    }
     let section = args.show.as_deref().map(|name| reading.fold(name)).transpose()?;
     let number = session.catalogue.entries[design].number();
     let mut command = format!("cargo learn {} {number}", kind.word());
-    if let Some(notice) = reading.gate.notice() {
-        if !args.anyway && !confirm_spoiler(&session.term, &notice)? {
+    if !reading.gate.is_open() {
+        if !args.anyway && !unlock::confirm_spoiler(&session.term, &reading.gate)? {
             return Ok(Outcome::Failed);
         }
         reading.record_shown_anyway(session)?;
         command += " --anyway";
     }
-    let width = if session.term.terminal {
-        session.term.width
-    } else {
-        REDIRECTED_WIDTH
-    };
-    let term = &Term { width, terminal: true, ..session.term };
-    let layout = Layout { reading: &reading, term, open: section.as_slice(), command: Some(&command) };
-    say(&match section {
-        Some(fold) => layout.page(&with_question(&reading, fold)),
-        None if args.answers => reading.text(term, &reading.hidden_sections()),
-        None => {
-            let everything = term.labelled_command("To show every section: ", &format!("{command} --answers"));
-            format!("{}\n{everything}", layout.page(&reading.blocks))
+    pager::show(&session.term, |term| {
+        let width = if term.terminal { term.width } else { REDIRECTED_WIDTH };
+        let term = &Term { width, terminal: true, ..*term };
+        let layout = Layout { reading: &reading, term, open: section.as_slice(), command: Some(&command) };
+        match section {
+            Some(fold) => layout.page(&with_question(&reading, fold)),
+            None if args.answers => reading.text(term, &reading.hidden_sections()),
+            None => {
+                let everything = term.labelled_command("To show every section: ", &format!("{command} --answers"));
+                format!("{}\n{everything}", layout.page(&reading.blocks))
+            }
         }
     });
     Ok(Outcome::Done)
-}
-
-fn confirm_spoiler(term: &Term, notice: &str) -> Result<bool> {
-    // A pager would hide the question, and compete for the reply.
-    if !term::is_interactive() || !term.terminal {
-        bail!("still locked. {notice} To read it now, add --anyway.");
-    }
-    say(&term.hang("", 0, notice));
-    Ok(term::confirm("Show it anyway?"))
 }
 
 fn load(session: &Session, file: &Path) -> Result<Page> {

@@ -314,6 +314,23 @@ pub fn diagnosis(term: &Term, failure: &Failure) -> String {
     out
 }
 
+/// The [`diagnosis`] of a worksheet's unexplained miss, without the column of labels, so that it fits a small window.
+pub fn miss(term: &Term, failure: &Failure) -> String {
+    let v = &failure.verdict;
+    // Each option is a key, with its text indented on the next line.
+    let options = v.instead.replace("\n    ", ": ");
+    let line = |line: &str| {
+        let line = visible(line, line.len());
+        match line.strip_prefix("  ").and_then(|option| option.split_once(": ")) {
+            Some((key, text)) => term.hang(&format!("  {}: ", term.tone(Tone::Strong, key)), 4, text),
+            None => term.hang("", 2, &line),
+        }
+    };
+    let [observed, options] = [&v.observed, &options].map(|text| text.lines().map(line).collect::<String>());
+    let [_, explained, _, ask, _] = v.lines().map(|(head, text)| line_of(term, head, text));
+    format!("{observed}\n{options}\n{explained}{ask}")
+}
+
 /// The command that replays the failure, if there is one.
 pub fn replay(term: &Term, failure: &Failure) -> String {
     let [.., (head, command)] = failure.verdict.lines();

@@ -125,7 +125,17 @@ impl Draft {
     }
 
     /// Commits a complete worksheet, unless that has been done, and records it.
-    pub(crate) fn commit(mut self, session: &Session) -> Result<()> {
+    pub(crate) fn commit(self, session: &Session) -> Result<()> {
+        let warning = worksheet::blank_fields_note(&self.disk.sheet);
+        self.commit_with(session, warning)
+    }
+
+    /// Like [`Draft::commit`], for a learner who has just seen the warning in [`Draft::details`].
+    pub(crate) fn commit_as_shown(self, session: &Session) -> Result<()> {
+        self.commit_with(session, None)
+    }
+
+    fn commit_with(mut self, session: &Session, warning: Option<String>) -> Result<()> {
         let entry = session.catalogue.entry(self.at);
         let head = format!("· {}  ", session.catalogue.short(self.at));
         let uncommitted = self.uncommitted();
@@ -137,8 +147,8 @@ impl Draft {
                 session.workspace.display_path(&self.disk.path)
             );
             say(&session.term.hang(&head, 2, &text));
-            if let Some(unsaid) = worksheet::blank_fields_note(&self.disk.sheet) {
-                say(&session.term.tone(Tone::Faint, &session.term.hang(&head, 2, &unsaid)));
+            if let Some(warning) = warning {
+                say(&session.term.tone(Tone::Faint, &session.term.hang(&head, 2, &warning)));
             }
         }
         let sheet = &self.disk.sheet;

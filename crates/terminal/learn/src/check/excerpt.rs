@@ -5,7 +5,7 @@ use anyhow::Result;
 use cli_support::term::{Term, Tone};
 use cli_support::text::visible;
 use design_schema::manifest::StepKind;
-use judge::Kind;
+use judge::{Kind, Report};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use workbook::build::sources;
@@ -19,11 +19,66 @@ const MAX_LINE_LENGTH: usize = 200;
 /// How long to rerun a test for. An endless loop must not make the learner wait for a second full timeout.
 const TIMEOUT: Duration = Duration::from_secs(3);
 /// Code that contains none of these is not rerun.
-const WAYS_TO_PRINT: [&str; 5] = ["print!", "println!", "dbg!", "stdout", "stderr"];
+const WAYS_TO_PRINT: [&str; 5] = ["print!", "println!", "dbg!", "stdout(", "stderr("];
 
-/// What an answer printed in one test.
+/// The tests to rerun to see what an answer prints. That can take seconds, so show the verdict first.
+pub(crate) struct OutputSearch {
+    at: StepId,
+    /// Each test and, for a formula, its first wrong case. The first to print anything is shown.
+    tests: Vec<(String, Option<String>)>,
+}
+
+impl OutputSearch {
+    /// Returns `None` if the answer cannot print. After a failure, output from a test that passes would mislead.
+    pub(crate) fn plan(session: &Session, result: &StepResult) -> Option<OutputSearch> {
+        let (at, entry) = (result.at, session.catalogue.entry(result.at));
+        let folder = session.workspace.exercise(&entry.folder);
+        if !may_print(session, at, &folder) {
+            return None;
+        }
+        let Some(failure) = &result.failure else {
+            // The check has only just read this file.
+            let source = workbook::read_text(&folder.join(entry.tests(at.step))).ok()?;
+            let tests = verdict::tests_in_order(&source).into_iter().map(|test| (test, None));
+            return Some(OutputSearch { at, tests: tests.collect() });
+        };
+        let shown = &failure.verdict;
+        let others = result.reports.iter().filter(|report| {
+            !report.passed && report.test != shown.test && ![shown.kind, report.kind].contains(&Kind::Timeout)
+        });
+        let has_cases = session.catalogue.kind(at) == StepKind::Calculate;
+        let rerun = |report: &Report| (report.test.clone(), report.failed_part.clone().filter(|_| has_cases));
+        Some(OutputSearch { at, tests: std::iter::once(shown).chain(others).map(rerun).collect() })
+    }
+
+    pub(crate) fn run(self, session: &Session, program: &Path, stop: &dyn Fn() -> bool) -> Result<Option<Excerpt>> {
+        let (at, entry) = (self.at, session.catalogue.entry(self.at));
+        let folder = session.workspace.exercise(&entry.folder);
+        for (test, failing_case) in &self.tests {
+            let only_the_case = failing_case.as_deref().map(Some);
+            for case in only_the_case.into_iter().chain([None]).take_while(|_| !stop()) {
+                let printed = runner::printed_by(test, case, program, &folder, TIMEOUT, stop)?;
+                if printed.text.trim().is_empty() {
+                    continue;
+                }
+                let heading = match (case, failing_case) {
+                    (Some(case), _) => format!("In the failing case ({case}), your code printed:"),
+                    (None, Some(_)) => format!("In other cases of {test}, your code printed:"),
+                    (None, None) => format!("In {test}, your code printed:"),
+                };
+                let (package, step) = (&entry.manifest.slug, entry.test(at.step));
+                let command = format!("cargo test -p {package} --test {step} {test} -- --exact --nocapture");
+                let is_policy = session.catalogue.kind(at) == StepKind::Operate;
+                return Ok(Some(Excerpt { heading, printed, command, is_policy }));
+            }
+        }
+        Ok(None)
+    }
+}
+
+/// What an answer printed in one test, or in one of its cases.
 pub(crate) struct Excerpt {
-    test: String,
+    heading: String,
     printed: Printed,
     command: String,
     /// A policy is probed before it is simulated.
@@ -31,39 +86,8 @@ pub(crate) struct Excerpt {
 }
 
 impl Excerpt {
-    /// Takes the failing test's output or, if there is none, that of the first test in which the answer prints.
-    pub(crate) fn find(
-        session: &Session,
-        result: &StepResult,
-        program: &Path,
-        stop: &dyn Fn() -> bool,
-    ) -> Result<Option<Excerpt>> {
-        let (at, entry) = (result.at, session.catalogue.entry(result.at));
-        let folder = session.workspace.exercise(&entry.folder);
-        if !may_print(session, at, &folder) {
-            return Ok(None);
-        }
-        let mut tests = verdict::tests_in_order(&workbook::read_text(&folder.join(entry.tests(at.step)))?);
-        if let Some(failure) = &result.failure {
-            tests.sort_by_key(|test| *test != failure.verdict.test);
-            if failure.verdict.kind == Kind::Timeout {
-                tests.truncate(1);
-            }
-        }
-        for test in tests.into_iter().take_while(|_| !stop()) {
-            let printed = runner::printed_by(&test, program, &folder, TIMEOUT, stop)?;
-            if !printed.text.trim().is_empty() {
-                let (package, step) = (&entry.manifest.slug, entry.test(at.step));
-                let command = format!("cargo test -p {package} --test {step} {test} -- --exact --nocapture");
-                let is_policy = session.catalogue.kind(at) == StepKind::Operate;
-                return Ok(Some(Excerpt { test, printed, command, is_policy }));
-            }
-        }
-        Ok(None)
-    }
-
     pub(crate) fn text(&self, term: &Term) -> String {
-        let mut out = term.hang("", 2, &format!("In {}, your code printed:", self.test));
+        let mut out = term.hang("", 2, &self.heading);
         let mut lines = self.printed.text.lines();
         let mut has_more = !self.printed.is_complete;
         for line in lines.by_ref().take(MAX_LINES) {

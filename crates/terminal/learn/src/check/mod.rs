@@ -16,7 +16,7 @@ mod run;
 pub(crate) use all::judge_until;
 pub(crate) use builds::Compiled;
 pub(crate) use commit::{Draft, Predictions};
-pub(crate) use excerpt::Excerpt;
+pub(crate) use excerpt::{Excerpt, OutputSearch};
 pub(crate) use result::StepResult;
 pub(crate) use run::Run;
 
@@ -252,14 +252,12 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
     let Some(run) = Run::of(session, at, &program, stop)? else {
         return Ok(None);
     };
-    if format == Format::Human {
-        match Excerpt::find(session, &run.result, program.path(), stop) {
-            _ if stop() => return Ok(None),
-            Ok(Some(excerpt)) => say(&format!("\n{}\n", excerpt.text(&session.term))),
-            Ok(None) => {}
-            Err(error) => say(&note(session, &error)),
-        }
-    }
+    let search = OutputSearch::plan(session, &run.result).filter(|_| format == Format::Human);
+    let show_output = || match search.map(|search| search.run(session, program.path(), stop)) {
+        Some(Ok(Some(excerpt))) => say(&format!("\n{}", excerpt.text(&session.term))),
+        Some(Err(error)) => say(&note(session, &error)),
+        Some(Ok(None)) | None => {}
+    };
     let scorecard = run.scorecard(session);
     let Run { result: mut judged, recorded, .. } = run;
     if let Some(failure) = &mut judged.failure {
@@ -299,6 +297,7 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
                 say(&(replay(failure) + &objectives));
             }
         }
+        show_output();
         recorded.context("the verdict is valid, but your progress could not be saved")?;
         if judged.counted && judged.tries > 1 {
             let text = format!("attempt {}; for a hint, run `cargo learn hint {short}`", judged.tries);
@@ -314,6 +313,7 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
             say(&format!("\n{scorecard}"));
             say(&show::chart_invitation(session, at));
         }
+        show_output();
         if format == Format::Human && session.catalogue.kind(at) == StepKind::Predict {
             say(&reveal::section(session, entry, stop));
         }

@@ -1,4 +1,4 @@
-//! The book's spoiler gates, applied to the progress that `cargo learn` records.
+//! The book's spoiler gates, applied to the progress that `cargo learn` records. Nothing else locks a page.
 
 use judge::worksheet::Sheet;
 use workbook::drills;
@@ -10,6 +10,15 @@ use workbook::steps::Entry;
 pub(crate) struct Gate {
     number: String,
     unmet: Vec<Requirement>,
+    worksheet: Worksheet,
+}
+
+/// The state of the worksheet, which decides the advice.
+#[derive(PartialEq)]
+enum Worksheet {
+    Unreadable,
+    Unfinished,
+    Answered,
 }
 
 impl Gate {
@@ -29,7 +38,33 @@ impl Gate {
             Requirement::Drill(number) => was_solved(drills::key(number)),
         };
         let unmet = requires.iter().filter(|requirement| !is_met(requirement));
-        Self { number: entry.number(), unmet: unmet.cloned().collect() }
+        let worksheet = match sheet {
+            None => Worksheet::Unreadable,
+            Some(sheet) if sheet.refusals(&entry.manifest.questions).is_empty() => Worksheet::Answered,
+            Some(_) => Worksheet::Unfinished,
+        };
+        Self { number: entry.number(), unmet: unmet.cloned().collect(), worksheet }
+    }
+
+    pub(crate) fn is_open(&self) -> bool {
+        self.unmet.is_empty()
+    }
+
+    /// Whether the learner only has to commit a finished worksheet.
+    pub(super) fn awaits_only_the_commit(&self) -> bool {
+        self.unmet == [Requirement::Predictions] && self.worksheet == Worksheet::Answered
+    }
+
+    /// Advice for a learner who may have done the work under `cargo test`, which leaves no record.
+    pub(super) fn cargo_test_advice(&self) -> Option<String> {
+        let number = &self.number;
+        if self.unmet.iter().any(|unmet| matches!(unmet, Requirement::Step(_))) {
+            return Some(format!(
+                "`cargo test` records nothing, so if those steps pass already, run `cargo learn check {number}`."
+            ));
+        }
+        (self.awaits_predictions() && self.worksheet == Worksheet::Answered)
+            .then(|| "You have answered every question, but `cargo test` doesn't commit the answers.".to_owned())
     }
 
     pub(super) fn awaits_predictions(&self) -> bool {
@@ -40,6 +75,12 @@ impl Gate {
     pub(crate) fn notice(&self) -> Option<String> {
         let number = &self.number;
         let (mut tasks, mut unsolved) = (Vec::new(), Vec::new());
+        let needs_worksheet = self.awaits_predictions() || self.unmet.contains(&Requirement::Verdict);
+        if needs_worksheet && self.worksheet == Worksheet::Unreadable {
+            tasks.push(format!(
+                "fix the error in your worksheet (`cargo learn worksheet {number}` shows it)"
+            ));
+        }
         for requirement in &self.unmet {
             match requirement {
                 Requirement::Predictions => {
@@ -47,6 +88,8 @@ impl Gate {
                         "commit your predictions (`cargo learn check {number}/predict`)"
                     ));
                 }
+                // It may be filled in already.
+                Requirement::Verdict if self.worksheet == Worksheet::Unreadable => {}
                 Requirement::Verdict => tasks.push("fill in `decision` and `reverses_when` in your worksheet".into()),
                 Requirement::Step(kind) => unsolved.push(format!("{number}/{kind}")),
                 Requirement::Drill(drill) => unsolved.push(format!("drill {drill}")),

@@ -38,7 +38,7 @@ impl Reply {
     /// For a terminal that delivers whole lines, where Enter has already been pressed.
     pub(super) fn from_line(line: &Key) -> Reply {
         match line {
-            Key::Text(text) if text == YES => Reply::Yes,
+            Key::Text(text) if text.eq_ignore_ascii_case(YES) => Reply::Yes,
             _ => Reply::No,
         }
     }

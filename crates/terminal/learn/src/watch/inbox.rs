@@ -1,9 +1,10 @@
 //! One queue for everything that can wake watch mode: file notifications, keys and Ctrl-C.
 
+use super::command::{Command, Mode};
 use super::keys::{self, Key};
 use anyhow::{Context, Result};
 use notify::{RecommendedWatcher, RecursiveMode, Watcher};
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::path::Path;
 use std::sync::mpsc::{self, Receiver, Sender};
@@ -25,6 +26,8 @@ pub(super) struct Inbox {
     waiting: RefCell<VecDeque<Event>>,
     /// `None` if notifications are unavailable, which leaves only polling.
     notifier: Option<RecommendedWatcher>,
+    /// Decides what the queued keys mean.
+    mode: Cell<Mode>,
 }
 
 impl Inbox {
@@ -32,7 +35,7 @@ impl Inbox {
     pub(super) fn open(folder: &Path) -> Result<Inbox> {
         let (sender, events) = mpsc::channel();
         let (interrupts, changes) = (sender.clone(), sender.clone());
-        ctrlc::set_handler(move || drop(interrupts.send(Event::Key(Key::Quit))))
+        ctrlc::set_handler(move || drop(interrupts.send(Event::Key(Key::Interrupt))))
             .context("cannot install the Ctrl-C handler")?;
         let notifier = notify::recommended_watcher(move |event: notify::Result<notify::Event>| {
             if event.is_ok_and(|e| !matches!(e.kind, notify::EventKind::Access(_))) {
@@ -40,7 +43,13 @@ impl Inbox {
             }
         })
         .and_then(|mut notifier| notifier.watch(folder, RecursiveMode::Recursive).map(|()| notifier));
-        Ok(Inbox { sender, events, waiting: RefCell::default(), notifier: notifier.ok() })
+        Ok(Inbox {
+            sender,
+            events,
+            waiting: RefCell::default(),
+            notifier: notifier.ok(),
+            mode: Cell::new(Mode::Lines),
+        })
     }
 
     pub(super) fn listen_for_keys(&self, single_keys: bool) {
@@ -58,30 +67,47 @@ impl Inbox {
         self.notifier.is_some()
     }
 
+    pub(super) fn set_mode(&self, mode: Mode) {
+        self.mode.set(mode);
+    }
+
     /// Whether the user asked to quit. Every event stays queued.
     pub(super) fn should_quit(&self) -> bool {
-        self.has_key(&Key::Quit)
+        self.commands().contains(&Command::Quit)
     }
 
-    /// Whether `key` is waiting to be handled.
-    pub(super) fn has_key(&self, key: &Key) -> bool {
-        let mut waiting = self.waiting.borrow_mut();
-        waiting.extend(self.events.try_iter());
-        waiting.contains(&Event::Key(key.clone()))
+    /// The commands that are waiting to be obeyed.
+    pub(super) fn commands(&self) -> Vec<Command> {
+        let command = |(_, key): &(usize, Key)| Command::of(key, self.mode.get());
+        self.keys().iter().filter_map(command).collect()
     }
 
-    /// Removes the first queued key, if `can_handle` accepts it. Later keys wait, so that keys take effect in order.
+    /// Removes the first queued key, if `can_handle` accepts it. Later keys wait, so that keys take effect in order,
+    /// except while the learner is reading: there, one stray key must not freeze the page until a check ends.
     pub(super) fn take_key(&self, can_handle: impl Fn(&Key) -> bool) -> Option<Key> {
+        let candidates = if self.mode.get() == Mode::Reading {
+            usize::MAX
+        } else {
+            1
+        };
+        let (index, key) = self
+            .keys()
+            .into_iter()
+            .take(candidates)
+            .find(|(_, key)| can_handle(key))?;
+        self.waiting.borrow_mut().remove(index);
+        Some(key)
+    }
+
+    /// The queued keys, with their positions in the queue.
+    fn keys(&self) -> Vec<(usize, Key)> {
         let mut waiting = self.waiting.borrow_mut();
         waiting.extend(self.events.try_iter());
-        let (index, key) = waiting.iter().enumerate().find_map(|(index, event)| match event {
+        let keys = waiting.iter().enumerate().filter_map(|(index, event)| match event {
             Event::Key(key) => Some((index, key.clone())),
             Event::Changed => None,
-        })?;
-        can_handle(&key).then(|| {
-            waiting.remove(index);
-            key
-        })
+        });
+        keys.collect()
     }
 
     /// The next event, or `None` on timeout.

@@ -16,12 +16,12 @@ const PASTE_GAP: Duration = Duration::from_millis(150);
 /// How many characters of a paste are kept. No prompt accepts that many.
 const MAX_PASTE_LENGTH: usize = 200;
 /// The keys that scroll. Holding one down can send it as quickly as a paste.
-const REPEATING_KEYS: [char; 3] = ['j', 'k', ' '];
+const REPEATING_KEYS: [char; 6] = ['j', 'k', ' ', 'f', 'b', '\n'];
 
-/// Something that the user did.
+/// Something that the user did. [`Command`](super::command::Command) says what it means.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Key {
-    /// A character or, without single keys, a line. Always in lower case.
+    /// A character or, without single keys, a line.
     Text(String),
     /// The start of some pasted text.
     Paste(String),
@@ -31,14 +31,15 @@ pub(super) enum Key {
     Scroll(Scroll),
     /// The window was resized, or another program has drawn on it.
     Redraw,
-    Quit,
+    ControlD,
+    /// Ctrl-C.
+    Interrupt,
 }
 
 impl Key {
     fn of(typed: &str) -> Key {
-        match typed.to_lowercase().as_str() {
+        match typed {
             "" => Key::Enter,
-            "q" | "quit" | "exit" => Key::Quit,
             other => Key::Text(other.to_owned()),
         }
     }
@@ -53,7 +54,9 @@ impl Key {
         };
         // Alt is ignored, because Esc quickly followed by a letter looks the same.
         Some(match (code, modifiers.contains(KeyModifiers::CONTROL)) {
-            (KeyCode::Char('c' | 'd'), true) => Key::Quit,
+            (KeyCode::Char('c'), true) => Key::Interrupt,
+            (KeyCode::Char('d'), true) => Key::ControlD,
+            (KeyCode::Char('u'), true) => Key::Scroll(Scroll::HalfPageUp),
             (KeyCode::Char('l'), true) => Key::Redraw,
             (KeyCode::Backspace, _) | (KeyCode::Char('h'), true) => Key::Backspace,
             (KeyCode::Char(letter), false) => Key::of(&letter.to_string()),
@@ -61,8 +64,8 @@ impl Key {
             (KeyCode::Esc, _) => Key::Escape,
             (KeyCode::Up, _) => Key::Scroll(Scroll::LineUp),
             (KeyCode::Down, _) => Key::Scroll(Scroll::LineDown),
-            (KeyCode::PageUp, _) => Key::Scroll(Scroll::PageUp),
-            (KeyCode::PageDown, _) => Key::Scroll(Scroll::PageDown),
+            (KeyCode::PageUp, _) | (KeyCode::Char('b'), true) => Key::Scroll(Scroll::PageUp),
+            (KeyCode::PageDown, _) | (KeyCode::Char('f'), true) => Key::Scroll(Scroll::PageDown),
             (KeyCode::Home, _) => Key::Scroll(Scroll::Top),
             (KeyCode::End, _) => Key::Scroll(Scroll::Bottom),
             _ => return None,
@@ -135,28 +138,21 @@ fn character(event: &Event) -> Option<char> {
     }
 }
 
-/// Joins keys and their labels. Non-breaking spaces keep each key with its label.
-pub(super) fn legend(keys: &[&str]) -> String {
-    let keys: Vec<String> = keys.iter().map(|key| key.replace(' ', "\u{a0}")).collect();
-    keys.join(" · ")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn the_legend_keeps_each_key_with_its_label() {
-        assert_eq!(
-            legend(&["h hint", "a all steps"]),
-            "h\u{a0}hint · a\u{a0}all\u{a0}steps"
-        );
-    }
-
-    #[test]
     fn scrolling_quickly_is_not_a_paste() {
         let keys = |text: &str| Vec::from_iter(text.chars().map(|c| Event::Key(KeyCode::Char(c).into())));
-        for (text, expected) in [("n", false), ("jjk", false), ("ls", true), ("nn", true), ("  a", true)] {
+        for (text, expected) in [
+            ("n", false),
+            ("jjk", false),
+            ("bb\n\n", false),
+            ("ls", true),
+            ("nn", true),
+            ("  a", true),
+        ] {
             assert_eq!(is_paste(&keys(text)), expected, "{text}");
         }
         assert!(!is_paste(&[KeyCode::Down; 3].map(|code| Event::Key(code.into()))));
@@ -167,10 +163,13 @@ mod tests {
         let press = |code, modifiers| Key::from_event(&Event::Key(KeyEvent::new(code, modifiers)));
         assert_eq!(
             press(KeyCode::Char('H'), KeyModifiers::SHIFT),
-            Some(Key::Text("h".into()))
+            Some(Key::Text("H".into()))
         );
-        assert_eq!(press(KeyCode::Char('q'), KeyModifiers::ALT), Some(Key::Quit));
-        assert_eq!(press(KeyCode::Char('d'), KeyModifiers::CONTROL), Some(Key::Quit));
+        assert_eq!(
+            press(KeyCode::Char('q'), KeyModifiers::ALT),
+            Some(Key::Text("q".into()))
+        );
+        assert_eq!(press(KeyCode::Char('d'), KeyModifiers::CONTROL), Some(Key::ControlD));
         assert_eq!(press(KeyCode::Enter, KeyModifiers::NONE), Some(Key::Enter));
         assert_eq!(press(KeyCode::F(1), KeyModifiers::NONE), None);
         let release = KeyEvent::new_with_kind(KeyCode::Char('h'), KeyModifiers::NONE, KeyEventKind::Release);

@@ -1,6 +1,9 @@
 //! Arranges a page in a window: a fixed headline, a body that scrolls, then the status and the keys.
 
 mod fold;
+mod place;
+
+pub(super) use place::Place;
 
 use cli_support::term::display_width;
 use fold::fold;
@@ -21,6 +24,8 @@ pub(super) struct Size {
 pub(super) enum Scroll {
     LineUp,
     LineDown,
+    HalfPageUp,
+    HalfPageDown,
     PageUp,
     PageDown,
     Top,
@@ -44,14 +49,16 @@ pub(super) struct Frame {
     /// One for each row of the window.
     pub(super) rows: Vec<String>,
     /// How many of the body's rows are above the window.
-    pub(super) offset: usize,
+    offset: usize,
     /// How many of the body's rows fit.
     body_height: usize,
+    /// The body's rows, including those out of view.
+    body: Vec<String>,
 }
 
 impl Frame {
-    /// Lays out `page`, scrolled as near to `offset` as its length allows.
-    pub(super) fn new(page: &Page, Size { width, height }: Size, offset: usize) -> Frame {
+    /// Lays out `page`, scrolled as near to `place` as its length allows.
+    pub(super) fn new(page: &Page, Size { width, height }: Size, place: &Place) -> Frame {
         let mut rows = fold(&page.headline, width);
         // The end of a very long headline scrolls with the body.
         let mut body = rows.split_off(rows.len().min((height / 4).max(1)));
@@ -67,14 +74,23 @@ impl Frame {
         let has_status = spare > footer.len();
         let body_height = 1 + spare - footer.len() - usize::from(has_status);
 
-        let offset = offset.min(body.len().saturating_sub(body_height));
+        let offset = place.row(&body).min(body.len().saturating_sub(body_height));
         let position = position(offset, body.len().saturating_sub(offset + body_height));
-        let visible = body.into_iter().skip(offset).chain(std::iter::repeat(String::new()));
+        let visible = body
+            .iter()
+            .skip(offset)
+            .cloned()
+            .chain(std::iter::repeat(String::new()));
         rows.extend(visible.take(body_height));
         rows.extend(has_status.then(|| status_row(&page.status, &position, width)));
         rows.extend(footer);
         rows.truncate(height);
-        Frame { rows, offset, body_height }
+        Frame { rows, offset, body_height, body }
+    }
+
+    /// The place of the text at the top of the window.
+    pub(super) fn place(&self) -> Place {
+        Place::of(&self.body, self.offset)
     }
 
     /// Which of the body's rows are in view.
@@ -82,18 +98,21 @@ impl Frame {
         self.offset..self.offset + self.body_height
     }
 
-    /// The offset after a movement. The next frame limits it to the end of the body.
-    pub(super) fn scrolled(&self, scroll: Scroll) -> usize {
+    /// The place after a movement. The next frame limits it to the end of the body.
+    pub(super) fn scrolled(&self, scroll: Scroll) -> Place {
         // Keep one row in view for context.
         let page = self.body_height.saturating_sub(1).max(1);
-        match scroll {
+        let half_page = self.body_height.div_ceil(2);
+        Place::Row(match scroll {
             Scroll::LineUp => self.offset.saturating_sub(1),
             Scroll::LineDown => self.offset + 1,
+            Scroll::HalfPageUp => self.offset.saturating_sub(half_page),
+            Scroll::HalfPageDown => self.offset + half_page,
             Scroll::PageUp => self.offset.saturating_sub(page),
             Scroll::PageDown => self.offset + page,
             Scroll::Top => 0,
             Scroll::Bottom => usize::MAX,
-        }
+        })
     }
 }
 
@@ -148,7 +167,7 @@ mod tests {
     #[test]
     fn the_body_scrolls_between_the_headline_and_the_keys() {
         let size = Size { width: 20, height: 5 };
-        let rows = |lines, offset| Frame::new(&page(lines), size, offset).rows;
+        let rows = |lines, offset| Frame::new(&page(lines), size, &Place::Row(offset)).rows;
         assert_eq!(
             rows(1, 7),
             ["✗ it fails", "line1", "", "3/72 ───────────────", "q quit"]
@@ -164,14 +183,14 @@ mod tests {
     fn paging_reaches_every_word_in_any_window() {
         let page = Page { headline: "✗ a long headline with many words".into(), ..page(40) };
         for (width, height) in [(100, 35), (60, 15), (12, 6), (12, 3), (12, 2)] {
-            let (size, mut offset, mut seen) = (Size { width, height }, 0, BTreeSet::new());
+            let (size, mut place, mut seen) = (Size { width, height }, Place::Top, BTreeSet::new());
             for _ in 0..60 {
-                let frame = Frame::new(&page, size, offset);
+                let frame = Frame::new(&page, size, &place);
                 assert_eq!(frame.rows.len(), height);
                 assert!(frame.rows[0].starts_with('✗'), "{frame:?}");
                 assert!(frame.rows.iter().all(|row| display_width(row) <= width), "{frame:?}");
                 seen.extend(frame.rows.iter().flat_map(|row| row.split(' ')).map(String::from));
-                offset = frame.scrolled(Scroll::PageDown);
+                place = frame.scrolled(Scroll::PageDown);
             }
             for word in page.headline.split(' ').chain(page.body.lines()) {
                 assert!(seen.contains(word), "{word} at {size:?}");
@@ -181,6 +200,9 @@ mod tests {
 
     #[test]
     fn a_window_of_one_character_shows_the_mark() {
-        assert_eq!(Frame::new(&page(3), Size { width: 1, height: 1 }, 0).rows, ["✗"]);
+        assert_eq!(
+            Frame::new(&page(3), Size { width: 1, height: 1 }, &Place::Top).rows,
+            ["✗"]
+        );
     }
 }

@@ -3,6 +3,7 @@
 //! On a terminal, [`screen`] redraws one screen. Elsewhere, [`transcript`] prints one verdict after another. Editors
 //! save drafts on their own, so both ask before they commit a worksheet, unless there is no keyboard to answer with.
 
+mod command;
 mod confirmation;
 mod hashes;
 mod inbox;

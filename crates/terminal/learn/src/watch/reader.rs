@@ -1,17 +1,19 @@
-//! A debrief or discussion that is open in watch mode.
+//! A debrief or discussion that has been opened in watch mode.
 
-use super::layout;
+use super::layout::{self, Place};
 use crate::check::Session;
 use crate::reading::{PageKind, Reading};
 use anyhow::Result;
 use cli_support::term::Term;
 use std::ops::Range;
 
-/// A page, and the hidden sections that the learner has revealed.
+/// A page, the learner's place in it, and the hidden sections that they have revealed.
 pub(super) struct Reader {
+    pub(super) design: usize,
     pub(super) kind: PageKind,
     /// The command that shows this page.
     pub(super) command: String,
+    pub(super) place: Place,
     reading: Reading,
     revealed: Vec<String>,
 }
@@ -23,14 +25,18 @@ impl Reader {
             kind.word(),
             session.catalogue.entries[design].number()
         );
-        Ok(Reader { kind, command, reading: Reading::open(session, design, kind)?, revealed: Vec::new() })
+        let reading = Reading::open(session, design, kind)?;
+        Ok(Reader { design, kind, command, place: Place::Top, reading, revealed: Vec::new() })
     }
 
-    /// Why the page is locked, if it is. One stray key must not give away the steps, so a debrief also has to be due.
-    pub(super) fn refusal(&self, is_debrief_due: bool) -> Option<String> {
-        let is_early = self.kind == PageKind::Debrief && !is_debrief_due;
-        let early = is_early.then(|| "The debrief opens once the design is solved.".to_owned());
-        let why = early.or_else(|| self.reading.gate.notice())?;
+    /// Takes the text of the same page, newly opened, since a debrief quotes the worksheet.
+    pub(super) fn refresh(&mut self, newer: Reader) {
+        self.reading = newer.reading;
+    }
+
+    /// Why the page is locked, if it is.
+    pub(super) fn refusal(&self) -> Option<String> {
+        let why = self.reading.gate.notice()?;
         Some(format!("{why} To read it now, run `{} --anyway`.", self.command))
     }
 

@@ -4,21 +4,21 @@ mod pages;
 mod prompts;
 mod work;
 
+use super::command::{Command, Mode};
 use super::inbox::Inbox;
 use super::keys::{Key, PASTE_IGNORED};
-use super::layout::{Frame, Scroll, Size};
+use super::layout::{Frame, Place, Scroll, Size};
 use super::terminal::Terminal;
 use super::view::{Pane, View};
 use super::watcher::{Wake, Watcher};
 use crate::check::Session;
 use crate::hint::Hints;
-use crate::reading::PageKind;
 use crate::{page, solution};
 use anyhow::{Context, Result};
 use cli_support::capture::Capture;
 use cli_support::term::{Term, say};
 use design_schema::manifest::StepKind;
-use std::cell::{Cell, RefCell};
+use std::cell::{RefCell, RefMut};
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use workbook::steps::StepId;
@@ -38,7 +38,6 @@ pub(super) fn run(session: &Session, inbox: &Inbox, mut watcher: Watcher, termin
         terminal,
         capture,
         view: RefCell::new(View::new(session, watcher.at())),
-        offset: Cell::new(0),
         drawn: RefCell::new(None),
         unfinished_claims: RefCell::default(),
     };
@@ -61,8 +60,6 @@ struct Screen<'a> {
     terminal: Terminal,
     capture: Capture,
     view: RefCell<View>,
-    /// How far the body is scrolled.
-    offset: Cell<usize>,
     drawn: RefCell<Option<Drawn>>,
     /// The text of claims that a save closed, by step.
     unfinished_claims: RefCell<BTreeMap<String, String>>,
@@ -77,11 +74,12 @@ struct Drawn {
 
 impl Screen<'_> {
     fn watch(&self, watcher: &mut Watcher) {
+        self.open(Pane::Verdict);
         self.check(watcher, None);
         self.draw();
         while !self.inbox.should_quit() {
             match watcher.wait() {
-                Wake::Key(Key::Quit) => return,
+                Wake::Key(key) if self.meaning(&key) == Some(Command::Quit) => return,
                 Wake::Key(key) => self.respond(|| self.press(&key, watcher)),
                 Wake::Saved => {
                     self.notify("");
@@ -108,11 +106,26 @@ impl Screen<'_> {
         self.session.with_term(Term { width: size.width, ..self.term })
     }
 
+    fn place(&self) -> RefMut<'_, Place> {
+        RefMut::map(self.view.borrow_mut(), View::place)
+    }
+
+    fn mode(&self) -> Mode {
+        self.view.borrow().pane.mode()
+    }
+
+    fn meaning(&self, key: &Key) -> Option<Command> {
+        Command::of(key, self.mode())
+    }
+
     fn draw(&self) {
         let size = self.terminal.size();
         let page = self.view.borrow().page(&self.fitted(size));
-        let frame = Frame::new(&page, size, self.offset.get());
-        self.offset.set(frame.offset);
+        let frame = Frame::new(&page, size, &self.place());
+        // Only scrolling moves a place, so resizing a window and restoring it returns to the same row.
+        if matches!(*self.place(), Place::Row(_)) {
+            *self.place() = frame.place();
+        }
         let previous = self.drawn.take().filter(|drawn| drawn.size == size);
         let previous = previous.map(|drawn| drawn.frame.rows).unwrap_or_default();
         // After a failure, the next call draws every row.
@@ -123,8 +136,12 @@ impl Screen<'_> {
 
     /// Keeps the screen responsive while something runs. Keys that start other work wait until it ends.
     fn tick(&self) {
-        let edits_claim = |key: &Key| matches!(key, Key::Text(_)) && self.typed_claim().is_some();
-        while let Some(key) = self.inbox.take_key(|key| only_browses(key) || edits_claim(key)) {
+        let can_handle = |key: &Key| match self.meaning(key) {
+            Some(Command::Quit) => false,
+            _ if matches!(key, Key::Text(_)) && self.typed_claim().is_some() => true,
+            command => !command.is_some_and(Command::waits_for_check),
+        };
+        while let Some(key) = self.inbox.take_key(can_handle) {
             self.respond(|| match self.typed_claim() {
                 Some(typed) => self.edit_claim(typed, &key),
                 None => self.browse(&key),
@@ -133,6 +150,9 @@ impl Screen<'_> {
         }
         let is_fresh = |drawn: &Drawn| drawn.when.elapsed() < BUSY_REDRAW_INTERVAL;
         if !self.drawn.borrow().as_ref().is_some_and(is_fresh) {
+            if let Some(waiting) = self.inbox.commands().into_iter().find(|c| c.waits_for_check()) {
+                self.notify(&waiting.waiting_notice());
+            }
             self.draw();
         }
     }
@@ -141,7 +161,7 @@ impl Screen<'_> {
     fn respond(&self, handle: impl FnOnce() -> Result<()>) {
         self.notify("");
         if let Err(error) = handle() {
-            self.open(Pane::Output(format!("{}error: {error:#}", self.capture.take())));
+            self.open_at_top(Pane::Output(format!("{}error: {error:#}", self.capture.take())));
         }
     }
 
@@ -149,9 +169,15 @@ impl Screen<'_> {
         text.clone_into(&mut self.view.borrow_mut().notice);
     }
 
+    /// Opens a pane where the learner left it.
     fn open(&self, pane: Pane) {
+        self.inbox.set_mode(pane.mode());
         self.view.borrow_mut().pane = pane;
-        self.offset.set(0);
+    }
+
+    fn open_at_top(&self, pane: Pane) {
+        self.open(pane);
+        *self.place() = Place::Top;
     }
 
     /// Opens a pane, or closes it if it is open.
@@ -162,23 +188,22 @@ impl Screen<'_> {
 
     /// Opens a pane with what a command has just printed.
     fn open_output(&self) {
-        self.open(Pane::Output(self.capture.take()));
+        self.open_at_top(Pane::Output(self.capture.take()));
     }
 
     fn show_step(&self, at: StepId) {
         self.set_claim_aside();
-        self.view.replace(View::new(&self.session, at));
-        self.offset.set(0);
+        self.view.borrow_mut().move_to(&self.session, at);
+        self.inbox.set_mode(self.mode());
     }
 
     fn press(&self, key: &Key, watcher: &mut Watcher) -> Result<()> {
         let pane = self.view.borrow().pane.clone();
-        match (pane, key) {
-            (_, Key::Redraw | Key::Scroll(_) | Key::Escape) => self.browse(key)?,
+        match (pane, self.meaning(key)) {
+            _ if matches!(key, Key::Redraw | Key::Scroll(_) | Key::Escape) => self.browse(key)?,
             (Pane::Confirm(typed), _) => self.confirm(&typed, key, watcher),
             (Pane::Claim(typed), _) => self.edit_claim(typed, key)?,
-            (_, Key::Enter) => self.check(watcher, None),
-            (_, Key::Text(text)) if !only_browses(key) => self.command(text, watcher)?,
+            (_, Some(command)) if command.waits_for_check() => self.start(command, watcher)?,
             _ => self.browse(key)?,
         }
         Ok(())
@@ -186,32 +211,33 @@ impl Screen<'_> {
 
     /// Handles a key that only changes what is shown.
     fn browse(&self, key: &Key) -> Result<()> {
-        match key {
-            Key::Redraw => drop(self.drawn.take()),
-            Key::Escape => self.open(Pane::Verdict),
-            Key::Scroll(scroll) => self.scroll(*scroll),
-            Key::Text(text) => match text.as_str() {
-                "j" => self.scroll(Scroll::LineDown),
-                "k" => self.scroll(Scroll::LineUp),
-                " " => self.scroll(Scroll::PageDown),
-                "t" => self.toggle(Pane::Task),
-                "l" => self.toggle(Pane::List),
-                "?" => self.toggle(Pane::Help),
-                "h" => self.show_hints()?,
-                "r" if self.view.borrow().pane == Pane::Reader => self.reveal_section(),
-                "s" if self.view.borrow().has_scorecard(&self.session) => self.toggle(Pane::Scorecard),
-                "s" => self.notify(NO_SCORECARD),
-                _ => self.notify("That key does nothing here. Press ? for the keys."),
-            },
-            Key::Paste(_) => self.notify(PASTE_IGNORED),
-            Key::Enter | Key::Backspace | Key::Quit => {}
+        let pane = self.view.borrow().pane.clone();
+        match (self.meaning(key), pane) {
+            (Some(Command::Redraw), _) => drop(self.drawn.take()),
+            (Some(Command::Scroll(scroll)), _) => self.scroll(scroll),
+            (Some(Command::Back | Command::Help), Pane::Help(behind)) => self.open(*behind),
+            (Some(Command::Back), _) => self.open(Pane::Verdict),
+            (Some(Command::Help), pane) if pane.mode() == Mode::Reading => self.open(Pane::Help(pane.into())),
+            (Some(Command::Help), _) => self.open(Pane::Help(Pane::Verdict.into())),
+            (Some(Command::Task), _) => self.toggle(Pane::Task),
+            (Some(Command::List), _) => self.toggle(Pane::List),
+            (Some(Command::Hint), _) => self.show_hints()?,
+            (Some(Command::Read(kind)), _) => self.toggle_page(kind)?,
+            (Some(Command::Reveal), Pane::Reader(index)) => self.reveal_section(index),
+            (Some(Command::Scorecard), _) if self.view.borrow().has_scorecard(&self.session) => {
+                self.toggle(Pane::Scorecard);
+            }
+            (Some(Command::Scorecard), _) => self.notify(NO_SCORECARD),
+            _ if matches!(key, Key::Paste(_)) => self.notify(PASTE_IGNORED),
+            _ if matches!(key, Key::Text(_)) => self.notify("That key does nothing here. Press ? for the keys."),
+            _ => {}
         }
         Ok(())
     }
 
     fn scroll(&self, scroll: Scroll) {
         if let Some(drawn) = &*self.drawn.borrow() {
-            self.offset.set(drawn.frame.scrolled(scroll));
+            *self.place() = drawn.frame.scrolled(scroll);
         }
     }
 
@@ -229,27 +255,30 @@ impl Screen<'_> {
     }
 
     /// Handles a key that starts work, or depends on the finished verdict.
-    fn command(&self, key: &str, watcher: &mut Watcher) -> Result<()> {
+    fn start(&self, command: Command, watcher: &mut Watcher) -> Result<()> {
         let (session, at) = (&self.session, watcher.at());
-        match key {
-            "n" => self.go_to_next(watcher)?,
-            "p" => match session.previous(at) {
+        match command {
+            Command::Check => self.check(watcher, None),
+            Command::Next => self.go_to_next(watcher)?,
+            Command::Previous => match session.previous(at) {
                 Some(previous) => self.go_to(previous, "", watcher)?,
                 None => self.notify("This is the first step."),
             },
-            "a" => self.check_design(watcher)?,
-            "c" if self.view.borrow().complete_draft().is_some() => self.open(Pane::Confirm(String::new())),
-            "c" if self.view.borrow().offers_claim(session) => self.open_claim(),
-            "c" => self.notify("Nothing is ready to commit."),
-            "v" if self.view.borrow().offers_solution() => {
-                solution::solution(session, at, false)?;
-                self.open_output();
+            Command::CheckAll => self.check_design(watcher)?,
+            Command::Commit if self.view.borrow().complete_draft().is_some() => {
+                self.open_at_top(Pane::Confirm(String::new()));
             }
-            "v" if self.view.borrow().has_solution => self.notify("The solution opens once this step passes."),
-            "v" => self.notify("This step has no solution to show."),
-            "d" => self.toggle_page(PageKind::Debrief)?,
-            "i" => self.toggle_page(PageKind::Discuss)?,
-            "o" => {
+            Command::Commit if self.view.borrow().offers_claim(session) => self.open_claim(),
+            Command::Commit => self.notify("Nothing is ready to commit."),
+            Command::Solution if self.view.borrow().offers_solution() => {
+                solution::solution(session, at, false)?;
+                self.open(Pane::Solution(self.capture.take()));
+            }
+            Command::Solution if self.view.borrow().has_solution => {
+                self.notify("The solution opens once this step passes.")
+            }
+            Command::Solution => self.notify("This step has no solution to show."),
+            Command::OpenInBrowser => {
                 page::open(session, at);
                 self.open_output();
             }
@@ -275,20 +304,12 @@ impl Screen<'_> {
     fn go_to(&self, at: StepId, notice: &str, watcher: &mut Watcher) -> Result<()> {
         let saved = watcher.skip_to(at);
         self.show_step(at);
+        self.open(Pane::Verdict);
         self.notify(notice);
         // Other steps wait for a save, because their results could give away a prediction that was skipped.
         if self.session.catalogue.kind(at) == StepKind::Predict || self.session.is_solved(at)? {
             self.check(watcher, None);
         }
         saved
-    }
-}
-
-/// Whether a key can be handled during a check. The others are [`Screen::command`]'s, or end or repeat the check.
-fn only_browses(key: &Key) -> bool {
-    match key {
-        Key::Enter | Key::Quit => false,
-        Key::Text(text) => !["n", "p", "a", "c", "v", "d", "i", "o"].contains(&text.as_str()),
-        _ => true,
     }
 }

@@ -1,5 +1,6 @@
 //! Watch mode without a screen: prints each verdict below the last, and moves on after a pass.
 
+use super::command::{Command, Mode, legend};
 use super::confirmation::{self, Reply};
 use super::inbox::Inbox;
 use super::keys::{self, Key};
@@ -11,19 +12,20 @@ use crate::reading::PageKind;
 use crate::{hint, list, page, show};
 use anyhow::Result;
 use cli_support::term::{Tone, is_interactive, say};
+use std::cell::Cell;
 use workbook::steps::{StepId, Target};
 
-const KEYS: [&str; 10] = [
-    "h hint",
-    "n next",
-    "p previous",
-    "t task",
-    "l list",
-    "a all steps",
-    "i discuss",
-    "d debrief",
-    "o open the page",
-    "q quit",
+const KEYS: [(Command, &str); 10] = [
+    (Command::Hint, "hint"),
+    (Command::Next, "next"),
+    (Command::Previous, "previous"),
+    (Command::Task, "task"),
+    (Command::List, "list"),
+    (Command::CheckAll, "all steps"),
+    (Command::Read(PageKind::Discuss), "discuss"),
+    (Command::Read(PageKind::Debrief), "debrief"),
+    (Command::OpenInBrowser, "open the page"),
+    (Command::Quit, "quit"),
 ];
 
 /// Watches until the user quits. `target` is the design or step named on the command line.
@@ -41,7 +43,7 @@ pub(super) fn run<'a>(
     transcript.check(None)?;
     loop {
         match transcript.watcher.wait() {
-            Wake::Key(Key::Quit) => return Ok(()),
+            Wake::Key(key) if Command::of(&key, Mode::Lines) == Some(Command::Quit) => return Ok(()),
             Wake::Key(Key::Redraw) | Wake::Idle => {}
             Wake::Key(key) if transcript.asked.is_some() => transcript.answer(&key)?,
             Wake::Saved | Wake::Key(Key::Enter) => transcript.check(None)?,
@@ -50,7 +52,7 @@ pub(super) fn run<'a>(
                 transcript.show_task()?;
                 transcript.check(None)?;
             }
-            Wake::Key(Key::Text(command)) => transcript.obey(&command)?,
+            Wake::Key(Key::Text(typed)) => transcript.obey(&typed)?,
             Wake::Key(Key::Paste(_)) => say(&session.term.hang("", 0, keys::PASTE_IGNORED)),
             Wake::Key(_) => {}
         }
@@ -79,8 +81,8 @@ impl Transcript<'_> {
         };
         format!(
             "{}{enter} · {}",
-            keys::legend(&KEYS),
-            keys::legend(&["Enter checks again"])
+            legend(&KEYS.map(|(command, label)| (command.key(), label))),
+            legend(&[(Command::Check.key(), "checks again")])
         )
     }
 
@@ -108,11 +110,22 @@ impl Transcript<'_> {
         }
         say("\n");
         self.just_solved = None;
-        let mut is_restart = false;
+        let (mut is_restart, is_key_noticed) = (false, Cell::new(false));
         let checked = self.watcher.check(|stop| {
             if std::mem::replace(&mut is_restart, true) {
                 say(&session.term.tone(Tone::Faint, "· saved again; restarting the check\n"));
             }
+            let stop = &|| {
+                let is_typed =
+                    |command: &Command| *command != Command::Quit && KEYS.iter().any(|(key, _)| key == command);
+                if let Some(waiting) = self.inbox.commands().into_iter().find(is_typed)
+                    && is_interactive()
+                    && !is_key_noticed.replace(true)
+                {
+                    say(&session.term.hang("·", 2, &waiting.waiting_notice()));
+                }
+                stop()
+            };
             // Errors such as a malformed worksheet are routine, so report them and keep watching.
             check_once(session, at, must_confirm, confirmed, stop).unwrap_or_else(|error| {
                 say(&session.term.message(&format!("error: {error:#}")));
@@ -177,9 +190,8 @@ impl Transcript<'_> {
     fn show_page(&self, kind: PageKind) {
         let (session, term) = (self.session, &self.session.term);
         let design = self.just_solved.unwrap_or(self.watcher.at().design);
-        let is_solved = matches!(session.current(Some(design)), Ok(None));
         say(&match Reader::open(session, design, kind) {
-            Ok(reader) => match reader.refusal(is_solved) {
+            Ok(reader) => match reader.refusal() {
                 Some(why) => term.hang("", 0, &why),
                 None => {
                     let answers = format!("{} --answers", reader.command);
@@ -197,38 +209,38 @@ impl Transcript<'_> {
     }
 
     /// Carries out a command, given as a letter or a word.
-    fn obey(&mut self, command: &str) -> Result<()> {
+    fn obey(&mut self, typed: &str) -> Result<()> {
         let (session, at) = (self.session, self.watcher.at());
-        if command == " " {
+        let command = Command::of(&Key::Text(typed.to_owned()), Mode::Lines);
+        if command == Some(Command::Check) {
             return self.check(None);
         }
         // Separate the output from the previous verdict.
         say("\n");
         match command {
-            "c" if is_interactive() => self.ask(),
-            "h" | "hint" => hint::hint(session, Some(Target::Step(at))).map(drop)?,
-            "t" | "task" => self.show_task()?,
-            "l" | "list" => list::human(session, None).map(drop)?,
-            "n" | "next" => match session.next_open(at)? {
+            Some(Command::Commit) if is_interactive() => self.ask(),
+            Some(Command::Hint) => hint::hint(session, Some(Target::Step(at))).map(drop)?,
+            Some(Command::Task) => self.show_task()?,
+            Some(Command::List) => list::human(session, None).map(drop)?,
+            Some(Command::Next) => match session.next_open(at)? {
                 Some(next) => self.go_to(next)?,
                 None => say("There are no other unsolved steps.\n"),
             },
-            "p" | "previous" => match session.previous(at) {
+            Some(Command::Previous) => match session.previous(at) {
                 Some(previous) => self.go_to(previous)?,
                 None => say("This is the first step.\n"),
             },
-            "a" | "all" => {
+            Some(Command::CheckAll) => {
                 let design = Some(Target::Design(at.design));
                 match check::judge_until(session, design, false, &|| self.inbox.should_quit()) {
                     Ok(_) => self.watcher.accept_answers(),
                     Err(error) => say(&session.term.message(&format!("error: {error:#}"))),
                 }
             }
-            "i" | "discuss" => self.show_page(PageKind::Discuss),
-            "d" | "debrief" => self.show_page(PageKind::Debrief),
-            "o" | "open" => page::open(session, at),
-            "?" | "help" => say(&session.term.hang("", 0, &self.help())),
-            typed => {
+            Some(Command::Read(kind)) => self.show_page(kind),
+            Some(Command::OpenInBrowser) => page::open(session, at),
+            Some(Command::Help) => say(&session.term.hang("", 0, &self.help())),
+            _ => {
                 let text = format!("unknown key {typed:?}; the keys are: {}", self.help());
                 say(&session.term.hang("", 0, &text));
             }
@@ -245,9 +257,8 @@ fn check_once(
     stop: &dyn Fn() -> bool,
 ) -> Result<Checked> {
     match Draft::read(session, at)? {
-        Some(draft) if draft.may_commit(confirmed) || (draft.is_complete() && !must_confirm) => {
-            draft.commit(session)?;
-        }
+        Some(draft) if draft.may_commit(confirmed) => draft.commit_as_shown(session)?,
+        Some(draft) if draft.is_complete() && !must_confirm => draft.commit(session)?,
         Some(draft) => {
             if confirmed.is_some() {
                 say("Nothing was committed, because the worksheet has changed.\n");

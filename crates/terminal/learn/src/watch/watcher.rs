@@ -77,7 +77,7 @@ impl<'a> Watcher<'a> {
             return Wake::Key(key);
         }
         if self.inbox.should_quit() {
-            return Wake::Key(Key::Quit);
+            return Wake::Key(Key::Interrupt);
         }
         // The save may turn out to change nothing.
         let is_saved = snapshot(self.session, self.at) != self.seen && self.settled() != self.seen;

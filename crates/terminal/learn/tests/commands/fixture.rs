@@ -177,6 +177,7 @@ impl Fixture {
             // Files left by a killed process are deleted with the fixture.
             .env("TMPDIR", self.path("fake/tmp"))
             .env("DSR_DESIGNS", OFFERED)
+            .env("PAGER", "cat")
             .env_remove("DSR_LEARN_DIR");
         command
     }

@@ -1,6 +1,6 @@
 //! Tests of showing an answer's own text: what it prints, and its panic message.
 
-use crate::fixture::{Fixture, OPERATE, tests_of};
+use crate::fixture::{Fixture, OPERATE, results, tests_of, verdict};
 use crate::pty::Terminal;
 use crate::screen::{PASS, fail, save, watch};
 use std::fs;
@@ -61,4 +61,71 @@ fn wide_characters_wrap_instead_of_being_cut_off() {
     );
     let mut t = Terminal::start(&fixture, (80, 24), &["watch", "02/operate"], &[]);
     t.wait_for("whole message", |t| t.text().matches('語').count() == 50);
+}
+
+#[test]
+fn the_verdict_does_not_wait_for_the_output() {
+    // The rerun can only print once the test has seen the verdict.
+    let fixture = printing(r#"until [ -f "$FAKE/seen" ]; do sleep 0.05; done; echo 'delay = 12'"#);
+    fail(&fixture, "step4_operate", 0, "too slow");
+    for (command, terminal_type) in [("watch", "xterm-256color"), ("watch", "dumb"), ("check", "dumb")] {
+        let mut t = Terminal::start(
+            &fixture,
+            (100, 60),
+            &[command, "02/operate"],
+            &[("TERM", terminal_type)],
+        );
+        t.until(&["too slow"]);
+        fs::write(fixture.path("fake/seen"), "").unwrap();
+        t.until(&["too slow", "│ delay = 12"]);
+        fs::remove_file(fixture.path("fake/seen")).unwrap();
+    }
+}
+
+#[test]
+fn a_passing_tests_output_is_not_shown_with_a_failure() {
+    let test = &tests_of(&Fixture::new(), "step4_operate")[0];
+    let fixture = printing(&format!("[ $1 = {test} ] && echo 'delay = 12'"));
+    for failing in [0, 1] {
+        fail(&fixture, "step4_operate", failing, "too slow");
+        let out = fixture.learn(&["check", "02/operate"]).out;
+        assert_eq!(out.contains("delay = 12"), failing == 0, "{out}");
+    }
+}
+
+#[test]
+fn a_short_panel_keeps_the_diagnosis_in_view() {
+    let fixture = printing("exec yes 'BlockWrites,'");
+    fail(&fixture, "step4_operate", 0, "too slow");
+    let mut t = Terminal::start(&fixture, (120, 13), &["watch", "02/operate"], &[]);
+    t.until(&["observed                too slow", "ask yourself", "│ BlockWrites,"]);
+}
+
+#[test]
+fn a_calculate_step_shows_the_failing_case_or_else_says_that_it_does_not() {
+    let fixture = printing(
+        r#"yes 'write_rate = 100' | head -n 5000; [ "$DSR_MARK_CASE" = '500 writes/s' ] && printf '\036write_rate = 500\n\036'
+        [ "$DSR_MARK_CASE" = silent ] && printf '\036\036'"#,
+    );
+    save(&fixture, "src/step2_calculate.rs", "dbg!(write_rate);");
+    let tests = tests_of(&fixture, "step2_calculate");
+    for (case, expected) in [
+        (
+            "500 writes/s",
+            "In the failing case (500 writes/s), your code printed:\n  │ write_rate = 500\n".to_owned(),
+        ),
+        (
+            "silent",
+            format!(
+                "In other cases of {}, your code printed:\n  │ write_rate = 100\n",
+                tests[0]
+            ),
+        ),
+    ] {
+        let (name, text) = verdict("step2_calculate", &tests[0], "too small");
+        let text = text.replacen('{', &format!("{{\"failed_part\":{case:?},"), 1);
+        fixture.stub_tests(&results(&tests, &[&tests[0]]), 101, &[(&name, text)]);
+        let out = fixture.learn(&["check", "02/calculate"]).out;
+        assert!(out.contains(&expected), "{out}");
+    }
 }

@@ -1,7 +1,8 @@
 //! Tests of watch mode's screen, on a pseudoterminal.
 
-use crate::fixture::{DESIGN, Fixture, OPERATE, results, tests_of, verdict};
+use crate::fixture::{DESIGN, Fixture, OPERATE, Original, results, tests_of, verdict};
 use crate::pty::Terminal;
+use judge::verdict::TestId;
 use rustix::process::{Signal, WaitOptions, waitpid};
 use std::fs;
 
@@ -324,4 +325,33 @@ fn the_page_url_can_be_followed_in_a_narrow_window() {
         output.contains(&format!("/designs/{DESIGN}/exercise.html\x1b\\")),
         "{output:?}"
     );
+}
+
+#[test]
+fn the_first_miss_fits_in_a_small_window() {
+    let fixture = Fixture::new();
+    let draft = fixture.answer("[10, 20]");
+    let questions = &Original::of(DESIGN).manifest.questions;
+    let place = TestId { step: "step1_predict".into(), test: tests_of(&fixture, "step1_predict").remove(0) };
+    let committed = draft.replace("first = []", "first = [10, 20]");
+    let miss = judge::predict::from_text(DESIGN, &place, &committed, questions, &Default::default(), |_| {
+        vec![1.0; 6]
+    });
+    let verdicts = [("miss.json", serde_json::to_string(&miss).unwrap())];
+    fixture.stub_tests(&results(&[place.test.clone()], &[&place.test]), 101, &verdicts);
+
+    let mut t = Terminal::start(&fixture, (80, 24), &[], &[]);
+    t.until(&["c commit", "no reason given"]);
+    t.commit();
+    t.until(&["reload the worksheet, and explain each miss"]);
+    let unspaced = |text: &str| text.replace(char::is_whitespace, "");
+    t.wait_for("every option", |t| {
+        let options = &questions[0].question.mechanisms;
+        options
+            .iter()
+            .all(|option| unspaced(&t.text()).contains(&unspaced(&option.text)))
+    });
+    assert!(!t.text().contains("what happened instead"), "{}", t.text());
+    t.press_each(&[("G", "saved as `first`")]);
+    assert!(!t.text().contains("no reason given"), "{}", t.text());
 }

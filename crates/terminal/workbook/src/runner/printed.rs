@@ -6,11 +6,13 @@ use super::{POLL_INTERVAL, kill, test_command, verdict_folder};
 use anyhow::{Context, Result};
 use judge::report::SKIP_DIAGNOSIS;
 use judge::watchdog::Watchdog;
-use std::io::{self, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
+const MARK_CASE: &str = "DSR_MARK_CASE";
+const CASE_MARK: u8 = 0x1e;
 /// The test is stopped once it has printed this much.
 const MAX_BYTES: u64 = 16_000;
 
@@ -24,8 +26,11 @@ pub struct Printed {
 }
 
 /// Runs `test` until it ends, has printed enough or reaches `timeout`.
+///
+/// `case` selects one of a formula's cases, by its [description](judge::Report::failed_part).
 pub fn printed_by(
     test: &str,
+    case: Option<&str>,
     program: &Path,
     folder: &Path,
     timeout: Duration,
@@ -35,12 +40,17 @@ pub fn printed_by(
     let (pipe, writer) = io::pipe().context("cannot create a pipe for your code's output")?;
     let mut child = test_command(program, folder, &[test, "--exact", "--test-threads=1"], verdicts.path())
         .env(SKIP_DIAGNOSIS, "1")
+        .envs(case.map(|case| (MARK_CASE, case)))
         .stdout(writer.try_clone()?)
         .stderr(writer)
         .spawn()
         .with_context(|| format!("cannot start {}", program.display()))?;
+    let has_case = case.is_some();
     let reader = thread::spawn(move || {
-        let mut bytes = Vec::new();
+        let (mut pipe, mut bytes) = (BufReader::new(pipe), Vec::new());
+        if has_case {
+            let _ = pipe.skip_until(CASE_MARK);
+        }
         // After an error, the bytes so far are still worth showing.
         let _ = pipe.take(MAX_BYTES).read_to_end(&mut bytes);
         bytes
@@ -51,15 +61,33 @@ pub fn printed_by(
     }
     kill(&mut child);
     let bytes = reader.join().unwrap_or_default();
-    Ok(without_harness(&String::from_utf8_lossy(&bytes), test))
+    let output = String::from_utf8_lossy(&bytes);
+    Ok(match case {
+        Some(_) => within_case(&output),
+        None => without_harness(&output, test),
+    })
+}
+
+/// Keeps what comes before the case's closing mark, or before its panic.
+fn within_case(output: &str) -> Printed {
+    let closed = output.split_once(char::from(CASE_MARK)).map(|(case, _)| case);
+    let case = closed.unwrap_or(output);
+    match split_at_crash(case) {
+        Some((before, _)) => Printed { text: before.to_owned(), is_complete: true },
+        None => Printed { text: case.to_owned(), is_complete: closed.is_some() },
+    }
+}
+
+fn split_at_crash(output: &str) -> Option<(&str, &str)> {
+    let is_crash = |line: &str| line.contains(" panicked at ") || line.ends_with("has overflowed its stack");
+    let mut threads = output.match_indices("\nthread '").map(|(at, _)| output.split_at(at));
+    threads.find(|(_, after)| after.lines().nth(1).is_some_and(is_crash))
 }
 
 /// Removes the harness's lines, and everything from the first panic, which is how a verdict fails a test.
 fn without_harness(output: &str, test: &str) -> Printed {
     let output = output.split_once(&format!("test {test} ... ")).unwrap_or_default().1;
-    let is_crash = |line: &str| line.contains(" panicked at ") || line.ends_with("has overflowed its stack");
-    let mut threads = output.match_indices("\nthread '").map(|(at, _)| output.split_at(at));
-    if let Some((before, after)) = threads.find(|(_, after)| after.lines().nth(1).is_some_and(is_crash)) {
+    if let Some((before, after)) = split_at_crash(output) {
         // A `print!` without a newline stays buffered until the harness prints the result.
         let before_result = after.rsplit_once("FAILED\n\nfailures:").unwrap_or_default().0;
         let unfinished_line = before_result.rsplit('\n').next().unwrap_or_default();

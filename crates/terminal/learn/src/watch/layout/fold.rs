@@ -32,6 +32,12 @@ pub(super) fn fold(text: &str, width: usize) -> Vec<String> {
     lines.flat_map(|line| fold_line(line, width.max(1))).collect()
 }
 
+/// The letters and digits that a row shows.
+pub(super) fn letters(row: &str) -> Vec<char> {
+    let shown = glyphs(row).into_iter().map(|(c, _)| c);
+    shown.filter(|c| c.is_alphanumeric()).collect()
+}
+
 fn fold_line(mut line: &[Glyph], width: usize) -> Vec<String> {
     let leading_spaces = |line: &[Glyph]| line.iter().take_while(|(c, _)| *c == ' ').count();
     let hanging = leading_spaces(line).max(2).min(width / 4);

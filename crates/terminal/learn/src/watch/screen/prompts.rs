@@ -36,7 +36,7 @@ impl Screen<'_> {
     pub(super) fn open_claim(&self) {
         let step = self.session.catalogue.key(self.view.borrow().at);
         let typed = self.unfinished_claims.borrow_mut().remove(&step);
-        self.open(Pane::Claim(typed.unwrap_or_default()));
+        self.open_at_top(Pane::Claim(typed.unwrap_or_default()));
     }
 
     /// Closes an open claim, and keeps its text for [`Screen::open_claim`].
@@ -57,7 +57,7 @@ impl Screen<'_> {
             },
             Key::Backspace => drop(typed.pop()),
             Key::Text(text) | Key::Paste(text) if text.chars().count() <= room => {
-                typed += &text.replace(char::is_control, " ");
+                typed += &text.to_lowercase().replace(char::is_control, " ");
             }
             Key::Text(_) => self.notify(&format!("A claim can have at most {MAX_CLAIM_LENGTH} characters.")),
             Key::Paste(_) => self.notify(PASTE_IGNORED),

@@ -1,15 +1,14 @@
 //! The slow things that the screen starts. Each shows its progress, and keeps handling keys.
 
 use super::{NO_SCORECARD, Screen};
-use crate::check::{self, Checked, Compiled, Draft, Excerpt, Predictions, Run};
-use crate::watch::keys::Key;
+use crate::check::{self, Checked, Compiled, Draft, OutputSearch, Predictions, Run};
+use crate::watch::command::{Command, Mode};
 use crate::watch::view::{Activity, Pane, Verdict};
 use crate::watch::watcher::Watcher;
 use crate::{claim, reveal};
 use anyhow::Result;
-use cli_support::term::say;
 use design_schema::manifest::StepKind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -23,8 +22,8 @@ impl Screen<'_> {
     /// Checks the watched step. A worksheet is committed only if it still has the `confirmed` predictions.
     pub(super) fn check(&self, watcher: &mut Watcher, confirmed: Option<Predictions>) {
         let at = watcher.at();
-        // An open verdict keeps its scroll position until it is replaced, and a claim keeps its text.
-        if !matches!(self.view.borrow().pane, Pane::Verdict | Pane::Claim(_)) {
+        // Editors save on their own, so that must not interrupt reading, or typing a claim.
+        if self.mode() != Mode::Reading && self.typed_claim().is_none() {
             self.open(Pane::Verdict);
         }
         watcher.check(|stop| {
@@ -44,10 +43,12 @@ impl Screen<'_> {
     fn check_once(&self, at: StepId, confirmed: Option<&Predictions>, stop: &dyn Fn() -> bool) -> Result<Checked> {
         let session = &self.session;
         self.view.borrow_mut().notes.clear();
+        self.view.borrow_mut().is_newly_committed = false;
         let uncommitted = match Draft::read(session, at)? {
             Some(draft) if draft.may_commit(confirmed) => {
-                draft.commit(session)?;
+                draft.commit_as_shown(session)?;
                 let mut view = self.view.borrow_mut();
+                view.is_newly_committed = confirmed.is_some();
                 // Stop offering the commit while the check runs.
                 if matches!(view.verdict, Verdict::Draft(_)) {
                     view.verdict = Verdict::Unchecked;
@@ -78,19 +79,18 @@ impl Screen<'_> {
         let Some(run) = Run::of(session, at, &program, stop)? else {
             return Ok(self.abandon());
         };
-        let excerpt = Excerpt::find(session, &run.result, program.path(), stop).unwrap_or_else(|error| {
-            say(&check::note(session, &error));
-            None
-        });
         let failure = run.result.failure.clone();
+        let search = OutputSearch::plan(session, &run.result);
         self.show(Verdict::Judged(Box::new(run)));
-        self.view.borrow_mut().excerpt = excerpt;
         let checked = match failure {
-            Some(failure) => {
-                self.investigate(at, *failure, program.path(), stop)?;
+            Some(mut failure) => {
+                self.diagnose(&mut failure, program.path(), stop)?;
+                self.add_output(search, program.path(), stop);
+                self.add_example(&mut failure, program.path(), stop);
                 Checked::NotYet
             }
             None => {
+                self.add_output(search, program.path(), stop);
                 if session.catalogue.kind(at) == StepKind::Predict && self.view.borrow().revealed.is_empty() {
                     self.reveal(at, stop);
                 }
@@ -106,24 +106,15 @@ impl Screen<'_> {
         Checked::Stopped
     }
 
-    /// Replaces the verdict, and shows it from the top.
     fn show(&self, verdict: Verdict) {
         let mut view = self.view.borrow_mut();
-        (view.verdict, view.output, view.activity) = (verdict, self.capture.take(), None);
-        view.excerpt = None;
+        view.set_verdict(&self.session, verdict, self.capture.take());
+        view.activity = None;
         if view.notice == NO_SCORECARD {
             view.notice.clear();
         }
-        if !view.passes() {
-            view.revealed.clear();
-        }
-        if view.pane == Pane::Scorecard && !view.has_scorecard(&self.session) {
-            view.pane = Pane::Verdict;
-        }
-        if view.pane == Pane::Verdict {
-            self.offset.set(0);
-        }
         drop(view);
+        self.inbox.set_mode(self.mode());
         if self.typed_claim().is_some() && !self.view.borrow().offers_claim(&self.session) {
             self.set_claim_aside();
         }
@@ -134,35 +125,61 @@ impl Screen<'_> {
         self.draw();
     }
 
-    /// Adds the cause of a failure and an example to the verdict. Each takes another run.
-    fn investigate(&self, at: StepId, mut failure: Failure, program: &Path, stop: &dyn Fn() -> bool) -> Result<()> {
-        let folder = self
-            .session
-            .workspace
-            .exercise(&self.session.catalogue.entry(at).folder);
-        let update = |failure: &Failure| {
-            if let Verdict::Judged(run) = &mut self.view.borrow_mut().verdict {
-                run.result.failure = Some(Box::new(failure.clone()));
-            }
-        };
+    /// Adds the cause of a failure to the verdict, which takes another run.
+    fn diagnose(&self, failure: &mut Failure, program: &Path, stop: &dyn Fn() -> bool) -> Result<()> {
         if failure.verdict.diagnosis_pending {
             self.begin(Activity::Diagnosing);
-            verdict::diagnose(&mut failure, program, &folder, stop)?;
-            update(&failure);
-        }
-        if failure.verdict.example_pending && !stop() {
-            self.begin(Activity::FindingExample);
-            verdict::add_example(&mut failure, program, &folder, stop);
-            update(&failure);
+            verdict::diagnose(failure, program, &self.exercise_folder(), stop)?;
+            self.update(failure);
         }
         Ok(())
     }
 
+    fn add_example(&self, failure: &mut Failure, program: &Path, stop: &dyn Fn() -> bool) {
+        if failure.verdict.example_pending && !stop() {
+            self.begin(Activity::FindingExample);
+            verdict::add_example(failure, program, &self.exercise_folder(), stop);
+            self.update(failure);
+        }
+    }
+
+    fn update(&self, failure: &Failure) {
+        if let Verdict::Judged(run) = &mut self.view.borrow_mut().verdict {
+            run.result.failure = Some(Box::new(failure.clone()));
+        }
+    }
+
+    fn exercise_folder(&self) -> PathBuf {
+        let entry = self.session.catalogue.entry(self.view.borrow().at);
+        self.session.workspace.exercise(&entry.folder)
+    }
+
+    /// Adds what the answer printed to the verdict, unless the learner moves on first.
+    fn add_output(&self, search: Option<OutputSearch>, program: &Path, stop: &dyn Fn() -> bool) {
+        let Some(search) = search else { return };
+        self.begin(Activity::FindingOutput);
+        let is_leaving = self.leaving_signal();
+        match search.run(&self.session, program, &|| stop() || is_leaving()) {
+            Ok(excerpt) => self.view.borrow_mut().excerpt = excerpt,
+            Err(error) => self.view.borrow_mut().output += &check::note(&self.session, &error),
+        }
+    }
+
+    /// A function that says whether a key that leads to another step is waiting.
+    fn leaving_signal(&self) -> impl Fn() -> bool {
+        let view = self.view.borrow();
+        let has_next = matches!(view.next(&self.session), Ok(Some(_)));
+        let has_previous = self.session.previous(view.at).is_some();
+        move || {
+            let waiting = self.inbox.commands();
+            (has_next && waiting.contains(&Command::Next)) || (has_previous && waiting.contains(&Command::Previous))
+        }
+    }
+
     /// Adds the simulated values to a worksheet that passes, unless the learner moves on first.
     fn reveal(&self, at: StepId, stop: &dyn Fn() -> bool) {
-        let session = &self.session;
-        let has_next = matches!(self.view.borrow().next(session), Ok(Some(_)));
-        let stop = || stop() || (has_next && self.inbox.has_key(&Key::Text("n".into())));
+        let (session, is_leaving) = (&self.session, self.leaving_signal());
+        let stop = || stop() || is_leaving();
         let rows = self.in_background(Activity::Simulating, &stop, |stop| {
             reveal::simulate(session, session.catalogue.entry(at), stop)
         });
@@ -190,7 +207,7 @@ impl Screen<'_> {
             claim::commit(session, at, low, high, stop)
         })?;
         let messages = self.capture.take();
-        self.open(Pane::Output(result.unwrap_or(messages)));
+        self.open_at_top(Pane::Output(result.unwrap_or(messages)));
         Ok(())
     }
 
