@@ -39,7 +39,7 @@ pub(super) enum Mode {
     Reading,
 }
 
-/// A command's letter, the word that line mode also accepts, and its entry in the help.
+/// A command's letter, the word that line mode also accepts, and its entry in the help, if it needs one.
 type Binding = (Command, &'static str, &'static str, &'static str);
 
 #[rustfmt::skip]
@@ -57,13 +57,16 @@ const BINDINGS: [Binding; 15] = [
     (Command::Read(PageKind::Discuss), "i", "discuss", "read the debate and the discussion prompts"),
     (Command::Read(PageKind::Debrief), "d", "debrief", "read the debrief, once you have committed your predictions"),
     (Command::Reveal, "r", "reveal", "reveal the first hidden answer in view, on those two pages"),
-    (Command::Help, "?", "help", "show this list"),
+    (Command::Help, "?", "help", ""),
     (Command::Quit, "q", "quit", "quit; in a debrief, discussion or solution, go back"),
 ];
 
 /// The help's entries for the keys that [`BINDINGS`] lacks.
 const OTHER_KEYS: [(&str, &str); 6] = [
-    ("Esc", "go back to the verdict"),
+    (
+        "Esc",
+        "go back to the verdict, or from this list to what you were reading",
+    ),
     ("Enter", "check again, as saving does; while reading, scroll one line"),
     ("↓ ↑", "scroll one line; so do j and k"),
     (
@@ -147,7 +150,9 @@ impl Command {
 /// Every key, and what it does.
 pub(super) fn help() -> impl Iterator<Item = (&'static str, &'static str)> {
     let letters = BINDINGS.into_iter().map(|(_, key, _, what)| (key, what));
-    OTHER_KEYS.into_iter().chain(letters)
+    OTHER_KEYS
+        .into_iter()
+        .chain(letters.filter(|(_, what)| !what.is_empty()))
 }
 
 /// Lists keys with their labels. Non-breaking spaces keep each key with its label.

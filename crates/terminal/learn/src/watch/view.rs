@@ -59,6 +59,7 @@ impl Pane {
         match self {
             Pane::Verdict | Pane::Confirm(_) | Pane::Claim(_) => Mode::Verdict,
             Pane::Reader(_) | Pane::Solution(_) => Mode::Reading,
+            Pane::Help(behind) if behind.mode() == Mode::Reading => Mode::Reading,
             Pane::Task | Pane::Hints(_) | Pane::Scorecard | Pane::List | Pane::Help(_) | Pane::Output(_) => Mode::Aside,
         }
     }

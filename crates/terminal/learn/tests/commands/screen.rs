@@ -338,7 +338,11 @@ fn the_first_miss_fits_in_a_small_window() {
         vec![1.0; 6]
     });
     let verdicts = [("miss.json", serde_json::to_string(&miss).unwrap())];
-    fixture.stub_tests(&results(&[place.test.clone()], &[&place.test]), 101, &verdicts);
+    fixture.stub_tests(
+        &results(std::slice::from_ref(&place.test), &[&place.test]),
+        101,
+        &verdicts,
+    );
 
     let mut t = Terminal::start(&fixture, (80, 24), &[], &[]);
     t.until(&["c commit", "no reason given"]);

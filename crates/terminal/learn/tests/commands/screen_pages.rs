@@ -107,6 +107,7 @@ fn the_reader_reopens_at_the_same_place() {
         ("i", "02 discuss", "d"),
         ("t", "step 4 of 5", "d"),
         ("?", "scroll half a page", ESCAPE),
+        ("?", "scroll half a page", "q"),
         ("p", "✓ 02/choose  ", "d"),
     ] {
         t.press_each(&[(away, shown), (back, "02 debrief")]);
