@@ -3,7 +3,14 @@
 use crate::guard;
 use crate::report::{Observation, Report};
 use crate::verdict::{Kind, TestId, Verdict};
+use std::io::{self, Write};
 use std::panic::Location;
+
+/// Set this environment variable to a case's description, to have [`CASE_MARK`] printed before and after that case.
+/// That lets a tool pick out what the formula printed in it.
+pub const MARK_CASE: &str = "DSR_MARK_CASE";
+/// ASCII's record separator.
+pub const CASE_MARK: u8 = 0x1e;
 
 /// A known mistake that can be recognised from a formula's results.
 #[derive(Clone, Copy, Debug)]
@@ -72,7 +79,9 @@ impl Formula {
         if self.miss.is_some() && self.suspects.is_empty() {
             return self;
         }
+        mark_if_requested(case);
         let result = guard::run(gives);
+        mark_if_requested(case);
         if let (Err(guard::Fault::Timeout(seconds)), Some(miss)) = (&result, &mut self.miss) {
             // Give up on the diagnosis, or every remaining case could wait as long.
             self.suspects.clear();
@@ -205,6 +214,14 @@ impl Formula {
             }
         }
         report
+    }
+}
+
+fn mark_if_requested(case: &str) {
+    if std::env::var_os(MARK_CASE).is_some_and(|requested| requested == case) {
+        let mut out = io::stdout().lock();
+        // The tool may have stopped reading.
+        let _ = out.write_all(&[CASE_MARK]).and_then(|()| out.flush());
     }
 }
 

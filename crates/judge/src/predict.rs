@@ -206,6 +206,7 @@ mod tests {
         );
         let shown = v.to_string();
         assert!(!shown.contains("busy"), "{shown}");
+        assert!(shown.contains("what to do") && !shown.contains("instead"), "{shown}");
         assert!(
             shown.contains("\n                         one\n                           it is one\n"),
             "{shown}"

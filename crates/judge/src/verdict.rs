@@ -225,6 +225,12 @@ impl fmt::Display for Verdict {
 impl Verdict {
     /// The five lines with their labels. A line with empty text is not shown.
     pub fn lines(&self) -> [(&'static str, &str); 5] {
+        // A worksheet's miss lists the explanations to choose from.
+        let third_label = if self.kind == Kind::Unexplained {
+            "what to do"
+        } else {
+            "what happened instead"
+        };
         [
             ("observed", &self.observed),
             // Workbooks written for the label of earlier releases begin this sentence with "that".
@@ -232,7 +238,7 @@ impl Verdict {
                 self.diagnosis_label(None, false),
                 self.assumes.strip_prefix("that ").unwrap_or(&self.assumes),
             ),
-            ("what happened instead", &self.instead),
+            (third_label, &self.instead),
             ("ask yourself", &self.ask),
             ("replay", &self.replay),
         ]

@@ -4,6 +4,7 @@
 
 use super::{POLL_INTERVAL, kill, test_command, verdict_folder};
 use anyhow::{Context, Result};
+use judge::formula::{CASE_MARK, MARK_CASE};
 use judge::report::SKIP_DIAGNOSIS;
 use judge::watchdog::Watchdog;
 use std::io::{self, BufRead, BufReader, Read};
@@ -11,8 +12,6 @@ use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
-const MARK_CASE: &str = "DSR_MARK_CASE";
-const CASE_MARK: u8 = 0x1e;
 /// The test is stopped once it has printed this much.
 const MAX_BYTES: u64 = 16_000;
 
@@ -100,6 +99,49 @@ fn without_harness(output: &str, test: &str) -> Printed {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::runner::TIMEOUT;
+    use judge::formula::Formula;
+    use std::env;
+
+    /// The next test runs this one as if it were an exercise's.
+    #[test]
+    fn a_formula_that_prints_fails_in_its_third_case() {
+        let unchecked = |write_rate: f64| 600.0 * write_rate / (400.0 - write_rate);
+        let catch_up_time = move |write_rate: f64| {
+            eprintln!("write_rate = {write_rate:?}");
+            print!("no newline");
+            assert!(write_rate != 400.0, "no headroom");
+            unchecked(write_rate)
+        };
+        let mut formula = Formula::new("99-x", " s", "why?");
+        let negative = judge::formula::Mistake { key: "negative", assumes: "", instead: "", ask: "" };
+        for (rate, time) in [
+            (100.0, 200.0),
+            (0.0, 0.0),
+            (500.0, f64::INFINITY),
+            (400.0, f64::INFINITY),
+        ] {
+            // A suspected mistake keeps the later cases running.
+            let mistakes = [(unchecked(rate), &negative)];
+            let case = format!("{rate} writes/s");
+            formula = formula.expect(&case, move || catch_up_time(rate), time, 0.0, &mistakes);
+        }
+        assert_eq!(formula.report().failed_part.as_deref(), Some("500 writes/s"));
+    }
+
+    #[test]
+    fn a_cases_output_is_picked_out_even_if_it_panics() {
+        let test = "runner::printed::tests::a_formula_that_prints_fails_in_its_third_case";
+        for (case, text, is_complete) in [
+            ("500 writes/s", "write_rate = 500.0\nno newline", true),
+            ("400 writes/s", "write_rate = 400.0\n", true),
+            ("unknown", "", false),
+        ] {
+            let program = env::current_exe().unwrap();
+            let printed = printed_by(test, Some(case), &program, &env::temp_dir(), TIMEOUT, &|| false).unwrap();
+            assert_eq!(printed, Printed { text: text.into(), is_complete }, "{case}");
+        }
+    }
 
     #[test]
     fn only_what_the_answer_printed_is_kept() {
