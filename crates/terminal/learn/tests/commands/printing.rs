@@ -83,6 +83,17 @@ fn the_verdict_does_not_wait_for_the_output() {
 }
 
 #[test]
+fn line_mode_checks_a_save_that_interrupts_the_search_for_output() {
+    let fixture = printing("exec sleep 60");
+    fixture.stub_tests(PASS, 0, &[]);
+    let mut t = Terminal::start(&fixture, (100, 200), &["watch", "02/operate"], &[("TERM", "dumb")]);
+    t.until(&["✓ 02/operate"]);
+    fail(&fixture, "step4_operate", 0, "too slow");
+    save(&fixture, OPERATE, "// broken");
+    t.until(&["too slow"]);
+}
+
+#[test]
 fn a_passing_tests_output_is_not_shown_with_a_failure() {
     let test = &tests_of(&Fixture::new(), "step4_operate")[0];
     let fixture = printing(&format!("[ $1 = {test} ] && echo 'delay = 12'"));
