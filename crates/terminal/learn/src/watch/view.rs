@@ -83,7 +83,7 @@ pub(super) struct View {
     pub(super) at: StepId,
     pub(super) verdict: Verdict,
     /// The verdict's gist, before later runs added its cause.
-    last_gist: (String, String),
+    last_gist: Option<(String, String)>,
     /// What the answer printed.
     pub(super) excerpt: Option<Excerpt>,
     /// The worksheet's results, once every miss is explained.
@@ -113,7 +113,7 @@ impl View {
         View {
             at,
             verdict: Verdict::Unchecked,
-            last_gist: Default::default(),
+            last_gist: None,
             excerpt: None,
             revealed: Vec::new(),
             notes: String::new(),
@@ -142,7 +142,7 @@ impl View {
     pub(super) fn set_verdict(&mut self, session: &Session, verdict: Verdict, output: String) {
         (self.verdict, self.output, self.excerpt) = (verdict, output, None);
         self.is_debrief_unlocked = is_debrief_unlocked(session, self.at);
-        let gist = self.gist(session);
+        let gist = Some(self.gist(session));
         if gist != self.last_gist {
             self.last_gist = gist;
             *self.place_of(&Pane::Verdict) = Place::Top;

@@ -182,6 +182,19 @@ fn the_verdict_keeps_its_place_until_it_changes() {
 }
 
 #[test]
+fn a_first_pass_is_shown_from_the_top_after_scrolling_the_task() {
+    let fixture = Fixture::new();
+    let solved = ["predict", "calculate", "choose", "attack"].map(|step| format!("{DESIGN}/{step}"));
+    record(&fixture, DESIGN, &solved.each_ref().map(String::as_str));
+    fixture.stub_tests(PASS, 0, &[]);
+    let mut t = Terminal::start(&fixture, (80, 6), &["watch", "02/choose"], &[]);
+    t.until(&["✓ 02/choose"]);
+    t.press_each(&[("n", "○ 02/operate"), ("G", "─ ↑ ")]);
+    save(&fixture, OPERATE, "// solved");
+    t.until(&["✓ 02/operate", "Design 02 is solved"]);
+}
+
+#[test]
 fn the_solution_stays_open_through_enter_and_a_save() {
     let fixture = Fixture::with_solution();
     fixture.stub_tests(PASS, 0, &[]);
