@@ -6,11 +6,13 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { PDFDict, PDFDocument, PDFName } from 'pdf-lib';
-import { onDisk, verdict, withBrowser } from '../browser/browser.mjs';
+import { openTab, withBrowser } from '../../crates/site/book/export/browser.mjs';
 import { selects } from '../../crates/site/book/export/contents.mjs';
 import { anchor } from '../../crates/site/book/export/page/links.js';
 import { linksIn, pageNumbers } from '../../crates/site/book/export/pdf-objects.mjs';
+import { step } from '../../crates/site/book/export/step.mjs';
 
 /** A small e-reader's text width, in CSS pixels. */
 const READER_WIDTH = 420;
@@ -22,8 +24,16 @@ const LEFTOVER =
 
 const [book, output, only] = process.argv.slice(2);
 if (!output) throw new Error('usage: node check.mjs BOOK OUTPUT [PAGES]');
-const { check, done } = verdict('export');
 const count = (/** @type {string} */ text, /** @type {string} */ part) => text.split(part).length - 1;
+
+const tally = { checks: 0, failed: 0 };
+/** Prints a fault and carries on, so that one export shows them all. @param {unknown} ok @param {string} fault */
+function check(ok, fault) {
+  tally.checks += 1;
+  if (ok) return;
+  tally.failed += 1;
+  console.log(`✗ ${fault}`);
+}
 
 /** The reader's pages according to SUMMARY.md, which the exporter does not read. */
 function expectedPages() {
@@ -93,6 +103,20 @@ function checkChapter({ path, html }, sections) {
   );
 }
 
+/** Runs in a page of the EPUB. */
+const findLayoutProblems = () => [
+  ...[...document.images]
+    .filter(image => !image.naturalWidth || !image.alt)
+    .map(image => `${image.getAttribute('src')} is broken or has no description`),
+  ...[...document.querySelectorAll('table, pre, p, li, math, math > mrow, img')]
+    .filter(
+      part =>
+        part.getBoundingClientRect().left + Math.max(part.scrollWidth, part.getBoundingClientRect().width) >
+        innerWidth + 1,
+    )
+    .map(part => `<${part.localName}> “${part.textContent.trim().slice(0, 40)}” is clipped`),
+];
+
 /** @param {Record<string, Uint8Array>} files @param {string[]} names */
 async function checkEpubLayout(files, names) {
   const folder = mkdtempSync(join(tmpdir(), 'book-epub-'));
@@ -101,23 +125,13 @@ async function checkEpubLayout(files, names) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
   }
-  await withBrowser(async (/** @type {import('puppeteer-core').Browser} */ browser) => {
-    const tab = await browser.newPage();
-    await tab.setViewport({ width: READER_WIDTH, height: 700 });
+  await withBrowser(async browser => {
+    const tab = await step('open a tab', () => openTab(browser, { viewport: { width: READER_WIDTH, height: 700 } }));
     for (const name of names) {
-      await tab.goto(`${onDisk(folder)}book/${name}`, { timeout: 0 });
-      const problems = await tab.evaluate(() => [
-        ...[...document.images]
-          .filter(image => !image.naturalWidth || !image.alt)
-          .map(image => `${image.getAttribute('src')} is broken or has no description`),
-        ...[...document.querySelectorAll('table, pre, p, li, math, math > mrow, img')]
-          .filter(
-            part =>
-              part.getBoundingClientRect().left + Math.max(part.scrollWidth, part.getBoundingClientRect().width) >
-              innerWidth + 1,
-          )
-          .map(part => `<${part.localName}> “${part.textContent.trim().slice(0, 40)}” is clipped`),
-      ]);
+      const problems = await step(`check ${name}`, async () => {
+        await tab.goto(pathToFileURL(join(folder, 'book', name)).href);
+        return tab.evaluate(findLayoutProblems);
+      });
       check(!problems.length, `${name}: ${problems.join('; ')}`);
     }
   });
@@ -203,4 +217,6 @@ async function checkPdf(pages) {
 const pages = expectedPages();
 await checkPdf(pages);
 await checkEpub(pages);
-done();
+const { checks, failed } = tally;
+console.log(failed ? `export: ${failed} of ${checks} checks failed` : `export: ${checks} checks passed`);
+process.exit(failed ? 1 : 0);

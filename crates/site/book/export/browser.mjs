@@ -1,36 +1,49 @@
 // Serves a folder on loopback to a Chromium that can resolve no other host.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { chromium } from 'playwright-core';
 import sirv from 'sirv';
-import { withLaunched } from './launch.mjs';
 
-/** Only a hang should reach this: typesetting the whole book can take minutes. */
-export const TIMEOUT_MS = 600_000;
+const FLAGS = ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
 
-const FLAGS = [
-  '--no-sandbox',
-  '--disable-gpu',
-  '--disable-component-update',
-  '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
-];
+/** Playwright kills a browser after 30 s, but then waits for every helper process that holds its pipes. */
+const CLOSE_TIMEOUT_MS = 40_000;
 
 /**
- * Runs `work` with the browser in $CHROMIUM and the URL at which `folder` is served.
+ * Runs `work` with the browser in $CHROMIUM. Call `process.exit` afterwards, in case a helper process outlives it.
+ * @param {(browser: import('playwright-core').Browser) => Promise<void>} work
+ */
+export async function withBrowser(work) {
+  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: FLAGS });
+  try {
+    await work(browser);
+  } finally {
+    await Promise.race([browser.close(), sleep(CLOSE_TIMEOUT_MS, undefined, { ref: false })]);
+  }
+}
+
+/**
+ * Opens a tab whose only timeout is that of the `step` that uses it.
+ * @param {import('playwright-core').Browser} browser @param {import('playwright-core').BrowserContextOptions} [options]
+ */
+export async function openTab(browser, options) {
+  const tab = await browser.newPage(options);
+  tab.setDefaultTimeout(0);
+  return tab;
+}
+
+/**
+ * Runs `work` with a browser and the URL at which `folder` is served.
  * @param {string} folder
- * @param {(browser: import('puppeteer-core').Browser, base: string) => Promise<void>} work
+ * @param {(browser: import('playwright-core').Browser, base: string) => Promise<void>} work
  */
 export async function withSite(folder, work) {
   const server = createServer(sirv(folder, { maxAge: 3600 })).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
-  const options = {
-    executablePath: process.env.CHROMIUM,
-    args: FLAGS,
-    timeout: TIMEOUT_MS,
-    protocolTimeout: TIMEOUT_MS,
-  };
   try {
-    await withLaunched(options, browser => work(browser, `http://127.0.0.1:${port}/`));
+    await withBrowser(browser => work(browser, `http://127.0.0.1:${port}/`));
   } finally {
     server.close();
     server.closeAllConnections();

@@ -1,38 +1,31 @@
 // Opens each page in Chromium and collects its static version, which `page/snapshot.js` makes.
-import { TIMEOUT_MS } from './browser.mjs';
+import { openTab } from './browser.mjs';
 import { anchor } from './page/links.js';
+import { step } from './step.mjs';
 
 /** @typedef {import('./page/snapshot.js').Snapshot & {path: string, id: string}} Chapter */
 
 /**
- * @param {import('puppeteer-core').Browser} browser @param {string} base
+ * @param {import('playwright-core').Browser} browser @param {string} base
  * @param {import('./contents.mjs').Page[]} pages @param {string | null} siteUrl @returns {Promise<Chapter[]>}
  */
 export async function capture(browser, base, pages, siteUrl) {
-  const tab = await browser.newPage();
-  tab.setDefaultTimeout(TIMEOUT_MS);
-  await tab.setViewport({ width: 1000, height: 900 });
-  await tab.emulateMediaFeatures([
-    { name: 'prefers-color-scheme', value: 'light' },
-    { name: 'prefers-reduced-motion', value: 'reduce' },
-  ]);
+  const tab = await step('open a tab', () =>
+    openTab(browser, { viewport: { width: 1000, height: 900 }, colorScheme: 'light', reducedMotion: 'reduce' }),
+  );
   const included = pages.map(page => page.path);
   const chapters = [];
   for (const path of included) {
-    try {
+    const snapshot = await step(`export ${path}`, async () => {
       await tab.goto(`${base}book/${path}`);
-      const snapshot = await tab.evaluate(
-        async (/** @type {string} */ script, /** @type {import('./page/links.js').Context} */ context) =>
-          (await import(script)).snapshot(context),
-        `${base}export/page/snapshot.js`,
-        { book: `${base}book/`, path, included, siteUrl },
-      );
-      chapters.push({ ...snapshot, path, id: anchor(path) });
-    } catch (cause) {
-      throw new Error(`cannot export ${path}: ${cause instanceof Error ? cause.message : cause}`, { cause });
-    }
+      return tab.evaluate(async ({ script, context }) => (await import(script)).snapshot(context), {
+        script: `${base}export/page/snapshot.js`,
+        context: { book: `${base}book/`, path, included, siteUrl },
+      });
+    });
+    chapters.push({ ...snapshot, path, id: anchor(path) });
   }
-  await tab.close();
+  await step('close a tab', () => tab.close());
   return chapters;
 }
 

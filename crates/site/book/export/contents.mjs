@@ -1,4 +1,6 @@
 // Reads the reader's table of contents from the built book.
+import { openTab } from './browser.mjs';
+import { step } from './step.mjs';
 
 /**
  * A page, or a part of the book if it has no path.
@@ -58,12 +60,15 @@ function prune(entries, wanted) {
     });
 }
 
-/** @param {import('puppeteer-core').Browser} browser @param {string} book The book's URL. @param {string[]} only */
+/** @param {import('playwright-core').Browser} browser @param {string} book The book's URL. @param {string[]} only */
 export async function readContents(browser, book, only) {
-  const tab = await browser.newPage();
-  await tab.goto(`${book}toc.html`, { timeout: 0 });
-  const all = await tab.evaluate(parseContents);
-  await tab.close();
+  const all = await step('read the table of contents', async () => {
+    const tab = await openTab(browser);
+    await tab.goto(`${book}toc.html`);
+    const entries = await tab.evaluate(parseContents);
+    await tab.close();
+    return entries;
+  });
   const contents = prune(all, path => !only.length || only.some(selector => selects(selector, path)));
   const unmatched = only.find(selector => !pagesIn(contents).some(page => selects(selector, page.path)));
   if (unmatched !== undefined) {

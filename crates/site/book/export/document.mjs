@@ -1,16 +1,18 @@
 // Opens markup in Chromium with the book's fonts and the PDF's styles.
-import { TIMEOUT_MS } from './browser.mjs';
+import { openTab } from './browser.mjs';
 import { escape } from './front-matter.mjs';
 
 const STYLES = ['book/assets/katex/katex.min.css', 'export/styles/text.css', 'export/styles/pdf.css'];
 
-/** @param {import('puppeteer-core').Browser} browser @param {string} base @param {string} title @param {string} body */
-export async function openDocument(browser, base, title, body) {
-  const tab = await browser.newPage();
-  tab.setDefaultTimeout(TIMEOUT_MS);
+/**
+ * @param {import('playwright-core').Browser} browser @param {string} base @param {string} title @param {string} body
+ * @param {import('playwright-core').BrowserContextOptions} screen
+ */
+export async function openDocument(browser, base, title, body, screen) {
+  const tab = await openTab(browser, screen);
   // Fonts must come from the document's own origin, and the name of their style sheet contains a hash.
   await tab.goto(`${base}book/toc.html`);
-  const fonts = await tab.$eval('link[href^="fonts/"]', link => link.href);
+  const fonts = await tab.$eval('link[href^="fonts/"]', (/** @type {HTMLLinkElement} */ link) => link.href);
   const links = [fonts, ...STYLES.map(path => base + path)]
     .map(url => `<link rel="stylesheet" href="${url}">`)
     .join('');

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fill, resolveLinks } from './capture.mjs';
 import { LICENCE, contentsList, cover, escape, titlePage } from './front-matter.mjs';
 import { openDocument } from './document.mjs';
+import { step } from './step.mjs';
 
 /** @typedef {import('./main.mjs').Edition} Edition */
 /** @typedef {{name: string, type: string, content: string | Uint8Array, properties?: string}} Item */
@@ -81,16 +82,16 @@ ${edition.authors.map(author => `<dc:creator>${escape(author)}</dc:creator>`).jo
 </package>`;
 }
 
-/** @param {import('puppeteer-core').Browser} browser @param {string} base @param {Edition} edition */
+/** @param {import('playwright-core').Browser} browser @param {string} base @param {Edition} edition */
 async function coverImage(browser, base, edition) {
-  const tab = await openDocument(browser, base, edition.title, cover(edition));
-  await tab.setViewport({ width: 794, height: 1120, deviceScaleFactor: 1.5 });
+  const screen = { viewport: { width: 794, height: 1120 }, deviceScaleFactor: 1.5 };
+  const tab = await openDocument(browser, base, edition.title, cover(edition), screen);
   const image = await tab.screenshot();
   await tab.close();
   return image;
 }
 
-/** @param {import('puppeteer-core').Browser} browser @param {string} base @param {Edition} edition */
+/** @param {import('playwright-core').Browser} browser @param {string} base @param {Edition} edition */
 export async function makeEpub(browser, base, edition) {
   const urls = new Map(
     edition.chapters.flatMap(chapter =>
@@ -106,7 +107,7 @@ export async function makeEpub(browser, base, edition) {
       name: 'cover.png',
       type: 'image/png',
       properties: 'cover-image',
-      content: await coverImage(browser, base, edition),
+      content: await step('draw the cover', () => coverImage(browser, base, edition)),
     },
     page('cover.xhtml', 'Cover', `<img class="cover-image" src="cover.png" alt="${escape(edition.title)}"/>`),
     page('about.xhtml', edition.title, titlePage(edition)),

@@ -30,7 +30,7 @@ function save(file, bytes) {
   console.log(`Wrote ${file} (${(bytes.length / 1e6).toFixed(1)} MB).`);
 }
 
-/** @param {Options} options @param {import('puppeteer-core').Browser} browser @param {string} base */
+/** @param {Options} options @param {import('playwright-core').Browser} browser @param {string} base */
 async function exportBook(options, browser, base) {
   const contents = await readContents(browser, `${base}book/`, options.only);
   const pages = pagesIn(contents);
@@ -55,3 +55,4 @@ try {
   console.error(`error: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 1;
 }
+process.exit();

@@ -4,6 +4,7 @@ import { fill, resolveLinks } from './capture.mjs';
 import { openDocument } from './document.mjs';
 import { contentsList, cover, escape, titlePage } from './front-matter.mjs';
 import { FIELD_URL, addBookmarks, addFormFields, pageNumbers } from './pdf-objects.mjs';
+import { step } from './step.mjs';
 
 /** @typedef {import('./main.mjs').Edition} Edition */
 
@@ -89,25 +90,33 @@ function paginate(numbers) {
   }
 }
 
-/** @param {import('puppeteer-core').Browser} browser @param {string} base @param {Edition} edition */
-export async function makePdf(browser, base, edition) {
-  const tab = await openDocument(browser, base, edition.title, body(edition));
-  await tab.setViewport({ width: TEXT_WIDTH, height: 1000 });
+/** @param {import('playwright-core').Browser} browser @param {string} base @param {Edition} edition */
+async function layOut(browser, base, edition) {
+  const screen = { viewport: { width: TEXT_WIDTH, height: 1000 } };
+  const tab = await openDocument(browser, base, edition.title, body(edition), screen);
   await tab.evaluate(markFields, FIELD_URL);
   const tooWide = await tab.evaluate(findTooWide, TEXT_WIDTH);
   if (tooWide.length)
-    throw new Error(`these are wider than the PDF's page; shorten or split them:\n  ${tooWide.join('\n  ')}`);
-
-  const print = async (/** @type {boolean} */ tagged) =>
-    PDFDocument.load(await tab.pdf({ preferCSSPageSize: true, printBackground: true, tagged, timeout: 0 }), {
-      updateMetadata: false,
-      parseSpeed: Infinity,
-    });
+    throw new Error(`these are wider than the page; shorten or split them:\n  ${tooWide.join('\n  ')}`);
   // Placeholders give the contents their final layout.
   await tab.$$eval('.contents .page > a', links => links.forEach(link => link.setAttribute('data-page', '0')));
-  await tab.evaluate(paginate, pageNumbers(await print(false)));
-  const pdf = await print(true);
-  await tab.close();
+  return tab;
+}
+
+/** @param {import('playwright-core').Page} tab @param {{tagged: boolean}} options */
+async function print(tab, { tagged }) {
+  const bytes = await tab.pdf({ preferCSSPageSize: true, printBackground: true, tagged });
+  return PDFDocument.load(bytes, { updateMetadata: false, parseSpeed: Infinity });
+}
+
+/** @param {import('playwright-core').Browser} browser @param {string} base @param {Edition} edition */
+export async function makePdf(browser, base, edition) {
+  const tab = await step('lay out the PDF', () => layOut(browser, base, edition));
+  await step("number the PDF's pages", async () =>
+    tab.evaluate(paginate, pageNumbers(await print(tab, { tagged: false }))),
+  );
+  const pdf = await step('print the PDF', () => print(tab, { tagged: true }));
+  await step('close a tab', () => tab.close());
 
   addBookmarks(pdf, edition);
   await addFormFields(pdf);

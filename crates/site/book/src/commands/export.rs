@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 const SCRIPT: &str = "crates/site/book/export/main.mjs";
-const DEPENDENCIES: [&str; 4] = ["puppeteer-core", "pdf-lib", "fflate", "sirv"];
+const DEPENDENCIES: [&str; 4] = ["playwright-core", "pdf-lib", "fflate", "sirv"];
 const OLDEST_NODE: u32 = 20;
 
 /// The arguments of `cargo book export`.
@@ -130,6 +130,16 @@ mod tests {
         }
         assert!(missing_tools(package.path(), Some(OLDEST_NODE), true).is_empty());
         assert_eq!(missing_tools(package.path(), None, true).len(), 1);
+    }
+
+    #[test]
+    fn packages_installed_for_an_earlier_release_are_not_enough() {
+        let package = tempfile::tempdir().unwrap();
+        for name in ["puppeteer-core", "pdf-lib", "fflate", "sirv"] {
+            std::fs::create_dir_all(package.path().join("node_modules").join(name)).unwrap();
+        }
+        let missing = missing_tools(package.path(), Some(OLDEST_NODE), true).join("\n");
+        assert!(missing.starts_with("npm packages: run `npm ci` in "), "{missing}");
     }
 
     #[test]
