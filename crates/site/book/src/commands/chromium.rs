@@ -25,13 +25,14 @@ pub(crate) fn find_chromium() -> Option<PathBuf> {
         .find(|program| program.is_file())
 }
 
-/// Whether `program` exists, as a path or on the `PATH`. This doesn't run it, because on Windows even `--version`
+/// The file that `program` names, as a path or on the `PATH`. This doesn't run it, because on Windows even `--version`
 /// opens a window and waits for it to close.
-pub(crate) fn is_installed(program: &Path) -> bool {
+pub(crate) fn locate(program: &Path) -> Option<PathBuf> {
     let with_extension = program.with_added_extension(std::env::consts::EXE_EXTENSION);
     [program, &with_extension]
-        .iter()
-        .any(|name| name.is_file() || on_path(name).any(|path| path.is_file()))
+        .into_iter()
+        .flat_map(|name| std::iter::once(name.to_path_buf()).chain(on_path(name)))
+        .find(|path| path.is_file())
 }
 
 /// The places where `name` could be on the `PATH`.
@@ -130,10 +131,14 @@ mod tests {
     fn a_browser_is_found_without_running_it() {
         let folder = tempfile::tempdir().unwrap();
         let program = folder.path().join("chrome.exe");
-        assert!(!is_installed(&program));
+        assert_eq!(locate(&program), None);
         fs::write(&program, "not executable").unwrap();
-        assert!(is_installed(&program));
-        assert!(is_installed(Path::new("cargo")));
+        assert_eq!(locate(&program), Some(program));
+    }
+
+    #[test]
+    fn a_bare_name_becomes_a_path() {
+        assert!(locate(Path::new("cargo")).unwrap().is_file());
     }
 
     #[test]
