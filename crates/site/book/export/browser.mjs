@@ -4,23 +4,44 @@ import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
 import sirv from 'sirv';
+import { reason } from './step.mjs';
 
 const FLAGS = ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
 
 /** Playwright kills a browser after 30 s, but then waits for every helper process that holds its pipes. */
 const CLOSE_TIMEOUT_MS = 40_000;
+const CLEANUP_MS = 10_000;
+
+/** @param {string} executablePath */
+async function launch(executablePath) {
+  try {
+    return await chromium.launch({ executablePath, args: FLAGS });
+  } catch (cause) {
+    // The browser's own output, such as the name of a missing library, is buried in Playwright's log.
+    const output = new Set(String(cause).match(/(?<=\[pid=\d+\]\[err\] )\P{Cc}+/gu));
+    const details = (output.size ? [...output] : [reason(cause)]).join('\n  ');
+    throw new Error(`cannot start ${executablePath}; set CHROMIUM to a working Chromium or Chrome:\n  ${details}`, {
+      cause,
+    });
+  }
+}
 
 /**
- * Runs `work` with the browser in $CHROMIUM. Call `process.exit` afterwards, in case a helper process outlives it.
+ * Runs `work` with the browser in $CHROMIUM.
  * @param {(browser: import('playwright-core').Browser) => Promise<void>} work
  */
 export async function withBrowser(work) {
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: FLAGS });
+  const browser = await launch(process.env.CHROMIUM || '/usr/bin/chromium');
   try {
     await work(browser);
   } finally {
     await Promise.race([browser.close(), sleep(CLOSE_TIMEOUT_MS, undefined, { ref: false })]);
   }
+}
+
+/** Ends the script even if a helper process that outlived the browser keeps Node running. Playwright tidies up first. */
+export function exitSoon() {
+  setTimeout(() => process.exit(), CLEANUP_MS).unref();
 }
 
 /**

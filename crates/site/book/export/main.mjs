@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { withSite } from './browser.mjs';
+import { exitSoon, withSite } from './browser.mjs';
 import { capture } from './capture.mjs';
 import { pagesIn, readContents } from './contents.mjs';
 import { makeEpub } from './epub.mjs';
@@ -55,4 +55,4 @@ try {
   console.error(`error: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 1;
 }
-process.exit();
+exitSoon();

@@ -4,7 +4,7 @@
 export const TIMEOUT_MS = 600_000;
 
 /** An error's message, without the API call, stack and logs that Playwright adds. @param {unknown} error */
-const reason = error =>
+export const reason = error =>
   (error instanceof Error ? error.message : String(error))
     .replace(/^\w+\.[\w$]+: (Error: )?/, '')
     .split(/\n( +at |Call log:|Browser logs:)/)[0]
