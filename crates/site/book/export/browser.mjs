@@ -32,8 +32,12 @@ async function launch(executablePath) {
  */
 export async function withBrowser(work) {
   const browser = await launch(process.env.CHROMIUM || '/usr/bin/chromium');
+  // Not every call notices a crash: `newPage` can keep waiting.
+  const crash = new Promise((_, reject) => {
+    browser.on('disconnected', () => reject(new Error('the browser crashed or was stopped; try again')));
+  });
   try {
-    await work(browser);
+    await Promise.race([work(browser), crash]);
   } finally {
     await Promise.race([browser.close(), sleep(CLOSE_TIMEOUT_MS, undefined, { ref: false })]);
   }
