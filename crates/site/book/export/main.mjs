@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { withSite } from './browser.mjs';
+import { exitSoon, withSite } from './browser.mjs';
 import { capture } from './capture.mjs';
 import { pagesIn, readContents } from './contents.mjs';
 import { makeEpub } from './epub.mjs';
@@ -30,7 +30,7 @@ function save(file, bytes) {
   console.log(`Wrote ${file} (${(bytes.length / 1e6).toFixed(1)} MB).`);
 }
 
-/** @param {Options} options @param {import('puppeteer-core').Browser} browser @param {string} base */
+/** @param {Options} options @param {import('playwright-core').Browser} browser @param {string} base */
 async function exportBook(options, browser, base) {
   const contents = await readContents(browser, `${base}book/`, options.only);
   const pages = pagesIn(contents);
@@ -55,3 +55,4 @@ try {
   console.error(`error: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 1;
 }
+exitSoon();
