@@ -65,13 +65,24 @@ fn misconceptions(cx: &Cx<'_>, page: &mut Page, design: &Entry, step: &Step) -> 
         }
     }
     for (_, head) in design.misconceptions.iter().filter(|(kind, _)| *kind == step.kind) {
-        items.push_str(&format!("<li>{}", escape(&head.believes)));
+        items.push_str(&format!("<li>{}", with_code(&head.believes)));
         if !head.must_hear.is_empty() {
-            items.push_str(&format!(" <i>{}</i>", escape(&head.must_hear)));
+            items.push_str(&format!(" <i>{}</i>", with_code(&head.must_hear)));
         }
         items.push_str("</li>");
     }
     Ok(format!("<ul>{items}</ul>"))
+}
+
+/// Escapes a verdict's text. It isn't Markdown, but it does put code between backticks.
+fn with_code(text: &str) -> String {
+    let parts = text.split('`').map(escape).enumerate();
+    parts
+        .map(|(i, part)| match i % 2 {
+            0 => part,
+            _ => format!("<code>{part}</code>"),
+        })
+        .collect()
 }
 
 #[cfg(test)]
@@ -85,7 +96,7 @@ mod tests {
         let mut catalogue = catalogue();
         let head = Header {
             believes: "a second request is free.".into(),
-            must_hear: "who pays?".into(),
+            must_hear: "who pays if `n < 2`?".into(),
             ..Header::default()
         };
         catalogue.designs[0].misconceptions = vec![(StepKind::Operate, head)];
@@ -102,7 +113,7 @@ mod tests {
             [1, 2, 1]
         );
         assert!(
-            operate.contains("<li>a second request is free. <i>who pays?</i></li>"),
+            operate.contains("<li>a second request is free. <i>who pays if <code>n &lt; 2</code>?</i></li>"),
             "{operate}"
         );
         assert!(
