@@ -21,6 +21,34 @@ test('Previous and Next keep a learner out of the instructor’s pages', () => {
   expect(neighbours('instructor/room.html')).toContainEqual(expect.stringMatching(/^instructor\//));
 });
 
+test('the contents scroll to the current page, even if the styles are late or they start closed', async ({
+  learner,
+  page,
+}) => {
+  const here = page.locator('#contents [aria-current=page]');
+  await page.route('**/*.css', async route => route.fulfill({ response: await route.fetch() }));
+  for (const name of ['index', 'exercise', 'discuss']
+    .map(name => `designs/18-fleet-repair/${name}`)
+    .concat('drills/01')) {
+    await page.goto(`${name}.html`);
+    await expect(here, name).toBeInViewport({ ratio: 0.99 });
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+  }
+  await learner.open({ design: '19-live-migration', kind: 'operate' });
+  await page.locator('.step-back').click();
+  await expect(here).toBeInViewport({ ratio: 0.99 });
+  await learner.press('Contents');
+  await page.reload();
+  await learner.press('Contents');
+  await expect(here).toBeInViewport({ ratio: 0.99 });
+});
+
+test('no page shows raw backticks, or says that its lab has yet to open', () => {
+  const names = [...LEARNER_PAGES, 'instructor/matrix-key.html'];
+  const proseOf = (/** @type {string} */ name) => htmlOf(name).replace(/<(script|pre|code)\b[^]*?<\/\1>/g, '');
+  expect(names.filter(name => /`|The lab opens once/.test(proseOf(name)))).toEqual([]);
+});
+
 test('Next follows each design’s pages in the order of the contents, including its debrief', () => {
   const pages = LEARNER_PAGES.filter(name => name.startsWith('designs/'));
   expect(pages.slice(0, -1).map(name => neighbours(name)[1])).toEqual(pages.slice(1));
