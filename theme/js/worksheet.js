@@ -3,6 +3,7 @@
 // worksheet.toml. docs/page-markup.md describes the form, and docs/stored-formats.md the file and the storage keys.
 import * as Recent from './answers/recent.js';
 import * as files from './common/files.js';
+import { onSaveKey } from './common/save-key.js';
 import { store } from './common/store.js';
 import * as typed from './common/typed.js';
 import { day } from './common/values.js';
@@ -90,6 +91,7 @@ class Worksheet extends HTMLElement {
     if (!stored) this.kept.textContent = store.elsewhere() ?? '';
     this.form.addEventListener('submit', e => e.preventDefault());
     this.form.addEventListener('input', e => this.typed(e.target));
+    onSaveKey(this, () => ({ subject: 'Your worksheet is', trouble: this.save(), rescue: 'Save it as worksheet.toml before you leave this page.' }));
     // Whoever leaves at once after a key loses nothing.
     addEventListener('pagehide', () => this.saving && this.save());
     // Another tab wrote: take what it has, but never let go of a first commit.
@@ -124,6 +126,7 @@ class Worksheet extends HTMLElement {
     if (!trouble) this.unsaved.clear();
     this.kept.textContent = trouble ? `${trouble}. Your answers will be lost when you leave this page, so save them as worksheet.toml.` : `Saved in this browser only.${store.expires ? EXPIRY_WARNING : ''}`;
     this.kept.classList.toggle('trouble', trouble !== null);
+    return trouble;
   }
 
   // The page from the sheet.

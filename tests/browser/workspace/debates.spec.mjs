@@ -39,6 +39,24 @@ test('a reader votes, meets the opposing case first and votes again', async ({ l
   await expect(page.locator('.spoiler:visible')).toHaveCount(0);
 });
 
+test('paper has the reader’s votes and note, but a handout does not', async ({ learner, page }) => {
+  await voteOnce(learner, 0, NOTE);
+  await expect(page.locator('.vote-status')).toHaveText('Saved in this browser.');
+  await choice(learner, 1, 1).press('Enter');
+  const debate = page.locator('.debate');
+  const box = () => choice(learner, 0, 0).evaluate(side => getComputedStyle(side, '::before').content);
+  await page.emulateMedia({ media: 'print' });
+  expect(await box()).toContain('☒');
+  expect(await debate.innerText()).toContain(NOTE);
+  expect(await debate.innerText()).toContain("Your second vote: Don't flush");
+  await page.emulateMedia({ media: 'screen' });
+  await page.evaluate(() => void (window.print = () => {}));
+  await learner.press('Print a handout without your votes');
+  await page.emulateMedia({ media: 'print' });
+  expect(await box()).toContain('☐');
+  expect(await debate.innerText()).not.toMatch(/李雷|Your second vote/);
+});
+
 test('the notice names only what is unsolved, and does not hold back a handout', async ({ learner, page }) => {
   await page.goto(PAGE);
   await expect(page.locator('.debate')).toBeHidden();

@@ -90,6 +90,27 @@ test('a drill unlocks stage by stage on a phone, and its answer travels', async 
   await expect(page.locator('[data-drill="02"]')).toContainText('Not started');
 });
 
+test('paper has the reader’s answer and its verdicts, but a handout does not', async ({ learner, page }) => {
+  const drill = await openDrill(learner, '01');
+  await drill.diagnose();
+  await drill.replay();
+  const form = page.locator('.drill-diagnosis');
+  const box = () =>
+    form.locator('.answer-option:has(:checked)').evaluate(option => getComputedStyle(option, '::before').content);
+  await page.emulateMedia({ media: 'print' });
+  expect(await box()).toBe('"☒"');
+  expect(await form.innerText()).toMatch(/Your evidence: .+\s+Verdict: .+\s+Your repair: .+\s+Verdict: .+/);
+  expect(await form.innerText()).toContain(drill.solution.changes[0]);
+  await page.emulateMedia({ media: 'screen' });
+  await page.evaluate(() => void (window.print = () => {}));
+  await learner.press('Print a handout');
+  await page.emulateMedia({ media: 'print' });
+  expect(await box()).toBe('"☐"');
+  expect(await form.innerText()).not.toMatch(/Your evidence|Your repair|Verdict/);
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  expect(await box()).toBe('"☒"');
+});
+
 test('a typed number is checked, explained and never left under an old verdict', async ({ learner }) => {
   const { page } = learner;
   const drill = await openDrill(learner, '01');

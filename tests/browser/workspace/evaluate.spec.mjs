@@ -39,6 +39,15 @@ test('a result within 2% of a bound is just outside, and still a miss', async ({
   await expect(page.locator('.guide-body')).toContainText('What explains the result?');
 });
 
+test('paper has the marks that the reader has seen, and no others', async ({ learner, page }) => {
+  await page.goto(evaluate());
+  await predict(learner, '0', '5');
+  await page.emulateMedia({ media: 'print' });
+  const printed = await page.locator('design-worksheet').innerText();
+  expect(printed).toMatch(/First commit: 0 to 5.*\s+✗ Miss\. The result is \d/);
+  expect(printed.match(/The result is/g)).toHaveLength(1);
+});
+
 test('a rounded result is a hit, and zero is a prediction that survives a reload', async ({ learner, page }) => {
   await page.goto(evaluate());
   const outcome = page.locator('.guide-outcome');

@@ -69,6 +69,20 @@ test('a reader wins by keyboard, and the win is kept', async ({ learner, page })
   expect(await saved(learner)).toMatchObject({ settings: WITH_LIFO, solution_shown: false });
 });
 
+test('paper shows which option of a menu is chosen, without relying on a background', async ({ learner, page }) => {
+  await open(learner, SERVING);
+  await page.emulateMedia({ media: 'print' });
+  const chosen = page.locator('.goal .knobs :checked + span').first();
+  expect(await chosen.evaluate(option => getComputedStyle(option, '::before').content)).toContain('✓');
+  await expect(chosen).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)');
+});
+
+test('an open lab does not say that it is locked, and 01 explains its short bad hour', async ({ learner, page }) => {
+  await open(learner, 'designs/01-photo-store/evaluate.html');
+  expect(await page.locator('main').innerText()).not.toMatch(/lab (opens|unlocks) (once|when)/);
+  await expect(page.locator('.goal-chart')).toContainText(/shortens the bad hour to the shaded 20\ss/);
+});
+
 test('at 360 px, the targets stay in view from a near miss to a win @nightly', async ({ learner, page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await open(learner);

@@ -1,4 +1,5 @@
 // @ts-check
+import { withModules } from '../modules/index.mjs';
 import { CALCULATE, CHOOSE, OPERATE, expect, stepOf, test } from './fixtures.mjs';
 
 /** @typedef {import('@playwright/test').Route} Route */
@@ -43,6 +44,51 @@ test('the checklist goes from the failing starter to a pass', async ({ learner, 
   await expect(learner.output).toContainText(OPERATE.rivals[0].name);
   await page.setViewportSize({ width: 360, height: 700 });
   await learner.expectAccessible();
+});
+
+test('a task that gives away a step is hidden only until that step is solved', async ({ learner, page }) => {
+  for (const design of ['18-fleet-repair', '19-live-migration']) {
+    await learner.open({ design, kind: 'attack' });
+    const task = learner.help.getByText('To pass,');
+    await expect(task).toBeHidden();
+    await withModules(
+      page,
+      ({ Records }, id) => Records.recordVerdict(id, { passed: true, source: '// solved' }),
+      `${design.slice(0, 2)}/operate`,
+    );
+    await page.reload();
+    await expect(task).toBeVisible();
+    await expect(learner.help).not.toContainText(/Show the task|Finish step 3/);
+    await expect(learner.help.getByText(/^(Make a careful|Break the promise)/)).toHaveCount(1);
+  }
+});
+
+test('18’s operate step shows no backticks or points, prints its claim and reveals the attack', async ({
+  learner,
+  page,
+}) => {
+  const step = stepOf('18-fleet-repair', 'operate');
+  await learner.open(step);
+  await expect(learner.step.locator('.checklist [title*=other_replicas]')).toHaveCount(1);
+  await expect(learner.step.locator('[title*="`"]')).toHaveCount(0);
+  expect(await learner.run(step.solution)).toBe('passes');
+  const claim = learner.step.locator('.claim-panel');
+  await expect(claim.locator('code')).toHaveText('other_replicas');
+  await expect(learner.output).not.toContainText(/`|\bpoints\b/);
+  await learner.press('Scorecard', 'tab');
+  await expect(learner.output.locator('.scorecard')).toBeVisible();
+  await expect(learner.output).not.toContainText('`');
+  await learner.press(/^Attack/, 'link');
+  await expect(learner.help.getByText('To pass,')).toBeVisible();
+
+  const committed = { interval: [10, 20], value: 15, text: '15 nodes', unit: 'nodes' };
+  await withModules(page, ({ Records }, result) => Records.commitClaim('18/operate', result), committed);
+  await learner.open(step);
+  await page.reload();
+  await expect(learner.badge).toHaveText('Solved');
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await page.emulateMedia({ media: 'print' });
+  await expect(claim.getByText('inside your interval of 10 to 20')).toBeVisible();
 });
 
 test('a scenario that starts or stops panicking is a changed result @nightly', async ({ learner }) => {

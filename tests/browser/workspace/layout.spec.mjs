@@ -18,6 +18,9 @@ for (const design of readdirSync(`${BOOK}/designs`).filter(name => /^\d/.test(na
       ];
       for (const part of [...parts, learner.help.locator('p').first()]) await expect(part, kind).toBeInViewport(WHOLLY);
       await expect(learner.editor).not.toContainText(starter.split('\n')[0]);
+      // Only a calculation lists its checks by name. Scenarios leave the pane to the task.
+      if (kind !== 'calculate')
+        expect(await learner.step.locator('.checklist').evaluate(list => list.clientHeight), kind).toBeLessThan(80);
       // A syntax error gets a verdict without a simulation.
       await learner.editor.press('@');
       expect(await learner.run()).toBe('rejected');
@@ -56,6 +59,23 @@ test('the result is a tab beside the task, and moves below the editor in a small
   await expect(openTabs).toHaveText(['Result']);
   await page.keyboard.press('Shift+Tab');
   await expect(openTabs).toBeFocused();
+});
+
+test('19’s commands are all visible before its scenarios, on a laptop and a phone', async ({ learner, page }) => {
+  await learner.open({ design: '19-live-migration', kind: 'operate' });
+  const commands = learner.help.locator('.step-task > ul > li');
+  await expect(commands).toHaveCount(10);
+  for (const command of await commands.all()) await expect(command).toBeInViewport(WHOLLY);
+  await learner.press('Show names');
+  await expect(learner.rows.first().locator('span').last()).toBeInViewport(WHOLLY);
+  expect(await learner.rows.first().evaluate(row => row.clientWidth)).toBeGreaterThan(300);
+  await learner.press('Hide names');
+  await learner.expectAccessible();
+
+  await page.setViewportSize({ width: 360, height: 700 });
+  await expect(page.getByRole('tab', { selected: true })).toHaveText(['Task', 'Result']);
+  const [last, scenarios] = [await commands.last().boundingBox(), await learner.rows.first().boundingBox()];
+  expect(last?.y).toBeLessThan(scenarios?.y ?? 0);
 });
 
 test('anchors, Back and search select a step', async ({ learner, page }) => {

@@ -94,6 +94,14 @@ test('editing and copying do not wait for an evaluation', async ({ learner, page
   await expect(page.locator('.own-top option:checked')).toHaveText('Proposal 1: Shop');
 });
 
+test('an error in the text shows names as code, without backticks', async ({ learner, page }) => {
+  await open(page, SHOP);
+  await learner.press('Text');
+  await source(page).fill(`${SHOP}replcas = 3\n`);
+  await expect(page.locator('.own-side .own-wrong code').first()).toBeVisible();
+  expect(await page.locator('own-system').innerText()).not.toContain('`');
+});
+
 test('an edit made after "Make a copy" never reaches the original', async ({ learner, page }) => {
   await open(page, SHOP);
   await page.evaluate(stallWorkers, ['look']);

@@ -21,7 +21,7 @@ async function enter(page, check, ...texts) {
   for (const [index, text] of texts.entries()) await page.locator(`#predictions-${check} input`).nth(index).fill(text);
 }
 
-test('every check asks up to six questions, marks them and still prints blanks @nightly', async ({ learner, page }) => {
+test('every check asks up to six questions, marks them and prints the marks @nightly', async ({ learner, page }) => {
   const names = readdirSync(`${BOOK}/reality`).filter(name => /^r\d/.test(name));
   expect(names.length).toBeGreaterThanOrEqual(10);
   await page.setViewportSize({ width: 320, height: 740 });
@@ -39,10 +39,36 @@ test('every check asks up to six questions, marks them and still prints blanks @
     await expect(page.locator('table.reality:not(:visible), .blank:visible')).toHaveCount(0);
     expect(await page.evaluate(() => document.documentElement.scrollWidth), name).toBe(320);
     await page.emulateMedia({ media: 'print' });
-    await expect(page.locator('.blank').first()).toBeVisible();
+    await expect(page.locator('.blank:visible, .reality-mark:not(:visible)')).toHaveCount(0);
     await expect(page.locator('main input:visible')).toHaveCount(0);
     await page.emulateMedia({ media: 'screen' });
   }
+});
+
+test('paper has blanks, then the predictions so far, then their marks', async ({ learner, page }) => {
+  await page.goto('reality/r7-imported-shop.html');
+  const check = page.locator('.reality-predictions');
+  const [ends, blanks] = [await check.getByRole('textbox').all(), check.locator('.blank:visible')];
+  /** @param {number} count */
+  async function printWithBlanks(count) {
+    await page.emulateMedia({ media: 'print' });
+    await expect(blanks).toHaveCount(count);
+    const text = await check.innerText();
+    await page.emulateMedia({ media: 'screen' });
+    return text;
+  }
+  await printWithBlanks(ends.length);
+  await ends[0].fill('17');
+  expect(await printWithBlanks(ends.length - 1)).toMatch(/17 to/);
+  for (const [index, end] of ends.entries()) await end.fill(index % 2 ? '23' : '17');
+  await learner.press(CHECK);
+  const printed = await printWithBlanks(0);
+  expect(printed).toMatch(/You got \d of \d predictions right/);
+  expect(printed.match(/17 to 23.*\s+(✓ Hit|✗ Miss)\. Measured/g)).toHaveLength(ends.length / 2);
+  expect(await check.innerText()).not.toMatch(/17 to 23|points/);
+
+  await predictR8(learner, 'none');
+  expect(await printWithBlanks(0)).toMatch(/none\s+(✓ Hit|✗ Miss)/);
 });
 
 test('outcomes are marked once all are chosen, and then stay as they are', async ({ learner, page, context }) => {

@@ -53,6 +53,26 @@ test('a review can be completed by keyboard', async ({ learner, page }) => {
   await learner.expectAccessible();
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.review-card:visible, .review-key:visible')).toHaveCount(0);
+  expect(await page.locator('.review-paper').innerText()).toMatch(/Result: You requested changes.*1 of 3 blockers/);
+});
+
+test('paper has the reader’s comments and decision, but the printed proposal does not', async ({ learner, page }) => {
+  await page.goto(PARKING);
+  await comment(page, 'ticket', TEXT);
+  const paper = page.locator('.review-paper');
+  await page.emulateMedia({ media: 'print' });
+  expect(await paper.innerText()).toContain(`Sentence 21: ${TEXT}`);
+  await page.emulateMedia({ media: 'screen' });
+  await learner.press('Approve');
+  await page.emulateMedia({ media: 'print' });
+  expect(await paper.innerText()).toContain('Decision: Approve');
+  await expect(page.locator('.review-ballot')).toBeHidden();
+  await page.emulateMedia({ media: 'screen' });
+  await page.evaluate(() => void (window.print = () => {}));
+  await learner.press('Print the proposal');
+  await page.emulateMedia({ media: 'print' });
+  expect(await paper.innerText()).not.toMatch(/李雷|Decision:/);
+  await expect(page.locator('.review-ballot')).toBeVisible();
 });
 
 test('a sound proposal can be reviewed on a phone, and the front page offers the next', async ({ learner, page }) => {

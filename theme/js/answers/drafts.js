@@ -58,7 +58,7 @@ export function open(step) {
   let editedHere = false;
   /** Another tab's text, which the store hides while it holds a refused write. @type {string | undefined} */
   let hiddenText;
-  const draft = { text: storedText(step) ?? step.starter, conflicted: false, save };
+  const draft = { text: storedText(step) ?? step.starter, conflicted: false, save, saveAgain: () => put(draft.text) };
 
   /** @param {string} text */
   function keepConflicting(text) {
@@ -67,15 +67,20 @@ export function open(step) {
 
   /** @param {string} text */
   function save(text) {
-    const [stored, isStarter] = [hiddenText ?? storedText(step), Designs.isStarter(step, text)];
     // Unchanged text needs saving only if the site's data has been cleared.
-    if (text === draft.text && (stored !== undefined || isStarter)) return;
+    if (text !== draft.text || (storedText(step) === undefined && !Designs.isStarter(step, text))) put(text);
+  }
+
+  /** @param {string} text */
+  function put(text) {
+    const [stored, isStarter] = [hiddenText ?? storedText(step), Designs.isStarter(step, text)];
     if (stored !== undefined && stored !== draft.text && stored !== text) keepConflicting(stored);
-    write(key, { text, parent: hash(draft.text), isStarter });
+    const trouble = write(key, { text, parent: hash(draft.text), isStarter });
     draft.text = text;
     editedHere = true;
     hiddenText = undefined;
     notify();
+    return trouble;
   }
 
   addEventListener('storage', event => {

@@ -62,11 +62,14 @@ export function readDraft(design) {
   }
 }
 
-/** @param {string} design @param {GoalSettings} settings */
+/** Returns the reason if the browser refused the write. @param {string} design @param {GoalSettings} settings */
 export function saveDraft(design, settings) {
   if (!readDraft(design)) store.setAside(draftKeyOf(design));
-  store.set(draftKeyOf(design), JSON.stringify({ schema: SCHEMA, settings }));
+  return store.set(draftKeyOf(design), JSON.stringify({ schema: SCHEMA, settings }));
 }
+
+/** Returns the reason if the browser refused the write. @param {string} design Must have a win. */
+export const saveWinAgain = design => store.set(keyOf(design), JSON.stringify(read(design)));
 
 const announce = () => document.dispatchEvent(new Event('dsr:goal'));
 

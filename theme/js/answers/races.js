@@ -81,6 +81,9 @@ export function saveWin(id, moves, solutionShown) {
   return write(id, combine(win, read(id)));
 }
 
+/** Returns the reason if the browser refuses the write. @param {string} id Must have a win. */
+export const saveWinAgain = id => store.set(keyOf(id), JSON.stringify(read(id)));
+
 /**
  * A record doesn't say when its moves were played, so this browser's stand.
  * @param {Merge} merge

@@ -63,11 +63,11 @@ export const started = () =>
     .filter(check => Object.keys(read(check)?.answers ?? {}).length)
     .sort(new Intl.Collator('en', { numeric: true }).compare);
 
-/** @param {string} check @param {Partial<Predictions>} change */
+/** Returns the reason if the browser refused the write. @param {string} check @param {Partial<Predictions>} change */
 export function update(check, change) {
   const stored = read(check);
   if (!stored) store.setAside(keyOf(check));
-  store.set(keyOf(check), JSON.stringify(validate({ ...stored, ...change })));
+  return store.set(keyOf(check), JSON.stringify(validate({ ...stored, ...change })));
 }
 
 /** The earlier commit stands. Without one, theirs fill our blanks. @param {Predictions} ours @param {Predictions} theirs */

@@ -91,6 +91,8 @@ interface Draft {
   /** Whether edits in two tabs have collided. */
   conflicted: boolean;
   save(text: string): void;
+  /** Writes the text even though it is unchanged. Returns the reason if the browser refuses. */
+  saveAgain(): string | null;
 }
 
 interface SavedVersion {

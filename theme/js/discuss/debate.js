@@ -1,17 +1,21 @@
 // Adds voting to a debate. Each vote unfolds the next part, and the opposing case comes first.
 import * as Votes from '../answers/votes.js';
 import { button, count, make } from '../common/make.js';
+import { answerLine, handoutButton, printedAnswer } from '../common/paper.js';
+import { onSaveKey } from '../common/save-key.js';
 import { store } from '../common/store.js';
 
 function setUp() {
   const design = /^designs\/(\d\d)-/.exec(document.documentElement.dataset.page ?? '')?.[1] ?? '';
-  const debate = document.querySelector('.debate');
+  const debate = /** @type {HTMLElement | null} */ (document.querySelector('.debate'));
   if (!design || !debate) return;
   const MAX_NOTE_CHARS = 2000;
   const SIDES = ['a', 'b'];
 
   const cases = [...debate.querySelectorAll('.debate-case')];
   const status = make('p', { className: 'vote-status', role: 'status' });
+  const printed = printedAnswer();
+  const handout = handoutButton('Print a handout without your votes');
   const note = make('textarea', { rows: 2, maxLength: MAX_NOTE_CHARS, oninput: () => save({ note: note.value }) });
   const ballots = [...debate.querySelectorAll('.vote')].map((element, index) => {
     /** @type {'first' | 'second'} */
@@ -30,7 +34,7 @@ function setUp() {
   /** @param {Partial<StoredVotes>} change */
   function save(change) {
     const trouble = Votes.update(design, change);
-    let message = 'Saved in this browser. Votes earn no points.';
+    let message = 'Saved in this browser.';
     if (note.value.length >= MAX_NOTE_CHARS)
       message = `Saved. A note is limited to ${count(MAX_NOTE_CHARS, 'character')}.`;
     if (store.expires)
@@ -40,6 +44,7 @@ function setUp() {
     if (status.textContent !== message) status.textContent = message;
     show();
     if (change.second) document.dispatchEvent(new Event('dsr:vote'));
+    return trouble;
   }
 
   function show() {
@@ -51,11 +56,24 @@ function setUp() {
       buttons.forEach((choice, side) => choice.setAttribute('aria-pressed', String(votes?.[round] === SIDES[side])));
       if (votes?.[round]) fold.open = true;
     }
+    handout.hidden = !votes;
+    // The second ballot is in a spoiler section, which isn't printed.
+    printed.replaceChildren(
+      answerLine('What would change your mind', votes?.note),
+      answerLine('Your second vote', ballots[1].buttons[SIDES.indexOf(votes?.second ?? '')]?.textContent),
+    );
   }
 
   ballots[0].element.append(
     make('label', { className: 'vote-note' }, 'What would change your mind? (optional)', note),
     status,
+    printed,
+  );
+  debate.append(handout);
+  onSaveKey(debate, () =>
+    Votes.read(design)
+      ? { subject: 'Your votes and note are', trouble: save({}), rescue: 'Copy your note before you leave this page.' }
+      : { note: 'There is nothing to save yet. Your note is saved as you type.' },
   );
   show();
   addEventListener('storage', show);

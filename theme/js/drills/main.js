@@ -7,6 +7,7 @@ import * as Records from '../answers/records.js';
 import * as Status from '../answers/status.js';
 import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
+import { answerLine, handoutButton, printedAnswer } from '../common/paper.js';
 import * as Dashboard from '../dashboard/cursor.js';
 import * as Dom from '../workspace/dom.js';
 import * as Versions from '../workspace/versions.js';
@@ -17,8 +18,11 @@ function setUp() {
   function linkEvidence(form) {
     const panels = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.drill-observed .panel'))];
     const copies = new Map(panels.map(panel => [panel.dataset.panel, panel.cloneNode(true)]));
+    const printed = printedAnswer();
+    form.querySelector('.drill-evidence')?.after(printed);
     form.addEventListener('change', () => {
-      const { value } = form.evidence;
+      const { value, selectedOptions } = form.evidence;
+      printed.replaceChildren(answerLine('Your evidence', value && selectedOptions[0].text));
       for (const panel of panels) panel.classList.toggle('chosen', panel.dataset.panel === value);
       form
         .querySelector('.drill-preview')
@@ -89,7 +93,7 @@ function setUp() {
         button('Export or import', () => Dom.dialog('Export or import', Transfer.controls()), 'link'),
         Versions.opener(step),
         restart,
-        button('Print a handout', () => print(), 'link'),
+        handoutButton('Print a handout'),
       ),
     );
   }

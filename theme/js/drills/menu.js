@@ -1,5 +1,6 @@
 // The form in which the reader chooses changes and types their numbers.
 import { make } from '../common/make.js';
+import { answerLine, printedAnswer } from '../common/paper.js';
 import * as Dom from '../workspace/dom.js';
 import * as DrillFile from './answer.js';
 
@@ -7,11 +8,12 @@ export class DrillMenuForm {
   static #MAX_NUMBER_LENGTH = 30;
   /** @type {HTMLFormElement} */
   element = make('form', { className: 'drill-form', hidden: true });
+  printed = printedAnswer();
   /** @type {DrillMenuRow[]} */
   #rows = [];
 
   constructor() {
-    this.element.addEventListener('input', () => this.#showProblems());
+    this.element.addEventListener('input', () => this.#update());
   }
 
   /** The chosen changes, as the answer file has them. */
@@ -25,6 +27,7 @@ export class DrillMenuForm {
   show(menu, changes) {
     this.element.hidden = !menu;
     this.element.replaceChildren();
+    this.printed.replaceChildren();
     if (!menu) return;
     const numbers = new Map(changes.map(change => DrillFile.splitChange(change, menu.aliases)));
     this.#rows = menu.changes.map(offer => DrillMenuForm.#row(offer, numbers.get(offer.id)));
@@ -39,11 +42,16 @@ export class DrillMenuForm {
       group('Lasting changes', false),
       make('p', { className: 'answer-actions' }, make('button', { className: 'btn' }, 'Replay')),
     );
-    this.#showProblems();
+    this.#update();
   }
 
   #chosen() {
     return this.#rows.filter(({ box }) => box.checked);
+  }
+
+  #update() {
+    this.#showProblems();
+    this.printed.replaceChildren(answerLine('Your repair', this.changes.join(', ')));
   }
 
   #showProblems() {

@@ -4,6 +4,7 @@ import * as Drafts from '../answers/drafts.js';
 import * as Recent from '../answers/recent.js';
 import * as Records from '../answers/records.js';
 import * as Status from '../answers/status.js';
+import { onSaveKey } from '../common/save-key.js';
 import * as Dom from '../workspace/dom.js';
 import * as DrillFile from './answer.js';
 import { DrillMenuForm } from './menu.js';
@@ -37,6 +38,7 @@ export class DrillPage {
     this.step = step;
     this.draft = Drafts.open(step);
     form.after(this.#diagnosisResult.element);
+    form.append(this.#diagnosisResult.printed, this.#menu.printed, this.#repairResult.printed);
     this.#lockedNote.after(this.#menu.element, this.#repairResult.element);
     form.addEventListener('submit', () => this.#commit());
     // A failed download is reported when the answer is committed.
@@ -49,6 +51,7 @@ export class DrillPage {
       if (!this.#isCommitted()) this.#select(DrillFile.parse(this.#text));
       this.#replay().then(() => this.#repairResult.scrollIntoView());
     });
+    onSaveKey(DrillPage.#find('main'), () => this.#saveAgain());
     this.#text = this.#stored = step.starter;
     const uncommitted = history.state?.diagnosis;
     Dom.live(() => {
@@ -102,6 +105,17 @@ export class DrillPage {
     this.#isRestored = false;
     if (mayPass) Drafts.replace(this.step, this.#text);
     else DrillFile.save(this.step, this.draft, this.#text);
+  }
+
+  /** @returns {import('../common/save-key.js').SaveOutcome} */
+  #saveAgain() {
+    if (this.draft.text === this.step.starter) return { note: 'Your diagnosis is saved when you commit it.' };
+    return {
+      subject: this.#text === this.#stored ? 'Your answer is' : 'Your first passing answer is',
+      trouble: this.draft.saveAgain(),
+      rescue: 'Export it before you leave this page.',
+      note: this.#isCommitted() ? '' : 'That doesn’t include the diagnosis that you have yet to commit.',
+    };
   }
 
   async #commit() {

@@ -1,5 +1,7 @@
 // Shows the verdict on a diagnosis or a repair, with its evidence.
 import { make } from '../common/make.js';
+import { withoutBackticks } from '../common/code-spans.js';
+import { answerLine, printedAnswer } from '../common/paper.js';
 import * as Dashboard from '../dashboard/cursor.js';
 import * as Dom from '../workspace/dom.js';
 
@@ -7,8 +9,10 @@ export class DrillResult {
   #verdict = make('div', { className: 'drill-verdict', role: 'status' });
   #details = make('div');
   element = make('div', { className: 'drill-result' }, this.#verdict, this.#details);
+  printed = printedAnswer();
 
   clear() {
+    this.printed.replaceChildren();
     delete this.element.dataset.state;
     this.#verdict.replaceChildren();
     this.#details.replaceChildren();
@@ -17,6 +21,8 @@ export class DrillResult {
   /** @param {'running' | 'not-judged' | 'outdated' | 'fails' | 'mitigated' | 'passes'} state @param {string} headline @param {string[]} paragraphs */
   say(state, headline, ...paragraphs) {
     this.element.dataset.state = state;
+    const isVerdict = ['fails', 'mitigated', 'passes'].includes(state);
+    this.printed.replaceChildren(answerLine('Verdict', isVerdict ? withoutBackticks(headline) : ''));
     this.#verdict.replaceChildren(
       make('p', {}, make('b', {}, ...Dom.withCode(headline))),
       ...paragraphs.map(text => make('p', {}, ...Dom.withCode(text))),

@@ -2,6 +2,7 @@
 import * as Designs from '../answers/designs.js';
 import * as Records from '../answers/records.js';
 import { button, make } from '../common/make.js';
+import { printedAnswer } from '../common/paper.js';
 import { announce } from '../worksheets/gates.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import { Prediction } from './prediction.js';
@@ -154,6 +155,17 @@ export class WorksheetGuide {
     else if (this.#screen === SCORE) this.#renderScore();
     else this.#renderVerdict();
     this.#renderSteps(hasScore);
+    this.#renderPrintedMarks();
+  }
+
+  /** Paper gets only the results that the reader has seen. */
+  #renderPrintedMarks() {
+    for (const prediction of this.#predictions) {
+      const { el } = prediction.fields;
+      const printed = el.querySelector('.printed-answer') ?? el.appendChild(printedAnswer());
+      const isSeen = this.#isRevealed(prediction) && !this.#unseen.has(prediction.id);
+      printed.replaceChildren(isSeen ? PredictionResults.printedMark(prediction) : '');
+    }
   }
 
   /** @param {boolean} hasScore */

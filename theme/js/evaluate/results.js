@@ -31,6 +31,10 @@ function numberLine({ question, answer, result }) {
 const headline = ({ outcome: { mark, word } }) => `${mark} ${word[0].toUpperCase()}${word.slice(1)}.`;
 
 /** @param {Prediction} prediction */
+export const printedMark = prediction =>
+  make('p', {}, make('b', {}, headline(prediction)), ` The result is ${prediction.resultText}.`);
+
+/** @param {Prediction} prediction */
 export const outcome = prediction =>
   make(
     'div',

@@ -3,6 +3,7 @@ import * as Goals from '../answers/goals.js';
 import * as Recent from '../answers/recent.js';
 import { late } from '../common/late.js';
 import { button, make } from '../common/make.js';
+import { onSaveKey } from '../common/save-key.js';
 import { store } from '../common/store.js';
 import { GoalChart } from './chart.js';
 import { createControl } from './controls.js';
@@ -75,6 +76,7 @@ export class GoalPanel {
       ...this.#footer(),
       this.#announcement,
     );
+    onSaveKey(this.el, () => this.#saveAgain());
     this.#showPending();
     new ResizeObserver(([{ contentRect }]) => {
       if (contentRect.width) this.#runner.resize(Math.round(contentRect.width));
@@ -102,6 +104,13 @@ export class GoalPanel {
   #choose(settings) {
     Goals.saveDraft(this.#number, settings);
     this.run(settings);
+  }
+
+  /** A win takes the place of any later settings on the next visit. */
+  #saveAgain() {
+    const rescue = 'Note down your settings before you leave this page.';
+    if (Goals.read(this.#number)) return { subject: 'Your win is', trouble: Goals.saveWinAgain(this.#number), rescue };
+    return { subject: 'Your settings are', trouble: Goals.saveDraft(this.#number, this.#settings), rescue };
   }
 
   /** Saved settings, unless the goal's controls no longer offer them. @param {GoalSettings} [saved] */

@@ -1,6 +1,8 @@
 // Builds one race's player inside its figure, and connects its buttons to the game.
+import * as Wins from '../answers/races.js';
 import { copyText } from '../common/clipboard.js';
 import { button, make } from '../common/make.js';
+import { onSaveKey } from '../common/save-key.js';
 import { isPlayOnly } from '../essay/play-only.js';
 import { Board } from './board.js';
 import { Game } from './game.js';
@@ -15,6 +17,13 @@ const FIRST_MOVE_MILLISECONDS = 800;
 const ACTIONS = { next: 'Next race', restart: 'Start again', rewind: 'Go back', replay: 'Replay my last win' };
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+
+/** @param {string} id */
+function saveAgain(id) {
+  if (!Wins.read(id))
+    return { note: 'A race is saved when you win it. To keep these moves, copy a link to this position.' };
+  return { subject: 'Your win is', trouble: Wins.saveWinAgain(id), rescue: 'Copy a link to this position instead.' };
+}
 
 export class Player {
   #timer = 0;
@@ -64,6 +73,7 @@ export class Player {
       ),
       this.#linkControl(),
     );
+    onSaveKey(figure, () => saveAgain(graph.id));
     answer.querySelector('summary')?.addEventListener('click', () => (this.game.wasShown = true));
     this.board.element.addEventListener('click', ({ target }) => {
       const { move } = /** @type {HTMLElement} */ (target).dataset;

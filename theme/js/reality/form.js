@@ -1,7 +1,8 @@
-// Takes a reality check's predictions, marks them and opens the measurements. The table of blanks stays for print.
+// Takes a reality check's predictions, marks them and opens the measurements. Until there are any, paper gets the table of blanks.
 import * as Reality from '../answers/reality.js';
 import * as Recent from '../answers/recent.js';
 import { count, make } from '../common/make.js';
+import { onSaveKey } from '../common/save-key.js';
 import { store } from '../common/store.js';
 import { createField } from './fields.js';
 import { mark } from './marking.js';
@@ -10,7 +11,7 @@ import { mark } from './marking.js';
 function storageNote(check, isCommitted) {
   if (store.isUnsaved(Reality.keyOf(check)))
     return `${store.trouble()}. Your predictions will be lost when you leave this page.`;
-  return `Predictions are saved in this browser and earn no points.${isCommitted ? '' : ' You can’t change them once they are checked.'}`;
+  return `Predictions are saved in this browser.${isCommitted ? '' : ' You can’t change them once they are checked.'}`;
 }
 
 /** @param {Element} container */
@@ -52,10 +53,17 @@ function setUp(container) {
     });
     title.textContent = isCommitted ? `You got ${hits} of ${count(hits + misses, 'prediction')} right` : instructions;
     submit.hidden = isCommitted;
+    container.classList.toggle('is-answered', Object.keys(answers).length > 0);
     const note = storageNote(check, isCommitted);
     if (status.textContent !== note) status.textContent = note;
     summary.textContent = isCommitted ? 'All the measurements' : 'Show the measurements without predicting';
     if (isCommitted) gate.open = true;
+  }
+
+  function saveAgain() {
+    const trouble = Reality.update(check, {});
+    show();
+    return { subject: 'Your predictions are', trouble, rescue: 'Print them before you leave this page.' };
   }
 
   form.addEventListener('input', ({ target }) => {
@@ -82,6 +90,10 @@ function setUp(container) {
     title.focus({ preventScroll: true });
     container.scrollIntoView();
   });
+
+  onSaveKey(form, () =>
+    Reality.read(check) ? saveAgain() : { note: 'There is nothing to save yet. Predictions are saved as you type.' },
+  );
 
   // A later release may have new measurements.
   const { isCommitted, misses } = current();

@@ -3,6 +3,8 @@ import * as Reviews from '../answers/reviews.js';
 import * as Transfer from '../answers/transfer.js';
 import { copyText } from '../common/clipboard.js';
 import { button, make } from '../common/make.js';
+import { handoutButton } from '../common/paper.js';
+import { onSaveKey } from '../common/save-key.js';
 import { dialog } from '../workspace/dom.js';
 import { changesStep } from './changes.js';
 import { decisionPanel, enableComments, showComments } from './comments.js';
@@ -37,7 +39,7 @@ function tools(page) {
       { className: 'answer-actions' },
       button('Copy as Markdown', copy, 'link'),
       button('Export or import', () => dialog('Export or import', Transfer.controls()), 'link'),
-      button('Print the proposal', () => print(), 'link'),
+      handoutButton('Print the proposal'),
       button('Start again', restart, 'link'),
     ),
     status,
@@ -54,6 +56,13 @@ function watchKey(page) {
   });
 }
 
+/** @param {ReviewPage} page */
+function saveAgain(page) {
+  if (!Reviews.isStarted(page.number)) return { note: 'There is nothing to save yet. Comments are saved as you type.' };
+  const rescue = 'Copy or export it before you leave this page.';
+  return { subject: 'Your review is', trouble: page.save(() => {}), rescue };
+}
+
 /** @param {Element} paper @param {string} number */
 function setUpReview(paper, number) {
   const decision = make('div', { className: 'review-decision' });
@@ -62,12 +71,14 @@ function setUpReview(paper, number) {
     showComments(page);
     decision.replaceChildren(...decisionPanel(page));
     steps.replaceChildren(...repliesStep(page), ...changesStep(page));
+    page.updatePrintout();
   });
   enableComments(page);
   watchKey(page);
   paper.before(page.storageWarning);
-  paper.append(decision);
+  paper.append(page.printed, decision);
   paper.after(steps, tools(page));
+  onSaveKey(/** @type {HTMLElement} */ (paper.closest('main')), () => saveAgain(page));
   Reviews.watch(page.render);
   addEventListener('beforeunload', event => page.storageWarning.textContent && event.preventDefault());
 }

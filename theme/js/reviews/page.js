@@ -2,6 +2,8 @@
 import * as Recent from '../answers/recent.js';
 import * as Reviews from '../answers/reviews.js';
 import { make } from '../common/make.js';
+import { printedAnswer } from '../common/paper.js';
+import { printout } from './printout.js';
 
 /** @param {string} selector */
 const all = selector => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
@@ -47,6 +49,7 @@ export class ReviewPage {
   /** The IDs of answered comments whose match the reader is changing. @type {string[]} */
   rematching = [];
   storageWarning = make('p', { className: 'review-warning', role: 'alert' });
+  printed = printedAnswer();
 
   /** @param {string} number @param {() => void} render */
   constructor(number, render) {
@@ -58,7 +61,10 @@ export class ReviewPage {
     return Reviews.read(this.number);
   }
 
-  /** @param {(review: import('./record.js').Review) => unknown} change */
+  /**
+   * Returns the reason if the browser refuses the write.
+   * @param {(review: import('./record.js').Review) => unknown} change
+   */
   save(change) {
     const { review } = this;
     change(review);
@@ -66,6 +72,12 @@ export class ReviewPage {
     const trouble = Reviews.write(this.number, review);
     const warning = trouble ? `${trouble}. Copy or export your comments before you leave this page.` : '';
     if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
+    this.updatePrintout();
+    return trouble;
+  }
+
+  updatePrintout() {
+    this.printed.replaceChildren(...printout(this));
   }
 
   /** @param {string} id @param {Partial<import('./record.js').ReviewComment>} fields */

@@ -1,7 +1,10 @@
 // <own-system>: the editor for a reader's system descriptions. The TOML text is the source of truth: each edit goes
 // through the analyser, which returns the new text, form and diagram.
+import { withCode } from '../common/code-spans.js';
 import { late } from '../common/late.js';
-import { button, make } from '../common/make.js';
+import { button, capitalise, make } from '../common/make.js';
+import { onSaveKey } from '../common/save-key.js';
+import { store } from '../common/store.js';
 import * as SystemAnalyser from './analyser.js';
 import * as SystemDescription from './description.js';
 import { SystemDiagram } from './diagram.js';
@@ -87,6 +90,7 @@ export class SystemEditor extends HTMLElement {
     // from the textarea, so that any typing in it isn't overwritten.
     this.#diagram.onWidthChange(() => this.enqueue(() => this.#setText(this.text, this.#textPanel.textarea)));
     await this.#open(this.#library.lastOpenedKey() ?? this.#library.defaultKey());
+    onSaveKey(this, () => this.#saveAgain());
     SystemTraceImport.attach(this, this.#toolbar, this.#status);
     addEventListener('storage', event => this.enqueue(() => this.#syncFromOtherTab(event)));
     addEventListener('hashchange', () => this.#sharing.openLink());
@@ -260,6 +264,23 @@ export class SystemEditor extends HTMLElement {
     });
   }
 
+  /** Waits for the edits so far, and saves their result. */
+  async #saveAgain() {
+    const failure = await this.enqueue(async () => {
+      const { textarea } = this.#textPanel;
+      SystemDescription.checkSize(textarea.value);
+      // They differ if the last edit failed. A textarea also normalises line endings.
+      if (textarea.value !== this.text.replace(/\r\n?/g, '\n')) await this.#edit(textarea.value, textarea);
+      else if (SystemLibrary.isStorageKey(this.#key)) this.#library.save(this.text, this.#key);
+    });
+    const subject = 'Your description is';
+    if (failure) return { subject, trouble: capitalise(failure), rescue: 'Copy its text before you leave this page.' };
+    if (!SystemLibrary.isStorageKey(this.#key))
+      return { note: 'There is nothing to save until you edit this example.' };
+    const trouble = store.isUnsaved(this.#key) ? store.trouble() : null;
+    return { subject, trouble, rescue: 'Save it as a file before you leave this page.' };
+  }
+
   #saveEdit() {
     // The first edit to an example saves it as a new description.
     this.#key = this.#library.save(this.text, SystemLibrary.isStorageKey(this.#key) ? this.#key : undefined);
@@ -289,7 +310,7 @@ export class SystemEditor extends HTMLElement {
     const usesForm = this.#view?.form && this.#tabs.selected !== 'Text';
     const message = usesForm ? SystemDescription.errorWithField(error) : SystemDescription.errorWithLine(error);
     const goToButton = button('Go to error', () => this.#goToError(error), 'link');
-    this.#errorLine.replaceChildren(`${message} `, goToButton);
+    this.#errorLine.replaceChildren(...withCode(`${message} `), goToButton);
   }
 
   /** @param {SystemDescriptionError} error */

@@ -1,4 +1,5 @@
 // The status line below the editor's toolbar.
+import { withCode } from '../common/code-spans.js';
 import { make } from '../common/make.js';
 
 export class SystemStatusLine {
@@ -18,7 +19,7 @@ export class SystemStatusLine {
    * @param {unknown} error
    */
   showError(summary, error) {
-    this.show(`${summary}: ${/** @type {Error} */ (error).message}.`);
+    this.show(`${summary}: `, ...withCode(`${/** @type {Error} */ (error).message}.`));
   }
 
   /**

@@ -1,4 +1,5 @@
 // The Text tab: the description's TOML, with its error and assumptions.
+import { withCode } from '../common/code-spans.js';
 import { make } from '../common/make.js';
 import * as SystemDescription from './description.js';
 
@@ -30,7 +31,7 @@ export class SystemTextPanel {
   show(view, source) {
     // The reader may have typed more in the meantime.
     if (source !== this.textarea) this.textarea.value = view.text;
-    this.#error.textContent = view.mistake ? SystemDescription.errorWithLine(view.mistake) : '';
+    this.#error.replaceChildren(...withCode(view.mistake ? SystemDescription.errorWithLine(view.mistake) : ''));
     this.#assumptions.replaceChildren(...SystemDescription.assumptions(view).map(text => make('li', {}, text)));
   }
 

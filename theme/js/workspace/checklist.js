@@ -1,4 +1,5 @@
 // The list of a step's scenarios, which turns red and green as they are judged.
+import { withoutBackticks } from '../common/code-spans.js';
 import { button, make } from '../common/make.js';
 import * as Dom from './dom.js';
 import * as Verdict from './verdict.js';
@@ -25,13 +26,13 @@ export class Checklist {
       this.#list,
       this.#namesButton,
     );
-    // A calculation's verdict is short, and leaves room for the names.
+    // A calculation's task and verdict are short, and leave room for the names.
     this.#setCompact(step.kind !== 'calculate');
     this.#setTests(step.checks?.map(({ test }) => test) ?? []);
     this.show([]);
   }
 
-  /** @param {boolean} isCompact Whether to shrink to a row of marks while sharing a pane with a verdict. */
+  /** @param {boolean} isCompact Whether to shrink to a row of marks while sharing a pane with the task or a verdict. */
   #setCompact(isCompact) {
     this.element.classList.toggle('compact', isCompact);
     this.#namesButton.textContent = isCompact ? 'Show names' : 'Hide names';
@@ -55,13 +56,16 @@ export class Checklist {
       const [passed, before] = [outcomes, previous?.outcomes].map(list => Verdict.passedIn(list, test));
       const change = passed === undefined || before !== !passed ? '' : passed ? 'fixed' : 'now fails';
       const { title, about } = Verdict.checkOf(this.step, test);
-      row.title = [title, about].filter(Boolean).join('\n');
+      row.title = [title, withoutBackticks(about)].filter(Boolean).join('\n');
       row.dataset.tone = Dom.toneOf(passed);
       row.replaceChildren(Dom.mark(passed), make('span', {}, title), make('small', {}, change));
     }
-    this.element.classList.toggle('judged', !tests && outcomes.length > 0);
     const passing = outcomes.filter(({ verdict }) => verdict.passed).length;
-    this.#tally.textContent = outcomes.length ? `${passing} of ${this.#rows.size} passed` : 'Choose one for details';
+    this.#tally.textContent = outcomes.length
+      ? `${passing} of ${this.#rows.size} passed`
+      : tests
+        ? 'running'
+        : 'not run yet';
   }
 
   /** @param {string} [chosen] */

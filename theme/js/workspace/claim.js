@@ -21,7 +21,7 @@ function resultOf({ claim, rivals }, { interval, value, text, unit }) {
     {},
     make('p', { className: 'answer-summary', tabIndex: -1 }, make('b', {}, outcome)),
     make('dl', {}, ...results),
-    make('p', {}, claim.explanation),
+    make('p', {}, ...Dom.withCode(claim.explanation)),
     make(
       'p',
       { className: 'answer-note' },
@@ -64,18 +64,14 @@ function claimForm(step, draft) {
       actions,
     ),
     status,
-    make(
-      'p',
-      { className: 'answer-note' },
-      `${widthRule(scale)} A claim earns its points whether it is right or wrong.`,
-    ),
+    make('p', { className: 'answer-note' }, `${widthRule(scale)} A miss doesn’t undo your pass.`),
   );
 
   /** @param {string} message @param {...HTMLElement} buttons */
   function show(message, ...buttons) {
     const hadFocus = actions.contains(document.activeElement);
     status.className = '';
-    status.textContent = message;
+    status.replaceChildren(...Dom.withCode(message));
     actions.replaceChildren(...buttons);
     low.readOnly = high.readOnly = !buttons.includes(review);
     // The last button is the safe one, so pressing Enter twice commits nothing.

@@ -1,19 +1,19 @@
 // Elements that the parts of an exercise workspace share. Everything is inserted as text, except the figures' SVG.
 import * as Records from '../answers/records.js';
+import { withCode, withoutBackticks } from '../common/code-spans.js';
 import { button, make } from '../common/make.js';
 
+export { withCode } from '../common/code-spans.js';
 export { capitalise } from '../common/make.js';
 
-/** Turns the parts between backticks into code. @param {string} text */
-export const withCode = text =>
-  text.split(/`([^`]+)`/).map((part, index) => (index % 2 ? make('code', {}, part) : part));
 /** @param {...(Node | string)} children */
 export const note = (...children) => make('p', { className: 'workspace-note' }, ...children);
 /** @param {string} summary @param {...(Node | string)} children */
-export const disclosure = (summary, ...children) => make('details', {}, make('summary', {}, summary), ...children);
+export const disclosure = (summary, ...children) =>
+  make('details', {}, make('summary', {}, ...withCode(summary)), ...children);
 /** @param {string[]} items */
 export const list = (items, /** @type {'ul' | 'ol'} */ tag = 'ul') =>
-  make(tag, {}, ...items.map(item => make('li', {}, item)));
+  make(tag, {}, ...items.map(item => make('li', {}, ...withCode(item))));
 
 /** A box that can be scrolled by keyboard. @param {string} label @param {Node} content */
 export const scrollable = (label, content) =>
@@ -29,9 +29,14 @@ export const listing = (label, content) =>
 
 /** The parts of a table whose first column names the rows. @param {string[]} head @param {string[][]} rows */
 export function tableSections(head, rows) {
-  const headers = head.map(text => (text ? make('th', { scope: 'col' }, text) : make('td')));
+  const headers = head.map(text => (text ? make('th', { scope: 'col' }, ...withCode(text)) : make('td')));
   const body = rows.map(([name, ...cells]) =>
-    make('tr', {}, make('th', { scope: 'row' }, name || '–'), ...cells.map(cell => make('td', {}, cell || '–'))),
+    make(
+      'tr',
+      {},
+      make('th', { scope: 'row' }, ...withCode(name || '–')),
+      ...cells.map(cell => make('td', {}, ...withCode(cell || '–'))),
+    ),
   );
   return [make('thead', {}, make('tr', {}, ...headers)), make('tbody', {}, ...body)];
 }
@@ -39,7 +44,10 @@ export function tableSections(head, rows) {
 /** @param {WorkspaceTable} data */
 export function table({ caption, head, rows }) {
   if (!rows.length) return '';
-  return scrollable(caption, make('table', {}, make('caption', {}, caption), ...tableSections(head, rows)));
+  return scrollable(
+    withoutBackticks(caption),
+    make('table', {}, make('caption', {}, ...withCode(caption)), ...tableSections(head, rows)),
+  );
 }
 
 let figuresDrawn = 0;
@@ -59,7 +67,7 @@ export function figure(data) {
     { className: 'drawing' },
     make('div', { className: 'wide', innerHTML: withUniqueIds(data.wide) }),
     make('div', { className: 'narrow', tabIndex: 0, innerHTML: withUniqueIds(data.narrow) }),
-    make('figcaption', {}, data.caption),
+    make('figcaption', {}, ...withCode(data.caption)),
     disclosure(data.events ? 'Sequence of events' : 'Data for this figure', table(data.table)),
   );
 }

@@ -88,7 +88,7 @@ export class ExamplePanel {
   #setState(state, status = '') {
     this.element.dataset.state = state;
     this.#status.className = state === 'waiting' ? 'workspace-note' : 'sr';
-    this.#status.textContent = status;
+    this.#status.replaceChildren(...Dom.withCode(status));
   }
 
   /** @param {FailureExample} example */
@@ -101,7 +101,7 @@ export class ExamplePanel {
   #draw(example) {
     const { title, basis, kind, events } = (this.#example = example);
     this.#header.replaceChildren(
-      make('p', {}, make('b', {}, ...Dom.withCode(title)), ' ', make('span', {}, basis)),
+      make('p', {}, make('b', {}, ...Dom.withCode(title)), ' ', make('span', {}, ...Dom.withCode(basis))),
       kind === 'story' ? this.#textButton : '',
       this.#hideButton,
     );

@@ -58,7 +58,7 @@ function differences(yours, ours) {
 
 /** @param {string} source */
 function alternative(source) {
-  const summary = /^(?:\/\/! .*\n)+/.exec(source)?.[0].replace(/^\/\/! |`/gm, '') ?? 'Another approach';
+  const summary = /^(?:\/\/! .*\n)+/.exec(source)?.[0].replace(/^\/\/! /gm, '') ?? 'Another approach';
   return disclosure(summary, rustListing('Alternative solution', source));
 }
 

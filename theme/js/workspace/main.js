@@ -8,6 +8,7 @@ import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
 import * as Dom from './dom.js';
+import { revealWhenSolved } from './hidden-task.js';
 import { StepNavigation } from './navigation.js';
 import * as Predict from './predict.js';
 import { CodingStep } from './step.js';
@@ -116,6 +117,7 @@ function setUp() {
 
   const pageTitle = document.title;
   const sections = stepFacts.map(wrap);
+  for (const section of sections) revealWhenSolved(section, sections);
   /** @type {Set<StepSection>} */
   const mounted = new Set();
   /** @type {Map<StepSection, CodingStep>} */

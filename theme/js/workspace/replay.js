@@ -65,15 +65,14 @@ export function panel(step) {
   /** @param {TestOutcome} outcome */
   function draw({ replay, output }) {
     if (!replay?.shown) {
-      status.textContent = replay?.fault
-        ? `This run has no replay: ${replay.fault.observed}`
-        : 'This check has no replay.';
+      const reason = replay?.fault ? `This run has no replay: ${replay.fault.observed}` : 'This check has no replay.';
+      status.replaceChildren(...Dom.withCode(reason));
       return;
     }
     const { sides, only, summary, watched, marked, figures, least, facts, table: results } = replay.shown;
     form.hidden = false;
     seed.valueAsNumber = replay.seed;
-    status.textContent = summary;
+    status.replaceChildren(...Dom.withCode(summary));
     const names = typeof only === 'number' ? [sides[only]] : sides;
     const pairing =
       names.length > 1 ? `“${capitalise(names[0])}” and “${names[1]}” get the same arrivals and random seed. ` : '';

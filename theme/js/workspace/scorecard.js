@@ -2,7 +2,7 @@
 import { make } from '../common/make.js';
 import * as Dom from './dom.js';
 
-const { figure, list, mark, scrollable } = Dom;
+const { figure, list, mark, scrollable, withCode } = Dom;
 const STANDINGS = { better: 'yours is better', worse: 'yours is worse', indistinguishable: '' };
 
 const closeCallMark = () =>
@@ -34,7 +34,7 @@ function table(label, rows, { rivals = [], previous, grouped = true }) {
     return make(
       'tr',
       { className: row.met ? '' : 'unmet' },
-      make('th', { scope: 'row' }, row.withinNoise ? closeCallMark() : mark(row.met), row.name),
+      make('th', { scope: 'row' }, row.withinNoise ? closeCallMark() : mark(row.met), ...withCode(row.name)),
       make(
         'td',
         {},
@@ -51,7 +51,7 @@ function table(label, rows, { rivals = [], previous, grouped = true }) {
     make(
       'tbody',
       {},
-      grouped ? make('tr', {}, make('th', { scope: 'rowgroup', colSpan: headers.length }, scenario)) : '',
+      grouped ? make('tr', {}, make('th', { scope: 'rowgroup', colSpan: headers.length }, ...withCode(scenario))) : '',
       ...rows.filter(row => row.test === test).map(tableRow),
     ),
   );

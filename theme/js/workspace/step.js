@@ -7,6 +7,7 @@ import * as Records from '../answers/records.js';
 import * as Status from '../answers/status.js';
 import * as files from '../common/files.js';
 import { button, make } from '../common/make.js';
+import { onSaveKey } from '../common/save-key.js';
 import * as Claim from './claim.js';
 import * as Dom from './dom.js';
 import * as Editor from './editor.js';
@@ -124,6 +125,12 @@ export class CodingStep {
     this.#runButton.title = `${CodingStep.#MODIFIER}+Enter`;
     // This is only a warm-up: Run tries again and reports any failure.
     editor.element.addEventListener('focusin', () => Simulator.load().catch(() => {}), { once: true });
+    onSaveKey(this.host, () => ({
+      subject: 'Your code is',
+      trouble: this.draft.saveAgain(),
+      rescue: 'Download it before you leave this page.',
+      note: Status.isClaimDue(step) ? 'Your claim is saved when you commit it.' : '',
+    }));
     results.showMessage(this.#welcome);
     Records.onChange(() => this.#refresh());
     this.#setState('ready');

@@ -33,7 +33,7 @@ export const box = (passed, title, ...children) =>
   make(
     'div',
     { className: 'workspace-verdict', 'data-tone': Dom.toneOf(passed) },
-    make('h4', {}, Dom.mark(passed), title),
+    make('h4', {}, Dom.mark(passed), ...withCode(title)),
     ...children,
   );
 
