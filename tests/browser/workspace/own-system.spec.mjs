@@ -94,12 +94,16 @@ test('editing and copying do not wait for an evaluation', async ({ learner, page
   await expect(page.locator('.own-top option:checked')).toHaveText('Proposal 1: Shop');
 });
 
-test('an error in the text shows names as code, without backticks', async ({ learner, page }) => {
+test('errors and results show settings as code, without backticks', async ({ learner, page }) => {
   await open(page, SHOP);
   await learner.press('Text');
-  await source(page).fill(`${SHOP}replcas = 3\n`);
-  await expect(page.locator('.own-side .own-wrong code').first()).toBeVisible();
-  expect(await page.locator('own-system').innerText()).not.toContain('`');
+  await source(page).fill(`${SHOP}failover_time = "30 s"\n`);
+  await expect(page.locator('.own-side .own-wrong code').first()).toHaveText('standbys = 1');
+  await expect(page.locator('own-system')).not.toContainText('`');
+  await source(page).fill(SHOP);
+  await learner.press('Evaluate');
+  await expect(page.locator('.own-reverses .own-finding').first()).toBeVisible();
+  await expect(page.locator('own-system')).not.toContainText('`');
 });
 
 test('an edit made after "Make a copy" never reaches the original', async ({ learner, page }) => {

@@ -37,7 +37,7 @@ export const shortError = ({ what, key }) =>
   what
     .replace(/^.*?: /, start => (key.startsWith(start.slice(0, -2)) || /^\S+: $|^part\./.test(start) ? '' : start))
     .replace(/ For example: \w+ = .*| Start each with a line .*/, '')
-    .replaceAll(/`(\w+)`/g, '“$1”');
+    .replaceAll(/`([^`]+)`/g, '“$1”');
 
 /** @param {SystemDescriptionError} error */
 export const errorWithLine = ({ line, what }) => `Line ${line}: ${what}`;

@@ -32,7 +32,7 @@ const badges = ({ mark }) =>
   );
 
 /** @param {string} text */
-const footnote = text => make('p', { className: 'own-note' }, text);
+const footnote = text => make('p', { className: 'own-note' }, ...formatInline(text));
 
 /**
  * @param {string | null} kind
@@ -56,8 +56,8 @@ function renderFinding(finding) {
     'div',
     { className: 'own-finding' },
     make('p', {}, ...formatInline(first), ' ', ...badges(finding)),
-    ...(items.length ? [make('ul', {}, ...items.map(item => make('li', {}, item.slice(2))))] : []),
-    ...rest.map(line => make('p', {}, line)),
+    ...(items.length ? [make('ul', {}, ...items.map(item => make('li', {}, ...formatInline(item.slice(2)))))] : []),
+    ...rest.map(line => make('p', {}, ...formatInline(line))),
   );
 }
 
@@ -171,7 +171,8 @@ function review({ summary, sections, faults = [], custom = [], components, cavea
     return section(kind, `${position + 1}. ${heading}`, findings);
   });
   const closing = components ? [componentsSection(components)] : [];
-  if (caveats.length) closing.push(section(null, 'Simulation notes', [make('p', {}, caveats.join(' '))]));
+  if (caveats.length)
+    closing.push(section(null, 'Simulation notes', [make('p', {}, ...formatInline(caveats.join(' ')))]));
   return [...opening, ...numbered, ...closing];
 }
 
