@@ -54,7 +54,7 @@ test('paper has the reader’s votes and note, but a handout does not', async ({
   await learner.press('Print a handout without your votes');
   await page.emulateMedia({ media: 'print' });
   expect(await box()).toContain('☐');
-  expect(await debate.innerText()).not.toMatch(/李雷|Your second vote/);
+  expect(await debate.innerText()).not.toMatch(/李雷|Your second vote|Print a handout/);
 });
 
 test('the notice names only what is unsolved, and does not hold back a handout', async ({ learner, page }) => {
