@@ -162,8 +162,9 @@ test('Ctrl+S says so when storage is blocked, even before an edit', async ({ lea
 });
 
 test('Ctrl+S after a refused write keeps what another tab has saved since', async ({ learner, page, context }) => {
-  await page.addInitScript(fillStorage);
   await learner.open(CALCULATE);
+  // Only now, because a first visit that can't write uses other keys than the second tab would.
+  await page.evaluate(fillStorage);
   await learner.enter('// here');
   const tab = new Learner(await context.newPage());
   await tab.open(CALCULATE);
