@@ -12,7 +12,8 @@ export async function violations(page, root = 'html') {
     // From the top: a control that the bar covers while the page is scrolled is not too small.
     const top = scrollY;
     scrollTo({ top: 0, behavior: 'instant' });
-    const found = await window.axe.run(root, { runOnly, resultTypes: ['violations'] });
+    // A page on disk may not fetch its style sheets, and each attempt logs an error.
+    const found = await window.axe.run(root, { runOnly, resultTypes: ['violations'], preload: location.protocol !== 'file:' });
     scrollTo({ top, behavior: 'instant' });
     const place = node => `${node.target.join(' ')} ${(node.any[0] ?? node.all[0])?.message ?? ''} ${node.html.slice(0, 160)}`;
     return found.violations.map(v => `${v.id} (${v.impact}, ${v.nodes.length}): ${v.nodes.slice(0, 4).map(place).join(' | ')}`);

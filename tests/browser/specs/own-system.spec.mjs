@@ -223,3 +223,15 @@ test('a load balancer becomes the entry of components that are inline tables', a
   await expect(editor.error).toBeEmpty();
   expect(Object.keys((await described(editor)).component)).toEqual(['lb', 'api']);
 });
+
+test('errors and results show settings as code, without backticks', async ({ page }) => {
+  const editor = await Editor.open(page, SHOP);
+  await editor.button('Text').click();
+  await editor.source.fill(`${SHOP}failover_time = "30 s"\n`);
+  await expect(editor.error.locator('code').first()).toHaveText('standbys = 1');
+  await expect(editor.root).not.toContainText('`');
+  await editor.source.fill(SHOP);
+  await editor.button('Evaluate').click();
+  await expect(page.locator('.own-reverses .own-finding').first()).toBeVisible();
+  await expect(editor.root).not.toContainText('`');
+});
