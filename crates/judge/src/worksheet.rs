@@ -1,5 +1,6 @@
 //! Defines, validates and scores worksheets: a design's questions, each answered with a 90% interval.
 
+mod commas;
 mod diagnostics;
 mod marking;
 mod read;
@@ -369,7 +370,8 @@ impl Sheet {
                 None => out.push(format!("{}: no answer yet", q.id)),
                 Some(i) => {
                     if let Err(why) = i.check(q.scale) {
-                        out.push(format!("{}: {why}", q.id));
+                        let or_else = a.first.is_none().then(|| read::as_one_number(text, q)).flatten();
+                        out.push(format!("{}: {why}{}", q.id, or_else.unwrap_or_default()));
                     }
                 }
             }

@@ -65,6 +65,7 @@ const TOML_TEXT = /"""(?:[^\\]|\\[^]?)*?(?:"{3,5}|$)|'{3}[^]*?(?:'{3,5}|$)|"(?:[
 export const withPlainBlanks = toml =>
   toml.replace(new RegExp(`(${TOML_TEXT.source})|(?![\n\t ])${BLANK}`, 'g'), (_, text) => text ?? ' ');
 
+const NO_COMMAS = 'a number cannot contain a comma. Write 3,000,000 as 3000000 and 0,5 as 0.5';
 const ESCAPES = /** @type {Record<string, string>} */ ({
   b: '\b',
   t: '\t',
@@ -147,18 +148,21 @@ export function fromToml(text) {
   const value = () => {
     const literal = string();
     if (literal !== null) return literal;
-    if (!take(/\[/y))
-      return Number(
-        expect(
-          /[+-]?\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d{1,3})?(?![\w.:-])/y,
-          'a quoted string, a number, or a list of numbers',
-        ).replaceAll('_', ''),
+    if (!take(/\[/y)) {
+      const number = expect(
+        /[+-]?\d[\d_]*(?:\.\d[\d_]*)?(?:[eE][+-]?\d{1,3})?(?![\w.:-])/y,
+        'a quoted string, a number, or a list of numbers',
       );
+      if (take(/,\d/y)) fail(`${NO_COMMAS}, and put an interval in brackets`);
+      return Number(number.replaceAll('_', ''));
+    }
     const items = [];
     for (;;) {
       skipTrivia();
       if (take(/\]/y)) return items;
       items.push(string() ?? expect(/[^,[\]#"\n]+/y, 'a number').trim());
+      // No number starts like the 000 of 1,000 or the 05 of 0,05.
+      if (take(/,0\d/y)) fail(NO_COMMAS);
       skipTrivia();
       if (!take(/,/y) && text[pos] !== ']') fail(`expected “,” or “]”, but ${found()}`);
     }

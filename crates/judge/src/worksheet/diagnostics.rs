@@ -1,6 +1,7 @@
 //! Explains worksheet syntax errors to people who do not know TOML. Each statement is parsed separately, so one error
 //! does not hide the others.
 
+use super::{Scale, commas};
 use std::ops::Range;
 use toml::de::{DeTable, Error};
 
@@ -114,10 +115,16 @@ fn diagnose(text: &str, statement: &Range<usize>, why: &Error) -> Diagnostic {
         (0, first)
     };
     let shown: String = line.trim().chars().take(60).collect();
-    Diagnostic {
-        line: line_of(text, statement.start + offset),
-        message: format!("`{shown}`: {}", explain(line.trim(), why)),
-    }
+    let advice = comma_advice(&whole[offset..]).unwrap_or_else(|| explain(line.trim(), why));
+    Diagnostic { line: line_of(text, statement.start + offset), message: format!("`{shown}`: {advice}") }
+}
+
+/// Advice for an interval whose numbers contain commas. A list can span lines.
+fn comma_advice(statement: &str) -> Option<String> {
+    key(statement).filter(|key| ["answer", "first"].contains(key))?;
+    let (_, value) = statement.split_once('=')?;
+    let advice = commas::advice(value, Scale::Ratio)?;
+    Some(format!("{advice}; for example: `{PAIR}`"))
 }
 
 fn explain(line: &str, why: &Error) -> String {
@@ -198,12 +205,18 @@ fn trailing_text(what: &str) -> String {
 /// Names the invalid number in a list, with a correction if possible.
 fn invalid_number(list: &str) -> String {
     let inside = list.trim_matches(['[', ']']);
+    // In `[1,000 ms, 2,000 ms]`, only the comma before a space separates the numbers.
+    let separator = if inside.matches(", ").count() == 1 { ", " } else { "," };
     let wrong = inside
-        .split(',')
+        .split(separator)
         .map(str::trim)
         .find(|n| n.parse::<f64>().is_err() || DeTable::parse(&format!("n = {n}")).is_err());
     match wrong.map(|n| (n, crate::number::typed(n))) {
         None | Some(("", _)) => "this is not a list of two numbers".into(),
+        // A stray group of digits, such as `000`, is not a number to be corrected on its own.
+        Some((n, _)) if inside.matches(',').count() > 1 && n.chars().all(|c| c.is_ascii_digit() || c == ',') => {
+            commas::RULE.into()
+        }
         Some((n, Ok(value))) => format!("write `{n}` as {value}"),
         Some((n, Err(_))) => format!("`{n}` is not a number: write a plain number, without a unit"),
     }

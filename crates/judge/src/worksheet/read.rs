@@ -1,5 +1,6 @@
 //! Parses `worksheet.toml`, collecting all errors with their line numbers.
 
+use super::commas;
 use super::diagnostics::{self, Diagnostic, PAIR, line_of};
 use super::{Answer, Asks, FreeText, Interval, Question, SCHEMA, Scale, Sheet, asked};
 use crate::text::plain_blanks;
@@ -141,7 +142,7 @@ impl Reader<'_> {
                 self.report(usize::min(id.span().start, row.span().start), message);
             }
         }
-        let rows: Vec<Row> = asked.iter().map(|q| self.row(answers, &q.id)).collect();
+        let rows: Vec<Row> = asked.iter().map(|q| self.row(answers, q)).collect();
         // The mechanisms hint at the answer, so hide them until the commit.
         let committed = rows.iter().all(|r| r.first.is_some());
         for (q, row) in asked.iter().zip(&rows) {
@@ -186,15 +187,16 @@ impl Reader<'_> {
         table
     }
 
-    fn row(&mut self, answers: &DeTable<'_>, id: &str) -> Row {
+    fn row(&mut self, answers: &DeTable<'_>, question: &Question) -> Row {
+        let id = question.id.as_str();
         let mut row = Row::default();
         let Some(table) = self.table(answers.get(id), id, &format!("[answers.{id}]")) else {
             return row;
         };
         for (key, value) in table {
             match key.get_ref().as_ref() {
-                "answer" => row.answer = self.pair(id, "answer", value),
-                "first" => row.first = self.pair(id, "first", value),
+                "answer" => row.answer = self.pair(question, "answer", value),
+                "first" => row.first = self.pair(question, "first", value),
                 "reason" => row.reason = self.words(id, "reason", value),
                 "mechanism" => (row.mechanism, row.at) = (self.words(id, "mechanism", value), value.span().start),
                 other => self.report(
@@ -206,7 +208,8 @@ impl Reader<'_> {
         row
     }
 
-    fn pair(&mut self, id: &str, what: &str, value: &Value<'_>) -> Option<Interval> {
+    fn pair(&mut self, question: &Question, what: &str, value: &Value<'_>) -> Option<Interval> {
+        let Question { id, scale, .. } = question;
         let numbers: Option<Vec<Option<f64>>> = value
             .get_ref()
             .as_array()
@@ -215,10 +218,14 @@ impl Reader<'_> {
             Some([]) => return None,
             Some([Some(low), Some(high)]) => return Some(Interval { low: *low, high: *high }),
             Some([Some(_)]) => "has one number but needs two, low and high".to_owned(),
-            Some(all) if all.iter().all(Option::is_some) => format!(
-                "has {} numbers but needs two, low and high (write decimals with a point, as in 1.5)",
-                all.len()
-            ),
+            Some(all) if all.iter().all(Option::is_some) => {
+                let advice = commas::advice(self.text.get(value.span()).unwrap_or_default(), *scale);
+                let advice = advice.as_deref().unwrap_or(commas::RULE);
+                format!(
+                    "has {} numbers but needs two, low and high; {advice}; for example",
+                    all.len()
+                )
+            }
             Some(_) => "contains something that is not a number; write numbers without quotation marks".to_owned(),
             None => "is not a list; write two numbers in brackets, low and high".to_owned(),
         };
@@ -274,17 +281,34 @@ impl Reader<'_> {
     }
 }
 
-/// Returns both readings if the answer to `question` contains an ambiguous number, such as `1.200`.
-pub(super) fn ambiguity(text: &str, question: &Question) -> Option<String> {
-    let text = plain_blanks(text);
-    let file = DeTable::parse(&text).ok()?;
+/// The answer to `question`, as it is written in `text`.
+fn written<'t>(text: &'t str, question: &Question) -> Option<Value<'t>> {
+    let file = DeTable::parse(text).ok()?;
     let row = file
         .get_ref()
         .get("answers")?
         .get_ref()
         .as_table()?
         .get(question.id.as_str())?;
-    let bounds = row.get_ref().as_table()?.get("answer")?.get_ref().as_array()?;
+    row.get_ref().as_table()?.get("answer").cloned()
+}
+
+/// A clause to add to the refusal of an interval such as `[1,500]`, which may have been meant as one number.
+pub(super) fn as_one_number(text: &str, question: &Question) -> Option<String> {
+    let text = plain_blanks(text);
+    let list = text.get(written(&text, question)?.span())?;
+    readings(list.trim_matches(['[', ']', ' ']))?;
+    Some(format!(
+        "; if you meant one number, {}",
+        commas::advice(list, question.scale)?
+    ))
+}
+
+/// Returns both readings if the answer to `question` contains an ambiguous number, such as `1.200`.
+pub(super) fn ambiguity(text: &str, question: &Question) -> Option<String> {
+    let text = plain_blanks(text);
+    let answer = written(&text, question)?;
+    let bounds = answer.get_ref().as_array()?;
     let (unit, max) = match question.scale {
         Scale::Share => ("%", 100.0),
         Scale::Ratio => ("", f64::INFINITY),

@@ -189,6 +189,63 @@ fn diagnostics_include_a_line_and_an_example() {
 }
 
 #[test]
+fn commas_inside_numbers_get_the_corrected_numbers() {
+    for (value, says) in [
+        (
+            "[3,000,000, 4,000,000]",
+            "write `3,000,000` as 3000000 and `4,000,000` as 4000000;",
+        ),
+        (
+            "[1,000, 2,000] # or 3,000",
+            "write `1,000` as 1000 and `2,000` as 2000;",
+        ),
+        (
+            "[\n  1,000, # low\n  2,000,\n]",
+            "write `1,000` as 1000 and `2,000` as 2000;",
+        ),
+        (
+            "[1,500, 2,500]",
+            "`2,500` as 2500, or as 1.5 and 2.5 if you meant decimals;",
+        ),
+        ("[500, 1,200]", "write `1,200` as 1200;"),
+        ("[12,500,20,000]", "write `12,500` as 12500 and `20,000` as 20000;"),
+        ("[1,000.5, 2000]", "write `1,000.5` as 1000.5;"),
+        ("[30,00,000, 40,00,000]", "write `30,00,000` as 3000000 and"),
+        ("1,000, 2,000", "`2,000` as 2000, inside brackets;"),
+        ("3,000,000", "write `3,000,000` as 3000000, and give two numbers"),
+        ("[500,000]", "write `500,000` as 500000, and give two numbers"),
+        ("120,200", "the brackets are missing"),
+        ("[0,05, 0,1]", "decimals with a point: `0,05` as 0.05 and `0,1` as 0.1;"),
+        ("[1,000 ms, 2,000 ms]", "`1,000 ms` is not a number"),
+        ("[3, 000, 4, 000]", "thousands without a comma"),
+        ("[1, 2, 3]", "has 3 numbers"),
+    ] {
+        let why = wrong(&format!("[answers.p90]\nanswer = {value}\nreason = \"\"\n"));
+        assert!(why.starts_with("line 4: ") && why.contains(says), "{value}: {why}");
+        assert_eq!(why.lines().count(), 1, "{why}");
+    }
+    let percentages = wrong("[answers.busy]\nanswer = [99,900, 99,990]\n");
+    assert!(
+        percentages.contains("`99,900` as 99.9 and `99,990` as 99.99;"),
+        "{percentages}"
+    );
+}
+
+#[test]
+fn an_unspaced_pair_is_an_interval_unless_that_is_invalid() {
+    let q = [question("p90", Scale::Ratio)];
+    let refused = |answer: &str| {
+        let text = format!("design = \"02-x\"\nschema = 1\n[answers.p90]\nanswer = {answer}\n");
+        Sheet::parse(&text, "02-x", &q).unwrap().refusals_in(&text, &q).concat()
+    };
+    assert_eq!(refused("[100,500]"), "");
+    assert!(refused("[1,500]").contains("low value; if you meant one number, write `1,500` as 1500"));
+    for answer in ["[1, 500]", "[1,50]"] {
+        assert!(refused(answer).ends_with("10 times the low value"), "{answer}");
+    }
+}
+
+#[test]
 fn reports_every_bad_line() {
     let why = wrong(
         "[answers.p90]\nanswer = [120 200]\n[answers.busy]\nanswer = [5]\nreason = 3\nmechnism = \"\"\n[verdict]\nswap = \"open\n",

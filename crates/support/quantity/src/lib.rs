@@ -18,6 +18,7 @@
 //! assert!(quantity::seconds("1,250 s").unwrap_err().contains("could mean 1.25 or 1250"));
 //! ```
 
+pub mod commas;
 mod kinds;
 mod nouns;
 pub mod number;

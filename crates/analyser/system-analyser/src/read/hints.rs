@@ -234,9 +234,20 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
         format!("this looks like YAML, {USE_TOML}")
     } else if line.contains(['“', '”', '„', '‘']) {
         format!("{message}; use straight quotation marks: \"")
+    } else if let Some(advice) = comma_in_number(line) {
+        format!("a number without quotation marks cannot contain a comma; {advice}")
     } else if line.contains('=') && !line.contains('"') {
         format!("{message}; put quotation marks around text and around numbers with units")
     } else {
         message.into()
     }
+}
+
+/// Advice for an unquoted value such as `1,000`. One that has a unit needs quotation marks instead.
+fn comma_in_number(line: &str) -> Option<String> {
+    line.split('#').next()?.split('=').skip(1).find_map(|value| {
+        // In an inline table, the next key or the closing brace follows.
+        let number = value.split(", ").next()?.trim_end_matches([' ', '}']);
+        quantity::commas::in_number(number)
+    })
 }

@@ -267,3 +267,15 @@ fn import_accepts_a_toml_txt_file() {
     assert_eq!(result.code, 0, "{}", result.err);
     assert!(fixture.sheet().contains("answer = [10, 20]"));
 }
+
+#[test]
+fn thousands_commas_get_the_number_to_write() {
+    let fixture = Fixture::new();
+    fixture.answer("[3,000,000, 4,000,000]");
+    let result = fixture.learn(&["worksheet", "02"]);
+    assert!(
+        result.code == 2 && result.err.contains("write `3,000,000` as 3000000"),
+        "{}",
+        result.err
+    );
+}
