@@ -1,8 +1,11 @@
 //! Judges the `predict` step by comparing the worksheet with the simulator's results.
 
+mod note;
+
 use crate::verdict::{Kind, TestId, Verdict};
 use crate::worksheet::{Asks, Outcome, Question, Sheet, Side, ZERO_RULE};
 use std::collections::BTreeMap;
+use std::io::{self, Write};
 use std::path::Path;
 
 /// Judges a worksheet file, using first commits where they exist. `truths` simulates one value per question, in order,
@@ -41,7 +44,22 @@ pub fn with_rebuttals(
     truths: impl FnOnce(&[&Question]) -> Vec<f64>,
 ) -> Verdict {
     match crate::text::read(path) {
-        Ok(text) => from_text(folder, place, &text, questions, rebuttals, truths),
+        Ok(text) => {
+            let mut values = Vec::new();
+            let verdict = from_text(folder, place, &text, questions, rebuttals, |asked| {
+                values = truths(asked);
+                values.clone()
+            });
+            if verdict.passed
+                && note::is_wanted(folder)
+                && let Ok(sheet) = Sheet::read(&text, folder, questions)
+            {
+                let note = note::text(folder, &verdict.observed, &sheet, &sheet.asked(questions), &values);
+                // `cargo test` would hide `eprintln!` in a test that passes.
+                let _ = io::stderr().write_all(note.as_bytes());
+            }
+            verdict
+        }
         Err(e) => uncommitted(
             folder,
             place,
@@ -214,6 +232,23 @@ mod tests {
         let v = two_misses("two");
         assert_eq!(v.assumes, "1 of 2 misses");
         assert!(v.observed.contains("busy: the simulated value is below") && !v.to_string().contains("p90"));
+    }
+
+    #[test]
+    fn a_pass_shows_the_values_only_after_the_commit() {
+        let questions = [question("p90"), Question { unit: "1 in".into(), ..question("odds") }];
+        let note = |key: &str| {
+            let rows = format!("[answers.p90]\n{key} = [10, 30]\n[answers.odds]\n{key} = [2, 9]\n");
+            let sheet = Sheet::parse(&format!("design = \"99-x\"\nschema = 1\n{rows}"), "99-x", &questions).unwrap();
+            note::text("99-x", "1 of 2", &sheet, &sheet.asked(&questions), &[17.04, 20.66])
+        };
+        assert_eq!(
+            note("first"),
+            "\nnote: 1 of 2:\n  p90: 17 ms, inside your [10, 30]\n  odds: 1 in 20.7, above your [2, 9]\n"
+        );
+        let open = note("answer");
+        assert!(open.contains("not committed") && open.contains("`cargo learn check 99/predict`"));
+        assert!(!open.contains("17") && !open.contains("20"), "{open}");
     }
 
     #[test]
