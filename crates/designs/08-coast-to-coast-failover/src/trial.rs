@@ -376,7 +376,7 @@ pub(crate) static FREEZES: Metric<Measured, f64> = Metric {
     objective: Objective {
         key: "freezes",
         axis: Axis::Failure,
-        name: "freezes",
+        name: "freezes per run",
         success_share: false,
         ask: "what is a freeze meant to prevent, and could that have happened in this partition?",
     },
@@ -391,7 +391,7 @@ pub(crate) static PROMOTIONS: Metric<Measured, f64> = Metric {
     objective: Objective {
         key: "promotions",
         axis: Axis::Cost,
-        name: "promotions",
+        name: "promotions per run",
         success_share: false,
         ask: "what had improved between one promotion and the next?",
     },

@@ -102,6 +102,7 @@ impl<E: Evidence> Trial<E> {
         let command = replay::command(E::FOLDER, &self.place, E::POOL, self.cited_seed());
         let which = match failing.len() as u64 {
             _ if E::IS_DETERMINISTIC => "every run is the same".into(),
+            _ if of == 1 => replay::first_of(of),
             0 if self.cited_seed().is_none() => replay::first_of(of),
             alone @ 1.. if 2 * alone < of => {
                 format!("{alone} of {of} pooled runs missed the limit, including this one")
