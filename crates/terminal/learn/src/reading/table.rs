@@ -6,6 +6,11 @@ use cli_support::term::{Term, Tone, display_width};
 const GAP: &str = "  ";
 /// A cell that needs more lines than this is prose, which reads better at full width.
 const MAX_CELL_LINES: usize = 3;
+const BULLET_WIDTH: usize = 2;
+/// A record's longer labels wrap, to leave room for its cells.
+const MAX_LABEL_WIDTH: usize = 20;
+/// Prose in a narrower column is harder to read than prose that runs on from its label.
+const MIN_CELL_WIDTH: usize = 40;
 
 /// The first row is the header, and all rows have the same length.
 pub(super) fn lay_out(term: &Term, rows: &[Vec<String>]) -> String {
@@ -19,6 +24,10 @@ fn wrap(cell: &str, width: usize) -> Vec<String> {
     figures::text::wrap(cell, width as f64, |text| display_width(text) as f64)
 }
 
+fn longest_word(cell: &str) -> usize {
+    wrap(cell, 1).iter().map(|word| display_width(word)).max().unwrap_or(0)
+}
+
 /// Starts each column at its longest word, then shares out the rest: first to the body, and then to the header.
 fn widths(rows: &[Vec<String>], available: usize) -> Option<Vec<usize>> {
     let widest = |rows: &[Vec<String>], column: usize, measure: fn(&str) -> usize| {
@@ -28,7 +37,6 @@ fn widths(rows: &[Vec<String>], available: usize) -> Option<Vec<usize>> {
             .max()
             .unwrap_or(0)
     };
-    let longest_word = |cell: &str| wrap(cell, 1).iter().map(|word| display_width(word)).max().unwrap_or(0);
     let count = rows[0].len();
     let mut widths: Vec<_> = (0..count).map(|column| widest(rows, column, longest_word)).collect();
     let mut spare = (available + GAP.len()).checked_sub(widths.iter().map(|width| width + GAP.len()).sum())?;
@@ -46,15 +54,15 @@ fn widths(rows: &[Vec<String>], available: usize) -> Option<Vec<usize>> {
 
 fn columns(term: &Term, rows: &[Vec<String>]) -> Option<String> {
     let widths = widths(rows, term.width)?;
-    let body: Vec<_> = rows[1..].iter().map(|cells| row(cells, &widths)).collect();
+    let body: Vec<_> = rows[1..].iter().map(|cells| row(cells, &widths, GAP)).collect();
     let tallest = body.iter().map(|row| row.lines().count()).max().unwrap_or(0);
     let head: Vec<_> = rows[0].iter().map(|cell| styled(term, Tone::Strong, cell)).collect();
     let rule: Vec<_> = widths.iter().map(|width| "─".repeat(*width)).collect();
     let between = if tallest > 1 { "\n" } else { "" };
-    (tallest <= MAX_CELL_LINES).then(|| row(&head, &widths) + &row(&rule, &widths) + &body.join(between))
+    (tallest <= MAX_CELL_LINES).then(|| row(&head, &widths, GAP) + &row(&rule, &widths, GAP) + &body.join(between))
 }
 
-fn row(cells: &[String], widths: &[usize]) -> String {
+fn row(cells: &[String], widths: &[usize], gap: &str) -> String {
     let cells: Vec<_> = cells
         .iter()
         .zip(widths)
@@ -65,30 +73,43 @@ fn row(cells: &[String], widths: &[usize]) -> String {
         let mut line = String::new();
         for (cell, width) in cells.iter().zip(widths) {
             let text = cell.get(index).map_or("", String::as_str);
-            line += &format!("{text}{}{GAP}", " ".repeat(width.saturating_sub(display_width(text))));
+            line += &format!("{text}{}{gap}", " ".repeat(width.saturating_sub(display_width(text))));
         }
         out += &format!("{}\n", line.trim_end());
     }
     out
 }
 
+/// Each record starts with its first cell. The other cells line up beside their labels, if there is room.
 fn records(term: &Term, head: &[String], body: &[Vec<String>]) -> String {
+    let label = |name: &String| {
+        let has_colon = !(name.is_empty() || name.ends_with(['?', '…']));
+        styled(
+            term,
+            Tone::Faint,
+            &format!("{name}{}", if has_colon { ":" } else { "" }),
+        )
+    };
+    let labels: Vec<_> = head.iter().map(label).collect();
+    let is_used = |column: &usize| body.iter().any(|cells| !cells[*column].is_empty());
+    let lines = (1..labels.len())
+        .filter(is_used)
+        .flat_map(|column| wrap(&labels[column], MAX_LABEL_WIDTH));
+    let label_width = lines.map(|line| display_width(&line)).max().unwrap_or(0);
+    let cell_width = term.width.saturating_sub(BULLET_WIDTH + label_width + 1);
+    // Only continuation lines keep the deeper indent.
+    let hanging = |marker, text: String| term.hang("", 4, &text).replacen("    ", marker, 1);
     let record = |cells: &Vec<String>| {
         let mut out = String::new();
-        for (name, cell) in head.iter().zip(cells).filter(|(_, cell)| !cell.is_empty()) {
-            let colon = if name.is_empty() || name.ends_with(['?', '…']) {
-                ""
+        for (label, cell) in labels.iter().zip(cells).filter(|(_, cell)| !cell.is_empty()) {
+            out += &if out.is_empty() {
+                hanging("• ", format!("{label} {}", styled(term, Tone::Strong, cell)))
+            } else if cell_width >= MIN_CELL_WIDTH.max(longest_word(cell)) {
+                let cells = ["", label, cell].map(String::from);
+                row(&cells, &[BULLET_WIDTH - 1, label_width, cell_width], " ")
             } else {
-                ":"
+                hanging("  ", format!("{label} {cell}"))
             };
-            let name = styled(term, Tone::Faint, &format!("{name}{colon}"));
-            let (marker, cell) = if out.is_empty() {
-                ("• ", &styled(term, Tone::Strong, cell))
-            } else {
-                ("  ", cell)
-            };
-            // Only continuation lines keep the deeper indent.
-            out += &term.hang("", 4, &format!("{name} {cell}")).replacen("    ", marker, 1);
         }
         out
     };
@@ -113,6 +134,22 @@ mod tests {
             ),
             "Policy              Success\n                    rate at\n                    the peak\n\
              ──────────────────  ──────────\nRetry with backoff  99%\n"
+        );
+    }
+
+    #[test]
+    fn a_records_cells_line_up_beside_their_labels() {
+        let head = ["Mechanism", "Default", "What this design says about it"].map(String::from);
+        let cells = ["Threshold", "Off", "Below the threshold, nothing paces the deletions"].map(String::from);
+        let term = Term { terminal: true, width: 64, ..Term::PLAIN };
+        assert_eq!(
+            records(&term, &head, &[cells.to_vec()]).lines().collect::<Vec<_>>(),
+            [
+                "• Mechanism: Threshold",
+                "  Default:         Off",
+                "  What this design Below the threshold, nothing paces the",
+                "  says about it:   deletions",
+            ]
         );
     }
 

@@ -98,11 +98,12 @@ impl Expansion<'_> {
             "figure" => {
                 let (name, caption) = args.split_once(' ').unwrap_or((args, ""));
                 let (title, description) = describe_figure(catalogue, simulator, name)?;
-                in_book(
-                    "Figure",
-                    &title,
-                    &format!("{} {}", escape(&description), self.nested(caption)?),
-                )
+                // A caption covers some of the same ground, so the two would not read as one paragraph.
+                let text = match self.nested(caption)?.as_str() {
+                    "" => escape(&description),
+                    caption => format!("{caption}<p>What it shows: {}</p>", escape(&description)),
+                };
+                in_book("Figure", &title, &text)
             }
             "live" => live::for_terminal(catalogue, simulator, args)?,
             "race" => races::for_terminal(args)?,
@@ -151,7 +152,8 @@ impl Expansion<'_> {
             items += &format!("<li>{} ({})</li>", escape(&entry.title), escape(&source));
         }
         Ok(format!(
-            "<p>The book's ledger compares these published figures with our results:</p><ul>{items}</ul>"
+            "<p>We checked our models against these published results:</p><ul>{items}</ul>\
+             <p>For the numbers, see “The ledger” in the book.</p>"
         ))
     }
 

@@ -19,10 +19,11 @@ fn numbers_links_and_figures_become_text() {
         page["blocks"][1]["paragraph"],
         json!(["It is ", {"strong": "17%"}, " of 1,000, for $5 here (https://example.org)."])
     );
-    let caption = json!([{"strong": "Figure: Root and leaves."}, " The root asks a leaf. Look. "]);
+    let caption = json!([{"strong": "Figure: Root and leaves."}, " Look."]);
+    let description = json!(["What it shows: The root asks a leaf."]);
     assert_eq!(
         page["blocks"][2]["aside"],
-        json!([{"paragraph": caption}, {"in-book": "cause"}])
+        json!([{"paragraph": caption}, {"paragraph": description}, {"in-book": "cause"}])
     );
 }
 
