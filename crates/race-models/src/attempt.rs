@@ -5,9 +5,14 @@ use crate::ladder::{Ladder, Race};
 use crate::model::Ending;
 use std::env;
 use std::fmt::Debug;
+use std::fs;
 use std::io::{self, Write};
+use std::net::SocketAddr;
+use std::path::Path;
 
-const BOOK: &str = "http://127.0.0.1:3000";
+const DEFAULT_ADDRESS: &str = "127.0.0.1:3000";
+/// Where `cargo book` records its address, relative to the package's folder, in which cargo runs its tests.
+const ADDRESS_FILE: &str = "../../target/book.address";
 const EXERCISES: &str = "races";
 const WIDTH: usize = 80;
 
@@ -197,9 +202,17 @@ impl<'a> Attempt<'a> {
     }
 }
 
+/// The address at which the book was last served. This crate has no dependencies, so it reads the file itself.
+pub(crate) fn book_address(file: &Path) -> String {
+    let recorded = fs::read_to_string(file).ok().and_then(|text| text.trim().parse().ok());
+    let recorded = recorded.filter(|at: &SocketAddr| at.ip().is_loopback());
+    recorded.map_or_else(|| DEFAULT_ADDRESS.into(), |at| at.to_string())
+}
+
 fn link(ladder: &Ladder, number: usize, made: &[&Edge]) -> String {
     let page = format!(
-        "{BOOK}/designs/{}/debrief.html?play#race={}.{number}",
+        "http://{}/designs/{}/debrief.html?play#race={}.{number}",
+        book_address(Path::new(ADDRESS_FILE)),
         ladder.folder,
         ladder.design()
     );

@@ -73,10 +73,9 @@ struct Args {
         value_name = "URL",
         num_args = 0..=1,
         require_equals = true,
-        default_missing_value = link::LOCAL_BOOK,
         conflicts_with_all = ["new", "assumed", "against", "seed", "format", "quick", "check"]
     )]
-    link: Option<String>,
+    link: Option<Option<String>>,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
@@ -125,7 +124,8 @@ fn run(args: &Args, term: &Term) -> Result<Outcome> {
         return Ok(Outcome::Done);
     }
     if let Some(book) = &args.link {
-        print_document(&format!("{}\n", link::to(book, &read_text(file)?)?));
+        let book = book.clone().unwrap_or_else(link::local_book);
+        print_document(&format!("{}\n", link::to(&book, &read_text(file)?)?));
         return Ok(Outcome::Done);
     }
     let system = read(file)?;

@@ -124,6 +124,22 @@ fn check_passes_a_result_that_is_too_close_to_call() {
 }
 
 #[test]
+fn a_link_uses_the_recorded_address() {
+    let folder = tempfile::tempdir().unwrap();
+    for (name, text) in [
+        ("my-system.toml", ""),
+        (".dsr/release", ""),
+        ("target/book.address", "127.0.0.1:3001"),
+    ] {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    let (_, link) = system(folder.path(), &["--link"]);
+    assert!(link.starts_with("http://127.0.0.1:3001/own-system.html#"), "{link}");
+}
+
+#[test]
 fn a_link_carries_the_description() {
     use base64::Engine;
     let folder = tempfile::tempdir().unwrap();

@@ -162,3 +162,12 @@ fn each_starter_file_names_the_steps_that_it_gives_away() {
         }
     }
 }
+
+#[test]
+fn links_use_the_recorded_address() {
+    let file = std::env::temp_dir().join(format!("race-models-{}.address", std::process::id()));
+    std::fs::write(&file, "127.0.0.1:3001").unwrap();
+    assert_eq!(crate::attempt::book_address(&file), "127.0.0.1:3001");
+    std::fs::remove_file(&file).unwrap();
+    assert_eq!(crate::attempt::book_address(&file), "127.0.0.1:3000");
+}

@@ -1,5 +1,6 @@
 //! Utilities shared by the command-line tools: terminal output, safe file access, escaping and spelling suggestions.
 
+pub mod book_address;
 pub mod capture;
 pub mod clock;
 pub mod csv;

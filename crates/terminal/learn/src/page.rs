@@ -1,28 +1,33 @@
 //! Locates a page of the book, on a running server or on disk, and opens it.
 
 use crate::check::Session;
-use cli_support::browse;
 use cli_support::term::say;
-use std::fs;
+use cli_support::{book_address, browse};
 use std::io::{Read, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpStream};
+use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 use workbook::steps::StepId;
 use workbook::workspace::Workspace;
 
-/// The default address of `cargo book`.
-const DEFAULT_ADDRESS: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(Ipv4Addr::LOCALHOST), 3000);
-/// The file in which `cargo book` records its address, relative to the workspace.
-const ADDRESS_FILE: &str = "target/book.address";
 /// Response timeout, generous enough for a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(1);
 
+/// The address at which this workbook's book was last served.
+fn recorded() -> Option<SocketAddr> {
+    book_address::recorded(&Workspace::find().ok()?.root)
+}
+
 /// The address of the running book server, if any.
 fn server() -> Option<SocketAddr> {
-    let noted = Workspace::find().and_then(|workspace| Ok(fs::read_to_string(workspace.root.join(ADDRESS_FILE))?));
-    let noted = noted.ok().and_then(|text| text.trim().parse().ok());
-    let noted = noted.filter(|at: &SocketAddr| at.ip().is_loopback());
-    noted.into_iter().chain([DEFAULT_ADDRESS]).find(|at| is_the_book(*at))
+    recorded()
+        .into_iter()
+        .chain([book_address::DEFAULT])
+        .find(|at| is_the_book(*at))
+}
+
+/// The URL of a page at the recorded address, whether or not anything is listening there now.
+fn usual(page: &str) -> String {
+    format!("http://{}/{page}", recorded().unwrap_or(book_address::DEFAULT))
 }
 
 /// Checks that the server is ours. Port 3000 is popular, and the recorded address may be stale.
@@ -42,7 +47,7 @@ fn is_the_book(at: SocketAddr) -> bool {
 
 /// The address of a page while `cargo book` runs.
 pub(crate) fn served(page: &str) -> String {
-    format!("http://{}/{page}", server().unwrap_or(DEFAULT_ADDRESS))
+    server().map_or_else(|| usual(page), |at| format!("http://{at}/{page}"))
 }
 
 /// The URL of a page on the running server, or else in a built book on disk.
@@ -59,16 +64,21 @@ pub(crate) fn address(session: &Session, page: &str) -> Option<String> {
 /// Where a page can be read later, whether or not the book is being served now.
 pub(crate) struct Location {
     pub(crate) url: String,
-    /// Whether the URL works only while `cargo book` runs.
+    /// Whether the learner may have to start `cargo book` first.
     pub(crate) needs_server: bool,
 }
 
 pub(crate) fn location(session: &Session, page: &str) -> Location {
     let prebuilt = session.workspace.root.join("book").join(page);
     if session.workspace.is_dsr_folder() && prebuilt.is_file() {
-        return Location { url: cli_support::term::file_url(&prebuilt), needs_server: false };
+        // A browser keeps the learner's work under the server's address, so the file is only the fallback.
+        let url = match recorded().filter(|at| is_the_book(*at)) {
+            Some(at) => format!("http://{at}/{page}"),
+            None => cli_support::term::file_url(&prebuilt),
+        };
+        return Location { url, needs_server: false };
     }
-    Location { url: format!("http://{DEFAULT_ADDRESS}/{page}"), needs_server: true }
+    Location { url: usual(page), needs_server: true }
 }
 
 /// Prints the URL of a step's exercise page and opens it in the browser.
@@ -81,8 +91,7 @@ pub(crate) fn open(session: &Session, at: StepId) {
 pub(crate) fn open_page(session: &Session, page: &str) {
     let Some(address) = address(session, page) else {
         let text = "The book has not been built yet. Run `cargo book` in another terminal; it prints the address it is serving on. The page is usually at";
-        // We already know that no server is running.
-        let address = format!("http://{DEFAULT_ADDRESS}/{page}");
+        let address = usual(page);
         say(&session.term.hang("", 0, text));
         say(&format!("{}\n", session.term.link(&address, &address)));
         return;
@@ -97,7 +106,7 @@ pub(crate) fn open_page(session: &Session, page: &str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::net::TcpListener;
+    use std::net::{Ipv4Addr, TcpListener};
     use std::thread;
 
     #[test]

@@ -3,12 +3,18 @@
 use anyhow::{Result, ensure};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use cli_support::{book_address, root};
 
-/// Where `cargo book` and `dsr` serve the book.
-pub(crate) const LOCAL_BOOK: &str = "http://127.0.0.1:3000/";
 const PAGE: &str = "own-system.html";
 /// The longest encoded description, in characters.
 const MAX_LENGTH: usize = 60_000;
+
+/// Where `cargo book` or `dsr` serves the workbook that contains the current directory.
+pub(crate) fn local_book() -> String {
+    let root = std::env::current_dir().ok().and_then(|here| root::above(&here));
+    let recorded = root.and_then(|root| book_address::recorded(&root));
+    format!("http://{}/", recorded.unwrap_or(book_address::DEFAULT))
+}
 
 /// `book` is the address of the book, or of any page at its top level.
 pub(crate) fn to(book: &str, description: &str) -> Result<String> {
@@ -16,7 +22,8 @@ pub(crate) fn to(book: &str, description: &str) -> Result<String> {
         ["http://", "https://", "file://"]
             .iter()
             .any(|scheme| book.starts_with(scheme)),
-        "“{book}” is not the book's address; write it in full, as in --link={LOCAL_BOOK}"
+        "“{book}” is not the book's address; write it in full, as in --link={}",
+        local_book()
     );
     let address = book.split(['#', '?']).next().unwrap_or(book);
     let folder = match address.rsplit_once('/') {
