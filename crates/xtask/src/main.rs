@@ -88,7 +88,10 @@ fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
     let design = args
         .design
         .as_deref()
-        .map(|d| session.catalogue.design(d))
+        .map(|typed| {
+            let name = workbook::typed_path::to_name(&session.place.root, &session.catalogue, typed)?;
+            session.catalogue.design(&name)
+        })
         .transpose()?;
     let wanted = Options {
         pools: args.pools,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::path::Path;
 use workbook::steps::{Catalogue, StepId, Target};
-use workbook::{drills, opt_in};
+use workbook::{drills, opt_in, typed_path};
 
 const LIST_FLAGS: [&str; 3] = ["--designs", "--steps", "--drills"];
 const OTHER_WAYS_TO_OPT_IN: &str =
@@ -41,7 +41,8 @@ impl Selection {
         }
         let mut catalogue = Catalogue::all_in(root)?;
         let mut whole = BTreeSet::new();
-        for name in flags.designs.iter().map(|name| name.trim()) {
+        for typed in &flags.designs {
+            let name = &typed_path::to_name(root, &catalogue, typed.trim())?;
             ensure!(
                 !name.contains('/'),
                 "--designs takes whole designs, such as 04, not {name:?}; name steps with --steps"
@@ -61,7 +62,7 @@ impl Selection {
             "--steps is empty; list the steps that you set, as in --steps 04/predict,04/operate"
         );
         for name in typed {
-            let (at, name) = step_or_claim(&catalogue, name)?;
+            let (at, name) = step_or_claim(&catalogue, &typed_path::to_name(root, &catalogue, name)?)?;
             // Adding the two would surprise someone who meant --steps to narrow the design.
             ensure!(
                 !whole.contains(&at.design),

@@ -12,9 +12,9 @@ use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, Parser};
 use cli_support::Outcome;
 use cli_support::suggest::closest;
-use workbook::delegate;
 use workbook::steps::{Catalogue, StepId, Target};
 use workbook::workspace::Workspace;
+use workbook::{delegate, typed_path};
 
 /// Runs the subcommand named on the command line.
 pub(crate) fn run() -> Result<Outcome> {
@@ -55,16 +55,18 @@ pub(crate) fn run() -> Result<Outcome> {
         Command::Lab(args) if args.parameters => lab::knobs(&session?, &args.target),
         Command::Lab(args) => lab::lab(&session?, &args),
         Command::Replay(args) => session.and_then(|s| replay::replay(&s, resolve_step(&s, &args.target)?, &args)),
-        Command::Solution { target, .. } if races::is_target(&target) => races::solution(&session?, &target),
-        Command::Solution { target, anyway } => {
-            session.and_then(|s| solution::solution(&s, resolve_step(&s, &target)?, anyway))
-        }
+        Command::Solution { target, anyway } => session.and_then(|s| match s.name_of(&target)? {
+            race if races::is_target(&race) => races::solution(&s, &race),
+            name => solution::solution(&s, resolve_step(&s, &name)?, anyway),
+        }),
         Command::Discuss(args) => reading::read(&session?, PageKind::Discuss, &args),
         Command::Debrief(args) => reading::read(&session?, PageKind::Debrief, &args),
-        Command::Reset { target } if races::is_target(&target) => races::reset(&session?, &target),
-        Command::Reset { target } => session.and_then(|s| reset::reset(&s, s.catalogue.target(&target)?)),
+        Command::Reset { target } => session.and_then(|s| match s.name_of(&target)? {
+            race if races::is_target(&race) => races::reset(&s, &race),
+            name => reset::reset(&s, s.target(&name)?),
+        }),
         Command::Worksheet { target, import } => {
-            session.and_then(|s| worksheet::worksheet(&s, s.catalogue.target(&target)?.design(), import.as_deref()))
+            session.and_then(|s| worksheet::worksheet(&s, s.target(&target)?.design(), import.as_deref()))
         }
         Command::Calibration { svg } => calibration::calibration(&session?, svg.as_deref()),
         Command::Board(args) => board::board(&session?, &args),
@@ -76,7 +78,7 @@ pub(crate) fn run() -> Result<Outcome> {
 }
 
 fn resolve(session: &Session, name: Option<String>) -> Result<Option<Target>> {
-    name.map(|name| session.catalogue.target(&name)).transpose()
+    name.map(|name| session.target(&name)).transpose()
 }
 
 /// The unrecognised subcommand, if that caused the error.
@@ -88,9 +90,13 @@ fn unknown_command(error: &clap::Error) -> Option<String> {
 
 /// Suggests the closest subcommand, or lists them all.
 fn unknown_command_message(name: &str) -> String {
-    let catalogue = Workspace::find().and_then(|workspace| Catalogue::load(&workspace.root));
-    if catalogue.is_ok_and(|c| c.target(name).is_ok()) {
-        return format!("{name} is not a command; to check it, run: cargo learn check {name}");
+    let as_target = Workspace::find().and_then(|workspace| {
+        let catalogue = Catalogue::load(&workspace.root)?;
+        let target = typed_path::to_name(&workspace.root, &catalogue, name)?;
+        catalogue.target(&target).map(|_| target)
+    });
+    if let Ok(target) = as_target {
+        return format!("{name} is not a command; to check it, run: cargo learn check {target}");
     }
     let line = Cli::command();
     let names = || {
@@ -110,7 +116,7 @@ fn unknown_command_message(name: &str) -> String {
 
 /// Resolves a name to a step. A design means its first unsolved step, or else its last.
 fn resolve_step(session: &Session, name: &str) -> Result<StepId> {
-    Ok(match session.catalogue.target(name)? {
+    Ok(match session.target(name)? {
         Target::Step(at) => at,
         Target::Design(design) => {
             let last = session.catalogue.of_design(design).last();

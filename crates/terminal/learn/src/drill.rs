@@ -64,7 +64,7 @@ pub(crate) enum Command {
 pub(crate) fn run(session: &Session, command: Command) -> Result<Outcome> {
     let numbers = drill_kit::numbers(&session.workspace.root)?;
     let load = |name: &String| {
-        let drill = Drill::load(&session.workspace.root, &drills::resolve(&numbers, name)?)?;
+        let drill = Drill::load(&session.workspace.root, &number_of(session, &numbers, name)?)?;
         anyhow::Ok(Exercise { session, drill })
     };
     let all = || numbers.iter().map(load).collect::<Result<Vec<_>>>();
@@ -77,6 +77,12 @@ pub(crate) fn run(session: &Session, command: Command) -> Result<Outcome> {
         Command::Solution { number, anyway } => load(&number)?.solution(anyway),
         Command::Reset { number } => load(&number)?.reset(),
     }
+}
+
+/// The number of the drill with this name, or with its answer at this path.
+fn number_of(session: &Session, numbers: &[String], typed: &str) -> Result<String> {
+    let name = session.name_of(typed).unwrap_or_default();
+    drills::resolve(numbers, name.strip_prefix(&drills::key("")).unwrap_or(typed))
 }
 
 fn list(session: &Session, all: &[Exercise]) -> Result<Outcome> {

@@ -29,6 +29,7 @@ mod reveal;
 mod scorecard;
 mod show;
 mod solution;
+mod target;
 mod watch;
 mod worksheet;
 

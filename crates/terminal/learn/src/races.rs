@@ -8,8 +8,7 @@ use cli_support::term::{Tone, say};
 use std::path::{Path, PathBuf};
 use workbook::answers;
 
-/// The races' folder in `exercises/` and `solutions/`.
-pub(crate) const FOLDER: &str = "races";
+pub(crate) use workbook::steps::RACES as FOLDER;
 
 /// Whether the user meant a race, as in `races/leases_1`, rather than a design or a step.
 pub(crate) fn is_target(target: &str) -> bool {

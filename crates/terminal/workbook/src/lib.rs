@@ -15,6 +15,7 @@ pub mod runner;
 pub mod simulator;
 pub mod steps;
 pub mod task;
+pub mod typed_path;
 pub mod verdict;
 pub mod worksheet;
 pub mod workspace;

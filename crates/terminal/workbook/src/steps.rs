@@ -5,6 +5,9 @@ use cli_support::suggest::closest;
 use design_schema::manifest::{Manifest, Step, StepKind};
 use std::path::{Path, PathBuf};
 
+/// The races' folder in `exercises/` and `solutions/`.
+pub const RACES: &str = "races";
+
 /// A design and its parsed manifest.
 pub struct Entry {
     /// Its manifest.
@@ -82,7 +85,7 @@ impl Entry {
         words.join(", ")
     }
 
-    fn find_step(&self, name: &str) -> Option<usize> {
+    pub(crate) fn find_step(&self, name: &str) -> Option<usize> {
         (0..self.manifest.steps.len()).find(|&i| {
             let place = (i + 1).to_string();
             name == self.manifest.steps[i].kind.word()
@@ -159,6 +162,12 @@ impl Catalogue {
             bail!(
                 "drills have their own commands, such as `cargo learn drill check {}`",
                 step.unwrap_or("01")
+            );
+        }
+        if design == RACES {
+            bail!(
+                "a race is not a step; check it with `cargo test -p {RACES} {}`",
+                step.unwrap_or("leases_1")
             );
         }
         let design = self.design(design)?;

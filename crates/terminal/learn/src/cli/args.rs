@@ -11,7 +11,7 @@ Examples:
   cargo learn check 02/operate   check one step once
   cargo learn check --help       show help for one command
 
-Name a step by design and kind, as in 02/operate. 02/4 and fan-out-search/operate also work.
+Name a step by design and kind, as in 02/operate. 02/4, fan-out-search/operate and its file's path also work.
 Symbols: ✓ passes, ✗ fails, ○ not checked yet.
 Exit codes: 0 on success, 1 if a step does not pass yet, 2 for a usage error or any other error.
 Plain `cargo test -p fan-out-search` runs the same checks without recording your progress.";

@@ -142,3 +142,16 @@ fn an_early_solution_needs_confirmation_and_stays_packed() {
     assert!(fixture.progress().contains("solution_shown = true"));
     assert!(!fixture.path("solutions").exists());
 }
+
+#[test]
+fn a_drill_can_be_named_by_its_path() {
+    let (fixture, _) = untouched();
+    expect(&fixture, &format!("drill show ./{ANSWER}:14"), 0, "drill 01");
+    expect(&fixture, &format!("check {ANSWER}"), 2, "cargo learn drill check 01");
+    expect(
+        &fixture,
+        "drill show exercises/drills/README.md",
+        2,
+        "the drills are 01, 02",
+    );
+}

@@ -137,3 +137,38 @@ fn bad_input_prints_one_line_and_exits_with_2() {
     }
     assert_eq!(fixture.progress(), "schema = 99\n", "left alone");
 }
+
+#[test]
+fn every_command_takes_a_path_for_a_name() {
+    let file = format!("exercises/{DESIGN}/src/step4_operate.rs:3:1");
+    for command in [
+        "list",
+        "check",
+        "claim",
+        "hint",
+        "solution --anyway",
+        "reset",
+        "worksheet",
+        "lab",
+        "debrief --anyway",
+        "discuss --anyway",
+    ] {
+        let run = |target: &str| {
+            let arguments: Vec<_> = command.split(' ').chain([target]).collect();
+            let result = Fixture::with_solution().learn(&arguments);
+            // The rest can include timings and the fixture's folder.
+            (
+                result.code,
+                result.out.lines().next().map(String::from),
+                result.err.lines().count(),
+            )
+        };
+        assert_eq!(run(&file), run("02/operate"), "{command}");
+    }
+    let fixture = Fixture::new();
+    fixture.learn_in(&fixture.exercise("src"), &["hint", "step4_operate.rs"]);
+    assert!(fixture.progress().contains("02-fan-out-search/operate"));
+    assert!(fixture.learn(&[&file]).err.contains("cargo learn check 02/operate"));
+    let refused = fixture.learn(&["reset", &format!("exercises/{DESIGN}/src/lib.rs")]);
+    assert!(refused.code == 2 && refused.err.contains("one of its steps: 02/predict"));
+}

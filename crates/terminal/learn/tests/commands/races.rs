@@ -95,3 +95,13 @@ fn a_wrong_name_lists_the_races_and_changes_nothing() {
     }
     assert_eq!(fs::read_to_string(fixture.path(ANSWER)).unwrap(), "mine\n");
 }
+
+#[test]
+fn a_race_can_be_named_by_its_path() {
+    let fixture = Fixture::new();
+    add_races(&fixture);
+    assert!(learn(&fixture, &format!("check {ANSWER}"), 2).contains("`cargo test -p races leases_1`"));
+    assert!(learn(&fixture, "reset exercises/races/src/lib.rs", 2).contains("the races are races/leases_1"));
+    learn(&fixture, &format!("reset ./{ANSWER}:1:1"), 0);
+    assert_eq!(fs::read_to_string(fixture.path(ANSWER)).unwrap(), "starter\n");
+}
