@@ -170,14 +170,9 @@ impl Intervals {
     }
 }
 
-/// Whether the unit precedes the number.
-fn is_prefix_unit(unit: &str) -> bool {
-    unit.ends_with(" in")
-}
-
 /// Formats a value, using scientific notation for extreme magnitudes.
 fn amount(value: f64, unit: &str) -> String {
-    if is_prefix_unit(unit) {
+    if crate::is_prefix_unit(unit) {
         return format!("{unit} {}", amount(value, ""));
     }
     if value == 0.0 || (1e-3..1e9).contains(&value) {

@@ -116,6 +116,11 @@ pub(crate) fn short(value: f64, unit: &str) -> String {
     with_unit(&text, unit)
 }
 
+/// Whether the unit precedes the number, as in `1 in 20`.
+pub fn is_prefix_unit(unit: &str) -> bool {
+    unit.ends_with(" in")
+}
+
 /// Joins a formatted number and its unit. The dollar sign goes before the digits.
 fn with_unit(number: &str, unit: &str) -> String {
     match unit.strip_prefix('$').or_else(|| unit.strip_prefix("dollars")) {

@@ -40,7 +40,7 @@ pub(crate) struct Args {
 
 /// `cargo learn lab`.
 pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
-    let design = session.catalogue.target(&args.target)?.design();
+    let design = session.target(&args.target)?.design();
     let entry = &session.catalogue.entries[design];
     let pairs = pairs(&args.knobs)?;
     // Report unknown parameters before prompting. With none to validate, prompt before compiling the simulator.
@@ -72,7 +72,7 @@ pub(crate) fn lab(session: &Session, args: &Args) -> Result<Outcome> {
 
 /// `cargo learn lab NN --parameters`: lists parameters and scenarios without showing results.
 pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
-    let design = session.catalogue.target(name)?.design();
+    let design = session.target(name)?.design();
     let entry = &session.catalogue.entries[design];
     let (lab, _) = read(&Simulator::ready(&session.workspace, [entry])?, entry, &[])?;
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &lab.title));
@@ -193,6 +193,8 @@ pub(crate) fn confirm_spoiler(session: &Session, entry: &Entry, anyway: bool) ->
         return Ok(true);
     }
     let number = entry.number();
+    // It may hold a commit that the progress file doesn't know about.
+    crate::worksheet::warn_if_unreadable(session, entry);
     if !term::is_interactive() {
         bail!(
             "this would show results, but your predictions for {number} are not committed; commit them with `cargo learn check {number}/predict`, or add --anyway"
@@ -215,7 +217,7 @@ pub(crate) fn confirm_spoiler(session: &Session, entry: &Entry, anyway: bool) ->
 /// Whether the design's predictions are committed, or the learner has chosen to see results without them.
 fn may_show_results(session: &Session, entry: &Entry) -> Result<bool> {
     let record = session.store.read()?.design(&entry.folder);
-    // An unreadable worksheet counts as uncommitted; `check` explains the error.
+    // An unreadable worksheet counts as uncommitted; `confirm_spoiler` explains the error.
     let committed = || WorksheetFile::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
     Ok(record.shown_anyway || record.committed.is_some() || committed())
 }

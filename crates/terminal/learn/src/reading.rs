@@ -48,6 +48,8 @@ pub(crate) struct Reading {
     folder: String,
     blocks: Vec<Block>,
     sheet: Option<Sheet>,
+    /// Why there is no worksheet.
+    sheet_problem: Option<String>,
     /// The first commit of each question, with its unit.
     intervals: BTreeMap<String, String>,
     in_book: page::Location,
@@ -58,10 +60,10 @@ impl Reading {
     pub(crate) fn open(session: &Session, design: usize, kind: PageKind) -> Result<Self> {
         let entry = &session.catalogue.entries[design];
         let Page { requires, blocks } = load(session, &kind.file(&entry.folder))?;
-        // An unreadable worksheet counts as blank; `check` explains the error.
-        let sheet = WorksheetFile::read(&session.workspace, entry)
-            .ok()
-            .map(|file| file.sheet);
+        let (sheet, sheet_problem) = match WorksheetFile::read_or_explain(&session.workspace, entry) {
+            Ok(file) => (Some(file.sheet), None),
+            Err(problem) => (None, Some(problem)),
+        };
         let progress = session.store.read()?;
         let first = first_commits(entry, sheet.as_ref(), &progress.design(&entry.folder));
         let intervals = first.into_iter().filter_map(|(id, interval)| {
@@ -69,11 +71,12 @@ impl Reading {
             Some((id, with_unit(interval, &question.unit)))
         });
         Ok(Self {
-            gate: Gate::of(&requires, entry, &progress, sheet.as_ref()),
+            gate: Gate::of(&requires, entry, &progress, sheet.as_ref()).with_sheet_problem(sheet_problem.clone()),
             kind,
             folder: entry.folder.clone(),
             blocks,
             sheet,
+            sheet_problem,
             intervals: intervals.collect(),
             in_book: page::location(session, &format!("designs/{}/{}.html", entry.folder, kind.word())),
         })
@@ -116,7 +119,7 @@ impl Reading {
 
 /// `cargo learn debrief` and `cargo learn discuss`.
 pub(crate) fn read(session: &Session, kind: PageKind, args: &Args) -> Result<Outcome> {
-    let design = session.catalogue.target(&args.target)?.design();
+    let design = session.target(&args.target)?.design();
     let reading = Reading::open(session, design, kind)?;
     let section = args.show.as_deref().map(|name| reading.fold(name)).transpose()?;
     let number = session.catalogue.entries[design].number();

@@ -109,7 +109,12 @@ impl Row {
             .map_or(0, |(_, decimals)| decimals.len());
         // Keep only the trailing zeros that are true: 2.016 is 2.0, but not 2.00.
         let is_true = |digits: &usize| format!("{value:.digits$}").parse() == Ok(shown);
-        figures::number(shown, (needed..=least).rfind(is_true).unwrap_or(needed), &self.unit)
+        let digits = (needed..=least).rfind(is_true).unwrap_or(needed);
+        if figures::is_prefix_unit(&self.unit) {
+            format!("{} {}", self.unit, figures::number(shown, digits, ""))
+        } else {
+            figures::number(shown, digits, &self.unit)
+        }
     }
 }
 
@@ -144,6 +149,12 @@ mod tests {
         ] {
             assert_eq!(plain_spaces(&row(value).value()), shown);
         }
+    }
+
+    #[test]
+    fn odds_start_with_their_unit() {
+        let odds = Row { unit: "1 in".into(), ..row(20.66) };
+        assert_eq!(odds.cells(&Term::PLAIN)[1..3], ["1 in [50, 100]", "1 in 20.7"]);
     }
 
     #[test]

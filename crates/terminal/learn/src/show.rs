@@ -1,7 +1,7 @@
 //! Formats tasks, the state of a step and next-step messages.
 
 use crate::check::Session;
-use crate::{lab, solution};
+use crate::{lab, solution, worksheet};
 use anyhow::Result;
 use cli_support::Outcome;
 use cli_support::files;
@@ -50,7 +50,12 @@ pub(crate) fn mark(session: &Session, record: &StepRecord, is_current: bool) -> 
 /// `cargo learn next`.
 pub(crate) fn next(session: &Session) -> Result<Outcome> {
     match session.current(None)? {
-        Some(at) => say(&task(session, at)?),
+        Some(at) => {
+            say(&task(session, at)?);
+            if session.catalogue.kind(at) == StepKind::Predict {
+                worksheet::warn_if_unreadable(session, session.catalogue.entry(at));
+            }
+        }
         None => say(&all_solved(session)),
     }
     Ok(Outcome::Done)

@@ -5,7 +5,7 @@ use crate::{reset, reveal};
 use anyhow::{Context, Result, anyhow};
 use cli_support::Outcome;
 use cli_support::files;
-use cli_support::term::{Tone, say};
+use cli_support::term::{self, Tone, say};
 use design_schema::manifest::StepKind;
 use judge::text::plain_blanks;
 use judge::worksheet::{Interval, Sheet, ZERO_RULE};
@@ -106,9 +106,20 @@ fn state(session: &Session, design: usize) -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
+/// Names the worksheet's error, for a command that would otherwise treat it as blank.
+pub(crate) fn warn_if_unreadable(session: &Session, entry: &Entry) {
+    if let Err(problem) = WorksheetFile::read_or_explain(&session.workspace, entry) {
+        term::warn(&problem);
+    }
+}
+
 /// Formats an interval as it is written in a worksheet.
-pub(crate) fn with_unit(interval: Interval, unit: &str) -> String {
-    format!("[{}, {}] {unit}", interval.low, interval.high)
+pub(crate) fn with_unit(Interval { low, high }: Interval, unit: &str) -> String {
+    if figures::is_prefix_unit(unit) {
+        format!("{unit} [{low}, {high}]")
+    } else {
+        format!("[{low}, {high}] {unit}")
+    }
 }
 
 /// Merges an exported worksheet into the local one.
@@ -191,6 +202,11 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
             .term
             .labelled("  previous version  ", &session.term.file(&kept, &at));
         out += &session.term.labelled_command("  to restore it     ", &back);
+        if old.is_none() && own.is_empty() {
+            let text =
+                "the previous version could not be read; if it had a first commit, that is now only in the saved copy";
+            out += &session.term.hang("", 2, text);
+        }
     }
     for typed in as_typed {
         let left = format!("not imported: {typed} is not a valid interval; correct it and add it to the worksheet");

@@ -16,10 +16,14 @@ use crate::workspace::Workspace;
 use anyhow::{Context, Result, anyhow, ensure};
 use cli_support::files;
 use cli_support::term::Term;
+use cli_support::text::visible;
 use judge::text::plain_blanks;
 use judge::worksheet::{FreeText, Interval, Sheet};
 use std::path::{Path, PathBuf};
 use toml_edit::{Document, DocumentMut, Item};
+
+/// The most characters of a worksheet's errors to quote in another command's output.
+const MAX_PROBLEM_CHARS: usize = 400;
 
 /// A parsed worksheet with its source.
 pub struct WorksheetFile {
@@ -53,6 +57,20 @@ impl WorksheetFile {
             )
         })?;
         Ok(WorksheetFile { path, text, sheet })
+    }
+
+    /// Like [`WorksheetFile::read`], for a command that can go on without the worksheet. The error is a sentence that
+    /// names the file and its problem.
+    pub fn read_or_explain(workspace: &Workspace, entry: &Entry) -> Result<WorksheetFile, String> {
+        WorksheetFile::read(workspace, entry).map_err(|error| {
+            let path = workspace.exercise(&entry.folder).join("worksheet.toml");
+            let shown = workspace.display_path(&path);
+            if !path.exists() {
+                return format!("Your worksheet, {shown}, is missing.");
+            }
+            let why = visible(&on_one_line(&error.root_cause().to_string()), MAX_PROBLEM_CHARS);
+            format!("Your worksheet, {shown}, has an error: {why}.")
+        })
     }
 
     /// Restores first commits that are missing or differ from the progress file, and returns their question IDs. A

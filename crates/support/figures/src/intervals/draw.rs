@@ -1,8 +1,9 @@
 //! Lays out and renders an interval plot.
 
-use super::{Intervals, Row, amount, is_prefix_unit};
+use super::{Intervals, Row, amount};
 use crate::canvas::{Anchor, Canvas, fit};
 use crate::distribution::axis_labels;
+use crate::is_prefix_unit;
 use crate::scale::Scale;
 use crate::{Svg, text};
 

@@ -10,6 +10,7 @@ use workbook::steps::Entry;
 pub(crate) struct Gate {
     number: String,
     unmet: Vec<Requirement>,
+    sheet_problem: Option<String>,
 }
 
 impl Gate {
@@ -29,7 +30,13 @@ impl Gate {
             Requirement::Drill(number) => was_solved(drills::key(number)),
         };
         let unmet = requires.iter().filter(|requirement| !is_met(requirement));
-        Self { number: entry.number(), unmet: unmet.cloned().collect() }
+        Self { number: entry.number(), unmet: unmet.cloned().collect(), sheet_problem: None }
+    }
+
+    /// Says why the worksheet cannot be read, if that may be what keeps the gate closed.
+    pub(super) fn with_sheet_problem(self, problem: Option<String>) -> Self {
+        let needs_sheet = self.awaits_predictions() || self.unmet.contains(&Requirement::Verdict);
+        Self { sheet_problem: problem.filter(|_| needs_sheet), ..self }
     }
 
     pub(super) fn awaits_predictions(&self) -> bool {
@@ -38,6 +45,11 @@ impl Gate {
 
     /// A sentence that says what to finish first, or `None` if the gate is open.
     pub(crate) fn notice(&self) -> Option<String> {
+        if let Some(problem) = &self.sheet_problem {
+            return Some(format!(
+                "The page gives away answers, so it needs your finished worksheet. {problem}"
+            ));
+        }
         let number = &self.number;
         let (mut tasks, mut unsolved) = (Vec::new(), Vec::new());
         for requirement in &self.unmet {

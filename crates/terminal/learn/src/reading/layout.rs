@@ -21,8 +21,13 @@ pub(super) struct Layout<'a> {
 
 impl Layout<'_> {
     pub(super) fn page(&self, blocks: &[Block]) -> String {
+        let problem = self.reading.sheet_problem.iter().map(|problem| {
+            let text = format!("{problem} Until you fix that, this page cannot quote from it.");
+            Block::Aside(vec![Block::Paragraph(vec![Span::Plain(text)])])
+        });
+        let blocks: Vec<_> = problem.chain(blocks.iter().cloned()).collect();
         // No-break spaces have done their job, and some terminal fonts lack the narrow one.
-        self.blocks(blocks, self.term.width.min(MAX_WIDTH))
+        self.blocks(&blocks, self.term.width.min(MAX_WIDTH))
             .replace(['\u{a0}', '\u{202f}'], " ")
     }
 
@@ -105,6 +110,7 @@ impl Layout<'_> {
             Span::Plain(text) => text.clone(),
             Span::Strong(text) => styled(self.term, Tone::Strong, text),
             Span::Interval(id) => self.reading.intervals.get(id).cloned().unwrap_or_default(),
+            Span::Own(_) if self.reading.sheet.is_none() => "(your worksheet cannot be read)".into(),
             Span::Own(field) => self.own(field).unwrap_or_else(|| "(left blank)".into()),
         };
         spans.iter().map(text).collect()

@@ -4,6 +4,8 @@ use crate::fixture::{DESIGN, Fixture, execute};
 use crate::pty::Terminal;
 use cli_support::zip::{self, Compression};
 use std::fs;
+use std::io::{Read, Write};
+use std::net::TcpListener;
 use workbook::pages::PageKind;
 
 /// Runs a command, in a workbook that offers only its design, and returns everything that it printed.
@@ -174,4 +176,61 @@ fn every_page_is_gated_fits_80_columns_and_has_no_markup() {
             }
         }
     }
+}
+
+#[test]
+fn an_unreadable_worksheet_is_named_rather_than_treated_as_blank() {
+    let fixture = Fixture::new();
+    edit_worksheet(
+        &fixture,
+        DESIGN,
+        "decision = \"\"",
+        r#"decision = "Reject the "hedge" plan.""#,
+    );
+    let words = |text: String| text.replace('│', " ").split_whitespace().collect::<Vec<_>>().join(" ");
+    for (line, code) in [
+        ("debrief 02", 2),
+        ("discuss 02", 2),
+        ("lab 02", 2),
+        ("debrief 02 --anyway --show 2", 0),
+        ("debrief 02 --anyway --answers", 0),
+        ("discuss 02 --anyway", 0),
+    ] {
+        let text = words(run(&fixture, line, code));
+        assert!(text.contains("worksheet.toml, has an error: line "), "{line}: {text}");
+        assert!(text.contains("a quotation mark inside a string"), "{line}: {text}");
+        assert!(!text.contains("(left blank)"), "{line}: {text}");
+    }
+    assert!(fixture.learn(&["next"]).err.contains("has an error: line "));
+    fs::write(fixture.exercise("worksheet.toml"), b"\xf6").unwrap();
+    assert!(words(run(&fixture, "debrief 02 --anyway", 0)).contains("line 1 is not UTF-8"));
+    fs::remove_file(fixture.exercise("worksheet.toml")).unwrap();
+    assert!(words(run(&fixture, "debrief 02 --anyway", 0)).contains("worksheet.toml, is missing."));
+}
+
+#[test]
+fn figures_link_to_the_recorded_address() {
+    let (fixture, line) = (Fixture::new(), "debrief 02 --anyway --answers");
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap();
+    fs::create_dir_all(fixture.path("target")).unwrap();
+    fs::write(fixture.path("target/book.address"), address.to_string()).unwrap();
+    let link = format!("http://{address}/designs/{DESIGN}/debrief.html");
+    let text = run(&fixture, line, 0);
+    assert!(text.contains(&link) && !text.contains(":3000/"), "{text}");
+
+    // A learner's folder has a prebuilt page to fall back on, if the book is not what responds.
+    let book = fixture.path("book/designs").join(DESIGN);
+    fs::create_dir_all(&book).unwrap();
+    fs::write(book.join("debrief.html"), "").unwrap();
+    fs::create_dir(fixture.path(".dsr")).unwrap();
+    std::thread::spawn(move || {
+        for body in [r#"{"book":"built"}"#, "another program"] {
+            let (mut connection, _) = listener.accept().unwrap();
+            let _ = connection.read(&mut [0; 1024]);
+            write!(connection, "HTTP/1.1 200 OK\r\n\r\n{body}").unwrap();
+        }
+    });
+    assert!(run(&fixture, line, 0).contains(&link));
+    assert!(run(&fixture, line, 0).contains("file:///"));
 }
