@@ -119,7 +119,8 @@ fn the_first_commits_are_shown_beside_the_results() {
     fixture.answer("[30, 40]");
     edit_worksheet(&fixture, DESIGN, "first = []", "first = [10, 20]");
     let text = run(&fixture, "debrief 02 --show 1", 0);
-    assert_eq!(text.matches("Your interval: [10, 20]").count(), 6, "{text}");
+    assert_eq!(text.matches("Your interval: [10, 20]").count(), 5, "{text}");
+    assert_eq!(text.matches("Your interval: 1 in [10, 20]").count(), 1, "{text}");
     assert!(text.contains("[10, 20] ms"), "{text}");
 }
 
