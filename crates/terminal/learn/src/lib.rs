@@ -30,6 +30,7 @@ mod reveal;
 mod scorecard;
 mod show;
 mod solution;
+mod target;
 mod watch;
 mod worksheet;
 

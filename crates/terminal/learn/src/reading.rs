@@ -48,7 +48,8 @@ pub(crate) struct Reading {
     kind: PageKind,
     folder: String,
     blocks: Vec<Block>,
-    sheet: Option<Sheet>,
+    /// The error says why the worksheet cannot be read.
+    sheet: Result<Sheet, String>,
     /// The first commit of each question, with its unit.
     intervals: BTreeMap<String, String>,
     in_book: page::Location,
@@ -59,12 +60,9 @@ impl Reading {
     pub(crate) fn open(session: &Session, design: usize, kind: PageKind) -> Result<Self> {
         let entry = &session.catalogue.entries[design];
         let Page { requires, blocks } = load(session, &kind.file(&entry.folder))?;
-        // An unreadable worksheet counts as blank; `check` explains the error.
-        let sheet = WorksheetFile::read(&session.workspace, entry)
-            .ok()
-            .map(|file| file.sheet);
+        let sheet = WorksheetFile::read_or_explain(&session.workspace, entry).map(|file| file.sheet);
         let progress = session.store.read()?;
-        let first = first_commits(entry, sheet.as_ref(), &progress.design(&entry.folder));
+        let first = first_commits(entry, sheet.as_ref().ok(), &progress.design(&entry.folder));
         let intervals = first.into_iter().filter_map(|(id, interval)| {
             let question = ever(&entry.manifest.questions).find(|question| question.id == id)?;
             Some((id, with_unit(interval, &question.unit)))
@@ -117,7 +115,7 @@ impl Reading {
 
 /// `cargo learn debrief` and `cargo learn discuss`.
 pub(crate) fn read(session: &Session, kind: PageKind, args: &Args) -> Result<Outcome> {
-    let design = session.catalogue.target(&args.target)?.design();
+    let design = session.target(&args.target)?.design();
     let mut reading = Reading::open(session, design, kind)?;
     // Report a wrong name before asking anything.
     args.show.as_deref().map(|name| reading.fold(name)).transpose()?;

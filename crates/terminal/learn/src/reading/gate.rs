@@ -16,13 +16,14 @@ pub(crate) struct Gate {
 /// The state of the worksheet, which decides the advice.
 #[derive(PartialEq)]
 enum Worksheet {
-    Unreadable,
+    /// With a sentence that says why.
+    Unreadable(String),
     Unfinished,
     Answered,
 }
 
 impl Gate {
-    pub(super) fn of(requires: &[Requirement], entry: &Entry, progress: &Progress, sheet: Option<&Sheet>) -> Self {
+    pub(super) fn of(requires: &[Requirement], entry: &Entry, progress: &Progress, sheet: Result<&Sheet, &String>) -> Self {
         let design = progress.design(&entry.folder);
         let was_solved = |key: String| {
             let record = progress.step(&key);
@@ -30,8 +31,8 @@ impl Gate {
         };
         let is_met = |requirement: &Requirement| match requirement {
             // `shown_anyway` does not count: the lab sets it too, and gives away much less.
-            Requirement::Predictions => design.committed.is_some() || sheet.is_some_and(Sheet::committed),
-            Requirement::Verdict => sheet.is_some_and(|Sheet { verdict, .. }| {
+            Requirement::Predictions => design.committed.is_some() || sheet.is_ok_and(Sheet::committed),
+            Requirement::Verdict => sheet.is_ok_and(|Sheet { verdict, .. }| {
                 !verdict.decision.trim().is_empty() && !verdict.reverses_when.trim().is_empty()
             }),
             Requirement::Step(kind) => was_solved(format!("{}/{kind}", entry.folder)),
@@ -39,9 +40,9 @@ impl Gate {
         };
         let unmet = requires.iter().filter(|requirement| !is_met(requirement));
         let worksheet = match sheet {
-            None => Worksheet::Unreadable,
-            Some(sheet) if sheet.refusals(&entry.manifest.questions).is_empty() => Worksheet::Answered,
-            Some(_) => Worksheet::Unfinished,
+            Err(problem) => Worksheet::Unreadable(problem.clone()),
+            Ok(sheet) if sheet.refusals(&entry.manifest.questions).is_empty() => Worksheet::Answered,
+            Ok(_) => Worksheet::Unfinished,
         };
         Self { number: entry.number(), unmet: unmet.cloned().collect(), worksheet }
     }
@@ -73,14 +74,15 @@ impl Gate {
 
     /// A sentence that says what to finish first, or `None` if the gate is open.
     pub(crate) fn notice(&self) -> Option<String> {
-        let number = &self.number;
-        let (mut tasks, mut unsolved) = (Vec::new(), Vec::new());
-        let needs_worksheet = self.awaits_predictions() || self.unmet.contains(&Requirement::Verdict);
-        if needs_worksheet && self.worksheet == Worksheet::Unreadable {
-            tasks.push(format!(
-                "fix the error in your worksheet (`cargo learn worksheet {number}` shows it)"
+        if let Worksheet::Unreadable(problem) = &self.worksheet
+            && (self.awaits_predictions() || self.unmet.contains(&Requirement::Verdict))
+        {
+            return Some(format!(
+                "The page gives away answers, so it needs your finished worksheet. {problem}"
             ));
         }
+        let number = &self.number;
+        let (mut tasks, mut unsolved) = (Vec::new(), Vec::new());
         for requirement in &self.unmet {
             match requirement {
                 Requirement::Predictions => {
@@ -88,8 +90,6 @@ impl Gate {
                         "commit your predictions (`cargo learn check {number}/predict`)"
                     ));
                 }
-                // It may be filled in already.
-                Requirement::Verdict if self.worksheet == Worksheet::Unreadable => {}
                 Requirement::Verdict => tasks.push("fill in `decision` and `reverses_when` in your worksheet".into()),
                 Requirement::Step(kind) => unsolved.push(format!("{number}/{kind}")),
                 Requirement::Drill(drill) => unsolved.push(format!("drill {drill}")),

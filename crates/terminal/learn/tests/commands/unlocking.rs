@@ -75,7 +75,7 @@ fn a_refusal_names_what_is_in_the_way() {
         "worksheet.toml",
         &fixture.sheet().replacen("answer = []", "answer = [1,", 1),
     );
-    assert!(refusal("debrief").contains("first fix the error in your worksheet"));
+    assert!(refusal("debrief").contains("has an error"));
     record(&fixture, DESIGN, &[]);
     assert!(refusal("discuss").contains("pass already, run `cargo learn check 02`"));
 }
