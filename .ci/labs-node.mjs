@@ -89,7 +89,7 @@ async function linesOf(name, ask) {
   const bytes = read(traces);
   ask({ import: { start: { bytes: bytes.length } } });
   ask({ import: { chunk: { base64: bytes.toString('base64') } } });
-  ask({ import: { end_file: {} } });
+  ask({ import: { end_file: { name: 'traces' } } });
   return [`system drill ${hash(verdict)}`, `system import ${hash(ask({ import: { finish: {} } }))}`, ...judged(ask)];
 }
 

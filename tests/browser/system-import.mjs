@@ -108,6 +108,13 @@ await withBook(process.argv[2], (/** @type {string} */ base) =>
     const failure = line('ads', 1, 2, 1e6).replace('"kind":2', '"kind":2,"status":{"code":2}');
     const warned = await choose(file('survived.jsonl', line('web', 1, 1, 5e6) + failure));
     check(warned.includes('Warning: The draft does not reproduce “GET /”'), `a wrong draft: ${warned}`);
+
+    const damaged = file('damaged.jsonl', line('web', 1, 1, 5e6) + '{"resourceSp\n' + line('web', 2, 1, 5e6));
+    const skipped = await choose(damaged, file('empty.json', ''));
+    check(
+      skipped.includes('from 2 requests') && /\.json \(empty\).* line 2 of damaged\.jsonl/.test(skipped),
+      `a damaged line and an empty file: ${skipped}`,
+    );
     const problems = [...(await violations(page, 'own-system')), ...page.complaints];
     check(problems.length === 0, problems.join('; '));
     check(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), 'wider than the screen');

@@ -43,7 +43,7 @@ async function draftFrom(files, progress, signal) {
         await step({ chunk: { base64: await base64Of(chunk) } });
         progress.value += chunk.size;
       }
-      await step({ end_file: {} });
+      await step({ end_file: { name: file.name } });
     } catch (error) {
       throw new Error(`${file.name}: ${/** @type {Error} */ (error).message}`, { cause: error });
     }

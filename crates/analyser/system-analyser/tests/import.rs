@@ -1,5 +1,7 @@
 //! End-to-end tests of `cargo learn system import`.
 
+use base64::prelude::{BASE64_STANDARD, Engine};
+use serde_json::{Value, json};
 use std::fs::{self, File};
 use std::path::Path;
 use std::process::Command;
@@ -72,12 +74,43 @@ fn a_refusal_names_its_cause_and_writes_nothing() {
         .unwrap();
     for (file, cause) in [
         ("missing.json", "cannot read missing.json"),
-        ("page.json", "cannot import page.json: the file is not JSON"),
         ("huge.json", "cannot import 201 MB: the limit is 200 MB"),
     ] {
         run(folder, &["import", "web.json", file], 2, cause);
     }
+    run(folder, &["import", "page.json"], 2, "page.json: the file is not JSON");
     assert_eq!(fs::read_dir(folder).unwrap().count(), 3);
+}
+
+#[test]
+fn the_terminal_and_the_page_skip_the_same_lines_and_files() {
+    let folder = tempfile::tempdir().unwrap();
+    let folder = folder.path();
+    fs::create_dir(folder.join("traces")).unwrap();
+    let damaged = format!("{WEB}\n{}\n{CART}\n", &CART[..40]);
+    let mut page = system_analyser::Page::default();
+    let mut step = |step: Value| page.handle(&json!({ "import": step }).to_string());
+    for (name, text) in [("a.jsonl", damaged.as_str()), ("b.jsonl", "")] {
+        fs::write(folder.join("traces").join(name), text).unwrap();
+        step(json!({ "chunk": { "base64": BASE64_STANDARD.encode(text) } }));
+        step(json!({ "end_file": { "name": name } }));
+    }
+    let draft: Value = serde_json::from_str(&step(json!({ "finish": {} }))).unwrap();
+    let notes = [
+        "Skipped 1 file: b.jsonl (empty).",
+        "Skipped 1 unreadable line: line 2 of a.jsonl.",
+    ];
+    assert_eq!(draft["notes"], json!(notes));
+    run(folder, &["import", "traces"], 0, &notes.join("\n"));
+    assert_eq!(draft["text"], fs::read_to_string(folder.join("imported.toml")).unwrap());
+
+    fs::write(folder.join("b.jsonl"), WEB).unwrap();
+    run(
+        folder,
+        &["import", "b.jsonl", "traces/b.jsonl"],
+        0,
+        "Skipped 1 file: traces/b.jsonl (empty).",
+    );
 }
 
 #[test]

@@ -9,11 +9,13 @@ mod text;
 use crate::calls::CallStats;
 use crate::model::{Handler, Model, Route};
 use crate::request::Component;
+use crate::skipped::Note;
 use crate::span::Spans;
 use crate::{Draft, TracedRoute};
 use latency::Samples;
 use std::collections::BTreeMap;
-use text::{Toml, counted, grouped, percentage, period, quoted, rounded, time};
+use text::{Toml, percentage, period, quoted, rounded, time};
+pub(crate) use text::{counted, grouped};
 
 const ASSUMPTIONS: &str = "Traces do not show the true request rate, the SLO, replicas, concurrency, timeouts or \
     prices. Replace every value marked ASSUMED before you trust a verdict. The assumed capacity is generous, so that \
@@ -48,7 +50,7 @@ const STORES: [&str; 10] = [
     "elastic",
 ];
 
-pub(crate) fn write(model: &Model, spans: &Spans) -> Draft {
+pub(crate) fn write(model: &Model, spans: &Spans, skipped: &[Note]) -> Draft {
     let components = model.components();
     let labels = labels::of_components(&components, &spans.names);
     let summary = format!(
@@ -64,9 +66,10 @@ pub(crate) fn write(model: &Model, spans: &Spans) -> Draft {
     writer
         .toml
         .paragraph(&format!("A draft imported from traces: {summary}."));
+    let counts: Vec<String> = skipped.iter().map(|note| format!("{}.", note.summary)).collect();
     for paragraph in [ASSUMPTIONS, QUEUEING]
         .into_iter()
-        .chain(notes.iter().map(String::as_str))
+        .chain(counts.iter().chain(&notes).map(String::as_str))
     {
         writer.toml.paragraph(paragraph);
     }
@@ -77,7 +80,8 @@ pub(crate) fn write(model: &Model, spans: &Spans) -> Draft {
     if model.routes.len() > 1 {
         writer.routes(&route_names);
     }
-    // Added last, because the text must not reveal addresses.
+    // Added last, because the text must not reveal file names or addresses.
+    notes.splice(..0, skipped.iter().map(Note::with_names));
     notes.extend(notes::addresses(&labels, &spans.names));
     Draft {
         text: writer.toml.0,

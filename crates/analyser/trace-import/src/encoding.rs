@@ -23,8 +23,8 @@ pub(crate) enum Decoder {
 }
 
 impl Decoder {
-    /// Returns the file's decoder and the text of `head`, if that looks like JSON.
-    pub(crate) fn detect(head: &[u8]) -> Result<(Decoder, Vec<u8>), Error> {
+    /// Decodes `head` into `text`. Returns the file's decoder, and what the file seems to be if it has no spans.
+    pub(crate) fn detect(head: &[u8], text: &mut Vec<u8>) -> Result<(Decoder, Option<Error>), Error> {
         if let Some((_, format)) = ARCHIVES.iter().find(|(magic, _)| head.starts_with(magic)) {
             return Err(Error::Compressed(format));
         }
@@ -36,10 +36,11 @@ impl Decoder {
             [0, b'{' | b'[', 0, ..] => (utf16(u16::from_be_bytes), head),
             [0xef, 0xbb, 0xbf, body @ ..] | body => (Decoder::Utf8, body),
         };
-        let mut text = Vec::new();
-        decoder.decode(body, &mut text);
-        check_is_json(&text[..text.len().min(HEAD_BYTES)])?;
-        Ok((decoder, text))
+        let (start, rest) = body.split_at(body.len().min(HEAD_BYTES - (head.len() - body.len())));
+        decoder.decode(start, text);
+        let suspicion = suspect(text);
+        decoder.decode(rest, text);
+        Ok((decoder, suspicion))
     }
 
     pub(crate) fn decode(&mut self, chunk: &[u8], text: &mut Vec<u8>) {
@@ -54,22 +55,18 @@ impl Decoder {
     }
 }
 
-fn check_is_json(head: &[u8]) -> Result<(), Error> {
-    if head.iter().any(|byte| *byte < b' ' && !b"\t\n\r\x1b".contains(byte)) {
-        return Err(Error::Binary);
+/// This is not a verdict, because a damaged line may be followed by good ones.
+fn suspect(head: &[u8]) -> Option<Error> {
+    if head.iter().any(|byte| *byte < b' ' && !b"\0\t\n\r\x1b".contains(byte)) {
+        return Some(Error::Binary);
     }
-    let text = String::from_utf8_lossy(head);
     let is_table = |line: &str| {
         ["[load]", "[component.", "[part."]
             .iter()
             .any(|table| line.starts_with(table))
     };
-    if text.lines().any(is_table) {
-        return Err(Error::Description);
-    }
-    let mut start = text.chars().filter(|c| !c.is_whitespace());
-    match (start.next(), start.next()) {
-        (None, _) | (Some('{'), _) | (Some('['), None | Some('{' | '[' | ']')) => Ok(()),
-        _ => Err(Error::NotJson),
-    }
+    String::from_utf8_lossy(head)
+        .lines()
+        .any(is_table)
+        .then_some(Error::Description)
 }

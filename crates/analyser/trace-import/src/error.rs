@@ -1,16 +1,19 @@
 //! The reasons for refusing input.
 
+use crate::draft::grouped;
 use std::fmt;
 
 const FORMATS: &str = "export the traces as OTLP JSON, Jaeger JSON or Zipkin v2 JSON";
 
-/// Why traces could not be imported. The message says what to do, and follows the file's name.
+/// Why traces could not be imported. The message says what to do. One that is about a single file follows its name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
     /// The files exceed [`MAX_BYTES`](crate::MAX_BYTES).
     TooLarge,
     /// The files have more spans than fit in memory.
     TooManySpans,
+    /// The file goes on for too long without a span.
+    NoEarlySpans,
     /// The file has no content.
     Empty,
     /// The file is an archive in the named format.
@@ -28,16 +31,64 @@ pub enum Error {
         /// The parser's message.
         what: String,
     },
-    /// The file ends inside its first JSON document.
+    /// The file ends inside a JSON document.
     Incomplete,
+    /// More than half of the file's lines are unreadable. JSON that spans lines counts as one.
+    MostlyBroken {
+        /// The number of unreadable lines.
+        broken: usize,
+        /// The number of lines.
+        total: usize,
+        /// The first unreadable line, starting at 1.
+        first_line: usize,
+    },
+    /// The file is a JSON log, whose spans are inside the string with this key.
+    Quoted(String),
     /// The file holds the named kind of data instead of spans.
     OtherData(&'static str),
     /// The file is a search result that lists traces without their spans.
     Summaries,
     /// The file is JSON without any recognisable span.
     NoSpans,
+    /// Too many of the files had to be skipped.
+    UnusableFiles {
+        /// The number of skipped files.
+        count: usize,
+        /// The number of files.
+        total: usize,
+        /// The names of the first few, and what is wrong with each.
+        first: Vec<(String, Error)>,
+    },
     /// No span is the start of a usable request.
     NoRequests,
+}
+
+impl Error {
+    /// Whether traces may be lost by skipping a file for this reason.
+    pub(crate) fn may_hide_traces(&self) -> bool {
+        !matches!(
+            self,
+            Error::Empty | Error::Description | Error::Summaries | Error::NoSpans | Error::OtherData(_)
+        )
+    }
+
+    /// Why a file was skipped, in a few words.
+    pub(crate) fn reason(&self) -> String {
+        match self {
+            Error::Empty => "empty".into(),
+            Error::Compressed(format) => format!("compressed with {format}; decompress it first"),
+            Error::Binary => "binary, perhaps protobuf; export it as JSON".into(),
+            Error::NotJson => "not JSON".into(),
+            Error::Description => "a system description".into(),
+            Error::Syntax { line, .. } => format!("line {line} is not valid JSON"),
+            Error::Incomplete => "cut off".into(),
+            Error::MostlyBroken { .. } => "mostly unreadable".into(),
+            Error::OtherData(what) => (*what).into(),
+            Error::Summaries => "only summaries of traces".into(),
+            Error::NoSpans => "no spans".into(),
+            _ => self.to_string(),
+        }
+    }
 }
 
 impl fmt::Display for Error {
@@ -56,6 +107,11 @@ impl fmt::Display for Error {
                     crate::span::MAX_SPANS / 1_000_000
                 )
             }
+            Error::NoEarlySpans => write!(
+                f,
+                "found no span in the first {} MB of the file; leave it out, or keep only its lines with spans",
+                crate::records::MAX_BYTES_WITHOUT_SPANS >> 20
+            ),
             Error::Empty => write!(f, "the file is empty; {FORMATS}"),
             Error::Compressed(format) => write!(f, "the file is compressed ({format}); decompress it first"),
             Error::Binary => write!(f, "the file is binary, perhaps protobuf; {FORMATS}"),
@@ -66,6 +122,28 @@ impl fmt::Display for Error {
                 f,
                 "the file ends in the middle of its JSON; export or download it again"
             ),
+            Error::MostlyBroken { broken, total, first_line } => write!(
+                f,
+                "{} of {} lines are not valid JSON, starting with line {first_line}; export the file again, or remove \
+                 those lines",
+                grouped(*broken),
+                grouped(*total)
+            ),
+            Error::Quoted(key) => write!(
+                f,
+                "the file is a JSON log with spans inside its “{key}” strings; extract those first, for example with `jq -r`"
+            ),
+            Error::UnusableFiles { count, total, first } => {
+                let causes = Vec::from_iter(first.iter().map(|(name, error)| format!("{name}: {error}"))).join(". ");
+                match (grouped(*count), grouped(*total)) {
+                    _ if *total == 1 => f.write_str(&causes),
+                    (count, total) if count == total => write!(f, "none of the {total} files can be used. {causes}"),
+                    (count, total) => write!(
+                        f,
+                        "{count} of the {total} files cannot be used; fix them or leave them out. {causes}"
+                    ),
+                }
+            }
             Error::OtherData(what) => write!(f, "the file contains {what}; {FORMATS}"),
             Error::Summaries => write!(
                 f,

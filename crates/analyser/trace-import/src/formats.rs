@@ -8,7 +8,7 @@ mod fields;
 
 use crate::Error;
 use crate::links::{Link, SpanKey};
-use crate::names::Name;
+use crate::names::{Name, printable};
 use crate::span::{SpanKind, Spans};
 use fields::{SpanFields, parse_id};
 use json_event_parser::JsonEvent;
@@ -18,7 +18,7 @@ use std::mem::take;
 /// What a JSON object represents.
 #[derive(Clone, Copy, PartialEq)]
 enum Object {
-    /// An envelope, a Jaeger trace or a Zipkin span.
+    /// An envelope, a Jaeger trace, a Zipkin span, or the bare `ResourceSpans` of Java's `logging-otlp` exporter.
     Top,
     /// OTLP's spans from one process.
     ResourceSpans,
@@ -56,8 +56,8 @@ impl Object {
             (Top, "remoteEndpoint") => RemoteEndpoint,
             (Top, "tags") => Tags,
             (Top | ScopeSpans, "spans") => Span,
-            (ResourceSpans, "resource") => Resource,
-            (ResourceSpans, "scopeSpans" | "scope_spans" | "instrumentationLibrarySpans") => ScopeSpans,
+            (Top | ResourceSpans, "resource") => Resource,
+            (Top | ResourceSpans, "scopeSpans" | "scope_spans" | "instrumentationLibrarySpans") => ScopeSpans,
             (Resource, "attributes") => ResourceAttribute,
             (Span, "attributes" | "tags") => Attribute,
             (Span, "status") => Status,
@@ -87,7 +87,8 @@ pub(crate) struct SpanReader {
     process_services: HashMap<Name, Name>,
     /// The index and process id of each span in the current Jaeger trace.
     span_processes: Vec<(usize, Name)>,
-    other_data: Option<Error>,
+    /// What the JSON holds instead of spans.
+    pub(crate) other_data: Option<Error>,
 }
 
 impl SpanReader {
@@ -106,10 +107,6 @@ impl SpanReader {
         Ok(())
     }
 
-    pub(crate) fn why_no_spans(&self) -> Error {
-        self.other_data.clone().unwrap_or(Error::NoSpans)
-    }
-
     fn read_key(&mut self, key: &str, spans: &mut Spans) -> Result<(), Error> {
         let Some((object, child)) = self.stack.last_mut().filter(|(object, _)| *object != Object::Ignored) else {
             return Ok(());
@@ -117,8 +114,10 @@ impl SpanReader {
         *child = object.child(key);
         key.clone_into(&mut self.key);
         match (*object, key) {
-            (Object::Top, "resourceLogs") => self.other_data = Some(Error::OtherData("OpenTelemetry logs, not traces")),
-            (Object::Top, "resourceMetrics") => {
+            (Object::Top, "resourceLogs" | "scopeLogs") => {
+                self.other_data = Some(Error::OtherData("OpenTelemetry logs, not traces"))
+            }
+            (Object::Top, "resourceMetrics" | "scopeMetrics") => {
                 self.other_data = Some(Error::OtherData("OpenTelemetry metrics, not traces"))
             }
             (Object::Top, "binaryAnnotations") => return Err(Error::OtherData("spans in Zipkin's old v1 format")),
@@ -133,7 +132,8 @@ impl SpanReader {
         let object = self.stack.last().map_or(Object::Top, |(_, child)| *child);
         self.stack.push((object, Object::Ignored));
         match object {
-            Object::Top | Object::Span => self.span = SpanFields::default(),
+            Object::Top => (self.span, self.first_span) = (SpanFields::default(), spans.all.len()),
+            Object::Span => self.span = SpanFields::default(),
             Object::ResourceSpans => self.first_span = spans.all.len(),
             Object::Attribute | Object::ResourceAttribute | Object::Reference => {
                 self.pair.0.clear();
@@ -150,6 +150,7 @@ impl SpanReader {
         let names = &mut spans.names;
         match (object, self.key.as_str()) {
             (Ignored, _) | (_, "") => {}
+            (Top, key) if value.contains(r#""scopeSpans":"#) => self.other_data = Some(Error::Quoted(printable(key))),
             (Top | Span, key) => self.span.set_field(key, value, names),
             (Tags, key) => self.span.set_attribute(key, value, names),
             (Status, "code") => self.span.set_attribute("otel.status_code", value, names),
@@ -174,14 +175,12 @@ impl SpanReader {
             Object::Attribute => self.span.set_attribute(key, value, &mut spans.names),
             Object::ResourceAttribute if key == "service.name" => self.resource_service = spans.names.service(value),
             Object::Reference => self.span.add_reference(key, self.referenced),
-            Object::ResourceSpans => {
-                let service = take(&mut self.resource_service);
-                spans.all[self.first_span..]
-                    .iter_mut()
-                    .for_each(|span| span.service = service);
-            }
+            Object::ResourceSpans => self.name_resource_spans(spans),
             Object::Span => self.emit(spans)?,
             Object::Top => {
+                if !self.resource_service.is_none() {
+                    self.name_resource_spans(spans);
+                }
                 self.emit(spans)?;
                 let services = take(&mut self.process_services);
                 for (index, process) in self.span_processes.drain(..) {
@@ -192,6 +191,13 @@ impl SpanReader {
             _ => {}
         }
         Ok(())
+    }
+
+    fn name_resource_spans(&mut self, spans: &mut Spans) {
+        let service = take(&mut self.resource_service);
+        for span in &mut spans.all[self.first_span..] {
+            span.service = service;
+        }
     }
 
     fn emit(&mut self, spans: &mut Spans) -> Result<(), Error> {

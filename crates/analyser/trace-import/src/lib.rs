@@ -1,13 +1,14 @@
 //! Drafts a system description from distributed traces: OTLP JSON and JSON Lines, Jaeger JSON and Zipkin v2.
 //!
 //! Files are streamed, and each span is reduced to 72 bytes. The spans of one trace may be spread across lines and
-//! files, so nothing is inferred until all of them have been read.
+//! files, so nothing is inferred until all of them have been read. An unreadable line or file is skipped with a note,
+//! unless most of the input is unreadable.
 //!
 //! ```
 //! let mut importer = trace_import::Importer::default();
 //! importer.feed(br#"[{"traceId": "a1", "id": "b2", "name": "GET /", "timestamp": 1000, "#)?;
 //! importer.feed(br#""duration": 8000, "localEndpoint": {"serviceName": "web"}}]"#)?;
-//! importer.end_file()?;
+//! importer.end_file("traces.json")?;
 //! assert!(importer.finish()?.text.contains("[component.web]"));
 //! # Ok::<(), trace_import::Error>(())
 //! ```
@@ -21,12 +22,16 @@ mod formats;
 mod links;
 mod model;
 mod names;
+mod records;
 mod request;
+mod skipped;
 mod span;
 mod stream;
 mod survey;
+mod tally;
 
 pub use error::Error;
+use skipped::Skipped;
 use span::Spans;
 use stream::Stream;
 
@@ -40,9 +45,11 @@ const MAX_DRAFT_BYTES: usize = 900_000;
 #[derive(Default)]
 pub struct Importer {
     spans: Spans,
-    file: Stream,
+    /// `None` between files.
+    file: Option<Stream>,
+    file_bytes: u64,
     bytes: u64,
-    cut_off_files: usize,
+    skipped: Skipped,
 }
 
 /// The result of an import.
@@ -52,7 +59,7 @@ pub struct Draft {
     pub text: String,
     /// What was found, such as "6 components and 1 route from 1 request (40 spans)".
     pub summary: String,
-    /// What was merged, split or left out, in complete sentences. The text repeats all but the one with addresses.
+    /// What was merged, split or left out, in complete sentences. The text repeats them without addresses or file names.
     pub notes: Vec<String>,
     /// Names the routes that look like health checks or metrics scrapes, if any do.
     pub probe_warning: Option<String>,
@@ -86,37 +93,42 @@ impl Importer {
     /// Reads the next chunk of the current file.
     ///
     /// # Errors
-    /// If the file is not JSON or evidently holds no traces, or a limit is exceeded.
+    /// If a limit is exceeded.
     pub fn feed(&mut self, chunk: &[u8]) -> Result<(), Error> {
         self.bytes += chunk.len() as u64;
         check_size(self.bytes)?;
-        self.file.feed(chunk, &mut self.spans)
+        self.file_bytes += chunk.len() as u64;
+        let file = self.file.get_or_insert_with(|| Stream::new(&self.spans));
+        file.feed(chunk, &mut self.spans)
     }
 
-    /// Ends the current file. The next chunk starts another.
+    /// Ends the current file, which messages call `name`. The next chunk starts another.
     ///
     /// # Errors
-    /// If the file is incomplete or has no spans.
-    pub fn end_file(&mut self) -> Result<(), Error> {
-        let ending = std::mem::take(&mut self.file).end(&mut self.spans)?;
-        self.cut_off_files += usize::from(ending == stream::Ending::CutOff);
+    /// If a limit is exceeded.
+    pub fn end_file(&mut self, name: &str) -> Result<(), Error> {
+        let file = self.file.take().unwrap_or_else(|| Stream::new(&self.spans));
+        let outcome = file.end(&mut self.spans)?;
+        self.skipped
+            .add_file(name, std::mem::take(&mut self.file_bytes), outcome);
         Ok(())
     }
 
     /// Writes the draft.
     ///
     /// # Errors
-    /// If the spans do not make up a single request.
+    /// If too many of the files were skipped, or the spans do not make up a single request.
     pub fn finish(mut self) -> Result<Draft, Error> {
+        self.skipped.check()?;
+        let skipped = self.skipped.notes();
         self.spans.sort_and_merge();
         let batches = links::follow(&mut self.spans);
         let tracer = request::Tracer::new(&self.spans);
         let mut max_routes = survey::MAX_ROUTES;
         loop {
             let mut model = model::Model::of(&tracer, &survey::Survey::of(&tracer, max_routes))?;
-            model.omissions.cut_off_files = self.cut_off_files;
             model.omissions.batches = batches;
-            let draft = draft::write(&model, &self.spans);
+            let draft = draft::write(&model, &self.spans, &skipped);
             if draft.text.len() <= MAX_DRAFT_BYTES || max_routes == 1 {
                 return Ok(draft);
             }

@@ -48,6 +48,17 @@ impl Names {
         name.0.checked_sub(1).map_or("", |index| &self.texts[index as usize])
     }
 
+    pub(crate) fn count(&self) -> usize {
+        self.texts.len()
+    }
+
+    /// Forgets all but the first `count` names.
+    pub(crate) fn truncate(&mut self, count: usize) {
+        for text in self.texts.drain(count..) {
+            self.ids.remove(&text);
+        }
+    }
+
     fn intern(&mut self, text: &str, limit: usize) -> Name {
         if text.is_empty() {
             return Name::default();

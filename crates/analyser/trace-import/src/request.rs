@@ -103,7 +103,6 @@ pub(crate) struct Request {
 /// What was left out of the draft.
 #[derive(Clone, Default)]
 pub(crate) struct Omissions {
-    pub(crate) cut_off_files: usize,
     pub(crate) untimed_spans: usize,
     /// Consumer spans of which only the first link was followed.
     pub(crate) batches: usize,

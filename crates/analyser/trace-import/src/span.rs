@@ -113,7 +113,30 @@ pub(crate) struct Spans {
     pub(crate) names: Names,
 }
 
+/// How much [`Spans`] held at some point.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Mark {
+    spans: usize,
+    links: usize,
+    names: usize,
+}
+
 impl Spans {
+    pub(crate) fn mark(&self) -> Mark {
+        Mark { spans: self.all.len(), links: self.links.len(), names: self.names.count() }
+    }
+
+    pub(crate) fn has_grown_since(&self, mark: Mark) -> bool {
+        self.all.len() > mark.spans
+    }
+
+    /// Forgets everything that was read after `mark`.
+    pub(crate) fn roll_back(&mut self, mark: Mark) {
+        self.all.truncate(mark.spans);
+        self.links.truncate(mark.links);
+        self.names.truncate(mark.names);
+    }
+
     pub(crate) fn push(&mut self, span: Span) -> Result<(), Error> {
         if self.all.len() == MAX_SPANS {
             return Err(Error::TooManySpans);

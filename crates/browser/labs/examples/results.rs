@@ -85,7 +85,7 @@ fn import_hash(file: &Path) -> Result<String, String> {
     let mut import = |step: Value| page.handle(&json!({"import": step}).to_string());
     import(json!({"start": {"bytes": traces.len()}}));
     import(json!({"chunk": {"base64": BASE64_STANDARD.encode(traces)}}));
-    import(json!({"end_file": {}}));
+    import(json!({"end_file": {"name": "traces"}}));
     hash_with("/text", &import(json!({"finish": {}})))
 }
 

@@ -5,6 +5,8 @@ use anyhow::{Context, Result, ensure};
 use cli_support::term::{Term, Tone, say};
 use cli_support::{Outcome, files};
 use indicatif::ProgressBar;
+use std::collections::BTreeMap;
+use std::ffi::OsStr;
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -22,8 +24,8 @@ pub(crate) const USAGE_EXAMPLES: &str = "Examples:
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
-    /// Traces in OTLP JSON or JSON Lines, Jaeger JSON or Zipkin v2 JSON, up to 200 MB in total. A folder stands for
-    /// the .json, .jsonl and .ndjson files in it
+    /// Traces in OTLP JSON or JSON Lines, Jaeger JSON or Zipkin v2 JSON, or a log from Java's logging-otlp exporter, up
+    /// to 200 MB in total. A folder stands for the .json, .jsonl and .ndjson files in it
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Where to write the draft; never overwrites a file (default: imported.toml, or imported-2.toml and so on)
@@ -121,19 +123,30 @@ fn import(paths: &[PathBuf]) -> Result<Draft> {
     trace_import::check_size(bytes).with_context(|| format!("cannot import {} MB", bytes.div_ceil(1 << 20)))?;
     let bar = progress::bar("Reading traces {wide_bar} {percent}%");
     bar.set_length(bytes);
+    let mut names = BTreeMap::new();
+    for path in paths {
+        *names.entry(path.file_name()).or_default() += 1;
+    }
     let mut importer = Importer::default();
     for path in paths {
-        read(path, &mut importer, &bar).with_context(|| format!("cannot import {}", path.display()))?;
+        read(path, &short_name(path, &names), &mut importer, &bar)
+            .with_context(|| format!("cannot import {}", path.display()))?;
     }
     importer.finish().context("cannot import the traces")
 }
 
-fn read(path: &Path, importer: &mut Importer, bar: &ProgressBar) -> Result<()> {
+/// The file's name, as on the page, unless another file has the same one. `names` counts the files with each name.
+fn short_name(path: &Path, names: &BTreeMap<Option<&OsStr>, usize>) -> String {
+    let name = path.file_name().filter(|name| names[&Some(*name)] == 1);
+    name.unwrap_or(path.as_os_str()).to_string_lossy().into()
+}
+
+fn read(path: &Path, name: &str, importer: &mut Importer, bar: &ProgressBar) -> Result<()> {
     let mut file = bar.wrap_read(File::open(path)?);
     let mut chunk = vec![0; CHUNK_BYTES];
     loop {
         match file.read(&mut chunk)? {
-            0 => return Ok(importer.end_file()?),
+            0 => return Ok(importer.end_file(name)?),
             length => importer.feed(&chunk[..length])?,
         }
     }

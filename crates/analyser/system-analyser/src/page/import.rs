@@ -18,7 +18,10 @@ pub(super) enum Step {
     Chunk {
         base64: String,
     },
-    EndFile {},
+    /// `name` is what the notes call the file.
+    EndFile {
+        name: String,
+    },
     /// Returns the draft's `text`, a `summary` and `notes`, and the self-check's result (`check`) and `warnings`.
     Finish {},
 }
@@ -30,7 +33,7 @@ pub(super) fn handle(step: Step, importer: &mut Importer) -> Result<Value, Strin
             trace_import::check_size(bytes)
         }
         Step::Chunk { base64 } => importer.feed(&STANDARD.decode(base64).map_err(|error| error.to_string())?),
-        Step::EndFile {} => importer.end_file(),
+        Step::EndFile { name } => importer.end_file(&name),
         Step::Finish {} => {
             let draft = std::mem::take(importer).finish().map_err(|error| error.to_string())?;
             let check = SelfCheck::of(&draft);

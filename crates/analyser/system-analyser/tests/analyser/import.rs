@@ -13,7 +13,7 @@ use trace_import::{Draft, Error, Importer};
 fn draft(file: &[u8]) -> Result<Draft, Error> {
     let mut importer = Importer::default();
     importer.feed(file)?;
-    importer.end_file()?;
+    importer.end_file("traces.json")?;
     importer.finish()
 }
 

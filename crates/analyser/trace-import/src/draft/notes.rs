@@ -97,12 +97,6 @@ fn omitted(omissions: &Omissions) -> Vec<String> {
     );
     let notes = [
         (
-            omissions.cut_off_files,
-            "Ignored the incomplete last line of",
-            "file",
-            "",
-        ),
-        (
             omissions.untimed_spans,
             "Ignored",
             "span",

@@ -82,11 +82,11 @@ pub(super) fn percentage(part: usize, whole: usize) -> String {
 }
 
 /// "1 span" or "1,200 spans".
-pub(super) fn counted(count: usize, noun: &str) -> String {
+pub(crate) fn counted(count: usize, noun: &str) -> String {
     format!("{} {noun}{}", grouped(count), if count == 1 { "" } else { "s" })
 }
 
-pub(super) fn grouped(count: usize) -> String {
+pub(crate) fn grouped(count: usize) -> String {
     match count {
         0..1_000 => count.to_string(),
         _ => format!("{},{:03}", grouped(count / 1_000), count % 1_000),

@@ -50,12 +50,12 @@ fn an_incomplete_last_line_is_ignored_with_a_note() {
     let text = sample();
     let draft = import(&text[..text.len() - 20]);
     assert_eq!(draft.summary, "2 components and 1 route from 19 requests (38 spans)");
-    assert_eq!(draft.notes, ["Ignored the incomplete last line of 1 file."]);
+    assert_eq!(draft.notes, ["Skipped 1 unreadable line: line 20 of 1.json."]);
 }
 
 #[test]
 fn refuses_what_is_not_a_trace() {
-    let cases: [(&[u8], Error); 13] = [
+    let cases: [(&[u8], Error); 12] = [
         (
             br#"{"traces":[{"traceID":"ab","rootServiceName":"web"}]}"#,
             Error::Summaries,
@@ -77,18 +77,23 @@ fn refuses_what_is_not_a_trace() {
             br#"{"resourceMetrics":[]}"#,
             Error::OtherData("OpenTelemetry metrics, not traces"),
         ),
-        (br#"[{"traceId":"a","id":"b"}]"#, Error::NoRequests),
     ];
     for (file, expected) in cases {
+        let expected = Error::UnusableFiles { count: 1, total: 1, first: vec![("1.json".into(), expected)] };
         assert_eq!(try_import(&[file], 5).unwrap_err(), expected, "{}", file.escape_ascii());
     }
+    let untimed = br#"[{"traceId":"a","id":"b"}]"#;
+    assert_eq!(try_import(&[untimed], 5).unwrap_err(), Error::NoRequests);
 }
 
 #[test]
 fn a_syntax_error_names_its_line() {
-    let text = format!("{}{{\"id\" 1}}\n", sample());
+    let text = format!("[{}{{\"id\" 1}}]", sample().replace('\n', ",\n "));
     let error = try_import(&[text.as_bytes()], 1_000).unwrap_err();
-    assert!(matches!(error, Error::Syntax { line: 21, .. }), "{error}");
+    assert!(
+        error.to_string().starts_with("1.json: line 21 is not valid JSON"),
+        "{error}"
+    );
     let nested = "[".repeat(10_000);
     assert!(matches!(
         try_import(&[nested.as_bytes()], 1_000),

@@ -38,7 +38,7 @@ fn reads_the_dialects_of_otlp() {
     let dialects = [
         format!("{{\"result\": {OTLP}}}"),
         format!("{{\"trace\": {OTLP}, \"metrics\": {{}}}}"),
-        format!("{{\"resourceMetrics\": []}}\n{OTLP}\n{{\"resourceLogs\": []}}"),
+        format!("{{\"resourceMetrics\": []}}{OTLP}{{\"resourceLogs\": []}}"),
         OTLP.replace("resourceSpans", "batches")
             .replace("scopeSpans", "instrumentationLibrarySpans"),
         OTLP.replace("000102030405060708090A0B0C0D0E0F", "AAECAwQFBgcICQoLDA0ODw==")

@@ -1,8 +1,10 @@
 //! Helpers for building small traces. `system-analyser` tests that the drafts are valid and simulate correctly.
 
+mod damage;
 mod files;
 mod formats;
 mod inference;
+mod java;
 mod links;
 mod lookalikes;
 mod probes;
@@ -10,11 +12,12 @@ mod sampling;
 
 use trace_import::{Draft, Error, Importer};
 
+/// The files are called `1.json`, `2.json` and so on.
 fn try_import(files: &[&[u8]], chunk_bytes: usize) -> Result<Draft, Error> {
     let mut importer = Importer::default();
-    for file in files {
+    for (number, file) in (1..).zip(files) {
         file.chunks(chunk_bytes).try_for_each(|chunk| importer.feed(chunk))?;
-        importer.end_file()?;
+        importer.end_file(&format!("{number}.json"))?;
     }
     importer.finish()
 }

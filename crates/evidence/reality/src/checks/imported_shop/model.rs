@@ -19,7 +19,7 @@ const CALLS: &str = r#"calls = ["catalogue", "pricing"]"#;
 pub(super) fn import(traces: &[u8], settings: &mut Settings) -> Result<()> {
     let mut importer = trace_import::Importer::default();
     importer.feed(traces)?;
-    importer.end_file()?;
+    importer.end_file("the shop's traces")?;
     let draft = importer.finish()?;
     let (check, system) = (SelfCheck::of(&draft), system_analyser::read(&draft.text)?);
     let is_right = check.warnings.is_empty()
