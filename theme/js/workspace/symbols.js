@@ -10,7 +10,7 @@ const DECLARATIONS = [
 ];
 /** @type {Record<string, typeof DECLARATIONS>} */
 const MEMBERS = { struct: [['field', /^(\w+): (.+)/]], enum: [['variant', /^([A-Z]\w*)/]] };
-const BLOCK = /^(?:pub )?(struct|enum|trait|impl) (?:\w+ for )?(\w+).*\{\s*$/;
+const BLOCK = /^(?:pub(?:\(\w+\))? )?(struct|enum|trait|impl) (?:\w+ for )?(\w+).*\{\s*$/;
 /** A path such as `request.first`, `secs(3)` or `servers[i]`. */
 const PATH = String.raw`\w+(?:\([^()]*\)|\[[^[\]]*\]|\s*\.\w+|::\w+)*`;
 const MAX_PATH_LENGTH = 200;
@@ -22,7 +22,7 @@ export function declaredIn(source) {
   for (const line of source.split('\n')) {
     const signature = line
       .trim()
-      .replace(/^pub |\s*\/\/.*/g, '')
+      .replace(/^pub(?:\(\w+\))? |\s*\/\/.*/g, '')
       .replace(/\s*[,;{]$/, '');
     if (line.trim().startsWith('///')) comment += `${line.trim().slice(4)}\n`;
     if (!signature || signature.startsWith('#[')) continue;

@@ -26,6 +26,7 @@ pub type HostFormatter = fn(&Value, &mut fmt::Formatter<'_>) -> fmt::Result;
 pub struct Host {
     definitions: Definitions,
     path: String,
+    program_module: Option<String>,
     pub(crate) scope: Scope,
 }
 
@@ -33,7 +34,12 @@ impl Host {
     /// An empty module with a path such as `designs::retry_storm`.
     pub fn new(path: &str) -> Host {
         let (definitions, scope) = library::prelude();
-        Host { definitions, path: path.into(), scope }
+        Host { definitions, path: path.into(), program_module: None, scope }
+    }
+
+    /// Says that a program is the module `crate::NAME`, so that it can refer to its own items by that path.
+    pub fn set_program_module(&mut self, name: &str) {
+        self.program_module = Some(name.into());
     }
 
     /// Declares structs, enums, type aliases and traits.
@@ -124,6 +130,7 @@ impl Host {
     pub(crate) fn environment(&self) -> (Definitions, Scope) {
         let mut definitions = self.definitions.clone();
         let mut scope = self.scope.prelude();
+        scope.module_name = self.program_module.clone();
         definitions.host_module = definitions.add_module(&mut scope, &self.path);
         let items = self
             .scope

@@ -30,7 +30,7 @@ impl Program {
     fn check(host: &Host, source: &str) -> Result<Program> {
         let (file, tokens) = source::parse(source)?;
         let mut others = Vec::new();
-        match source::screen(tokens.clone()).and_then(|()| Program::build(host, &file, &mut others)) {
+        match source::screen(&file, tokens.clone()).and_then(|()| Program::build(host, &file, &mut others)) {
             Err(first) if first.is_limitation() => {
                 let (definitions, scope) = host.environment();
                 others.extend(gaps::survey(&definitions, &scope, tokens));

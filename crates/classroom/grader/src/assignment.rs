@@ -327,7 +327,9 @@ impl Assignment {
             Task::Step(at) => {
                 let result = self.code(at, &exercise)?;
                 let has_modules = answer.export.is_some_and(|export| export.has_whole_crate(&item.folder));
-                if matches!(result.state, State::Fails | State::DoesNotCompile) && !has_modules && answer.uses_modules()
+                if matches!(result.state, State::Fails | State::DoesNotCompile)
+                    && !has_modules
+                    && answer.uses_modules(item)
                 {
                     let why = format!(
                         "{} uses modules that may be missing. Ask for the whole src/ folder in one export.",

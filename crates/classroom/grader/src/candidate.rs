@@ -123,14 +123,17 @@ impl Candidate<'_> {
 
     /// Everything that its verdict depends on: its contents, and the modules that it uses.
     fn code(&self, item: &Item) -> (&Bytes, Vec<(&String, &Bytes)>) {
-        let export = self.export.filter(|_| self.uses_modules());
+        let export = self.export.filter(|_| self.uses_modules(item));
         let modules = export.into_iter().flat_map(|export| export.sources(&item.folder));
         (&self.contents, modules.collect())
     }
 
     /// Whether its code needs another file.
-    pub(crate) fn uses_modules(&self) -> bool {
+    pub(crate) fn uses_modules(&self, item: &Item) -> bool {
+        // An editor may refer to the file's own items by their full path.
+        let own_module = format!("::{}::", item.file.trim_start_matches("src/").trim_end_matches(".rs"));
         let uses = |line: &str| {
+            let line = line.replace(&own_module, " ");
             line.contains("crate::")
                 || line.contains("super::step")
                 || (line.contains("mod ") && line.trim_end().ends_with(';'))

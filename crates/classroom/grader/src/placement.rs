@@ -117,7 +117,8 @@ fn is_only_rust(text: &str) -> bool {
         .lines()
         .map(str::trim)
         .filter(|line| !line.is_empty() && !line.starts_with("//"));
-    code.next().is_some_and(|line| line.starts_with("use ")) && code.next_back() == Some("}") && !text.contains("\n```")
+    let is_start = |line: &str| ["use ", "#![", "#["].iter().any(|start| line.starts_with(start));
+    code.next().is_some_and(is_start) && code.next_back() == Some("}") && !text.contains("\n```")
 }
 
 impl Clues<'_> {
@@ -193,7 +194,22 @@ impl Clues<'_> {
             Format::Other => item.signature.is_in_prose(&self.squeezed),
             _ => item.signature.is_in_code(&self.squeezed),
         };
-        match self.identifies("usedesigns::", |rest| rest.trim_start_matches('{').starts_with(&module)) {
+        // An editor may merge imports, as in `use designs::{self, photo_store::Attack};`.
+        let imports_module = |rest: &str| {
+            // Stopping at the next label keeps the search linear.
+            let tree = rest
+                .split("designs::")
+                .flat_map(|text| text.split(';'))
+                .next()
+                .unwrap_or_default();
+            tree.split(['{', ',']).any(|path| path.starts_with(&module))
+        };
+        match ["usedesigns::", "use::designs::", "use{designs::"]
+            .map(|label| self.identifies(label, imports_module))
+            .into_iter()
+            .max()
+            .flatten()
+        {
             Some(Fit::No) => Fit::No,
             _ if is_test || !has_answer => Fit::No,
             fit => fit.unwrap_or(is_at_home.min(Fit::Maybe)),

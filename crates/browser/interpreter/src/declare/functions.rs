@@ -120,12 +120,23 @@ impl Declarer<'_> {
     }
 
     fn implemented_trait(&self, path: &syn::Path) -> Result<Item> {
-        // A trait that is named by a longer path might not be in scope for calls to its methods.
-        if let Some(name) = path.get_ident()
-            && Trait::derivable(&name.to_string()).is_none_or(|known| known == Trait::Default)
-            && let (item @ (Item::Trait(_) | Item::DefaultTrait), None) = self.resolver(None).path(path)?
-        {
-            return Ok(item);
+        match self.resolver(None).path(path) {
+            // The checker assumes that an implemented trait's methods can be called.
+            Ok((item @ (Item::Trait(_) | Item::DefaultTrait), None)) if self.scope.has_trait(&item) => return Ok(item),
+            Ok((Item::Trait(_), None)) => {
+                return unsupported(
+                    at(path),
+                    "implementing a trait that is not imported; add it to the `use` line",
+                );
+            }
+            Err(error)
+                if path
+                    .get_ident()
+                    .is_some_and(|name| Trait::derivable(&name.to_string()).is_none()) =>
+            {
+                return Err(error);
+            }
+            _ => {}
         }
         unsupported(at(path), gaps::OTHER_TRAIT)
     }

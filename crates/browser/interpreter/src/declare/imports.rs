@@ -1,90 +1,202 @@
 //! `use` declarations.
 
 use super::{Declarer, Item};
-use crate::error::{Result, at, unsupported};
+use crate::error::{Position, Result, at, unsupported};
 use crate::spelling::suggestion;
-use crate::types::Type;
+use crate::types::{Head, IntType, Type};
+use std::collections::BTreeSet;
+
+/// Each pass resolves one more level of imports that start with a name from another import.
+const PASSES: usize = 8;
+
+/// One leaf of a `use` tree.
+struct Import<'s> {
+    /// Whether the path starts with `::`.
+    is_global: bool,
+    path: Vec<&'s syn::Ident>,
+    leaf: Leaf<'s>,
+    position: Position,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Leaf<'s> {
+    /// `path` or `path as name`, with the name that it defines.
+    Item(&'s syn::Ident),
+    /// `path::{self}` or `path::{self as name}`.
+    Parent(&'s syn::Ident),
+    All,
+    /// `path::{}`, which removing unused imports can leave.
+    Nothing,
+}
 
 impl Declarer<'_> {
+    /// The order makes no difference, and rustfmt puts `use Step::*` before the import of `Step`.
     pub(super) fn imports<'s>(&mut self, items: impl Iterator<Item = &'s syn::Item>) -> Result<()> {
+        let mut pending = Vec::new();
         for item in items {
             let syn::Item::Use(import) = item else { continue };
-            if import.leading_colon.is_some() || !matches!(import.vis, syn::Visibility::Inherited) {
-                return unsupported(at(&import.use_token), "`pub use`, or a path that starts with `::`");
+            if !matches!(import.vis, syn::Visibility::Inherited) {
+                return unsupported(at(&import.use_token), "`pub use`; remove the `pub`");
             }
-            self.import(&import.tree, None)?;
+            flatten(&import.tree, import.leading_colon.is_some(), &[], false, &mut pending)?;
         }
-        Ok(())
-    }
-
-    /// `parent` is the module or enum that the path has reached so far.
-    fn import(&mut self, tree: &syn::UseTree, parent: Option<&Item>) -> Result<()> {
-        let (name, alias) = match tree {
-            syn::UseTree::Path(path) => return self.import_from(path, parent),
-            syn::UseTree::Group(group) => return group.items.iter().try_for_each(|tree| self.import(tree, parent)),
-            syn::UseTree::Glob(glob) => return self.import_all(glob, parent),
-            syn::UseTree::Name(name) => (&name.ident, &name.ident),
-            syn::UseTree::Rename(rename) => (&rename.ident, &rename.rename),
-        };
-        if parent.is_none() {
-            return unsupported(at(name), "importing a name without a path");
-        }
-        let item = self.importable(parent, name)?;
-        self.scope.define(&alias.to_string(), item, at(alias))
-    }
-
-    fn import_from(&mut self, path: &syn::UsePath, parent: Option<&Item>) -> Result<()> {
-        let item = self.importable(parent, &path.ident)?;
-        let (syn::UseTree::Group(group), Item::Module(_), Some(_)) = (&*path.tree, &item, parent) else {
-            return self.import(&path.tree, Some(&item));
-        };
-        group.items.iter().try_for_each(|tree| match tree {
-            syn::UseTree::Name(name) if name.ident == "self" => {
-                self.scope.define(&path.ident.to_string(), item.clone(), at(name))
+        for _ in 0..PASSES {
+            let awaited: BTreeSet<_> = pending.iter().filter_map(Import::new_name).collect();
+            let mut blocked = Vec::new();
+            for import in pending {
+                let root = import.path[self.resolver(None).own_module_prefix(&import.path)];
+                if awaited.contains(root) || self.root_of(&import).is_err() {
+                    blocked.push(import);
+                } else {
+                    self.import(&import)?;
+                }
             }
-            _ => self.import(tree, Some(&item)),
-        })
+            pending = blocked;
+        }
+        match pending.first() {
+            Some(import) => self
+                .root_of(import)
+                .and(unsupported(import.position, "this import; write its full path")),
+            None => Ok(()),
+        }
     }
 
-    fn importable(&self, parent: Option<&Item>, ident: &syn::Ident) -> Result<Item> {
+    /// The first item on an import's path, and the rest of the path.
+    fn root_of<'i, 's>(&self, import: &'i Import<'s>) -> Result<(Item, &'i [&'s syn::Ident])> {
+        let resolver = self.resolver(None);
+        if let Some((item, length)) = resolver.qualified_root(import.is_global, &import.path)? {
+            return Ok((item, &import.path[length..]));
+        }
+        let item = self.scope.get(&import.path[0].to_string()).cloned();
+        Ok((self.found(item, import.path[0])?, &import.path[1..]))
+    }
+
+    fn import(&mut self, import: &Import) -> Result<()> {
+        let (mut item, rest) = self.root_of(import)?;
+        let is_from_root = import.path[0] == "std" || import.path[0] == "core";
+        for ident in rest {
+            let name = ident.to_string();
+            item = match (&item, IntType::named(&name)) {
+                // Editors add `use std::u32;` for `u32::MAX`. The name goes on meaning the type.
+                (Item::Module(module), Some(int))
+                    if *module < self.defs.library_modules
+                        && rest.len() == 1
+                        && is_from_root
+                        && import.leaf == Leaf::Item(ident) =>
+                {
+                    Item::Type(Head::Int(int).plain())
+                }
+                (Item::Module(module), _) => self.resolver(None).module_member(*module, ident)?,
+                (Item::Type(ty), _) => {
+                    let variant = self.defs.variant_named(ty, &name).filter(|_| self.is_enum(ty));
+                    self.found(variant.map(|index| Item::Variant(ty.clone(), index)), ident)?
+                }
+                _ => self.found(None, ident)?,
+            };
+        }
+        let has_members = matches!(&item, Item::Module(_)) || matches!(&item, Item::Type(ty) if self.is_enum(ty));
+        match import.leaf {
+            Leaf::All => self.import_all(&item, import.position),
+            Leaf::Parent(_) | Leaf::Nothing if !has_members => {
+                unsupported(import.position, "importing from anything but a module or enum")
+            }
+            Leaf::Nothing => Ok(()),
+            Leaf::Item(name) | Leaf::Parent(name) if name == "_" => {
+                self.scope.unnamed.push(item);
+                Ok(())
+            }
+            Leaf::Item(name) | Leaf::Parent(name) => self.scope.define(&name.to_string(), item, import.position),
+        }
+    }
+
+    fn found(&self, item: Option<Item>, ident: &syn::Ident) -> Result<Item> {
         let name = ident.to_string();
-        let found = match parent {
-            None if name == "core" => return unsupported(at(ident), "`core`; write `std`"),
-            None => self.scope.get(&name).cloned(),
-            Some(Item::Module(module)) => return self.resolver(None).module_member(*module, ident),
-            Some(Item::Type(ty)) => self
-                .defs
-                .variant_named(ty, &name)
-                .map(|index| Item::Variant(ty.clone(), index)),
-            Some(_) => None,
+        let missing = || {
+            unsupported(
+                at(ident),
+                format!("importing `{name}`{}", suggestion(&name, self.scope.names())),
+            )
         };
-        found.map_or_else(
-            || {
-                unsupported(
-                    at(ident),
-                    format!("importing `{name}`{}", suggestion(&name, self.scope.names())),
-                )
-            },
-            Ok,
-        )
+        item.map_or_else(missing, Ok)
     }
 
-    fn import_all(&mut self, glob: &syn::UseGlob, parent: Option<&Item>) -> Result<()> {
+    fn is_enum(&self, ty: &Type) -> bool {
+        matches!(ty.head, Head::Option | Head::Result) || self.defs.data_of(ty).is_some_and(|data| data.is_enum)
+    }
+
+    fn import_all(&mut self, parent: &Item, position: Position) -> Result<()> {
         let items: Vec<(String, Item)> = match parent {
-            Some(Item::Module(module)) => {
+            Item::Module(module) => {
                 self.scope.is_open = true;
                 self.defs.modules[*module].clone().into_iter().collect()
             }
-            Some(Item::Type(ty)) if self.defs.data_of(ty).is_some_and(|data| data.is_enum) => self.variants_of(ty),
-            _ => return unsupported(at(glob), "importing `*` from anything but a module or enum"),
+            Item::Type(ty) if self.is_enum(ty) => self.variants_of(ty),
+            _ => return unsupported(position, "importing `*` from anything but a module or enum"),
         };
         items
             .into_iter()
-            .try_for_each(|(name, item)| self.scope.import_by_glob(&name, item, at(glob)))
+            .try_for_each(|(name, item)| self.scope.import_by_glob(&name, item, position))
     }
 
     fn variants_of(&self, ty: &Type) -> Vec<(String, Item)> {
         let variant = |index| (self.defs.variant(ty, index).name, Item::Variant(ty.clone(), index));
         (0..self.defs.variant_count(ty)).map(variant).collect()
     }
+}
+
+impl<'s> Import<'s> {
+    /// The name that it defines, unless its own path starts with that name.
+    fn new_name(&self) -> Option<&'s syn::Ident> {
+        match self.leaf {
+            Leaf::Item(name) | Leaf::Parent(name) => Some(name).filter(|name| *name != self.path[0]),
+            Leaf::All | Leaf::Nothing => None,
+        }
+    }
+}
+
+/// `parents` is the path so far.
+fn flatten<'s>(
+    tree: &'s syn::UseTree,
+    is_global: bool,
+    parents: &[&'s syn::Ident],
+    is_in_group: bool,
+    imports: &mut Vec<Import<'s>>,
+) -> Result<()> {
+    let (last, alias) = match tree {
+        syn::UseTree::Path(path) => {
+            return flatten(
+                &path.tree,
+                is_global,
+                &[parents, &[&path.ident]].concat(),
+                false,
+                imports,
+            );
+        }
+        syn::UseTree::Group(group) if !group.items.is_empty() => {
+            return group
+                .items
+                .iter()
+                .try_for_each(|tree| flatten(tree, is_global, parents, true, imports));
+        }
+        syn::UseTree::Group(_) | syn::UseTree::Glob(_) => (None, None),
+        syn::UseTree::Name(name) => (Some(&name.ident), None),
+        syn::UseTree::Rename(rename) => (Some(&rename.ident), Some(&rename.rename)),
+    };
+    let is_parent = is_in_group && last.is_some_and(|last| last == "self");
+    let path = Vec::from_iter(parents.iter().copied().chain(last.filter(|_| !is_parent)));
+    let position = alias.map_or_else(|| at(tree), at);
+    let Some(&own_name) = path.last().filter(|name| **name != "self" && **name != "crate") else {
+        return unsupported(
+            position,
+            "this import; `self` must be in braces after a path, as in `std::cmp::{self}`",
+        );
+    };
+    let leaf = match tree {
+        syn::UseTree::Glob(_) => Leaf::All,
+        syn::UseTree::Group(_) => Leaf::Nothing,
+        _ if is_parent => Leaf::Parent(alias.unwrap_or(own_name)),
+        _ => Leaf::Item(alias.unwrap_or(own_name)),
+    };
+    imports.push(Import { is_global, path, leaf, position });
+    Ok(())
 }

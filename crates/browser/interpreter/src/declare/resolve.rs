@@ -82,14 +82,23 @@ impl<'a> Resolver<'a> {
 
     /// The item that a path names, and the final segment if that names a member of the item.
     pub(crate) fn path<'p>(&self, path: &'p syn::Path) -> Result<(Item, Option<&'p syn::Ident>)> {
-        if path.leading_colon.is_some() {
-            return unsupported(at(path), "a path that starts with `::`");
-        }
+        let idents: Vec<_> = path.segments.iter().map(|segment| &segment.ident).collect();
+        let (mut item, length) = match self.qualified_root(path.leading_colon.is_some(), &idents)? {
+            Some(root) => root,
+            None => (self.first_segment(idents[0], idents.len() > 1)?, 1),
+        };
         let mut segments = path.segments.iter();
+        if segments
+            .by_ref()
+            .take(length - 1)
+            .any(|module| !module.arguments.is_none())
+        {
+            return unsupported(at(path), "this kind of path");
+        }
         let mut segment = segments.next().expect("a path has a segment");
-        let mut item = self.first_segment(&segment.ident, path.segments.len() > 1)?;
         // After `use std::f64;`, the name stands for both the module and the type.
         if segment.ident == "f64"
+            && length == 1
             && matches!(item, Item::Module(module) if self.defs.modules[module].contains_key("consts"))
             && segments.clone().next().is_none_or(|next| next.ident != "consts")
         {
@@ -110,15 +119,41 @@ impl<'a> Resolver<'a> {
         }
     }
 
+    /// How many of a path's first segments name the file itself, as in `self::Kind` or `crate::step3_operate::Kind`.
+    pub(super) fn own_module_prefix(&self, path: &[&syn::Ident]) -> usize {
+        let is_own = |module: &syn::Ident| self.scope.module_name.as_ref().is_some_and(|name| module == name);
+        match path {
+            [root, _, ..] if *root == "self" => 1,
+            [root, module, _, ..] if (*root == "crate" || *root == "super") && is_own(module) => 2,
+            _ => 0,
+        }
+    }
+
+    /// The first item on a path that starts with `::` or with the file itself, and how many segments name that item.
+    pub(super) fn qualified_root(&self, is_global: bool, path: &[&syn::Ident]) -> Result<Option<(Item, usize)>> {
+        let prefix = if is_global { 0 } else { self.own_module_prefix(path) };
+        let name = path[prefix].to_string();
+        let (found, kind) = match (is_global, prefix) {
+            (false, 0) => return Ok(None),
+            (false, _) => (self.scope.in_module(&name), "this file's"),
+            (true, _) => (self.scope.external_crate(&name), "the crate"),
+        };
+        match found {
+            Some(item) => Ok(Some((item.clone(), prefix + 1))),
+            None => unsupported(
+                at(path[prefix]),
+                format!("this path to {kind} `{name}`; use the name by itself"),
+            ),
+        }
+    }
+
     fn first_segment(&self, ident: &syn::Ident, has_more: bool) -> Result<Item> {
         let name = ident.to_string();
         match (self.scope.get(&name), self.owner) {
             (Some(item), _) => Ok(item.clone()),
             (None, Some(owner)) if name == "Self" => Ok(Item::Type(owner.clone())),
             (None, _) if name == "Self" => unsupported(at(ident), "`Self` outside an `impl`"),
-            (None, _) if has_more && ["core", "alloc"].contains(&name.as_str()) => {
-                unsupported(at(ident), format!("`{name}`; write `std`"))
-            }
+            (None, _) if has_more && name == "alloc" => unsupported(at(ident), "`alloc`; write `std`"),
             (None, _) if look_up(&gaps::TYPES, &name).is_some() || self.standard_path(&name).is_some() => {
                 self.unknown_name(&name, [], at(ident))
             }
@@ -361,6 +396,7 @@ impl<'a> Resolver<'a> {
     fn callable(&self, head: Head, bound: &syn::TypeParamBound) -> Result<Type> {
         if let syn::TypeParamBound::Trait(bound) = bound
             && is_plain(bound)
+            && bound.path.leading_colon.is_none()
             && bound.path.segments.len() == 1
             && bound.path.segments[0].ident == "Fn"
             && let syn::PathArguments::Parenthesized(signature) = &bound.path.segments[0].arguments
@@ -387,7 +423,7 @@ fn is_generic(ty: &Type) -> bool {
 }
 
 fn is_plain(bound: &syn::TraitBound) -> bool {
-    bound.lifetimes.is_none() && bound.maybe.is_none() && bound.path.leading_colon.is_none()
+    bound.lifetimes.is_none() && bound.maybe.is_none()
 }
 
 fn only_bound(object: &syn::TypeTraitObject) -> Result<&syn::TypeParamBound> {

@@ -6,6 +6,7 @@ use crate::types::{IntType, Type};
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::mem::discriminant;
+use std::sync::Arc;
 
 /// What a name refers to.
 #[derive(Clone, PartialEq)]
@@ -29,21 +30,48 @@ enum Precedence {
     Explicit,
 }
 
+type Names = BTreeMap<String, (Item, Precedence)>;
+
 /// Types and values share one namespace, and programs that rely on their being separate are outside the subset.
 #[derive(Clone, Default)]
 pub(crate) struct Scope {
-    names: BTreeMap<String, (Item, Precedence)>,
+    names: Names,
     /// The program's constants, with the values of those integers that are known before anything runs.
     pub(crate) integers: BTreeMap<String, Option<(IntType, i128)>>,
     /// Whether a glob import may have brought in names that the interpreter does not know.
     pub(crate) is_open: bool,
     /// Whether this is the scope of a function that declares items.
     pub(crate) is_nested: bool,
+    /// The names at the top level of the file, if this is a function's scope.
+    file_names: Option<Arc<Names>>,
+    crates: BTreeMap<String, Item>,
+    /// The items that were imported `as _`.
+    pub(super) unnamed: Vec<Item>,
+    /// The file's name as a module of its crate.
+    pub(crate) module_name: Option<String>,
 }
 
 impl Scope {
     pub(crate) fn get(&self, name: &str) -> Option<&Item> {
         self.names.get(name).map(|(item, _)| item)
+    }
+
+    /// What `self::name` refers to.
+    pub(super) fn in_module(&self, name: &str) -> Option<&Item> {
+        match self.file_names.as_deref().unwrap_or(&self.names).get(name)? {
+            (_, Precedence::Outer) => None,
+            (item, _) => Some(item),
+        }
+    }
+
+    /// Whether a trait's methods can be called.
+    pub(super) fn has_trait(&self, item: &Item) -> bool {
+        self.unnamed.contains(item) || self.names.values().any(|(known, _)| known == item)
+    }
+
+    /// What `::name` refers to.
+    pub(super) fn external_crate(&self, name: &str) -> Option<&Item> {
+        self.crates.get(name).filter(|_| name != "crate")
     }
 
     pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
@@ -63,12 +91,12 @@ impl Scope {
     pub(crate) fn prelude(&self) -> Scope {
         let mut names = self.names.clone();
         names.retain(|_, (_, precedence)| *precedence == Precedence::Outer);
-        Scope { names, ..Scope::default() }
+        Scope { names, crates: self.crates.clone(), ..Scope::default() }
     }
 
     /// A scope in which any of this one's names can be shadowed.
     pub(super) fn nested(&self) -> Scope {
-        let mut scope = Scope { is_nested: true, ..self.clone() };
+        let mut scope = Scope { is_nested: true, file_names: Some(self.names.clone().into()), ..self.clone() };
         for (_, precedence) in scope.names.values_mut() {
             *precedence = Precedence::Outer;
         }
@@ -129,6 +157,7 @@ impl Definitions {
                 self.modules[parent].insert(name.into(), Item::Module(id));
             } else {
                 scope.inherit(name, Item::Module(id));
+                scope.crates.insert(name.into(), Item::Module(id));
             }
             parent = Some(id);
         }

@@ -5,6 +5,7 @@ use crate::declare::{Item, Scope};
 use crate::definitions::{Definitions, ModuleId};
 use crate::error::{Error, unsupported};
 use crate::source::{Token, flatten};
+use crate::types::IntType;
 use proc_macro2::TokenStream;
 use std::collections::BTreeSet;
 
@@ -32,7 +33,9 @@ pub(crate) fn survey(defs: &Definitions, scope: &Scope, stream: TokenStream) -> 
     };
     for index in 0..words.len() {
         let (before, rest) = words.split_at(index);
-        if let (["std", "::", ..], Some(&Item::Module(std))) = (rest, scope.get("std")) {
+        if let [root @ ("std" | "core"), "::", ..] = rest
+            && let Some(&Item::Module(std)) = scope.get(root)
+        {
             survey.path(index + 2, std);
         } else if let Some(what) = survey.gap(before.last().unwrap_or(&""), rest) {
             survey.report(index, &what);
@@ -79,7 +82,9 @@ impl Survey<'_> {
         match (word(index), self.defs.modules[module].get(word(index))) {
             ("{", _) => self.group(index, module),
             (_, Some(&Item::Module(inner))) if word(index + 1) == "::" => self.path(index + 2, inner),
-            (name, None) if name != "self" && name.starts_with(char::is_alphabetic) => {
+            (name, None)
+                if name != "self" && IntType::named(name).is_none() && name.starts_with(char::is_alphabetic) =>
+            {
                 self.report(index, &super::item(name))
             }
             _ => {}

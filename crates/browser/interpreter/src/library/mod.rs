@@ -132,6 +132,7 @@ pub(crate) fn prelude() -> (Definitions, Scope) {
         maps::declare(&mut library);
         results::declare(&mut library);
         durations::declare(&mut library);
+        library.add_other_paths();
         library.defs.library_modules = library.defs.modules.len();
         (library.defs, library.prelude)
     });
@@ -195,6 +196,31 @@ impl Library {
         scope.inherit("Iter", generic(Head::Iter { id: 0, reversible: false }));
         scope.inherit("ReversibleIter", generic(Head::Iter { id: 0, reversible: true }));
         Library { defs: Definitions::default(), prelude, scope }
+    }
+
+    /// Adds the longer or alternative paths that editors write for the same items.
+    fn add_other_paths(&mut self) {
+        for (module, name) in [
+            ("std::boxed", "Box"),
+            ("std::default", "Default"),
+            ("std::option", "Option"),
+            ("std::result", "Result"),
+            ("std::vec", "Vec"),
+        ] {
+            self.export(
+                module,
+                name,
+                self.prelude.get(name).expect("the prelude has this name").clone(),
+            );
+        }
+        // Completing `panic!` can import the module along with the macro.
+        self.defs.add_module(&mut self.prelude, "std::panic");
+        for name in [
+            "cmp", "default", "f64", "iter", "mem", "num", "ops", "option", "panic", "result", "time",
+        ] {
+            let module = self.defs.add_module(&mut self.prelude, &format!("std::{name}"));
+            self.export("core", name, Item::Module(module));
+        }
     }
 
     fn generic_type(&mut self, module: &str, name: &str, head: Head) {

@@ -1,5 +1,6 @@
 //! Parses source text, after ruling out what the later stages cannot handle safely.
 
+mod attributes;
 pub(crate) mod floor_division;
 mod lexer;
 mod nesting;

@@ -52,6 +52,10 @@ fn height(stream: TokenStream, depth: usize) -> Result<usize> {
             }
             TokenTree::Ident(ident) => statement.word(&ident.to_string(), previous == Some('}')),
             TokenTree::Punct(punct) if punct.as_char() == '#' || (previous, punct.as_char()) == (Some('#'), '!') => {
+                // After a block, an attribute starts the next item or statement.
+                if previous == Some('}') {
+                    statement = Statement::default();
+                }
                 current = Some('#')
             }
             TokenTree::Punct(punct) => {

@@ -1,21 +1,8 @@
 //! Screens names and attributes, which can appear almost anywhere and which syn accepts more freely than rustc.
 
+use super::attributes::Attributes;
 use crate::error::{Result, at, invalid, unsupported};
-use proc_macro2::{Delimiter, Group, Ident, TokenStream, TokenTree};
-
-/// The words that may start a statement after a doc comment or `#[allow]`.
-const STATEMENT_KEYWORDS: [&str; 10] = [
-    "fn", "let", "const", "use", "if", "match", "for", "while", "loop", "return",
-];
-
-/// What a sequence of tokens contains.
-#[derive(Clone, Copy, PartialEq)]
-enum Context {
-    Items,
-    Fields,
-    Variants,
-    Code,
-}
+use proc_macro2::{Group, Ident, TokenStream, TokenTree};
 
 /// Removes each top-level `#[cfg(test)] mod name { … }`, with its other attributes. `None` if there are none.
 pub(super) fn without_test_modules(stream: TokenStream) -> Option<TokenStream> {
@@ -39,68 +26,35 @@ pub(super) fn without_test_modules(stream: TokenStream) -> Option<TokenStream> {
     (kept.len() < tokens.len()).then(|| kept.into_iter().collect())
 }
 
-pub(crate) fn screen(stream: TokenStream) -> Result<()> {
-    scan(stream, Context::Items)
+pub(crate) fn screen(file: &syn::File, stream: TokenStream) -> Result<()> {
+    scan(stream, false, &mut Attributes::of(file))
 }
 
-fn scan(stream: TokenStream, context: Context) -> Result<()> {
+fn scan(stream: TokenStream, is_enum_body: bool, attributes: &mut Attributes) -> Result<()> {
     let tokens: Vec<TokenTree> = stream.into_iter().collect();
-    // What the brackets of the current item contain.
-    let mut inner = if context == Context::Variants {
-        Context::Fields
-    } else {
-        Context::Code
-    };
-    let mut starts_element = true;
+    let mut follows_enum = false;
     let mut rest = &tokens[..];
     while let [token, tail @ ..] = rest {
-        if let Some((attribute, after)) = split_attribute(rest) {
-            let is_inner = matches!(tail[0], TokenTree::Punct(_));
-            if is_inner && !matches!(first_word(attribute).as_deref(), Some("doc" | "allow")) {
-                return unsupported(at(attribute), "this attribute");
-            }
-            check_attribute(attribute, after, context, starts_element)?;
+        if let Some((brackets, after)) = split_attribute(rest) {
+            attributes.check(at(&token.span()), brackets, matches!(tail[0], TokenTree::Punct(_)))?;
             rest = after;
             continue;
         }
         check_tuple_index(rest)?;
-        starts_element = false;
         match token {
             TokenTree::Ident(ident) => {
                 check_name(ident, tail.first())?;
-                if context == Context::Variants && ident == "pub" {
+                if is_enum_body && ident == "pub" {
                     return invalid(at(ident), "a variant cannot be marked `pub`");
                 }
-                if context == Context::Items {
-                    inner = contents_of_item(ident).unwrap_or(inner);
-                }
+                follows_enum |= ident == "enum";
             }
-            TokenTree::Group(group) => {
-                scan(group.stream(), inner)?;
-                starts_element = group.delimiter() == Delimiter::Brace;
-            }
-            TokenTree::Punct(punct) => {
-                starts_element = punct.as_char() == ';' || (punct.as_char() == ',' && context != Context::Code);
-            }
-            TokenTree::Literal(_) => {}
-        }
-        let ends_item = starts_element && !matches!(token, TokenTree::Punct(comma) if comma.as_char() == ',');
-        if context == Context::Items && ends_item {
-            inner = Context::Code;
+            TokenTree::Group(group) => scan(group.stream(), std::mem::take(&mut follows_enum), attributes)?,
+            TokenTree::Punct(_) | TokenTree::Literal(_) => {}
         }
         rest = tail;
     }
     Ok(())
-}
-
-fn contents_of_item(keyword: &Ident) -> Option<Context> {
-    match keyword.to_string().as_str() {
-        "struct" => Some(Context::Fields),
-        "enum" => Some(Context::Variants),
-        "impl" | "mod" | "trait" => Some(Context::Items),
-        "fn" | "const" => Some(Context::Code),
-        _ => None,
-    }
 }
 
 fn check_name(ident: &Ident, next: Option<&TokenTree>) -> Result<()> {
@@ -155,66 +109,6 @@ fn split_attribute(tokens: &[TokenTree]) -> Option<(&Group, &[TokenTree])> {
             TokenTree::Group(group),
             rest @ ..,
         ] if hash.as_char() == '#' => Some((group, rest)),
-        _ => None,
-    }
-}
-
-/// Accepts only attributes that cannot change what a program means, in places where rustc allows them.
-fn check_attribute(attribute: &Group, following: &[TokenTree], context: Context, starts_element: bool) -> Result<()> {
-    let Ok(meta) = syn::parse2::<syn::Meta>(attribute.stream()) else {
-        return unsupported(at(attribute), "this attribute");
-    };
-    let name = first_word(attribute).unwrap_or_default();
-    let precedes = |keywords: &[&str]| leading_keyword(following).is_some_and(|word| keywords.contains(&word.as_str()));
-    let may_annotate = || context != Context::Code || precedes(&STATEMENT_KEYWORDS);
-    let is_allowed = match (name.as_str(), &meta) {
-        ("doc", syn::Meta::NameValue(doc)) => {
-            matches!(doc.value, syn::Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(_), .. })) && may_annotate()
-        }
-        (_, syn::Meta::List(list)) if !matches!(list.delimiter, syn::MacroDelimiter::Paren(_)) => false,
-        ("allow", syn::Meta::List(list)) => is_list_of_lints(list) && may_annotate(),
-        ("derive", syn::Meta::List(_)) => precedes(&["struct", "enum"]),
-        ("inline" | "must_use", syn::Meta::Path(_)) => precedes(&["fn"]),
-        ("default", syn::Meta::Path(_)) => context == Context::Variants,
-        _ => false,
-    };
-    match (
-        is_allowed && starts_element && meta.path().get_ident().is_some(),
-        name.as_str(),
-    ) {
-        (true, _) => Ok(()),
-        (false, "doc") => unsupported(at(attribute), "a doc comment here; use `//` instead"),
-        (false, _) => unsupported(at(attribute), format!("the attribute `{name}` here; remove it")),
-    }
-}
-
-fn is_list_of_lints(list: &syn::MetaList) -> bool {
-    let lints = list.parse_args_with(syn::punctuated::Punctuated::<syn::Path, syn::Token![,]>::parse_terminated);
-    lints.is_ok_and(|lints| {
-        lints.iter().all(|lint| {
-            lint.get_ident().is_some() || (lint.leading_colon.is_none() && lint.segments[0].ident == "clippy")
-        })
-    })
-}
-
-/// The first word of an item or statement, after its attributes and visibility.
-fn leading_keyword(mut tokens: &[TokenTree]) -> Option<String> {
-    while let Some((_, rest)) = split_attribute(tokens) {
-        tokens = rest;
-    }
-    let tokens = match tokens {
-        [TokenTree::Ident(word), TokenTree::Group(_), rest @ ..] | [TokenTree::Ident(word), rest @ ..]
-            if word == "pub" =>
-        {
-            rest
-        }
-        _ => tokens,
-    };
-    match tokens {
-        [TokenTree::Ident(first), TokenTree::Ident(second), ..] if first == "const" && second == "fn" => {
-            Some("fn".into())
-        }
-        [TokenTree::Ident(word), ..] => Some(word.to_string()),
         _ => None,
     }
 }

@@ -1,5 +1,6 @@
 //! Tests the interpreter through its public API, mostly by comparing it with rustc.
 
+mod editors;
 mod errors;
 mod generated;
 mod grown;

@@ -80,7 +80,9 @@ impl Step {
     /// # Errors
     /// The source is not valid Rust, lacks one of the starter file's functions or is outside the interpreter's subset.
     pub fn check(&'static self, source: &str) -> Result<Answer, Error> {
-        let host = (self.host)().unwrap_or_else(|error| panic!("the bindings of {} are invalid: {error}", self.design));
+        let mut host =
+            (self.host)().unwrap_or_else(|error| panic!("the bindings of {} are invalid: {error}", self.design));
+        host.set_program_module(self.step);
         let checked = panics::attempt(Task::Check, || {
             let program = Program::new(&host, source)?;
             let functions = self.signatures.iter().map(|signature| program.function(signature));

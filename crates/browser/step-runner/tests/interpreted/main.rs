@@ -3,6 +3,7 @@
 mod advice;
 mod bindings;
 mod differential;
+mod editors;
 mod examples;
 mod faults;
 mod mutations;

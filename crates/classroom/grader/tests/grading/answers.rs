@@ -71,6 +71,51 @@ fn an_answer_outside_the_subset_is_not_graded() {
     assert!(!class.read("grades/canvas.csv").contains("ann"));
 }
 
+/// An answer after an editor has added attributes and rewritten its imports.
+fn edited((_, source): File, import: &str) -> String {
+    let source = String::from_utf8(source).unwrap();
+    let code: String = source
+        .lines()
+        .filter(|line| !line.starts_with("//"))
+        .map(|line| format!("{line}\n"))
+        .collect();
+    assert_has(&code, &["use designs::photo_store::", "pub fn "]);
+    let own_enum = "use crate::step2_calculate::Own::*;\n#[expect(dead_code, reason = \"later\")]\nenum Own { A }";
+    let code = code
+        .replacen("use designs::photo_store::", import, 1)
+        .replace("pub fn ", "#[rustfmt::skip]\n#[must_use]\npub fn ");
+    format!("#![warn(clippy::pedantic)]\n{own_enum}\n{code}")
+}
+
+fn grade_edited_answers(options: &[&str]) {
+    let merged = "use designs::{self, photo_store::{self as _}};\nuse self::designs::photo_store::";
+    let class = Class::with_whole_clone(&[
+        file(
+            "in/ann.zip",
+            zip(&[answer(CALCULATE, &edited(solved(CALCULATE), merged))]),
+        ),
+        file("in/bo/answer.txt", edited(solved(CALCULATE), merged)),
+        file(
+            "in/cy/answer.rs",
+            edited(solved(CALCULATE), "use ::designs::photo_store::"),
+        ),
+        file("in/di/answer.rs", edited(wrong("a_reserve_is_added"), merged)),
+    ]);
+    class.grade(&[&["in"], options].concat(), 0);
+    assert_eq!(class.totals(), ["ann,,15", "bo,,15", "cy,,15", "di,,0"]);
+}
+
+#[test]
+fn what_an_editor_adds_changes_no_grade() {
+    grade_edited_answers(&[]);
+}
+
+#[test]
+#[ignore = "slow: compiles answers"]
+fn what_an_editor_adds_changes_no_compiled_grade() {
+    grade_edited_answers(&["--compile"]);
+}
+
 #[test]
 #[ignore = "slow: compiles answers"]
 fn compiling_judges_each_step_with_our_tests() {
