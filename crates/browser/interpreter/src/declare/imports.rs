@@ -44,8 +44,9 @@ impl Declarer<'_> {
             let awaited: BTreeSet<_> = pending.iter().filter_map(Import::new_name).collect();
             let mut blocked = Vec::new();
             for import in pending {
-                let root = import.path[self.resolver(None).own_module_prefix(&import.path)];
-                if awaited.contains(root) || self.root_of(&import).is_err() {
+                let prefix = self.resolver(None).own_module_prefix(&import.path);
+                let starts_here = !import.is_global && (prefix == 0 || !self.scope.is_nested);
+                if (starts_here && awaited.contains(import.path[prefix])) || self.root_of(&import).is_err() {
                     blocked.push(import);
                 } else {
                     self.import(&import)?;

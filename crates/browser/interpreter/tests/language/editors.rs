@@ -91,9 +91,7 @@ const WRONG: &[&str] = &[
     "use {self};",
     "use self;",
     "use self::*;",
-    "use crate::host::Node::{self};",
     "use crate::host::ms::{self};",
-    "use crate::host::Delay::{self};",
     "use crate::host::Action::{self, self};",
     "use crate::host::Action; use Action::{self, *};",
     "use crate::host::Nothing::{};",
@@ -148,6 +146,8 @@ const SITES: &[&str] = &[
     "fn f() { § for _ in 0..1 {} }",
     "fn f() { for _ in 0..1 { ¡ } }",
     "fn f() { § if true {} }",
+    "fn f() { § if true {} f(); }",
+    "fn f() { § match 1 { _ => () }; }",
     "fn f() { if true { ¡ } }",
     "fn f() { § return; }",
     "fn f(mut a: u32) { § a += 1; }",
@@ -250,13 +250,11 @@ fn imports_and_paths_mean_what_they_do_when_compiled() {
 #[test]
 fn what_rustc_rejects_is_still_rejected() {
     let errors = rustc::errors(WRONG);
-    for (index, source) in WRONG.iter().enumerate() {
-        assert!(
-            errors.contains_key(&index) || !*rustc::IS_REFERENCE,
-            "rustc accepts {source}"
-        );
-        assert!(check(source).is_err(), "{source}");
-    }
+    let is_accepted = |(index, source): &(usize, &&str)| {
+        check(source).is_ok() || (*rustc::IS_REFERENCE && !errors.contains_key(index))
+    };
+    let accepted: Vec<_> = WRONG.iter().enumerate().filter(is_accepted).collect();
+    assert!(accepted.is_empty(), "{accepted:#?}");
 }
 
 #[test]

@@ -37,8 +37,10 @@ impl Attributes {
         let what = match (is_harmless, &site, &meta) {
             (true, Some(_), _) => return self.check_levels(brackets),
             (_, _, Meta::NameValue(_)) if name == "doc" => "a doc comment here; use `//` instead".into(),
-            (true, None, _) => format!("the attribute `{name}` here; put it on the enclosing `let` or function"),
-            (false, ..) => format!("the attribute `{name}` here; remove it"),
+            _ if is_harmless || name == "rustfmt::skip" => {
+                format!("the attribute `{name}` here; put it on the enclosing `let` or function")
+            }
+            _ => format!("the attribute `{name}` here; remove it"),
         };
         unsupported(at(brackets), what)
     }
@@ -48,12 +50,13 @@ impl Attributes {
         let arguments = arguments_of(meta);
         let is_bare = matches!(meta, Meta::Path(_));
         let (is_function, is_type) = (matches!(site, Site::Function(_)), matches!(site, Site::Type(_)));
+        // A tool's attributes are unstable in these places.
+        let allows_tools = !is_inner && *site != Site::Expression;
         match (name.as_str(), arguments.as_deref()) {
             ("allow" | "expect" | "warn" | "deny" | "forbid", Some(lints)) => self.add_lints(&name, lints),
-            // A tool's inner attributes are unstable.
-            ("rustfmt::skip", _) => is_bare && !is_inner,
-            ("rustfmt::skip::macros" | "rustfmt::skip::attributes", Some(_)) => !is_inner,
-            ("clippy::msrv" | "clippy::cognitive_complexity", _) => text_of(meta).is_some() && !is_inner,
+            ("rustfmt::skip", _) => is_bare && allows_tools,
+            ("rustfmt::skip::macros" | "rustfmt::skip::attributes", Some(_)) => allows_tools,
+            ("clippy::msrv" | "clippy::cognitive_complexity", _) => text_of(meta).is_some() && allows_tools,
             // Only rustfmt and Clippy set these two conditions.
             ("cfg_attr", Some([Meta::Path(tool), _, ..])) if tool.is_ident("rustfmt") || tool.is_ident("clippy") => {
                 true
@@ -157,7 +160,7 @@ fn is_condition(meta: &Meta) -> bool {
 
 fn is_doc_option(option: &Meta, site: &Site) -> bool {
     match (name_of(option.path()).as_str(), site) {
-        (_, Site::Parameter | Site::Code) => false,
+        (_, Site::Parameter | Site::Code | Site::Expression) => false,
         ("hidden", _) => matches!(option, Meta::Path(_)),
         ("alias", Site::Function(name) | Site::Type(name)) => text_of(option).is_some_and(|alias| {
             let is_word =

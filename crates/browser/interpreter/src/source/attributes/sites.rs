@@ -17,8 +17,10 @@ pub(super) enum Site {
     Variant,
     Field,
     Parameter,
-    /// A statement, a match arm, an element of a list, or a field in a struct literal or pattern.
+    /// A statement that ends with `;`, a match arm, or a field in a struct literal or pattern.
     Code,
+    /// Any other statement, the value of a block, or an element of a list.
+    Expression,
 }
 
 /// The site of each attribute that is in a place where rustc allows one, by the position of its `#`.
@@ -41,7 +43,7 @@ impl Sites {
 
     /// An expression can have attributes only as a statement, as the value of a block or in a list. Even there, one
     /// before an infix operator would belong to the left operand.
-    fn add_expression(&mut self, expr: &Expr) {
+    fn add_expression(&mut self, expr: &Expr, site: Site) {
         let attributes = match expr {
             Expr::Array(syn::ExprArray { attrs, .. })
             | Expr::Block(syn::ExprBlock { attrs, .. })
@@ -70,7 +72,7 @@ impl Sites {
             | Expr::While(syn::ExprWhile { attrs, .. }) => attrs,
             _ => return,
         };
-        self.add(attributes, Site::Code);
+        self.add(attributes, site);
     }
 
     fn add_closure_parameter(&mut self, pattern: &Pat) {
@@ -147,7 +149,8 @@ impl Visit<'_> for Sites {
             syn::Stmt::Local(syn::Local { attrs, .. }) | syn::Stmt::Macro(syn::StmtMacro { attrs, .. }) => {
                 self.add(attrs, Site::Code)
             }
-            syn::Stmt::Expr(expr, _) => self.add_expression(expr),
+            syn::Stmt::Expr(expr, Some(_)) => self.add_expression(expr, Site::Code),
+            syn::Stmt::Expr(expr, None) => self.add_expression(expr, Site::Expression),
             syn::Stmt::Item(_) => {}
         }
         visit::visit_stmt(self, statement);
@@ -158,9 +161,9 @@ impl Visit<'_> for Sites {
             Expr::Array(syn::ExprArray { elems: list, .. })
             | Expr::Tuple(syn::ExprTuple { elems: list, .. })
             | Expr::Call(syn::ExprCall { args: list, .. })
-            | Expr::MethodCall(syn::ExprMethodCall { args: list, .. }) => {
-                list.iter().for_each(|element| self.add_expression(element))
-            }
+            | Expr::MethodCall(syn::ExprMethodCall { args: list, .. }) => list
+                .iter()
+                .for_each(|element| self.add_expression(element, Site::Expression)),
             Expr::Struct(literal) => literal
                 .fields
                 .iter()
@@ -188,7 +191,7 @@ impl Visit<'_> for Sites {
                 let argument: Expr = input.parse()?;
                 is_list &= input.parse::<Option<Token![;]>>()?.is_none();
                 if is_list {
-                    self.add_expression(&argument);
+                    self.add_expression(&argument, Site::Expression);
                 }
                 self.visit_expr(&argument);
                 input.parse::<Option<Token![,]>>()?;
