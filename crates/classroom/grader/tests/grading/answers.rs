@@ -91,18 +91,18 @@ fn grade_edited_answers(options: &[&str]) {
     let merged = "use designs::{self, photo_store::{self as _}};\nuse self::designs::photo_store::";
     let class = Class::with_whole_clone(&[
         file(
-            "in/ann.zip",
+            "in/ann_1_1_a.zip",
             zip(&[answer(CALCULATE, &edited(solved(CALCULATE), merged))]),
         ),
-        file("in/bo/answer.txt", edited(solved(CALCULATE), merged)),
+        file("in/bo_2_2_answer.txt", edited(solved(CALCULATE), merged)),
         file(
-            "in/cy/answer.rs",
+            "in/cy_3_3_answer.rs",
             edited(solved(CALCULATE), "use ::designs::photo_store::"),
         ),
-        file("in/di/answer.rs", edited(wrong("a_reserve_is_added"), merged)),
+        file("in/di_4_4_answer.rs", edited(wrong("a_reserve_is_added"), merged)),
     ]);
-    class.grade(&[&["in"], options].concat(), 0);
-    assert_eq!(class.totals(), ["ann,,15", "bo,,15", "cy,,15", "di,,0"]);
+    class.grade(&[&["in", "--lms=canvas"], options].concat(), 0);
+    assert_eq!(class.totals(), ["ann,1,15", "bo,2,15", "cy,3,15", "di,4,0"]);
 }
 
 #[test]
