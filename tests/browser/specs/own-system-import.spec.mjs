@@ -89,6 +89,12 @@ test('traces become a new description, and a failed import changes nothing', asy
     expect(await editor.stored()).toEqual([MINE, draft, await editor.source.inputValue()]);
   });
 
+  await test.step('a damaged line and an empty file are skipped with a note', async () => {
+    const damaged = `${span('web', 1, 1, 5e6)}{"resourceSp\n${span('web', 2, 1, 5e6)}`;
+    await input.setInputFiles([file('damaged.jsonl', damaged), file('empty.json', '')]);
+    await expect(editor.status).toContainText(/from 2 requests.*empty\.json \(empty\).* line 2 of damaged\.jsonl/);
+  });
+
   await test.step('a draft that does not reproduce its traces gets a warning', async () => {
     // One survived failure is too few to make a call optional, so the draft fails where the trace did not.
     const failure = span('ads', 1, 2, 1e6).replace('"kind":2', '"kind":2,"status":{"code":2}');

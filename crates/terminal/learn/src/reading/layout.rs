@@ -65,7 +65,7 @@ impl Layout<'_> {
             Block::InBook(anchor) => self.book_link(term, anchor),
             Block::Fold(fold) => self.fold(term, fold),
             Block::FormerQuestion(id, blocks) => {
-                let answer = self.reading.sheet.as_ref().and_then(|sheet| sheet.answer(id));
+                let answer = self.reading.sheet.as_ref().ok().and_then(|sheet| sheet.answer(id));
                 answer.map(|_| self.blocks(blocks, width)).unwrap_or_default()
             }
         }
@@ -117,7 +117,7 @@ impl Layout<'_> {
     }
 
     fn own(&self, field: &str) -> Option<String> {
-        let fields = workbook::worksheet::verdict_fields(self.reading.sheet.as_ref()?);
+        let fields = workbook::worksheet::verdict_fields(self.reading.sheet.as_ref().ok()?);
         let (_, text) = fields
             .into_iter()
             .find(|(key, text)| *key == field && !text.trim().is_empty())?;
