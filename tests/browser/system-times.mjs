@@ -1,10 +1,8 @@
 // @ts-check
 // node system-times.mjs: times the diagram and the evaluation of a 20-component system in Chromium.
-import { chromium, expect } from '@playwright/test';
-import { BOOK } from './book.mjs';
-import { CHROMIUM } from './browsers.mjs';
+import { expect } from '@playwright/test';
+import { withBook } from './benchmark.mjs';
 import { Editor, analyserFile } from './own-system.mjs';
-import { serve } from './serve.mjs';
 
 /** Runs in the page. The milliseconds from each of 20 edits to its diagram, sorted. @param {HTMLInputElement} input */
 async function timeRedraws(input) {
@@ -24,10 +22,8 @@ async function timeRedraws(input) {
   return times.toSorted((a, b) => a - b);
 }
 
-const server = await serve(BOOK);
-const browser = await chromium.launch(CHROMIUM);
-try {
-  const page = await browser.newPage({ baseURL: server.base, viewport: { width: 1400, height: 900 } });
+await withBook(async context => {
+  const page = await context.newPage();
   page.setDefaultTimeout(10 * 60_000);
   const editor = await Editor.open(page, analyserFile('tests/twenty.toml'));
   await editor.toggle('component edge');
@@ -44,7 +40,4 @@ try {
     console.log(`${stage}: ${((performance.now() - start) / 1000).toFixed(1)} s after Evaluate`);
   }
   expect(await editor.printedPages(), 'pages in the printed review').toBe(2);
-} finally {
-  await browser.close();
-  server.close();
-}
+});

@@ -1,4 +1,4 @@
-// The rules for merging imported work. tests/browser/workspace/merging.spec.mjs imports whole zip files.
+// The rules for merging imported work. tests/browser/specs/merging.spec.mjs imports whole zip files.
 import './blank-page.mjs';
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';

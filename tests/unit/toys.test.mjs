@@ -1,5 +1,5 @@
 // @ts-check
-// The primers' toys. tests/browser/workspace/primers.spec.mjs compares their numbers with the Rust models.
+// The primers' toys. tests/browser/specs/primers.spec.mjs compares their numbers with the Rust models.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
