@@ -101,8 +101,8 @@ test('every step of an exercise can be solved', async ({ tab, baseURL }) => {
   await explainMisses(tab);
   await tab.goto(`${baseURL}designs/${design}/exercise.html`);
   for (const { kind, solution } of steps) if (kind !== 'predict') await runAnswer(tab, kind, solution);
-  const statuses = await tab.$$eval('.step-links a', links => links.map(link => link.dataset.status));
-  expect(statuses).toEqual(steps.map(() => 'solved'));
+  const statuses = () => tab.$$eval('.step-links a', links => links.map(link => link.dataset.status));
+  await expect.poll(statuses).toEqual(steps.map(() => 'solved'));
 });
 
 test('a panic is a verdict, and a runaway answer reaches a limit', async ({ tab }) => {

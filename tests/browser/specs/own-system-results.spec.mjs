@@ -25,6 +25,21 @@ async function evaluate(editor) {
   await editor.root.locator('.own-side [role=status]', { hasText: /^Done/ }).waitFor({ timeout: test.info().timeout });
 }
 
+/** Returns a function that counts the running workers that started after this call. @param {import('@playwright/test').Page} page */
+function watchNewWorkers(page) {
+  const earlier = page.workers();
+  return () => page.workers().filter(worker => !earlier.includes(worker)).length;
+}
+
+/** Evaluates the open system. @param {Editor} editor @param {{section: string, finding: string, verdicts: string[]}} expected */
+async function expectWarning(editor, { section, finding, verdicts }) {
+  await evaluate(editor);
+  await expect(editor.root.locator(section)).toContainText(finding);
+  await expect(editor.root.locator('.own-reverses .own-finding').first()).toBeVisible();
+  expect(await editor.root.locator('.own-verdicts li').allTextContents()).toEqual(expect.arrayContaining(verdicts));
+  await editor.expectAccessible();
+}
+
 test.use({ viewport: WIDE });
 
 test('a report is complete, can be replayed and exported, and shows names as text', async ({ page }) => {
@@ -82,26 +97,26 @@ test('a report is complete, can be replayed and exported, and shows names as tex
     await editor.button('Form').click();
     await editor.field('slo').fill('99 % within 30 ms');
     await expect(page.locator('own-system:not(.is-stale) .own-verdicts .own-mark').first()).toHaveText('missed');
-    await editor.button('Undo').click();
-  });
-
-  await test.step('of two proposals that meet the SLOs, the cheaper one is ahead', async () => {
-    await editor.button('Make a copy').click();
-    await expect(editor.status).toContainText('copy');
-    await page.locator('.own-field[data-key$=".replicas"] input').fill('3');
-    await evaluate(editor);
-    await expect(report.locator('.own-ahead')).toContainText(
-      'Small (the first) is ahead: both meet the SLOs, and it costs less',
-    );
-    await editor.expectAccessible();
   });
 });
 
-test('a custom fault follows the summary, and no worker outlives its evaluation', async ({ page }) => {
+test('of two proposals that meet the SLOs, the cheaper one is ahead', async ({ page }) => {
+  const editor = await Editor.open(page, SMALL);
+  await editor.toggle('component web');
+  await editor.button('Make a copy').click();
+  await expect(editor.status).toContainText('copy');
+  await page.locator('.own-field[data-key$=".replicas"] input').fill('3');
+  await evaluate(editor);
+  await expect(page.locator('.own-answer .own-ahead')).toContainText(
+    'Small (the first) is ahead: both meet the SLOs, and it costs less',
+  );
+  await editor.expectAccessible();
+});
+
+test('a custom fault follows the summary, and Stop ends the workers', async ({ page }) => {
   await page.setViewportSize(NARROW);
   const editor = await Editor.open(page, testSystem('stuck-route'));
-  const editorWorkers = page.workers();
-  const evaluationWorkers = () => page.workers().filter(worker => !editorWorkers.includes(worker)).length;
+  const evaluationWorkers = watchNewWorkers(page);
 
   await editor.button('Evaluate').click();
   await page.locator('.own-summary + .own-custom .own-course').first().waitFor({ timeout: test.info().timeout });
@@ -110,40 +125,32 @@ test('a custom fault follows the summary, and no worker outlives its evaluation'
   await expect(page.locator('.own-summary')).toContainText('route checkout does not recover');
   await expect.poll(evaluationWorkers).toBe(0);
   await editor.expectAccessible();
+});
 
-  await editor.load(testSystem('overload'));
-  await evaluate(editor);
-  await expect(page.locator('.own-reverses .own-finding').first()).toBeVisible();
+test('an overload gets its own verdict, and no worker outlives the evaluation', async ({ page }) => {
+  const editor = await Editor.open(page, testSystem('overload'));
+  const evaluationWorkers = watchNewWorkers(page);
+  await expectWarning(editor, {
+    section: '.own-promise',
+    finding: 'backlog grows by about 20 requests/s',
+    verdicts: ['Latencymissed', 'Capacityoverloaded'],
+  });
   await expect.poll(evaluationWorkers).toBe(0);
 });
 
-test('an overload and a hidden hard dependency get verdicts of their own', { tag: '@nightly' }, async ({ page }) => {
-  const editor = await Editor.open(page);
-  for (const { name, section, finding, verdicts } of [
-    {
-      name: 'overload',
-      section: '.own-promise',
-      finding: 'backlog grows by about 20 requests/s',
-      verdicts: ['Latencymissed', 'Capacityoverloaded'],
-    },
-    {
-      name: 'optional-redis',
+test(
+  'a hidden hard dependency gets its own verdict, and prints on two pages',
+  { tag: '@nightly' },
+  async ({ page }) => {
+    const editor = await Editor.open(page, testSystem('optional-redis'));
+    await expectWarning(editor, {
       section: '.own-faults',
       finding: 'can succeed without redis',
       verdicts: ['Hung dependencieshidden hard dependency', 'Availabilitymissed'],
-    },
-  ]) {
-    await test.step(name, async () => {
-      await editor.load(testSystem(name));
-      await evaluate(editor);
-      await expect(page.locator(section)).toContainText(finding);
-      await expect(page.locator('.own-reverses .own-finding').first()).toBeVisible();
-      expect(await page.locator('.own-verdicts li').allTextContents()).toEqual(expect.arrayContaining(verdicts));
-      await editor.expectAccessible();
     });
-  }
-  expect(await editor.printedPages()).toBe(2);
-});
+    expect(await editor.printedPages()).toBe(2);
+  },
+);
 
 /** Runs in the page. Holds back the first request for a diagram until a `resume` event. */
 function holdFirstDiagram() {
@@ -175,6 +182,7 @@ test('the diagram follows a resize while loading or during a replay', { tag: '@n
     .button(/^Watch it happen/)
     .first()
     .click();
+  await expect(editor.button('Play')).toBeVisible();
   await page.setViewportSize(WIDE);
   await expect.poll(widthMismatch).toBe(0);
   await expect(page.locator('.own-player')).toBeVisible();

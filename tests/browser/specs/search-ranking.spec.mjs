@@ -64,6 +64,8 @@ test('the index has no frame and no essay’s appendix, and every problem leads 
  * @param {string} query @param {number} top @param {string[]} expected
  */
 function expectInTop(query, top, ...expected) {
+  // The panel searches at every keystroke, so no prefix may throw.
+  for (let length = 1; length < query.length; length++) find(book, query.slice(0, length).trim());
   const labels = labelsFor(query);
   expect.soft(labels.slice(0, top), query).toEqual(expect.arrayContaining(expected));
   expect.soft(labels, query).not.toContainEqual(expect.stringMatching(/debrief|teaching/i));
@@ -196,5 +198,7 @@ test('joined, hyphenated and spaced spellings find the same entry', () => {
 });
 
 test('a unit with a Greek prefix finds only the few pages that use it', () => {
-  expect(urlsFor('\u00b5s').length).toBeLessThan(10);
+  const { length } = urlsFor('\u00b5s');
+  expect(length).toBeGreaterThan(0);
+  expect(length).toBeLessThan(10);
 });

@@ -132,7 +132,8 @@ test.describe('in an open panel', () => {
       ['quorom', 'quorum'],
       ['fencnig tokne', 'fencing token'],
     ]) {
-      await input.fill(typo);
+      await input.clear();
+      await input.pressSequentially(typo);
       await expect(status).toHaveText(`Nothing found for “${typo}”. Did you mean ${suggestion}?`);
       await expect(results).toHaveCount(0);
       await status.getByRole('button').click();
@@ -141,7 +142,8 @@ test.describe('in an open panel', () => {
       await expect(input).toBeFocused();
     }
     for (const query of ['xyzzy', '(', '[*+']) {
-      await input.fill(query);
+      await input.clear();
+      await input.pressSequentially(query);
       await expect(status).toHaveText(`Nothing found for “${query}”. Try other words.`);
       await expect(results).toHaveCount(0);
     }
