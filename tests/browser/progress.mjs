@@ -19,6 +19,10 @@ export const markOf = (page, path) => page.locator(`#contents a[data-page="${pat
 
 /** Scrolls to the end of the page, and waits until it is marked as read. @param {Page} page */
 export async function readToEnd(page) {
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  await page.evaluate(async () => {
+    // The end of a page that was just unlocked has to be out of view for a frame, or its observer sees no change.
+    await new Promise(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    scrollTo(0, document.documentElement.scrollHeight);
+  });
   await page.locator('#contents [aria-current] .mark').waitFor({ state: 'attached' });
 }

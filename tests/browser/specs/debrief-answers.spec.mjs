@@ -72,9 +72,10 @@ for (const design of DESIGNS) {
           id,
           side,
           outcome: expect.stringContaining(OUTCOMES[side]),
-          interval: expect.not.stringContaining('90 to 91'),
+          interval: expect.stringMatching(/\d/),
         });
       }
+      await expect(rows.locator('td.own', { hasText: '90 to 91' })).toHaveCount(0);
       const hits = questions.filter(({ side }) => side === 'inside').length;
       await expect(debrief.locator('.answers-sum')).toContainText(`${hits} of ${ids.length} contained`);
     });

@@ -40,8 +40,9 @@ test('an invalid interval is explained, and stops the whole commit', async ({ pa
 test('a commit freezes every interval, and unlocks the results, the lab and the debrief', async ({ page }) => {
   const worksheet = new Worksheet(page);
   const ids = await worksheet.open();
-  await expect(worksheet.resultsButton).toHaveJSProperty('hidden', true);
+  // This switches to the class view. The other view always hides the button.
   await fill(page);
+  await expect(worksheet.resultsButton).toHaveJSProperty('hidden', true);
   await commit(page);
   await expect(worksheet.resultsButton).toBeVisible();
   // The exact text, because only Safari should get a warning.

@@ -38,6 +38,7 @@ test('a committed worksheet opens in another browser, where no file can change i
 
   const worksheet = new Worksheet(elsewhere.page);
   await worksheet.open('?class');
+  await worksheet.fillAndSave(first, ['3', '4']);
   await worksheet.openFile('saved.toml', toml);
   await expect(worksheet.message).toContainText('Opened saved.toml');
   expect(await worksheet.stored()).toMatchObject({
@@ -67,7 +68,10 @@ test('a bad file is explained, and no file loses the answers on the page', async
   const worksheet = new Worksheet(page);
   const [id] = await worksheet.open();
   await fill(page);
-  const toml = await saveToml(page);
+  const uncommitted = await saveToml(page);
+  // A rejected file must not leave its first commits behind either.
+  const toml = uncommitted.replaceAll('first = []', 'first = [20, 45]');
+  expect(toml).not.toBe(uncommitted);
   await worksheet.fillAndSave(id, ['3', '4']);
   const { answers } = await worksheet.stored();
 
@@ -101,7 +105,7 @@ test('a bad file is explained, and no file loses the answers on the page', async
   expect(await page.evaluate(() => 'polluted' in {})).toBe(false);
 
   await test.step('opening a valid file can be undone', async () => {
-    await worksheet.openFile('valid.toml', toml);
+    await worksheet.openFile('valid.toml', uncommitted);
     expect((await worksheet.stored()).answers[id].high).toBe('4800');
     await worksheet.message.getByRole('button', { name: 'Restore previous answers' }).click();
     expect((await worksheet.stored()).answers).toEqual(answers);
