@@ -23,7 +23,12 @@ enum Worksheet {
 }
 
 impl Gate {
-    pub(super) fn of(requires: &[Requirement], entry: &Entry, progress: &Progress, sheet: Result<&Sheet, &String>) -> Self {
+    pub(super) fn of(
+        requires: &[Requirement],
+        entry: &Entry,
+        progress: &Progress,
+        sheet: Result<&Sheet, &String>,
+    ) -> Self {
         let design = progress.design(&entry.folder);
         let was_solved = |key: String| {
             let record = progress.step(&key);
