@@ -1,6 +1,6 @@
 // @ts-check
 // Finds the designs' labs and the calculators, and drives a lab as a reader would.
-import { expect } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import { violations } from './axe.mjs';
 import { EVERYTHING, htmlOf, pagesWith } from './book.mjs';
 
@@ -17,9 +17,12 @@ export const [CALCULATOR_PAGE] = pagesWith('<block-calculator').filter(
   path => !htmlOf(path).includes('<details class="gate"'),
 );
 
+/** A run with a parameter at its maximum can be slow on a busy machine. */
+const RUN_TIMEOUT = 180_000;
+
 /** @param {Page} page @param {string} state */
 export const labReaches = (page, state) =>
-  page.locator(`design-lab[data-state=${state}]`).waitFor({ state: 'attached' });
+  page.locator(`design-lab[data-state=${state}]`).waitFor({ state: 'attached', timeout: RUN_TIMEOUT });
 
 /** Leaves an unlocked lab's goal, if it opened on one, and waits for the full lab's state. @param {Page} page */
 export async function fullLab(page, state = 'complete') {
@@ -32,6 +35,29 @@ export async function fullLab(page, state = 'complete') {
 export async function openLabAnyway(page) {
   await page.locator('.lab-locked button').first().click();
   await fullLab(page);
+}
+
+/** Runs in the page. Presses Stop as soon as the next run is sent to the worker. @param {any} lab */
+export function stopNextRun(lab) {
+  const { tell } = lab.engine;
+  lab.engine.tell = (/** @type {{kind: string}} */ message) => {
+    tell.call(lab.engine, message);
+    if (message.kind === 'run') lab.querySelector('.lab-run button').click();
+  };
+}
+
+/**
+ * Waits for the run that `stopNextRun` stops, and skips the test if that run ended first.
+ * Lab 04 has a long run and is never skipped, so a Stop button that does nothing fails its test.
+ * @param {Page} page
+ * @param {string} number
+ */
+export async function expectStopped(page, number) {
+  const lab = page.locator('design-lab');
+  await expect(lab).toHaveAttribute('data-state', /stopped|complete/, { timeout: RUN_TIMEOUT });
+  const state = await lab.getAttribute('data-state');
+  test.skip(number !== '04' && state === 'complete', `lab ${number}'s run ended before it could be stopped`);
+  expect(state).toBe('stopped');
 }
 
 /** Each parameter's current value, by name. @param {Page} page @returns {Promise<Record<string, string>>} */

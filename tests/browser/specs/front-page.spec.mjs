@@ -52,12 +52,12 @@ test('the front page is within its size budget, and fits a laptop’s first scre
   expect.soft(bytes, `bytes in ${bodies.length} responses`).toBeLessThanOrEqual(MAX_BYTES);
   await expectOnScreen(page, 'h1', 'warm-up', '.ways-in');
 
-  const cards = await page.locator('.design-cards > li').all();
-  expect(cards.length).toBeGreaterThan(1);
-  for (const card of cards) {
-    await expect(card.locator('svg').first()).toBeAttached();
-    await expect(card.locator('.card-facts span').first()).toHaveText(/\S/);
-  }
+  const cards = page.locator('.design-cards > li');
+  const count = await cards.count();
+  expect(count).toBeGreaterThan(1);
+  await expect(cards.filter({ has: page.locator('svg') })).toHaveCount(count);
+  const origin = page.locator('.card-facts span:first-of-type').filter({ hasText: /\S/ });
+  await expect(cards.filter({ has: origin })).toHaveCount(count);
 });
 
 test('the warm-up plays after a prediction, and responds to each kind of fix', async ({ learner, page }) => {
@@ -68,6 +68,7 @@ test('the warm-up plays after a prediction, and responds to each kind of fix', a
     learner.press('About 80%'),
   ]);
   await expect(result(page)).toHaveText(/^You predicted about 80%, but \d(\.\d+)?% loaded within 1\ss/);
+  await expect(result(page)).toHaveAttribute('data-tone', 'bad');
   await expect(page.locator('.is-saturated.is-hung')).toBeAttached();
   await expectOnScreen(page, 'h1', '.warm-up-fix');
   await page.keyboard.press('Tab');
@@ -80,6 +81,7 @@ test('the warm-up plays after a prediction, and responds to each kind of fix', a
     await test.step(values.join(', '), async () => {
       await submitFix(page, values);
       await expect(result(page)).toHaveText(response);
+      await expect(result(page)).toHaveAttribute('data-tone', /good|bad/);
       if (blamed) await expect(invalid.and(page.locator(`[name=${blamed}]`))).toBeFocused();
       await expect(invalid).toHaveCount(blamed ? 1 : 0);
     });
@@ -97,6 +99,7 @@ test('the warm-up fits a phone, and works from disk', async ({ learner, page, pr
   await page.setViewportSize({ ...PHONE, width: 320 });
   await page.getByRole('button', { name: '10% or fewer' }).click();
   await expect(result(page)).toHaveText(/^You were right:/);
+  await expect(result(page)).toHaveAttribute('data-tone', 'good');
   await expectOnScreen(page, '.warm-up-result', '.warm-up-code');
   await submitFix(page, ['4', '300 ms', '1']);
   await expect(result(page)).toHaveText(/^Fixed/);

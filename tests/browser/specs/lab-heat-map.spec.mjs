@@ -110,13 +110,14 @@ for (const { path, number } of LABS) {
       await page.setViewportSize({ width: 360, height: 900 });
       await expect.poll(() => map.locator('.map-view').evaluate(view => view.clientWidth)).toBeLessThan(480);
       expect.soft(await clippedMapOptions(page)).toEqual([]);
+      const [summary, announcement] = [map.locator('.lab-summary'), map.locator('[role=status].sr')];
+      // Otherwise the stopped map's announcement would pass for the complete map's.
+      await announcement.evaluate(element => element.replaceChildren());
       await draw.press('Enter');
       await expect(state).toBeEmpty({ timeout: DRAWING_TIMEOUT });
       await expect(draw).toBeVisible();
-      const summary = map.locator('.lab-summary');
-      const texts = () => map.locator('.lab-summary, [role=status].sr').allTextContents();
-      await expect.poll(async () => new Set(await texts()).size, 'the summary is announced').toBe(1);
-      await expect(map.getByRole('status')).toHaveText(/./);
+      await expect(announcement).not.toBeEmpty();
+      await expect(announcement).toHaveText((await summary.textContent()) ?? '');
       await expect(summary).toHaveText(/^(Lowest|The value is)[ :]/);
       await expect(map.locator('figcaption')).toContainText('with seed 7');
       await expect(headings(page)).toHaveText(grid);

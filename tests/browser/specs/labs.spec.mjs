@@ -1,7 +1,16 @@
 // @ts-check
 // Unlocking and running a lab. designs.spec.mjs covers the locked lab, and unlocking it with a worksheet.
 import { ON_DISK } from '../book.mjs';
-import { CALCULATOR_PAGE, LABS, SAMPLE_LABS, fullLab, labReaches, openLabAnyway } from '../lab.mjs';
+import {
+  CALCULATOR_PAGE,
+  LABS,
+  SAMPLE_LABS,
+  expectStopped,
+  fullLab,
+  labReaches,
+  openLabAnyway,
+  stopNextRun,
+} from '../lab.mjs';
 import { expect, test } from '../test.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -13,15 +22,6 @@ const startRun = page =>
     slider.value = slider.max;
     slider.dispatchEvent(new Event('input'));
   });
-
-/** Runs in the page. Presses Stop as soon as the next run is sent to the worker. @param {any} lab */
-function stopNextRun(lab) {
-  const { tell } = lab.engine;
-  lab.engine.tell = (/** @type {{kind: string}} */ message) => {
-    tell.call(lab.engine, message);
-    if (message.kind === 'run') lab.querySelector('.lab-run button').click();
-  };
-}
 
 /** Runs in the page. Asks the worker repeatedly, because a run advances between its messages. @param {any} lab */
 async function workerProgress(lab) {
@@ -57,10 +57,7 @@ for (const { path, number } of SAMPLE_LABS) {
       const [lab, progress] = [page.locator('design-lab'), page.locator('.lab-run progress')];
       await lab.evaluate(stopNextRun);
       await startRun(page);
-      await expect(lab).toHaveAttribute('data-state', /stopped|complete/);
-      // Lab 04 has a long run and is never skipped, so a Stop button that does nothing fails the test.
-      test.skip(number !== '04' && (await lab.getAttribute('data-state')) === 'complete', 'the run was too short');
-      await expect(lab).toHaveAttribute('data-state', 'stopped');
+      await expectStopped(page, number);
 
       const stoppedAt = Number(await progress.getAttribute('value'));
       expect(stoppedAt).toBeLessThan(1);
@@ -81,8 +78,10 @@ for (const { path, number } of SAMPLE_LABS) {
         return progress;
       });
       await startRun(page);
-      await expect.poll(() => drawings.jsonValue()).toContain(1);
-      expect((await drawings.jsonValue()).length).toBeLessThanOrEqual(2);
+      await labReaches(page, 'complete');
+      const drawn = await drawings.jsonValue();
+      expect(drawn).toContain(1);
+      expect(drawn.length, `drawn at ${drawn}`).toBeLessThanOrEqual(2);
     });
   });
 }

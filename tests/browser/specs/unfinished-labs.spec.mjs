@@ -1,24 +1,17 @@
 // A lab states no result until its run has ended.
 import { readdirSync } from 'node:fs';
 import { BOOK } from '../book.mjs';
+import { expectStopped, stopNextRun } from '../lab.mjs';
 import { expect, test } from '../test.mjs';
 
-/** Runs in the page. Presses Stop as soon as a run starts. */
-function stopAtOnce(lab) {
-  const { tell } = lab.engine;
-  lab.engine.tell = message => {
-    tell.call(lab.engine, message);
-    if (message.kind === 'run') lab.halt();
-  };
-}
-
 for (const design of readdirSync(`${BOOK}/designs`).filter(name => /^\d\d-/.test(name))) {
-  const tag = design.startsWith('04') ? [] : '@nightly';
+  const number = design.slice(0, 2);
+  const tag = number === '04' ? [] : '@nightly';
   test(`lab ${design} draws no conclusion from part of a run`, { tag }, async ({ learner, page }) => {
     // The fragment selects the full lab, even if there is a goal.
-    await page.goto(`designs/${design}/evaluate.html#lab=${design.slice(0, 2)}`);
+    await page.goto(`designs/${design}/evaluate.html#lab=${number}`);
     const lab = page.locator('design-lab');
-    await lab.evaluate(stopAtOnce);
+    await lab.evaluate(stopNextRun);
     await lab.evaluate(element => {
       window.unfinished = [];
       element.addEventListener('dsr:picture', () => {
@@ -29,8 +22,7 @@ for (const design of readdirSync(`${BOOK}/designs`).filter(name => /^\d\d-/.test
       });
     });
     await learner.press('Show the lab anyway');
-    await expect(lab).toHaveAttribute('data-state', /stopped|complete/);
-    test.skip((await lab.getAttribute('data-state')) === 'complete', 'the run ended within its first step');
+    await expectStopped(page, number);
     await expect(page.locator('.lab-how')).toContainText('stopped before it had a result');
     await learner.press('Resume');
     await expect(lab).toHaveAttribute('data-state', 'complete');
