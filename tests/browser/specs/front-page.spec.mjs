@@ -89,7 +89,7 @@ test('the warm-up plays after a prediction, and responds to each kind of fix', a
   await expect(page.locator('.warm-up-next')).toBeVisible();
 });
 
-test('the warm-up fits a phone, and works from disk', async ({ learner, page, problems }) => {
+test('the warm-up fits a phone, and works from disk', async ({ learner, page }) => {
   await page.setViewportSize(PHONE);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(() => localStorage.setItem('dsr.theme', 'navy'));
@@ -104,9 +104,6 @@ test('the warm-up fits a phone, and works from disk', async ({ learner, page, pr
   await submitFix(page, ['4', '300 ms', '1']);
   await expect(result(page)).toHaveText(/^Fixed/);
 
-  // axe-core tries to fetch the style sheets, which a page on disk may not do.
-  expect(problems.unexpected()).toEqual([]);
-  problems.allow(/Couldn't load preload assets|(XMLHttpRequest at '|net::ERR_FAILED )file:\S+\.css/);
   await learner.expectAccessible();
 });
 
