@@ -91,7 +91,7 @@ class Worksheet extends HTMLElement {
     if (!stored) this.kept.textContent = store.elsewhere() ?? '';
     this.form.addEventListener('submit', e => e.preventDefault());
     this.form.addEventListener('input', e => this.typed(e.target));
-    onSaveKey(this, () => ({ subject: 'Your worksheet is', trouble: this.save(), rescue: 'Save it as worksheet.toml before you leave this page.' }));
+    onSaveKey(this, () => this.saveAgain());
     // Whoever leaves at once after a key loses nothing.
     addEventListener('pagehide', () => this.saving && this.save());
     // Another tab wrote: take what it has, but never let go of a first commit.
@@ -127,6 +127,15 @@ class Worksheet extends HTMLElement {
     this.kept.textContent = trouble ? `${trouble}. Your answers will be lost when you leave this page, so save them as worksheet.toml.` : `Saved in this browser only.${store.expires ? EXPIRY_WARNING : ''}`;
     this.kept.classList.toggle('trouble', trouble !== null);
     return trouble;
+  }
+
+  saveAgain() {
+    if (!this.read(store.get(this.key) ?? '')) {
+      // Storing an untouched worksheet would mark the design as started.
+      if (!this.sheet.updated && !this.unsaved.size) return { note: 'There is nothing to save yet. Your answers are saved as you type.' };
+      store.setAside(this.key);
+    }
+    return { subject: 'Your worksheet is', trouble: this.save(), rescue: 'Save it as worksheet.toml before you leave this page.' };
   }
 
   // The page from the sheet.

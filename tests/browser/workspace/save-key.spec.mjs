@@ -134,6 +134,25 @@ for (const [place, { subject, stored, work }] of Object.entries(PLACES)) {
   });
 }
 
+test('Ctrl+S stores neither an untouched starter nor an empty worksheet', async ({ learner, page }) => {
+  await learner.open(CALCULATE);
+  await learner.editor.press('Control+s');
+  await expect(notice(page)).toHaveText('There is nothing to save yet. Your code is saved as you type.');
+  await page.goto('designs/04-retry-storm/evaluate.html');
+  await page.locator('.question.current input').first().press('Control+s');
+  await expect(notice(page)).toHaveText('There is nothing to save yet. Your answers are saved as you type.');
+  expect(await storedText(page)).not.toMatch(/(draft|worksheet)\.\d\d/);
+});
+
+test('Ctrl+S does not make unchanged votes newer', async ({ learner, page }) => {
+  await PLACES['a debate'].work(learner);
+  const votes = () => page.evaluate(() => dsr.store.get('dsr.debate.10'));
+  const before = await votes();
+  await page.keyboard.press('Control+s');
+  await expect(notice(page)).toContainText('Your votes and note are saved');
+  expect(await votes()).toBe(before);
+});
+
 test('Ctrl+S works with Cmd, Caps Lock and any layout, and leaves other keys alone', async ({ learner, page }) => {
   await learner.open(CALCULATE);
   await learner.enter('// mine');

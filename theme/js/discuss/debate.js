@@ -70,11 +70,13 @@ function setUp() {
     printed,
   );
   debate.append(handout);
-  onSaveKey(debate, () =>
-    Votes.read(design)
-      ? { subject: 'Your votes and note are', trouble: save({}), rescue: 'Copy your note before you leave this page.' }
-      : { note: 'There is nothing to save yet. Your note is saved as you type.' },
-  );
+  onSaveKey(debate, () => {
+    const votes = Votes.read(design);
+    if (!votes) return { note: 'There is nothing to save yet. Your note is saved as you type.' };
+    // An import takes the newer votes, so unchanged ones keep their date.
+    const trouble = save({ updated: votes.updated });
+    return { subject: 'Your votes and note are', trouble, rescue: 'Copy your note before you leave this page.' };
+  });
   show();
   addEventListener('storage', show);
 }

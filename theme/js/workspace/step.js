@@ -8,6 +8,7 @@ import * as Status from '../answers/status.js';
 import * as files from '../common/files.js';
 import { button, make } from '../common/make.js';
 import { onSaveKey } from '../common/save-key.js';
+import { store } from '../common/store.js';
 import * as Claim from './claim.js';
 import * as Dom from './dom.js';
 import * as Editor from './editor.js';
@@ -125,12 +126,7 @@ export class CodingStep {
     this.#runButton.title = `${CodingStep.#MODIFIER}+Enter`;
     // This is only a warm-up: Run tries again and reports any failure.
     editor.element.addEventListener('focusin', () => Simulator.load().catch(() => {}), { once: true });
-    onSaveKey(this.host, () => ({
-      subject: 'Your code is',
-      trouble: this.draft.saveAgain(),
-      rescue: 'Download it before you leave this page.',
-      note: Status.isClaimDue(step) ? 'Your claim is saved when you commit it.' : '',
-    }));
+    onSaveKey(this.host, () => this.#saveAgain());
     results.showMessage(this.#welcome);
     Records.onChange(() => this.#refresh());
     this.#setState('ready');
@@ -187,6 +183,21 @@ export class CodingStep {
     const line = make('span', {}, message);
     this.#status.replaceChildren(line);
     document.addEventListener('dsr:answers', () => line.remove(), { once: true });
+  }
+
+  /** @returns {import('../common/save-key.js').SaveOutcome} */
+  #saveAgain() {
+    const { step, draft } = this;
+    // Storing an untouched starter would mark the design as started.
+    const isUntouched = draft.text === step.starter && !Records.read(Records.keyOf('draft', step.id));
+    if (isUntouched && !store.trouble())
+      return { note: 'There is nothing to save yet. Your code is saved as you type.' };
+    return {
+      subject: 'Your code is',
+      trouble: isUntouched ? store.trouble() : draft.saveAgain(),
+      rescue: 'Download it before you leave this page.',
+      note: Status.isClaimDue(step) ? 'Your claim is saved when you commit it.' : '',
+    };
   }
 
   #reset() {
