@@ -8,8 +8,10 @@ import { test as base } from './test.mjs';
 /** @typedef {import('puppeteer-core').Page} Tab */
 /** @typedef {import('puppeteer-core').Browser} Browser */
 
-/** @type {ReturnType<typeof base.extend<{tab: Tab}, {firefox: Browser}>>} */
-export const test = base.extend({
+/** @type {typeof base.extend<{tab: Tab}, {firefox: Browser}>} */
+const extend = base.extend;
+
+export const test = extend({
   firefox: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
     async ({}, use, { project, workerIndex }) => {

@@ -292,7 +292,7 @@ test.describe('on an iPhone', () => {
   });
 });
 
-test('paper has all the questions, their numbers and no result', async ({ learner, page }) => {
+test('paper has all the questions, their numbers and no unseen result', async ({ learner, page }) => {
   await page.goto(evaluate());
   await predict(learner, '1000', '2000');
   await page.emulateMedia({ media: 'print' });
