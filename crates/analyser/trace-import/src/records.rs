@@ -168,7 +168,9 @@ impl Records {
             return true;
         };
         let is_json = starts_as_json(start);
-        let is_inner_line = self.cursor.indent > self.record.start.indent || b"]}".contains(first);
+        // No line of JSON starts with a capital, but a log may pad its levels, as in ` INFO`.
+        let is_indented = self.cursor.indent > self.record.start.indent && !first.is_ascii_uppercase();
+        let is_inner_line = is_indented || b"]}".contains(first);
         self.phase = if self.document.is_some() {
             if !is_inner_line {
                 self.record.add_restart(self.cursor);
@@ -176,7 +178,9 @@ impl Records {
             Phase::Json
         } else if self.record.is_broken && is_inner_line {
             // An object inside a broken document must not pass for a whole one.
-            self.tally.broken.extend_to(self.cursor.line + 1);
+            self.tally
+                .broken_json(self.record.has_prefix)
+                .extend_to(self.cursor.line + 1);
             Phase::Discard
         } else {
             let before = spans.mark();
@@ -320,9 +324,8 @@ impl Records {
         let restarts = self.record.restarts.iter();
         let read_again = restarts.filter(|other| restart.is_some_and(|first| other.line >= first.line));
         let records = 1 + self.record.later_starts - read_again.count();
-        self.tally
-            .broken
-            .add(Place { is_partly_read, ..self.place(last_line) }, records);
+        let place = Place { is_partly_read, ..self.place(last_line) };
+        self.tally.broken_json(self.record.has_prefix).add(place, records);
         self.tally.first_error.get_or_insert(problem);
 
         (self.document, self.reader) = (None, SpanReader::default());

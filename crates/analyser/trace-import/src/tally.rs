@@ -32,6 +32,8 @@ pub(crate) struct Tally {
     /// Valid JSON, such as metrics.
     pub(crate) without_spans: Lines,
     pub(crate) broken: Lines,
+    /// Broken JSON with no logger's prefix. In a log, that is the application's own output.
+    broken_without_prefix: Lines,
     /// Lines that are not JSON at all.
     pub(crate) text: Lines,
     pub(crate) nul_bytes: usize,
@@ -77,12 +79,21 @@ impl Lines {
 }
 
 impl Tally {
+    pub(crate) fn broken_json(&mut self, has_prefix: bool) -> &mut Lines {
+        if has_prefix {
+            &mut self.broken
+        } else {
+            &mut self.broken_without_prefix
+        }
+    }
+
     /// Counts the text as either broken or without spans. Fails if the file has no spans, or is mostly unreadable.
     pub(crate) fn judge(mut self) -> Result<Tally, Error> {
         if self.with_spans == 0 {
             return Err(self.why_no_spans());
         }
         let readable = self.with_spans + self.without_spans.records;
+        self.text.merge(std::mem::take(&mut self.broken_without_prefix));
         let (text, is_log) = (std::mem::take(&mut self.text), 2 * self.with_prefix > self.with_spans);
         if is_log {
             &mut self.without_spans

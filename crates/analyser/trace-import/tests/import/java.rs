@@ -39,6 +39,21 @@ fn the_rest_of_the_log_is_not_damage() {
 }
 
 #[test]
+fn other_lines_that_start_like_json_are_not_damage() {
+    for prefix in [AGENT, " INFO "] {
+        for chatter in ["{port=80}\n{user=ann}\n", "[{port=80}]\n{\n"] {
+            let log: String = (1..=3)
+                .map(|trace| format!("{chatter}{prefix}{}\n", resource_spans(trace)))
+                .collect();
+            assert_eq!(
+                notes_besides(&lines(otlp, 1..=3), &[log.as_bytes()]),
+                ["Ignored 6 lines with no spans, such as metrics or logs."]
+            );
+        }
+    }
+}
+
+#[test]
 fn a_log_that_cannot_be_read_gets_advice() {
     assert!(refusal(&[format!("{AGENT}{METRICS}").as_bytes()]).contains("metrics, not traces"));
     let quoted = format!(r#"{{"level":"INFO","message":{:?}}}"#, resource_spans(1));
