@@ -86,6 +86,10 @@ impl Error {
             Error::OtherData(what) => (*what).into(),
             Error::Summaries => "only summaries of traces".into(),
             Error::NoSpans => "no spans".into(),
+            Error::NoEarlySpans => format!(
+                "no span in its first {} MB",
+                crate::records::MAX_BYTES_WITHOUT_SPANS >> 20
+            ),
             _ => self.to_string(),
         }
     }

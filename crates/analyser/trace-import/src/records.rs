@@ -10,7 +10,7 @@ use crate::span::{Mark, Spans};
 use crate::tally::{Place, Tally};
 use json_event_parser::{JsonEvent, LowLevelJsonParser};
 
-/// A file with no span in this many bytes is refused. A collector's file may start with logs and metrics.
+/// A file with no span in this many bytes is skipped unread. A collector's file may start with logs and metrics.
 pub(crate) const MAX_BYTES_WITHOUT_SPANS: usize = 32 << 20;
 /// The limit on a single string, and on the text that is kept in case it must be read again.
 const MAX_BUFFERED_BYTES: usize = 8 << 20;
@@ -103,7 +103,7 @@ impl Records {
         Ok(())
     }
 
-    pub(crate) fn end(mut self, spans: &mut Spans) -> Result<Tally, Error> {
+    pub(crate) fn end(&mut self, spans: &mut Spans) -> Result<(), Error> {
         self.read(spans)?;
         self.has_ended = true;
         self.text.push(b'\n');
@@ -112,7 +112,7 @@ impl Records {
             self.reject(Error::Incomplete, spans);
             self.read(spans)?;
         }
-        Ok(self.tally)
+        Ok(())
     }
 
     fn rest(&self) -> &[u8] {
@@ -347,8 +347,13 @@ impl Records {
         Place { first: self.record.start.line + 1, last: last_line + 1, is_partly_read: false }
     }
 
+    /// Whether the file has gone on for too long without a span.
+    pub(crate) fn lacks_early_spans(&self) -> bool {
+        !self.has_seen_span && self.cursor.offset - self.skipped_nuls > MAX_BYTES_WITHOUT_SPANS
+    }
+
     fn check_progress(&self) -> Result<(), Error> {
-        if !self.has_seen_span && self.cursor.offset - self.skipped_nuls > MAX_BYTES_WITHOUT_SPANS {
+        if self.lacks_early_spans() {
             let cause = self.tally.suspicion.as_ref().or(self.tally.other_data.as_ref());
             return Err(cause.cloned().unwrap_or(Error::NoEarlySpans));
         }

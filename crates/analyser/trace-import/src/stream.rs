@@ -44,20 +44,39 @@ impl Stream {
             Stage::Text(decoder) => decoder.decode(chunk, &mut self.records.text),
             Stage::Unreadable(_) => {}
         }
-        self.records.read(spans)
+        self.read(Records::read, spans)
     }
 
     /// Fails only if a limit is exceeded. A file that must be skipped leaves no spans behind.
     pub(crate) fn end(mut self, spans: &mut Spans) -> Result<Outcome, Error> {
         self.detect();
-        if let Stage::Unreadable(error) = self.stage {
-            return Ok(Err(error));
-        }
-        let outcome = self.records.end(spans)?.judge();
+        self.read(Records::end, spans)?;
+        let outcome = match self.stage {
+            Stage::Unreadable(error) => Err(error),
+            _ => self.records.tally.judge(),
+        };
         if outcome.is_err() {
             spans.roll_back(self.before);
         }
         Ok(outcome)
+    }
+
+    /// A long file with no spans, such as a collector's metrics, ends only its own reading and not the import.
+    fn read(
+        &mut self,
+        step: fn(&mut Records, &mut Spans) -> Result<(), Error>,
+        spans: &mut Spans,
+    ) -> Result<(), Error> {
+        if let Stage::Unreadable(_) = self.stage {
+            return Ok(());
+        }
+        match step(&mut self.records, spans) {
+            Err(error) if self.records.lacks_early_spans() => {
+                self.stage = Stage::Unreadable(error);
+                Ok(())
+            }
+            result => result,
+        }
     }
 
     fn detect(&mut self) {

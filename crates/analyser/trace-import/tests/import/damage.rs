@@ -321,11 +321,21 @@ fn a_limit_refuses_the_import_however_much_else_is_readable() {
             assert!(error.to_string().contains(limit), "{error}");
         }
     }
-    let text = "Not a trace.\n".repeat(3 << 20);
-    assert_eq!(
-        try_import(&[good.as_bytes(), text.as_bytes()], 1 << 20).unwrap_err(),
-        Error::NoEarlySpans
-    );
+}
+
+#[test]
+fn a_long_file_without_an_early_span_is_skipped_unread() {
+    let good = lines(otlp, 1..=9);
+    let logs = format!("{{\"resourceLogs\":\"{}\"}}\n", "x".repeat(1 << 20));
+    let text = format!("{}\n", "x".repeat(1 << 20));
+    for (line, reason) in [(logs, "OpenTelemetry logs"), (text, "first 32 MB")] {
+        let long = line.repeat(33) + &lines(otlp, 10..=12);
+        let draft = try_import(&[long.as_bytes(), good.as_bytes()], 1 << 20).unwrap();
+        assert!(draft.summary.contains("from 9 requests"), "{}", draft.summary);
+        assert!(draft.notes[0].contains(reason), "{}", draft.notes[0]);
+        let alone = try_import(&[long.as_bytes()], 1 << 20).unwrap_err().to_string();
+        assert!(alone.contains(reason), "{alone}");
+    }
 }
 
 #[test]

@@ -107,8 +107,4 @@ fn refuses_early() {
         (check_size(MAX_BYTES), check_size(MAX_BYTES + 1)),
         (Ok(()), Err(Error::TooLarge))
     );
-    let megabyte_of_logs = format!("{{\"resourceLogs\":\"{}\"}}\n", "x".repeat(1 << 20));
-    let mut importer = Importer::default();
-    let accepted = (0..200).take_while(|_| importer.feed(megabyte_of_logs.as_bytes()).is_ok());
-    assert_eq!(accepted.count(), 31);
 }
