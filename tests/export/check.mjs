@@ -83,9 +83,11 @@ function checkChapter({ path, html }, sections) {
     ['formulas', '<math', ' alttext='],
   ])
     check(count(html, online) === count(xhtml, exported), `${path}: the number of ${what} differs from the website's`);
+  // A race that can't be won has no moves to draw.
+  const soundRaces = (html.match(/"race-answer">.*?<\/details>/gs) ?? []).filter(answer => !answer.includes('<ol'));
   // A live chart is a <figure> with no picture of its own, around one for each position.
   const pictures = count(html, '<figure') - count(html, 'data-drawing="chart"') + count(html, '<design-lab');
-  check(count(xhtml, '<img') >= pictures, `${path}: a figure is missing`);
+  check(count(xhtml, '<img') >= pictures - soundRaces.length, `${path}: a figure is missing`);
   check(count(xhtml, '<h2') >= count(html, '<h2'), `${path}: a heading is missing`);
   check(
     count(xhtml, 'class="starter"') === (html.match(/"step-facts"[^>]*data-step="(?!predict)/g) ?? []).length,
