@@ -132,7 +132,12 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   await shows(phone, '.deck-problem', 'needs a valid access key');
 });
 
-test('a phone keeps its draft and unsent answer through tabs, reloads and moderation', async ({ room, open }) => {
+test('a phone keeps its draft and unsent answer through tabs, reloads and moderation', async ({
+  room,
+  open,
+  problems,
+}) => {
+  problems.allow(/404.*\/no\/such\/page$/);
   await room.startFrom('0.3.0');
   await room.ask(DESIGN);
   const { origin, hash } = new URL(room.links.phones);
