@@ -1,7 +1,7 @@
 //! Encodings, chunks, limits and files that are not traces.
 
 use super::{call, import, root, span, traces, try_import};
-use trace_import::{Error, Importer, MAX_BYTES, check_size};
+use trace_import::{Error, MAX_BYTES, check_size};
 
 fn sample() -> String {
     traces(&vec![vec![root(30), call(2, "倉庫🦀", 5, 10)]; 20])
