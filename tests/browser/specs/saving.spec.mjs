@@ -140,7 +140,9 @@ async function expectReleasedWork(learner, statuses) {
   expect([await learner.source(), ...(await learner.versions())]).toEqual([OPERATE.starter, '// abandoned']);
 }
 
-test('storage written by 0.9.0 opens intact, and its starters follow ours', async ({ learner, page }) => {
+test('storage written by 0.9.0 opens intact, and its starters follow ours', async ({ learner, page, problems }) => {
+  // A missing page has the book's origin and none of its scripts.
+  problems.allow(/404.*\/(nothing-here|favicon\.ico)$/);
   await page.goto('/nothing-here');
   await page.evaluate(entries => void Object.assign(localStorage, entries), RELEASED);
   await learner.open(CHOOSE);
