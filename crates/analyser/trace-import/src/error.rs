@@ -46,6 +46,10 @@ pub enum Error {
     Quoted(String),
     /// The file holds the named kind of data instead of spans.
     OtherData(&'static str),
+    /// The file holds the named OpenTelemetry signal instead of traces.
+    OtherSignal(&'static str),
+    /// The file goes on for too long with only the named signal. The rest was not read.
+    OtherSignalFirst(&'static str),
     /// The file is a search result that lists traces without their spans.
     Summaries,
     /// The file is JSON without any recognisable span.
@@ -68,7 +72,13 @@ impl Error {
     pub(crate) fn may_hide_traces(&self) -> bool {
         !matches!(
             self,
-            Error::Empty | Error::Description | Error::Summaries | Error::NoSpans | Error::OtherData(_)
+            Error::Empty
+                | Error::Description
+                | Error::Summaries
+                | Error::NoSpans
+                | Error::OtherData(_)
+                | Error::OtherSignal(_)
+                | Error::OtherSignalFirst(_)
         )
     }
 
@@ -84,6 +94,8 @@ impl Error {
             Error::Incomplete => "cut off".into(),
             Error::MostlyBroken { .. } => "mostly unreadable".into(),
             Error::OtherData(what) => (*what).into(),
+            Error::OtherSignal(signal) => format!("OpenTelemetry {signal}, not traces"),
+            Error::OtherSignalFirst(signal) => format!("OpenTelemetry {signal}, and {}", Error::NoEarlySpans.reason()),
             Error::Summaries => "only summaries of traces".into(),
             Error::NoSpans => "no spans".into(),
             Error::NoEarlySpans => format!(
@@ -148,7 +160,12 @@ impl fmt::Display for Error {
                     ),
                 }
             }
-            Error::OtherData(what) => write!(f, "the file contains {what}; {FORMATS}"),
+            Error::OtherData(_) | Error::OtherSignal(_) => write!(f, "the file contains {}; {FORMATS}", self.reason()),
+            Error::OtherSignalFirst(_) => write!(
+                f,
+                "the file contains {}; leave it out, or keep only its lines with spans",
+                self.reason()
+            ),
             Error::Summaries => write!(
                 f,
                 "the file is a search result with only summaries; fetch each trace by its id"

@@ -114,12 +114,8 @@ impl SpanReader {
         *child = object.child(key);
         key.clone_into(&mut self.key);
         match (*object, key) {
-            (Object::Top, "resourceLogs" | "scopeLogs") => {
-                self.other_data = Some(Error::OtherData("OpenTelemetry logs, not traces"))
-            }
-            (Object::Top, "resourceMetrics" | "scopeMetrics") => {
-                self.other_data = Some(Error::OtherData("OpenTelemetry metrics, not traces"))
-            }
+            (Object::Top, "resourceLogs" | "scopeLogs") => self.other_data = Some(Error::OtherSignal("logs")),
+            (Object::Top, "resourceMetrics" | "scopeMetrics") => self.other_data = Some(Error::OtherSignal("metrics")),
             (Object::Top, "binaryAnnotations") => return Err(Error::OtherData("spans in Zipkin's old v1 format")),
             (Object::Summary, "rootServiceName") => self.other_data = Some(Error::Summaries),
             (Object::Processes, id) => self.process_id = spans.names.service(id),

@@ -355,7 +355,12 @@ impl Records {
     fn check_progress(&self) -> Result<(), Error> {
         if self.lacks_early_spans() {
             let cause = self.tally.suspicion.as_ref().or(self.tally.other_data.as_ref());
-            return Err(cause.cloned().unwrap_or(Error::NoEarlySpans));
+            return Err(match cause {
+                // A collector can write several signals to one file, so traces may follow.
+                Some(Error::OtherSignal(signal)) => Error::OtherSignalFirst(signal),
+                Some(cause) => cause.clone(),
+                None => Error::NoEarlySpans,
+            });
         }
         Ok(())
     }

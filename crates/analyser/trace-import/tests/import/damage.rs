@@ -328,7 +328,10 @@ fn a_long_file_without_an_early_span_is_skipped_unread() {
     let good = lines(otlp, 1..=9);
     let logs = format!("{{\"resourceLogs\":\"{}\"}}\n", "x".repeat(1 << 20));
     let text = format!("{}\n", "x".repeat(1 << 20));
-    for (line, reason) in [(logs, "OpenTelemetry logs"), (text, "first 32 MB")] {
+    for (line, reason) in [
+        (logs, "OpenTelemetry logs, and no span in its first 32 MB"),
+        (text, "first 32 MB"),
+    ] {
         let long = line.repeat(33) + &lines(otlp, 10..=12);
         let draft = try_import(&[long.as_bytes(), good.as_bytes()], 1 << 20).unwrap();
         assert!(draft.summary.contains("from 9 requests"), "{}", draft.summary);

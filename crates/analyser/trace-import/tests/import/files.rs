@@ -71,12 +71,9 @@ fn refuses_what_is_not_a_trace() {
         (br#"{"level":"info","traceId":"ab"}"#, Error::NoSpans),
         (
             br#"{"resourceLogs":[{"traceId":"a","id":"b"}]}"#,
-            Error::OtherData("OpenTelemetry logs, not traces"),
+            Error::OtherSignal("logs"),
         ),
-        (
-            br#"{"resourceMetrics":[]}"#,
-            Error::OtherData("OpenTelemetry metrics, not traces"),
-        ),
+        (br#"{"resourceMetrics":[]}"#, Error::OtherSignal("metrics")),
     ];
     for (file, expected) in cases {
         let expected = Error::UnusableFiles { count: 1, total: 1, first: vec![("1.json".into(), expected)] };
