@@ -253,7 +253,6 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
         return Ok(None);
     };
     let search = OutputSearch::plan(session, &run.result).filter(|_| format == Format::Human);
-    let may_print = search.is_some();
     let show_output = || match search.map(|search| search.run(session, program.path(), stop)) {
         Some(Ok(Some(excerpt))) => say(&format!("\n{}", excerpt.text(&session.term))),
         Some(Err(error)) => say(&note(session, &error)),
@@ -323,10 +322,6 @@ fn judge_step(session: &Session, at: StepId, format: Format, stop: &dyn Fn() -> 
         }
         recorded.context("the step passes, but your progress could not be saved")?;
         say(&claim::invitation(session, at).unwrap_or_else(|error| note(session, &error)));
-        // If a save interrupted the search for output, moving on from this step would leave that save unchecked.
-        if may_print && stop() {
-            return Ok(None);
-        }
     }
     Ok(Some(judged))
 }

@@ -105,15 +105,15 @@ impl<'a> Watcher<'a> {
                     sheet.set(Some(snapshot(session, at).sheet));
                 }
                 if !was_saved.get() && Instant::now() >= next_poll.get() {
-                    let changed = |seen: Snapshot| seen.source != before.source;
-                    // Debounce, in case the editor has only briefly truncated or renamed the file.
-                    was_saved.set(changed(snapshot(session, at)) && changed(self.settled()));
+                    was_saved.set(self.has_source_changed(&before));
                     next_poll.set(Instant::now() + BUSY_POLL_INTERVAL);
                 }
                 was_saved.get() || self.inbox.should_quit()
             };
             let checked = check(&stop);
-            if checked == Checked::Stopped && !self.inbox.should_quit() {
+            // Line mode leaves a step that passes, so a save since the last poll would never be checked.
+            let is_outdated_pass = checked == Checked::Passes && self.has_source_changed(&before);
+            if (checked == Checked::Stopped || is_outdated_pass) && !self.inbox.should_quit() {
                 continue;
             }
             self.seen = Snapshot { sheet: sheet.get().unwrap_or(before.sheet), source: before.source };
@@ -122,6 +122,11 @@ impl<'a> Watcher<'a> {
             self.answers.iter_mut().filter(|a| a.0 == at).for_each(|a| a.1 = now);
             return checked;
         }
+    }
+
+    /// Debounced, in case the editor has only briefly truncated or renamed the file.
+    fn has_source_changed(&self, before: &Snapshot) -> bool {
+        snapshot(self.session, self.at).source != before.source && self.settled().source != before.source
     }
 
     /// Takes a snapshot once the files stop changing, or the debounce limit is reached.

@@ -220,6 +220,22 @@ fn one_save_is_one_check_however_an_editor_writes() {
 }
 
 #[test]
+fn a_save_at_the_end_of_a_passing_check_is_checked() {
+    let fixture = Fixture::new();
+    fixture.stub_tests("test a ... ok\ntest result: ok\n", 0, &[]);
+    let source = fixture.exercise("src/step4_operate.rs");
+    let usual = fs::read_to_string(fixture.path("fake/program")).unwrap();
+    // The tests save the answer themselves, so the check ends before the next poll.
+    let save_once = format!("grep -q '// saved' '{0}' || echo '// saved' >> '{0}'", source.display());
+    fixture.script("fake/program", &format!("#!/bin/sh\n{save_once}\n{usual}"));
+    let mut watcher = Watcher::start(&fixture, &["watch", "02/operate"]);
+    watcher.until("saved again");
+    watcher.until("✓ 02/operate");
+    watcher.type_line("q");
+    assert_eq!(watcher.wait_for_exit(), 0);
+}
+
+#[test]
 fn key_help_follows_each_task_once() {
     let fixture = Fixture::new();
     let mut watcher = Watcher::start(&fixture, &["watch"]);
