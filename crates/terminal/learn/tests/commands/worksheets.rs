@@ -85,12 +85,15 @@ fn the_simulated_values_appear_only_on_a_terminal_once_every_miss_is_explained()
             let start = format!("  {} ", item.question.id);
             let row = out.lines().find(|line| line.starts_with(&start)).expect(&out);
             let cells: Vec<&str> = row.split("  ").map(str::trim).filter(|cell| !cell.is_empty()).collect();
-            let number = cells[2]
+            // Odds start with their unit. Other units follow the number.
+            let prefix = if item.question.unit == "1 in" { "1 in " } else { "" };
+            let [interval, simulated] = [cells[1], cells[2]].map(|cell| cell.strip_prefix(prefix).expect(row));
+            let number = simulated
                 .split(|c: char| !c.is_ascii_digit() && !".,".contains(c))
                 .next();
             let value: f64 = number.unwrap().replace(',', "").parse().unwrap();
             assert!(
-                cells[1].starts_with("[10, 20]") && (value / truth - 1.0).abs() < 0.01,
+                interval.starts_with("[10, 20]") && (value / truth - 1.0).abs() < 0.01,
                 "{row}"
             );
             assert_eq!(cells[3] == "inside", (10.0..=20.0).contains(truth), "{row}");
