@@ -81,7 +81,8 @@ test('the warm-up plays after a prediction, and responds to each kind of fix', a
     await test.step(values.join(', '), async () => {
       await submitFix(page, values);
       await expect(result(page)).toHaveText(response);
-      await expect(result(page)).toHaveAttribute('data-tone', /good|bad/);
+      const tone = response.source.startsWith('^Fixed') ? 'good' : 'bad';
+      await expect(result(page)).toHaveAttribute('data-tone', tone);
       if (blamed) await expect(invalid.and(page.locator(`[name=${blamed}]`))).toBeFocused();
       await expect(invalid).toHaveCount(blamed ? 1 : 0);
     });
