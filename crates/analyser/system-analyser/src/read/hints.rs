@@ -234,20 +234,25 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
         format!("this looks like YAML, {USE_TOML}")
     } else if line.contains(['“', '”', '„', '‘']) {
         format!("{message}; use straight quotation marks: \"")
-    } else if let Some(advice) = comma_in_number(line) {
+    } else if let Some(advice) = values(line).iter().find_map(|value| quantity::commas::in_number(value)) {
         format!("a number without quotation marks cannot contain a comma; {advice}")
-    } else if line.contains('=') && !line.contains('"') {
+    } else if (line.contains('=') && !line.contains('"')) || values(line).iter().any(|value| is_bare_text(value)) {
         format!("{message}; put quotation marks around text and around numbers with units")
     } else {
         message.into()
     }
 }
 
-/// Advice for an unquoted value such as `1,000`. One that has a unit needs quotation marks instead.
-fn comma_in_number(line: &str) -> Option<String> {
-    line.split('#').next()?.split('=').skip(1).find_map(|value| {
-        // In an inline table, the next key or the closing brace follows.
-        let number = value.split(", ").next()?.trim_end_matches([' ', '}']);
-        quantity::commas::in_number(number)
-    })
+/// What follows each `=` on a line. Quoted text is emptied first, because it may contain `=`, `#` or a comma.
+fn values(line: &str) -> Vec<String> {
+    let emptied = line.split('"').step_by(2).collect::<Vec<_>>().join("\"\"");
+    let code = emptied.split('#').next().unwrap_or_default();
+    // In an inline table, the next key or the closing brace follows the value.
+    let values = code.split('=').skip(1).filter_map(|rest| rest.split(", ").next());
+    values.map(|value| value.trim_matches([' ', '}']).into()).collect()
+}
+
+/// Whether a value, such as `5 ms`, is valid only in quotation marks.
+fn is_bare_text(value: &str) -> bool {
+    value.starts_with(char::is_alphanumeric) && value.parse::<toml_edit::Value>().is_err()
 }

@@ -18,7 +18,7 @@ fn errors_give_their_line() {
             "only to a component whose `kind` is “cache”",
         ),
         (WEB.replace("\"5 ms\"", "5"), 6, "“5” has no unit"),
-        (WEB.replace("\"5 ms\"", "5 ms"), 6, ""),
+        (WEB.replace("\"5 ms\"", "5 ms"), 6, "put quotation marks around"),
         (WEB.replace("\"5 ms\"", "“5 ms”"), 6, "straight quotation marks"),
         (WEB.replace("= 2", "= 2,000 # all"), 5, "write `2,000` as 2000"),
         (WEB.replace("= 2", "= 2,5"), 5, "`2,5` as 2.5"),
@@ -63,6 +63,16 @@ fn errors_give_their_line() {
             "{components}\n{mistake}"
         );
     }
+}
+
+#[test]
+fn quoted_text_gets_no_advice_on_commas_or_quotation_marks() {
+    let unclosed = WEB.replace("\"9 ms\" }", "\"p = 2,000, or so\" ]");
+    let mistake = read(&text("99 % within 1 s", 100.0, &unclosed)).unwrap_err();
+    assert!(
+        mistake.line == 6 && !mistake.what.contains("quotation marks"),
+        "{mistake}"
+    );
 }
 
 #[test]
