@@ -69,6 +69,8 @@ pub enum Error {
 
 impl Error {
     /// Whether traces may be lost by skipping a file for this reason.
+    ///
+    /// A long file that starts with logs or metrics is assumed to have none, so that it cannot fail an import.
     pub(crate) fn may_hide_traces(&self) -> bool {
         !matches!(
             self,

@@ -247,9 +247,14 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
 fn values(line: &str) -> Vec<String> {
     let emptied = line.split('"').step_by(2).collect::<Vec<_>>().join("\"\"");
     let code = emptied.split('#').next().unwrap_or_default();
-    // In an inline table, the next key or the closing brace follows the value.
-    let values = code.split('=').skip(1).filter_map(|rest| rest.split(", ").next());
-    values.map(|value| value.trim_matches([' ', '}']).into()).collect()
+    let in_key = |c: char| c.is_alphanumeric() || "_-.".contains(c);
+    let values = code.split_inclusive('=').skip(1).filter_map(|piece| {
+        // In an inline table, the next key or the closing brace follows the value.
+        let with_key = piece.strip_suffix('=').map(str::trim_end);
+        let value = with_key.map_or(piece, |text| text.trim_end_matches(in_key));
+        value.split('}').next()
+    });
+    values.map(|value| value.trim().trim_end_matches(',').into()).collect()
 }
 
 /// Whether a value, such as `5 ms`, is valid only in quotation marks.

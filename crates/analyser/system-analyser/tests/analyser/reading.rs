@@ -66,13 +66,19 @@ fn errors_give_their_line() {
 }
 
 #[test]
-fn quoted_text_gets_no_advice_on_commas_or_quotation_marks() {
-    let unclosed = WEB.replace("\"9 ms\" }", "\"p = 2,000, or so\" ]");
-    let mistake = read(&text("99 % within 1 s", 100.0, &unclosed)).unwrap_err();
-    assert!(
-        mistake.line == 6 && !mistake.what.contains("quotation marks"),
-        "{mistake}"
-    );
+fn valid_values_get_no_advice_on_commas_or_quotation_marks() {
+    for broken in [
+        r#"takes = { p50 = "5 ms", p99 = "p = 2,000, or so" ]"#,
+        r#"autoscale = { max = 30 target = "60%" }"#,
+        r#"autoscale = { max = 30,target = "60%""#,
+        r#"asks = [{ a = "x" b = "y", n = 2 }]"#,
+    ] {
+        let mistake = read(&text("99 % within 1 s", 100.0, &format!("{WEB}{broken}"))).unwrap_err();
+        assert!(
+            mistake.line == 7 && !mistake.what.contains("quotation marks"),
+            "{broken}\n{mistake}"
+        );
+    }
 }
 
 #[test]

@@ -89,7 +89,9 @@ impl<'a> Watcher<'a> {
         if is_saved { Wake::Saved } else { Wake::Idle }
     }
 
-    /// Calls `check`, again if a save stopped it. It may change the worksheet only before it first calls `stop`.
+    /// Calls `check`, and repeats it if a save stopped it or outdated its pass.
+    ///
+    /// `check` may change the worksheet only before it first calls `stop`.
     pub(super) fn check(&mut self, mut check: impl FnMut(&dyn Fn() -> bool) -> Checked) -> Checked {
         let (session, at) = (self.session, self.at);
         self.accept_answers();
