@@ -39,5 +39,6 @@ await withBook(async context => {
     await page.locator(selector).first().waitFor();
     console.log(`${stage}: ${((performance.now() - start) / 1000).toFixed(1)} s after Evaluate`);
   }
-  expect(await editor.printedPages(), 'pages in the printed review').toBe(2);
+  // The examples print on two pages. Twenty components and their description need a third.
+  expect(await editor.printedPages(), 'pages in the printed review').toBe(3);
 });
