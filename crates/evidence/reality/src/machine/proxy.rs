@@ -111,7 +111,8 @@ mod tests {
         proxy.cut();
         end.set_read_timeout(Some(Duration::from_millis(200))).unwrap();
         end.write_all(b"b").unwrap();
-        let silent = end.read(&mut got).unwrap_err();
+        // Unlike `read`, this retries when a signal interrupts it.
+        let silent = end.read_exact(&mut got).unwrap_err();
         assert!(
             matches!(
                 silent.kind(),
