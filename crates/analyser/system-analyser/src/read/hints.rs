@@ -226,6 +226,7 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
     const USE_TOML: &str = "but a description must be TOML: write `key = \"value\"`, under headings such as [load]";
     let line = line.trim();
     let key = line.split(['=', '#']).next().unwrap_or_default();
+    let values = values(line);
     if line.starts_with("```") {
         "this line is a Markdown code fence, so remove it".into()
     } else if key.starts_with('{') && !line.contains('=') {
@@ -234,9 +235,9 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
         format!("this looks like YAML, {USE_TOML}")
     } else if line.contains(['“', '”', '„', '‘']) {
         format!("{message}; use straight quotation marks: \"")
-    } else if let Some(advice) = values(line).iter().find_map(|value| quantity::commas::in_number(value)) {
+    } else if let Some(advice) = values.iter().find_map(|value| quantity::commas::in_number(value)) {
         format!("a number without quotation marks cannot contain a comma; {advice}")
-    } else if (line.contains('=') && !line.contains('"')) || values(line).iter().any(|value| is_bare_text(value)) {
+    } else if (line.contains('=') && !line.contains('"')) || values.iter().any(|value| is_bare_text(value)) {
         format!("{message}; put quotation marks around text and around numbers with units")
     } else {
         message.into()

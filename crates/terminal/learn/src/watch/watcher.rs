@@ -89,7 +89,7 @@ impl<'a> Watcher<'a> {
         if is_saved { Wake::Saved } else { Wake::Idle }
     }
 
-    /// Calls `check`, and repeats it if a save stopped it or outdated its pass.
+    /// Calls `check`, and repeats it if a save stopped it, or if it passed an answer that has since changed.
     ///
     /// `check` may change the worksheet only before it first calls `stop`.
     pub(super) fn check(&mut self, mut check: impl FnMut(&dyn Fn() -> bool) -> Checked) -> Checked {
@@ -126,7 +126,7 @@ impl<'a> Watcher<'a> {
         }
     }
 
-    /// Debounced, in case the editor has only briefly truncated or renamed the file.
+    /// Whether the answer has changed. This is debounced, because an editor may briefly truncate or rename the file.
     fn has_source_changed(&self, before: &Snapshot) -> bool {
         snapshot(self.session, self.at).source != before.source && self.settled().source != before.source
     }
