@@ -65,7 +65,7 @@ pub fn read(conn: &TcpStream) -> io::Result<Request> {
 
 fn parse(input: impl Read) -> io::Result<Request> {
     let (mut input, mut head, mut chunk) = (input.take(MAX_HEAD_BYTES), Vec::new(), [0; 8192]);
-    while let length @ 1.. = input.read(&mut chunk)? {
+    while let length @ 1.. = read_chunk(&mut input, &mut chunk)? {
         head.extend(&chunk[..length]);
         let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
         let mut request = httparse::Request::new(&mut headers);
@@ -88,6 +88,16 @@ fn parse(input: impl Read) -> io::Result<Request> {
         ErrorKind::InvalidData,
         "the headers are incomplete or exceed 256 KiB",
     ))
+}
+
+/// Retries after a signal. Linux never restarts a read that has a timeout, not even after Ctrl+Z and `fg`.
+fn read_chunk(input: &mut impl Read, chunk: &mut [u8]) -> io::Result<usize> {
+    loop {
+        match input.read(chunk) {
+            Err(error) if error.kind() == ErrorKind::Interrupted => {}
+            result => return result,
+        }
+    }
 }
 
 /// The lower-case host in `host` or `host:port`, if it is a DNS name or an IP address.
@@ -253,6 +263,21 @@ mod tests {
             Request { method: "GET".into(), url: "/x".into(), host: Some("localhost".into()) }
         );
         assert!(parse(&b"GET /x HTTP/1.1\r\n\r\n"[..]).unwrap().host.is_none());
+    }
+
+    #[test]
+    fn a_signal_does_not_drop_the_request() {
+        struct InterruptedOnce(bool);
+        impl Read for InterruptedOnce {
+            fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
+                match std::mem::take(&mut self.0) {
+                    true => Err(ErrorKind::Interrupted.into()),
+                    false => Ok(0),
+                }
+            }
+        }
+        let input = b"GET /x HT".chain(InterruptedOnce(true)).chain(&b"TP/1.1\r\n\r\n"[..]);
+        assert_eq!(parse(input).unwrap().url, "/x");
     }
 
     #[test]
