@@ -1,6 +1,8 @@
 // @ts-nocheck
-// The debrief's answers beside the reader's own: once the sheet is committed, the table that has them gets two columns, the frozen
-// interval and whether it held. Without a commit it is as the page was written. docs/page-markup.md describes what is found here.
+// Shows the reader's predictions beside the debrief's answers. Once the worksheet is committed, the table of answers
+// gets two more columns: the committed interval, and whether it contained the result.
+//
+// The build gives each fact that answers a question `data-question="ID"` and `data-unit="UNIT"`.
 import { exactSide, printedValue, shownValue, sideOf } from './common/marking.js';
 import { store } from './common/store.js';
 import { interval, said } from './common/typed.js';

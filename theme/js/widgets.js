@@ -1,5 +1,12 @@
 // @ts-nocheck
-// Labs and calculators: upgrades the plain HTML of docs/page-markup.md. What they show comes from the simulations of engine.js.
+// Upgrades the plain forms in <design-lab name="NN"> and <block-calculator name="ID">, which the book's
+// directives/widgets.rs writes. Their results come from the simulations in engine.js.
+//
+// A lab loads nothing until the worksheet is committed or the reader skips the gate. Its `data-state` is `running`,
+// `stopped`, `complete` or `error`. Its `dsr:picture` event has the time since the last change in `detail.ms`.
+//
+// A lab with `.goal-data` opens on its goal, and `#lab-NN` returns there. The goal and the full lab share no settings.
+// A printed page shows whichever is on screen, but the PDF, the EPUB and print.html have only the full lab.
 import { late } from './common/late.js';
 import { button, make } from './common/make.js';
 import { store } from './common/store.js';

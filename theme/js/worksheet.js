@@ -1,6 +1,11 @@
 // @ts-nocheck
-// Worksheets: intervals with their reasons, committed singly or as a whole, frozen once, kept in this browser, exchanged as
-// worksheet.toml. docs/page-markup.md describes the form, and docs/stored-formats.md the file and the storage keys.
+// Edits, commits and stores a <design-worksheet name="NN">, and imports and exports it as worksheet.toml. Intervals are
+// committed singly or all at once, and a first commit never changes. docs/stored-formats.md describes the file and the
+// storage keys.
+//
+// The fields have names such as `answers.ID.low` and `verdict.strongest`. `.worksheet-data` is JSON with the guided
+// view's mechanisms, notes and diagrams. It also has the former questions: `became` names each one's replacement, and
+// `html` holds its fieldset.
 import * as Recent from './answers/recent.js';
 import * as files from './common/files.js';
 import { onSaveKey } from './common/save-key.js';

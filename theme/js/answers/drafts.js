@@ -1,4 +1,8 @@
 // Stores the text of each step. Text that would be overwritten by anything but typing becomes a saved version.
+//
+// Every edit is saved at once, and other tabs follow it. If two tabs edit the same text, the draft's `parent` reveals
+// the conflict, and the displaced text becomes a version. Only the reader deletes versions. If the browser refuses a
+// write, the text lasts until the page closes, and exports still include it.
 import { store } from '../common/store.js';
 import { date } from '../common/values.js';
 import * as Designs from './designs.js';

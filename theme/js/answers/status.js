@@ -1,4 +1,5 @@
-// The status of a step's current text. A pass by any other text doesn't count.
+// The status of a step's current text. A pass by any other text doesn't count here, whereas the sidebar counts every
+// step that has ever passed, as the terminal does.
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import * as Records from './records.js';

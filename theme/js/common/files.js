@@ -1,4 +1,5 @@
-// Reads and downloads files, and parses the subset of TOML that worksheet.toml needs.
+// Reads and downloads files, and parses the subset of TOML that worksheet.toml needs. Worksheets use this parser
+// instead of the vendored one because it preserves numbers as they were typed.
 import { BLANK } from './typed.js';
 
 const formatSize = (/** @type {number} */ bytes) =>

@@ -1,5 +1,10 @@
 // Decides whether an interval contains a result, allowing for how the result is printed. The rules are those of
 // `judge::worksheet` and `feedback::claim`, whose tables of cases tests/unit/intervals.test.mjs runs.
+//
+// Pages print a worksheet's result at different precisions. An interval is therefore a hit if it contains the exact
+// result, or any rounding of its decimals (or those of "2.02 million") that keeps two significant digits. The same test
+// checks that the debriefs print their answers with at least that precision. A claim's result is printed only one way,
+// so only that rounding counts.
 
 const MAX_DECIMALS = 9;
 /** The smallest whole number with two significant digits. */

@@ -1,4 +1,7 @@
 // Gives a dashboard one cursor across all of its panels, which follows the pointer or a slider.
+//
+// `Dashboard::html` in `drill-kit` renders every dashboard. Each line's `data-values` are its values at the times
+// `data-start` + index × `data-step`, in seconds.
 import { button, make } from '../common/make.js';
 
 /** Returns a function that shows one point of a chart, or its summary. @param {Element} chart */

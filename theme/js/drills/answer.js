@@ -1,4 +1,7 @@
 // Reads, writes and judges a drill's answer, which is the same TOML file as in the terminal.
+//
+// assets/exercises/drills.js has the starters and hints. drill-NN.js has the files that the `system` module judges
+// with, and loads with that module when the reader first picks an option.
 import * as Downloads from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
 import { BLANK } from '../common/typed.js';

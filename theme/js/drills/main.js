@@ -1,4 +1,7 @@
 // Sets up a drill's page, or the progress in the list of drills.
+//
+// A pass opens the debrief, and opening it earlier is recorded as `solution_shown`. A printed page has the reader's
+// answer and the verdicts' headlines, but never the list of repairs or the debrief.
 import * as Designs from '../answers/designs.js';
 import * as Downloads from '../answers/downloads.js';
 import { PageError } from '../answers/downloads.js';

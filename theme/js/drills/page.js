@@ -1,4 +1,8 @@
 // Takes the reader through a drill: diagnosis, repair and debrief. The stored answer decides what is unlocked.
+//
+// The changes are not in the HTML: they arrive with the verdict on a correct diagnosis. A diagnosis is saved when it is
+// committed, and a repair on every change. After a pass, nothing replaces the answer until the reader presses "Start
+// again".
 import { PageError } from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
 import * as Recent from '../answers/recent.js';

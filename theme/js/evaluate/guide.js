@@ -1,4 +1,8 @@
 // Leads the reader through a worksheet, one screen at a time. The fields and their storage remain the worksheet's.
+//
+// Committing a question sets its `first`. Committing the last one also sets the worksheet's `committed`, which opens
+// the lab and the debrief. The predict step passes when every interval is within the limits and every miss has its
+// right mechanism.
 import * as Designs from '../answers/designs.js';
 import * as Records from '../answers/records.js';
 import { button, make } from '../common/make.js';

@@ -1,4 +1,6 @@
 // Collects the reader's committed intervals, and has the Rust code behind `cargo learn calibration` score and draw them.
+//
+// It uses first commits and claims, and leaves out any result that the Evaluate page is still holding back.
 import * as Records from '../answers/records.js';
 import { count, make } from '../common/make.js';
 import { pair } from '../common/values.js';

@@ -1,5 +1,8 @@
 // A lab's front panel: scenario buttons, each policy's headline result, a one-sentence outcome, the main figure and
 // the main parameters. widgets.js creates it when the lab unlocks, and puts everything else below it.
+//
+// A scenario button's `data-scene` is the name that `cargo learn lab NN --scenario` takes, and `data-knobs` has its
+// settings. The lab's `data-result` and `data-figure` name the first policy's headline result and the figure beside it.
 import { make } from '../common/make.js';
 import * as typed from '../common/typed.js';
 import { shownValue, sideOf } from '../common/marking.js';

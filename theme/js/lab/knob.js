@@ -1,5 +1,10 @@
-// A lab's parameter controls. Each upgrades a plain form field (see docs/page-markup.md) to a slider with a text
-// input, a checkbox, a radio group or a policy drop-down.
+// A lab's parameter controls. Each upgrades a plain form field, `.knob`, to a slider with a text input, a checkbox, a
+// radio group or a policy drop-down.
+//
+// The field's data attributes define the parameter, and their numbers have no digit grouping. `data-words` has
+// `value=word` pairs separated by `|`, and `data-names` has the options' labels where they differ from those words.
+// `data-shelf` is `rule` for a parameter in its policy's header, and `front` for one below the result. The others are
+// collapsed.
 import { make } from '../common/make.js';
 import { bare as formatForInput, quantity, read as parseNumber, said as formatForProse } from '../common/typed.js';
 

@@ -1,4 +1,7 @@
 // Takes a reality check's predictions, marks them and opens the measurements. Until there are any, paper gets the table of blanks.
+//
+// The build writes that table in `.reality-predictions`, directly before the gate. The questions and measurements are
+// JSON after the gate's summary.
 import * as Reality from '../answers/reality.js';
 import * as Recent from '../answers/recent.js';
 import { count, make } from '../common/make.js';

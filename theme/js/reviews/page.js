@@ -1,4 +1,7 @@
 // What the steps of a review share: the proposal and key in the page's markup, and the reader's stored work.
+//
+// Each sentence, goal and heading of the proposal is a <span class="review-target" id="at-ID">. In the key, a
+// `.review-concern` lists the targets that always offer it in `data-offered-at`.
 import * as Recent from '../answers/recent.js';
 import * as Reviews from '../answers/reviews.js';
 import { make } from '../common/make.js';

@@ -1,4 +1,7 @@
 // The front page's warm-up: predict, watch, fix. Its markup and system description are in theme/warm-up/.
+//
+// The `system` module loads at the visitor's first prediction. A fix passes if it meets the SLO during the hang, and
+// would also meet it in steady state if the call were required.
 import { make } from '../common/make.js';
 import { Replay, isSaturated } from './replay.js';
 import { keepsRecommendations, simulate, valueOf } from './simulation.js';

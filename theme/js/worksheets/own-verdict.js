@@ -1,4 +1,5 @@
-// Shows the reader's free-text verdict beside the debrief's model answers. See "Debrief" in docs/page-markup.md.
+// Shows the reader's free-text verdict beside the debrief's model answers, in the `.own-verdict` that `{{own
+// NN.FIELD}}` writes.
 import { store } from '../common/store.js';
 
 function setUp() {

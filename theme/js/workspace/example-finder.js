@@ -1,4 +1,7 @@
 // Requests the examples of a run's failures. Each repeats a trial, so it is requested only when it is about to be shown.
+//
+// Only a verdict with `example_pending` can have one. The page has already shown and recorded that verdict, so it keeps
+// only the example from the second run. Examples are never stored.
 import * as Runner from './runner.js';
 
 export class ExampleFinder {

@@ -1,5 +1,8 @@
 // Puts a step's results beside the editor if there is room, and otherwise below it. The elements themselves move, so
 // that the keyboard and screen readers follow the visible order.
+//
+// At 1366×768, 20 lines of code, the diagnosis and the start of the example must be visible together.
+// tests/browser/specs/examples.spec.mjs checks that.
 /** @import { Tabs } from './tabs.js' */
 
 /** The same query as in workspace.css. */

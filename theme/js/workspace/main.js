@@ -1,4 +1,9 @@
-// Turns an exercise page into an overview and one workspace per step. The URL's fragment selects what is shown.
+// Turns an exercise page into an overview and one workspace per step. A URL fragment inside a step shows that step
+// alone, and any other shows the overview.
+//
+// A step starts with an `h3` and the `.step-facts` that `{{step NN.KIND}}` writes. Everything else comes from
+// assets/exercises/NN.js, so a new design needs no page code. The editor loads when a step opens, and the WebAssembly
+// module when the editor gets the focus.
 import * as Designs from '../answers/designs.js';
 import * as Downloads from '../answers/downloads.js';
 import { PageError } from '../answers/downloads.js';

@@ -1,4 +1,7 @@
 // The workspace of one coding step: connects its editor, draft, runner and results.
+//
+// Its `data-state` is `ready`, `running`, `cancelled`, `not-judged`, `rejected`, `not-written`, `fails` or `passes`. A
+// `PageError`, such as a failed download or a wall-clock timeout, is `not-judged` and records nothing.
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
