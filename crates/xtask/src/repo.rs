@@ -157,7 +157,7 @@ mod tests {
         assert!(
             missing.is_empty(),
             "CI doesn't check compatibility with {missing:?} from CHANGELOG.md; add each release's commit to \
-             `RELEASES` in crates/xtask/src/repo.rs, as step 7 of “Making a release” in docs/releasing.md describes"
+             `RELEASES` in crates/xtask/src/repo.rs, as step 8 of “Making a release” in docs/releasing.md describes"
         );
     }
 
