@@ -1,4 +1,4 @@
-// Runs `{{copy}}`, which copies the essay's title, the section above the button and a link.
+// Runs `{{copy}}`, which copies the essay's title, the section above the button and a link, as Markdown.
 //
 // Links into the book use its canonical URL, or else the page's address. If neither would work for someone else, they
 // are dropped, and the text only names the book and the design.

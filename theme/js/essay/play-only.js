@@ -1,4 +1,5 @@
-// The query that hides an essay, and leaves only its races.
+// The query that hides an essay, and leaves only its races. Such a visit doesn't count as reading the essay, or as
+// passing its gate.
 
 export const PLAY_ONLY = '?play';
 
