@@ -92,7 +92,7 @@ const MAX_DUE: usize = 64;
 /// Pending events. The next few are sorted; the rest are in the wheel, at the level of the highest digit in which their
 /// time differs from `base`.
 ///
-/// See `docs/decisions/0003-event-engine.md` for the rationale.
+/// See `docs/decisions/0009-pending-events.md` for the rationale.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue<M> {
     /// The next events, the latest first.
