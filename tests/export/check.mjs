@@ -97,6 +97,10 @@ function checkChapter({ path, html }, sections) {
     !/<(button|input|select|textarea|form|script|details|\w+-\w+)[ >]/.test(xhtml),
     `${path}: an interactive element is left`,
   );
+  check(
+    html.includes(' data-essay') === xhtml.includes('This essay gives away the exercise.'),
+    `${path}: an essay lacks its warning, or another page has it`,
+  );
   check(!/Answer \d+\. \d+ · /.test(xhtml), `${path}: an answer's number runs into its step's`);
   check(!LEFTOVER.test(xhtml), `${path}: “${LEFTOVER.exec(xhtml)?.[0]}” is left in the text`);
   check(

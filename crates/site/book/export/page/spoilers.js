@@ -8,6 +8,16 @@ const ANSWERS = { '.drill-debrief': 'diagnosis', '.review-key': 'comments' };
 const breakBefore = (start, warning) =>
   start.before(element('p', 'stop', element('b', '', 'Stop here. '), warning), element('hr', 'section-break'));
 
+/** @param {HTMLElement} note */
+function gateWarning(note) {
+  const design = note.dataset.design;
+  if (note.closest('.ledger'))
+    return `The following entries could give away an answer in design ${design}. Skip them until you have completed its worksheet.`;
+  if (note.closest('main')?.querySelector('.gate[data-essay]'))
+    return `This essay gives away the exercise. If you plan to solve design ${design}, do that first.`;
+  return `This debrief contains the answers. Complete the worksheet and the exercise of design ${design} first.`;
+}
+
 /** @param {HTMLElement} main */
 export function replaceGates(main) {
   for (const lab of all(main, '.worksheet-frame ~ .lab-frame')) {
@@ -18,11 +28,8 @@ export function replaceGates(main) {
     breakBefore(start, 'Complete the worksheet before you turn the page, because the lab shows some of the answers.');
   }
   for (const note of all(main, '.gate-note')) {
-    const design = note.dataset.design;
+    note.textContent = gateWarning(note);
     note.className = 'stop';
-    note.textContent = note.closest('.ledger')
-      ? `The following entries could give away an answer in design ${design}. Skip them until you have completed its worksheet.`
-      : `This debrief contains the answers. Complete the worksheet and the exercise of design ${design} first.`;
   }
   for (const gate of all(main, 'details.gate')) {
     const answer = Object.entries(ANSWERS).find(([kind]) => gate.matches(kind))?.[1] ?? 'predictions';
