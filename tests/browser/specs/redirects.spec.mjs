@@ -20,7 +20,7 @@ test('every released anchor of the usage guide opens a heading', async ({ page }
   expect(anchors).toContain('upgrading-a-clone');
   for (const anchor of anchors.slice(1)) {
     await page.goto(`how-to-use.html#${anchor}`, { waitUntil: 'commit' });
-    const heading = anchor === 'on-your-machine' ? '#setting-up-on-your-machine' : `:is(h1, h2):target#${anchor}`;
+    const heading = anchor === 'on-your-machine' ? '#setting-up-on-your-machine' : `:is(h1, h2, h3):target#${anchor}`;
     await expect(page.locator(heading)).toBeInViewport();
   }
 });
