@@ -79,6 +79,9 @@ pub(crate) struct Answer {
     pub correct: bool,
     /// The label of the position that tests this answer. The default is the position that the figure opens on.
     shows: Option<String>,
+    /// The comparisons that make this the correct answer, with the settings of the position that it shows.
+    #[serde(default)]
+    pub holds: Vec<String>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -94,6 +97,8 @@ pub(crate) struct Position {
     #[serde(default)]
     opens: bool,
     pub caption: String,
+    /// The moment that a printout shows, if it isn't the figure's.
+    still: Option<u32>,
     /// One for each side.
     pub outcomes: Vec<Outcome>,
 }
@@ -122,6 +127,9 @@ pub(crate) struct Times {
     /// When the figure waits for a prediction.
     pause: u32,
     pub until: u32,
+    /// The moment that makes the point, which a printout shows. The default is the end.
+    #[serde(skip_serializing)]
+    still: Option<u32>,
 }
 
 impl LiveFigures {
@@ -181,6 +189,12 @@ impl LiveFigure {
         settings.join(" ")
     }
 
+    /// The moment at which a printout shows a position. A chart has none.
+    pub(crate) fn still(&self, position: &Position) -> Option<u32> {
+        self.time
+            .map(|time| position.still.or(time.still).unwrap_or(time.until))
+    }
+
     /// The options with which `lab-runner` draws a chart.
     pub(crate) fn chart_options(&self) -> String {
         let series =
@@ -204,6 +218,12 @@ impl LiveFigure {
             self.answers.is_empty() || (correct == 1 && (2..=MAX_CHOICES).contains(&self.answers.len())),
             &format!("a prediction needs 2 to {MAX_CHOICES} answers, exactly one of them with `correct = true`"),
         )?;
+        require(
+            self.answers
+                .iter()
+                .all(|answer| answer.correct || answer.holds.is_empty()),
+            "only the correct answer has `holds`; remove it from the others",
+        )?;
         self.answers
             .iter()
             .try_for_each(|answer| self.shown_by(answer).map(drop))?;
@@ -225,8 +245,8 @@ impl LiveFigure {
         }
         match self.drawing {
             Drawing::Chart => require(
-                self.time.is_none() && self.legend.is_empty() && count(|p| p.baseline) == 0,
-                "a chart has no time, legend or baseline; remove it",
+                self.time.is_none() && self.legend.is_empty() && count(|p| p.baseline || p.still.is_some()) == 0,
+                "a chart has no time, legend, baseline or still; remove it",
             ),
             Drawing::Queue if !QUEUE_STRIPS.contains(&self.plot.as_str()) => Err(format!(
                 "a queue cannot plot “{}”; {}",
@@ -243,6 +263,11 @@ impl LiveFigure {
             self.time
                 .is_some_and(|time| time.from < time.pause && time.pause < time.until),
             "it needs `time = { from, pause, until }`, in increasing order",
+        )?;
+        let is_played = |still| self.time.is_some_and(|time| (time.from..=time.until).contains(&still));
+        require(
+            self.positions.iter().filter_map(|p| self.still(p)).all(is_played),
+            "`still` must be between `from` and `until`",
         )?;
         require(
             self.series.is_empty() && self.until.is_none(),

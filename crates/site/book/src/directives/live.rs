@@ -4,9 +4,10 @@
 //! embedded data.
 
 mod checks;
+mod terminal;
 mod words;
 
-pub(super) use words::for_terminal;
+pub(super) use terminal::for_terminal;
 
 use super::blocks::{self, NARROW, WIDE};
 use super::{Cx, Page, inline};
@@ -35,6 +36,7 @@ fn id(name: &str) -> String {
 fn html(cx: &Cx<'_>, page: &Page, design: &Entry, name: &str, figure: &LiveFigure) -> Result<String, String> {
     let id = id(name);
     let words = Words::of(cx.simulator, design, figure)?;
+    checks::answer(cx.simulator, design, figure)?;
     let mut items = String::new();
     for (index, (position, said)) in figure.positions.iter().zip(&words.positions).enumerate() {
         checks::claims(cx.simulator, design, figure, position)?;
@@ -138,6 +140,7 @@ fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Resu
             "label": position.label,
             "caption": said.caption,
             "isBaseline": position.baseline,
+            "still": figure.still(position),
             "runs": runs,
         }));
     }

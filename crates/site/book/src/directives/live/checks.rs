@@ -16,20 +16,37 @@ pub(super) fn claims(
 ) -> Result<(), String> {
     for (side, outcome) in position.outcomes.iter().enumerate() {
         for claim in &outcome.holds {
-            let words: Vec<&str> = claim.split_whitespace().collect();
-            let [one, sign @ ("<" | ">"), other, settings @ ..] = &words[..] else {
-                return Err(format!(
-                    "“{claim}” is not a comparison; write, for example, “served_chosen < 5”"
-                ));
-            };
-            let with = settings.iter().position(|word| *word == "with");
-            let (both, second) = settings.split_at(with.unwrap_or(settings.len()));
-            let both = figure.settings(position, side, &both.join(" "));
-            let comparison = format!("{one} {sign} {other} {both} {}", second.join(" "));
-            holds::verify(simulator, design, comparison.trim_end(), &both)?;
+            verify(simulator, design, claim, |more| figure.settings(position, side, more))?;
         }
     }
     Ok(())
+}
+
+/// Fails if any comparison behind the correct answer is false on any seed.
+pub(super) fn answer(simulator: &Simulator, design: &Entry, figure: &LiveFigure) -> Result<(), String> {
+    for answer in &figure.answers {
+        let position = &figure.positions[figure.shown_by(answer)?];
+        for claim in &answer.holds {
+            verify(simulator, design, claim, |more| figure.settings(position, 0, more))
+                .map_err(|e| format!("the answer “{}”: {e}", answer.text))?;
+        }
+    }
+    Ok(())
+}
+
+/// `with_run` adds the run's settings to the claim's own.
+fn verify(simulator: &Simulator, design: &Entry, claim: &str, with_run: impl Fn(&str) -> String) -> Result<(), String> {
+    let words: Vec<&str> = claim.split_whitespace().collect();
+    let [one, sign @ ("<" | ">"), other, settings @ ..] = &words[..] else {
+        return Err(format!(
+            "“{claim}” is not a comparison; write, for example, “served_chosen < 5”"
+        ));
+    };
+    let with = settings.iter().position(|word| *word == "with");
+    let (both, second) = settings.split_at(with.unwrap_or(settings.len()));
+    let both = with_run(&both.join(" "));
+    let comparison = format!("{one} {sign} {other} {both} {}", second.join(" "));
+    holds::verify(simulator, design, comparison.trim_end(), &both)
 }
 
 /// Fails if the figure's drawing, plot or legend doesn't fit a recording.

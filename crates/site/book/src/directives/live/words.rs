@@ -1,10 +1,8 @@
 //! A live figure's text, with its numbers filled in. The page and the terminal show the same words.
 
-use super::id;
-use crate::content::catalogue::{Catalogue, Entry};
+use crate::content::catalogue::Entry;
 use crate::content::interactive::phrase;
 use crate::content::live::{LiveFigure, Position};
-use crate::directives::inline;
 use crate::simulation::facts;
 use crate::simulation::simulator::Simulator;
 use crate::support::html::escape;
@@ -42,40 +40,25 @@ impl Words {
 
 impl PositionWords {
     fn of(simulator: &Simulator, design: &Entry, figure: &LiveFigure, position: &Position) -> Result<Self, String> {
+        // In `{well_chosen run_lasts=300}`, the words after the result's key are further settings.
+        let with_results = |text: &str, side: usize| {
+            phrase::html_with(text, &mut |name| {
+                let (key, more) = name.split_once(' ').unwrap_or((name, ""));
+                let results = simulator.lab_results(design, &figure.settings(position, side, more))?;
+                Ok(escape(&facts::pick(&results, key, "the lab")?.text))
+            })
+        };
         let mut outcomes = Vec::new();
         let mut summary = format!("<b>{}.</b>", phrase::html(&position.label)?);
         for (side, outcome) in position.outcomes.iter().enumerate() {
-            let text = phrase::html_with(&outcome.text, &mut |key| {
-                let results = simulator.lab_results(design, &figure.settings(position, side, ""))?;
-                Ok(escape(&facts::pick(&results, key, "the lab")?.text))
-            })?;
+            let text = with_results(&outcome.text, side)?;
             summary += &match figure.sides.get(side) {
                 Some(side) => format!(" {}: {text}.", escape(&side.label)),
                 None => format!(" {text}."),
             };
             outcomes.push(text);
         }
-        let caption = phrase::html(&position.caption)?;
+        let caption = with_results(&position.caption, 0)?;
         Ok(Self { summary: format!("{summary} {caption}"), caption, outcomes })
     }
-}
-
-/// The figure as one line of HTML, for [`crate::directives::plain`]. The book's build checks its claims.
-pub(in crate::directives) fn for_terminal(
-    catalogue: &Catalogue,
-    simulator: &Simulator,
-    args: &str,
-) -> Result<String, String> {
-    let (design, name) = inline::dotted(catalogue, args)?;
-    let Words { title, before, positions, answer } = Words::of(simulator, design, design.live.get(name)?)?;
-    let items: String = positions
-        .iter()
-        .map(|position| format!("<li>{}</li>", position.summary))
-        .collect();
-    Ok(format!(
-        "<div class=\"live\" id=\"{}\"><p><b>Figure: {title}</b> {before}</p><ul>{items}</ul>\
-         <p>{}<span data-in-book></span></p></div>",
-        id(name),
-        answer.unwrap_or_default()
-    ))
 }

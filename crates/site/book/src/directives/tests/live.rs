@@ -10,7 +10,7 @@ const GRID: &str = r#"
 [fleet]
 drawing = "grid"
 title = "Which is <faster>?"
-answers = [{ text = "Calm" }, { text = "Stormy", correct = true, shows = "Stormy" }]
+answers = [{ text = "Calm" }, { text = "Stormy", correct = true, shows = "Stormy", holds = ["p90_hedge > p90_wait storm=5"] }]
 before = "It starts."
 run = "storm=1"
 time = { from = 0, pause = 1, until = 3 }
@@ -20,12 +20,13 @@ control = "Weather"
 
 [[fleet.positions]]
 label = "Calm"
-caption = "Hedging wins."
+caption = "Hedging wins after {busy}."
 outcomes = [{ text = "Busy for {busy}", good = true, holds = ["p90_hedge < p90_wait"] }]
 
 [[fleet.positions]]
 label = "Stormy"
 run = "storm=5"
+still = 2
 caption = "Waiting wins."
 outcomes = [{ text = "Slow", good = false, holds = ["p90_hedge > p90_wait"] }]
 "#;
@@ -57,6 +58,7 @@ fn a_figure_is_complete_as_text_and_embeds_each_positions_run() {
     let html = essay(GRID).unwrap();
     for words in [
         "Which is &lt;faster&gt;?",
+        "Hedging wins after 17",
         "<b>Stormy.</b> Slow. Waiting wins.",
         "The answer is “Stormy”.",
     ] {
@@ -67,6 +69,10 @@ fn a_figure_is_complete_as_text_and_embeds_each_positions_run() {
     let run = |position: usize| &data["positions"][position]["runs"][0];
     assert_eq!(run(0)["recording"]["made"], json!(["storm=1"]));
     assert_eq!(run(1)["recording"]["made"], json!(["storm=5"]));
+    assert_eq!(
+        [0, 1].map(|position| data["positions"][position]["still"].clone()),
+        [3, 2]
+    );
     assert!(run(0)["outcome"].as_str().unwrap().starts_with("Busy for 17"), "{data}");
     assert_eq!(
         (&data["answers"][0]["shows"], &data["answers"][1]["shows"]),
@@ -80,6 +86,7 @@ fn a_chart_draws_every_position_with_its_own_ids() {
         .replace("\"grid\"", "\"chart\"")
         .replace("\"up\"", "\"times\"")
         .replace("time = {", "# {")
+        .replace("still =", "#")
         .replace("legend =", "#");
     let html = essay(&chart).unwrap();
     for words in [
@@ -99,10 +106,21 @@ fn mistakes_name_their_cause() {
             "[]",
             "“Stormy” has an outcome that nothing checks",
         ),
-        ("p90_hedge > p90_wait", "it is slow", "“it is slow” is not a comparison"),
+        ("p90_hedge < p90_wait", "it is slow", "“it is slow” is not a comparison"),
         ("{busy}", "{bussy}", "“Calm”: the lab has no fact “bussy”"),
         (", correct = true", "", "exactly one of them with `correct = true`"),
         ("shows = \"Stormy\"", "shows = \"Storm\"", "shows no position “Storm”"),
+        (
+            "p90_wait storm=5",
+            "p90_wait storm=1",
+            "the answer “Stormy”: the text claims",
+        ),
+        (
+            "text = \"Calm\"",
+            "text = \"Calm\", holds = [\"a < b\"]",
+            "only the correct answer has `holds`",
+        ),
+        ("still = 2", "still = 4", "between `from` and `until`"),
         ("pause = 1", "pause = 3", "in increasing order"),
         ("\"grid\"", "\"chart\"", "a chart has no time"),
         ("\"grid\"", "\"queue\"", "a queue cannot plot “up”"),
