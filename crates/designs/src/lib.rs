@@ -65,7 +65,7 @@ use design_schema::manifest::Manifest;
 
 mod recorders;
 #[doc(hidden)]
-pub use recorders::RECORDERS;
+pub use recorders::{RECORDERS, SAMPLERS};
 
 /// The enabled designs, in order of number.
 pub static DESIGNS: &[&Design] = &[

@@ -1,6 +1,6 @@
 //! The designs that can record a run for a live figure.
 
-use design_kit::recording::Recorder;
+use design_kit::recording::{Recorder, Sampler};
 
 /// Each recorder, with its design's number. They are not part of [`crate::Design`], so that the WebAssembly modules leave
 /// them out.
@@ -29,4 +29,14 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (15, crate::data_rollout::internal::record),
     #[cfg(feature = "fleet-repair")]
     (18, crate::fleet_repair::internal::record),
+];
+
+/// Likewise, each sampler.
+pub static SAMPLERS: &[(u32, Sampler)] = &[
+    #[cfg(feature = "look-aside-cache")]
+    (5, crate::look_aside_cache::internal::sample),
+    #[cfg(feature = "coast-to-coast-failover")]
+    (8, crate::coast_to_coast_failover::internal::sample),
+    #[cfg(feature = "region-loss")]
+    (16, crate::region_loss::internal::sample),
 ];

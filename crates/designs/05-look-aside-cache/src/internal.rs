@@ -6,6 +6,7 @@ use crate::policy::{OnError, OnMiss};
 use crate::system::System;
 
 pub use crate::recording::record;
+pub use crate::sampling::sample;
 pub use crate::system::journal::Entry;
 pub use crate::trial::example::Symptom;
 pub use crate::trial::example::misses::{Log, Miss};

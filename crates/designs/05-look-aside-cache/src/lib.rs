@@ -7,7 +7,7 @@
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
+//! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -30,6 +30,7 @@ pub mod predict;
 mod probes;
 mod recording;
 pub mod rules;
+mod sampling;
 pub mod system;
 pub mod trial;
 

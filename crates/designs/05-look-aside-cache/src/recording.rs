@@ -1,4 +1,4 @@
-//! Records a sample of each node's keys, second by second, for the essay's grid figures.
+//! Records a sample of each node's keys, second by second, for a grid figure.
 
 use crate::system::{Caches, SLICE, Slice, SystemRun, ratio};
 use crate::{knobs, lab};

@@ -7,6 +7,7 @@ use crate::system::Setup;
 use design_kit::claim::ReplayTests;
 
 pub use crate::recording::record;
+pub use crate::sampling::sample;
 pub use crate::schedule::Schedule;
 pub use crate::system::journal::Entry;
 pub use crate::trial::example::last_overlap;

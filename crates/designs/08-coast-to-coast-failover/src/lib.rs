@@ -12,7 +12,7 @@
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`experiments`] | The numbers in the text, and the ledger's simulations |
 //! | [`format`](mod@format) | Formats numbers for verdicts and figures |
-//! | `recording` | Records a run for the essay's live figures |
+//! | `recording`, `sampling` | Record a run for the essay's live figures |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -38,6 +38,7 @@ pub mod probes;
 mod recording;
 pub mod repair;
 pub mod rules;
+mod sampling;
 mod schedule;
 mod settings;
 mod shrink;

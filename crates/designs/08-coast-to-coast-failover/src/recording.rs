@@ -1,4 +1,4 @@
-//! Records what becomes of each coast's writes, for the essay's grid figures.
+//! Records what becomes of each coast's writes, for a grid figure.
 //!
 //! Time runs down each column, and then from left to right. A coast has a row for each tenth of the writes that it
 //! sends, so every cell stands for about the same number of writes. It shows the batch in the middle of its period.
@@ -123,7 +123,7 @@ fn note(batches: &mut Batches, _: Time, entry: &BatchEntry) {
         .entry(entry.sent)
         .or_default();
     match entry.step {
-        BatchStep::Sent(writes) => batch.writes = writes,
+        BatchStep::Sent { writes, .. } => batch.writes = writes,
         BatchStep::Accepted { by, position } => batch.accepted = Some((by, position)),
         BatchStep::Acknowledged => batch.is_acknowledged = true,
     }

@@ -3,6 +3,7 @@
 use crate::system::System;
 
 pub use crate::orders::describe;
+pub use crate::sampling::sample;
 pub use crate::system::journal::Decision;
 pub use crate::trial::example::moments::summarise;
 

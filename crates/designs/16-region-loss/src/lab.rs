@@ -9,7 +9,7 @@ use crate::system::{System, SystemRun};
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 
-fn system(values: &KnobValues) -> System {
+pub(crate) fn system(values: &KnobValues) -> System {
     System {
         regions: values.get(&knobs::REGIONS),
         usual: values.get(&knobs::UTILISATION) / 100.0,

@@ -8,7 +8,7 @@
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `orders`, `probes`, `misconceptions`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`] | The numbers in the text |
+//! | [`facts`], `sampling` | The numbers in the text, and the runs in its live figure |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
@@ -29,6 +29,7 @@ pub mod plane;
 pub mod policy;
 pub mod predict;
 mod probes;
+mod sampling;
 mod scenarios;
 pub mod system;
 pub mod trial;

@@ -15,7 +15,7 @@ use sim::{Cx, Dist, Health, Id, Node, NodeView, Sim, Stream, Time, secs};
 use std::ops::{Deref, DerefMut};
 
 /// The users' timeout, in seconds.
-const TIMEOUT: f64 = 2.0;
+pub(crate) const TIMEOUT: f64 = 2.0;
 /// The queue limit, in seconds of work.
 const QUEUE_LIMIT: f64 = 10.0;
 /// The latency of an idle region, in milliseconds.
@@ -294,6 +294,15 @@ impl Regions {
         } else {
             f64::from(!overloaded)
         };
+        design_kit::journal::record(now, || journal::Second {
+            traffic: users,
+            moved,
+            warm,
+            machines: ready,
+            queue: self.queue,
+            utilisation: self.busy,
+            served,
+        });
         if !system.sheds {
             self.queue = (self.queue + self.busy - 1.0).clamp(0.0, QUEUE_LIMIT);
         }

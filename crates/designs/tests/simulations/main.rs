@@ -2,11 +2,13 @@
 //!
 //! They are here because this package is not optimised. As unit tests, they would compile the design a second time.
 
-// With only some designs enabled, some of these two modules' functions are unused.
+// With only some designs enabled, some of these three modules' functions are unused.
 #[cfg_attr(not(feature = "default"), allow(dead_code))]
 mod grids;
 #[cfg_attr(not(feature = "default"), allow(dead_code))]
 mod reports;
+#[cfg_attr(not(feature = "default"), allow(dead_code))]
+mod samples;
 
 #[cfg(feature = "backlogged-pipeline")]
 mod backlogged_pipeline;

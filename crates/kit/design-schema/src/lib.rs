@@ -7,7 +7,7 @@
 //! | [`misconception`] | the header of a wrong-answer fixture |
 //! | [`replay`] | a rendered run of a learner's answer |
 //! | [`playback`] | animation data for a segment of a run |
-//! | [`recording`] | a recorded run, for an essay's live figure |
+//! | [`recording`], [`samples`] | a recorded run, for an essay's live figure |
 //! | [`page`] | simulator output embedded in the book |
 //! | [`published`] | the ledger's comparison of published and recomputed numbers |
 //! | [`lab`] | lab descriptions and results from `lab-runner` |
@@ -32,4 +32,5 @@ pub mod playback;
 pub mod published;
 pub mod recording;
 pub mod replay;
+pub mod samples;
 pub mod scorecard;

@@ -12,6 +12,7 @@
 //! figure NN NAME WIDTH …                        a design's figure at each CSS pixel width   [page::Figure]
 //! drawn NN NAME WIDE NARROW [NAME=VALUE …]      a lab run's figure at two widths            [page::Figure]
 //! recorded NN UNTIL [NAME=VALUE …]              the start of a run, for a live figure       recording::Recording
+//! sampled NN UNTIL [NAME=VALUE …]               the same, for a figure of the system        samples::Samples
 //! sweep NN SEEDS [NAME=VALUES …] [--shard I/N]  results over seeds and settings             CSV
 //! ```
 //!

@@ -3,7 +3,6 @@
 use crate::compare::value;
 use crate::{design, finish, json, read};
 use design_schema::page::{Fact, Figure, Form, Knob, KnobPlacement};
-use design_schema::recording::Recording;
 use designs::Design;
 use designs::lab::{self, KnobKind, KnobValues, Lab, SEED};
 
@@ -22,9 +21,18 @@ pub(super) fn answer(words: &[&str]) -> Option<Result<String, String>> {
         ["drawn", name, figure, wide, narrow, knobs @ ..] => {
             design(name).and_then(|(design, _)| json(&drawn(design.lab, figure, [wide, narrow], knobs)?))
         }
-        ["recorded", name, until, knobs @ ..] => {
-            design(name).and_then(|(design, manifest)| json(&recorded(design.lab, manifest.number, until, knobs)?))
-        }
+        ["recorded", name, until, knobs @ ..] => design(name).and_then(|(design, manifest)| {
+            json(&recorded(
+                designs::RECORDERS,
+                design.lab,
+                manifest.number,
+                until,
+                knobs,
+            )?)
+        }),
+        ["sampled", name, until, knobs @ ..] => design(name).and_then(|(design, manifest)| {
+            json(&recorded(designs::SAMPLERS, design.lab, manifest.number, until, knobs)?)
+        }),
         ["figure", name, figure, widths @ ..] => design(name).and_then(|(design, _)| {
             let drawn: Result<Vec<Figure>, String> = widths.iter().map(|width| draw(design, figure, width)).collect();
             json(&drawn?)
@@ -38,10 +46,16 @@ fn shown(lab: &dyn Lab, knobs: &[&str]) -> Result<Vec<lab::Fact>, String> {
     Ok(finish(&mut *lab.start(&read(lab, knobs)?, SEED)).facts)
 }
 
-/// Records a run with the default seed, up to a time in the recording's unit.
-fn recorded(lab: &dyn Lab, number: u32, until: &str, knobs: &[&str]) -> Result<Recording, String> {
-    let (_, record) = designs::RECORDERS.iter().find(|(own, _)| *own == number).ok_or_else(|| {
-        format!("design {number:02} cannot record a run; use a chart, or add a recorder to crates/designs/src/recorders.rs")
+/// Records a run with the default seed, up to a time in the recording's unit. `recorders` has one for some designs.
+fn recorded<T>(
+    recorders: &[(u32, impl Fn(&KnobValues, f64) -> Result<T, String>)],
+    lab: &dyn Lab,
+    number: u32,
+    until: &str,
+    knobs: &[&str],
+) -> Result<T, String> {
+    let (_, record) = recorders.iter().find(|(own, _)| *own == number).ok_or_else(|| {
+        format!("design {number:02} cannot record a run for this drawing; use a chart, or add it to crates/designs/src/recorders.rs")
     })?;
     let time = until.parse().ok().filter(|time: &f64| time.is_finite() && *time > 0.0);
     let time = time.ok_or_else(|| format!("{until:?} is not a valid time; use a positive number"))?;

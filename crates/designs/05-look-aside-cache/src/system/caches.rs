@@ -68,6 +68,8 @@ pub struct Caches {
     queries: InFlight<u32>,
     /// The measurements so far.
     pub(super) totals: Totals,
+    /// Results that arrived after their timeout, and were not stored.
+    pub(crate) discarded: u64,
 }
 
 impl Caches {
@@ -105,6 +107,7 @@ impl Caches {
             change_rng: Stream::new(seed, u64::MAX - 3),
             queries: InFlight::default(),
             totals: Totals { runs: 1, ..Totals::default() },
+            discarded: 0,
             system: system.clone(),
         }
     }
@@ -126,6 +129,28 @@ impl Caches {
             KeyState { last_query_at: Some(_), .. } => Look::Broken,
             _ => Look::Incomplete,
         }
+    }
+
+    /// For each node, the share of its requests that would find a fresh entry.
+    pub(crate) fn hit_rates(&self, now: Time) -> Vec<f64> {
+        let mut nodes = vec![(0.0, 0.0); self.system.nodes as usize];
+        for (index, state) in self.keys.iter().enumerate() {
+            let (hits, requests) = &mut nodes[self.node(index) as usize];
+            let popularity = 1.0 / (index + 1) as f64;
+            *hits += popularity * f64::from(state.fresh_until.is_some_and(|until| now < until));
+            *requests += popularity;
+        }
+        nodes.into_iter().map(|(hits, requests)| hits / requests).collect()
+    }
+
+    /// The requests that are waiting for a result, and haven't timed out.
+    pub(crate) fn waiting_requests(&self, now: Time) -> u64 {
+        let arrivals = self.keys.iter().flat_map(|state| &state.waiting);
+        arrivals.filter(|at| now - **at <= self.system.patience).count() as u64
+    }
+
+    pub(crate) fn queries_in_flight(&self) -> u64 {
+        self.queries.len() as u64
     }
 
     fn observation(&self, index: usize, now: Time) -> Observation {
@@ -304,6 +329,8 @@ impl Node for Caches {
                         record(index, cx.now(), || Step::Served { arrived_at, stale_for: Time::ZERO });
                         self.serve(arrived_at, waited);
                     }
+                } else {
+                    self.discarded += 1;
                 }
             }
             Msg::Error(query) => {

@@ -1,4 +1,4 @@
-//! What the web servers record, for the example of a failure. Cache hits are not recorded.
+//! What the web servers record, for the example of a failure and for the essay's figures. Cache hits are not recorded.
 
 use crate::policy::{Observation, OnError, OnMiss};
 use sim::Time;

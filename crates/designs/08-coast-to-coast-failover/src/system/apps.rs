@@ -113,7 +113,7 @@ impl Node for Apps {
         }
         if let Some(to) = store_of(self.primary).filter(|_| writes > 0) {
             self.offered += u64::from(writes);
-            journal::record_batch(now, cx.me(), now, || BatchStep::Sent(writes));
+            journal::record_batch(now, cx.me(), now, || BatchStep::Sent { writes, to: self.primary });
             cx.send(to, Msg::Write { epoch: self.epoch, writes, sent: now });
         }
     }

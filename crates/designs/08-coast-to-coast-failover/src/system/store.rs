@@ -76,6 +76,15 @@ impl Store {
         self.disk.all()
     }
 
+    /// The writes in this many entries from the start of its log.
+    pub(crate) fn writes_in(&self, entries: usize) -> u64 {
+        self.log().iter().take(entries).map(|e| u64::from(e.writes)).sum()
+    }
+
+    pub(crate) fn is_frozen(&self) -> bool {
+        self.frozen != 0
+    }
+
     /// When the last entry of its log was written.
     fn newest(&self) -> Time {
         self.log().last().map_or(Time::ZERO, |e| e.at)

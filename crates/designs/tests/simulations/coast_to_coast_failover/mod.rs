@@ -6,6 +6,7 @@ mod examples;
 mod feedback;
 mod model;
 mod recording;
+mod sampling;
 mod trial;
 mod verdicts;
 

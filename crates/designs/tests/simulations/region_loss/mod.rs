@@ -3,6 +3,7 @@
 mod feedback;
 mod model;
 mod operate;
+mod sampling;
 mod shortcuts;
 mod solution;
 
