@@ -1,14 +1,14 @@
 // The grid drawing: a square for each machine, with gauges below it. Each look has its own shape or brightness.
 import { Layers, STRIP_HEIGHT, box, clamp, cross, disc, moved, path, round, square, text, widthOf } from './svg.js';
 
-const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
+export const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
 const MAX_PITCH = 17;
 const HEADING_HEIGHT = 20;
 /** In a smaller square, a cross would leave only the outline, which is another look. */
 const MIN_CROSSED_SIZE = 7;
 
 /** @param {Layers} layers @param {string} look @param {number} x @param {number} y @param {number} size */
-function addMachine(layers, look, x, y, size) {
+export function addMachine(layers, look, x, y, size) {
   if (look === 'absent') return;
   if (look === 'followed') return layers.add('followed', square(x, y, size));
   if (look === 'busy') return layers.add('first', disc(x, y, size));

@@ -1,4 +1,4 @@
-// Illustrates a figure's text with the end of every run, for paper and for the exported book.
+// Illustrates a figure's text with a moment from every run, for paper and for the exported book.
 import { make } from '../common/make.js';
 import { drawLegend, drawingOf, readData } from './drawings.js';
 import { STRIP_HEIGHT, moved, svg } from './svg.js';
@@ -21,18 +21,21 @@ export function addStills(figure) {
   const drawing = drawingOf(data);
   if (!drawing || !data.time || figure.querySelector('.live-still')) return;
   const { until } = data.time;
+  const note = `Each picture shows one moment of a run, above a strip for the whole run. ${drawing.stripTitle}`;
   const legend = `Legend: ${data.legend.map(([, words]) => words).join('; ')}.`;
-  const note = `Each picture shows the end of a run, above a strip for the whole run. ${drawing.stripTitle}`;
-  figure.querySelector('.live-positions')?.before(
-    make('p', { className: 'live-still' }, note),
-    atBothWidths(width => drawLegend(data, drawing, width), legend),
-  );
+  figure
+    .querySelector('.live-positions')
+    ?.before(
+      make('p', { className: 'live-still' }, note),
+      data.legend.length ? atBothWidths(width => drawLegend(data, drawing, width), legend) : '',
+    );
 
   figure.querySelectorAll('.live-position').forEach((item, index) => {
-    const { label, runs } = data.positions[index];
+    const { label, runs, still } = data.positions[index];
+    const time = still ?? until;
     const draw = (/** @type {number} */ width) => {
       const each = (width - GAP * (runs.length - 1)) / runs.length;
-      const stages = runs.map((run, side) => drawing.stage(run, data.sides[side] ?? label, until, each));
+      const stages = runs.map((run, side) => drawing.stage(run, data.sides[side] ?? label, time, each));
       const stripTop = stages[0].height + 6;
       const columns = runs.map((run, side) => {
         const strip = moved(0, stripTop, drawing.strip(run, until, each).body);
@@ -40,6 +43,10 @@ export function addStills(figure) {
       });
       return { body: columns.join(''), height: stripTop + STRIP_HEIGHT };
     };
-    item.append(atBothWidths(draw, `The end of the run: ${label}. The text above describes it.`));
+    const moment = `At ${time} ${drawing.unit}`;
+    item.append(
+      atBothWidths(draw, `${moment}: ${label}. The text above describes it.`),
+      make('p', { className: 'live-still', innerHTML: `<i>${moment}.</i> ${drawing.narrate?.(runs[0], time) ?? ''}` }),
+    );
   });
 }

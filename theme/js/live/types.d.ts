@@ -48,7 +48,7 @@ interface GridRecording {
 interface LiveRun {
   outcome: string;
   isGood: boolean;
-  recording: QueueRecording | GridRecording | null;
+  recording: SystemRecording | QueueRecording | GridRecording | null;
 }
 
 /** One position of the control, with a run for each side. Its caption is HTML. */
@@ -56,6 +56,8 @@ interface LivePosition {
   label: string;
   caption: string;
   isBaseline: boolean;
+  /** The moment that a printout shows. A chart has none. */
+  still: number | null;
   runs: LiveRun[];
 }
 
@@ -66,12 +68,13 @@ interface LiveTimes {
 }
 
 interface LiveData {
-  drawing: 'queue' | 'grid' | 'chart';
+  drawing: 'system' | 'queue' | 'grid' | 'chart';
   control: string;
   /** The caption until the result is known, in HTML. */
   before: string;
   /** A chart has no time. */
   time: LiveTimes | null;
+  system: SystemLayout | null;
   /** What the strips show. */
   plot: string;
   legend: [look: string, text: string][];
@@ -96,6 +99,8 @@ interface LiveDrawing {
   stripTitle: string;
   /** The unit of time. */
   unit: string;
-  /** The mark for an entry of the legend, centred on a point. */
-  swatch(look: string, x: number, y: number): string;
+  /** The mark for an entry of the legend, centred on a point. A drawing that labels its own parts has none. */
+  swatch?(look: string, x: number, y: number): string;
+  /** The sentence that says what is happening, in HTML. */
+  narrate?(run: LiveRun, time: number): string;
 }

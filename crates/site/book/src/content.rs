@@ -7,6 +7,7 @@ pub(crate) mod deck;
 pub(crate) mod goal;
 pub(crate) mod interactive;
 pub(crate) mod knobs;
+pub(crate) mod layouts;
 pub(crate) mod live;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;

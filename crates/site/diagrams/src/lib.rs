@@ -39,4 +39,5 @@ mod table;
 pub mod timeline;
 
 pub use definition::{Diagram, RequestPath, Screen};
+pub use shape::Shape;
 pub use stage::Stage;

@@ -11,9 +11,10 @@ pub(crate) const STACK_DEPTH: f64 = 2.0 * STACK_OFFSET;
 /// The width of a load balancer's pointed ends, and the greatest height of their slopes.
 const POINT: Point = [11.0, 26.0];
 
+/// A kind of component, which is drawn the same way in every figure.
 #[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Shape {
+pub enum Shape {
     /// A window.
     Client,
     /// A hexagon.
@@ -40,6 +41,16 @@ impl Shape {
         Shape::Store,
         Shape::ThirdParty,
     ];
+
+    /// The SVG of one component, with its top left corner at the origin.
+    pub fn svg(self, width: f64, height: f64) -> String {
+        let rect = Rect { min: [0.0, 0.0], max: [width, height] };
+        let outline = format!("<path class=\"{}\" d=\"{}\"/>", self.class(), self.outline(rect, 1.0));
+        match self.ornament(rect, 1.0) {
+            lines if lines.is_empty() => outline,
+            lines => format!("{outline}<path class=\"d-ornament\" d=\"{lines}\"/>"),
+        }
+    }
 
     /// Its name in the legend and the table.
     pub(crate) fn name(self) -> &'static str {

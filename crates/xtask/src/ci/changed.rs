@@ -12,10 +12,11 @@ const MAX_DESIGNS: usize = 2;
 /// Names the commit that a pull request is based on.
 const BASE_VARIABLE: &str = "DSR_BASE";
 /// The files beside a design's code that cannot affect a verdict.
-const PRESENTATION: [&str; 6] = [
+const PRESENTATION: [&str; 7] = [
     ".md",
     "/deck.toml",
     "/goal.toml",
+    "/layouts.toml",
     "/live.toml",
     "/pictures.toml",
     "/predictions.toml",

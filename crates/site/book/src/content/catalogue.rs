@@ -5,6 +5,7 @@ use crate::content::days::Days;
 use crate::content::deck::{self, Deck};
 use crate::content::goal::{self, Goal};
 use crate::content::interactive::Interactive;
+use crate::content::layouts::{self, Layouts};
 use crate::content::live::{self, LiveFigures};
 use crate::content::numbers::{self, Number};
 use crate::content::outcomes;
@@ -37,6 +38,8 @@ pub(crate) struct Entry {
     pub pictures: Pictures,
     /// The figures defined in its `live.toml`.
     pub live: LiveFigures,
+    /// The systems that those figures draw, from its `layouts.toml`.
+    pub layouts: Layouts,
     /// The contents of its `predictions.toml`.
     pub predictions: Predictions,
     /// Its `deck.toml`, which has no slides if the file is missing.
@@ -135,6 +138,7 @@ impl Catalogue {
                 Pictures::parse(text).map_err(|e| e.to_string())
             }),
             live: load_beside(root, file.as_deref(), live::FILE, &mut all, LiveFigures::parse),
+            layouts: load_beside(root, file.as_deref(), layouts::FILE, &mut all, Layouts::parse),
             predictions: load_beside(root, file.as_deref(), predictions::FILE, &mut all, |text| {
                 let predictions: Predictions = toml::from_str(text).map_err(|e| e.to_string())?;
                 predictions.check(&manifest).map(|()| predictions)

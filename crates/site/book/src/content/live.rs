@@ -21,6 +21,7 @@ pub(crate) struct LiveFigures(BTreeMap<String, LiveFigure>);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Drawing {
+    System,
     Queue,
     Grid,
     Chart,
@@ -29,6 +30,7 @@ pub(crate) enum Drawing {
 impl Drawing {
     pub(crate) fn word(self) -> &'static str {
         match self {
+            Self::System => "system",
             Self::Queue => "queue",
             Self::Grid => "grid",
             Self::Chart => "chart",
@@ -40,6 +42,8 @@ impl Drawing {
 #[serde(deny_unknown_fields)]
 pub(crate) struct LiveFigure {
     pub drawing: Drawing,
+    /// For a system, its name in the design's `layouts.toml`.
+    pub layout: Option<String>,
     /// The question, if there are answers.
     pub title: String,
     #[serde(default)]
@@ -59,6 +63,9 @@ pub(crate) struct LiveFigure {
     pub sides: Vec<Side>,
     /// Required, except for a chart.
     pub time: Option<Times>,
+    /// For a system, the times at which the clock's speed changes, each with a multiple of real time.
+    #[serde(default)]
+    pub speeds: Vec<(f64, f64)>,
     /// What is plotted over time: the lab's figure for a chart, and otherwise the strip beside each position.
     pub plot: String,
     /// New names for a chart's series. An empty one removes its series.
@@ -123,7 +130,7 @@ pub(crate) struct Outcome {
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Times {
-    from: u32,
+    pub from: u32,
     /// When the figure waits for a prediction.
     pause: u32,
     pub until: u32,
@@ -243,7 +250,12 @@ impl LiveFigure {
                 &format!("“{label}” has an outcome that nothing checks; give it a comparison in `holds`"),
             )?;
         }
+        require(
+            self.drawing == Drawing::System || (self.layout.is_none() && self.speeds.is_empty()),
+            "only a system has `layout` or `speeds`; remove it",
+        )?;
         match self.drawing {
+            Drawing::System => self.validate_system(),
             Drawing::Chart => require(
                 self.time.is_none() && self.legend.is_empty() && count(|p| p.baseline || p.still.is_some()) == 0,
                 "a chart has no time, legend, baseline or still; remove it",
@@ -256,6 +268,25 @@ impl LiveFigure {
             Drawing::Queue => self.validate_replay(QUEUE_LOOKS),
             Drawing::Grid => self.validate_replay(GRID_LOOKS),
         }
+    }
+
+    fn validate_system(&self) -> Result<(), String> {
+        require(
+            self.legend.is_empty() && self.positions.iter().all(|p| !p.baseline),
+            "a system labels its own parts and has one stage; remove its legend or baseline",
+        )?;
+        self.validate_replay(&[])?;
+        require(
+            self.layout.is_some(),
+            "a system needs a `layout`, from the design's layouts.toml",
+        )?;
+        let starts = self.speeds.first().map(|(time, _)| *time);
+        require(
+            starts == self.time.map(|time| time.from.into())
+                && self.speeds.is_sorted_by(|earlier, later| earlier.0 < later.0)
+                && self.speeds.iter().all(|(_, speed)| speed.is_finite() && *speed > 0.0),
+            "it needs `speeds = [[time, multiple of real time], …]`, in order of time and starting at `from`",
+        )
     }
 
     fn validate_replay(&self, looks: &[&str]) -> Result<(), String> {

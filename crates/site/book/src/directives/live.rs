@@ -4,6 +4,8 @@
 //! embedded data.
 
 mod checks;
+mod narration;
+mod system;
 mod terminal;
 mod words;
 
@@ -51,7 +53,7 @@ fn html(cx: &Cx<'_>, page: &Page, design: &Entry, name: &str, figure: &LiveFigur
         );
         let chart = match figure.drawing {
             Drawing::Chart => chart(cx, design, figure, position, &said.caption, &format!("{id}-{index}"))?,
-            Drawing::Queue | Drawing::Grid => String::new(),
+            Drawing::System | Drawing::Queue | Drawing::Grid => String::new(),
         };
         items += &format!(
             "<div class=\"live-position\"><p>{} <span class=\"figure-run\">{link}</span></p>{chart}</div>",
@@ -123,8 +125,9 @@ fn with_relative_changes(mut recording: Value) -> Value {
 
 /// What the page's script needs, as `theme/js/live/types.d.ts` describes it.
 fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Result<Value, String> {
+    let system = system::Embedded::of(cx.simulator, design, figure)?;
     let mut positions = Vec::new();
-    for (position, said) in figure.positions.iter().zip(&words.positions) {
+    for (index, (position, said)) in figure.positions.iter().zip(&words.positions).enumerate() {
         let mut runs = Vec::new();
         for (side, (outcome, text)) in position.outcomes.iter().zip(&said.outcomes).enumerate() {
             let record = |until| {
@@ -133,7 +136,10 @@ fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Resu
                     .recording(design, until, &figure.settings(position, side, ""))?;
                 checks::recording(figure, &recording).map(|()| with_relative_changes(recording))
             };
-            let recording = figure.time.map(|time| record(time.until)).transpose()?;
+            let recording = match &system {
+                Some(system) => Some(system.recordings[index].clone()),
+                None => figure.time.map(|time| record(time.until)).transpose()?,
+            };
             runs.push(json!({ "outcome": text, "isGood": outcome.good, "recording": recording }));
         }
         positions.push(json!({
@@ -153,6 +159,7 @@ fn data(cx: &Cx<'_>, design: &Entry, figure: &LiveFigure, words: &Words) -> Resu
         "control": figure.control,
         "before": words.before,
         "time": figure.time,
+        "system": system.map(|system| system.shared),
         "plot": figure.plot,
         "legend": figure.legend,
         "sides": figure.sides.iter().map(|side| &side.label).collect::<Vec<_>>(),

@@ -18,6 +18,7 @@ use anyhow::{Result, ensure};
 use cache::{COMMITTED, CacheFile, LOCAL};
 use design_schema::page::{Compared, Fact, Figure, Form};
 use design_schema::published::Report;
+use design_schema::samples::Samples;
 use programs::Programs;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -121,6 +122,11 @@ impl Simulator {
     /// The start of a lab run, for a live figure. The page's script reads it, so it stays as JSON.
     pub(crate) fn recording(&self, design: &Entry, until: u32, knobs: &str) -> Result<serde_json::Value, String> {
         self.query_design(design, "recorded", &format!("{until} {knobs}"))
+    }
+
+    /// The start of a lab run, for a live figure that draws the system.
+    pub(crate) fn samples(&self, design: &Entry, until: u32, knobs: &str) -> Result<Samples, String> {
+        self.query_design(design, "sampled", &format!("{until} {knobs}"))
     }
 
     /// The recomputed ledger.

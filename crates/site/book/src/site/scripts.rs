@@ -14,6 +14,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("class=\"interactive ", &["bundles/interactive", "css/interactive"]),
     ("class=\"primer-gallery", &["css/interactive"]),
     ("<figure class=\"live\"", &["bundles/live", "css/live"]),
+    ("data-drawing=\"system\"", &["css/live-system"]),
     ("<figure class=\"race\"", &["bundles/races", "css/races"]),
     ("class=\"race-list\"", &["bundles/races", "css/races"]),
     ("<design-lab", &["bundles/lab"]),

@@ -1,0 +1,73 @@
+// A tank: stacked amounts and a limit. Its scale fits the fullest moment of any run, so nothing is ever cut off.
+import { box, path, round } from '../svg.js';
+import { LINE_HEIGHT, spread, write, writeRow } from './labels.js';
+
+/** How far the limit's line extends beyond the walls. */
+const LIP = 4;
+
+/** @type {WeakMap<SystemPart<'tank'>, number>} */
+const scales = new WeakMap();
+
+/** The amount that fills the tank's box. @param {SystemPart<'tank'>} part @param {SystemStage} stage */
+function scaleOf(part, { frames }) {
+  if (!scales.has(part)) {
+    const shown = frames.filter(frame => frame.holds(part.when));
+    scales.set(
+      part,
+      Math.max(...shown.flatMap(frame => [frame.total(part.layers), frame.value(part.limit.value)])) || 1,
+    );
+  }
+  return Number(scales.get(part));
+}
+
+/**
+ * Writes labels in a column, from the bottom up, each with a line to its level.
+ * @param {(import('./frame.js').Label & {level: number})[]} labels @param {number[]} place
+ */
+function writeBeside(labels, [x, y, width, height]) {
+  const items = labels.map(({ level }) => ({ centre: level, size: LINE_HEIGHT }));
+  const centres = spread(items, -2, height + LINE_HEIGHT / 2);
+  const [right, bottom] = [x + width, y + height];
+  const drawn = labels.map((label, index) => {
+    const middle = round(bottom - centres[index]);
+    const leader = path(
+      `M${round(right)} ${round(bottom - label.level)}h${LIP}L${round(right + 11)} ${middle}`,
+      'leader',
+    );
+    return leader + write(right + 13, middle + 4, label);
+  });
+  return drawn.join('');
+}
+
+/** @type {DrawPart<'tank'>} */
+export function tank(part, place, stage) {
+  const { frame, arrangement } = stage;
+  const [x, y, width, height] = place;
+  const isUpright = part[arrangement][3] >= part[arrangement][2];
+  const perUnit = (isUpright ? height : width) / scaleOf(part, stage);
+  /** The box between two levels, widened on both sides. @type {(low: number, high: number, extra?: number) => string} */
+  const band = (low, high, extra = 0) =>
+    isUpright
+      ? box(x - extra, y + height - high, width + 2 * extra, high - low)
+      : box(x + low, y - extra, high - low, height + 2 * extra);
+
+  const limit = frame.value(part.limit.value) * perUnit;
+  const labels = [{ ...frame.label(part.limit.label), level: limit }];
+  let [level, body] = [0, ''];
+  for (const { value, fill, label } of part.layers) {
+    const depth = frame.value(value) * perUnit;
+    if (!depth) continue;
+    body += path(band(level, level + depth), `layer layer-${fill}`);
+    labels.push({ ...frame.label(label), level: level + depth / 2 });
+    level += depth;
+  }
+  const shown = labels.filter(({ words }) => words).sort((a, b) => a.level - b.level);
+  const inRow = shown.map(label => ({ ...label, centre: x + label.level }));
+  return (
+    (level > limit + 0.01 ? path(band(limit, level + 2, LIP), 'spill') : '') +
+    path(band(0, limit), 'part') +
+    body +
+    path(band(limit - 1, limit + 1, LIP), 'solid') +
+    (isUpright ? writeBeside(shown, place) : writeRow(inRow, y + height + LINE_HEIGHT + 2, x, x + width))
+  );
+}
