@@ -6,6 +6,7 @@ mod glossary;
 mod lab_runs;
 mod ledger;
 mod live;
+mod live_answers;
 mod live_system;
 mod manual;
 mod outcomes;
