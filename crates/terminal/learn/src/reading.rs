@@ -134,8 +134,14 @@ pub(crate) fn read(session: &Session, kind: PageKind, args: &Args) -> Result<Out
     }
     pager::show(&session.term, |term| {
         let width = if term.terminal { term.width } else { REDIRECTED_WIDTH };
+        let open = match section {
+            Some(fold) => vec![fold],
+            // A saved or searched essay would be incomplete without its figures' results.
+            None if !term.terminal && kind == PageKind::Debrief => figure_results(&reading.blocks),
+            None => Vec::new(),
+        };
         let term = &Term { width, terminal: true, ..*term };
-        let layout = Layout { reading: &reading, term, open: section.as_slice(), command: Some(&command) };
+        let layout = Layout { reading: &reading, term, open: &open, command: Some(&command) };
         match section {
             Some(fold) => layout.page(&with_question(&reading, fold)),
             None if args.answers => reading.text(term, &reading.hidden_sections()),
@@ -179,9 +185,22 @@ fn folds(blocks: &[Block]) -> Vec<&Fold> {
     all
 }
 
-/// A fold and, on a Discuss page, the text that it answers.
+/// The folds that are inside a debrief's figures.
+fn figure_results(blocks: &[Block]) -> Vec<&Fold> {
+    let inside = blocks.iter().flat_map(|block| match block {
+        Block::Aside(inner) => folds(inner),
+        _ => Vec::new(),
+    });
+    inside.collect()
+}
+
+/// A fold, with the figure or the prompt that it answers.
 fn with_question(reading: &Reading, fold: &Fold) -> Vec<Block> {
     let (blocks, fold) = (&reading.blocks, Block::Fold(fold.clone()));
+    let is_its_figure = |block: &&Block| matches!(block, Block::Aside(inner) if inner.contains(&fold));
+    if let Some(figure) = blocks.iter().find(is_its_figure) {
+        return vec![figure.clone()];
+    }
     let (PageKind::Discuss, Some(end)) = (reading.kind, blocks.iter().position(|block| *block == fold)) else {
         return vec![fold];
     };

@@ -150,6 +150,7 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
     /// Read a design's debrief, which explains its results and gives away its steps
     #[command(after_help = "Examples:
   cargo learn debrief 02
+  cargo learn debrief 02 --show a       the answer to the first figure's question
   cargo learn debrief 02 --show 1       the first section of further detail
   cargo learn debrief 02 --answers | less")]
     Debrief(reading::Args),

@@ -7,7 +7,7 @@ const GAP: &str = "  ";
 /// A cell that needs more lines than this is prose, which reads better at full width.
 const MAX_CELL_LINES: usize = 3;
 const BULLET_WIDTH: usize = 2;
-/// A record's longer labels wrap, to leave room for its cells.
+/// A longer label would leave too little room for the other cells, so its own cell runs on from it.
 const MAX_LABEL_WIDTH: usize = 20;
 /// Prose in a narrower column is harder to read than prose that runs on from its label.
 const MIN_CELL_WIDTH: usize = 40;
@@ -92,10 +92,10 @@ fn records(term: &Term, head: &[String], body: &[Vec<String>]) -> String {
     };
     let labels: Vec<_> = head.iter().map(label).collect();
     let is_used = |column: &usize| body.iter().any(|cells| !cells[*column].is_empty());
-    let lines = (1..labels.len())
+    let widths = (1..labels.len())
         .filter(is_used)
-        .flat_map(|column| wrap(&labels[column], MAX_LABEL_WIDTH));
-    let label_width = lines.map(|line| display_width(&line)).max().unwrap_or(0);
+        .map(|column| display_width(&labels[column]));
+    let label_width = widths.filter(|width| *width <= MAX_LABEL_WIDTH).max().unwrap_or(0);
     let cell_width = term.width.saturating_sub(BULLET_WIDTH + label_width + 1);
     // Only continuation lines keep the deeper indent.
     let hanging = |marker, text: String| term.hang("", 4, &text).replacen("    ", marker, 1);
@@ -104,7 +104,7 @@ fn records(term: &Term, head: &[String], body: &[Vec<String>]) -> String {
         for (label, cell) in labels.iter().zip(cells).filter(|(_, cell)| !cell.is_empty()) {
             out += &if out.is_empty() {
                 hanging("• ", format!("{label} {}", styled(term, Tone::Strong, cell)))
-            } else if cell_width >= MIN_CELL_WIDTH.max(longest_word(cell)) {
+            } else if display_width(label) <= label_width && cell_width >= MIN_CELL_WIDTH.max(longest_word(cell)) {
                 let cells = ["", label, cell].map(String::from);
                 row(&cells, &[BULLET_WIDTH - 1, label_width, cell_width], " ")
             } else {
@@ -138,17 +138,19 @@ mod tests {
     }
 
     #[test]
-    fn a_records_cells_line_up_beside_their_labels() {
-        let head = ["Mechanism", "Default", "What this design says about it"].map(String::from);
-        let cells = ["Threshold", "Off", "Below the threshold, nothing paces the deletions"].map(String::from);
+    fn a_records_cells_line_up_beside_their_labels_unless_a_label_is_long() {
+        let head = ["Mechanism", "Setting", "Its default", "What this design says about it"].map(String::from);
+        let advice = "Below the threshold, nothing paces the deletions";
+        let cells = ["Threshold", "`limit`", "Off", advice].map(String::from);
         let term = Term { terminal: true, width: 64, ..Term::PLAIN };
         assert_eq!(
             records(&term, &head, &[cells.to_vec()]).lines().collect::<Vec<_>>(),
             [
                 "• Mechanism: Threshold",
-                "  Default:         Off",
-                "  What this design Below the threshold, nothing paces the",
-                "  says about it:   deletions",
+                "  Setting:     `limit`",
+                "  Its default: Off",
+                "  What this design says about it: Below the threshold, nothing",
+                "    paces the deletions",
             ]
         );
     }

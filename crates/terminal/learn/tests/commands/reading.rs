@@ -3,6 +3,7 @@
 use crate::fixture::{DESIGN, Fixture, execute};
 use crate::pty::Terminal;
 use cli_support::zip::{self, Compression};
+use serde_json::json;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpListener;
@@ -111,6 +112,29 @@ fn answers_and_the_stages_of_the_debate_are_shown_one_at_a_time() {
         "{second}"
     );
     assert!(run(&fixture, "discuss 02 --show 99", 2).contains("cases, outcome, 1, 2"));
+}
+
+#[test]
+fn a_figures_answer_is_hidden_on_a_terminal_but_not_in_a_pipe() {
+    let fixture = Fixture::new();
+    let text = |words: &str| json!({ "paragraph": [words] });
+    let fold = |name: &str, words: &str| json!({ "fold": { "name": name, "label": "More", "blocks": [text(words)] } });
+    let figure = json!({ "aside": [text("Question"), fold("a", "Answer")] });
+    let page = json!({ "requires": [], "blocks": [text("Essay"), figure, fold("1", "Detail")] });
+    fs::write(
+        fixture.path(&PageKind::Debrief.file(DESIGN).display().to_string()),
+        page.to_string(),
+    )
+    .unwrap();
+    let parts = |text: String| ["Essay", "Question", "Answer", "Detail"].map(|part| text.contains(part));
+
+    let mut terminal = Terminal::start(&fixture, (80, 24), &["debrief", "02"], &[("PAGER", "cat")]);
+    assert_eq!(parts(terminal.output()), [true, true, false, false]);
+    assert_eq!(parts(run(&fixture, "debrief 02", 0)), [true, true, true, false]);
+    assert_eq!(
+        parts(run(&fixture, "debrief 02 --show a", 0)),
+        [false, true, true, false]
+    );
 }
 
 #[test]

@@ -23,7 +23,13 @@ fn the_discussion_unlocks_with_its_steps_and_reveals_only_an_answer_in_view() {
     t.until(&["Design 02 is solved", "i discuss", "d debrief"]);
     assert!(!t.text().contains("first solve"), "{}", t.text());
 
-    t.press_each(&[("d", "02 debrief"), ("r", "Scroll to a section"), ("i", "02 discuss")]);
+    t.press_each(&[("d", "▸ The answer and the results")]);
+    assert!(!t.text().contains("The answer is"), "{}", t.text());
+    t.press_each(&[
+        ("r", "The answer is"),
+        ("r", "Scroll to a section"),
+        ("i", "02 discuss"),
+    ]);
     t.press("\x1b[F");
     t.until(&["▸ Our answer", "↑"]);
     assert!(!t.text().contains('▾'), "{}", t.text());
@@ -119,8 +125,9 @@ fn the_reader_reopens_at_the_same_place() {
 fn a_save_is_checked_behind_the_reader_and_hides_no_answer() {
     let fixture = Fixture::new();
     let mut t = four_pages_into_the_debrief(&fixture);
-    t.press_each(&[("G", "▸"), ("r", "▾")]);
-    t.press_each(&[("x", "does nothing here")]);
+    t.press("G");
+    t.wait_for("end", |t| rows_above(t) > 100 && !t.rows()[22].contains('↓'));
+    t.press_each(&[("r", "▾"), ("x", "does nothing here")]);
     let top = body(&t)[..15].to_vec();
     let is_unmoved = |t: &Terminal| body(t)[..15] == top && t.text().contains('▾');
 
@@ -151,7 +158,7 @@ fn a_resize_keeps_the_same_words_at_the_top() {
     let mut t = four_pages_into_the_debrief(&fixture);
     let place = body(&t);
     let letters = |rows: &[String]| rows.concat().replace(|c: char| !c.is_alphanumeric(), "");
-    let first_words: String = letters(&place).chars().take(30).collect();
+    let first_words: String = letters(&place[..3]).chars().take(30).collect();
     for (columns, rows) in [(45, 24), (120, 13)] {
         t.resize(columns, rows);
         t.wait_for("reflowed text", |t| {

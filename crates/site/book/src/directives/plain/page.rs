@@ -46,7 +46,7 @@ impl<'a> Generator<'a> {
         let footer = expansion.footer(kind).map_err(|error| Finding::of(file, error))?;
         let text = format!("{text}\n\n{footer}");
         let mut blocks = blocks::parse(&text).map_err(|error| locate(&text, error))?;
-        name_folds(&mut blocks, kind, &mut Vec::new());
+        name_folds(&mut blocks, kind == PageKind::Discuss, &mut Vec::new());
         Ok(Page { requires: expansion.requires, blocks })
     }
 }
@@ -196,8 +196,9 @@ fn in_book(what: &str, title: &str, description: &str) -> String {
     )
 }
 
-/// Numbers a debrief's folds. On a Discuss page, numbers belong to the prompts, so the other answers get letters.
-fn name_folds(blocks: &mut [Block], kind: PageKind, taken: &mut Vec<String>) {
+/// Numbers belong to a debrief's further detail and a Discuss page's prompts. A figure's results and the other answers
+/// get letters.
+fn name_folds(blocks: &mut [Block], uses_letters: bool, taken: &mut Vec<String>) {
     let mut prompt = None;
     for block in blocks {
         match block {
@@ -213,18 +214,17 @@ fn name_folds(blocks: &mut [Block], kind: PageKind, taken: &mut Vec<String>) {
                     discuss::OUTCOME => Some("outcome".into()),
                     _ => prompt.map(|number| number.to_string()),
                 };
-                let letters = ('a'..='z').filter(|_| kind == PageKind::Discuss).map(String::from);
+                let letters = ('a'..='z').filter(|_| uses_letters).map(String::from);
                 let numbers = (1..=taken.len() + 1).map(|number| number.to_string());
                 let mut names = preferred.into_iter().chain(letters).chain(numbers);
                 fold.name = names
                     .find(|name| !taken.contains(name))
                     .expect("there are more numbers than names");
                 taken.push(fold.name.clone());
-                name_folds(&mut fold.blocks, kind, taken);
+                name_folds(&mut fold.blocks, uses_letters, taken);
             }
-            Block::Item(_, inner) | Block::Aside(inner) | Block::FormerQuestion(_, inner) => {
-                name_folds(inner, kind, taken)
-            }
+            Block::Aside(inner) => name_folds(inner, true, taken),
+            Block::Item(_, inner) | Block::FormerQuestion(_, inner) => name_folds(inner, uses_letters, taken),
             _ => {}
         }
     }

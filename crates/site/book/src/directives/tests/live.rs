@@ -156,22 +156,36 @@ fn a_figure_is_a_spoiler() {
 }
 
 #[test]
-fn the_terminal_gets_every_outcome_and_a_link() {
-    let (catalogue, simulator) = (with_figures(GRID).unwrap(), simulator());
-    let generator = Generator::new(&catalogue, &simulator);
-    let page = generator.page(
-        &catalogue.designs[0],
-        PageKind::Debrief,
-        "page.md".as_ref(),
-        "{{live 02.fleet}}\n",
+fn the_terminal_shows_the_options_and_folds_the_results() {
+    let blocks = |figures: &str| {
+        let (catalogue, simulator) = (with_figures(figures).unwrap(), simulator());
+        let source = "{{live 02.fleet}}\n\n{{spoiler More}}\n\nDetail.\n\n{{end spoiler}}\n";
+        let generator = Generator::new(&catalogue, &simulator);
+        let page = generator.page(&catalogue.designs[0], PageKind::Debrief, "page.md".as_ref(), source);
+        json!(page.unwrap().blocks)
+    };
+    let page = blocks(GRID);
+    let (results, shown) = page[0]["aside"].as_array().unwrap().split_last().unwrap();
+    assert_eq!(
+        json!(shown),
+        json!([
+            {"paragraph": [{"strong": "Figure: Which is <faster>?"}]},
+            {"item": ["•", [{"paragraph": ["Calm"]}]]},
+            {"item": ["•", [{"paragraph": ["Stormy"]}]]},
+            {"paragraph": ["It starts."]},
+            {"in-book": "figure-fleet"},
+        ])
     );
-    let aside = json!(page.unwrap())["blocks"][0]["aside"].to_string();
-    for words in [
-        "Figure: Which is <faster>?",
-        "Busy for 17",
-        "Waiting wins.",
-        "{\"in-book\":\"figure-fleet\"}",
-    ] {
-        assert!(aside.contains(words), "{words} in {aside}");
+    let hidden = results["fold"]["blocks"].to_string();
+    for words in ["The answer is “Stormy”.", "Busy for 17", "Waiting wins."] {
+        assert!(hidden.contains(words), "{words} in {hidden}");
     }
+    // A figure doesn't renumber the further detail.
+    assert_eq!([&results["fold"]["name"], &page[1]["fold"]["name"]], ["a", "1"]);
+
+    let statement = blocks(&GRID.replace("answers =", "#"))[0].to_string();
+    assert!(
+        statement.contains("Waiting wins.") && !statement.contains("fold"),
+        "{statement}"
+    );
 }
