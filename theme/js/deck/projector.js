@@ -2,6 +2,7 @@
 /** @import { Session } from './session.js' */
 /** @import { FromProjector, FromSpeaker } from './types.js' */
 import { button, make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
 import { keepAwake } from './awake.js';
 import { listenForKeys, toggleFullScreen } from './keys.js';
 import { rememberPlace } from './resume.js';
@@ -72,7 +73,7 @@ export function showProjector(root, session, isLive) {
   function drawProblem() {
     isAlone &&= !speaker.isConnected;
     const text = session.state.problem || (speaker.isSilent && !isAlone ? LOST : '');
-    if (problem.textContent !== text) problem.textContent = text;
+    setText(problem, text);
   }
   session.watch(
     () => {

@@ -1,6 +1,7 @@
 // The speaker view: this slide and its note, the next slide, the timer and the pace.
 /** @import { Session } from './session.js' */
 import { button, make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
 import { keepAwake } from './awake.js';
 import { FreshStart } from './fresh-start.js';
 import { listenForKeys } from './keys.js';
@@ -109,7 +110,7 @@ export class SpeakerView {
       status = 'The projector is following another tab. Press Open projector to control it from here.';
     else if (this.projector.isClosed) status = 'The projector window has closed. Press Open projector to reopen it.';
     else if (this.session.isBlank) status = 'The projector is blank. Press Next or B to show the slide again.';
-    if (this.projectorStatus.textContent !== status) this.projectorStatus.textContent = status;
+    setText(this.projectorStatus, status);
   }
 
   draw() {
@@ -158,7 +159,7 @@ export class SpeakerView {
     this.freshStart.update();
     if (clock) this.current.showTime(left);
     const label = clock?.running ? 'Pause' : 'Start';
-    if (this.pause.textContent !== label) this.pause.textContent = label;
+    setText(this.pause, label);
     this.timer.replaceChildren(make('b', {}, formatTimer(left)), ` ${timerCaption(left, position.slide)}`);
     this.timer.style.visibility = clock ? '' : 'hidden';
     this.timer.classList.toggle('late', left < 0);

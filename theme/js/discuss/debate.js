@@ -3,6 +3,7 @@ import * as Votes from '../answers/votes.js';
 import { button, count, make } from '../common/make.js';
 import { answerLine, handoutButton, printedAnswer } from '../common/paper.js';
 import { onSaveKey } from '../common/save-key.js';
+import { setText } from '../common/set-text.js';
 import { store } from '../common/store.js';
 
 function setUp() {
@@ -41,7 +42,7 @@ function setUp() {
       message +=
         ' Safari deletes a site’s data after seven days without a visit, so export your answers from the front page.';
     if (trouble) message = `${trouble}. Your votes and note will be lost when you leave this page.`;
-    if (status.textContent !== message) status.textContent = message;
+    setText(status, message);
     show();
     if (change.second) document.dispatchEvent(new Event('dsr:vote'));
     return trouble;

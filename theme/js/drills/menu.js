@@ -1,6 +1,7 @@
 // The form in which the reader chooses changes and types their numbers.
 import { make } from '../common/make.js';
 import { answerLine, printedAnswer } from '../common/paper.js';
+import { setText } from '../common/set-text.js';
 import * as Dom from '../workspace/dom.js';
 import * as DrillFile from './answer.js';
 
@@ -58,7 +59,7 @@ export class DrillMenuForm {
     for (const { offer, box, field, conflict } of this.#rows) {
       const other = box.checked && this.#chosen().find(row => offer.conflicts.includes(row.offer.id));
       const message = other ? `This alters the same setting as “${other.offer.id}”. Keep one of them.` : '';
-      if (conflict.textContent !== message) conflict.textContent = message;
+      setText(conflict, message);
       if (field) field.required = box.checked;
     }
   }

@@ -1,6 +1,7 @@
 // A lab's "Watch it happen" panel and its projector view. The playback time appears as a cursor on the lab's time
 // series, and clicking one of them seeks to that time.
 import { button, make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
 import { keyLine, wall } from '../common/wall.js';
 import { getEngine } from '../engine.js';
 import { createPlayer } from '../player/player.js';
@@ -127,11 +128,11 @@ export class WatchPanel {
     });
     /** Defined only while the projector view is open. */
     this.updateProjector = () => {
-      title.textContent = scenarios[activeIndex()]?.textContent ?? 'Custom settings';
-      outcome.textContent = revealed ? lab.front.outcome.textContent : 'What do you think will happen?';
+      setText(title, scenarios[activeIndex()]?.textContent ?? 'Custom settings');
+      setText(outcome, revealed ? lab.front.outcome.textContent : 'What do you think will happen?');
       this.player?.stages.forEach((/** @type {any} */ stage, /** @type {number} */ i) => {
         const { value, caption } = lab.front.sides[i];
-        stage.result.textContent = revealed ? `: ${value.textContent} ${caption.textContent}` : '';
+        setText(stage.result, revealed ? `: ${value.textContent} ${caption.textContent}` : '');
       });
     };
     dialog.show(next);

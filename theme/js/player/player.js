@@ -1,5 +1,6 @@
 // Plays both sides of a run in sync, with controls to pause, step, seek and change speed. stage.js draws each side.
 import { button, make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
 import { DiagramStage } from '../lab/diagram-stage.js';
 import { Legend } from './captions.js';
 import { Stage } from './stage.js';
@@ -296,7 +297,7 @@ class Player {
           this.messages[i].push(...messages.filter((_, nth) => nth % Math.ceil(this.messagesPerDot / side.each) === 0));
         });
         this.bufferedUntil = sides[0]?.until ?? this.end;
-        this.legendLabel.textContent = this.legend.text;
+        setText(this.legendLabel, this.legend.text);
         return true;
       });
     return this.pendingFetch;
@@ -322,7 +323,10 @@ class Player {
     this.seekBar.value = String(this.now);
     this.timeLabel.textContent = formatTime(this.now, this.rate);
     this.seekBar.setAttribute('aria-valuetext', this.timeLabel.textContent);
-    this.speedLabel.textContent = `${formatDuration(this.rate)} simulated per second${this.messagesPerDot > 1 ? `; ${this.messagesPerDot} messages per moving dot` : ''}`;
+    setText(
+      this.speedLabel,
+      `${formatDuration(this.rate)} simulated per second${this.messagesPerDot > 1 ? `; ${this.messagesPerDot} messages per moving dot` : ''}`,
+    );
     // Throttle the text so that it stays readable during playback.
     const summaryTick = Math.floor(performance.now() / 400);
     if (this.playing && summaryTick !== this.lastSummaryTick) {

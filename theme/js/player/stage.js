@@ -1,5 +1,6 @@
 // Draws one side of a run on a canvas: its machines, their load and the messages between them. player.js drives it.
 import { make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
 import { caption, countOf } from './captions.js';
 
 /** @typedef {{busy: number, waiting: number, health: 'well' | 'slow' | 'failing' | 'silent'}} Occupancy */
@@ -340,7 +341,7 @@ export class Stage {
   updateSummary() {
     this.reportedWaiting = this.occupancy.map(state => state.waiting);
     const text = caption(this.components, this.occupancy);
-    this.summary.textContent = text;
+    setText(this.summary, text);
     this.canvas.setAttribute('aria-label', `${this.name}: ${text}`);
     return `${this.name}: ${text}`;
   }

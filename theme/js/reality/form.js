@@ -6,6 +6,7 @@ import * as Reality from '../answers/reality.js';
 import * as Recent from '../answers/recent.js';
 import { count, make } from '../common/make.js';
 import { onSaveKey } from '../common/save-key.js';
+import { setText } from '../common/set-text.js';
 import { store } from '../common/store.js';
 import { createField } from './fields.js';
 import { mark } from './marking.js';
@@ -58,7 +59,7 @@ function setUp(container) {
     submit.hidden = isCommitted;
     container.classList.toggle('is-answered', Object.keys(answers).length > 0);
     const note = storageNote(check, isCommitted);
-    if (status.textContent !== note) status.textContent = note;
+    setText(status, note);
     summary.textContent = isCommitted ? 'All the measurements' : 'Show the measurements without predicting';
     if (isCommitted) gate.open = true;
   }

@@ -6,6 +6,7 @@ import * as Recent from '../answers/recent.js';
 import * as Reviews from '../answers/reviews.js';
 import { make } from '../common/make.js';
 import { printedAnswer } from '../common/paper.js';
+import { setText } from '../common/set-text.js';
 import { printout } from './printout.js';
 
 /** @param {string} selector */
@@ -74,7 +75,7 @@ export class ReviewPage {
     Recent.touch(`reviews/${this.number}`);
     const trouble = Reviews.write(this.number, review);
     const warning = trouble ? `${trouble}. Copy or export your comments before you leave this page.` : '';
-    if (this.storageWarning.textContent !== warning) this.storageWarning.textContent = warning;
+    setText(this.storageWarning, warning);
     this.updatePrintout();
     return trouble;
   }

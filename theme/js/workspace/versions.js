@@ -4,6 +4,7 @@ import * as Records from '../answers/records.js';
 import * as Status from '../answers/status.js';
 import * as files from '../common/files.js';
 import { button, make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
 import { store } from '../common/store.js';
 import * as Dom from './dom.js';
 import { withoutTask } from './task-comment.js';
@@ -89,7 +90,7 @@ export function notice(step, draft) {
   Dom.live(() => {
     const text = Drafts.storageWarning() || message();
     // Rewriting a live region would announce it on every keystroke.
-    if (element.textContent !== text) element.textContent = text;
+    setText(element, text);
   });
   return element;
 }
