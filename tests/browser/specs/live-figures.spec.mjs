@@ -1,32 +1,10 @@
 // @ts-check
-// The essays' live figures: when they move, what they reply, and what remains without motion, scripts or a screen.
-import { readFileSync, readdirSync } from 'node:fs';
+// The essays' live figures: when they move, and what remains without motion, scripts or a screen.
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { BOOK } from '../book.mjs';
+import { ESSAYS, FLEET, RETRIES, caption, look, place, someFrames, timeOf } from '../live-figures.mjs';
 import { expect, test } from '../test.mjs';
-
-/** @typedef {import('@playwright/test').Page} Page */
-/** @typedef {import('@playwright/test').Locator} Locator */
-
-const RETRIES = 'designs/04-retry-storm/debrief.html';
-const FLEET = 'designs/18-fleet-repair/debrief.html';
-/** The capstone's debrief is not an essay. */
-const ESSAYS = readdirSync(`${BOOK}/designs`)
-  .filter(design => design !== '17-capstone')
-  .map(design => `designs/${design}/debrief.html`);
-
-/** @param {Locator} figure */
-const caption = figure => figure.locator('.live-captions > .is-shown');
-/** @param {Locator} figure */
-const timeOf = async figure => Number(await figure.getByRole('slider').inputValue());
-/** Scrolls until the figure's top is at a height in the window. @param {Locator} figure @param {number} top */
-const place = (figure, top) =>
-  figure.evaluate((element, y) => scrollBy({ top: element.getBoundingClientRect().top - y, behavior: 'instant' }), top);
-/** Gives a figure that should stay still the chance to move. @param {Page} page */
-const someFrames = page =>
-  page.evaluate(async () => {
-    for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
-  });
 
 test('a figure plays only in view, waits at its question, and pauses and scrubs by keyboard', async ({ page }) => {
   await page.goto(RETRIES);
@@ -57,18 +35,65 @@ test('a figure plays only in view, waits at its question, and pauses and scrubs 
 });
 
 test('a reader who only scrolls still gets every result', async ({ page }) => {
+  await page.clock.install();
   await page.goto(RETRIES);
   const [figure, chart] = [page.locator('#figure-stall'), page.locator('#figure-expired')];
-  await place(figure, 60);
-  await expect(figure.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await look(figure);
   await place(figure, -60);
   await expect.poll(() => timeOf(figure)).toBeGreaterThan(17);
-  await place(chart, 60);
+  await look(chart);
   await expect(figure.getByRole('slider')).toHaveValue('46');
   await expect(chart.locator('.live-outcome:visible')).toHaveCount(0);
   await place(chart, -60);
   await expect(chart.locator('.live-outcome:visible')).toHaveCount(3);
   await expect(chart.getByRole('radio', { name: 'Drops expired attempts' })).toBeChecked();
+});
+
+test('arriving lower on the page leaves the figures above waiting', async ({ page }) => {
+  await page.goto(`${RETRIES}#figure-budget`);
+  await someFrames(page);
+  await expect(page.locator('#figure-budget')).toBeInViewport();
+  expect(await page.locator('.live.is-over').count()).toBe(0);
+
+  // Only the end of this one is in view, so the reader hasn't seen its question.
+  await page.clock.install();
+  await place(page.locator('#figure-retries'), -200);
+  await someFrames(page);
+  await page.clock.fastForward(1000);
+  await place(page.locator('#figure-retries'), -2000);
+  await someFrames(page);
+  expect(await page.locator('.live.is-over').count()).toBe(0);
+});
+
+test('an animated jump to the end of the page finishes no figure on the way', async ({ page }) => {
+  // However slow the machine, no time passes during the jump.
+  await page.clock.install({ time: 0 });
+  await page.goto(RETRIES);
+  await page.clock.pauseAt(3_600_000);
+  await page.evaluate(async () => {
+    while (scrollY + innerHeight < document.documentElement.scrollHeight - 1) {
+      scrollBy({ top: 250, behavior: 'instant' });
+      await new Promise(resolve => addEventListener('scroll', resolve, { once: true }));
+    }
+  });
+  await page.clock.runFor(1000);
+  expect(await page.locator('.live.is-over').count()).toBe(0);
+});
+
+test('translated labels survive playback', async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  await page.goto(RETRIES);
+  const figure = page.locator('#figure-retries');
+  await place(figure, 60);
+  await expect(figure.getByRole('slider')).toHaveValue('13');
+  await page.clock.pauseAt(3_600_000);
+  await figure.getByRole('button', { name: 'Never' }).dispatchEvent('click');
+  const [play, label] = [figure.locator('.live-play'), figure.locator('.live-stage text.title').last()];
+  await play.evaluate(element => (element.textContent = 'Anhalten'));
+  await label.evaluate(element => (element.textContent = 'Bis zu 4 Versuche'));
+  await page.clock.runFor(500);
+  expect(await timeOf(figure)).toBeGreaterThan(13);
+  expect([await play.textContent(), await label.textContent()]).toEqual(['Anhalten', 'Bis zu 4 Versuche']);
 });
 
 test('a position opens in the lab, which gives the same result', async ({ page }) => {
@@ -86,6 +111,28 @@ test('a position opens in the lab, which gives the same result', async ({ page }
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
+  for (const [name, width, height] of /** @type {const} */ ([
+    ['a small laptop', 1093, 520],
+    ['a window at 200% zoom', 683, 325],
+    ['a sideways phone', 740, 360],
+    ['an upright phone', 360, 740],
+  ])) {
+    test(`on ${name}, a figure waits while the reader scrolls within it`, async ({ page }) => {
+      await page.setViewportSize({ width, height });
+      await page.clock.install();
+      await page.goto(RETRIES);
+      const figure = page.locator('#figure-stall');
+      await look(figure);
+      for (const part of ['.live-transport', '.live-control', '.live-captions']) {
+        await place(figure.locator(part), 60);
+        await someFrames(page);
+        expect(await timeOf(figure), part).toBeLessThan(46);
+      }
+      await place(figure, -2000);
+      await expect(figure.getByRole('slider')).toHaveValue('46');
+    });
+  }
+
   test('a reply describes the run on screen, and leaves with it', async ({ page }) => {
     await page.goto(FLEET);
     const figure = page.locator('#figure-limits');
@@ -95,7 +142,7 @@ test.describe('with reduced motion', () => {
     await figure.getByRole('button', { name: 'Threshold' }).click();
     expect(await timeOf(figure)).toBe(66);
     await expect(figure.getByRole('radio', { name: 'Threshold' })).toBeChecked();
-    await expect(caption(figure)).toContainText('The answer is “Budget”. The threshold stops all repairs');
+    await expect(caption(figure)).toContainText('“Threshold” is wrong. The threshold stops all repairs');
 
     await figure.getByRole('radio', { name: 'Threshold' }).press('ArrowDown');
     await expect(caption(figure)).toHaveText(/^When reboots work/);
@@ -137,51 +184,7 @@ test.describe('with reduced motion', () => {
     await page.evaluate(() => dispatchEvent(new Event('afterprint')));
     await expect(chart.locator('svg:visible')).toContainText(['for 10 minutes']);
   });
-
-  test('on a phone, no label leaves its stage or covers another', async ({ page, learner }) => {
-    await page.setViewportSize({ width: 360, height: 740 });
-    for (const essay of ESSAYS) {
-      await page.goto(essay);
-      expect.soft(await page.evaluate(misplacedLabels), essay).toEqual([]);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-    }
-    await learner.expectAccessible();
-  });
 });
-
-/** Runs in the page: scrubs through every position of every figure. */
-function misplacedLabels() {
-  const found = new Set();
-  for (const figure of document.querySelectorAll('figure.live')) {
-    const slider = /** @type {HTMLInputElement | null} */ (figure.querySelector('[type=range]'));
-    if (!slider) continue;
-    for (const radio of /** @type {NodeListOf<HTMLElement>} */ (figure.querySelectorAll('[type=radio]'))) {
-      radio.click();
-      for (let step = 0; step <= 10; step++) {
-        slider.value = String(Number(slider.min) + (step * (Number(slider.max) - Number(slider.min))) / 10);
-        slider.dispatchEvent(new Event('input'));
-        for (const picture of figure.querySelectorAll('.live-player svg')) {
-          const frame = picture.getBoundingClientRect();
-          const labels = [...picture.querySelectorAll('text')].map(text => ({
-            words: text.textContent,
-            box: text.getBoundingClientRect(),
-          }));
-          labels.forEach(({ words, box }, index) => {
-            if (box.left < frame.left - 2 || box.right > frame.right + 2)
-              found.add(`${figure.id}: “${words}” is outside`);
-            for (const { words: other, box: next } of labels.slice(index + 1)) {
-              const across = Math.min(box.right, next.right) - Math.max(box.left, next.left);
-              const down = Math.min(box.bottom, next.bottom) - Math.max(box.top, next.top);
-              // A line's box is a little taller than its letters.
-              if (across > 0 && down > 3) found.add(`${figure.id}: “${words}” covers “${other}”`);
-            }
-          });
-        }
-      }
-    }
-  }
-  return [...found];
-}
 
 test.describe('without scripts', () => {
   test.use({ javaScriptEnabled: false });

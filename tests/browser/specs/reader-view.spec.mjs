@@ -1,18 +1,23 @@
 // @ts-check
-// What Readability, the library behind Firefox's reader view, keeps of pages with folded answers.
+// What Readability, the library behind Firefox's reader view, keeps of pages with folded answers or players.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from '../test.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 
+/** @param {Page} page */
+async function readerText(page) {
+  const library = readFileSync(createRequire(import.meta.url).resolve('@mozilla/readability/Readability.js'), 'utf8');
+  return String(await page.evaluate(`{ ${library}; new Readability(document.cloneNode(true)).parse().textContent }`));
+}
+
 /** The share of these passages that reader view shows. @param {Page} page @param {string} selector */
 async function shareShown(page, selector) {
-  const library = readFileSync(createRequire(import.meta.url).resolve('@mozilla/readability/Readability.js'), 'utf8');
-  const article = await page.evaluate(`{ ${library}; new Readability(document.cloneNode(true)).parse().textContent }`);
+  const article = await readerText(page);
   // A short passage may also occur elsewhere on the page.
   const passages = (await page.locator(selector).allTextContents()).filter(text => text.length > 60);
-  return passages.filter(text => String(article).includes(text.trim())).length / passages.length;
+  return passages.filter(text => article.includes(text.trim())).length / passages.length;
 }
 
 for (const javaScriptEnabled of [true, false]) {
@@ -37,4 +42,23 @@ test('reader view shows other folded answers only once they are open', async ({ 
     await page.locator(fold).evaluateAll(all => all.forEach(each => each.setAttribute('open', '')));
     await expect.poll(() => shareShown(page, `${fold} p`)).toBeGreaterThan(0);
   }
+});
+
+test("reader view shows a live figure's text without its player", async ({ page }) => {
+  await page.goto('designs/04-retry-storm/debrief.html');
+  const article = await readerText(page);
+  const figure = page.locator('#figure-retries');
+  expect(article).toContain(await figure.locator('.live-title').textContent());
+  expect(article.split('The worker serves only callers who have gone')).toHaveLength(2);
+  expect(article).not.toMatch(/attempts\/scapacity|Up to 2 attemptsStill down/);
+});
+
+test("reader view shows each of a race's programs once", async ({ page }) => {
+  await page.goto('designs/19-live-migration/debrief.html');
+  const article = await readerText(page);
+  const programs = await page.locator('.race-programs .race-code').allTextContents();
+  expect(programs.length).toBeGreaterThan(0);
+  // Races in one essay can share a program, or the start of one.
+  const timesIn = (/** @type {string} */ text) => programs.map(program => text.split(program).length - 1);
+  expect(timesIn(article)).toEqual(timesIn(programs.join('\n')));
 });

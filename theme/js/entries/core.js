@@ -8,10 +8,11 @@ export * from '../essay/play-only.js';
 export * from '../essay/tab-flag.js';
 export * from '../worksheets/gates.js';
 export * from '../progress.js';
+export * from '../reader-view.js';
 
 import '../book.js';
 import '../code.js';
 import '../terms.js';
-import '../reader-view.js';
+import '../image-labels.js';
 import '../search/panel.js';
 import '../slider-touch.js';

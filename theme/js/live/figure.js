@@ -1,22 +1,24 @@
 // Brings one live figure to life: keeps its drawing, control, prediction and caption in step with its playback.
 import { make } from '../common/make.js';
+import { setText } from '../common/set-text.js';
+import { hideFromReaderView } from '../reader-view.js';
 import { drawLegend, drawingOf, readData } from './drawings.js';
 import * as markup from './markup.js';
+import { Picture } from './picture.js';
 import { Playback } from './playback.js';
+import { Prediction } from './prediction.js';
 import { addStills } from './stills.js';
 import { svg } from './svg.js';
 
 export class LiveFigure {
-  /** The index of the reader's answer. @type {number | null} */
-  #answer = null;
   /** Whether the reader has chosen the position on screen, directly or by answering. */
   #hasChosen = false;
   /** Only changes that the reader caused are announced. */
   #hasActed = false;
   /** While the page prints, the charts belong in the text. */
   #isPrinting = false;
-  /** The markup that each box holds, so that an unchanged one isn't redrawn. @type {Map<Element, string>} */
-  #drawn = new Map();
+  /** The picture in each box. @type {Map<Element, Picture>} */
+  #pictures = new Map();
 
   /** @param {HTMLElement} figure */
   constructor(figure) {
@@ -30,21 +32,27 @@ export class LiveFigure {
       chart,
       home: /** @type {Element} */ (chart.previousElementSibling),
     }));
-    this.answers = markup.answerButtons(data);
+    this.prediction = new Prediction(data.answers, index => this.#test(index));
     this.control = markup.control(data, figure.id, this.drawing?.stripTitle ?? '');
     this.transport = markup.transport(data.time);
     this.captions = markup.captions(data);
-    this.stageBoxes = this.#staged().map(() => make('div', { className: 'live-stage' }));
-    /** Names the selected position, unless a stage's own title does. */
-    this.showing = make('p', { className: 'live-showing', hidden: Boolean(this.drawing) && !data.sides.length });
-    this.legend = make('div', { className: 'live-legend' });
+    // The box is the image, because a screen reader loses its place in an SVG that is replaced on every frame.
+    const stageProps = this.drawing ? { className: 'live-stage', role: 'img' } : { className: 'live-stage live-stack' };
+    this.stageBoxes = this.#staged().map(() => make('div', stageProps));
+    this.showing = markup.showing(data);
+    // Without sides, a stage's own title names the position.
+    this.showing.element.hidden = Boolean(this.drawing) && !data.sides.length;
+    this.legend = make('div', { className: 'live-legend', hidden: !data.legend.length });
     this.status = make('p', { className: 'sr', role: 'status' });
     this.playback = new Playback(figure, data.time, () => this.#update());
 
-    if (data.answers.length) figure.querySelector('figcaption')?.append(this.answers.element);
+    if (data.answers.length) figure.querySelector('figcaption')?.append(this.prediction.element);
     const stages = make('div', { className: 'live-stages' }, ...this.stageBoxes);
     const parts = [this.transport, this.control, this.captions].map(part => part.element);
-    text.before(make('div', { className: 'live-player' }, this.showing, stages, this.legend, ...parts, this.status));
+    const player = make('div', { className: 'live-player' });
+    player.append(this.showing.element, stages, this.legend, ...parts, this.status);
+    text.before(player);
+    for (const part of [this.prediction.element, player]) hideFromReaderView(part);
     text.open = false;
     figure.style.setProperty('--sides', String(data.positions[0].runs.length));
     this.#listen();
@@ -59,7 +67,6 @@ export class LiveFigure {
       this.figure.addEventListener(type, () => (this.#hasActed = true), { capture: true });
     transport.play.addEventListener('click', () => playback.toggle());
     transport.scrubber?.addEventListener('input', () => playback.seek(Number(transport.scrubber?.value)));
-    this.answers.buttons.forEach((button, index) => button.addEventListener('click', () => this.#predict(index)));
     this.control.rows.forEach(({ radio }, index) =>
       radio?.addEventListener('change', () => {
         [this.position, this.#hasChosen] = [index, true];
@@ -80,13 +87,8 @@ export class LiveFigure {
   }
 
   /** Shows the run that tests this answer. @param {number} index */
-  #predict(index) {
-    if (this.#answer !== null) return;
-    [this.#answer, this.position, this.#hasChosen] = [index, this.data.answers[index].shows, true];
-    this.answers.buttons.forEach((button, other) => {
-      button.setAttribute('aria-pressed', String(other === index));
-      button.setAttribute('aria-disabled', 'true');
-    });
+  #test(index) {
+    [this.position, this.#hasChosen] = [this.data.answers[index].shows, true];
     // The question can be in view while the stage is still below the window.
     this.figure.scrollIntoView({ block: 'nearest' });
     this.playback.finish();
@@ -106,7 +108,8 @@ export class LiveFigure {
       this.position = (playback.isOver ? data.answers.find(({ isCorrect }) => isCorrect)?.shows : null) ?? data.opensOn;
     this.figure.classList.toggle('is-over', playback.isOver);
     this.control.rows.forEach(({ radio }, index) => radio && (radio.checked = index === this.position));
-    setText(this.showing, `${data.control}: ${data.positions[this.position].label}`);
+    this.showing.show(this.showing.alternatives[this.position]);
+    if (playback.isOver) this.prediction.reveal();
     this.#updatePictures();
     this.#updateTransport();
     this.#updateCaption();
@@ -123,8 +126,8 @@ export class LiveFigure {
       return;
     }
     const { time } = this.playback;
-    /** @typedef {{box: Element, draw: (width: number) => Sketch, label?: string}} Picture */
-    const pictures = /** @type {Picture[]} */ ([
+    /** @type {{box: HTMLElement, draw: (width: number) => Sketch, label?: string}[]} */
+    const pictures = [
       { box: this.legend, draw: width => drawLegend(data, drawing, width) },
       ...this.#staged().map(({ run, label, title }, index) => ({
         box: stageBoxes[index],
@@ -137,14 +140,14 @@ export class LiveFigure {
           draw: (/** @type {number} */ width) => drawing.strip(run, time, width),
         })),
       ),
-    ]);
+    ];
     // Measuring every box first costs one layout for each frame.
     const widths = pictures.map(({ box }) => box.clientWidth);
     pictures.forEach(({ box, draw, label }, index) => {
-      if (!widths[index]) return;
-      const picture = svg(draw(widths[index]), widths[index], label);
-      if (this.#drawn.get(box) !== picture) box.innerHTML = picture;
-      this.#drawn.set(box, picture);
+      const picture = this.#pictures.get(box) ?? new Picture(box);
+      this.#pictures.set(box, picture);
+      if (label) picture.name(label);
+      if (widths[index]) picture.show(svg(draw(widths[index]), widths[index]));
     });
   }
 
@@ -161,24 +164,14 @@ export class LiveFigure {
   }
 
   #updateCaption() {
-    const { answers } = this.data;
     const { isOver } = this.playback;
-    const { opening, results } = this.captions;
-    const answer = this.#answer === null ? null : answers[this.#answer];
-    const correct = answers.findIndex(({ isCorrect }) => isCorrect);
-    if (answer && isOver) {
-      this.answers.buttons[correct].classList.add('is-correct');
-      // The reply belongs to the run that tested the answer, and is shown only with it.
-      const reply = answer.isCorrect ? 'You were right. ' : `The answer is “${answers[correct].text}”. `;
-      setText(results[answer.shows].verdict, reply);
-    }
-    const shown = isOver ? results[this.position].element : opening;
-    for (const caption of this.captions.element.children) caption.classList.toggle('is-shown', caption === shown);
-    if (this.#hasActed) setText(this.status, isOver ? shown.textContent : '');
+    const { guess, isRevealed } = this.prediction;
+    const { opening, results, replies, show } = this.captions;
+    // The reply belongs to the run that tested the answer, and is shown only with it.
+    const reply = guess !== null && this.data.answers[guess].shows === this.position ? replies[guess] : null;
+    const result = reply ?? results[this.position];
+    show(isOver ? result : opening);
+    // A listener gets the reply at once, because the run would be 12 s of silence.
+    if (this.#hasActed) setText(this.status, isOver || (reply && !isRevealed) ? result.textContent : '');
   }
-}
-
-/** Leaves equal text alone, or a screen reader would announce it again. @param {Element} element @param {string} words */
-function setText(element, words) {
-  if (element.textContent !== words) element.textContent = words;
 }

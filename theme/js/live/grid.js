@@ -2,8 +2,11 @@
 import { Layers, STRIP_HEIGHT, box, clamp, cross, disc, moved, path, round, square, text, widthOf } from './svg.js';
 
 export const LAYERS = ['enough', 'hollow', 'failed', 'first', 'solid', 'cutout', 'cutout-line', 'followed'];
-const MAX_PITCH = 17;
-const HEADING_HEIGHT = 20;
+/** A tall grid's squares shrink, within this range, until the figure fits a 720 px window. */
+const [MIN_PITCH, MAX_PITCH] = [9, 17];
+/** The height that such a window leaves for the stage and the control's rows together, and that of one row. */
+const [SHARED_HEIGHT, ROW_HEIGHT] = [410, STRIP_HEIGHT + 2];
+const [TITLE_HEIGHT, HEADING_HEIGHT, GAUGE_HEIGHT] = [19, 17, 29];
 /** In a smaller square, a cross would leave only the outline, which is another look. */
 const MIN_CROSSED_SIZE = 7;
 
@@ -64,11 +67,11 @@ function drawGauge(gauge, frame, width) {
   const { total, values } = gauge;
   const value = values[frame];
   const reading = readingOf(gauge, value, width);
-  let body = text(0, 15, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
-  body += path(box(0, 20, width, 9), 'track');
-  body += path(box(0, 20, (value / total) * width, 9), fillOf(gauge, value));
+  let body = text(0, 14, reading, `digits ${isBad(gauge, value) ? 'strong bad' : 'ink'}`);
+  body += path(box(0, 18, width, 9), 'track');
+  body += path(box(0, 18, (value / total) * width, 9), fillOf(gauge, value));
   const limit = markedLimit(gauge);
-  if (!limit) return { body, height: 32 };
+  if (!limit) return { body, height: GAUGE_HEIGHT };
   const tick = (limit.value / total) * width;
   const note = `${limit.value}${gauge.format === 'percent' ? '%' : ''} ${limit.word}`;
   // Digits and round letters are wider than the estimate's average.
@@ -76,8 +79,30 @@ function drawGauge(gauge, frame, width) {
   const centre = clamp(tick, halfNote, width - halfNote);
   // Allow for the longest reading, so that the note stays in one place during playback.
   const fitsAbove = centre - halfNote > widthOf(readingOf(gauge, total, width)) + 12;
-  body += path(box(tick - 1, 17, 2, 15), 'solid') + text(centre, fitsAbove ? 14 : 43, note, 'middle');
-  return { body, height: fitsAbove ? 32 : 43 };
+  body += path(box(tick - 1, 16, 2, 13), 'solid') + text(centre, fitsAbove ? 13 : 40, note, 'middle');
+  return { body, height: fitsAbove ? GAUGE_HEIGHT : 40 };
+}
+
+/** @param {GridRecording} grid @param {number} height */
+const pitchThatFits = ({ rows, headings, gauges }, height) =>
+  Math.floor((height - TITLE_HEIGHT - headings.length * HEADING_HEIGHT - gauges.length * GAUGE_HEIGHT) / rows);
+
+/** The top of a row, or of the gauges. @param {GridRecording} grid @param {number} row @param {number} pitch */
+const topOf = ({ headings }, row, pitch) =>
+  TITLE_HEIGHT + row * pitch + HEADING_HEIGHT * headings.filter(([first]) => first <= row).length;
+
+/**
+ * Draws the gauges below a grid. They don't shrink with its squares, because their text needs the width.
+ * @param {GridRecording} grid @param {number} frame @param {number} pitch @param {number} width @returns {Sketch}
+ */
+function drawGauges(grid, frame, pitch, width) {
+  let [body, height] = ['', topOf(grid, grid.rows, pitch)];
+  for (const gauge of grid.gauges) {
+    const drawn = drawGauge(gauge, frame, Math.min(width, grid.columns * MAX_PITCH));
+    body += moved(0, height, drawn.body);
+    height += drawn.height;
+  }
+  return { body, height };
 }
 
 /** @param {LiveData} data @param {LiveTimes} times @returns {LiveDrawing} */
@@ -93,6 +118,13 @@ export function gridDrawing(data, { from, until }) {
   const bound = limit?.word === 'needed' ? 'minimum needed' : 'most allowed';
   const limitNote = limit ? ` The dashed line is the ${bound}.` : '';
   const { label, format } = gauges[0];
+  const grids = data.positions.flatMap(({ runs }) => runs.map(gridOf));
+  // The sides' titles take as much room as a row.
+  const room = SHARED_HEIGHT - ROW_HEIGHT * (data.positions.length + (data.sides.length ? 1 : 0));
+  // Every run has one scale and one height, so that choosing another doesn't move the page.
+  const largestPitch = clamp(Math.min(...grids.map(grid => pitchThatFits(grid, room))), MIN_PITCH, MAX_PITCH);
+  const pitchOf = (/** @type {GridRecording} */ grid, /** @type {number} */ width) =>
+    Math.min(largestPitch, width / grid.columns);
 
   return {
     unit,
@@ -105,27 +137,19 @@ export function gridDrawing(data, { from, until }) {
     stage(run, title, time, width) {
       const grid = gridOf(run);
       const frame = frameAt(grid, time);
-      const pitch = Math.min(MAX_PITCH, width / grid.columns);
-      const tops = Array.from(
-        { length: grid.rows + 1 },
-        (_, row) => 22 + row * pitch + HEADING_HEIGHT * grid.headings.filter(([first]) => first <= row).length,
-      );
+      const pitch = pitchOf(grid, width);
       const layers = new Layers(LAYERS);
       /** @type {(look: string, machine: number, size: number) => void} */
       const add = (look, machine, size) => {
         const [column, row] = [Math.floor(machine / grid.rows), machine % grid.rows];
-        addMachine(layers, look, (column + 0.5) * pitch, tops[row] + pitch / 2, size);
+        addMachine(layers, look, (column + 0.5) * pitch, topOf(grid, row, pitch) + pitch / 2, size);
       };
       looksAt(grid, frame).forEach((look, machine) => add(look, machine, 0.8 * pitch));
       if (showsFollowed) for (const machine of grid.followed) add('followed', machine, pitch + 1);
-      let [body, height] = [text(0, 14, title, 'title') + layers, tops[grid.rows]];
-      for (const [row, heading] of grid.headings) body += text(0, tops[row] - 5, heading);
-      for (const gauge of grid.gauges) {
-        const drawn = drawGauge(gauge, frame, grid.columns * pitch);
-        body += moved(0, height, drawn.body);
-        height += drawn.height;
-      }
-      return { body, height };
+      let body = text(0, 14, title, 'title') + layers + drawGauges(grid, frame, pitch, width).body;
+      for (const [row, heading] of grid.headings) body += text(0, topOf(grid, row, pitch) - 4, heading);
+      const heights = grids.map(each => drawGauges(each, 0, pitchOf(each, width), width).height);
+      return { body, height: Math.max(...heights) };
     },
     strip(run, time, width) {
       const [grid, gauge] = [gridOf(run), plotted(run)];

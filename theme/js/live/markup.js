@@ -1,14 +1,6 @@
 // Builds a live figure's controls, and the empty boxes that it is drawn in.
 import { make } from '../common/make.js';
 
-/** @param {LiveData} data */
-export function answerButtons({ answers }) {
-  const buttons = answers.map(({ text }) => make('button', { type: 'button', 'aria-pressed': 'false' }, text));
-  const label = make('span', { 'aria-hidden': 'true' }, 'Predict');
-  const props = { className: 'live-answers', role: 'group', 'aria-label': 'Your prediction (optional)' };
-  return { buttons, element: make('span', props, label, ...buttons) };
-}
-
 /**
  * The control has a row for each position, with a strip and an outcome for each of its runs.
  * @param {LiveData} data @param {string} id @param {string} stripTitle
@@ -56,13 +48,43 @@ export function transport(times) {
   return { play, scrubber, clock, element };
 }
 
-/** All captions share one cell, so that the figure's height stays the same. @param {LiveData} data */
-export function captions({ before, positions }) {
-  const opening = make('p', { innerHTML: before });
-  const results = positions.map(({ caption }) => {
-    const verdict = make('b');
-    return { verdict, element: make('p', {}, verdict, make('span', { innerHTML: caption })) };
-  });
-  const element = make('div', { className: 'live-captions' }, opening, ...results.map(result => result.element));
-  return { opening, results, element };
+/**
+ * Stacks alternatives in one cell, which is as tall as the tallest, so that the figure's height stays the same.
+ * @param {string} className @param {HTMLElement[]} alternatives
+ */
+export function stack(className, alternatives) {
+  /** @param {HTMLElement} shown */
+  function show(shown) {
+    for (const each of alternatives) each.classList.toggle('is-shown', each === shown);
+  }
+  return { alternatives, show, element: make('div', { className: `live-stack ${className}` }, ...alternatives) };
+}
+
+/**
+ * Replies to an answer with the caption of the run that tests it. If the correct answer has another run, it is named
+ * last, or the caption would read as its explanation.
+ * @param {LiveData} data @param {LiveData['answers'][number]} answer
+ */
+function reply({ answers, positions }, { text, isCorrect, shows }) {
+  const caption = make('span', { innerHTML: positions[shows].caption });
+  if (isCorrect) return make('p', {}, make('b', {}, 'You were right.'), ' ', caption);
+  const correct = answers.find(answer => answer.isCorrect);
+  const [verdict, solution] = [`“${text}” is wrong.`, `The answer is “${correct?.text}”.`];
+  return correct?.shows === shows
+    ? make('p', {}, make('b', {}, `${verdict} ${solution}`), ' ', caption)
+    : make('p', {}, make('b', {}, verdict), ' ', caption, ' ', make('b', {}, solution));
+}
+
+/** The opening caption, a result for each position, and a reply to each answer. @param {LiveData} data */
+export function captions(data) {
+  const opening = make('p', { innerHTML: data.before });
+  const results = data.positions.map(({ caption }) => make('p', { innerHTML: caption }));
+  const replies = data.answers.map(answer => reply(data, answer));
+  return { opening, results, replies, ...stack('live-captions', [opening, ...results, ...replies]) };
+}
+
+/** Names the selected position. @param {LiveData} data */
+export function showing(data) {
+  const names = data.positions.map(({ label }) => make('p', {}, `${data.control}: ${label}`));
+  return stack('live-showing', names);
 }

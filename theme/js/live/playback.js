@@ -1,13 +1,18 @@
 // Decides when a figure moves. Once it is in view, it plays up to its question and waits. It goes on when the reader
-// answers, presses Play or scrolls on. With reduced motion, it jumps between those two moments instead.
+// answers or presses Play, or has seen the question and scrolls on. With reduced motion, it jumps between those two
+// moments instead.
 
 /** How long each part takes to play, in seconds. */
 const LEAD_IN = 4;
 const REMAINDER = 12;
-/** Once a figure's top is this far above the window, its question is out of sight, and the reader won't predict. */
+/** Once a figure's top is this far above the window, its question is out of sight. */
 const SCROLLED_ON = -24;
-/** The visible fractions of a figure at which it starts, and below which it stops. */
-const [IN_FULL_VIEW, IN_VIEW] = [0.85, 0.3];
+/** With fewer pixels to spare for the page's header and some text, a reader scrolls just to see the whole figure. */
+const SPARE_HEIGHT = 120;
+/** The visible fractions of a figure at which it starts, and at which it can count as seen. */
+const [IN_FULL_VIEW, IN_VIEW] = [0.85, 0.5];
+/** A jump to a link or to the end of the page may be animated, and passes each figure in less time than this. */
+const SEEN_MILLISECONDS = 750;
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
@@ -17,7 +22,8 @@ export class Playback {
   /** The time that it is playing towards. It is null when paused, but not when it is merely out of view. @type {number | null} */
   #target = null;
   #frame = 0;
-  #isInView = false;
+  #isSeen = false;
+  #seenTimer = 0;
 
   /**
    * @param {Element} figure
@@ -30,8 +36,8 @@ export class Playback {
     this.onChange = onChange;
     this.time = this.isStill ? this.times.pause : this.times.from;
     const threshold = Array.from({ length: 21 }, (_, index) => index / 20);
-    new IntersectionObserver(entries => this.#onView(entries[entries.length - 1]), { threshold }).observe(figure);
-    addEventListener('scroll', () => this.#onScroll(figure), { passive: true });
+    new IntersectionObserver(() => this.#onView(figure), { threshold }).observe(figure);
+    addEventListener('scroll', () => this.#onView(figure), { passive: true });
     reducedMotion.addEventListener('change', () => (this.#target === null ? onChange() : this.#playTo(this.#target)));
   }
 
@@ -95,16 +101,21 @@ export class Playback {
     this.onChange();
   }
 
-  /** @param {IntersectionObserverEntry} entry */
-  #onView({ intersectionRect, boundingClientRect: { top, height } }) {
+  /** @param {Element} figure */
+  #onView(figure) {
+    const { top, bottom, height } = figure.getBoundingClientRect();
     // It has no height inside a closed fold or gate.
-    const visible = height ? intersectionRect.height / Math.min(height, innerHeight) : 0;
-    this.#isInView = visible > IN_VIEW;
-    if (!this.#isInView) {
+    const visible = height ? (Math.min(bottom, innerHeight) - Math.max(top, 0)) / Math.min(height, innerHeight) : 0;
+    this.#watchQuestion(visible > IN_VIEW && top >= SCROLLED_ON);
+    const hasScrolledOn = this.#isAutomatic && this.#isSeen && top < SCROLLED_ON;
+    if (visible <= 0) {
       cancelAnimationFrame(this.#frame);
       this.#frame = 0;
       // A reader who scrolls back up finds the result.
-      if (height && top < 0 && (this.#isAutomatic || this.isPlaying)) this.seek(this.times.until);
+      const isFinishing = this.#target === this.times.until;
+      if (hasScrolledOn || (isFinishing && top < 0)) this.seek(this.times.until);
+    } else if (hasScrolledOn && height + SPARE_HEIGHT <= innerHeight) {
+      this.finish();
     } else if (this.#target !== null) {
       if (!this.#frame) this.#playTo(this.#target);
     } else if (this.#isAutomatic && visible > IN_FULL_VIEW && this.time < this.times.pause) {
@@ -112,8 +123,13 @@ export class Playback {
     }
   }
 
-  /** @param {Element} figure */
-  #onScroll(figure) {
-    if (this.#isAutomatic && this.#isInView && figure.getBoundingClientRect().top < SCROLLED_ON) this.finish();
+  /** @param {boolean} isShowing Whether the question and the picture are in the window. */
+  #watchQuestion(isShowing) {
+    if (isShowing) {
+      this.#seenTimer ||= window.setTimeout(() => (this.#isSeen = true), SEEN_MILLISECONDS);
+    } else {
+      clearTimeout(this.#seenTimer);
+      this.#seenTimer = 0;
+    }
   }
 }

@@ -1,6 +1,7 @@
 // An essay's races together: moving between them, following links, and hiding the prose that gives them away.
 import { make } from '../common/make.js';
 import { isPlayOnly } from '../essay/play-only.js';
+import { hideFromReaderView } from '../reader-view.js';
 import { fromHash, isRemembered, remember } from './link.js';
 import { Player } from './player.js';
 import { markWins } from './ticks.js';
@@ -45,7 +46,9 @@ export class Ladder {
       if (other === player) link.setAttribute('aria-current', 'step');
       return link;
     });
-    player.figure.querySelector('figcaption')?.append(make('span', { className: 'race-steps' }, ...links));
+    const steps = make('span', { className: 'race-steps' }, ...links);
+    hideFromReaderView(steps);
+    player.figure.querySelector('figcaption')?.append(steps);
   }
 
   /** Chooses the race that stays on screen while the essay is hidden. @param {Player} chosen */

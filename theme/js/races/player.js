@@ -3,7 +3,9 @@ import * as Wins from '../answers/races.js';
 import { copyText } from '../common/clipboard.js';
 import { button, make } from '../common/make.js';
 import { onSaveKey } from '../common/save-key.js';
+import { setText } from '../common/set-text.js';
 import { isPlayOnly } from '../essay/play-only.js';
+import { hideFromReaderView } from '../reader-view.js';
 import { Board } from './board.js';
 import { Game } from './game.js';
 import { Graph } from './graph.js';
@@ -64,7 +66,7 @@ export class Player {
     );
     const controls = make('div', { className: 'race-controls' }, ...Object.values(this.controls));
     const answer = /** @type {HTMLElement} */ (figure.querySelector('.race-answer'));
-    answer.before(
+    const parts = [
       make(
         'div',
         { className: 'race-player' },
@@ -72,7 +74,9 @@ export class Player {
         make('div', { className: 'race-footer' }, this.board.summary, this.status, controls, this.announcement),
       ),
       this.#linkControl(),
-    );
+    ];
+    answer.before(...parts);
+    for (const part of [...parts, this.essayLink]) hideFromReaderView(part);
     onSaveKey(figure, () => saveAgain(graph.id));
     answer.querySelector('summary')?.addEventListener('click', () => (this.game.wasShown = true));
     this.board.element.addEventListener('click', ({ target }) => {
@@ -192,8 +196,7 @@ export class Player {
     ]
       .join(' ')
       .trim();
-    // Only changes that the reader caused are announced, and equal text would be announced again.
-    if (this.figure.matches('.is-started') && this.announcement.textContent !== spoken)
-      this.announcement.textContent = spoken;
+    // Only changes that the reader caused are announced.
+    if (this.figure.matches('.is-started')) setText(this.announcement, spoken);
   }
 }
