@@ -165,7 +165,7 @@ test.describe('with reduced motion', () => {
       const outline = await stage.locator('svg > path.failed').getAttribute('d');
       expect(outline?.match(/M/g)).toHaveLength(Number(left));
     }
-    await expect(figure.getByText('Each square is one leaf.')).toBeVisible();
+    await expect(figure.getByText('Each square is one leaf,')).toBeVisible();
   });
 
   test('a chart shows one position at a time, and paper shows them all', async ({ page }) => {

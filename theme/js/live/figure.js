@@ -40,17 +40,18 @@ export class LiveFigure {
     const stageProps = this.drawing ? { className: 'live-stage', role: 'img' } : { className: 'live-stage live-stack' };
     this.stageBoxes = this.#staged().map(() => make('div', stageProps));
     this.showing = markup.showing(data);
-    // Without sides, a stage's own title names the position.
-    this.showing.element.hidden = Boolean(this.drawing) && !data.sides.length;
+    // Without sides, a queue's or a grid's own title names the position.
+    this.showing.element.hidden = Boolean(this.drawing) && !data.sides.length && !data.system;
+    this.narration = markup.narration(this.drawing?.lines ?? []);
     this.legend = make('div', { className: 'live-legend', hidden: !data.legend.length });
     this.status = make('p', { className: 'sr', role: 'status' });
-    this.playback = new Playback(figure, data.time, () => this.#update());
+    this.playback = new Playback(figure, data, () => this.#update());
 
     if (data.answers.length) figure.querySelector('figcaption')?.append(this.prediction.element);
     const stages = make('div', { className: 'live-stages' }, ...this.stageBoxes);
     const parts = [this.transport, this.control, this.captions].map(part => part.element);
     const player = make('div', { className: 'live-player' });
-    player.append(this.showing.element, stages, this.legend, ...parts, this.status);
+    player.append(this.showing.element, stages, this.narration.element, this.legend, ...parts, this.status);
     text.before(player);
     for (const part of [this.prediction.element, player]) hideFromReaderView(part);
     text.open = false;
@@ -126,6 +127,7 @@ export class LiveFigure {
       return;
     }
     const { time } = this.playback;
+    this.narration.say(drawing.narrate?.(data.positions[this.position].runs[0], time));
     /** @type {{box: HTMLElement, draw: (width: number) => Sketch, label?: string}[]} */
     const pictures = [
       { box: this.legend, draw: width => drawLegend(data, drawing, width) },
@@ -153,12 +155,13 @@ export class LiveFigure {
 
   #updateTransport() {
     const { time, isPlaying, isOver, isStill } = this.playback;
-    const { play, scrubber, clock } = this.transport;
+    const { play, scrubber, now, speed } = this.transport;
     const [start, again] = isStill ? ['Show result', 'Go back'] : ['Play', 'Replay'];
     setText(play, isPlaying ? 'Pause' : isOver ? again : start);
     if (!scrubber) return;
-    const reading = `${Math.floor(time)} ${this.drawing?.unit}`;
-    setText(clock, reading);
+    const reading = this.playback.clock.reading(time, this.drawing?.unit ?? '');
+    setText(now, reading);
+    setText(speed, isPlaying ? this.playback.clock.speedLabel(time) : '');
     scrubber.value = String(time);
     scrubber.setAttribute('aria-valuetext', reading);
   }
@@ -171,7 +174,7 @@ export class LiveFigure {
     const reply = guess !== null && this.data.answers[guess].shows === this.position ? replies[guess] : null;
     const result = reply ?? results[this.position];
     show(isOver ? result : opening);
-    // A listener gets the reply at once, because the run would be 12 s of silence.
+    // A listener gets the reply at once, because the run would be a long silence.
     if (this.#hasActed) setText(this.status, isOver || (reply && !isRevealed) ? result.textContent : '');
   }
 }

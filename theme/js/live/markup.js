@@ -42,10 +42,11 @@ export function control(data, id, stripTitle) {
 /** @param {LiveTimes | null} times */
 export function transport(times) {
   const play = make('button', { type: 'button', className: 'live-play' });
-  const clock = make('span', { className: 'live-clock', 'aria-hidden': 'true' });
+  const [now, speed] = [make('span'), make('b')];
+  const clock = make('span', { className: 'live-clock', 'aria-hidden': 'true' }, now, speed);
   const scrubber = times && make('input', { type: 'range', min: times.from, max: times.until, 'aria-label': 'Time' });
   const element = make('div', { className: 'live-transport' }, play, ...(scrubber ? [scrubber, clock] : []));
-  return { play, scrubber, clock, element };
+  return { play, scrubber, now, speed, element };
 }
 
 /**
@@ -81,6 +82,13 @@ export function captions(data) {
   const results = data.positions.map(({ caption }) => make('p', { innerHTML: caption }));
   const replies = data.answers.map(answer => reply(data, answer));
   return { opening, results, replies, ...stack('live-captions', [opening, ...results, ...replies]) };
+}
+
+/** The line under the picture. @param {string[]} lines Everything that it can say, in HTML. */
+export function narration(lines) {
+  const paragraphs = lines.map(line => make('p', { innerHTML: line }));
+  const { element, show } = stack('live-narration', paragraphs);
+  return { element, say: (line = '') => show(paragraphs[lines.indexOf(line)]) };
 }
 
 /** Names the selected position. @param {LiveData} data */

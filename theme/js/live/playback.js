@@ -1,10 +1,8 @@
 // Decides when a figure moves. Once it is in view, it plays up to its question and waits. It goes on when the reader
 // answers or presses Play, or has seen the question and scrolls on. With reduced motion, it jumps between those two
 // moments instead.
+import { Clock } from './clock.js';
 
-/** How long each part takes to play, in seconds. */
-const LEAD_IN = 4;
-const REMAINDER = 12;
 /** Once a figure's top is this far above the window, its question is out of sight. */
 const SCROLLED_ON = -24;
 /** With fewer pixels to spare for the page's header and some text, a reader scrolls just to see the whole figure. */
@@ -27,11 +25,12 @@ export class Playback {
 
   /**
    * @param {Element} figure
-   * @param {LiveTimes | null} times Without them, there is only a before and an after.
+   * @param {LiveData} data Without times, there is only a before and an after.
    * @param {() => void} onChange
    */
-  constructor(figure, times, onChange) {
+  constructor(figure, { time: times, system }, onChange) {
     this.times = times ?? { from: 0, pause: 0, until: 1 };
+    this.clock = new Clock(this.times, system?.speeds);
     this.hasMotion = times !== null;
     this.onChange = onChange;
     this.time = this.isStill ? this.times.pause : this.times.from;
@@ -85,14 +84,13 @@ export class Playback {
     if (this.isStill || this.time >= target) return this.#stopAt(target);
     cancelAnimationFrame(this.#frame);
     this.#target = target;
-    const { from, pause, until } = this.times;
     /** @type {number | undefined} */
     let previous;
     const tick = (/** @type {number} */ now) => {
       // The cap stops a tab that was in the background from skipping the run.
       const seconds = Math.min(now - (previous ?? now), 200) / 1000;
       previous = now;
-      this.time += seconds * (this.time < pause ? (pause - from) / LEAD_IN : (until - pause) / REMAINDER);
+      this.time = this.clock.timeAfter(this.clock.secondsTo(this.time) + seconds);
       if (this.time >= target) return this.#stopAt(target);
       this.#frame = requestAnimationFrame(tick);
       this.onChange();

@@ -67,6 +67,14 @@ interface LiveTimes {
   until: number;
 }
 
+interface ClockSpeed {
+  from: number;
+  /** Of real time. */
+  multiple?: number;
+  /** In the run's unit of time. */
+  perSecond: number;
+}
+
 interface LiveData {
   drawing: 'system' | 'queue' | 'grid' | 'chart';
   control: string;
@@ -103,4 +111,6 @@ interface LiveDrawing {
   swatch?(look: string, x: number, y: number): string;
   /** The sentence that says what is happening, in HTML. */
   narrate?(run: LiveRun, time: number): string;
+  /** Every such sentence, once. */
+  lines?: string[];
 }

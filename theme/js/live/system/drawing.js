@@ -1,4 +1,5 @@
 // The system drawing: parts from a layout, bound to a run's quantities. It knows about no particular design.
+import { Clock } from '../clock.js';
 import { STRIP_HEIGHT, box, path, round, text, widthOf } from '../svg.js';
 import { machine, machines, note, users, zone } from './components.js';
 import { Frame, formatted } from './frame.js';
@@ -13,25 +14,20 @@ const NARROW = 580;
 /** A wider stage centres the picture instead. */
 const MAX_STRETCH = 1.4;
 
-/** How long a figure takes to play up to a time. @param {ClockSpeed[]} speeds @param {number} time */
-const secondsTo = (speeds, time) =>
-  speeds.reduce(
-    (sum, { from, perSecond }, index) =>
-      sum + Math.max(0, Math.min(time, speeds[index + 1]?.from ?? time) - from) / perSecond,
-    0,
-  );
-
 /** @param {LiveData} data @param {LiveTimes} times @returns {LiveDrawing} */
-export function systemDrawing(data, { from, until }) {
-  const { sizes, parts, stripTitle, unit, speeds } = /** @type {SystemLayout} */ (data.system);
+export function systemDrawing(data, times) {
+  const { from, until } = times;
+  const { sizes, parts, strip, unit, speeds } = /** @type {SystemLayout} */ (data.system);
   const recordingOf = (/** @type {LiveRun} */ run) => /** @type {SystemRecording} */ (run.recording);
   const recordings = data.positions.flatMap(({ runs }) => runs.map(recordingOf));
   const frames = recordings.flatMap(recording => recording.times.map((_, index) => new Frame(recording, index)));
+  const clock = new Clock(times, speeds);
   const highest = Math.max(1, ...frames.map(frame => frame.value(data.plot)));
 
   return {
     unit,
-    stripTitle: `${stripTitle}, from ${from} to ${until} ${unit}.`,
+    stripTitle: `${strip.title}, from ${from} to ${until} ${unit}.`,
+    lines: [...new Set(recordings.flatMap(({ lines }) => lines.map(([, line]) => line)))],
     narrate: (run, time) => recordingOf(run).lines.findLast(([start]) => start <= time + 1e-6)?.[1] ?? '',
     stage(run, _, time, room) {
       const arrangement = room < NARROW ? 'narrow' : 'wide';
@@ -43,7 +39,7 @@ export function systemDrawing(data, { from, until }) {
       const shown = parts.filter(part => part[arrangement].length && frame.holds(part.when));
       const partitions = shown.filter(({ kind }) => kind === 'partition').map(placeOf);
       /** @type {SystemStage} */
-      const stage = { frame, frames, arrangement, stretch, seconds: secondsTo(speeds, time), partitions };
+      const stage = { frame, frames, arrangement, stretch, seconds: clock.secondsTo(time), partitions };
       const body = shown.map(part =>
         /** @type {DrawPart<keyof SystemKinds>} */ (PARTS[part.kind])(part, placeOf(part), stage),
       );
@@ -55,14 +51,15 @@ export function systemDrawing(data, { from, until }) {
       const xOf = (/** @type {number} */ at) => (Math.max(0, Math.min(at, time) - from) / (until - from)) * width;
       const bars = recording.times.map((start, index) => {
         const [left, right] = [xOf(start), xOf(recording.times[index + 1] ?? until)];
-        const height = (recording.series[data.plot][index] / highest) * (STRIP_HEIGHT - 2);
+        const value = recording.series[data.plot][index];
+        const height = value && Math.max(1, (value / highest) * (STRIP_HEIGHT - 2));
         // The bars overlap a little, so that no seams show between them.
         return right > left ? box(left, STRIP_HEIGHT - height, right - left + 0.3, height) : '';
       });
       // The reading gives the strip a scale. It follows the newest bar while there is room for it.
-      const reading = formatted(Frame.at(recording, time).value(data.plot));
+      const reading = formatted(Frame.at(recording, time).value(data.plot)) + strip.suffix;
       const label =
-        xOf(time) + 6 + widthOf(reading) < width ? text(xOf(time) + 6, STRIP_HEIGHT - 6, reading, 'digits ink') : '';
+        xOf(time) + widthOf(reading) + 16 < width ? text(xOf(time) + 6, STRIP_HEIGHT - 6, reading, 'digits ink') : '';
       const body = path(`M0 ${STRIP_HEIGHT - 0.5}H${width}`, 'axis') + path(bars.join(''), 'failed') + label;
       return { body, height: STRIP_HEIGHT };
     },

@@ -34,18 +34,10 @@ type Arrangement = 'wide' | 'narrow';
 type SystemPart<Kind extends keyof SystemKinds = keyof SystemKinds> = SystemKinds[Kind] &
   Record<Arrangement, number[]> & { kind: Kind; when?: string };
 
-interface ClockSpeed {
-  from: number;
-  /** Of real time. */
-  multiple: number;
-  /** In the run's unit of time. */
-  perSecond: number;
-}
-
 interface SystemLayout {
   sizes: Record<Arrangement, [width: number, height: number]>;
   parts: SystemPart[];
-  stripTitle: string;
+  strip: { title: string; suffix: string };
   unit: string;
   speeds: ClockSpeed[];
 }

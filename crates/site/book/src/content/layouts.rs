@@ -9,7 +9,7 @@ pub(crate) use parts::{Kind, Part};
 pub(crate) use text::{Condition, Text, placeholders};
 
 use cli_support::suggest;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The file beside `design.toml`.
@@ -29,8 +29,8 @@ pub(crate) struct Layouts(BTreeMap<String, Layout>);
 #[serde(deny_unknown_fields)]
 pub(crate) struct Layout {
     height: Heights,
-    /// A title for each quantity that a figure can plot in its strips.
-    pub strips: BTreeMap<String, String>,
+    /// The quantities that a figure can plot beside its positions.
+    pub strips: BTreeMap<String, Strip>,
     pub lines: Vec<Line>,
     /// Later parts are drawn on top.
     pub parts: Vec<Part>,
@@ -41,6 +41,15 @@ pub(crate) struct Layout {
 struct Heights {
     wide: f64,
     narrow: f64,
+}
+
+#[derive(Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Strip {
+    title: String,
+    /// What follows a value: `%`.
+    #[serde(default)]
+    suffix: String,
 }
 
 /// What to say from an event on. Of an event's lines, the first whose condition is true at that moment is used.

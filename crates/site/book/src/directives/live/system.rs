@@ -24,7 +24,7 @@ impl Embedded {
             return Ok(None);
         };
         let layout = design.layouts.get(name)?;
-        let strip_title = layout.strips.get(&figure.plot).ok_or_else(|| {
+        let strip = layout.strips.get(&figure.plot).ok_or_else(|| {
             let known = suggest::available(&figure.plot, layout.strips.keys().map(String::as_str));
             format!("the layout has no strip “{}” to plot; {known}", figure.plot)
         })?;
@@ -42,7 +42,7 @@ impl Embedded {
         let shared = json!({
             "sizes": { "wide": wide, "narrow": narrow },
             "parts": layout.parts.iter().map(part_with_shapes).collect::<Vec<_>>(),
-            "stripTitle": strip_title,
+            "strip": strip,
             "unit": runs[0].unit,
             "speeds": clock.speeds,
         });

@@ -33,7 +33,7 @@ outcomes = [{ text = "Slow", good = false, holds = ["p90_hedge > p90_wait"] }]
 const LAYOUT: &str = r#"
 [shop]
 height = { wide = 100, narrow = 120 }
-strips = { load = "Load" }
+strips.load = { title = "Load" }
 lines = [
   { event = "start", text = "All is <well>." },
   { event = "third", when = "!stormy", text = "Still calm." },

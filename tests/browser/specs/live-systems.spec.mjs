@@ -1,0 +1,85 @@
+// @ts-check
+// The live figures that draw a system: their narration, their clock, their scales and their printed moment.
+import { place } from '../live-figures.mjs';
+import { expect, test } from '../test.mjs';
+
+/** @typedef {import('@playwright/test').Locator} Locator */
+
+const CACHE = 'designs/05-look-aside-cache/debrief.html';
+const FAILOVER = 'designs/08-coast-to-coast-failover/debrief.html';
+const REGIONS = 'designs/16-region-loss/debrief.html';
+
+/** @param {Locator} figure */
+const line = figure => figure.locator('.live-narration > .is-shown');
+/** @param {Locator} figure @param {string} words */
+const labels = (figure, words) => figure.locator('.live-stage').getByText(words, { exact: true });
+/** The number in the first label that matches. @param {Locator} figure @param {RegExp} pattern */
+const numberIn = async (figure, pattern) =>
+  Number((await figure.locator('.live-stage').getByText(pattern).first().textContent())?.replace(/\D/g, ''));
+/** How many marks the paths of a class have. @param {Locator} figure @param {string} selector */
+const marksIn = (figure, selector) =>
+  figure
+    .locator(`.live-stage ${selector}`)
+    .evaluateAll(paths => paths.map(path => path.getAttribute('d')?.match(/M/g)?.length));
+
+test('the clock says when it slows down to show a collapse', async ({ page }) => {
+  await page.goto(REGIONS);
+  const figure = page.locator('#figure-evacuation');
+  await place(figure, 60);
+  await expect(figure.locator('.live-clock')).toContainText('60× speed');
+  await figure.getByRole('slider').fill('5');
+  await figure.getByRole('button', { name: 'Play' }).click();
+  await expect(figure.locator('.live-clock')).toHaveText(/^5 min \d+ s\s*2× speed$/);
+});
+
+test.describe('with reduced motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+  test('the line and the picture follow the selected run', async ({ page }) => {
+    await page.goto(FAILOVER);
+    const figure = page.locator('#figure-freeze');
+    await figure.getByRole('slider').fill('45');
+    await expect(line(figure)).toContainText('the East’s users can’t reach it');
+    await expect(labels(figure, 'Frozen')).toHaveCount(1);
+
+    await figure.getByRole('radio', { name: 'Promote only' }).check();
+    await expect(line(figure)).toContainText('two primaries');
+    await expect(labels(figure, 'Primary')).toHaveCount(2);
+    const stranded = await numberIn(figure, /stranded$/);
+    expect(await marksIn(figure, 'path.failed')).toEqual([Math.round(stranded / 500)]);
+
+    await figure.getByRole('slider').press('End');
+    const total = (await numberIn(figure, /stranded$/)).toLocaleString('en-GB');
+    await expect(figure.locator('.live-outcome').last()).toContainText(`${total} stranded`);
+  });
+
+  test('a queue that does not fit says how much it leaves out', async ({ page }) => {
+    await page.goto(CACHE);
+    const figure = page.locator('#figure-cold');
+    await figure.getByRole('radio', { name: '20 nodes' }).check();
+    await figure.getByRole('slider').press('End');
+    const [drawn = 0] = await marksIn(figure, 'path.gone');
+    expect(5 * drawn + (await numberIn(figure, /^\+/))).toBe(await numberIn(figure, /timed out$/));
+  });
+
+  test('a tank draws its whole load to scale', async ({ page }) => {
+    await page.goto(REGIONS);
+    const figure = page.locator('#figure-evacuation');
+    await figure.getByRole('slider').fill('8');
+    /** @param {string} selector */
+    const boxOf = async selector =>
+      (await figure.locator(`.live-stage ${selector}`).first().boundingBox()) ?? { y: 0, height: 0 };
+    const [walls, retries] = [await boxOf('.part'), await boxOf('.layer-retry')];
+    const drawn = (100 * (walls.y + walls.height - retries.y)) / walls.height;
+    expect(drawn / (await numberIn(figure, /^Load/))).toBeCloseTo(1, 1);
+  });
+
+  test('paper shows the moment that makes the point, with its line', async ({ page }) => {
+    await page.goto(FAILOVER);
+    await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+    await page.emulateMedia({ media: 'print' });
+    const position = page.locator('#figure-stranded .live-position').nth(1);
+    await expect(position.locator('svg:visible').getByText('Primary', { exact: true })).toHaveCount(2);
+    await expect(position).toContainText(/At 45 s\. .*two primaries/);
+  });
+});
