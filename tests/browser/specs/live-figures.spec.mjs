@@ -66,18 +66,33 @@ test('arriving lower on the page leaves the figures above waiting', async ({ pag
 });
 
 test('an animated jump to the end of the page finishes no figure on the way', async ({ page }) => {
-  // However slow the machine, no time passes during the jump.
+  // However slow the machine, each step of the jump takes 30 ms.
   await page.clock.install({ time: 0 });
   await page.goto(RETRIES);
   await page.clock.pauseAt(3_600_000);
-  await page.evaluate(async () => {
-    while (scrollY + innerHeight < document.documentElement.scrollHeight - 1) {
+  while (await page.evaluate(() => scrollY + innerHeight < document.documentElement.scrollHeight - 1)) {
+    await page.evaluate(() => {
       scrollBy({ top: 250, behavior: 'instant' });
-      await new Promise(resolve => addEventListener('scroll', resolve, { once: true }));
-    }
-  });
+      return new Promise(resolve => addEventListener('scroll', () => resolve(null), { once: true }));
+    });
+    await page.clock.runFor(30);
+  }
   await page.clock.runFor(1000);
   expect(await page.locator('.live.is-over').count()).toBe(0);
+});
+
+test('paging past half a figure does not start its result', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 950 });
+  await page.clock.install({ time: 0 });
+  await page.goto(RETRIES);
+  const figure = page.locator('#figure-stall');
+  for (const top of [550, -200]) {
+    await place(figure, top);
+    await someFrames(page);
+    await page.clock.fastForward(1000);
+  }
+  expect(await timeOf(figure)).toBeLessThanOrEqual(17);
+  await expect(figure.locator('.live-play')).toHaveText('Play');
 });
 
 test('translated labels survive playback', async ({ page }) => {

@@ -49,6 +49,7 @@ test("reader view shows a live figure's text without its player", async ({ page 
   const article = await readerText(page);
   const figure = page.locator('#figure-retries');
   expect(article).toContain(await figure.locator('.live-title').textContent());
+  expect(article).toMatch(/Predict: .* or “Never”/);
   expect(article.split('The worker serves only callers who have gone')).toHaveLength(2);
   expect(article).not.toMatch(/attempts\/scapacity|Up to 2 attemptsStill down/);
 });

@@ -134,14 +134,8 @@ pub(crate) fn read(session: &Session, kind: PageKind, args: &Args) -> Result<Out
     }
     pager::show(&session.term, |term| {
         let width = if term.terminal { term.width } else { REDIRECTED_WIDTH };
-        let open = match section {
-            Some(fold) => vec![fold],
-            // A saved or searched essay would be incomplete without its figures' results.
-            None if !term.terminal && kind == PageKind::Debrief => figure_results(&reading.blocks),
-            None => Vec::new(),
-        };
         let term = &Term { width, terminal: true, ..*term };
-        let layout = Layout { reading: &reading, term, open: &open, command: Some(&command) };
+        let layout = Layout { reading: &reading, term, open: section.as_slice(), command: Some(&command) };
         match section {
             Some(fold) => layout.page(&with_question(&reading, fold)),
             None if args.answers => reading.text(term, &reading.hidden_sections()),
@@ -183,15 +177,6 @@ fn folds(blocks: &[Block]) -> Vec<&Fold> {
         }
     }
     all
-}
-
-/// The folds that are inside a debrief's figures.
-fn figure_results(blocks: &[Block]) -> Vec<&Fold> {
-    let inside = blocks.iter().flat_map(|block| match block {
-        Block::Aside(inner) => folds(inner),
-        _ => Vec::new(),
-    });
-    inside.collect()
 }
 
 /// A fold, with the figure or the prompt that it answers.

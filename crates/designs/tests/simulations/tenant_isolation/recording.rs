@@ -35,6 +35,17 @@ fn only_the_crashed_pair_and_its_tenants_are_down() {
 }
 
 #[test]
+fn shuffle_shards_fall_behind_about_ten_seconds_after_the_crashes() {
+    let [fixed, shuffled] = ["layout=fixed", "layout=shuffled"].map(|layout| {
+        let settings = format!("fault=poison utilisation=85 {layout}");
+        recorded(&LAB, record, &settings, 20.0).unwrap().gauges.remove(0).values
+    });
+    // With this seed, the workers crash at 6 s.
+    let behind = (7..=20).find(|second| shuffled[*second] > fixed[*second]);
+    assert!(behind.is_some_and(|second| (13..=18).contains(&second)), "{behind:?}");
+}
+
+#[test]
 fn a_recording_cannot_outlast_its_run() {
     assert!(
         recorded(&LAB, record, "duration=10", 30.0)

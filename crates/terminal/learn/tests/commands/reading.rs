@@ -115,7 +115,7 @@ fn answers_and_the_stages_of_the_debate_are_shown_one_at_a_time() {
 }
 
 #[test]
-fn a_figures_answer_is_hidden_on_a_terminal_but_not_in_a_pipe() {
+fn a_figures_answer_is_hidden_until_it_is_requested() {
     let fixture = Fixture::new();
     let text = |words: &str| json!({ "paragraph": [words] });
     let fold = |name: &str, words: &str| json!({ "fold": { "name": name, "label": "More", "blocks": [text(words)] } });
@@ -130,7 +130,8 @@ fn a_figures_answer_is_hidden_on_a_terminal_but_not_in_a_pipe() {
 
     let mut terminal = Terminal::start(&fixture, (80, 24), &["debrief", "02"], &[("PAGER", "cat")]);
     assert_eq!(parts(terminal.output()), [true, true, false, false]);
-    assert_eq!(parts(run(&fixture, "debrief 02", 0)), [true, true, true, false]);
+    assert_eq!(parts(run(&fixture, "debrief 02", 0)), [true, true, false, false]);
+    assert_eq!(parts(run(&fixture, "debrief 02 --answers", 0)), [true; 4]);
     assert_eq!(
         parts(run(&fixture, "debrief 02 --show a", 0)),
         [false, true, true, false]

@@ -159,6 +159,7 @@ fn a_resize_keeps_the_same_words_at_the_top() {
     let place = body(&t);
     let letters = |rows: &[String]| rows.concat().replace(|c: char| !c.is_alphanumeric(), "");
     let first_words: String = letters(&place[..3]).chars().take(30).collect();
+    assert!(first_words.len() >= 15, "{place:?}");
     for (columns, rows) in [(45, 24), (120, 13)] {
         t.resize(columns, rows);
         t.wait_for("reflowed text", |t| {
