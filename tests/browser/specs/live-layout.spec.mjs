@@ -45,8 +45,9 @@ for (const essay of ESSAYS_WITH_FIGURES) {
     for (const [index, size] of sizes.entries()) {
       expect.soft(await measureAt(size), `${size.width} px`).toEqual(before[index]);
       expect.soft(await page.evaluate(resizedByControls), `${size.width} px`).toEqual([]);
+      if (size === LAPTOP || size === PHONE)
+        expect.soft(await page.evaluate(misplacedLabels), `${size.width} px`).toEqual([]);
     }
-    expect(await page.evaluate(misplacedLabels)).toEqual([]);
   });
 }
 
@@ -95,10 +96,17 @@ function misplacedLabels() {
   for (const figure of document.querySelectorAll('figure.live')) {
     const slider = /** @type {HTMLInputElement | null} */ (figure.querySelector('[type=range]'));
     if (!slider) continue;
+    /** @type {{time: {from: number, until: number}, positions: {still: number, runs: {recording: {lines?: [number][]}}[]}[]}} */
+    const { time, positions } = JSON.parse(figure.querySelector('script')?.textContent ?? '');
+    const moments = new Set([
+      ...Array.from({ length: 11 }, (_, step) => time.from + (step * (time.until - time.from)) / 10),
+      ...positions.flatMap(({ still, runs }) => [still, ...(runs[0].recording.lines ?? []).map(([from]) => from)]),
+    ]);
+    slider.step = 'any';
     for (const radio of /** @type {NodeListOf<HTMLElement>} */ (figure.querySelectorAll('[type=radio]'))) {
       radio.click();
-      for (let step = 0; step <= 10; step++) {
-        slider.value = String(Number(slider.min) + (step * (Number(slider.max) - Number(slider.min))) / 10);
+      for (const moment of moments) {
+        slider.valueAsNumber = moment;
         slider.dispatchEvent(new Event('input'));
         for (const picture of figure.querySelectorAll('.live-player svg')) {
           const frame = picture.getBoundingClientRect();
@@ -107,7 +115,12 @@ function misplacedLabels() {
             box: text.getBoundingClientRect(),
           }));
           labels.forEach(({ words, box }, index) => {
-            if (box.left < frame.left - 2 || box.right > frame.right + 2)
+            if (
+              box.left < frame.left - 2 ||
+              box.right > frame.right + 2 ||
+              box.top < frame.top - 4 ||
+              box.bottom > frame.bottom + 4
+            )
               found.add(`${figure.id}: “${words}” is outside`);
             for (const { words: other, box: next } of labels.slice(index + 1)) {
               const across = Math.min(box.right, next.right) - Math.max(box.left, next.left);

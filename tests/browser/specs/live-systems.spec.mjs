@@ -74,12 +74,36 @@ test.describe('with reduced motion', () => {
     expect(drawn / (await numberIn(figure, /^Load/))).toBeCloseTo(1, 1);
   });
 
+  test('the arrow keys reach the seconds in which the regions collapse', async ({ page }) => {
+    await page.goto(REGIONS);
+    const figure = page.locator('#figure-evacuation');
+    const slider = figure.getByRole('slider');
+    for (let press = 0; press < 7; press++) await slider.press('ArrowRight');
+    await expect(slider).toHaveAttribute('aria-valuetext', '5 min 6 s');
+    await expect(labels(figure, 'Cache misses')).toHaveCount(2);
+    await expect(labels(figure, 'Retries')).toHaveCount(0);
+    await slider.press('ArrowRight');
+    await expect(labels(figure, 'Retries')).toHaveCount(2);
+    await slider.press('ArrowLeft');
+    await expect(slider).toHaveAttribute('aria-valuetext', '5 min 6 s');
+  });
+
+  test('a short link with little traffic is never bare', async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    await page.goto(CACHE);
+    const figure = page.locator('#figure-limit');
+    for (let second = 11; second <= 20; second++) {
+      await figure.getByRole('slider').fill(String(second));
+      expect(await marksIn(figure, 'path.cross:not(.bold)'), `rejections at ${second} s`).toEqual([1]);
+    }
+  });
+
   test('paper shows the moment that makes the point, with its line', async ({ page }) => {
     await page.goto(FAILOVER);
     await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
     await page.emulateMedia({ media: 'print' });
     const position = page.locator('#figure-stranded .live-position').nth(1);
     await expect(position.locator('svg:visible').getByText('Primary', { exact: true })).toHaveCount(2);
-    await expect(position).toContainText(/At 45 s\. .*two primaries/);
+    await expect(position).toContainText(/At 52 s\. .*two primaries/);
   });
 });

@@ -68,6 +68,7 @@ export class LiveFigure {
       this.figure.addEventListener(type, () => (this.#hasActed = true), { capture: true });
     transport.play.addEventListener('click', () => playback.toggle());
     transport.scrubber?.addEventListener('input', () => playback.seek(Number(transport.scrubber?.value)));
+    transport.scrubber?.addEventListener('keydown', event => this.#step(event));
     this.control.rows.forEach(({ radio }, index) =>
       radio?.addEventListener('change', () => {
         [this.position, this.#hasChosen] = [index, true];
@@ -85,6 +86,18 @@ export class LiveFigure {
       this.#isPrinting = false;
       this.#update();
     });
+  }
+
+  /** Moves to the next or the previous frame. @param {KeyboardEvent} event */
+  #step(event) {
+    const { time, times } = this.playback;
+    const stops = this.drawing?.stops;
+    const isForward = ['ArrowRight', 'ArrowUp'].includes(event.key);
+    if (!stops || event.altKey || event.metaKey || !event.key.startsWith('Arrow')) return;
+    event.preventDefault();
+    this.#hasActed = true;
+    const stop = isForward ? stops.find(each => each > time) : stops.findLast(each => each < time);
+    this.playback.seek(Math.max(times.from, stop ?? time));
   }
 
   /** Shows the run that tests this answer. @param {number} index */

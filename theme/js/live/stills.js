@@ -1,7 +1,8 @@
 // Illustrates a figure's text with a moment from every run, for paper and for the exported book.
 import { make } from '../common/make.js';
+import { Clock } from './clock.js';
 import { drawLegend, drawingOf, readData } from './drawings.js';
-import { STRIP_HEIGHT, moved, svg } from './svg.js';
+import { STRIP_HEIGHT, moved, svg, text } from './svg.js';
 
 /** The widths of the PDF's text block and of a small e-reader, in CSS pixels. */
 const WIDTHS = { wide: 620, narrow: 340 };
@@ -21,7 +22,10 @@ export function addStills(figure) {
   const drawing = drawingOf(data);
   if (!drawing || !data.time || figure.querySelector('.live-still')) return;
   const { until } = data.time;
-  const note = `Each picture shows one moment of a run, above a strip for the whole run. ${drawing.stripTitle}`;
+  const clock = new Clock(data.time, data.system?.speeds);
+  // A system has rows of its own, which an unlabelled strip would seem to continue. Its strip's title is short.
+  const [noteTitle, stripTitle] = data.system ? ['', drawing.stripTitle] : [drawing.stripTitle, ''];
+  const note = `Each picture shows one moment of a run, above a strip for the whole run. ${noteTitle}`;
   const legend = `Legend: ${data.legend.map(([, words]) => words).join('; ')}.`;
   figure
     .querySelector('.live-positions')
@@ -36,17 +40,18 @@ export function addStills(figure) {
     const draw = (/** @type {number} */ width) => {
       const each = (width - GAP * (runs.length - 1)) / runs.length;
       const stages = runs.map((run, side) => drawing.stage(run, data.sides[side] ?? label, time, each));
-      const stripTop = stages[0].height + 6;
+      const stripTop = stages[0].height + (stripTitle ? 26 : 6);
       const columns = runs.map((run, side) => {
         const strip = moved(0, stripTop, drawing.strip(run, until, each).body);
         return moved(side * (each + GAP), 0, stages[side].body + strip);
       });
-      return { body: columns.join(''), height: stripTop + STRIP_HEIGHT };
+      const title = stripTitle && text(0, stripTop - 4, stripTitle, 'strong');
+      return { body: columns.join('') + title, height: stripTop + STRIP_HEIGHT };
     };
-    const moment = `At ${time} ${drawing.unit}`;
+    const moment = `At ${clock.reading(time, drawing.unit)}`;
     item.append(
-      atBothWidths(draw, `${moment}: ${label}. The text above describes it.`),
       make('p', { className: 'live-still', innerHTML: `<i>${moment}.</i> ${drawing.narrate?.(runs[0], time) ?? ''}` }),
+      atBothWidths(draw, `${moment}: ${label}. The text above describes it.`),
     );
   });
 }

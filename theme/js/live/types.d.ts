@@ -113,4 +113,6 @@ interface LiveDrawing {
   narrate?(run: LiveRun, time: number): string;
   /** Every such sentence, once. */
   lines?: string[];
+  /** The times that the arrow keys step through, if whole units would skip some frames. */
+  stops?: number[];
 }

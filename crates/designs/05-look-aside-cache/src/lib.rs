@@ -7,7 +7,8 @@
 //! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
+//! | [`facts`], `sampling` | The numbers in the text, and the runs that its figures replay |
+//! | `recording` | A run for a grid in an older `live.toml` |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 

@@ -13,8 +13,8 @@ use sim::parts::place;
 
 /// A node that didn't restart has lost some of its hot keys if its hit rate is below this.
 const DEGRADED_HIT_RATE: f64 = 0.75;
-/// The database has caught up once it has no queue, and the misses are below this share of its capacity.
-const COMFORTABLE_LOAD: f64 = 0.8;
+/// The database is catching up once the misses are below this share of its capacity.
+const COMFORTABLE_LOAD: f64 = 0.9;
 /// The limit is shedding load once it rejects this share of the misses.
 const SHEDDING: f64 = 0.1;
 
@@ -113,7 +113,6 @@ fn add_settings(samples: &mut Samples, system: &System, at: Time, limit: Option<
     samples.whole("limit", limit.unwrap_or_default());
     samples.whole("capacity", system.capacity());
     samples.tenths("timeout", system.patience.as_secs());
-    samples.whole("work_per_timeout", system.capacity() * system.patience.as_secs());
 }
 
 fn add_state(samples: &mut Samples, system: &System, now: &Frame, queued: u64) {
@@ -138,7 +137,6 @@ fn add_rates(samples: &mut Samples, before: &Frame, now: &Frame, second: Second)
     ] {
         samples.whole(name, count as f64);
     }
-    samples.percent("hit_rate", 1.0 - ratio(second.misses, requests));
     samples.percent("failing", ratio(now.failed - before.failed, requests));
 }
 
@@ -146,7 +144,7 @@ fn add_events(samples: &mut Samples, system: &System, now: &Frame, second: Secon
     let is_after_restart = now.at > system.at;
     let is_late = second.late > second.refills;
     let mut warm_nodes = now.hit_rates.iter().rev().skip(system.emptied as usize);
-    let is_comfortable = queued == 0 && (second.misses as f64) < COMFORTABLE_LOAD * system.capacity();
+    let is_comfortable = !is_late && (second.misses as f64) < COMFORTABLE_LOAD * system.capacity();
     samples.event("start", true);
     samples.event("restarted", system.emptied > 0 && now.at >= system.at);
     samples.event("backlog", queued > system.slots as u64);
@@ -159,5 +157,5 @@ fn add_events(samples: &mut Samples, system: &System, now: &Frame, second: Secon
         "spreading",
         is_late && warm_nodes.any(|hit_rate| *hit_rate < DEGRADED_HIT_RATE),
     );
-    samples.event("caught_up", is_after_restart && is_comfortable);
+    samples.event("catching_up", is_after_restart && is_comfortable);
 }

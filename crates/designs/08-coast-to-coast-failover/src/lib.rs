@@ -12,7 +12,7 @@
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`experiments`] | The numbers in the text, and the ledger's simulations |
 //! | [`format`](mod@format) | Formats numbers for verdicts and figures |
-//! | `recording`, `sampling` | Record a run for the essay's live figures |
+//! | `sampling`, `recording` | Record a run for the essay's live figures, and for a grid in an older `live.toml` |
 //! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 

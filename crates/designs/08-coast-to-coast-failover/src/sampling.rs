@@ -134,27 +134,30 @@ fn add_databases(samples: &mut Samples, frame: &Frame, fault: &Trouble, write_ra
     samples.whole("new_history", only_here[1] as f64);
 }
 
-/// Rates are in writes/s, for the writes that were sent since the previous frame.
+/// Rates are in writes/s, for the writes that are sent before the next frame, so they agree with this frame's flags.
 fn add_writes(samples: &mut Samples, at: Time, batches: &Batches) {
-    let recent = |coast: usize, counts: &dyn Fn(&Batch) -> bool| -> u64 {
+    let upcoming = |coast: usize, counts: &dyn Fn(&Batch) -> bool| -> u64 {
         let sent = batches[coast]
-            .range(at - from_seconds(STEP)..at)
+            .range(at..at + from_seconds(STEP))
             .map(|(_, batch)| batch);
         sent.filter(|batch| counts(batch)).map(|batch| batch.writes).sum()
     };
     let (mut sent, mut failing) = (0, 0);
-    for (coast, (_, from)) in COASTS.into_iter().enumerate() {
-        let [all, failed] = [recent(coast, &|_| true), recent(coast, &|batch| !batch.is_acknowledged)];
+    for (coast, (home, from)) in COASTS.into_iter().enumerate() {
+        let [all, failed] = [
+            upcoming(coast, &|_| true),
+            upcoming(coast, &|batch| !batch.is_acknowledged),
+        ];
         samples.percent(&format!("{from}_failing"), ratio(failed, all));
         (sent, failing) = (sent + all, failing + failed);
+        let local_acks = upcoming(coast, &|batch| batch.to == home && batch.is_acknowledged);
+        samples.whole(&format!("{from}_acks"), local_acks as f64 / STEP);
         for (site, to) in COASTS {
-            let writes = recent(coast, &|batch| batch.to == site);
-            let acks = recent(coast, &|batch| batch.to == site && batch.is_acknowledged);
+            let writes = upcoming(coast, &|batch| batch.to == site);
             samples.whole(&format!("{from}_to_{to}"), writes as f64 / STEP);
-            samples.whole(&format!("{from}_to_{to}_ok"), acks as f64 / STEP);
         }
     }
-    let accepted = |coast| recent(coast, &|batch| batch.to == Site::East && batch.is_acknowledged);
+    let accepted = |coast| upcoming(coast, &|batch| batch.to == Site::East && batch.is_acknowledged);
     samples.whole("east_accepts", (accepted(0) + accepted(1)) as f64 / STEP);
     samples.percent("failing", ratio(failing, sent));
     let so_far = batches

@@ -1,7 +1,7 @@
 //! Samples a surviving region's load and queue, for the essay's system figure. The survivors are identical.
 
 use crate::system::journal::Second;
-use crate::system::{END, System, SystemRun, TIMEOUT};
+use crate::system::{END, QUEUE_LIMIT, System, SystemRun, TIMEOUT};
 use crate::{knobs, lab};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
@@ -57,15 +57,15 @@ fn add_quantities(samples: &mut Samples, system: &System, second: &Second) {
         ("load", utilisation),
         ("moved", moved),
         ("unmoved", 1.0 - moved),
-        ("survivors_failing", 1.0 - served),
-        ("evacuees_failing", 1.0 - served * moved),
-        (
-            "failing",
-            1.0 - served * (system.regions - 1.0 + moved) / system.regions,
-        ),
     ] {
         samples.whole(name, 100.0 * share);
     }
+    samples.percent("survivors_failing", 1.0 - served);
+    samples.percent("evacuees_failing", 1.0 - served * moved);
+    samples.percent(
+        "failing",
+        1.0 - served * (system.regions - 1.0 + moved) / system.regions,
+    );
     // What each group of users sends to one survivor, with their retries apart.
     let retries = if served < 1.0 { system.tries - 1.0 } else { 0.0 };
     samples.whole("own_retries", 100.0 * retries * load_with(0.0));
@@ -76,6 +76,7 @@ fn add_quantities(samples: &mut Samples, system: &System, second: &Second) {
     let [in_time, too_long] = if queue > TIMEOUT { [0.0, queue] } else { [queue, 0.0] };
     samples.tenths("wait_in_time", in_time);
     samples.tenths("wait_too_long", too_long);
+    samples.flag("queue_full", queue >= QUEUE_LIMIT);
     samples.whole("timeout", TIMEOUT);
 }
 

@@ -17,7 +17,7 @@ use std::ops::{Deref, DerefMut};
 /// The users' timeout, in seconds.
 pub(crate) const TIMEOUT: f64 = 2.0;
 /// The queue limit, in seconds of work.
-const QUEUE_LIMIT: f64 = 10.0;
+pub(crate) const QUEUE_LIMIT: f64 = 10.0;
 /// The latency of an idle region, in milliseconds.
 const BASE_LATENCY: f64 = 20.0;
 /// The extra latency for a user who has been moved, in milliseconds.

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The start of one run, sampled in frames. A frame lasts until the next one, and they needn't be evenly spaced.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Samples {
-    /// The unit of time: `s`, `min`, `h` or `days`.
+    /// The unit of time: `ms`, `s`, `min`, `h` or `days`.
     pub unit: String,
     /// When each frame was sampled.
     pub times: Vec<f64>,
@@ -58,7 +58,7 @@ impl Samples {
     /// Sets each machine's level, from 0 to 1.
     pub fn levels(&mut self, name: &str, shares: &[f64]) {
         let machines = self.levels.entry(name.into()).or_default();
-        machines.resize(shares.len(), Vec::new());
+        machines.resize(shares.len().max(machines.len()), Vec::new());
         for (machine, share) in machines.iter_mut().zip(shares) {
             machine.push((100.0 * share).round() as u8);
         }

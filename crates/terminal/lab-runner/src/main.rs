@@ -78,7 +78,8 @@ fn answer(words: &[&str]) -> Result<String, String> {
         _ => page::answer(words).unwrap_or_else(|| {
             Err(
                 "expected one of these commands: lab NN [NAME=VALUE …]; run NN SEED [NAME=VALUE …]; truths NN; form NN; facts NN; \
-                 shown NN [NAME=VALUE …]; figure NN NAME WIDTH …; sweep NN SEEDS [NAME=VALUES …] [--shard I/N]. \
+                 shown NN [NAME=VALUE …]; figure NN NAME WIDTH …; recorded NN UNTIL [NAME=VALUE …]; \
+                 sampled NN UNTIL [NAME=VALUE …]; sweep NN SEEDS [NAME=VALUES …] [--shard I/N]. \
                  For example: cargo run -p lab-runner -- run 02 7. For human-readable output, use `cargo learn lab`"
                     .into(),
             )

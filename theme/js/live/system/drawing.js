@@ -5,7 +5,7 @@ import { machine, machines, note, users, zone } from './components.js';
 import { Frame, formatted } from './frame.js';
 import { link, partition } from './links.js';
 import { marks, queue } from './rows.js';
-import { tank } from './tank.js';
+import { scalesOf, tank } from './tank.js';
 
 /** @type {{[Kind in keyof SystemKinds]: DrawPart<Kind>}} */
 const PARTS = { zone, users, machine, machines, link, partition, tank, marks, queue, note };
@@ -21,12 +21,14 @@ export function systemDrawing(data, times) {
   const recordingOf = (/** @type {LiveRun} */ run) => /** @type {SystemRecording} */ (run.recording);
   const recordings = data.positions.flatMap(({ runs }) => runs.map(recordingOf));
   const frames = recordings.flatMap(recording => recording.times.map((_, index) => new Frame(recording, index)));
+  const tankScales = scalesOf(parts, frames);
   const clock = new Clock(times, speeds);
   const highest = Math.max(1, ...frames.map(frame => frame.value(data.plot)));
 
   return {
     unit,
     stripTitle: `${strip.title}, from ${from} to ${until} ${unit}.`,
+    stops: [...new Set([...recordings.flatMap(({ times }) => times), until])].sort((a, b) => a - b),
     lines: [...new Set(recordings.flatMap(({ lines }) => lines.map(([, line]) => line)))],
     narrate: (run, time) => recordingOf(run).lines.findLast(([start]) => start <= time + 1e-6)?.[1] ?? '',
     stage(run, _, time, room) {
@@ -39,7 +41,7 @@ export function systemDrawing(data, times) {
       const shown = parts.filter(part => part[arrangement].length && frame.holds(part.when));
       const partitions = shown.filter(({ kind }) => kind === 'partition').map(placeOf);
       /** @type {SystemStage} */
-      const stage = { frame, frames, arrangement, stretch, seconds: clock.secondsTo(time), partitions };
+      const stage = { frame, tankScales, arrangement, stretch, seconds: clock.secondsTo(time), partitions };
       const body = shown.map(part =>
         /** @type {DrawPart<keyof SystemKinds>} */ (PARTS[part.kind])(part, placeOf(part), stage),
       );

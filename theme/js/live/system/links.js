@@ -1,12 +1,14 @@
 // Links, the traffic on them, and the partitions that cut them.
 import { cross, path, round } from '../svg.js';
-import { Marks } from './marks.js';
+import { Marks, sizeFor } from './marks.js';
 
 /** The distance between marks on a full link, and how far they move each second, in CSS pixels. */
 const PITCH = 11;
 const SPEED = 45;
 const MARK_SIZE = 8;
 const ARROWHEAD = 7;
+/** With fewer marks than this on average, a link is sometimes empty. */
+const MIN_STEADY_MARKS = 1.7;
 
 /** @typedef {{from: number[], direction: number[], start: number, length: number}} Leg */
 
@@ -53,18 +55,27 @@ function crossing(legs, [x, y, toX, toY]) {
  */
 function drawTraffic({ traffic, full }, legs, reach, { frame, seconds }) {
   const marks = new Marks();
-  const lanes = Math.ceil(traffic.reduce((sum, { rate }) => sum + frame.value(rate) / full, 0));
-  const travelled = seconds * SPEED;
-  for (let distance = (travelled % PITCH) + MARK_SIZE / 2; distance < reach; distance += PITCH) {
-    const row = Math.round((travelled - distance + MARK_SIZE / 2) / PITCH);
+  const [travelled, length] = [seconds * SPEED, Math.max(1, reach - MARK_SIZE / 2)];
+  const flows = traffic.map(({ rate, mark }) => ({ mark, share: frame.value(rate) / full }));
+  const expected = (/** @type {number} */ share) => (share * length) / PITCH;
+  const steady = flows.filter(({ share }) => expected(share) >= MIN_STEADY_MARKS);
+  const lanes = Math.ceil(steady.reduce((sum, { share }) => sum + share, 0));
+  for (let distance = travelled % PITCH; distance < length; distance += PITCH) {
+    const row = Math.round((travelled - distance) / PITCH);
     for (let lane = 0; lane < lanes; lane++) {
       // Multiples of the golden ratio spread any share evenly, and give the same picture every time.
       let threshold = ((((row * lanes + lane) * 0.618) % 1) + 1) % 1;
-      const carried = traffic.find(({ rate }) => (threshold -= frame.value(rate) / full / lanes) < 0);
-      const [x, y] = pointAt(legs, distance, (lane - (lanes - 1) / 2) * MARK_SIZE);
+      const carried = steady.find(({ share }) => (threshold -= share / lanes) < 0);
+      const [x, y] = pointAt(legs, distance + MARK_SIZE / 2, (lane - (lanes - 1) / 2) * MARK_SIZE);
       if (carried) marks.place(carried.mark, x, y, MARK_SIZE - 0.5);
     }
   }
+  // A trickle could leave the link bare, so it gets one mark of its own, which may be smaller.
+  flows.forEach((flow, index) => {
+    if (!flow.share || steady.includes(flow)) return;
+    const [x, y] = pointAt(legs, ((travelled + (index + 0.5) * PITCH) % length) + MARK_SIZE / 2);
+    marks.place(flow.mark, x, y, sizeFor(expected(flow.share), MARK_SIZE - 0.5));
+  });
   return String(marks);
 }
 

@@ -1,7 +1,7 @@
 // A system's marks. They are the queue's and the grid's, with the same meanings.
 import { LAYERS as GRID_LAYERS, addMachine } from '../grid.js';
 import { shape } from '../queue/marks.js';
-import { Layers, cross, round } from '../svg.js';
+import { Layers, clamp, cross, round } from '../svg.js';
 
 /** @type {Record<SystemMark, (layers: Layers, x: number, y: number, size: number) => void>} */
 const MARKS = {
@@ -14,6 +14,12 @@ const MARKS = {
   unreplicated: (layers, x, y, size) => addMachine(layers, 'flagged', x, y, size),
   lost: (layers, x, y, size) => addMachine(layers, 'broken', x, y, size),
 };
+
+/**
+ * The size for a mark that stands for less than the others do, so that it is neither hidden nor exaggerated.
+ * @param {number} fraction @param {number} size
+ */
+export const sizeFor = (fraction, size) => size * Math.sqrt(clamp(fraction, 0.3));
 
 export class Marks extends Layers {
   constructor() {

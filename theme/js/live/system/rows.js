@@ -1,8 +1,8 @@
 // Amounts as marks in columns: a row that grows to the right, and a queue that moves to the left.
-import { box, path, round, widthOf } from '../svg.js';
+import { box, path, widthOf } from '../svg.js';
 import { formatted } from './frame.js';
 import { LINE_HEIGHT, write, writeRow } from './labels.js';
-import { Marks } from './marks.js';
+import { Marks, sizeFor } from './marks.js';
 
 const MAX_PITCH = 13;
 const QUEUE_PITCH = 11;
@@ -11,19 +11,20 @@ const FILLED = 0.84;
 
 /**
  * Fills columns with one kind of mark, from the top of the first. Returns the width that they take.
- * @param {Marks} marks @param {SystemMark} mark @param {number} count
+ * @param {Marks} marks @param {SystemMark} mark @param {number} amount In marks. Any amount gets at least one.
  * @param {{x: number, y: number, rows: number, pitch: number}} grid
  */
-function addColumns(marks, mark, count, { x, y, rows, pitch }) {
+function addColumns(marks, mark, amount, { x, y, rows, pitch }) {
+  const [count, size] = [countFor(amount), sizeFor(amount, FILLED * pitch)];
   for (let index = 0; index < count; index++)
-    marks.place(mark, x + (Math.floor(index / rows) + 0.5) * pitch, y + ((index % rows) + 0.5) * pitch, FILLED * pitch);
+    marks.place(mark, x + (Math.floor(index / rows) + 0.5) * pitch, y + ((index % rows) + 0.5) * pitch, size);
   return Math.ceil(count / rows) * pitch;
 }
 
-/**
- * An amount of less than half a mark gets a smaller one, so that it is neither hidden nor exaggerated.
- * @type {DrawPart<'marks'>}
- */
+/** @param {number} amount */
+const countFor = amount => amount && Math.max(1, Math.round(amount));
+
+/** @type {DrawPart<'marks'>} */
 export function marks({ groups, each, full }, [x, y, width, height], { frame }) {
   // Each group starts a new column.
   const pitchWith = (/** @type {number} */ rows) =>
@@ -37,9 +38,7 @@ export function marks({ groups, each, full }, [x, y, width, height], { frame }) 
     const count = frame.value(value) / each;
     if (!count) continue;
     const top = y + height - rows * pitch;
-    if (count < 0.5)
-      drawn.place(mark, left + pitch / 2, top + pitch / 2, FILLED * pitch * Math.sqrt(Math.max(count, 0.2)));
-    const taken = addColumns(drawn, mark, Math.round(count), { x: left, y: top, rows, pitch }) || pitch;
+    const taken = addColumns(drawn, mark, count, { x: left, y: top, rows, pitch });
     labels.push({ ...frame.label(label), centre: left + taken / 2 });
     left += taken;
   }
@@ -61,10 +60,9 @@ function shareColumns(needed, available) {
 }
 
 /** A group that doesn't fit ends with the amount that isn't drawn. @type {DrawPart<'queue'>} */
-export function queue({ groups, each, span }, [x, y, width, height], { frame }) {
+export function queue({ groups, each }, [x, y, width, height], { frame }) {
   const [pitch, rows] = [QUEUE_PITCH, Math.max(1, Math.floor((height - 4) / QUEUE_PITCH))];
-  const counts = groups.map(({ value }) => Math.round(frame.value(value) / each));
-  const needed = counts.map(count => Math.ceil(count / rows));
+  const needed = groups.map(({ value }) => Math.ceil(countFor(frame.value(value) / each) / rows));
   const granted = shareColumns(needed, Math.floor((width - 4) / pitch));
   const drawn = new Marks();
   const labels = [];
@@ -72,19 +70,14 @@ export function queue({ groups, each, span }, [x, y, width, height], { frame }) 
   for (const [index, { value, mark, label }] of groups.entries()) {
     const amount = frame.value(value);
     if (!amount) continue;
-    const gap = granted[index] < needed[index] ? Math.ceil((widthOf(`+${formatted(amount)}`) + 4) / pitch) : 0;
-    const count = Math.min(counts[index], Math.max(0, granted[index] - gap) * rows);
+    const gap = granted[index] < needed[index] ? Math.ceil((widthOf(`+${formatted(amount)}`) + 8) / pitch) : 0;
+    const count = gap ? Math.max(0, granted[index] - gap) * rows : amount / each;
     const taken = addColumns(drawn, mark, count, { x: left, y: y + (height - rows * pitch) / 2, rows, pitch });
-    const omitted = { words: `+${formatted(amount - count * each)}` };
-    if (gap) body += write(left + taken + (gap * pitch) / 2, y + height / 2 + 4.5, omitted, 'middle strong');
+    const omitted = gap ? [`+${formatted(amount - count * each)}`, 'more'] : [];
+    for (const [line, words] of omitted.entries())
+      body += write(left + taken + (gap * pitch) / 2, y + height / 2 - 2 + line * LINE_HEIGHT, { words }, 'middle ink');
     labels.push({ ...frame.label(label), centre: left + (granted[index] * pitch) / 2 });
     left += granted[index] * pitch;
-  }
-  if (span) {
-    const length = (frame.value(span.value) / each / rows) * pitch;
-    body +=
-      path(`M${round(x + 2)} ${y - 2}v-4h${round(length)}v4`, 'bracket') +
-      write(x, y - 10, frame.label(span.label), '');
   }
   return body + drawn + writeRow(labels, y + height + LINE_HEIGHT, x, x + width);
 }

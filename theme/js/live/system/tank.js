@@ -5,19 +5,22 @@ import { LINE_HEIGHT, spread, write, writeRow } from './labels.js';
 /** How far the limit's line extends beyond the walls. */
 const LIP = 4;
 
-/** @type {WeakMap<SystemPart<'tank'>, number>} */
-const scales = new WeakMap();
-
-/** The amount that fills the tank's box. @param {SystemPart<'tank'>} part @param {SystemStage} stage */
-function scaleOf(part, { frames }) {
-  if (!scales.has(part)) {
-    const shown = frames.filter(frame => frame.holds(part.when));
-    scales.set(
-      part,
-      Math.max(...shown.flatMap(frame => [frame.total(part.layers), frame.value(part.limit.value)])) || 1,
-    );
+/**
+ * Tanks with the same limit share a scale, so that a reader can compare them.
+ * @param {SystemPart[]} parts @param {import('./frame.js').Frame[]} frames Those of every run.
+ */
+export function scalesOf(parts, frames) {
+  /** @type {Map<string, number>} */
+  const scales = new Map();
+  for (const { layers, limit, when } of /** @type {SystemPart<'tank'>[]} */ (
+    parts.filter(({ kind }) => kind === 'tank')
+  )) {
+    const amounts = frames
+      .filter(frame => frame.holds(when))
+      .flatMap(frame => [frame.total(layers), frame.value(limit.value)]);
+    scales.set(limit.value, Math.max(scales.get(limit.value) ?? 0, ...amounts));
   }
-  return Number(scales.get(part));
+  return scales;
 }
 
 /**
@@ -40,11 +43,10 @@ function writeBeside(labels, [x, y, width, height]) {
 }
 
 /** @type {DrawPart<'tank'>} */
-export function tank(part, place, stage) {
-  const { frame, arrangement } = stage;
+export function tank(part, place, { frame, arrangement, tankScales }) {
   const [x, y, width, height] = place;
   const isUpright = part[arrangement][3] >= part[arrangement][2];
-  const perUnit = (isUpright ? height : width) / scaleOf(part, stage);
+  const perUnit = (isUpright ? height : width) / (tankScales.get(part.limit.value) || 1);
   /** The box between two levels, widened on both sides. @type {(low: number, high: number, extra?: number) => string} */
   const band = (low, high, extra = 0) =>
     isUpright

@@ -25,7 +25,7 @@ interface SystemKinds {
   partition: object;
   tank: { layers: (LabelledAmount & { fill: string })[]; limit: LabelledAmount };
   marks: { groups: MarkGroup[]; each: number; full: number };
-  queue: { groups: MarkGroup[]; each: number; span: LabelledAmount | null };
+  queue: { groups: MarkGroup[]; each: number };
   note: { text: SystemText; align: 'start' | 'middle' | 'end' };
 }
 
@@ -54,8 +54,8 @@ interface SystemRecording {
 /** What a part needs in order to draw itself. */
 interface SystemStage {
   frame: import('./frame.js').Frame;
-  /** Every frame of every run, so that all of them are drawn to one scale. */
-  frames: import('./frame.js').Frame[];
+  /** The amount that fills a tank's box, by the name of its limit. */
+  tankScales: Map<string, number>;
   arrangement: Arrangement;
   /** The factor by which the arrangement is widened to fill the stage. Marks and text keep their size. */
   stretch: number;

@@ -33,10 +33,22 @@ fn the_totals_agree_with_an_unrecorded_run() {
 fn both_coasts_acknowledge_writes_in_split_brain_unless_the_east_freezes() {
     for (settings, east_acknowledges) in [("", true), ("freeze_after=8", false)] {
         let samples = sampled(&LAB, sample, settings, 45.0).unwrap();
-        let [east, west] = values_at(&samples, 45.0, ["east_to_east_ok", "west_to_west_ok"]);
+        let [east, west] = values_at(&samples, 45.0, ["east_acks", "west_acks"]);
         assert_eq!((east > 0.0, west > 0.0), (east_acknowledges, true), "{settings:?}");
         let [unreplicated, stranded] = values_at(&samples, 19.0, ["unreplicated", "stranded"]);
         assert!(unreplicated > 3_000.0 && stranded == 0.0, "{settings:?}");
+    }
+}
+
+#[test]
+fn a_frozen_or_destroyed_primary_acknowledges_nothing_in_any_frame() {
+    for settings in ["freeze_after=8", "cut=0 away=600"] {
+        let series = sampled(&LAB, sample, settings, 56.0).unwrap().series;
+        let mut frames = series["east_unavailable"].iter().zip(&series["east_acks"]);
+        assert!(
+            frames.all(|(unavailable, acks)| unavailable * acks == 0.0),
+            "{settings}"
+        );
     }
 }
 

@@ -31,11 +31,11 @@ fn every_frame_agrees_with_an_unrecorded_run() {
 #[test]
 fn the_refill_stops_only_if_the_queue_outgrows_the_timeout() {
     for (settings, events) in [
-        ("emptied=3", ["start", "restarted", "backlog", "caught_up"].as_slice()),
+        ("emptied=3", ["start", "restarted", "backlog", "catching_up"].as_slice()),
         ("emptied=4", &["start", "restarted", "backlog", "late", "spreading"]),
         (
             "emptied=4 rule=limit",
-            &["start", "restarted", "backlog", "shedding", "caught_up"],
+            &["start", "restarted", "backlog", "shedding", "catching_up"],
         ),
     ] {
         let samples = sampled(&LAB, sample, settings, 45.0).unwrap();

@@ -105,7 +105,7 @@ pub(crate) struct Position {
     opens: bool,
     pub caption: String,
     /// The moment that a printout shows, if it isn't the figure's.
-    still: Option<u32>,
+    still: Option<f64>,
     /// One for each side.
     pub outcomes: Vec<Outcome>,
 }
@@ -136,7 +136,7 @@ pub(crate) struct Times {
     pub until: u32,
     /// The moment that makes the point, which a printout shows. The default is the end.
     #[serde(skip_serializing)]
-    still: Option<u32>,
+    still: Option<f64>,
 }
 
 impl LiveFigures {
@@ -197,9 +197,9 @@ impl LiveFigure {
     }
 
     /// The moment at which a printout shows a position. A chart has none.
-    pub(crate) fn still(&self, position: &Position) -> Option<u32> {
+    pub(crate) fn still(&self, position: &Position) -> Option<f64> {
         self.time
-            .map(|time| position.still.or(time.still).unwrap_or(time.until))
+            .map(|time| position.still.or(time.still).unwrap_or(time.until.into()))
     }
 
     /// The options with which `lab-runner` draws a chart.
@@ -295,7 +295,10 @@ impl LiveFigure {
                 .is_some_and(|time| time.from < time.pause && time.pause < time.until),
             "it needs `time = { from, pause, until }`, in increasing order",
         )?;
-        let is_played = |still| self.time.is_some_and(|time| (time.from..=time.until).contains(&still));
+        let is_played = |still| {
+            self.time
+                .is_some_and(|time| (f64::from(time.from)..=time.until.into()).contains(&still))
+        };
         require(
             self.positions.iter().filter_map(|p| self.still(p)).all(is_played),
             "`still` must be between `from` and `until`",

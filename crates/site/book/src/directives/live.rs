@@ -4,7 +4,9 @@
 //! embedded data.
 
 mod checks;
+mod clock;
 mod narration;
+mod quantities;
 mod system;
 mod terminal;
 mod words;
@@ -17,7 +19,7 @@ use crate::content::catalogue::Entry;
 use crate::content::interactive::phrase;
 use crate::content::live::{Drawing, FILE, LiveFigure, Position};
 use crate::content::pictures::{Lab, named};
-use crate::support::html::{decode, json_script};
+use crate::support::html::{decode, escape, json_script};
 use serde_json::{Value, json};
 use words::Words;
 
@@ -68,10 +70,11 @@ fn html(cx: &Cx<'_>, page: &Page, design: &Entry, name: &str, figure: &LiveFigur
         "<figure class=\"live\" id=\"{id}\" data-drawing=\"{}\" aria-labelledby=\"{id}-title\">\
          <figcaption><span class=\"live-title\" id=\"{id}-title\">{}</span></figcaption>{guide}\
          <details class=\"live-text\" open><summary class=\"needs-script\">Show every result as text</summary>\
-         <p>{}</p><div class=\"live-positions\">{items}</div>{}</details>\
+         {}<p>{}</p><div class=\"live-positions\">{items}</div>{}</details>\
          <script type=\"application/json\">{}</script></figure>",
         figure.drawing.word(),
         words.title,
+        options(figure),
         words.before,
         words
             .answer
@@ -79,6 +82,19 @@ fn html(cx: &Cx<'_>, page: &Page, design: &Entry, name: &str, figure: &LiveFigur
             .map_or_else(String::new, |answer| format!("<p>{answer}</p>")),
         json_script(&data(cx, design, figure, &words)?),
     ))
+}
+
+/// The prediction's answers, for a reader who has no buttons.
+fn options(figure: &LiveFigure) -> String {
+    let answers: Vec<_> = figure
+        .answers
+        .iter()
+        .map(|answer| format!("“{}”", escape(&answer.text)))
+        .collect();
+    match answers.split_last() {
+        Some((last, others)) => format!("<p>Predict: {} or {last}.</p>", others.join(", ")),
+        None => String::new(),
+    }
 }
 
 /// Draws a position's chart. `caption` is HTML.

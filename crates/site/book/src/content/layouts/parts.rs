@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 
 /// A link with more lanes of marks would cover its neighbours.
 const MAX_LANES: f64 = 5.0;
+/// The width and height of one user, and the height of a group's two labels, as `components.js` draws them.
+const PERSON: [f64; 2] = [15.0, 19.0];
+const USERS_TEXT_HEIGHT: f64 = 30.0;
 
 #[derive(Debug, Deserialize, Serialize)]
 pub(crate) struct Part {
@@ -54,12 +57,8 @@ pub(crate) enum Kind {
     Tank { layers: Vec<Layer>, limit: Labelled },
     /// A row of marks, each worth `each`, with room for a total of `full`.
     Marks { groups: Vec<Group>, each: f64, full: f64 },
-    /// Marks in a lane, front first, and moving left. `span` measures an amount from the front.
-    Queue {
-        groups: Vec<Group>,
-        each: f64,
-        span: Option<Labelled>,
-    },
+    /// Marks in a lane, front first, and moving left.
+    Queue { groups: Vec<Group>, each: f64 },
     Note {
         text: Text,
         #[serde(default)]
@@ -152,11 +151,7 @@ impl Part {
                 let layers = layers.iter().map(|layer| (&layer.value, &layer.label));
                 layers.chain([limit.parts()]).unzip()
             }
-            Kind::Marks { groups, .. } => groups.iter().map(Group::parts).unzip(),
-            Kind::Queue { groups, span, .. } => {
-                let groups = groups.iter().map(Group::parts);
-                groups.chain(span.iter().map(Labelled::parts)).unzip()
-            }
+            Kind::Marks { groups, .. } | Kind::Queue { groups, .. } => groups.iter().map(Group::parts).unzip(),
             Kind::Note { text, .. } => (Vec::new(), vec![text]),
         };
         let in_texts = texts.into_iter().flat_map(Text::quantities);
@@ -187,6 +182,15 @@ impl Part {
                 return Err(format!(
                     "{place:?} is outside its arrangement, which is {width} × {height}"
                 ));
+            }
+            if let (Kind::Users { count, .. }, &[_, _, width, height]) = (&self.kind, &place[..]) {
+                let room = (width / PERSON[0]).floor() * ((height - USERS_TEXT_HEIGHT) / PERSON[1]).floor();
+                if *count == 0 || f64::from(*count) > room {
+                    return Err(format!(
+                        "{place:?} has room for {} users; change it or `count`",
+                        room.max(0.0)
+                    ));
+                }
             }
         }
         let scales = match &self.kind {

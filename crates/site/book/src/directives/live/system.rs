@@ -1,6 +1,8 @@
 //! Binds a system's layout to each position's run, and checks that the picture can show those runs truthfully.
 
-use super::narration::{self, Clock};
+use super::clock::Clock;
+use super::narration;
+use super::quantities::{levels_of, series_of};
 use crate::content::catalogue::Entry;
 use crate::content::layouts::{Kind, Layout, Part};
 use crate::content::live::LiveFigure;
@@ -8,7 +10,7 @@ use crate::simulation::simulator::Simulator;
 use cli_support::suggest;
 use design_schema::samples::Samples;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// What the page's script needs, as `theme/js/live/system/types.d.ts` describes it.
 pub(super) struct Embedded {
@@ -50,49 +52,36 @@ impl Embedded {
     }
 }
 
-/// The quantities that the figure reads, and its narration.
+/// The quantities that the figure reads, and its narration. Frames before it starts would distort its scales.
 fn recording(layout: &Layout, plot: &str, run: &Samples, clock: &Clock) -> Result<Value, String> {
-    if run.times.first().is_none_or(|first| *first > clock.start()) {
-        return Err("the run has no frame at `from`; start the figure later".into());
-    }
-    let (mut series, mut levels) = (BTreeMap::from([(plot, series_of(run, plot)?)]), BTreeMap::new());
+    let first = run.times.iter().rposition(|time| *time <= clock.start());
+    let first = first.ok_or("the run has no frame at `from`; start the figure later")?;
+    let (mut series, mut levels) = (
+        BTreeMap::from([(plot, &series_of(run, plot)?[first..])]),
+        BTreeMap::new(),
+    );
     for (index, part) in layout.parts.iter().enumerate() {
         let located = |e: String| part.error(index, &e);
-        for name in part.quantities().into_iter().collect::<BTreeSet<_>>() {
-            series.insert(name, series_of(run, name).map_err(located)?);
+        for name in part.quantities() {
+            series.insert(name, &series_of(run, name).map_err(located)?[first..]);
         }
         if let Kind::Machines { levels: name, .. } = &part.kind {
-            levels.insert(name, find(&run.levels, "levels", name).map_err(located)?);
+            let machines = levels_of(run, name).map_err(located)?.iter();
+            levels.insert(name, machines.map(|levels| &levels[first..]).collect::<Vec<_>>());
         }
-        check_scale(part, run).map_err(located)?;
+        check_scale(part, &series, run.times.len() - first).map_err(located)?;
     }
     let lines = narration::lines(&layout.lines, run, clock)?;
-    Ok(json!({ "times": run.times, "series": series, "levels": levels, "lines": lines }))
+    Ok(json!({ "times": run.times[first..], "series": series, "levels": levels, "lines": lines }))
 }
 
-pub(super) fn series_of<'a>(run: &'a Samples, name: &str) -> Result<&'a [f64], String> {
-    let values = find(&run.series, "quantity", name)?;
-    if values.len() != run.times.len() {
-        return Err(format!(
-            "the design doesn’t sample “{name}” exactly once in every frame"
-        ));
-    }
-    Ok(values)
-}
-
-fn find<'a, T>(all: &'a BTreeMap<String, T>, what: &str, name: &str) -> Result<&'a T, String> {
-    all.get(name).ok_or_else(|| {
-        let known = suggest::available(name, all.keys().map(String::as_str));
-        format!("the run has no {what} “{name}”; {known}")
-    })
-}
-
-fn check_scale(part: &Part, run: &Samples) -> Result<(), String> {
+fn check_scale(part: &Part, series: &BTreeMap<&str, &[f64]>, frames: usize) -> Result<(), String> {
     let Some((names, room)) = part.capped() else {
         return Ok(());
     };
-    let total_in = |frame: usize| names.iter().map(|name| run.series[*name][frame]).sum::<f64>();
-    let highest = (0..run.times.len()).map(total_in).fold(0.0, f64::max);
+    let shown = (0..frames).filter(|frame| part.when.holds(|name| series[name][*frame]));
+    let totals = shown.map(|frame| names.iter().map(|name| series[name][frame]).sum());
+    let highest = totals.fold(0.0, f64::max);
     if highest > room {
         return Err(format!(
             "it reaches {highest}, but has room for only {room}; raise `full`"

@@ -58,6 +58,7 @@ fn a_figure_is_complete_as_text_and_embeds_each_positions_run() {
     let html = essay(GRID).unwrap();
     for words in [
         "Which is &lt;faster&gt;?",
+        "Predict: “Calm” or “Stormy”.",
         "Hedging wins after 17",
         "<b>Stormy.</b> Slow. Waiting wins.",
         "The answer is “Stormy”.",
@@ -71,7 +72,7 @@ fn a_figure_is_complete_as_text_and_embeds_each_positions_run() {
     assert_eq!(run(1)["recording"]["made"], json!(["storm=5"]));
     assert_eq!(
         [0, 1].map(|position| data["positions"][position]["still"].clone()),
-        [3, 2]
+        [3.0, 2.0]
     );
     assert!(run(0)["outcome"].as_str().unwrap().starts_with("Busy for 17"), "{data}");
     assert_eq!(

@@ -52,6 +52,26 @@ traffic = [{ rate = "load", mark = "request" }]
 full = 1000
 wide = [90, 20, 200, 20]
 narrow = [0, 0, 0, 90]
+
+[[shop.parts]]
+kind = "machines"
+levels = "disks"
+wide = [210, 0, 60, 40]
+
+[[shop.parts]]
+kind = "users"
+label = "Users"
+count = 8
+failing = "stormy"
+wide = [280, 0, 60, 68]
+
+[[shop.parts]]
+kind = "marks"
+when = "!stormy"
+groups = [{ value = "load", mark = "stored", label = "" }]
+each = 5
+full = 45
+wide = [350, 0, 99, 10]
 "#;
 
 /// The load rises every second, and 100 times as fast in a storm.
@@ -61,6 +81,8 @@ fn samples(is_stormy: bool) -> Samples {
         samples.frame(second.into());
         samples.whole("load", f64::from(second * if is_stormy { 500 } else { 5 }));
         samples.whole("unused", 1.0);
+        samples.levels("disks", &[0.5, 1.0]);
+        samples.levels("growing", &vec![0.5; 1 + second as usize]);
         samples.flag("stormy", is_stormy);
         samples.event("start", true);
         samples.event("third", second >= 3);
@@ -103,6 +125,19 @@ fn each_run_has_its_own_lines_and_only_the_quantities_that_are_drawn() {
 }
 
 #[test]
+fn frames_before_the_start_are_left_out() {
+    let later = FIGURE
+        .replace("from = 0, pause = 1", "from = 1, pause = 2")
+        .replace("[[0, 1]", "[[1, 1]");
+    let run = &embedded(&later, LAYOUT).unwrap()["positions"][0]["runs"][0]["recording"];
+    assert_eq!(
+        [&run["times"][0], &run["series"]["load"][0], &run["lines"][0][0]],
+        [1.0, 5.0, 1.0]
+    );
+    assert_eq!(run["levels"]["disks"], json!([vec![50; 9], vec![100; 9]]));
+}
+
+#[test]
 fn a_line_may_wait_for_an_event_that_does_not_happen() {
     let data = embedded(FIGURE, &LAYOUT.replace("\"third\"", "\"never\"")).unwrap();
     assert_eq!(
@@ -134,6 +169,9 @@ fn mistakes_name_their_cause() {
             "full = 800",
             "“Stormy”: part 2 in layouts.toml, at [90.0, 20.0, 200.0, 20.0]: it reaches 4500",
         ),
+        ("full = 45", "full = 44", "it reaches 45, but has room for only 44"),
+        ("\"disks\"", "\"growing\"", "needs the same machines"),
+        ("count = 8", "count = 9", "has room for 8 users"),
         ("full = 1000", "", "must be above zero"),
         ("full = 1000", "ful = 1000", "unknown field `ful`"),
         ("rate = \"load\"", "rate = \"laod\"", "no quantity “laod”"),
