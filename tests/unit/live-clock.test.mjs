@@ -1,7 +1,7 @@
 // A live figure's clock, whose speed can change during a run.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Clock } from '../../theme/js/live/clock.js';
+import { Clock, exactReading } from '../../theme/js/live/clock.js';
 
 const TIMES = { from: 0, pause: 4, until: 120 };
 
@@ -24,6 +24,13 @@ test('a long frame does not skip a slow part', () => {
     ['2 min', '5 min 7 s'],
   );
   assert.equal(clock.speedLabel(30), '1,500× speed');
+});
+
+test('a paused clock tells neighbouring frames apart', () => {
+  assert.deepEqual(
+    [exactReading(10.5, 's'), exactReading(11, 's'), exactReading(313 / 60, 'min')],
+    ['10.5 s', '11 s', '5 min 13 s'],
+  );
 });
 
 test('without declared speeds, it takes 4 s to reach the question and 12 s more to end', () => {

@@ -82,17 +82,17 @@ test('an animated jump to the end of the page finishes no figure on the way', as
 });
 
 test('paging past half a figure does not start its result', async ({ page }) => {
-  await page.setViewportSize({ width: 1920, height: 950 });
+  await page.setViewportSize({ width: 1280, height: 720 });
   await page.clock.install({ time: 0 });
   await page.goto(RETRIES);
   const figure = page.locator('#figure-stall');
-  for (const top of [550, -200]) {
+  for (const top of [330, -240, -810]) {
     await place(figure, top);
     await someFrames(page);
     await page.clock.fastForward(1000);
   }
   expect(await timeOf(figure)).toBeLessThanOrEqual(17);
-  await expect(figure.locator('.live-play')).toHaveText('Play');
+  await expect(figure.locator('.live-answers button').first()).toBeEnabled();
 });
 
 test('translated labels survive playback', async ({ page }) => {

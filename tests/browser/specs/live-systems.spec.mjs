@@ -84,8 +84,9 @@ test.describe('with reduced motion', () => {
     await expect(labels(figure, 'Retries')).toHaveCount(0);
     await slider.press('ArrowRight');
     await expect(labels(figure, 'Retries')).toHaveCount(2);
+    await slider.fill('6');
     await slider.press('ArrowLeft');
-    await expect(slider).toHaveAttribute('aria-valuetext', '5 min 6 s');
+    await expect(slider).toHaveAttribute('aria-valuetext', '5 min 14 s');
   });
 
   test('a short link with little traffic is never bare', async ({ page }) => {

@@ -36,10 +36,11 @@ export class Clock {
     return this.speeds.findLast(({ from }) => from <= time) ?? this.speeds[0];
   }
 
-  /** `5 min 6 s`. @param {number} time @param {string} unit */
+  /** `5 min`, or `5 min 6 s` in slow motion. @param {number} time @param {string} unit */
   reading(time, unit) {
-    const seconds = unit === 'min' && this.#speedAt(time).perSecond < SLOW ? Math.floor((time % 1) * 60 + 1e-6) : 0;
-    return `${Math.floor(time)} ${unit}${seconds ? ` ${seconds} s` : ''}`;
+    return unit === 'min' && this.#speedAt(time).perSecond < SLOW
+      ? exactReading(time, unit)
+      : `${Math.floor(time)} ${unit}`;
   }
 
   /** `60× speed`, if the figure declares its speeds. @param {number} time */
@@ -47,4 +48,11 @@ export class Clock {
     const { multiple } = this.#speedAt(time);
     return multiple ? `${multiple.toLocaleString('en-GB')}× speed` : '';
   }
+}
+
+/** `5 min 6 s` or `10.5 s`. @param {number} time @param {string} unit */
+export function exactReading(time, unit) {
+  if (unit !== 'min') return `${Math.floor(time * 10 + 1e-6) / 10} ${unit}`;
+  const seconds = Math.floor(time * 60 + 1e-6);
+  return `${Math.floor(seconds / 60)} min${seconds % 60 ? ` ${seconds % 60} s` : ''}`;
 }

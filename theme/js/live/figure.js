@@ -2,6 +2,7 @@
 import { make } from '../common/make.js';
 import { setText } from '../common/set-text.js';
 import { hideFromReaderView } from '../reader-view.js';
+import { exactReading } from './clock.js';
 import { drawLegend, drawingOf, readData } from './drawings.js';
 import * as markup from './markup.js';
 import { Picture } from './picture.js';
@@ -172,7 +173,8 @@ export class LiveFigure {
     const [start, again] = isStill ? ['Show result', 'Go back'] : ['Play', 'Replay'];
     setText(play, isPlaying ? 'Pause' : isOver ? again : start);
     if (!scrubber) return;
-    const reading = this.playback.clock.reading(time, this.drawing?.unit ?? '');
+    const { unit = '', stops } = this.drawing ?? {};
+    const reading = stops && !isPlaying ? exactReading(time, unit) : this.playback.clock.reading(time, unit);
     setText(now, reading);
     setText(speed, isPlaying ? this.playback.clock.speedLabel(time) : '');
     scrubber.value = String(time);

@@ -7,8 +7,8 @@ import { Clock } from './clock.js';
 const SCROLLED_ON = -24;
 /** With fewer pixels to spare for the page's header and some text, a reader scrolls just to see the whole figure. */
 const SPARE_HEIGHT = 120;
-/** The visible fractions of a figure at which it starts, and at which one that is taller than the window counts as seen. */
-const [IN_FULL_VIEW, IN_VIEW] = [0.85, 0.5];
+/** The visible fractions of a figure, or of as much of it as fits, at which it starts and at which it can count as seen. */
+const [IN_VIEW, IN_FULL_VIEW] = [0.85, 0.95];
 /** A jump to a link or to the end of the page may be animated, and passes each figure in less time than this. */
 const SEEN_MILLISECONDS = 750;
 
@@ -103,10 +103,10 @@ export class Playback {
   #onView(figure) {
     const { top, bottom, height } = figure.getBoundingClientRect();
     // It has no height inside a closed fold or gate.
-    const visible = height ? (Math.min(bottom, innerHeight) - Math.max(top, 0)) / Math.min(height, innerHeight) : 0;
-    const fits = height + SPARE_HEIGHT <= innerHeight;
+    const fitting = Math.min(height, Math.max(innerHeight - SPARE_HEIGHT, innerHeight / 2));
+    const visible = height ? (Math.min(bottom, innerHeight) - Math.max(top, 0)) / fitting : 0;
     // Page Down can leave half a figure in view while the reader is still on the paragraph above it.
-    this.#watchQuestion(top >= SCROLLED_ON && (fits ? bottom <= innerHeight : visible > IN_VIEW));
+    this.#watchQuestion(top >= SCROLLED_ON && visible > IN_FULL_VIEW);
     const hasScrolledOn = this.#isAutomatic && this.#isSeen && top < SCROLLED_ON;
     if (visible <= 0) {
       cancelAnimationFrame(this.#frame);
@@ -114,11 +114,11 @@ export class Playback {
       // A reader who scrolls back up finds the result.
       const isFinishing = this.#target === this.times.until;
       if (hasScrolledOn || (isFinishing && top < 0)) this.seek(this.times.until);
-    } else if (hasScrolledOn && fits) {
+    } else if (hasScrolledOn && height + SPARE_HEIGHT <= innerHeight) {
       this.finish();
     } else if (this.#target !== null) {
       if (!this.#frame) this.#playTo(this.#target);
-    } else if (this.#isAutomatic && visible > IN_FULL_VIEW && this.time < this.times.pause) {
+    } else if (this.#isAutomatic && visible > IN_VIEW && this.time < this.times.pause) {
       this.#playTo(this.times.pause);
     }
   }

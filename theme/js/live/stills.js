@@ -1,6 +1,6 @@
 // Illustrates a figure's text with a moment from every run, for paper and for the exported book.
 import { make } from '../common/make.js';
-import { Clock } from './clock.js';
+import { exactReading } from './clock.js';
 import { drawLegend, drawingOf, readData } from './drawings.js';
 import { STRIP_HEIGHT, moved, svg, text } from './svg.js';
 
@@ -22,7 +22,6 @@ export function addStills(figure) {
   const drawing = drawingOf(data);
   if (!drawing || !data.time || figure.querySelector('.live-still')) return;
   const { until } = data.time;
-  const clock = new Clock(data.time, data.system?.speeds);
   // A system has rows of its own, which an unlabelled strip would seem to continue. Its strip's title is short.
   const [noteTitle, stripTitle] = data.system ? ['', drawing.stripTitle] : [drawing.stripTitle, ''];
   const note = `Each picture shows one moment of a run, above a strip for the whole run. ${noteTitle}`;
@@ -48,7 +47,7 @@ export function addStills(figure) {
       const title = stripTitle && text(0, stripTop - 4, stripTitle, 'strong');
       return { body: columns.join('') + title, height: stripTop + STRIP_HEIGHT };
     };
-    const moment = `At ${clock.reading(time, drawing.unit)}`;
+    const moment = `At ${exactReading(time, drawing.unit)}`;
     item.append(
       make('p', { className: 'live-still', innerHTML: `<i>${moment}.</i> ${drawing.narrate?.(runs[0], time) ?? ''}` }),
       atBothWidths(draw, `${moment}: ${label}. The text above describes it.`),

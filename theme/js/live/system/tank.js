@@ -25,7 +25,7 @@ export function scalesOf(parts, frames) {
 
 /**
  * Writes labels in a column, from the bottom up, each with a line to its level.
- * @param {(import('./frame.js').Label & {level: number})[]} labels @param {number[]} place
+ * @param {(import('./frame.js').Label & {level: number, isLimit?: boolean})[]} labels @param {number[]} place
  */
 function writeBeside(labels, [x, y, width, height]) {
   const items = labels.map(({ level }) => ({ centre: level, size: LINE_HEIGHT }));
@@ -37,7 +37,7 @@ function writeBeside(labels, [x, y, width, height]) {
       `M${round(right)} ${round(bottom - label.level)}h${LIP}L${round(right + 11)} ${middle}`,
       'leader',
     );
-    return leader + write(right + 13, middle + 4, label);
+    return leader + write(right + 13, middle + 4, label, label.isLimit ? 'strong' : 'ink');
   });
   return drawn.join('');
 }
@@ -54,13 +54,13 @@ export function tank(part, place, { frame, arrangement, tankScales }) {
       : box(x + low, y - extra, high - low, height + 2 * extra);
 
   const limit = frame.value(part.limit.value) * perUnit;
-  const labels = [{ ...frame.label(part.limit.label), level: limit }];
+  const labels = [{ ...frame.label(part.limit.label), level: limit, isLimit: true }];
   let [level, body] = [0, ''];
   for (const { value, fill, label } of part.layers) {
     const depth = frame.value(value) * perUnit;
     if (!depth) continue;
     body += path(band(level, level + depth), `layer layer-${fill}`);
-    labels.push({ ...frame.label(label), level: level + depth / 2 });
+    labels.push({ ...frame.label(label), level: level + depth / 2, isLimit: false });
     level += depth;
   }
   const shown = labels.filter(({ words }) => words).sort((a, b) => a.level - b.level);
