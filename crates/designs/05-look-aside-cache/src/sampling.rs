@@ -122,7 +122,9 @@ fn add_state(samples: &mut Samples, system: &System, now: &Frame, queued: u64) {
     samples.whole("in_flight", now.in_flight as f64);
     samples.whole("awaited", awaited as f64);
     samples.whole("abandoned", (queued - awaited) as f64);
-    samples.tenths("wait", queued as f64 / system.capacity());
+    let wait = queued as f64 / system.capacity();
+    samples.tenths("wait", wait);
+    samples.flag("wait_too_long", wait > system.patience.as_secs());
 }
 
 fn add_rates(samples: &mut Samples, before: &Frame, now: &Frame, second: Second) {

@@ -36,6 +36,16 @@ impl Frame {
             only_here: stores.map(|store| store.writes_in(usize::MAX) - on_both),
         }
     }
+
+    /// What decides where writes go, and whether they succeed.
+    fn state(&self, fault: &Trouble) -> impl PartialEq + use<> {
+        (
+            self.leads,
+            self.is_east_frozen,
+            self.at >= fault.from,
+            self.at >= fault.end(),
+        )
+    }
 }
 
 struct Batch {
@@ -68,10 +78,19 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     let mut run = FailoverRun::new(&setup, || Box::new(parameters.policy()), SEED);
     let (frames, batches) = journal::fold(|| play(&mut run, until), note);
     let mut samples = Samples::new("s");
-    for frame in &frames {
+    for (index, frame) in frames.iter().enumerate() {
         samples.frame(frame.at.as_secs());
         add_databases(&mut samples, frame, &fault, setup.writes_per_s);
-        add_writes(&mut samples, frame.at, &batches);
+        // Rates must describe this frame's state, so they come from before it if the state is about to change.
+        let is_changing = frames
+            .get(index + 1)
+            .is_some_and(|next| next.state(&fault) != frame.state(&fault));
+        let rates_from = if is_changing {
+            frame.at - from_seconds(STEP)
+        } else {
+            frame.at
+        };
+        add_writes(&mut samples, frame.at, rates_from, &batches);
     }
     Ok(samples)
 }
@@ -134,30 +153,27 @@ fn add_databases(samples: &mut Samples, frame: &Frame, fault: &Trouble, write_ra
     samples.whole("new_history", only_here[1] as f64);
 }
 
-/// Rates are in writes/s, for the writes that are sent before the next frame, so they agree with this frame's flags.
-fn add_writes(samples: &mut Samples, at: Time, batches: &Batches) {
-    let upcoming = |coast: usize, counts: &dyn Fn(&Batch) -> bool| -> u64 {
+/// Rates are in writes/s, for the writes that are sent in one step from `rates_from`.
+fn add_writes(samples: &mut Samples, at: Time, rates_from: Time, batches: &Batches) {
+    let count = |coast: usize, counts: &dyn Fn(&Batch) -> bool| -> u64 {
         let sent = batches[coast]
-            .range(at..at + from_seconds(STEP))
+            .range(rates_from..rates_from + from_seconds(STEP))
             .map(|(_, batch)| batch);
         sent.filter(|batch| counts(batch)).map(|batch| batch.writes).sum()
     };
     let (mut sent, mut failing) = (0, 0);
     for (coast, (home, from)) in COASTS.into_iter().enumerate() {
-        let [all, failed] = [
-            upcoming(coast, &|_| true),
-            upcoming(coast, &|batch| !batch.is_acknowledged),
-        ];
+        let [all, failed] = [count(coast, &|_| true), count(coast, &|batch| !batch.is_acknowledged)];
         samples.percent(&format!("{from}_failing"), ratio(failed, all));
         (sent, failing) = (sent + all, failing + failed);
-        let local_acks = upcoming(coast, &|batch| batch.to == home && batch.is_acknowledged);
+        let local_acks = count(coast, &|batch| batch.to == home && batch.is_acknowledged);
         samples.whole(&format!("{from}_acks"), local_acks as f64 / STEP);
         for (site, to) in COASTS {
-            let writes = upcoming(coast, &|batch| batch.to == site);
+            let writes = count(coast, &|batch| batch.to == site);
             samples.whole(&format!("{from}_to_{to}"), writes as f64 / STEP);
         }
     }
-    let accepted = |coast| upcoming(coast, &|batch| batch.to == Site::East && batch.is_acknowledged);
+    let accepted = |coast| count(coast, &|batch| batch.to == Site::East && batch.is_acknowledged);
     samples.whole("east_accepts", (accepted(0) + accepted(1)) as f64 / STEP);
     samples.percent("failing", ratio(failing, sent));
     let so_far = batches

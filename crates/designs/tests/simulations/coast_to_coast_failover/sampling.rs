@@ -41,9 +41,14 @@ fn both_coasts_acknowledge_writes_in_split_brain_unless_the_east_freezes() {
 }
 
 #[test]
-fn a_frozen_or_destroyed_primary_acknowledges_nothing_in_any_frame() {
+fn the_easts_writes_fail_in_exactly_the_frames_that_show_why() {
     for settings in ["freeze_after=8", "cut=0 away=600"] {
         let series = sampled(&LAB, sample, settings, 56.0).unwrap().series;
+        let mut frames = series["east_unavailable"].iter().zip(&series["east_failing"]);
+        assert!(
+            frames.all(|(unavailable, failing)| *unavailable == 1.0 || *failing < 10.0),
+            "{settings}"
+        );
         let mut frames = series["east_unavailable"].iter().zip(&series["east_acks"]);
         assert!(
             frames.all(|(unavailable, acks)| unavailable * acks == 0.0),
