@@ -85,13 +85,13 @@ test('paging past half a figure does not start its result', async ({ page }) => 
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.clock.install({ time: 0 });
   await page.goto(RETRIES);
-  const figure = page.locator('#figure-stall');
+  const figure = page.locator('#figure-retries');
   for (const top of [330, -240, -810]) {
     await place(figure, top);
     await someFrames(page);
     await page.clock.fastForward(1000);
   }
-  expect(await timeOf(figure)).toBeLessThanOrEqual(17);
+  expect(await timeOf(figure)).toBeLessThanOrEqual(13);
   await expect(figure.locator('.live-answers button').first()).toBeEnabled();
 });
 

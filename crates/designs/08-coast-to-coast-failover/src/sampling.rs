@@ -85,7 +85,9 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         let is_changing = frames
             .get(index + 1)
             .is_some_and(|next| next.state(&fault) != frame.state(&fault));
-        let rates_from = if is_changing {
+        // A freeze can be followed at once by a promotion, and the step before the freeze still has acknowledgements.
+        let has_just_frozen = frame.is_east_frozen && !frames[index.saturating_sub(1)].is_east_frozen;
+        let rates_from = if is_changing && !has_just_frozen {
             frame.at - from_seconds(STEP)
         } else {
             frame.at

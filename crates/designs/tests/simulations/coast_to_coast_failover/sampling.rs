@@ -42,7 +42,7 @@ fn both_coasts_acknowledge_writes_in_split_brain_unless_the_east_freezes() {
 
 #[test]
 fn the_easts_writes_fail_in_exactly_the_frames_that_show_why() {
-    for settings in ["freeze_after=8", "cut=0 away=600"] {
+    for settings in ["freeze_after=8", "freeze_after=9", "cut=0 away=600"] {
         let series = sampled(&LAB, sample, settings, 56.0).unwrap().series;
         let mut frames = series["east_unavailable"].iter().zip(&series["east_failing"]);
         assert!(
