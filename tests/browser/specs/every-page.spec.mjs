@@ -26,6 +26,8 @@ function budgetOf(path) {
   if (path.endsWith('/exercise.html')) return 320;
   // This carries the diagram that the lab animates, and the worksheet's guide, results and charts.
   if (path.endsWith('/evaluate.html')) return 300;
+  // An essay carries its figures' recordings, and the script that draws them.
+  if (path.endsWith('/debrief.html')) return 320;
   return 256;
 }
 
