@@ -136,7 +136,7 @@ export class Learner {
 
   async #closeTransfer() {
     const message = await this.page
-      .locator('dialog [role=status]', { hasText: /Saved as|Opened|Could not/ })
+      .locator('dialog[open] [role=status]', { hasText: /Saved as|Opened|Could not/ })
       .innerText();
     await this.press('Close');
     return message;
@@ -152,11 +152,12 @@ export class Learner {
   /** @param {Buffer} buffer @param {'ours' | 'theirs' | 'cancel'} choice The answer to any conflict. */
   async import(buffer, choice = 'cancel') {
     await this.press('Export or import');
+    // The previous dialog stays in the page until its close event.
     await this.page
-      .locator('dialog input[type=file]')
+      .locator('dialog[open] input[type=file]')
       .setInputFiles({ name: 'a.zip', mimeType: 'application/zip', buffer });
     const dialog = this.page.locator('.conflicts');
-    await dialog.or(this.page.locator('dialog [role=status]', { hasText: /Opened|Could not/ })).waitFor();
+    await dialog.or(this.page.locator('dialog[open] [role=status]', { hasText: /Opened|Could not/ })).waitFor();
     const conflicts = await dialog.locator('legend').allTextContents();
     for (const option of await dialog.locator(`[value=${choice}]`).all()) await option.press('Space');
     if (conflicts.length) await this.press(choice === 'cancel' ? 'Cancel' : 'Finish import');

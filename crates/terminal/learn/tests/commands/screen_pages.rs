@@ -158,12 +158,19 @@ fn a_resize_keeps_the_same_words_at_the_top() {
     let mut t = four_pages_into_the_debrief(&fixture);
     let place = body(&t);
     let letters = |rows: &[String]| rows.concat().replace(|c: char| !c.is_alphanumeric(), "");
-    let first_words: String = letters(&place[..3]).chars().take(30).collect();
-    assert!(first_words.len() >= 15, "{place:?}");
+    let first_words: String = letters(&place).chars().take(30).collect();
     for (columns, rows) in [(45, 24), (120, 13)] {
         t.resize(columns, rows);
         t.wait_for("reflowed text", |t| {
-            ![0, 76].contains(&rows_above(t)) && letters(&t.rows()[1..7]).contains(&first_words)
+            // The words can start anywhere in the top row, and continue over several short ones.
+            let body: Vec<_> = t
+                .rows()
+                .into_iter()
+                .skip(1)
+                .skip_while(|row| row.trim().is_empty())
+                .collect();
+            let start = letters(&body).find(&first_words);
+            ![0, 76].contains(&rows_above(t)) && start.is_some_and(|start| start < letters(&body[..1]).len())
         });
     }
     t.resize(80, 24);
