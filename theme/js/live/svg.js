@@ -39,6 +39,9 @@ export function cross(x, y, size) {
   return `M${round(x - side / 2)} ${round(y - side / 2)}l${side} ${side}m0 ${-side}l${-side} ${side}`;
 }
 
+/** @param {number} x @param {number} y */
+export const tick = (x, y) => `M${round(x - 4)} ${round(y)}l3 3.5l5.5-7.5`;
+
 /** @param {number} x @param {number} y @param {string} body */
 export const moved = (x, y, body) => `<g transform="translate(${round(x)} ${round(y)})">${body}</g>`;
 

@@ -82,7 +82,8 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         return Err("the grid can't show writes that a crash erases; remove crash".into());
     }
     let mut run = FailoverRun::new(&setup, || Box::new(parameters.policy()), SEED);
-    let (frames, batches) = journal::fold(|| play(&mut run, until), note);
+    let times = (0..=(until / STEP) as u32).map(|frame| from_seconds(f64::from(frame) * STEP));
+    let (frames, batches) = journal::fold(|| run.frames(times, Frame::of), note);
     let cells = cells(&batches, [east_rows, ROWS - east_rows], until);
     let changes = changes(frames.iter().map(|frame| {
         let look = |cell: &Option<(&Time, &Batch)>| match cell {
@@ -104,18 +105,6 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
         followed: Vec::new(),
         gauges: gauges(&batches, &frames, until),
     }))
-}
-
-/// Samples the frames, and then finishes the run, so that writes in flight don't count as failed.
-fn play(run: &mut FailoverRun, until: f64) -> Vec<Frame> {
-    let mut frames = Vec::new();
-    for frame in 0..=(until / STEP) as u32 {
-        let at = from_seconds(f64::from(frame) * STEP);
-        run.sim.run_until(at);
-        frames.push(Frame::of(run, at));
-    }
-    run.run_to_end();
-    frames
 }
 
 fn note(batches: &mut Batches, _: Time, entry: &BatchEntry) {

@@ -76,7 +76,8 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         return Err(format!("the run ends after {end} s; record less of it"));
     }
     let mut run = FailoverRun::new(&setup, || Box::new(parameters.policy()), SEED);
-    let (frames, batches) = journal::fold(|| play(&mut run, until), note);
+    let times = (1..=(until / STEP) as u32).map(|frame| from_seconds(f64::from(frame) * STEP));
+    let (frames, batches) = journal::fold(|| run.frames(times, Frame::of), note);
     let mut samples = Samples::new("s");
     for (index, frame) in frames.iter().enumerate() {
         samples.frame(frame.at.as_secs());
@@ -95,18 +96,6 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         add_writes(&mut samples, frame.at, rates_from, &batches);
     }
     Ok(samples)
-}
-
-/// Samples the frames, and then finishes the run, so that writes in flight don't count as failed.
-fn play(run: &mut FailoverRun, until: f64) -> Vec<Frame> {
-    let mut frames = Vec::new();
-    for frame in 1..=(until / STEP) as u32 {
-        let at = from_seconds(f64::from(frame) * STEP);
-        run.sim.run_until(at);
-        frames.push(Frame::of(run, at));
-    }
-    run.run_to_end();
-    frames
 }
 
 fn note(batches: &mut Batches, _: Time, entry: &BatchEntry) {

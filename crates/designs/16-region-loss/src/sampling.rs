@@ -76,14 +76,14 @@ fn add_quantities(samples: &mut Samples, system: &System, second: &Second) {
     let [in_time, too_long] = if queue > TIMEOUT { [0.0, queue] } else { [queue, 0.0] };
     samples.tenths("wait_in_time", in_time);
     samples.tenths("wait_too_long", too_long);
+    samples.flag("unavailable", true);
+    samples.flag("overloaded", utilisation > 1.0);
     samples.flag("queue_full", queue >= QUEUE_LIMIT);
     samples.whole("timeout", TIMEOUT);
 }
 
 fn add_events(samples: &mut Samples, second: &Second, has_decided: bool) {
     let is_failing = second.served < 1.0;
-    samples.flag("unavailable", true);
-    samples.flag("overloaded", second.utilisation > 1.0);
     samples.event("lost", true);
     samples.event("decided", has_decided);
     samples.event("timing_out", is_failing);

@@ -1,5 +1,5 @@
 // Draws one mark for each attempt: backing off, on its way, queued, being served, or just finished.
-import { Layers, clamp, cross, disc, round, square } from '../svg.js';
+import { Layers, clamp, cross, disc, round, square, tick } from '../svg.js';
 
 // These are simulated seconds. They only pace the marks' movements, which take no time in the recording.
 const FLIGHT = 0.55;
@@ -72,7 +72,7 @@ export function drawMarks(run, layout, time) {
     } else if (time < finished + EXIT) {
       const [x, y] = [worker + 25 + ((time - finished) / EXIT) * (width - worker - 31), middle + scatter * 22];
       if (isGone) mark(x, y, small);
-      else layers.add('tick', `M${round(x - 4)} ${round(y)}l3 3.5l5.5-7.5`);
+      else layers.add('tick', tick(x, y));
       seen[isGone ? 'wasted' : 'useful']++;
     }
   });

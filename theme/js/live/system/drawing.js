@@ -46,7 +46,7 @@ export function systemDrawing(data, times) {
         /** @type {DrawPart<keyof SystemKinds>} */ (PARTS[part.kind])(part, placeOf(part), stage),
       );
       const transform = `translate(${round((room - nominal * stretch * scale) / 2)} 0) scale(${scale.toFixed(3)})`;
-      return { body: `<g class="system" transform="${transform}">${body.join('')}</g>`, height: height * scale };
+      return { body: `<g transform="${transform}">${body.join('')}</g>`, height: height * scale };
     },
     strip(run, time, width) {
       const recording = recordingOf(run);

@@ -1,14 +1,14 @@
 // A system's marks. They are the queue's and the grid's, with the same meanings.
 import { LAYERS as GRID_LAYERS, addMachine } from '../grid.js';
 import { shape } from '../queue/marks.js';
-import { Layers, clamp, cross, round } from '../svg.js';
+import { Layers, clamp, cross, tick } from '../svg.js';
 
 /** @type {Record<SystemMark, (layers: Layers, x: number, y: number, size: number) => void>} */
 const MARKS = {
   request: (layers, x, y, size) => layers.add('first', shape(false, x, y, size)),
   retry: (layers, x, y, size) => layers.add('retry', shape(true, x, y, size)),
   'timed-out': (layers, x, y, size) => layers.add('gone', shape(false, x, y, size)),
-  success: (layers, x, y) => layers.add('tick', `M${round(x - 4)} ${round(y)}l3 3.5l5.5-7.5`),
+  success: (layers, x, y) => layers.add('tick', tick(x, y)),
   failure: (layers, x, y, size) => layers.add('cross', cross(x, y, 0.75 * size)),
   stored: (layers, x, y, size) => addMachine(layers, 'healthy', x, y, size),
   unreplicated: (layers, x, y, size) => addMachine(layers, 'flagged', x, y, size),

@@ -85,6 +85,17 @@ impl FailoverRun {
         self
     }
 
+    /// Takes a frame at each time, and then runs to the end, so that writes in flight don't count as failed.
+    pub(crate) fn frames<F>(&mut self, times: impl Iterator<Item = Time>, frame_of: fn(&Self, Time) -> F) -> Vec<F> {
+        let mut frames = Vec::new();
+        for at in times {
+            self.sim.run_until(at);
+            frames.push(frame_of(self, at));
+        }
+        self.run_to_end();
+        frames
+    }
+
     /// The database on a coast.
     pub fn store(&self, site: Site) -> &Store {
         let mut stores = self.sim.each();

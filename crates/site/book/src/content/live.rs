@@ -196,7 +196,7 @@ impl LiveFigure {
         settings.join(" ")
     }
 
-    /// The moment at which a printout shows a position. A chart has none.
+    /// The time of a position's printed picture. A chart has none.
     pub(crate) fn still(&self, position: &Position) -> Option<f64> {
         self.time
             .map(|time| position.still.or(time.still).unwrap_or(time.until.into()))
