@@ -103,8 +103,9 @@ jobs:
           init-shell: none
       - name: NATS
         run: sudo apt-get update -qq && sudo apt-get install -y -qq nats-server
-      # Testing all of the engine's mutants takes too long for one night, so each run takes one shard.
-      - run: DSR_SHARD=$((GITHUB_RUN_NUMBER % 20))/20 .ci/nightly ${{ matrix.parts }}
+      # Testing all of the engine's mutants takes too long for one night, so each run takes one shard. A waiting run is
+      # cancelled by the next one and still uses a number, so with a count that isn't prime, some shards might never run.
+      - run: DSR_SHARD=$((GITHUB_RUN_NUMBER % 23))/23 .ci/nightly ${{ matrix.parts }}
         env:
           DSR_REQUIRE_SERVERS: 1
           TMPDIR: ${{ runner.temp }}

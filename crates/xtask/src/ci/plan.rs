@@ -12,6 +12,9 @@ use xshell::{Shell, cmd};
 
 const BUILD_EXAMPLES: &str = "build --locked --example respond";
 
+/// A prime, so that the nightly workflow reaches every shard even if only every second or third run starts.
+const MUTANT_SHARDS: usize = 23;
+
 const NEEDS_ARCHIVE: &[&str] = &["setup/programs", "folder/pack"];
 const NEEDS_SITE: &[&str] = &["setup/npm", "setup/programs", "book/build"];
 
@@ -103,7 +106,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
 }
 
 fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
-    let mutants_shard = sh.var("DSR_SHARD").unwrap_or_else(|_| "0/20".into());
+    let mutants_shard = sh.var("DSR_SHARD").unwrap_or_else(|_| format!("0/{MUTANT_SHARDS}"));
     let mut steps = vec![
         Step::new("setup/npm", book::install_npm_packages),
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Nightly)),
@@ -273,6 +276,17 @@ mod tests {
             crate::ci::scheduler::select(&steps, &parts, true).unwrap().len(),
             steps.len()
         );
+    }
+
+    #[test]
+    fn the_github_workflow_reaches_every_shard_when_runs_are_cancelled() {
+        let workflow = shell().read_file(".github/workflows/nightly.yml").unwrap();
+        let choice = format!("DSR_SHARD=$((GITHUB_RUN_NUMBER % {MUTANT_SHARDS}))/{MUTANT_SHARDS} ");
+        assert!(workflow.contains(&choice), "{choice}");
+        for nights_per_run in 1..=7 {
+            let shards = (0..MUTANT_SHARDS).map(|run| run * nights_per_run % MUTANT_SHARDS);
+            assert_eq!(std::collections::BTreeSet::from_iter(shards).len(), MUTANT_SHARDS);
+        }
     }
 
     #[test]
