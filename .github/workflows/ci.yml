@@ -58,7 +58,8 @@ jobs:
       # Installs missing packages with sudo.
       - run: .ci/run ${{ matrix.part }}
         env:
-          # A pull request verifies the designs that it changes. This is empty for other events.
+          # A pull request verifies the designs that it changes, and gets only a notice for a stale module that
+          # differs. This is empty for other events.
           DSR_BASE: ${{ github.event.pull_request.base.sha }}
           # Checks build whole workspaces in the temporary folder, and /tmp may be a small RAM disk.
           TMPDIR: ${{ runner.temp }}

@@ -10,7 +10,7 @@ use compiler::Source;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::{env, fs, panic, thread};
+use std::{env, fs, io, panic, thread};
 use workbook::steps::Catalogue;
 
 pub(crate) const PREBUILT: &str = "crates/browser/labs/prebuilt";
@@ -99,16 +99,20 @@ fn ensure_known(name: &str, known: Vec<&str>) -> Result<()> {
     Ok(())
 }
 
-/// Copies every committed module to `out`, stale or not. Each must exist and fit its size budget.
-pub(crate) fn copy_committed(root: &Path, out: &Path) -> Result<()> {
+/// Copies every committed module to `out`, stale or not, and returns the names of those that are missing, such as a
+/// new design's. Each must fit its size budget.
+pub(crate) fn copy_committed(root: &Path, out: &Path) -> Result<Vec<String>> {
     let (modules, prebuilt) = (modules(root)?, root.join(PREBUILT));
-    let mut committed = Vec::new();
+    let (mut committed, mut missing) = (Vec::new(), Vec::new());
     for name in modules.keys() {
-        let wasm = fs::read(wasm_file(&prebuilt, name))
-            .with_context(|| format!("cannot read {PREBUILT}/{name}.wasm; run `cargo xtask regenerate {name}`"))?;
-        committed.push((name, wasm));
+        match fs::read(wasm_file(&prebuilt, name)) {
+            Ok(wasm) => committed.push((name, wasm)),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => missing.push(name.clone()),
+            Err(error) => return Err(error).with_context(|| format!("cannot read {PREBUILT}/{name}.wasm")),
+        }
     }
-    write_within_budgets(root, committed, &recorded_fingerprints(&prebuilt), out)
+    write_within_budgets(root, committed, &recorded_fingerprints(&prebuilt), out)?;
+    Ok(missing)
 }
 
 /// The modules in `folder` that were built from other sources.

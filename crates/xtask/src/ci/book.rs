@@ -1,6 +1,6 @@
 //! Builds the book with its labs, and checks its files.
 
-use super::{Suite, output_dir};
+use super::{Suite, outdated, output_dir};
 use crate::{labs, repo};
 use anyhow::{Context, Result, ensure};
 use std::path::PathBuf;
@@ -12,7 +12,7 @@ pub(super) fn build_labs(sh: &Shell, suite: Suite) -> Result<()> {
     let (xtask, labs) = (std::env::current_exe()?, output_dir(sh).join("labs"));
     sh.remove_path(&labs)?;
     match suite {
-        Suite::Ci => labs::copy_committed(&sh.current_dir(), &labs),
+        Suite::Ci => outdated::report(sh, &labs::copy_committed(&sh.current_dir(), &labs)?),
         Suite::Nightly => Ok(cmd!(sh, "{xtask} labs --out {labs} --reuse").run()?),
     }
 }

@@ -10,7 +10,7 @@ pub(super) const DEFAULT_DESIGN: &str = "04";
 /// Each takes several minutes. The nightly suite verifies the rest.
 const MAX_DESIGNS: usize = 2;
 /// Names the commit that a pull request is based on.
-const BASE_VARIABLE: &str = "DSR_BASE";
+pub(super) const BASE_VARIABLE: &str = "DSR_BASE";
 /// The files beside a design's code that cannot affect a verdict.
 const PRESENTATION: [&str; 7] = [
     ".md",
@@ -22,8 +22,13 @@ const PRESENTATION: [&str; 7] = [
     "/predictions.toml",
 ];
 
+/// The commit that the pull request is based on, if this run checks one.
+pub(super) fn pull_request_base(sh: &Shell) -> Option<String> {
+    sh.var(BASE_VARIABLE).ok().filter(|base| !base.is_empty())
+}
+
 pub(super) fn designs_to_verify(sh: &Shell) -> Result<Vec<String>> {
-    let changed = match sh.var(BASE_VARIABLE).ok().filter(|base| !base.is_empty()) {
+    let changed = match pull_request_base(sh) {
         Some(base) => cmd!(sh, "git diff --name-only {base}...HEAD --")
             .read()
             .with_context(|| format!("cannot compare with {base}; fetch that commit, or unset {BASE_VARIABLE}"))?,

@@ -1,8 +1,8 @@
 //! `cargo xtask ci` and `cargo xtask nightly`: run the steps listed in [`plan`] and summarise the results.
 //!
 //! Each step runs in a child process with its own log, so steps can overlap and a failure doesn't stop the others.
-//! A check that cannot run prints a line that starts with `SKIPPED`, and one that needs a second attempt prints
-//! `RETRIED`. The summary repeats both, instead of reporting a plain pass.
+//! A check that cannot run prints a line that starts with `SKIPPED`, one that needs a second attempt prints `RETRIED`,
+//! and one that leaves work for a maintainer prints `NOTICE`. The summary repeats these, instead of reporting a plain pass.
 
 mod book;
 mod browser;
@@ -17,6 +17,7 @@ mod install;
 mod links;
 mod lint;
 mod newer_rust;
+mod outdated;
 mod parity;
 mod plan;
 mod platforms;
@@ -44,7 +45,9 @@ use std::process::{Command, Stdio};
 use std::time::Instant;
 use xshell::Shell;
 
+const SKIPPED: &str = "SKIPPED";
 const RETRIED: &str = "RETRIED";
+const NOTICE: &str = "NOTICE";
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
@@ -127,7 +130,8 @@ impl Runner {
             Ok(()) => match caveats(&self.log_path(step)) {
                 reasons if reasons.is_empty() => (Status::Passed(started.elapsed()), excerpt(&self.log_path(step), 2)),
                 reasons if reasons.contains(RETRIED) => (Status::Flaky(started.elapsed()), reasons),
-                reasons => (Status::Skipped(started.elapsed()), reasons),
+                reasons if reasons.contains(SKIPPED) => (Status::Skipped(started.elapsed()), reasons),
+                reasons => (Status::Notice(started.elapsed()), reasons),
             },
             Err(error) => (
                 Status::Failed(started.elapsed()),
@@ -169,8 +173,12 @@ impl Runner {
         println!("\nSummary after {}", self.elapsed());
         for (step, status) in steps.iter().zip(statuses) {
             println!("  {:<28}{status}", step.name);
-            if let Status::Skipped(_) | Status::Flaky(_) = status {
-                print!("{}", caveats(&self.log_path(step)));
+            if let Status::Notice(_) | Status::Skipped(_) | Status::Flaky(_) = status {
+                let caveats = caveats(&self.log_path(step));
+                print!("{caveats}");
+                if env::var_os("GITHUB_ACTIONS").is_some() {
+                    print!("{}", github_annotations(&caveats));
+                }
             }
         }
         let mut rerun = Vec::new();
@@ -204,13 +212,19 @@ fn read_log(log: &Path) -> String {
     String::from_utf8_lossy(&fs::read(log).unwrap_or_default()).into()
 }
 
-/// The lines of a log that report a skipped or retried check.
+/// The lines of a log that report a skipped or retried check, or a notice.
 fn caveats(log: &Path) -> String {
     let text = read_log(log);
     let reasons = text
         .lines()
-        .filter(|line| line.starts_with("SKIPPED") || line.starts_with(RETRIED));
+        .filter(|line| [SKIPPED, RETRIED, NOTICE].iter().any(|word| line.starts_with(word)));
     reasons.map(|line| format!("    {line}\n")).collect()
+}
+
+/// Repeats the notices as annotations, because nobody opens the log of a job that passed.
+fn github_annotations(caveats: &str) -> String {
+    let notices = caveats.lines().filter_map(|line| line.trim().strip_prefix(NOTICE));
+    notices.map(|text| format!("::notice::{}\n", text.trim())).collect()
 }
 
 /// The last `count` lines of a log, preceded by up to `count` earlier lines that report an error.
@@ -255,5 +269,14 @@ mod tests {
             Status::Flaky(_)
         ));
         assert!(matches!(status_of("echo RETRIED R1; false"), Status::Failed(_)));
+        let notice = status_of("echo NOTICE 04 is stale");
+        assert!(matches!(notice, Status::Notice(_)) && notice.is_ok());
+        assert!(matches!(status_of("echo NOTICE 04 is stale; false"), Status::Failed(_)));
+    }
+
+    #[test]
+    fn only_notices_become_annotations() {
+        let caveats = "    SKIPPED R1\n    NOTICE 04 is stale\n";
+        assert_eq!(github_annotations(caveats), "::notice::04 is stale\n");
     }
 }

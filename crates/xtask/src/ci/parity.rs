@@ -1,7 +1,7 @@
 //! Compares the results of the lab, calculator and system modules with those of native code.
 
-use super::book;
 use super::coverage::Coverage;
+use super::{book, outdated};
 use crate::labs::PREBUILT;
 use anyhow::{Result, ensure};
 use std::collections::BTreeSet;
@@ -15,34 +15,25 @@ pub(super) fn check_many_seeds(sh: &Shell) -> Result<()> {
 /// Checks the modules that a clone serves, stale or not.
 pub(super) fn check_committed(sh: &Shell, coverage: Coverage) -> Result<()> {
     sh.set_var("DSR_LABS_DIR", sh.current_dir().join(PREBUILT));
-    check(sh, coverage)
+    outdated::report(sh, &differing_modules(sh, coverage)?)
 }
 
 /// Checks the nightly run's modules, in which the stale ones are compiled again.
 pub(super) fn check_built(sh: &Shell) -> Result<()> {
     book::use_built_labs(sh);
-    check(sh, Coverage::Full)
+    let differing = differing_modules(sh, Coverage::Full)?;
+    ensure!(differing.is_empty(), outdated::advice(&differing));
+    Ok(())
 }
 
-fn check(sh: &Shell, coverage: Coverage) -> Result<()> {
+fn differing_modules(sh: &Shell, coverage: Coverage) -> Result<Vec<String>> {
     coverage.export(sh);
     let native = cmd!(sh, "cargo run --quiet --locked --example results").read()?;
     compare(&native, &cmd!(sh, "node .ci/labs-node.mjs").read()?)
 }
 
-/// What to do about modules that disagree with native code.
-pub(super) fn advice(modules: &[&str]) -> String {
-    format!(
-        "WebAssembly and native results differ for {}. If you intended to change them, run \
-         `cargo xtask regenerate {}` and commit the result. If they still differ, look for platform maths, hash order \
-         or a clock in simulated code",
-        modules.join(", "),
-        modules.join(" ")
-    )
-}
-
-/// Each line is one result, and starts with its module's name.
-fn compare(native: &str, wasm: &str) -> Result<()> {
+/// Returns the modules that differ. Each line is one result, and starts with its module's name.
+fn compare(native: &str, wasm: &str) -> Result<Vec<String>> {
     ensure!(!native.is_empty(), "the native run produced no results");
     let [native, wasm] = [native, wasm].map(|results| BTreeSet::from_iter(results.lines()));
     let differing: Vec<&str> = native.symmetric_difference(&wasm).copied().collect();
@@ -52,8 +43,7 @@ fn compare(native: &str, wasm: &str) -> Result<()> {
     println!("{} native results, {} from WebAssembly", native.len(), wasm.len());
     let mut modules: Vec<_> = differing.iter().filter_map(|line| line.split(' ').next()).collect();
     modules.dedup();
-    ensure!(modules.is_empty(), advice(&modules));
-    Ok(())
+    Ok(modules.into_iter().map(String::from).collect())
 }
 
 #[cfg(test)]
@@ -63,11 +53,8 @@ mod tests {
     #[test]
     fn only_modules_with_a_changed_missing_or_extra_result_are_named() {
         let native = "01 a\n01 b\n02 a\n03 a\ncalculators a\nsystem a";
-        assert!(compare(native, native).is_ok());
-        let error = compare(native, "01 a\n02 a\n03 x\ncalculators a\nsystem a\nsystem b").unwrap_err();
-        assert!(
-            error.to_string().contains("`cargo xtask regenerate 01 03 system`"),
-            "{error}"
-        );
+        assert!(compare(native, native).unwrap().is_empty());
+        let differing = compare(native, "01 a\n02 a\n03 x\ncalculators a\nsystem a\nsystem b").unwrap();
+        assert_eq!(differing, ["01", "03", "system"]);
     }
 }

@@ -61,6 +61,8 @@ impl Step {
 pub(super) enum Status {
     NotRun,
     Passed(Duration),
+    /// Nothing failed, but a maintainer has something to do.
+    Notice(Duration),
     /// Nothing failed, but some or all of the step's checks could not run.
     Skipped(Duration),
     /// A check failed, and then passed or was skipped on a retry.
@@ -70,7 +72,7 @@ pub(super) enum Status {
 
 impl Status {
     pub(super) fn is_ok(self) -> bool {
-        matches!(self, Self::Passed(_) | Self::Skipped(_) | Self::Flaky(_))
+        !matches!(self, Self::NotRun | Self::Failed(_))
     }
 }
 
@@ -79,6 +81,7 @@ impl fmt::Display for Status {
         match self {
             Self::NotRun => write!(f, "not run, because a prerequisite failed"),
             Self::Passed(time) => write!(f, "passed in {} s", time.as_secs()),
+            Self::Notice(time) => write!(f, "passed with a NOTICE ({} s)", time.as_secs()),
             Self::Skipped(time) => write!(f, "SKIPPED some or all checks ({} s)", time.as_secs()),
             Self::Flaky(time) => write!(f, "FLAKY: needed a retry ({} s)", time.as_secs()),
             Self::Failed(time) => write!(f, "FAILED in {} s", time.as_secs()),

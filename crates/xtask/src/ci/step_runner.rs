@@ -1,9 +1,10 @@
 //! Runs the exercise page's module under Node, and compares its verdicts with native ones.
 
 use super::coverage::Coverage;
+use super::outdated;
 use crate::labs::PREBUILT;
 use crate::repo;
-use anyhow::{Context, Result};
+use anyhow::Result;
 use design_schema::scorecard::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -12,8 +13,10 @@ use xshell::{Shell, cmd};
 /// Checks the committed module, stale or not.
 pub(super) fn parity(sh: &Shell, coverage: Coverage) -> Result<()> {
     coverage.export(sh);
-    check_module(sh, &sh.current_dir().join(PREBUILT).join("steps.wasm"))
-        .with_context(|| super::parity::advice(&["steps"]))
+    check_module(sh, &sh.current_dir().join(PREBUILT).join("steps.wasm")).or_else(|difference| {
+        println!("{difference:#}");
+        outdated::report(sh, &["steps".into()])
+    })
 }
 
 /// Needs the `respond` example from `setup/examples`.

@@ -284,7 +284,9 @@ fn check_generated(root: &Path) -> Result<()> {
     );
     if !stale.is_empty() {
         let list: String = stale.iter().map(|file| format!("  {}\n", file.display())).collect();
-        bail!("These generated files are stale:\n{list}Run `cargo xtask regenerate` and commit the result.");
+        bail!(
+            "These generated files are stale:\n{list}`cargo xtask regenerate` refreshes them. CONTRIBUTING.md says which to commit."
+        );
     }
     println!("The committed labs and cached results match the sources.");
     Ok(())

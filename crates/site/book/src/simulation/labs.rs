@@ -59,7 +59,7 @@ pub(crate) fn stale_notice(root: &Path) -> Option<String> {
         Ok(stale) if stale.is_empty() => None,
         Ok(stale) => Some(format!(
             "Note: the labs in {shown} are stale or missing for {}. That matters only if you changed what one does or \
-             says; if so, run `cargo xtask regenerate NAME`.",
+             says; to see that change, run `cargo xtask regenerate NAME`.",
             stale.join(", ")
         )),
         Err(e) => Some(format!("Note: the labs in {shown} may be stale: {e:#}")),
