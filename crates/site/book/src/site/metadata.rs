@@ -1,5 +1,5 @@
 //! Gives each built page its own description and the Open Graph tags that shared links show, gives a design's pages
-//! their browser titles, and marks answer keys `noindex`.
+//! their browser titles, and marks the pages that list answers `noindex`.
 
 use crate::content::catalogue::Catalogue;
 use crate::directives::site::{Page, Site, Tab};
@@ -23,7 +23,8 @@ pub(crate) struct Metadata {
     book_title: String,
     /// Whether to replace mdBook's browser title, which is the name in the sidebar, such as "Evaluate".
     replaces_title: bool,
-    /// Whether search engines should omit the page: an answer key, teaching notes or an assessed design's debrief.
+    /// Whether search engines should omit the page: an answer key, the ledger, teaching notes or an assessed design's
+    /// debrief.
     noindex: bool,
 }
 
@@ -54,8 +55,10 @@ pub(crate) fn of_site(
             ),
         };
         let description = written.get(&page.html).cloned().unwrap_or(description);
-        let noindex =
-            page.key || page.is_assessed_debrief(catalogue) || matches!(page.design, Some((_, Tab::Facilitate)));
+        let noindex = page.key
+            || page.ledger
+            || page.is_assessed_debrief(catalogue)
+            || matches!(page.design, Some((_, Tab::Facilitate)));
         let replaces_title = page.design.is_some();
         let metadata = Metadata { title, description, book_title: book_title.clone(), replaces_title, noindex };
         if i == 0 {
@@ -206,8 +209,10 @@ mod tests {
             ("Teaching", "designs/02-fixture-search/facilitate.md"),
             ("Key", "instructor/a-key.md"),
         ]
-        .map(|(title, path)| BookItem::Chapter(Chapter::new(title, PAGE.into(), path, vec![])));
-        let site = Site::of(&Book::new_with_items(chapters.into()));
+        .map(|(title, path)| Chapter::new(title, PAGE.into(), path, vec![]));
+        let ledger = Chapter::new("Ledger", "# Ledger\n\n{{ledger}}\n".into(), "ledger.md", vec![]);
+        let items = chapters.into_iter().chain([ledger]).map(BookItem::Chapter);
+        let site = Site::of(&Book::new_with_items(items.collect()));
         let mut book = BookConfig::default();
         (book.title, book.description) = (Some("Book".into()), Some("A workbook.".into()));
         of_site(root.path(), &book, &site, catalogue).map_err(|e| e.to_string())
@@ -242,13 +247,17 @@ mod tests {
     }
 
     #[test]
-    fn only_keys_and_teaching_notes_are_hidden_from_search_engines() {
+    fn only_keys_teaching_notes_and_the_ledger_are_hidden_from_search_engines() {
         let tag = "<meta name=\"robots\" content=\"noindex\">";
         let mut all = describe("").unwrap();
         all.retain(|_, page| page.stamp("<head>\n</head>").contains(tag));
         assert_eq!(
             Vec::from_iter(all.keys()),
-            ["designs/02-fixture-search/facilitate.html", "instructor/a-key.html"]
+            [
+                "designs/02-fixture-search/facilitate.html",
+                "instructor/a-key.html",
+                "ledger.html"
+            ]
         );
     }
 
