@@ -23,8 +23,8 @@ fn mention_stale_modules(sh: &Shell) {
     let stale = labs::stale_modules(&sh.current_dir(), &output_dir(sh).join("labs")).unwrap_or_default();
     if !stale.is_empty() {
         println!(
-            "These modules are stale: {}. If the failing page uses one, its scripts may need a newer build; run \
-             `cargo xtask regenerate NAME`.",
+            "These modules are stale: {}. If the failing page uses one, it may need a newer build. Check that with \
+             `cargo xtask regenerate NAME`, and ask a maintainer to commit the module.",
             stale.join(", ")
         );
     }

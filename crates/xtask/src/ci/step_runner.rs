@@ -4,23 +4,34 @@ use super::coverage::Coverage;
 use super::outdated;
 use crate::labs::PREBUILT;
 use crate::repo;
-use anyhow::Result;
+use anyhow::{Context, Result, ensure};
 use design_schema::scorecard::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::process::Command;
 use xshell::{Shell, cmd};
 
 /// Checks the committed module, stale or not.
 pub(super) fn parity(sh: &Shell, coverage: Coverage) -> Result<()> {
     coverage.export(sh);
-    check_module(sh, &sh.current_dir().join(PREBUILT).join("steps.wasm")).or_else(|difference| {
-        println!("{difference:#}");
-        outdated::report(sh, &["steps".into()])
-    })
+    if matches_native(sh, &sh.current_dir().join(PREBUILT).join("steps.wasm"))? {
+        return Ok(());
+    }
+    outdated::report(sh, &["steps".into()])
 }
 
-/// Needs the `respond` example from `setup/examples`.
+/// Checks a module that must match, because it isn't stale.
 pub(super) fn check_module(sh: &Shell, module: &Path) -> Result<()> {
+    ensure!(
+        matches_native(sh, module)?,
+        "{} differs from native code",
+        module.display()
+    );
+    Ok(())
+}
+
+/// Fails only if the comparison can't start. Needs the `respond` example from `setup/examples`.
+fn matches_native(sh: &Shell, module: &Path) -> Result<bool> {
     // These already hold the native results of the slowest steps, and `verify` keeps them current.
     let mut recorded: BTreeMap<String, Comparisons> = BTreeMap::new();
     for design in repo::design_folders(sh, &[])? {
@@ -32,9 +43,14 @@ pub(super) fn check_module(sh: &Shell, module: &Path) -> Result<()> {
     sh.write_file(&comparisons, serde_json::to_string(&recorded)?)?;
 
     let native = repo::target_dir(sh).join("debug/examples/respond");
-    Ok(cmd!(
+    ensure!(
+        native.is_file(),
+        "{} is missing; run the step setup/examples",
+        native.display()
+    );
+    let tests = cmd!(
         sh,
         "node crates/browser/step-runner/tests/wasm.mjs {module} {native} {comparisons}"
-    )
-    .run()?)
+    );
+    Ok(Command::from(tests).status().context("cannot run node")?.success())
 }
