@@ -9,12 +9,12 @@ import { FILES, KINDS, identify, tallies } from '../../theme/js/answers/kinds.js
 import { store } from '../../theme/js/common/store.js';
 
 /** The kinds that no release has written yet. @type {string[]} */
-const UNRELEASED = ['dsr.essays', 'dsr.show.race.NN.K'];
+const UNRELEASED = [];
 
 const at = path => new URL(`../../${path}`, import.meta.url);
 const read = path => readFileSync(at(path), 'utf8');
 const DOC = read('docs/stored-formats.md');
-const RELEASED = JSON.parse(read('tests/browser/fixtures/releases/0.15.0/storage.json'));
+const RELEASED = JSON.parse(read('tests/browser/fixtures/releases/0.16.0/storage.json'));
 
 const SAMPLES = { NN: '04', KIND: 'operate', HASH: '0123456789abcdef', K: '1', CHECK: 'r8', KEY: 'dsr.read' };
 /** A key of this kind. */

@@ -20,6 +20,7 @@ const PAGES = {
   'dsr.review.01': ['reviews/index.html', '[data-review="01"]:has-text("In progress")'],
   'dsr.reality.r8': ['reality/r8-server-said-ok.html', '.reality-title:has-text("You got")'],
   'dsr.race.09.1': ['designs/09-lease-service/debrief.html?play#race-1', '#race-1 button:has-text("See my win")'],
+  'dsr.race.07.1': ['designs/07-quorum-store/debrief.html?play#race-1', '#race-1 button:has-text("See my win")'],
 };
 
 /** @param {string} text */
@@ -83,7 +84,7 @@ for (const release of readdirSync(FOLDER)) {
   /** @type {Record<string, string>} */
   const storage = JSON.parse(readFileSync(sample('storage.json'), 'utf8'));
   // These have the oldest backup, the oldest zip file and the most kinds.
-  const tag = ['0.1.0', '0.9.0', '0.15.0'].includes(release) ? [] : ['@nightly'];
+  const tag = ['0.1.0', '0.9.0', '0.16.0'].includes(release) ? [] : ['@nightly'];
 
   test(
     `the storage of ${release} opens, and is backed up and exported whole`,
