@@ -48,6 +48,7 @@ use xshell::Shell;
 const SKIPPED: &str = "SKIPPED";
 const RETRIED: &str = "RETRIED";
 const NOTICE: &str = "NOTICE";
+const PANIC: &str = "panicked at";
 
 #[derive(clap::Args)]
 pub(crate) struct Args {
@@ -228,14 +229,18 @@ fn github_annotations(caveats: &str) -> String {
 }
 
 /// The last `count` lines of a log, preceded by up to `count` earlier lines that report an error.
+/// A panic's message is on the line after its location.
 fn excerpt(log: &Path, count: usize) -> String {
     let text = read_log(log);
     let lines: Vec<_> = text.trim_end().lines().collect();
     let (earlier, tail) = lines.split_at(lines.len().saturating_sub(count));
-    let markers = ["✗", "error:", "error[", "panicked at", "FAILED"];
+    let markers = ["✗", "error:", "error[", PANIC, "FAILED"];
+    let follows_panic = |index: usize| index > 0 && earlier[index - 1].contains(PANIC);
     let errors = earlier
         .iter()
-        .filter(|line| markers.iter().any(|marker| line.contains(marker)));
+        .enumerate()
+        .filter(|&(index, line)| follows_panic(index) || markers.iter().any(|marker| line.contains(marker)))
+        .map(|(_, line)| line);
     errors
         .take(count)
         .chain(tail)
@@ -272,6 +277,18 @@ mod tests {
         let notice = status_of("echo NOTICE 04 is stale");
         assert!(matches!(notice, Status::Notice(_)) && notice.is_ok());
         assert!(matches!(status_of("echo NOTICE 04 is stale; false"), Status::Failed(_)));
+    }
+
+    #[test]
+    fn an_excerpt_has_a_failed_assertions_message() {
+        let log = tempfile::NamedTempFile::new().unwrap();
+        fs::write(
+            &log,
+            "ok\nthread 'a' panicked at a.rs:1:\nadd it to RELEASES\nok\nx\ny\n",
+        )
+        .unwrap();
+        let expected = "    thread 'a' panicked at a.rs:1:\n    add it to RELEASES\n    x\n    y\n";
+        assert_eq!(excerpt(log.path(), 2), expected);
     }
 
     #[test]
