@@ -19,7 +19,10 @@ pub(super) fn check(root: &Path, book: &BuiltBook, all: &mut Findings) -> Result
             continue;
         };
         for id in words.filter(|id| !page.ids.contains(*id)) {
-            let what = format!("the released anchor #{id} no longer exists; add {{#{id}}} to the heading that had it");
+            let what = format!(
+                "the released anchor #{id} no longer exists; add {{#{id}}} to the heading that had it, or put \
+                 <a id=\"{id}\"></a> where it was"
+            );
             all.push(page.finding(None, what));
         }
     }
