@@ -8,7 +8,7 @@
 //! | [`stage`] | The current slide and timers, and the instructor's commands |
 //! | [`room`] | The rules for joining, grouping and removing |
 //! | [`answers`], [`exports`] | Committing and scoring answers, and saving them as files |
-//! | [`debate`] | Voting, and how the class moved |
+//! | [`polls`] | Votes on debates and closing verdicts |
 //! | [`views`] | The JSON that each role is allowed to see |
 //! | [`routes`], [`assets`] | The long-polling API and the static files |
 //! | [`address`], [`server`] | Choosing an interface and accepting connections |
