@@ -26,7 +26,9 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
         " data-still=\"",
         &["bundles/essay-cards", "css/live", "css/live-system", "css/races"],
     ),
-    ("<design-lab", &["bundles/lab"]),
+    ("<design-lab", &["bundles/lab", "css/map", "css/room"]),
+    ("class=\"prompt", &["css/room"]),
+    ("<own-system", &["css/system"]),
     ("class=\"goal-data", &["css/goal"]),
     ("<block-calculator", &["bundles/lab"]),
     ("class=\"debate\"", &["bundles/discuss", "css/discuss"]),
@@ -55,15 +57,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
 ];
 
 /// What the front page leaves out to stay within its size budget, which `tests/browser/specs/front-page.spec.mjs` enforces.
-const NOT_ON_FRONT_PAGE: &[&str] = &[
-    "katex/katex",
-    "css/answers",
-    "css/map",
-    "css/player",
-    "css/room",
-    "css/system",
-    "css/widgets",
-];
+const NOT_ON_FRONT_PAGE: &[&str] = &["katex/katex", "css/answers", "css/player", "css/widgets"];
 
 /// Files that load only when a script calls `late.group`: a marker of the pages that offer the group, its name, and
 /// its files.
@@ -148,6 +142,20 @@ mod tests {
         ] {
             let tag = format!("<script defer src=\"theme/bundles/{file}.js\">");
             assert_eq!(loads_any(&tag, &["bundles/lab"]), expected, "{file}");
+        }
+    }
+
+    #[test]
+    fn a_primer_has_no_styles_for_labs_prompts_or_your_own_system() {
+        let tag = |name| format!("<link rel=\"stylesheet\" href=\"theme/css/{name}-1a2b3c4d.css\">\n");
+        let all = ["map", "room", "system"].map(tag).concat();
+        for (body, expected) in [
+            ("<block-calculator>", String::new()),
+            ("<design-lab>", tag("map") + &tag("room")),
+            ("<section class=\"prompt\">", tag("room")),
+            ("<own-system>", tag("system")),
+        ] {
+            assert_eq!(without_unused(&(all.clone() + body)), expected + body);
         }
     }
 
