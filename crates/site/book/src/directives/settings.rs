@@ -20,6 +20,9 @@ struct Row<'a> {
     default: &'a str,
 }
 
+/// The PDF puts the page's path before an anchor, and its names may have at most 127 bytes.
+const MAX_ANCHOR_LENGTH: usize = 72;
+
 /// One row of a debrief's table, as Markdown.
 struct Setting<'a> {
     product: &'a str,
@@ -60,6 +63,9 @@ impl<'a> Setting<'a> {
         let text = format!("setting {} {}", self.product.to_lowercase(), self.key());
         let words = text.split(|c: char| !c.is_ascii_alphanumeric());
         let mut anchor = Vec::from_iter(words.filter(|word| !word.is_empty())).join("-");
+        while anchor.len() > MAX_ANCHOR_LENGTH {
+            anchor.truncate(anchor.rfind('-').unwrap_or_default());
+        }
         while !taken.insert(anchor.clone()) {
             anchor.push_str("-again");
         }
@@ -217,6 +223,13 @@ mod tests {
             );
             assert!(index.contains(&format!("debrief.html#setting-{anchor}\"")), "{index}");
         }
+    }
+
+    #[test]
+    fn a_long_anchor_ends_at_a_word() {
+        let row = format!("| A | **Zed**: {}| 5 | B |\n", "timeout ".repeat(20));
+        let anchor = format!("#setting-zed{}\"", "-timeout".repeat(7));
+        assert!(index(&row).unwrap().contains(&anchor));
     }
 
     #[test]
