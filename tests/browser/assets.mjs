@@ -6,8 +6,8 @@ import { expect } from '@playwright/test';
 export async function expectAssetsLoaded(page) {
   const missing = await page.evaluate(async () => {
     const formula = document.querySelector('.katex');
-    // A font loads only once its text is laid out, and a page's formulas may all be in a closed fold.
-    formula?.closest('details')?.setAttribute('open', '');
+    // A font loads only once its text is laid out, and a page's formulas may all be in closed folds.
+    for (const fold of document.querySelectorAll('details')) if (fold.contains(formula)) fold.open = true;
     document.body.getBoundingClientRect();
     await document.fonts.ready;
     const loaded = [...document.fonts].filter(face => face.status === 'loaded').map(face => face.family);
