@@ -89,6 +89,8 @@ export const test = extend({
         WEBKIT_DISABLE_COMPOSITING_MODE: '1',
         // Safari's workers have 512 KB of stack, and WebKitGTK's have ten times as much.
         JSC_maxPerThreadStackUsage: String(512 * 1024),
+        // WebKit has few "fast" memories, and copies any other whenever it grows, so test the slow kind.
+        JSC_useWasmFastMemory: 'false',
       });
       const port = await freePort();
       const driver = desktop.start('WebKitWebDriver', ['--host=127.0.0.1', `--port=${port}`]);

@@ -98,6 +98,8 @@ test('a solution passes, and a runaway answer is stopped', async ({ tab }) => {
 
   await expectVerdict(formula('loop {}').source, 'ran for too long');
   await expectVerdict(step?.solution, 'Passes all');
+  // If the module's memory grew in small steps, this would reach the page's timeout and get no verdict.
+  await expectVerdict(formula('let mut all = Vec::new(); loop { all.push(vec![used; 1000]); }').source, 'memory');
   // With Safari's stack, this can trap before it reaches the interpreter's own limit.
   await expectVerdict(formula('1.0 + days_left(used, growth, memory, move_days)').source, 'your code was stopped');
 });
