@@ -7,6 +7,7 @@ use crate::repo;
 use anyhow::{Context, Result, ensure};
 use design_schema::scorecard::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
+use std::env::consts::EXE_SUFFIX;
 use std::path::Path;
 use std::process::Command;
 use xshell::{Shell, cmd};
@@ -42,7 +43,7 @@ fn matches_native(sh: &Shell, module: &Path) -> Result<bool> {
     let comparisons = scratch.path().join("comparisons.json");
     sh.write_file(&comparisons, serde_json::to_string(&recorded)?)?;
 
-    let native = repo::target_dir(sh).join("debug/examples/respond");
+    let native = repo::target_dir(sh).join(format!("debug/examples/respond{EXE_SUFFIX}"));
     ensure!(
         native.is_file(),
         "{} is missing; run the step setup/examples",
