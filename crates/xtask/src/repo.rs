@@ -29,6 +29,7 @@ pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.13.0", commit: "bba108fc", has_archive: true },
     Release { version: "0.14.0", commit: "60c00863", has_archive: true },
     Release { version: "0.15.0", commit: "4c3f2a76", has_archive: true },
+    Release { version: "0.16.0", commit: "ca2f67de", has_archive: true },
 ];
 
 pub(crate) fn release(version: &str) -> Result<&'static Release> {
