@@ -17,7 +17,9 @@ const UNSAFE_ALLOWED: [&str; 4] = [
 ];
 
 pub(super) fn format(sh: &Shell) -> Result<()> {
-    cmd!(sh, "cargo fmt --all --check").run()?;
+    cmd!(sh, "cargo fmt --all --check")
+        .run()
+        .context("format the files above with `cargo fmt --all`")?;
     // Stored answers belong to no cargo target.
     let answers = repo::tracked_files(sh, &["solutions/*/misconceptions/*.rs", "solutions/*/styles/*.rs"])?;
     let status = std::process::Command::from(cmd!(sh, "rustfmt --check --edition 2024 {answers...}")).status()?;
